@@ -57,6 +57,10 @@ export interface ProjectWords {
   readonly isUsed: boolean;
   /** The business areas of all modules. */
   readonly domains: readonly string[];
+  /** The words that other topic names use as their domain, such as `inquiry` in `inquiry-events`. */
+  readonly topicDomains: readonly string[];
+  /** True if code outside of tests publishes to the topic or reads it. */
+  readonly isInMainCode: boolean;
   /** The domains of the modules that publish to the topic. */
   readonly publishers: readonly string[];
   /** The domains of the modules that read the topic. */

@@ -15,7 +15,8 @@ import { countPrefixWords, listWords, toSingular } from './words.ts';
 
 type MessageType = 'event' | 'cmd' | 'log';
 
-interface Evidence extends Pick<ProjectWords, 'domains' | 'publishers' | 'readers' | 'isUsed'> {
+interface Evidence
+  extends Pick<ProjectWords, 'domains' | 'topicDomains' | 'publishers' | 'readers' | 'isUsed'> {
   /** The parts of the name that end in a dot. */
   readonly namespaces: readonly string[];
 }
@@ -38,6 +39,7 @@ const phrases =
   /\b(?:(?:sign|log|check|opt|top|pick|follow|set|sold|time|drop|cash) (?:up|in|out|off)|out of \w+|dead letters?)\b/g;
 /** Words that start a description, and are never a domain. */
 const descriptionStart = /_|^(?:sign(?:up|in)|log(?:in|out)|new|low|high|raw|forgot|daily|welcome)$/;
+const chatNouns = /^chat(?:s|ting)?$/;
 /** Verbs that usually request work from another module, even after a noun. */
 const commandVerbs = new Set(
   [
@@ -47,7 +49,7 @@ const commandVerbs = new Set(
 );
 
 export function interpretWords(allWords: readonly string[], evidence: Evidence): Meaning {
-  const tokens = joinPhrases(allWords);
+  const tokens = joinPhrases(allWords.filter((_word, index) => !isFiller(allWords, index)));
   // In `event-created`, the event is the entity.
   const hasEventEntity = tokens[0] === 'event' && tokens.length === 2 && isAction(tokens[1] ?? '');
   const typeIndex = hasEventEntity ? -1 : tokens.findLastIndex((word) => toType(word) !== undefined);
@@ -56,7 +58,7 @@ export function interpretWords(allWords: readonly string[], evidence: Evidence):
   const type = toType(tokens[typeIndex] ?? '') ?? guessType(clause, evidence);
   const { subject, rest } = clause;
   const owner = findOwner(type, evidence);
-  const isDomain = [evidence.domains, evidence.namespaces].some(
+  const isDomain = [evidence.domains, evidence.topicDomains, evidence.namespaces].some(
     (names) => countPrefixWords(subject, names) > 0,
   );
   const usesOwner = owner !== undefined && !isDomain && rest.length > 0 && !mentions([owner], words);
@@ -65,8 +67,21 @@ export function interpretWords(allWords: readonly string[], evidence: Evidence):
   const domain =
     [toSingular(spelling), `${spelling}s`].find((name) => evidence.domains.includes(name)) ?? spelling;
   // A new name such as `orders` is probably unfinished, so its description remains a placeholder.
-  const isStream = rest.length === 0 && (evidence.isUsed || typeIndex !== -1);
+  const lacksDescription = rest.length === 0 || (type === 'cmd' && rest.join() === 'requests');
+  const isStream = lacksDescription && (evidence.isUsed || typeIndex !== -1);
   return { domain, type, description: isStream ? describeStream(domain, type) : describe(rest, type) };
+}
+
+/** Returns true for `after` in `product.after.create`, and for `message` in `stock-created-message`. */
+function isFiller(words: readonly string[], index: number): boolean {
+  const [word = '', next, ...others] = words.slice(index);
+  if (word === 'after') return index === 1 && others.length === 0 && isImperative(next ?? '');
+  if (!/^(?:message|msg)$/.test(word) || next !== undefined || index < 2) return false;
+  // In a chat, or after a verb such as `send`, the message is the entity.
+  if (words.some((other) => chatNouns.test(other))) return false;
+  const verb = words[index - 1] ?? '';
+  if (verb === 'sent' || verb === 'received') return false;
+  return isResult(verb) || verb === 'create' || verb === 'update';
 }
 
 function joinPhrases(words: readonly string[]): readonly string[] {
@@ -134,8 +149,15 @@ function describe(words: readonly string[], type: MessageType): string | undefin
   const ordered = isImperative(first) && others.every(isObject) ? [...others, first] : words;
   const last = ordered.at(-1) ?? '';
   const hasResult = ordered.slice(0, -1).some(isResult);
-  if (hasResult || !isAction(last, words.length === 1)) return ordered.join('_');
-  return ordered.with(-1, toPastTense(last) ?? last).join('_');
+  if (hasResult) return ordered.join('_');
+  const past = isAction(last, words.length === 1) ? toPastTense(last) : toPrefixedPastTense(last);
+  return ordered.with(-1, past ?? last).join('_');
+}
+
+/** Converts a known verb with a prefix, such as `reopen` or `unpublish`. */
+function toPrefixedPastTense(word: string): string | undefined {
+  const [, prefix, verb = ''] = /^(re(?!search)|un)(.+)$/.exec(word) ?? [];
+  return isImperative(verb) ? `${prefix}${toPastTense(verb)}` : undefined;
 }
 
 /** Returns the description for a name that has only a domain, such as `order-events`. */
@@ -143,5 +165,6 @@ function describeStream(domain: string, type: MessageType): string {
   if (type === 'log') return 'recorded';
   const isDelivery = /^(?:notification|e?mail|sms|alarm|alert)s?$/.test(domain);
   if (type === 'cmd') return isDelivery ? 'send' : 'process';
+  if (chatNouns.test(domain)) return 'sent';
   return isDelivery ? 'requested' : 'changed';
 }

@@ -15,6 +15,7 @@ import {
   withoutFailureMarker,
 } from './matchTemplate.ts';
 import type { NameTemplate } from './nameTemplate.ts';
+import { isAction } from './verbs.ts';
 import { countPrefixWords, listWords } from './words.ts';
 
 /** Returns the match with the slots of the suggested name. A conforming name is its own suggestion. */
@@ -62,14 +63,17 @@ function fillSlots(name: string, match: TemplateMatch, context: NameContext): re
   const interpret = (words: readonly string[]) =>
     interpretWords(words, {
       domains: domains.length > 0 ? domains : (project?.domains ?? []),
+      topicDomains: project?.topicDomains ?? [],
       publishers: project?.publishers ?? [],
       readers: project?.readers ?? [],
       isUsed: project?.isUsed === true,
       namespaces: name.split('.').slice(0, -1),
     });
-  let meaning = interpret(allWords.slice(prefixLength));
-  // A configured service can also be the domain, as `wallet` is in `wallet-created`.
-  if (meaning.domain === undefined) meaning = interpret(allWords);
+  const unprefixedWords = allWords.slice(prefixLength);
+  let meaning = interpret(unprefixedWords);
+  // A configured service can also be the entity, as `wallet` is in `wallet-created`.
+  const lacksEntity = unprefixedWords.every((word) => isAction(word) || /^events?$/.test(word));
+  if (meaning.domain === undefined || lacksEntity) meaning = interpret(allWords);
   return match.slots.map((slot) => {
     if (slot.segment === 'service') return fillSlot(slot, service);
     if (slot.segment === 'domain') return fillSlot(slot, meaning.domain);

@@ -12,7 +12,7 @@ import { toMetricName } from './validity.ts';
 /** The names that would get the same suggestion. */
 interface Rivals {
   readonly names: Set<string>;
-  /** The position of each name in alphabetical order. It is computed on first use. */
+  /** The position of each name among the rivals. It is computed on first use. */
   ranks?: ReadonlyMap<string, number> | undefined;
 }
 
@@ -44,8 +44,8 @@ export class SuggestionIndex {
   }
 
   /**
-   * Adds a placeholder to each suggestion that is taken. Among rivals, the first name in alphabetical order
-   * keeps the suggestion. A name that was not added comes last. The findings may come from another index.
+   * Adds a placeholder to each suggestion that is taken. Among rivals, the first name keeps the
+   * suggestion. A name that was not added comes last. The findings may come from another index.
    */
   makeUnique(
     name: string,
@@ -82,8 +82,15 @@ export class SuggestionIndex {
     if (rivals === undefined) return 0;
     // Most suggestions belong to a single name, which needs no sorting.
     if (rivals.names.size === 1) return rivals.names.has(name) ? 0 : 1;
-    rivals.ranks ??= new Map([...rivals.names].sort().map((rival, rank) => [rival, rank]));
+    rivals.ranks ??= new Map(this.#sortRivals(rivals).map((rival, rank) => [rival, rank]));
     return rivals.ranks.get(name) ?? rivals.names.size;
+  }
+
+  /** Sorts alphabetically, but a value in a test must not take the suggestion of a real topic. */
+  #sortRivals({ names }: Rivals): readonly string[] {
+    const sorted = [...names].sort();
+    const realTopics = sorted.filter((name) => this.#getContext(name).origin?.project?.isInMainCode);
+    return [...new Set([...realTopics, ...sorted])];
   }
 
   /** Appends `<qualifier>`, `<qualifier2>` and so on to the last segment that can contain any words. */

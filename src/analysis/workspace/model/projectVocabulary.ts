@@ -1,5 +1,6 @@
 /** Finds the service word of a project, and the domains that its modules stand for. */
 import { isNoise } from '../../../formats/naming/extract.ts';
+import { getFailureSuffix } from '../../../formats/naming/matchTemplate.ts';
 import { productSegment } from '../../../formats/naming/serviceNames.ts';
 import { isAction } from '../../../formats/naming/verbs.ts';
 import { countPrefixWords, listWords } from '../../../formats/naming/words.ts';
@@ -8,6 +9,7 @@ export interface ProjectVocabulary {
   readonly service: string | undefined;
   readonly prefixes: readonly string[];
   readonly domains: readonly string[];
+  readonly topicDomains: readonly string[];
   /** The domains by module name. A technical module, such as a gateway, has none. */
   readonly domainsByModule: ReadonlyMap<string, string>;
 }
@@ -42,12 +44,21 @@ export function findProjectVocabulary(
     (name) => /^([a-z][a-z\d-]*)\.[\w-]+\.(?:event|cmd|log)\.\w+\.v\d+$/.exec(name)?.[1] ?? [],
   );
   const established = findMostFrequent(conforming);
-  const topicPrefix = findSharedWord(topics.map(findNamespace));
+  const mainTopics = topics.filter((topic) => getFailureSuffix(topic) === '');
+  const topicPrefix = findSharedWord(mainTopics.map(findNamespace));
   const prefixes = [established, topicPrefix, ...products, modulePrefix]
     .filter((name) => name !== undefined)
     .filter(isProduct);
   const service = established ?? prefixes.find((name) => productSegment(name) !== undefined);
-  return { service, prefixes, domains: domainNames, domainsByModule: domains };
+  const topicDomains = [...new Set(mainTopics.flatMap((topic) => findDomain(topic, prefixes) ?? []))];
+  return { service, prefixes, domains: domainNames, topicDomains, domainsByModule: domains };
+}
+
+/** Returns `order` for `order-events`, `order.paid` and `shop.order.paid`, but nothing for `order-paid`. */
+function findDomain(topic: string, prefixes: readonly string[]): string | undefined {
+  const prefix = prefixes.find((name) => topic.startsWith(`${name}.`));
+  const rest = prefix === undefined ? topic : topic.slice(prefix.length + 1);
+  return /^[a-z]+(?=\.|[_-]events?$)/.exec(rest)?.[0];
 }
 
 /** Returns true for `order` and `order-created`. Such a name is a domain, even if it names the repository. */

@@ -126,7 +126,7 @@ export class TopicOrigins {
   }
 
   #getProjectWords(name: string): ProjectWords {
-    const { service, prefixes, domains, domainsByModule } = this.#vocabulary;
+    const { service, prefixes, domains, topicDomains, domainsByModule } = this.#vocabulary;
     // A retry or dead-letter name follows its topic, whichever module publishes to it.
     const references = this.#references.get(withoutFailureMarker(name)) ?? this.#references.get(name) ?? [];
     const listDomains = (role: TopicReference['role']): readonly string[] => [
@@ -137,7 +137,9 @@ export class TopicOrigins {
       chosenService: this.#chosenService,
       prefixes,
       isUsed: references.length > 0 || this.#usedNames.has(name),
+      isInMainCode: references.length > 0,
       domains,
+      topicDomains,
       publishers: listDomains('writes'),
       readers: listDomains('reads'),
     };

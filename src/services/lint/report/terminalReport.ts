@@ -94,12 +94,19 @@ export function formatTerminalReport(
     ...topicLines,
     ...sections,
     ...formatRenameAdvice(entries),
+    ...formatServiceAdvice(visibleEntries),
     formatSummary(entries),
     `Files read: ${formatCount(report.fileCount)} in ${elapsedSeconds.toFixed(1)} s.`,
     ...formatSkippedLines(report).map(escapeUnprintable),
     ...(advice.length === 0 ? [] : ['', ...advice]),
   ];
   return lines.map((line) => `${line}\n`).join('');
+}
+
+function formatServiceAdvice(entries: readonly NameEntry[]): readonly string[] {
+  const findings = entries.flatMap((entry) => entry.findings);
+  if (!findings.some(({ suggestion }) => suggestion?.includes('<service>'))) return [];
+  return ['To replace <service>, pass --service with one word for the product.'];
 }
 
 const conventionCodes: ReadonlySet<FindingCode> = new Set([

@@ -71,7 +71,7 @@ class A { @KafkaListener(topics = {"orders", "users"}) void on(String text) {} }
       stdout
         .replace(/→ \S+\.v1$/gm, '→ NEW')
         .split('\n')
-        .slice(0, 13),
+        .slice(0, 14),
       [
         'Topics: 2',
         'orders',
@@ -85,6 +85,7 @@ class A { @KafkaListener(topics = {"orders", "users"}) void on(String text) {} }
         'users → NEW',
         '',
         'To preview a rename, run "eddy rename OLD" or "eddy rename --all".',
+        'To replace <service>, pass --service with one word for the product.',
         'Topic names: 2. Conforming: 0, not conforming: 2, not checked: 0.',
       ],
     );

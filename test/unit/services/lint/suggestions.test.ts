@@ -153,6 +153,14 @@ describe('suggested names in a project', () => {
       'update-member-status': 'shop.member.event.status_updated.v1',
       'member.grade.raised': 'shop.member.event.grade_raised.v1',
       'shop-member-joined': 'shop.member.event.joined.v1',
+      'member.after.create': 'shop.member.event.created.v1',
+      'member-reactivate-event': 'shop.member.event.reactivated.v1',
+      'member-blocked-message': 'shop.member.event.blocked.v1',
+      'member-send-message': 'shop.member.event.message_sent.v1',
+      'inquiry-events': 'shop.inquiry.event.changed.v1',
+      'inquiry-replied': 'shop.inquiry.event.replied.v1',
+      'chat-topic': 'shop.chat.event.sent.v1',
+      'coupon-requests': 'shop.coupon.cmd.process.v1',
       'coupon-cancel': 'shop.coupon.cmd.cancel.v1',
       'coupon-issue-request': 'shop.coupon.cmd.issue_request.v1',
       'coupon-cancel-result': 'shop.coupon.event.cancel_result.v1',
@@ -165,6 +173,32 @@ describe('suggested names in a project', () => {
       'coupon-service/a.ts': Object.keys(expected).map(consumerSource).join(''),
     };
     assert.deepEqual(await suggestions(files), Object.values(expected));
+  });
+
+  it('keeps the service word in the description if it is the only entity', async () => {
+    const files = {
+      '.eddy/naming.json': '{ "service": "wallet" }',
+      'account-service/a.ts': producerSource('wallet-created'),
+    };
+    assert.deepEqual(await suggestions(files), ['wallet.account.event.wallet_created.v1']);
+  });
+
+  it('gives a dead-letter name without a prefix the service and domain of its topic', async () => {
+    const names = ['bank.loan.approved', 'bank.loan.paid', 'loan-paid.DLQ'];
+    const files = { 'ledger-service/a.ts': names.map((name) => producerSource(name)).join('') };
+    assert.equal((await suggestions(files)).at(-1), 'bank.loan.event.paid.v1.DLQ');
+  });
+
+  it('does not let a name in a test take the suggestion of a real topic', async () => {
+    const files = {
+      'package.json': '{ "name": "shop" }',
+      'a.ts': producerSource('order.paid'),
+      'b.test.ts': producerSource('order-paid'),
+    };
+    assert.deepEqual(await suggestions(files), [
+      'shop.order.event.paid.v1',
+      'shop.order.event.paid_<qualifier>.v1',
+    ]);
   });
 
   describe('a derived name', () => {
