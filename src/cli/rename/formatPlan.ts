@@ -1,6 +1,7 @@
 /** The output of `eddy rename`. It never contains text of an ignored file. */
 import { englishLocalizer } from '../../base/localizer.ts';
 import { addTo } from '../../base/multimap.ts';
+import { isTestPath } from '../../base/projectPaths.ts';
 import { describeDoubt, describeWarning } from '../../services/rename/describeRename.ts';
 import type {
   DoubtfulEdit,
@@ -35,17 +36,37 @@ export function formatDiff({ certain }: RenamePlan): readonly string[] {
   });
 }
 
-/** Returns one entry for each place that the user must check. */
-export function formatRemainingPlaces({ doubtful, warnings }: RenamePlan): readonly string[] {
-  return [...new Set([...doubtful.map(formatDoubtfulEdit), ...warnings.map(formatWarning)])];
+/** Returns one entry for each place that the user must check. The likely uses are first. */
+export function formatRemainingPlaces({ certain, doubtful, warnings }: RenamePlan): readonly string[] {
+  const entries = new Map<string, string>();
+  const likely = doubtful.filter(isLikelyUse);
+  const likelyInMainCode = likely.filter(({ file }) => !isTestPath(file.path));
+  for (const edit of [...likelyInMainCode, ...likely, ...doubtful]) {
+    const key = `${edit.file.path}:${edit.line} ${edit.oldName}`;
+    if (!entries.has(key)) entries.set(key, formatDoubtfulEdit(edit, certain));
+  }
+  return [...new Set([...warnings.map(formatWarning), ...entries.values()])];
 }
 
-function formatDoubtfulEdit({ file, offset, line, column, oldName, doubt }: DoubtfulEdit): string {
+/** A name such as `orders` is common in URLs and prose, so other text counts only as a whole string. */
+function isLikelyUse({ file, offset, oldName, doubt }: DoubtfulEdit): boolean {
+  if (doubt.kind !== 'text') return doubt.kind !== 'partial';
+  return /^["']{2}$/.test(file.text.charAt(offset - 1) + file.text.charAt(offset + oldName.length));
+}
+
+/** The excerpt includes the certain changes, so that it shows only the old names that remain. */
+function formatDoubtfulEdit(
+  { file, offset, line, column, oldName, doubt }: DoubtfulEdit,
+  certain: readonly RenameEdit[],
+): string {
   const place = `${file.path}:${line + 1}: ${describeDoubt(doubt, englishLocalizer)}`;
   if (file.isIgnored) return place;
   const start = offset - Math.min(column, maxContextLength);
   const [excerpt = ''] = file.text.slice(start, offset + oldName.length + maxContextLength).split('\n');
-  return `${place}\n    ${excerpt.trim()}`;
+  const edits = certain
+    .filter((edit) => edit.file === file && edit.offset >= start && edit.offset < start + excerpt.length)
+    .map((edit) => ({ ...edit, offset: edit.offset - start }));
+  return `${place}\n    ${applyToText(excerpt, edits).trim()}`;
 }
 
 function formatWarning(warning: RenameWarning): string {

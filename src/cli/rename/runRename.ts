@@ -2,7 +2,7 @@
 import { findWorkTree } from '../../analysis/workspace/files/ignoreRules.ts';
 import { UsageError } from '../../base/errors.ts';
 import { findSimilarName } from '../../base/findSimilarName.ts';
-import { findCollidingName } from '../../formats/naming/validity.ts';
+import { findCollidingName, findPlaceholder } from '../../formats/naming/validity.ts';
 import type { CheckedFolder } from '../../services/lint/command.ts';
 import { prepareRename } from '../../services/rename/prepareRename.ts';
 import type { RenamePlan, Renames } from '../../services/rename/renamePlan.ts';
@@ -30,10 +30,10 @@ export async function runRename(
       `only the current folder is searched. To include the whole repository, run the command in ${workTree}.`,
     );
   }
-  const occurrences = names.map(({ location, findings }) => ({ ...location, findings }));
+  const occurrences = names.map(({ location, verdict, findings }) => ({ ...location, verdict, findings }));
   const topics = [...new Set(occurrences.filter(({ mention }) => !mention).map(({ name }) => name))];
-  const { renames, unresolved } = selectRenames(request, suggestRenames(occurrences), topics);
-  for (const name of unresolved) note(describeMissingSuggestion(name));
+  const { renames, unresolved } = selectRenames(request, occurrences, topics);
+  for (const name of unresolved) note(describeMissingSuggestion(name, occurrences));
   if (renames.size === 0) {
     if (unresolved.length > 0) return 1;
     await write('No topic name needs a change.\n');
@@ -57,22 +57,34 @@ export async function runRename(
   return places.length + unresolved.length === 0 ? 0 : 1;
 }
 
+type Occurrences = Parameters<typeof suggestRenames>[0];
 type Selection = ReturnType<typeof suggestRenames>;
 
 function selectRenames(
   { oldName, newName }: RenameArguments,
-  suggested: Selection,
+  occurrences: Occurrences,
   topics: readonly string[],
 ): Selection {
+  const suggested = suggestRenames(occurrences);
   if (oldName === undefined) return suggested;
   const name = newName ?? suggested.renames.get(oldName);
   if (name !== undefined) return { renames: new Map([[oldName, name]]), unresolved: [] };
   if (!topics.includes(oldName)) throw createNotFoundError(oldName, topics);
-  throw new UsageError(describeMissingSuggestion(oldName));
+  throw new UsageError(describeMissingSuggestion(oldName, occurrences));
 }
 
-function describeMissingSuggestion(name: string): string {
-  return `there is no complete suggestion for ${name}. Specify the new name: eddy rename ${name} NEW. If only the service is missing, pass --service WORD`;
+function describeMissingSuggestion(name: string, occurrences: Occurrences): string {
+  const [suggestion] = occurrences
+    .filter((occurrence) => occurrence.name === name)
+    .flatMap(({ findings }) => findings.flatMap((finding) => finding.suggestion ?? []));
+  const advice = `Specify the new name: eddy rename ${name} NEW`;
+  if (suggestion === undefined || findPlaceholder(suggestion) === undefined)
+    return `there is no unused name to suggest for ${name}. ${advice}`;
+  const subject = `the suggestion ${suggestion} for ${name}`;
+  if (suggestion.includes('<service>')) return `${subject} has no service. To set it, pass --service WORD`;
+  if (suggestion.includes('<qualifier>'))
+    return `${subject} needs a word that distinguishes it from another topic. ${advice}`;
+  return `${subject} is incomplete. ${advice}`;
 }
 
 function createNotFoundError(name: string, topics: readonly string[]): UsageError {

@@ -1,5 +1,6 @@
 /** The prompts between the plan of a rename and its edit. */
 import * as vscode from 'vscode';
+import { uniquePathSuffixes } from '../../analysis/workspace/model/services.ts';
 import { describeDoubt, describeWarning } from '../../services/rename/describeRename.ts';
 import type {
   RenameEdit,
@@ -38,8 +39,12 @@ export async function previewEdits(
   renames: Renames,
   { certain, doubtful }: RenamePlan,
 ): Promise<readonly RenameEdit[] | undefined> {
+  // The full path of a Java class would hide the line number and the reason.
+  const shortPaths = uniquePathSuffixes([
+    ...new Set([...certain, ...doubtful].map(({ file }) => formatPlace(file))),
+  ]);
   const toItem = (edit: RenameEdit, description: string, picked: boolean) => ({
-    label: formatPlace({ ...edit.file, line: edit.line }),
+    label: `${shortPaths.get(formatPlace(edit.file)) ?? edit.file.path}:${edit.line + 1}`,
     description,
     detail: formatChangedLine(edit),
     picked,

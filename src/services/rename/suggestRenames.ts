@@ -1,5 +1,5 @@
 /** Selects the new name of every topic that violates the convention. */
-import { isCompleteSuggestion } from '../../formats/naming/check.ts';
+import { isCompleteSuggestion, type NameVerdict } from '../../formats/naming/check.ts';
 import type { NamingFinding } from '../../formats/naming/convention.ts';
 import { findDerivedTopics } from '../../formats/naming/derivedTopics.ts';
 import type { Renames } from './renamePlan.ts';
@@ -8,6 +8,7 @@ interface CheckedName {
   readonly name: string;
   /** True if the name appears in documentation. */
   readonly mention: boolean;
+  readonly verdict: NameVerdict;
   readonly findings: readonly NamingFinding[];
 }
 
@@ -24,7 +25,9 @@ export function suggestRenames(occurrences: readonly CheckedName[]): SuggestedRe
   const derived = findDerivedTopics(usedNames, new Set());
   const renames = new Map<string, string>();
   const violating = new Set<string>();
-  for (const { name, findings } of inCode) {
+  for (const { name, verdict, findings } of inCode) {
+    // These names can have findings too, such as a topic that is never read.
+    if (verdict === 'conforming' || verdict === 'ignored') continue;
     const violations = findings.filter(({ level }) => level === 'convention' || level === 'illegal');
     if (violations.length === 0 || derived.has(name) || renames.has(name)) continue;
     violating.add(name);

@@ -139,6 +139,37 @@ describe('eddy rename', () => {
     assert.equal((await rename('--all')).stdout, 'No topic name needs a change.\n');
   });
 
+  it('skips a conforming name with --all, even if it has a finding', async () => {
+    write('.eddy/naming.json', '{"template":"{domain}-{name+}","baseline":["invoice_paid"]}');
+    write('application.properties', `${setting(oldName)}\napp.kafka.topic=invoice_paid`);
+    assert.deepEqual(await rename('--all'), {
+      code: 0,
+      stdout: 'No topic name needs a change.\n',
+      notes: [],
+    });
+  });
+
+  it('shows an incomplete suggestion, and does not advise --service if the service is known', async () => {
+    write('.eddy/naming.json', '{"service":"shop"}');
+    write('application.properties', setting('events'));
+    await assert.rejects(rename('events'), /shop\.\S*<\w+>.* is incomplete\. .* eddy rename events NEW$/);
+  });
+
+  it('lists each remaining line once, and the likely uses first', async () => {
+    write('application.properties', setting(oldName));
+    write('a.txt', `/api/${oldName} ${'-'.repeat(100)} /v2/${oldName}`);
+    write('b.test.txt', `isEqualTo("${oldName}")`);
+    write('c.txt', `contains("${oldName}")`);
+    const { stdout } = await rename(oldName, newName);
+    assert.deepEqual(stdout.match(/^\S+\.txt/gm), ['c.txt', 'b.test.txt', 'a.txt']);
+  });
+
+  it('shows a remaining line with its certain changes', async () => {
+    write('application.properties', `app.kafka.topic.${oldName}=${oldName}`);
+    const { stdout } = await rename(oldName, newName, '--yes');
+    assert.ok(stdout.includes(`\n    app.kafka.topic.${oldName}=${newName}\n`), stdout);
+  });
+
   it('warns if two topics become one', async () => {
     write('application.properties', `${setting(oldName)}\napp.kafka.topic=${newName}`);
     assert.match((await rename(oldName, newName)).notes.join(), /two topics become one/);
