@@ -12,6 +12,7 @@ async function deleteMessages(
   button: string | undefined,
   clicked?: number,
   available = partitions,
+  cleanupPolicy = 'delete',
 ): Promise<readonly unknown[]> {
   resetUser();
   user.selects = button;
@@ -21,6 +22,9 @@ async function deleteMessages(
     metadata: async () => ({ topics: [{ name: 'orders', id: 'a', partitions }] }),
     offsets: async () => available.map((partition) => ({ ...partition, low: 2, high: 5 })),
     admin: {
+      describeTopicConfigs: async () => ({
+        values: new Map([['orders', [{ name: 'cleanup.policy', value: cleanupPolicy }]]]),
+      }),
       async deleteRecords(offsets: readonly unknown[]) {
         deleted.push(...offsets);
         return { items: offsets, failures: [] };
@@ -55,6 +59,11 @@ describe('Delete Messages', () => {
   it('does not offer other partitions if the clicked one has no leader', async () => {
     assert.deepEqual(await deleteMessages('Delete', 0, partitions.slice(1)), []);
     assert.match(user.messages.join(), /^warning: Not completed for orders-0/);
+  });
+
+  it('explains a compacted topic instead of prompting', async () => {
+    assert.deepEqual(await deleteMessages('Delete All', undefined, partitions, 'compact'), []);
+    assert.match(user.messages.join(), /^warning: Kafka does not delete messages from the compacted topic/);
   });
 
   it('deletes nothing if the user cancels', async () => {
