@@ -236,6 +236,18 @@ export const allowedDifferences: readonly AllowedDifference[] = [
     today: `${JSON.stringify(lintReport)}\n[exit 1]\n`,
   },
   {
+    use: 'MCP starts a cluster without a file',
+    command: `{"checkName":"Overdue_Fees"}'`,
+    releases: ['0.2.0', '0.3.0', '0.4.0', '0.5.0'],
+    reason: 'Corrected: the suggestion had a placeholder, and ignored the service of the conforming name.',
+    today: `${JSON.stringify({
+      notice: '…',
+      verdict: 'violates the convention',
+      exists: false,
+      problems: [{ message: '…', suggestion: 'library.overdue.event.fees.v1' }],
+    })}\n`,
+  },
+  {
     use: "MCP resets while the user's stored cluster runs",
     command: 'precious',
     releases: ['0.2.0', '0.3.0'],
