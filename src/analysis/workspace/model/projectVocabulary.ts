@@ -3,7 +3,7 @@ import { isNoise } from '../../../formats/naming/extract.ts';
 import { getFailureSuffix } from '../../../formats/naming/matchTemplate.ts';
 import { productSegment } from '../../../formats/naming/serviceNames.ts';
 import { isAction } from '../../../formats/naming/verbs.ts';
-import { countPrefixWords, listWords } from '../../../formats/naming/words.ts';
+import { countPrefixWords, listWords, toSingular } from '../../../formats/naming/words.ts';
 
 export interface ProjectVocabulary {
   readonly service: string | undefined;
@@ -13,6 +13,9 @@ export interface ProjectVocabulary {
   /** The domains by module name. A technical module, such as a gateway, has none. */
   readonly domainsByModule: ReadonlyMap<string, string>;
 }
+
+/** Captures the service and the domain. */
+const conformingName = /^([a-z][a-z\d-]*)\.([\w-]+)\.(?:event|cmd|log)\.\w+\.v\d+$/;
 
 const technicalWords = new Set(
   [
@@ -29,21 +32,22 @@ export function findProjectVocabulary(
 ): ProjectVocabulary {
   const products = rootNames.flatMap((name) => productSegment(name) ?? []);
   const modulePrefix = findSharedWord(modules.map((module) => /^(\w+)-/.exec(module)?.[1]));
+  const establishedDomains = topics.flatMap((name) => conformingName.exec(name)?.[2] ?? []).sort();
+  const spellings = new Map(establishedDomains.map((domain) => [toSingular(domain), domain]));
   const domains = new Map<string, string>();
   for (const module of modules) {
     const words = listWords(module.replace(/(?:micro)?services?$/, ''));
     const prefixLength = countPrefixWords(words.slice(0, -1), [...products, modulePrefix ?? '']);
     const domainWords = words.slice(prefixLength).filter((word) => !technicalWords.has(word));
-    if (domainWords.length > 0) domains.set(module, domainWords.join('-'));
+    const domain = domainWords.join('-');
+    // The module `orders` must not add a second domain next to that of `shop.order.event.paid.v1`.
+    if (domain !== '') domains.set(module, spellings.get(toSingular(domain)) ?? domain);
   }
   const domainNames = [...new Set(domains.values())];
   const isProduct = (name: string): boolean =>
     countPrefixWords(listWords(name), domainNames) < listWords(name).length &&
     !topics.some((topic) => isOnlyEntity(name, topic));
-  const conforming = topics.flatMap(
-    (name) => /^([a-z][a-z\d-]*)\.[\w-]+\.(?:event|cmd|log)\.\w+\.v\d+$/.exec(name)?.[1] ?? [],
-  );
-  const established = findMostFrequent(conforming);
+  const established = findMostFrequent(topics.flatMap((name) => conformingName.exec(name)?.[1] ?? []));
   const mainTopics = topics.filter((topic) => getFailureSuffix(topic) === '');
   const topicPrefix = findSharedWord(mainTopics.map(findNamespace));
   const prefixes = [established, topicPrefix, ...products, modulePrefix]
