@@ -190,8 +190,8 @@ describe('topic name linter in the workbench', function () {
     await input.fill('orders');
     await page.locator('.quick-input-list .monaco-list-row', { hasText: 'angle brackets' }).click();
     await page.locator('.quick-input-message', { hasText: 'Replace the text in angle brackets.' }).waitFor();
-    await page.keyboard.type('placed');
-    assert.equal(await input.inputValue(), 'ecommerce.orders.event.placed.v1');
+    await page.keyboard.type('returned');
+    assert.equal(await input.inputValue(), 'ecommerce.order.event.returned.v1');
     await page.screenshot({ path: join(screenshotDir, 'suggested-name.png') });
     await input.press('Enter');
     await page.locator('.quick-input-widget', { hasText: '2/2' }).waitFor();
