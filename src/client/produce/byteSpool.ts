@@ -43,7 +43,7 @@ export class ByteSpool implements Iterable<Buffer> {
     yield* this.#blocks;
   }
 
-  /** Returns a range that lies within one appended block, or within the file. */
+  /** Returns a range of bytes. It must be inside one appended block, or inside the file. */
   read(position: number, sizeBytes: number): Buffer {
     const memoryStart = position - this.#fileBytes;
     if (memoryStart >= 0) return Buffer.concat(this.#blocks, memoryStart + sizeBytes).subarray(memoryStart);

@@ -71,7 +71,7 @@ export class ProgramNames {
     return findOnly([...new Set(members.map(({ program }) => program))]);
   }
 
-  /** Returns the programs that publish with this client ID. The ID stands for an unknown program. */
+  /** Returns the programs that publish with this client ID. An unknown program is named by the ID. */
   listPublishers(topic: string, clientId: string): readonly string[] {
     return [...new Set(this.#publishers.get(`${topic} ${clientId}`))].sort();
   }

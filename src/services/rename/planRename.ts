@@ -126,7 +126,7 @@ function listWarnings(
   return [...byPlace.values()];
 }
 
-/** Reports the names that the linter found, but for which there is no text to replace. */
+/** Reports the names from the linter that have no text to replace. */
 function listUnmatchedNames(
   { root, files, uses }: RenameFolder,
   renames: Renames,
