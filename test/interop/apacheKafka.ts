@@ -26,7 +26,14 @@ const folders: Readonly<Record<KafkaRelease, string>> = {
 /** The timeout is long, because three starting JVMs may share the machine with a whole test run. */
 const startTimeoutMs = 300_000;
 /** Favours fast startup and low memory use over throughput, because three JVMs share a small machine. */
-const javaFlags = ['-Xms64m', '-Xmx384m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-Xshare:auto'];
+const javaFlags = [
+  '-Xms64m',
+  '-Xmx384m',
+  '-XX:+UseSerialGC',
+  '-XX:TieredStopAtLevel=1',
+  '-Xshare:auto',
+  '-XX:-BytecodeVerificationRemote',
+];
 
 export interface ApacheKafkaOptions {
   /** Defaults to `4.4`. */

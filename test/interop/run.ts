@@ -23,6 +23,7 @@ const conformance = [
 const clients = 'test/interop/clients/*.test.ts';
 const snapshots = 'test/interop/snapshots/*.test.ts';
 const examples = 'test/interop/examples/*.test.ts';
+const gitInstall = 'test/interop/examples/gitInstall.test.ts';
 const linter = 'test/interop/lint/*.test.ts';
 const runner = 'test/interop/runner/*.test.ts';
 const schemas = 'test/interop/schemas/*.test.ts';
@@ -59,6 +60,15 @@ type Step = readonly [title: string, run: () => Promise<StepResult>];
 /** Most steps wait for timeouts of the protocol, so two steps would leave a core idle. */
 const maxConcurrentSteps = 3;
 
+/** These steps install and build projects. Each keeps a core busy, so they run before the others. */
+const buildingSteps: readonly Step[] = [
+  [
+    'Examples of tests that start a cluster',
+    () => runTests(eddyCluster(), examples, `--ignore=${gitInstall}`),
+  ],
+  ['Installation from a Git URL', () => runTests(eddyCluster(), gitInstall)],
+];
+
 /** The steps are independent of each other. The longest ones start first. */
 const steps: readonly Step[] = [
   ['Apache Kafka 4.4: conformance tests', () => runTests('apache-kafka', ...conformance, explorer)],
@@ -92,13 +102,11 @@ process.env.MAVEN_OPTS ??= '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC';
 process.env.NODE_COMPILE_CACHE ??= join(root, 'node_modules/.cache/node');
 await requireCommands();
 await Promise.all([installJars(), installSharedPythonEnvironments()]);
-const queue = steps.values();
 const outcomes = [
-  // The examples install and build Eddy, which needs both cores.
-  ...(await runSteps([['Examples of tests that start a cluster', () => runTests(eddyCluster(), examples)]])),
-  // A service that gets no CPU time for seconds causes a correct warning, so this step also runs alone.
+  ...(await runConcurrently(buildingSteps)),
+  // A service that gets no CPU time for seconds causes a correct warning, so this step runs alone.
   ...(await runSteps([['Healthy services', () => runTests(eddyCluster(), healthyServices)]])),
-  ...(await Promise.all(Array.from({ length: maxConcurrentSteps }, () => runSteps(queue)))).flat(),
+  ...(await runConcurrently(steps)),
 ];
 const passed = outcomes.reduce((sum, outcome) => sum + outcome.passed, 0);
 const failed = outcomes.reduce((sum, outcome) => sum + outcome.failed, 0);
@@ -117,6 +125,12 @@ async function installSharedPythonEnvironments(): Promise<void> {
   if (!(await isInstalled('python3', '--version'))) return;
   await pythonWithClients();
   await pythonWithFrameworks();
+}
+
+async function runConcurrently(selected: readonly Step[]): Promise<readonly StepResult[]> {
+  const queue = selected.values();
+  const results = await Promise.all(Array.from({ length: maxConcurrentSteps }, () => runSteps(queue)));
+  return results.flat();
 }
 
 /** Prints the output of each step when it has ended, so that concurrent steps do not mix their lines. */

@@ -1,6 +1,6 @@
 /**
  * Runs each example project in a temporary folder, with its published dependencies and the local build of
- * Eddy. Also installs Eddy from its Git repository with npm.
+ * Eddy.
  */
 import assert from 'node:assert/strict';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -62,21 +62,6 @@ describe('examples', function () {
   it('go', async function () {
     if (!(await isInstalled('go', 'version'))) this.skip();
     await execExample('go', 'go', 'test', '-count=1', './...');
-  });
-
-  it('installs Eddy from its repository into an empty folder, without the large tools', async () => {
-    writeFileSync(join(folder, 'package.json'), '{}');
-    const cache = `--cache=${join(folder, 'cache')}`;
-    await runInFolder('npm', 'install', cache, '--no-audit', '--no-fund', '--silent', `git+file://${root}`);
-    const downloads = await runInFolder('npm', 'cache', 'ls', cache);
-    assert.match(downloads, /esbuild/);
-    assert.doesNotMatch(downloads, /chromium|vsce|biome/);
-    assert.match(await runInFolder('node_modules/.bin/eddy', '--version'), /^\d+\.\d+\.\d+/);
-    writeFileSync(join(folder, 'orders.kafka'), 'PRODUCER\ntopic: orders.v1\n\nthree apples\n');
-    assert.match(
-      await runInFolder('node_modules/.bin/eddy', 'lint', '--all', '--fail-on', 'error', 'orders.kafka'),
-      /orders\.v1/,
-    );
   });
 
   it('spring-boot', async () => {
