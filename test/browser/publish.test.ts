@@ -13,6 +13,7 @@ import { startConsumerAtEnd } from '../e2e/startConsumerAtEnd.ts';
 import { button, capture, createTopic, openView, selectOption, selectTopic } from './controls.ts';
 import type { EddyProcess } from './eddyProcess.ts';
 import { TestBed } from './testBed.ts';
+import { fillValue, readValue } from './valueEditor.ts';
 
 const topic = 'ecommerce.order.event.created.v1';
 const returnFiles = {
@@ -105,7 +106,7 @@ describe('the Publish view', function () {
       dropAfterRetries,
     );
     await selectTopic(page, topic);
-    await page.getByRole('textbox', { name: 'Value', exact: true }).fill('refund');
+    await fillValue(page, 'refund');
     await page.getByRole('button', { name: 'Publish', exact: true }).click();
     const progress = page.locator('.group-row', { hasText: 'refunds' }).first();
     await progress.getByText(/committed after \d+ deliveries.*after a seek/).waitFor();
@@ -123,7 +124,7 @@ describe('the Publish view', function () {
     await selectTopic(page, 'loans');
     const note = page.getByText('These IDs have new values: key, id.');
     await note.waitFor();
-    await field('Value').fill('{"id":8,"days":2}');
+    await fillValue(page, '{"id":8,"days":2}');
     await button(page, 'Publish').click();
     await note.waitFor({ state: 'hidden' });
     await button(page, 'Reset to suggestion').click();
@@ -131,7 +132,7 @@ describe('the Publish view', function () {
   });
 
   it('publishes varied copies by default, and identical copies on request', async () => {
-    await field('Value').fill('{"id":900,"days":2}');
+    await fillValue(page, '{"id":900,"days":2}');
     await button(page, 'Publish many messages').click();
     await page.getByText('New in each copy: key, id').waitFor();
     await capture(page, 'publish-many');
@@ -160,7 +161,7 @@ describe('the Publish view', function () {
     await selectTopic(page, parcelTopic);
     await page.getByText(parcelLabel).waitFor();
     await field('Key').fill('');
-    await field('Value').fill('{"parcelId": "abc", "weight": "heavy", "size": "HUGE", "colour": "red"}');
+    await fillValue(page, '{"parcelId": "abc", "weight": "heavy", "size": "HUGE", "colour": "red"}');
     const form = page.getByRole('form');
     for (const warning of [
       /no key, but ParcelListener/,
@@ -177,13 +178,13 @@ describe('the Publish view', function () {
 
   it('offers a saved message first, and keeps the input of each type', async () => {
     const waitForValue = (text: string) =>
-      eventually(text, async () => (await field('Value').inputValue()).includes(text) || undefined);
+      eventually(text, async () => (await readValue(page)).includes(text) || undefined);
     await button(page, 'Reset to suggestion').click();
     assert.equal(await page.getByRole('combobox', { name: 'Message type' }).count(), 0);
     await selectTopic(page, 'returns');
     await page.getByText('Suggested from returns.kafka').waitFor();
     await waitForValue('{"weight": 300}');
-    await field('Value').fill('{"weight": 301}');
+    await fillValue(page, '{"weight": 301}');
     await selectOption(page, 'Message type', 'Parcel · from code');
     await waitForValue('"size": "SMALL"');
     await page.getByText('The field address is incomplete').waitFor();
@@ -243,10 +244,10 @@ describe('the Publish view', function () {
 
   it('suggests an edited message after Keep as test message', async () => {
     await selectTopic(page, 'loans');
-    await field('Value').fill('{"weight": 302}');
+    await fillValue(page, '{"weight": 302}');
     await runAction('Keep as test message');
     await page.getByText('Saved the test message of loans').first().waitFor();
     await page.getByText('Suggested from test-messages.kafka').waitFor();
-    assert.equal(await field('Value').inputValue(), '{"weight": 302}');
+    assert.equal(await readValue(page), '{"weight": 302}');
   });
 });

@@ -3,6 +3,7 @@ import type { Page } from 'playwright-core';
 import { assertAccessible } from '../e2e/accessibility.ts';
 import { button, openView, selectTopic } from './controls.ts';
 import { TestBed } from './testBed.ts';
+import { fillValue } from './valueEditor.ts';
 
 const topic = 'ecommerce.order.event.created.v1';
 const subject = `${topic}-value`;
@@ -41,7 +42,7 @@ describe('schemas in the dashboard', function () {
     await selectTopic(page, topic);
     await page.getByText('Matches the schema').waitFor();
     const value = JSON.stringify({ orderId: 'order-1', amount: 1, currency: 'KRW' }, null, 2);
-    await page.getByRole('textbox', { name: 'Value', exact: true }).fill(value);
+    await fillValue(page, value);
     await page.getByText(/Line 4\s+shop.Order has no field "currency"/).waitFor();
     await button(page, 'Publish').click();
     await page.getByText('The message does not match its schema.').waitFor();

@@ -1,10 +1,12 @@
 /** Tests that background activities outlive the dashboard and can be stopped without it. */
+
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
+import { fillValue, readValue, valueEditor } from '../browser/valueEditor.ts';
 import { cleanUp, eventually } from '../conformance/support.ts';
 import { startConsumerAtEnd } from './startConsumerAtEnd.ts';
 import {
@@ -68,7 +70,7 @@ describe('closing the dashboard', function () {
     await dashboard.getByRole('tab', { name: 'Messages' }).click();
     await dashboard.getByRole('textbox', { name: 'Filter by key' }).fill('order-1');
     await dashboard.getByRole('tab', { name: 'Publish' }).click();
-    await dashboard.getByRole('textbox', { name: 'Value', exact: true }).fill('kept');
+    await fillValue(dashboard, 'kept');
     await dashboard.getByRole('button', { name: 'Options', exact: true }).click();
     await dashboard.getByRole('combobox', { name: 'Schedule' }).click();
     await dashboard.getByRole('option', { name: 'every 1s' }).click();
@@ -83,7 +85,7 @@ describe('closing the dashboard', function () {
     await eventually('two more scheduled messages', () => countScheduledMessages() >= sent + 2 || undefined);
     await reopenPublish();
     await dashboard.getByRole('button', { name: /^Stop \(([4-9]|\d\d) sent\)$/ }).waitFor();
-    assert.equal(await dashboard.getByRole('textbox', { name: 'Value', exact: true }).inputValue(), 'kept');
+    assert.equal(await readValue(dashboard), 'kept');
     await dashboard.getByRole('radio', { name: /^1:/, checked: true }).waitFor();
     await dashboard.getByRole('tab', { name: 'Messages' }).click();
     assert.equal(await dashboard.getByRole('textbox', { name: 'Filter by key' }).inputValue(), 'order-1');
@@ -92,7 +94,7 @@ describe('closing the dashboard', function () {
   it('accepts a 5 MB JSON paste without laying it out, and restores it on reopening', async () => {
     const dashboard = dashboardFrame(page);
     await dashboard.getByRole('tab', { name: 'Publish' }).click();
-    const value = dashboard.getByRole('textbox', { name: 'Value', exact: true });
+    const value = valueEditor(dashboard);
     const isIntercepted = await value.evaluate((area) => {
       const order = { name: 'order', items: [{ sku: 'abc-def', price: 12.5 }], note: '주문' };
       const clipboardData = new DataTransfer();
@@ -105,13 +107,13 @@ describe('closing the dashboard', function () {
     const before = await characters.innerText();
     // The page freezes for seconds if the browser lays out the whole value.
     assert.ok(isIntercepted);
-    assert.ok((await value.inputValue()).length < 5_000);
+    assert.ok((await readValue(dashboard)).length < 5_000);
     assert.ok((await dashboard.locator('body').innerText()).length < 50_000);
     await runCommand(page, 'View: Close All Editors');
     await reopenPublish();
     assert.equal(await characters.innerText(), before);
     await dashboard.getByRole('button', { name: 'Remove value' }).click();
-    assert.equal(await value.inputValue(), 'kept');
+    assert.equal(await readValue(dashboard), 'kept');
   });
 
   it('allows stopping activities from the tree and the status bar', async () => {

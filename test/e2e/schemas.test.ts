@@ -2,12 +2,14 @@
  * Tests Avro in the packaged VSIX: registering and evolving a schema, and publishing, reading and filtering
  * with it. Also tests formats without a schema. The tests depend on each other.
  */
+
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Kafka, logLevel, Partitioners } from 'kafkajs';
 import type { FrameLocator, Locator, Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
+import { fillValue } from '../browser/valueEditor.ts';
 import { assertAccessible } from './accessibility.ts';
 import {
   captureTestEnd,
@@ -141,9 +143,7 @@ describe('schemas in the workbench', function () {
     await page.locator('.tab', { hasText: 'Eddy' }).click();
     await dashboard.getByRole('tab', { name: 'Publish' }).click();
     await dashboard.getByRole('button', { name: `${subject}, version 2` }).waitFor();
-    await dashboard
-      .getByRole('textbox', { name: 'Value', exact: true })
-      .fill('{"orderId": "order-8", "amount": 1}');
+    await fillValue(dashboard, '{"orderId": "order-8", "amount": 1}');
     await clickButton('Publish');
     await dashboard.getByRole('tab', { name: 'Messages' }).click();
     await dashboard.getByRole('button', { name: 'Go to latest' }).click();

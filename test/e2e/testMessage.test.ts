@@ -1,9 +1,11 @@
 /** Tests the way from a listener's lens to a published message, in a workspace without a running cluster. */
+
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
 import { sampleTopic } from '../../src/client/formats/loadTopicShape.ts';
+import { fillValue } from '../browser/valueEditor.ts';
 import { assertAccessible } from './accessibility.ts';
 import { parcelFiles, parcelLabel, parcelTopic } from './parcelListener.ts';
 import {
@@ -42,7 +44,6 @@ describe('test message for a listener', function () {
   let client: ClusterClient | undefined;
   const line = (text: string) => page.locator('.view-line', { hasText: text });
   const button = (name: string) => dashboardFrame(page).getByRole('button', { name, exact: true });
-  const field = (name: string) => dashboardFrame(page).getByRole('textbox', { name, exact: true });
 
   before('open a workspace with a listener', async function () {
     this.timeout(600_000);
@@ -84,7 +85,7 @@ describe('test message for a listener', function () {
   });
 
   it('opens the class from the label, which still names it after an edit', async () => {
-    await field('Value').fill('{"size": "HUGE"}');
+    await fillValue(dashboardFrame(page), '{"size": "HUGE"}');
     await button('Publish').click();
     await dashboardFrame(page)
       .getByRole('listitem')

@@ -1,4 +1,5 @@
 /** Tests the dashboard of the packed npm package in Chromium, with Eddy's cluster and with Apache Kafka. */
+
 import assert from 'node:assert/strict';
 import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -7,6 +8,7 @@ import { Kafka, logLevel } from 'kafkajs';
 import type { Page } from 'playwright-core';
 import { button, killBroker, messageRows, openView, selectTopic, viewNames } from '../../browser/controls.ts';
 import { TestBed } from '../../browser/testBed.ts';
+import { fillValue } from '../../browser/valueEditor.ts';
 import { cleanUp, eventually, unique } from '../../conformance/support.ts';
 import { installPackage } from '../../package/installPackage.ts';
 import { allow, createClient, createScramUser, loginAddress } from '../logins/securedKafka.ts';
@@ -119,7 +121,7 @@ describe('the dashboard of the npm package', function () {
     for (const name of viewNames) await openView(page, name);
     await page.getByRole('article', { name: /^Broker/ }).waitFor();
     await openView(page, 'Publish');
-    await page.getByRole('textbox', { name: 'Value', exact: true }).fill('from the browser');
+    await fillValue(page, 'from the browser');
     assert.ok(await button(page, 'Publish').isDisabled());
     assert.equal(await getEndOffset(), 1);
     const traffic = await readTraffic();
@@ -133,7 +135,7 @@ describe('the dashboard of the npm package', function () {
     const page = await bed.newPage();
     await openKafka(page, topic, '--allow-writes');
     await openView(page, 'Publish');
-    await page.getByRole('textbox', { name: 'Value', exact: true }).fill('from the browser');
+    await fillValue(page, 'from the browser');
     await button(page, 'Publish').click();
     await page.getByRole('tabpanel').getByText('Published to partition').waitFor();
     assert.equal(await getEndOffset(), 2);
