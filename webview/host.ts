@@ -8,6 +8,7 @@ import type {
   DashboardUpdate,
   UpdateBatch,
 } from '../src/views/dashboard/dashboardProtocol.ts';
+import { pageLifetime } from './lifetime.ts';
 
 /** The transport and the storage of the page. VS Code provides them, or `browser/browserChannel.ts`. */
 export interface HostChannel {
@@ -21,16 +22,16 @@ declare function acquireVsCodeApi(): Pick<HostChannel, 'getState' | 'setState'> 
   postMessage(message: DashboardRequest | BatchAcknowledgement): void;
 };
 
-let channel: HostChannel | undefined;
+const channel = pageLifetime.variable<HostChannel | undefined>(undefined);
 
 /** Replaces VS Code's channel. It must be called before the first message. */
 export function useChannel(replacement: HostChannel): void {
-  channel = replacement;
+  channel.value = replacement;
 }
 
 function getChannel(): HostChannel {
-  channel ??= createVsCodeChannel(); // VS Code provides its API only once per page.
-  return channel;
+  channel.value ??= createVsCodeChannel(); // VS Code provides its API only once per page.
+  return channel.value;
 }
 
 function createVsCodeChannel(): HostChannel {

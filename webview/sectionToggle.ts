@@ -1,9 +1,9 @@
 /** Renders the button that expands or collapses a section. */
-import type { Signal } from '@preact/signals-core';
 import { html, type TemplateResult } from 'lit-html';
 import { icon } from './icons.ts';
+import type { OwnedSignal } from './lifetime.ts';
 
-export function sectionToggle(label: string, isExpanded: Signal<boolean>): TemplateResult {
+export function sectionToggle(label: string, isExpanded: OwnedSignal<boolean>): TemplateResult {
   const toggle = (): void => {
     isExpanded.value = !isExpanded.value;
   };

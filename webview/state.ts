@@ -2,7 +2,7 @@
  * The state of the dashboard frame, and the handler that updates it from the host's messages. Each view has
  * its own state module. User actions are in `actions.ts`.
  */
-import { computed, type Signal, signal } from '@preact/signals-core';
+import { batch, computed } from '@preact/signals-core';
 import * as l10n from '@vscode/l10n';
 import type {
   ClusterChoices,
@@ -13,17 +13,18 @@ import type {
   HostCapability,
 } from '../src/views/dashboard/dashboardProtocol.ts';
 import { NumberFormatter } from './format.ts';
+import { clusterLifetime, Lifetime, pageLifetime } from './lifetime.ts';
 import { isUtc } from './timeZone.ts';
 
 /**
  * True after the host has sent the translations. Until then, `l10n.t` returns English, so do not call it
  * while a module loads.
  */
-export const isLocalized = signal(false);
-export const numbers = signal(new NumberFormatter('en'));
-const capabilities = signal<readonly HostCapability[]>([]);
-export const view = signal<DashboardViewId>('publish');
-export const cluster = signal<ClusterSummary>({
+export const isLocalized = pageLifetime.signal(false);
+export const numbers = pageLifetime.signal(new NumberFormatter('en'));
+const capabilities = pageLifetime.signal<readonly HostCapability[]>([]);
+export const view = pageLifetime.signal<DashboardViewId>('publish');
+export const cluster = clusterLifetime.signal<ClusterSummary>({
   status: 'loading',
   name: '',
   brokers: 0,
@@ -33,26 +34,34 @@ export const cluster = signal<ClusterSummary>({
   groups: [],
   staleGroups: [],
 });
-export const clusters = signal<ClusterChoices>({ selected: 'embedded', all: [] });
+export const clusters = pageLifetime.signal<ClusterChoices>({ selected: 'embedded', all: [] });
+const hasReceivedClusters = pageLifetime.variable(false);
 /** True if the selected cluster is read-only. */
 export const isReadOnly = computed(() =>
   clusters.value.all.some(({ id, readOnly }) => readOnly && id === clusters.value.selected),
 );
 /** The topic that was selected last, in any view. It may not exist. */
-export const selectedTopic = signal('');
-export const error = signal<DashboardError | null>(null);
+export const selectedTopic = pageLifetime.signal('');
+export const error = clusterLifetime.signal<DashboardError | null>(null);
 /** Incremented when the theme changes, so that canvases resolve their colours again. */
-export const theme = signal(0);
+export const theme = pageLifetime.signal(0);
 
-const selectedCluster = computed(() => clusters.value.selected);
-
-/** Creates a signal for state that belongs to one cluster. It is cleared when another one is selected. */
-export function createClusterSignal<Value>(): Signal<Value | null> {
-  const state = signal<Value | null>(null);
-  selectedCluster.subscribe(() => {
-    state.value = null;
+/**
+ * Creates the lifetime of a view's topic. It ends when the view selects another topic, when the topic is
+ * recreated, and with the cluster. It continues when a missing topic is created, for example by a publish.
+ */
+export function createTopicLifetime(getName: () => string): Lifetime {
+  const name = computed(getName);
+  const selection = new Lifetime(clusterLifetime, () => name.value);
+  const lastId = selection.variable<string | undefined>(undefined);
+  let recreationCount = 0;
+  return new Lifetime(selection, () => {
+    const id = cluster.value.topics.find((topic) => topic.name === name.value)?.id;
+    if (id === undefined) return recreationCount;
+    if (lastId.value !== undefined && lastId.value !== id) recreationCount++;
+    lastId.value = id;
+    return recreationCount;
   });
-  return state;
 }
 
 /** Returns true if the host has the capability. A control that needs a missing one is not rendered. */
@@ -84,7 +93,7 @@ export function receive(message: DashboardUpdate): void {
       cluster.value = message.cluster;
       break;
     case 'clusters':
-      clusters.value = message.clusters;
+      receiveClusters(message.clusters);
       break;
     case 'error':
       error.value = message.error;
@@ -92,4 +101,14 @@ export function receive(message: DashboardUpdate): void {
     default:
       break; // The views handle all other messages.
   }
+}
+
+/** The first update is no switch. It names the cluster to which the page's state already belongs. */
+function receiveClusters(choices: ClusterChoices): void {
+  const isSwitch = hasReceivedClusters.value && choices.selected !== clusters.value.selected;
+  hasReceivedClusters.value = true;
+  batch(() => {
+    clusters.value = choices;
+    if (isSwitch) clusterLifetime.end();
+  });
 }

@@ -1,12 +1,13 @@
 /** The window's size, for changes that CSS cannot make. The stylesheets use the same limits. */
-import { type ReadonlySignal, signal } from '@preact/signals-core';
+import type { ReadonlySignal } from '@preact/signals-core';
+import { pageLifetime } from './lifetime.ts';
 
 export const isNarrowWindow = watchMedia('(max-width: 700px)');
 export const isShortWindow = watchMedia('(max-height: 560px)');
 
 function watchMedia(query: string): ReadonlySignal<boolean> {
   const media = matchMedia(query);
-  const matches = signal(media.matches);
+  const matches = pageLifetime.signal(media.matches);
   media.addEventListener('change', () => {
     matches.value = media.matches;
   });

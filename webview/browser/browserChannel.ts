@@ -4,6 +4,7 @@ import * as l10n from '@vscode/l10n';
 import type { DashboardRequest } from '../../src/views/dashboard/dashboardProtocol.ts';
 import type { BrowserRequest, BrowserUpdate } from '../../src/views/dashboard/host/browserProtocol.ts';
 import { type HostChannel, parseHostMessage } from '../host.ts';
+import { pageLifetime } from '../lifetime.ts';
 import { schedule, sending } from '../publish/publishState.ts';
 import { asFields, stringOr } from '../saved.ts';
 import { showConnectionStatus } from './connectionBanner.ts';
@@ -18,7 +19,7 @@ const limitCloseCodes = [1008, 1009];
 /**
  * The token of the opened link. It is stored once it is accepted, so an old link does not affect other tabs.
  */
-let linkToken: string | undefined;
+const linkToken = pageLifetime.variable<string | undefined>(undefined);
 
 export class BrowserChannel implements HostChannel {
   readonly #socket = new HostSocket({ open: openWebSocket, receive: (message) => this.#receive(message) });
@@ -119,8 +120,8 @@ export class BrowserChannel implements HostChannel {
 
   #onStatus(status: SocketStatus): void {
     const isAccepted = status === 'connected' || status === 'restored';
-    if (isAccepted && linkToken !== undefined) token.write(linkToken);
-    if (isAccepted || status === 'rejected') linkToken = undefined;
+    if (isAccepted && linkToken.value !== undefined) token.write(linkToken.value);
+    if (isAccepted || status === 'rejected') linkToken.value = undefined;
     if (status === 'connecting' || status === 'connected') return;
     this.#calls.endAll();
     // The new session needs every view's query and selection. A new page sends them, and nothing else.
@@ -148,14 +149,14 @@ export class BrowserChannel implements HostChannel {
 function openWebSocket(): WebSocket {
   const scheme = location.protocol === 'https:' ? 'wss' : 'ws';
   const url = `${scheme}://${location.host}/socket?language=${encodeURIComponent(navigator.language)}`;
-  return new WebSocket(url, ['eddy', `token.${linkToken ?? stringOr(token.read(), '')}`]);
+  return new WebSocket(url, ['eddy', `token.${linkToken.value ?? stringOr(token.read(), '')}`]);
 }
 
 /** Moves the token out of the address. Returns false if the address has none. */
 function takeToken(): boolean {
   const [, value] = /^#token=([\w-]{1,200})$/.exec(location.hash) ?? [];
   if (value === undefined) return false;
-  linkToken = value;
+  linkToken.value = value;
   history.replaceState(null, '', location.pathname);
   return true;
 }

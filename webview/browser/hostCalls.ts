@@ -34,7 +34,7 @@ export class HostCalls {
       case 'input':
       case 'pick':
       case 'openFile':
-        this.#show(id, call, (context) => openDialog(context, (file) => uploads.set(id, file)));
+        this.#show(id, call, (context) => openDialog(context, (file) => uploads.value.set(id, file)));
         break;
       default:
         void runTransfer(call).then((result) => this.#send({ type: 'callResult', id, result }));

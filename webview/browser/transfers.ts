@@ -2,10 +2,11 @@
 import * as l10n from '@vscode/l10n';
 import { errorMessage } from '../../src/base/errors.ts';
 import type { CallResult, TransferCall } from '../../src/views/dashboard/host/browserProtocol.ts';
+import { pageLifetime } from '../lifetime.ts';
 
 /** The files that the user has selected, by the ID of their dialog. A `File` does not hold its content. */
-export const uploads = new Map<number, File>();
-const downloads = new Map<number, Blob[]>();
+export const uploads = pageLifetime.variable(new Map<number, File>());
+const downloads = pageLifetime.variable(new Map<number, Blob[]>());
 /** The browser needs the URL until it has started the download. */
 const urlLifetimeMs = 60_000;
 
@@ -24,13 +25,13 @@ export async function runTransfer(call: TransferCall): Promise<CallResult> {
 async function transfer(call: TransferCall): Promise<string | undefined> {
   switch (call.kind) {
     case 'readFile':
-      return await toBase64(uploads.get(call.file)?.slice(call.from, call.to) ?? new Blob());
+      return await toBase64(uploads.value.get(call.file)?.slice(call.from, call.to) ?? new Blob());
     case 'writeFile':
-      downloads.set(call.file, [...(downloads.get(call.file) ?? []), new Blob([call.text])]);
+      downloads.value.set(call.file, [...(downloads.value.get(call.file) ?? []), new Blob([call.text])]);
       return undefined;
     case 'download':
-      download(new Blob(downloads.get(call.file), { type: 'application/octet-stream' }), call.name);
-      downloads.delete(call.file);
+      download(new Blob(downloads.value.get(call.file), { type: 'application/octet-stream' }), call.name);
+      downloads.value.delete(call.file);
       return undefined;
     case 'copyText':
       await navigator.clipboard.writeText(call.text);

@@ -54,7 +54,6 @@ export function openEventTarget(target: EventLinkTarget): void {
  */
 export function showSection(section: typeof state.section.value): void {
   state.selectedSection.value = section;
-  state.pausedLists.value = null;
   post({ type: 'traceRequests', on: section === 'requests' });
   post({ type: 'watchClients', on: section === 'clients' });
   comparison.setVisible(section === 'zookeeper');

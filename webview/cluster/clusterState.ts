@@ -1,5 +1,5 @@
 /** The state of the Cluster view, and the handler that updates it from the host's messages. */
-import { computed, signal } from '@preact/signals-core';
+import { computed } from '@preact/signals-core';
 import type {
   ClientList,
   ClusterEvent,
@@ -8,31 +8,35 @@ import type {
   RequestTrace,
   TransactionList,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
+import { clusterLifetime, createActionLifetime, pageLifetime } from '../lifetime.ts';
 
 const maxEvents = 2_000;
 const maxRequests = 5_000;
 
-export const view = signal<ClusterView | null>(null);
-export const transactions = signal<TransactionList>({ rows: [], unavailableReason: null });
+export const view = clusterLifetime.signal<ClusterView | null>(null);
+export const transactions = clusterLifetime.signal<TransactionList>({ rows: [], unavailableReason: null });
 /** Sorted oldest first. */
-export const events = signal<readonly ClusterEvent[]>([]);
-export const requests = signal<readonly RequestTrace[]>([]);
-export const clients = signal<ClientList>({ clients: [], omittedCount: 0 });
-export const showsEddyClients = signal(false);
-export const selectedSection = signal<'timeline' | 'clients' | 'requests' | 'zookeeper'>('timeline');
+export const events = clusterLifetime.signal<readonly ClusterEvent[]>([]);
+export const requests = clusterLifetime.signal<readonly RequestTrace[]>([]);
+export const clients = clusterLifetime.signal<ClientList>({ clients: [], omittedCount: 0 });
+export const showsEddyClients = pageLifetime.signal(false);
+export const selectedSection = pageLifetime.signal<'timeline' | 'clients' | 'requests' | 'zookeeper'>(
+  'timeline',
+);
 /** The section below the broker cards. An attached Eddy has only its clients. */
 export const section = computed(() => (view.value?.embedded === false ? 'clients' : selectedSection.value));
-export const filter = signal('');
-export const hidesRoutine = signal(true);
+export const filter = pageLifetime.signal('');
+export const hidesRoutine = pageLifetime.signal(true);
+const sectionLifetime = createActionLifetime(clusterLifetime, () => selectedSection.value);
 /** The lists at the time when the user paused, or null while they are live. */
-export const pausedLists = signal<{
+export const pausedLists = sectionLifetime.signal<{
   readonly events: readonly ClusterEvent[];
   readonly requests: readonly RequestTrace[];
 } | null>(null);
 /** The ID of the broker whose menu is open. */
-export const openMenuBroker = signal<number | null>(null);
+export const openMenuBroker = clusterLifetime.signal<number | null>(null);
 /** If false, a narrow view shows one line per broker. */
-export const showsDetails = signal(false);
+export const showsDetails = pageLifetime.signal(false);
 
 export const shownEvents = computed(() => pausedLists.value?.events ?? events.value);
 export const shownRequests = computed(() => pausedLists.value?.requests ?? requests.value);

@@ -1,14 +1,15 @@
 /** The state of the ZooKeeper comparison and the user's selection in it. */
-import { signal } from '@preact/signals-core';
+
 import type {
   Comparison,
   ComparisonSelection,
   DashboardUpdate,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { post } from '../host.ts';
+import { clusterLifetime, pageLifetime } from '../lifetime.ts';
 
-export const comparison = signal<Comparison | null>(null);
-export const selection = signal<ComparisonSelection>({ fault: 'latest', partitions: 1_000 });
+export const comparison = clusterLifetime.signal<Comparison | null>(null);
+export const selection = pageLifetime.signal<ComparisonSelection>({ fault: 'latest', partitions: 1_000 });
 
 export function receive(message: DashboardUpdate): void {
   if (message.type === 'comparison') comparison.value = message.comparison;

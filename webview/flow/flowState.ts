@@ -1,6 +1,7 @@
 /** The state of the Flow view, and the handler that updates it from the host's messages. */
-import { batch, computed, signal } from '@preact/signals-core';
+import { batch, computed } from '@preact/signals-core';
 import type { DashboardUpdate, FlowPath, FlowUpdate } from '../../src/views/dashboard/dashboardProtocol.ts';
+import { clusterLifetime, createActionLifetime, pageLifetime } from '../lifetime.ts';
 import * as frame from '../state.ts';
 import { narrowToFocus } from './narrowToFocus.ts';
 import { omitInferredEdges } from './omitInferredEdges.ts';
@@ -12,9 +13,9 @@ export const flowTables = ['groups', 'services', 'topics'] as const;
 export type FlowTableId = (typeof flowTables)[number];
 
 /** The last graph. The host sends one only when it has changed. */
-const received = signal<FlowSnapshot | undefined>(undefined);
+const received = clusterLifetime.signal<FlowSnapshot | undefined>(undefined);
 /** True if the user has chosen to see the arrows that are only inferred. */
-export const showsInferred = signal(false);
+export const showsInferred = pageLifetime.signal(false);
 export const inferredCount = computed(
   () => received.value?.graph.edges.filter(({ isInferred }) => isInferred).length ?? 0,
 );
@@ -28,9 +29,9 @@ export const flow = computed((): FlowSnapshot | undefined => {
 });
 /** True during the first scan. A client without a service may still get one. */
 export const isScanning = computed(() => flow.value?.code === 'reading');
-export const scanProgress = signal<Extract<FlowUpdate, { readonly type: 'flowScanProgress' }> | undefined>(
-  undefined,
-);
+export const scanProgress = pageLifetime.signal<
+  Extract<FlowUpdate, { readonly type: 'flowScanProgress' }> | undefined
+>(undefined);
 /** The IDs of the workspace's services, of their edges and of their topics. */
 export const deniableIds = computed((): ReadonlySet<string> => {
   if (flow.value?.code !== 'read') return new Set();
@@ -43,20 +44,22 @@ export const deniableIds = computed((): ReadonlySet<string> => {
 /** True while the cluster does not respond. */
 export const isStale = computed(() => flow.value?.isStale === true || frame.error.value?.source === 'poll');
 /** The marked path of the last published or traced message. */
-export const flowPath = signal<FlowPath | null>(null);
-export const flowFilter = signal('');
+export const flowPath = clusterLifetime.signal<FlowPath | null>(null);
+export const flowFilter = pageLifetime.signal('');
+const filterLifetime = createActionLifetime(clusterLifetime, () => flowFilter.value);
 /** True if the user has chosen to see all nodes of a large graph. */
-export const showsAll = signal(false);
+export const showsAll = filterLifetime.signal(false);
 /** Undefined until the user selects a table. */
-export const selectedTable = signal<FlowTableId | undefined>(undefined);
+export const selectedTable = pageLifetime.signal<FlowTableId | undefined>(undefined);
 /** True if the user has chosen the tables in a narrow window, which has no room for the picture too. */
-export const prefersTables = signal(false);
+export const prefersTables = pageLifetime.signal(false);
+const tableLifetime = createActionLifetime(filterLifetime, () => selectedTable.value);
 /** The index of the table's visible page. */
-export const page = signal(0);
-const problems = signal<RecentProblems>(new Map());
+export const page = tableLifetime.signal(0);
+const problems = clusterLifetime.signal<RecentProblems>(new Map());
 
 /** The last `flowShown` request that the host's current session has received. */
-export const reportedJson = signal('');
+export const reportedJson = pageLifetime.signal('');
 
 export const focusedGraph = computed(() => flow.value && narrowToFocus(flow.value.graph, flow.value.focus));
 

@@ -1,5 +1,6 @@
 /** Reports the topics and groups on screen to the host, which refreshes them before all others. */
 import { post } from '../host.ts';
+import { pageLifetime } from '../lifetime.ts';
 import { listFoldedTopics, toReadingKey } from './flowRows.ts';
 import * as state from './flowState.ts';
 
@@ -8,14 +9,14 @@ const debounceMs = 200;
 /** The limit of each list in a `flowShown` request. */
 const maxShownNames = 500;
 
-let timer: ReturnType<typeof setTimeout> | undefined;
+const timer = pageLifetime.variable<ReturnType<typeof setTimeout> | undefined>(undefined);
 
 /** Call it after a render or a scroll. It sends only changes. */
 export function reportShown(): void {
   // Adding the same listener again has no effect.
   window.addEventListener('resize', reportShown);
-  clearTimeout(timer);
-  timer = setTimeout(() => {
+  clearTimeout(timer.value);
+  timer.value = setTimeout(() => {
     const request = { type: 'flowShown', ...listShown() } as const;
     const json = JSON.stringify(request);
     if (json !== state.reportedJson.value) post(request);

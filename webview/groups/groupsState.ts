@@ -1,10 +1,11 @@
 /** The display options of the Groups view, and the handler of the host's messages about groups. */
-import { computed, signal } from '@preact/signals-core';
+import { computed } from '@preact/signals-core';
 import type {
   DashboardUpdate,
   GroupFindings,
   GroupTopicSnapshot,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
+import { clusterLifetime, pageLifetime } from '../lifetime.ts';
 import { pendingRequest, practice, support } from '../practice/practiceState.ts';
 import { failure, live, pausedGroup, watch } from '../practice/watchedGroup.ts';
 
@@ -14,13 +15,13 @@ export type LagUnit = 'messages' | 'seconds';
 /** The length of the chart's time axis in minutes. */
 export type ChartSpan = 'auto' | '1' | '5' | '15';
 
-export const unit = signal<LagUnit>('messages');
-export const span = signal<ChartSpan>('auto');
+export const unit = pageLifetime.signal<LagUnit>('messages');
+export const span = pageLifetime.signal<ChartSpan>('auto');
 /** True if a short window also shows the plot of the rates. */
-export const showsRates = signal(false);
+export const showsRates = pageLifetime.signal(false);
 /** The application's group for which the user has opened the practice consumer bar. */
-export const practiceOpenFor = signal<string | null>(null);
-const lastFindings = signal<GroupFindings | undefined>(undefined);
+export const practiceOpenFor = clusterLifetime.signal<string | null>(null);
+const lastFindings = clusterLifetime.signal<GroupFindings | undefined>(undefined);
 /** Undefined until the host has reported the findings of the watched group. */
 export const findings = computed(() =>
   lastFindings.value?.group === watch.value.group ? lastFindings.value : undefined,

@@ -15,13 +15,14 @@ import type {
   OpenLesson,
 } from '../../src/views/learn/learnProtocol.ts';
 import { icon } from '../icons.ts';
+import { pageLifetime } from '../lifetime.ts';
 
 declare function acquireVsCodeApi(): { postMessage(message: LearnRequest): void };
 
 const api = acquireVsCodeApi();
 const doubleClickMs = 400;
 /** The time when the current task appeared. */
-let taskChangedAt = Number.NEGATIVE_INFINITY;
+const taskChangedAt = pageLifetime.variable(Number.NEGATIVE_INFINITY);
 
 function renderPage(page: LearnPage): TemplateResult {
   return page.kind === 'list' ? renderLessonList(page) : renderLesson(page);
@@ -108,7 +109,7 @@ function renderNotice({ text, button: action }: LearnNotice): TemplateResult {
 function renderButton({ label, request }: LearnButton, appearance: 'primary' | 'secondary'): TemplateResult {
   // Ignore the second click of a double click, because the next step's button appears in the same position.
   const onClick = (): void => {
-    if (performance.now() - taskChangedAt > doubleClickMs) api.postMessage(request);
+    if (performance.now() - taskChangedAt.value > doubleClickMs) api.postMessage(request);
   };
   return html`<button type="button" class=${appearance} @click=${onClick}>${label}</button>`;
 }
@@ -148,7 +149,7 @@ window.addEventListener('message', ({ data }: MessageEvent<LearnHostMessage>) =>
     document.querySelector(noticeSelector)?.scrollIntoView({ block: 'nearest' });
   }
   if (readText(taskSelector) === before.task) return;
-  taskChangedAt = performance.now();
+  taskChangedAt.value = performance.now();
   document.querySelector('.steps .open, .foot')?.scrollIntoView({ block: 'nearest' });
 });
 document.addEventListener('keydown', moveFocus);

@@ -1,9 +1,10 @@
 /** Renders the collapsible sections below a value: deliveries, headers and details. */
-import { signal } from '@preact/signals-core';
+
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { RecordDetail } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { icon } from '../icons.ts';
+import { pageLifetime } from '../lifetime.ts';
 import { numbers } from '../state.ts';
 import { renderDeliveries, renderDeliverySummary } from './deliveries.ts';
 import { deliveries } from './messagesState.ts';
@@ -21,9 +22,9 @@ interface Section {
 }
 
 /** The sections that the user has opened or closed. The choices also apply to the next message. */
-const choices = signal<Partial<Readonly<Record<SectionName, boolean>>>>({});
+const choices = pageLifetime.signal<Partial<Readonly<Record<SectionName, boolean>>>>({});
 const largeWindow = matchMedia('(width > 800px) and (height >= 600px)');
-const isLarge = signal(largeWindow.matches);
+const isLarge = pageLifetime.signal(largeWindow.matches);
 largeWindow.addEventListener('change', ({ matches }) => {
   isLarge.value = matches;
 });

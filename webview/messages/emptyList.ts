@@ -10,7 +10,7 @@ import { type EmptyStateOptions, renderEmptyState } from '../emptyState.ts';
 import type { NumberFormatter } from '../format.ts';
 import { changeDraft } from '../publish/publishActions.ts';
 import { describeEmptySubset } from './describeSubset.ts';
-import { changeFilter, changeQuery, startFrom } from './messagesActions.ts';
+import { acceptFilter, changeFilter, changeQuery, startFrom } from './messagesActions.ts';
 import { isSubset } from './messagesState.ts';
 import { describeSearched } from './searchBar.ts';
 import { describeUnevaluated, describeWarnings, showUnevaluated } from './unevaluated.ts';
@@ -48,7 +48,7 @@ function explainFilter(records: MessagesState, numbers: NumberFormatter): EmptyS
 
 function offerExpression(text: string): EmptyStateOptions {
   const onPress = (): void => {
-    changeFilter({ text, mode: 'expression' });
+    acceptFilter({ text, mode: 'expression' });
     document.getElementById('records-filter')?.focus();
   };
   return {

@@ -14,6 +14,7 @@ import type {
 import { iconButton } from '../controls.ts';
 import { formatClock, type NumberFormatter } from '../format.ts';
 import { inlineStyle } from '../inlineStyle.ts';
+import { pageLifetime } from '../lifetime.ts';
 import { type Brush, brushBetween, brushToRange, moveEdge, rangeToBrush, roundUpAxisMax } from './brush.ts';
 import { readTimeRange, setHistogramRange } from './messagesActions.ts';
 import { pendingRange } from './messagesState.ts';
@@ -31,7 +32,7 @@ export interface HistogramInput {
 /** The delay after the last key press before the selected range is read. */
 const keyDebounceMs = 500;
 const bucketsPerLargeStep = 5;
-let keyTimer: ReturnType<typeof setTimeout> | undefined;
+const keyTimer = pageLifetime.variable<ReturnType<typeof setTimeout> | undefined>(undefined);
 
 export function renderHistogram(input: HistogramInput): TemplateResult {
   const { numbers, histogram, pendingRange } = input;
@@ -201,17 +202,20 @@ function getAnchorEdge(draggedEdge: Element, left: number, width: number): numbe
 function onEdgeKey(event: KeyboardEvent, edge: keyof Brush, brush: Brush, histogram: Histogram): void {
   const direction = { ArrowLeft: -1, ArrowRight: 1, ArrowDown: -1, ArrowUp: 1 }[event.key];
   if (event.key === 'Enter' && pendingRange.value !== null) {
-    clearTimeout(keyTimer);
+    clearTimeout(keyTimer.value);
     readBrush(histogram, pendingRange.value);
   } else if (event.key === 'Escape' && pendingRange.value !== null) {
-    clearTimeout(keyTimer);
+    clearTimeout(keyTimer.value);
     pendingRange.value = null;
   } else if (direction !== undefined) {
     const delta = direction * (event.shiftKey ? bucketsPerLargeStep : 1);
     const moved = brushToRange(histogram, moveEdge(brush, edge, delta, histogram.counts.length));
     pendingRange.value = moved;
-    clearTimeout(keyTimer);
-    keyTimer = setTimeout(() => readBrush(histogram, moved), keyDebounceMs);
+    clearTimeout(keyTimer.value);
+    keyTimer.value = setTimeout(() => {
+      // Another topic or cluster may have been selected in the meantime.
+      if (pendingRange.value === moved) readBrush(histogram, moved);
+    }, keyDebounceMs);
   } else {
     return;
   }

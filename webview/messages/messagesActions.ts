@@ -17,6 +17,7 @@ import * as frame from '../state.ts';
 import type { ViewModel } from '../view.ts';
 import * as state from './messagesState.ts';
 import { parseSavedState } from './savedState.ts';
+import { editSearch, overrideSearch, replaceSearch } from './searchFilter.ts';
 import { parseTime } from './timeFormat.ts';
 import { switchFilter, watchFilter } from './topicFilters.ts';
 
@@ -64,15 +65,8 @@ export function changeQuery(change: Partial<MessagesQuery>): void {
   // An aborted message must not replace the value of its key.
   if (query.from.kind === 'latestPerKey') query.uncommitted = false;
   if (state.isSubset(query.from)) query.uncommitted = false;
-  if (isOtherTopic) {
-    switchFilter(query.topic);
-    state.pendingRange.value = null;
-  }
-  state.isEditingTime.value = false;
+  if (isOtherTopic) switchFilter(query.topic);
   state.query.value = query;
-  state.startInputError.value = null;
-  state.result.value = null;
-  state.pauseReason.value = null;
   if (isComplete(query.from)) {
     post({ type: 'readRecords', query });
   }
@@ -136,7 +130,17 @@ export function submitStartPosition(text: string): void {
 }
 
 export function changeFilter(change: Partial<MessageFilter>): void {
-  state.filter.value = { ...state.filter.value, ...change };
+  state.filter.value = editSearch(state.filter.value, change);
+}
+
+/** Starts a new search with the text. */
+export function replaceFilter(text: string): void {
+  state.filter.value = replaceSearch(state.filter.value, text);
+}
+
+/** Applies a suggested or saved filter. Its mode ends with this search. */
+export function acceptFilter(offered: Partial<MessageFilter>): void {
+  state.filter.value = overrideSearch(state.filter.value, offered);
 }
 
 /** Sorts the list with the latest time or the highest offset at the top. */
@@ -171,10 +175,10 @@ export function selectRow(index: number): void {
   }
   state.pendingSelection.value = null;
   const position = state.toPosition(row);
-  lastSelected = { ...position, index, uncommitted: row.uncommitted };
+  lastSelected.value = { ...position, index, uncommitted: row.uncommitted };
   const previous = state.records.value;
   if (previous !== null) {
-    state.records.value = { ...previous, isPaused: previous.search === null, selected: lastSelected };
+    state.records.value = { ...previous, isPaused: previous.search === null, selected: lastSelected.value };
   }
   post({ type: 'selectRecord', position, all: false });
 }
@@ -330,7 +334,7 @@ function handleMessage(message: DashboardUpdate): void {
       break;
     }
     case 'filterChosen':
-      changeFilter(message.filter);
+      acceptFilter(message.filter);
       if (state.trace.value !== null) post({ type: 'closeTrace' });
       break;
     case 'recordRows':
@@ -347,7 +351,7 @@ function handleMessage(message: DashboardUpdate): void {
  * The last known position of the selected record. It is stored separately, because an update that the host
  * sent before the user selected the record can still arrive, and contains no selection.
  */
-let lastSelected: MessagesState['selected'] = null;
+const lastSelected = state.queryLifetime.variable<MessagesState['selected']>(null);
 
 /**
  * Keeps the selected row at the same position on the screen. Scrolls the list when newly loaded rows or a new
@@ -355,12 +359,12 @@ let lastSelected: MessagesState['selected'] = null;
  */
 function keepSelectionInPlace(): void {
   const selected = state.records.value?.selected ?? null;
-  if (selected === null || lastSelected === null || selected.index < 0) {
+  if (selected === null || lastSelected.value === null || selected.index < 0) {
     return;
   }
-  const isSame = state.isSamePosition(selected, lastSelected);
-  const shiftPx = isSame ? (selected.index - lastSelected.index) * state.rowHeight : 0;
-  lastSelected = selected;
+  const isSame = state.isSamePosition(selected, lastSelected.value);
+  const shiftPx = isSame ? (selected.index - lastSelected.value.index) * state.rowHeight : 0;
+  lastSelected.value = selected;
   if (shiftPx !== 0) {
     requestAnimationFrame(() => document.querySelector('.records .rows')?.scrollBy(0, shiftPx));
   }

@@ -1,5 +1,5 @@
 /** The state of the Messages view, and the handler that updates it from the host's messages. */
-import { computed, signal } from '@preact/signals-core';
+import { computed } from '@preact/signals-core';
 import { isTopicList } from '../../src/base/topicList.ts';
 import type {
   DashboardUpdate,
@@ -19,7 +19,9 @@ import type {
   TimeRange,
   TraceState,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { createClusterSignal } from '../state.ts';
+import { clusterLifetime, createActionLifetime, pageLifetime } from '../lifetime.ts';
+import { createTopicLifetime } from '../state.ts';
+import type { SearchFilter } from './searchFilter.ts';
 
 export type ValueFormat = 'raw' | 'pretty' | 'hex';
 
@@ -35,7 +37,7 @@ export type ColumnName = FixedColumn | `=${string}`;
 
 export interface TopicFilter {
   readonly topic: string;
-  readonly filter: MessageFilter;
+  readonly filter: SearchFilter;
 }
 
 export const rowHeight = 22;
@@ -43,63 +45,73 @@ const prefetchRows = 100;
 const confirmationMs = 10_000;
 
 /** The query that the user has selected. */
-export const query = signal<MessagesQuery>({
+export const query = pageLifetime.signal<MessagesQuery>({
   topic: '',
   from: { kind: 'tail' },
   partitions: null,
   uncommitted: false,
 });
+const topicLifetime = createTopicLifetime(() => query.value.topic);
+export const queryLifetime = createActionLifetime(topicLifetime, () => query.value);
 export const emptyFilter: MessageFilter = { text: '', mode: 'text', matchCase: false };
 /** The filter of the query's topic. */
-export const filter = signal(emptyFilter);
+export const filter = pageLifetime.signal<SearchFilter>(emptyFilter);
 /** The filters of the other topics, with the most recently shown topic last. */
-export const otherFilters = signal<readonly TopicFilter[]>([]);
+export const otherFilters = pageLifetime.signal<readonly TopicFilter[]>([]);
 /** True if the histogram is shown even in a short window. */
-export const isHistogramPinned = signal(false);
-export const order = signal<MessagesOrder>('time');
+export const isHistogramPinned = pageLifetime.signal(false);
+export const order = pageLifetime.signal<MessagesOrder>('time');
 /** True if the query is a list of topics or a pattern. */
 export const hasTopicList = computed(() => isTopicList(query.value.topic));
 /** The offsets of different topics are unrelated, so several topics are always merged by time. */
 export const effectiveOrder = computed(() => (hasTopicList.value ? 'time' : order.value));
 /** The trace that is shown in place of the list. */
-export const trace = signal<TraceState | null>(null);
+export const trace = clusterLifetime.signal<TraceState | null>(null);
 /** The last state from the host, or null before the first. */
-export const records = signal<MessagesState | null>(null);
-export const rows = signal<RecordRows>({ first: 0, total: 0, items: [] });
+export const records = clusterLifetime.signal<MessagesState | null>(null);
+export const rows = clusterLifetime.signal<RecordRows>({ first: 0, total: 0, items: [] });
 const emptyCells = { topic: '', partition: 0, offset: 0, key: 0, type: 0, value: 0 };
 /** The longest cells among the topic's rows so far. They only grow, so that the columns stay still. */
-export const longestCells = signal(emptyCells);
-export const detail = signal<RecordDetail | null>(null);
-export const deliveries = signal<DeliveriesState>({ selected: null, rows: [], groups: [], error: null });
+export const longestCells = clusterLifetime.signal(emptyCells);
+export const detail = clusterLifetime.signal<RecordDetail | null>(null);
+export const deliveries = clusterLifetime.signal<DeliveriesState>({
+  selected: null,
+  rows: [],
+  groups: [],
+  error: null,
+});
 /** The history of the message in the details. undefined until it has been read. */
 export const selectedHistory = computed(() => {
   const { selected } = deliveries.value;
   return selected && detail.value && isSamePosition(selected, detail.value) ? selected.history : undefined;
 });
-export const histogram = signal<Histogram | null>(null);
-export const histogramError = signal<{ readonly name: string; readonly message: string } | null>(null);
-export const result = createClusterSignal<MessagesActionResult>();
-export const pauseReason = createClusterSignal<PauseReason>();
+export const histogram = clusterLifetime.signal<Histogram | null>(null);
+export const histogramError = clusterLifetime.signal<{
+  readonly name: string;
+  readonly message: string;
+} | null>(null);
+export const result = queryLifetime.signal<MessagesActionResult | null>(null);
+export const pauseReason = queryLifetime.signal<PauseReason | null>(null);
 /** The index of the row to select as soon as it arrives. */
-export const pendingSelection = createClusterSignal<number>();
+export const pendingSelection = queryLifetime.signal<number | null>(null);
 /** The user's preferred value format for each topic. */
-export const formats = signal<Readonly<Record<string, ValueFormat>>>({});
+export const formats = pageLifetime.signal<Readonly<Record<string, ValueFormat>>>({});
 /** The column widths in pixels that the user has set. */
-export const widths = signal<Partial<Readonly<Record<ColumnName, number>>>>({});
+export const widths = pageLifetime.signal<Partial<Readonly<Record<ColumnName, number>>>>({});
 /** The time range that is selected in the histogram, while the user is still changing the selection. */
-export const pendingRange = signal<TimeRange | null>(null);
+export const pendingRange = topicLifetime.signal<TimeRange | null>(null);
 /** Set if the entered start offset or time is invalid. */
-export const startInputError = signal<'offset' | 'time' | null>(null);
+export const startInputError = queryLifetime.signal<'offset' | 'time' | null>(null);
 
 /**
  * True while the user edits the start time in its input field. Otherwise, the time is shown as a chip (a
  * small badge) in the toolbar.
  */
-export const isEditingTime = signal(false);
+export const isEditingTime = queryLifetime.signal(false);
 
-/** The index of the first visible row. */
-export const firstVisible = signal(0);
-export const visibleCount = signal(30);
+/** The index of the first visible row. It mirrors the list's scroll position. */
+export const firstVisible = pageLifetime.signal(0);
+export const visibleCount = pageLifetime.signal(30);
 
 /** The rows to request from the host: the visible ones and some around them. */
 export const requestedWindow = computed(() => {
@@ -109,12 +121,10 @@ export const requestedWindow = computed(() => {
   return { first, count: Math.ceil((visibleCount.value + 3 * prefetchRows) / prefetchRows) * prefetchRows };
 });
 
-/** The rows that were selected with Shift or Ctrl, and the list that showed them. */
-export const markedRows = createClusterSignal<{
-  readonly query: MessagesQuery;
-  readonly filter: MessageFilter;
-  readonly positions: readonly RecordPosition[];
-}>();
+/** Another query or another filter can hide any row. */
+const listLifetime = createActionLifetime(queryLifetime, () => filter.value);
+/** The rows that were selected with Shift or Ctrl. */
+export const markedRows = listLifetime.signal<readonly RecordPosition[] | null>(null);
 
 /** The number of rows in the whole list. */
 export const total = computed(() => rows.value.total);

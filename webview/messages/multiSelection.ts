@@ -8,13 +8,12 @@ import * as state from './messagesState.ts';
 /** `keep` changes only the current row. */
 export type SelectionMode = 'replace' | 'range' | 'toggle' | 'keep';
 
-/** Another query, another filter or a trace ends the selection, because they can hide its rows. */
+/** A trace suspends the selection, because it hides the rows. */
 export const selectedPositions = computed((): readonly RecordPosition[] => {
   const current = state.records.value?.selected;
   if (!current) return [];
   const marked = state.markedRows.value;
-  const isSameList = marked?.query === state.query.value && marked.filter === state.filter.value;
-  return isSameList && state.trace.value === null ? marked.positions : [state.toPosition(current)];
+  return marked !== null && state.trace.value === null ? marked : [state.toPosition(current)];
 });
 
 export function isRowSelected(row: RecordPosition): boolean {
@@ -25,7 +24,7 @@ export function changeSelection(index: number, mode: SelectionMode): void {
   const positions = getNextSelection(index, mode);
   selectRow(index);
   if (positions.length === 0) return;
-  state.markedRows.value = { query: state.query.value, filter: state.filter.value, positions };
+  state.markedRows.value = positions;
 }
 
 /** Returns no positions if only the row at the index is to be selected. */

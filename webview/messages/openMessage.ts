@@ -7,17 +7,18 @@ import { effect } from '@preact/signals-core';
 import type { MessagesPhase, RecordPosition } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import { post } from '../host.ts';
+import { pageLifetime } from '../lifetime.ts';
 import { changeQuery } from './messagesActions.ts';
 import { isSamePosition, markedRows, query, records, rowHeight, trace } from './messagesState.ts';
 import { dismissFilter } from './topicFilters.ts';
 
 const loadedPhases: ReadonlySet<MessagesPhase> = new Set(['live', 'ended', 'full']);
 
-let stopWaiting = (): void => {};
+const stopWaiting = pageLifetime.variable((): void => {});
 
 /** Reads the partition from that offset, and selects the message once it has been loaded. */
 export function openMessage(topic: string, { partition, offset }: Omit<RecordPosition, 'topic'>): void {
-  stopWaiting();
+  stopWaiting.value();
   changeQuery({ topic, from: { kind: 'offset', offset }, partitions: [partition] });
   openView('messages');
   selectWhenLoaded({ topic, partition, offset });
@@ -28,17 +29,17 @@ export function openMessage(topic: string, { partition, offset }: Omit<RecordPos
  * filter and the trace, which could hide it.
  */
 export function selectWhenLoaded(position: RecordPosition): void {
-  stopWaiting();
+  stopWaiting.value();
   dismissFilter();
   markedRows.value = null;
   if (trace.value !== null) post({ type: 'closeTrace' });
   const queryKey = JSON.stringify(query.value);
   let hasRequestedSelection = false;
-  stopWaiting = effect(() => {
+  stopWaiting.value = effect(() => {
     const current = records.value;
     const isSameQuery = current !== null && JSON.stringify(current.query) === queryKey;
     if (JSON.stringify(query.value) !== queryKey) {
-      stopWaiting(); // The user has switched to another query.
+      stopWaiting.value(); // The user has switched to another query.
     } else if (isSameQuery && !hasRequestedSelection && loadedPhases.has(current.phase)) {
       hasRequestedSelection = true;
       post({ type: 'selectRecord', position, all: false });
@@ -50,7 +51,7 @@ export function selectWhenLoaded(position: RecordPosition): void {
       isSamePosition(current.selected, position)
     ) {
       scrollToCentre(current.selected.index);
-      stopWaiting();
+      stopWaiting.value();
     }
   });
 }

@@ -1,14 +1,15 @@
 /** Renders a collapsed list of checkboxes that selects the partitions to read. */
-import { signal } from '@preact/signals-core';
+
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { checkbox } from '../controls.ts';
 import { icon } from '../icons.ts';
+import { pageLifetime } from '../lifetime.ts';
 import { changeQuery } from './messagesActions.ts';
 
 /** A longer list of checkboxes would be unusable. */
 const maxListedPartitions = 200;
-const isOpen = signal(false);
+const isOpen = pageLifetime.signal(false);
 
 /** @param selected null selects all partitions. */
 export function renderPartitionPicker(count: number, selected: readonly number[] | null): TemplateResult {

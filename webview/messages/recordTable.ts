@@ -16,6 +16,7 @@ import type {
 import { formatSize, type NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';
 import { inlineStyle } from '../inlineStyle.ts';
+import { pageLifetime } from '../lifetime.ts';
 import { buildColumnStyles, renderTableHeader } from './columns.ts';
 import { renderExceptionMark } from './deliveries.ts';
 import { formatLabelText } from './formatLabel.ts';
@@ -33,7 +34,7 @@ export interface RecordTableInput {
 /** The number of extra rows above and below the viewport, which prevent gaps during fast scrolling. */
 const overscanRows = 8;
 const body = createRef<HTMLElement>();
-let resizeObserver: ResizeObserver | undefined;
+const resizeObserver = pageLifetime.variable<ResizeObserver | undefined>(undefined);
 
 export function renderRecordTable(input: RecordTableInput): TemplateResult {
   const { records, loading } = input;
@@ -231,10 +232,10 @@ function measure(): void {
  * depends on the window.
  */
 function observeSize(element: Element | undefined): void {
-  resizeObserver?.disconnect();
+  resizeObserver.value?.disconnect();
   if (element !== undefined) {
-    resizeObserver = new ResizeObserver(onResize);
-    resizeObserver.observe(element);
+    resizeObserver.value = new ResizeObserver(onResize);
+    resizeObserver.value.observe(element);
   }
 }
 

@@ -1,18 +1,18 @@
 /** Parses the saved state of the Messages view after the page was hidden or VS Code restarted. */
 import type {
-  MessageFilter,
   MessagesFrom,
   MessagesOrder,
   MessagesQuery,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { asFields, isCount, stringOr } from '../saved.ts';
 import type { ColumnName, TopicFilter, ValueFormat } from './messagesState.ts';
+import type { FilterOptions, SearchFilter } from './searchFilter.ts';
 
 export const maxStoredFilters = 50;
 
 interface SavedMessagesState {
   readonly query: MessagesQuery | undefined;
-  readonly filter: MessageFilter | undefined;
+  readonly filter: SearchFilter | undefined;
   readonly otherFilters: readonly TopicFilter[];
   readonly isHistogramPinned: boolean;
   readonly order: MessagesOrder;
@@ -71,10 +71,16 @@ function parseTopicFilter(value: unknown): TopicFilter {
   return { topic: stringOr(topic, ''), filter: parseFilter(filter) };
 }
 
-function parseFilter(value: unknown): MessageFilter {
-  const { text: filterText, mode, matchCase } = asFields(value);
+function parseFilter(value: unknown): SearchFilter {
+  const { text, userOptions } = asFields(value);
+  const filter = { text: stringOr(text, ''), ...parseFilterOptions(value) };
+  if (userOptions === undefined) return filter;
+  return { ...filter, userOptions: parseFilterOptions(userOptions) };
+}
+
+function parseFilterOptions(value: unknown): FilterOptions {
+  const { mode, matchCase } = asFields(value);
   return {
-    text: stringOr(filterText, ''),
     mode: mode === 'regex' || mode === 'expression' ? mode : 'text',
     matchCase: matchCase === true,
   };

@@ -16,9 +16,11 @@ import { formatClock, formatTimestamp } from '../format.ts';
 import { icon } from '../icons.ts';
 import { renderListMenu } from './listMenu.ts';
 import {
+  acceptFilter,
   changeFilter,
   changeQuery,
   rememberFilter,
+  replaceFilter,
   setEditingTime,
   startFrom,
   submitStartPosition,
@@ -213,7 +215,7 @@ function renderFilterField({ filter, records }: ToolbarInput): TemplateResult {
       maxlength="2000"
       placeholder=${isExpression ? l10n.t('value.amount > 30000 && headers.source == "app"') : l10n.t('Filter messages')}
       .value=${live(filter.text)}
-      @input=${(event: Event) => changeFilter({ text: (event.target as HTMLInputElement).value })}
+      @input=${onFilterInput}
       @change=${rememberFilter}
       @keydown=${(event: KeyboardEvent) => onFilterKey(event, records?.suggestion)}
     />
@@ -230,11 +232,18 @@ function renderFilterField({ filter, records }: ToolbarInput): TemplateResult {
   </span>`;
 }
 
+/** Input that replaces the whole text starts a new search. Any other input refines the current one. */
+function onFilterInput(event: InputEvent): void {
+  const text = (event.target as HTMLInputElement).value;
+  if (event.data === text) replaceFilter(text);
+  else changeFilter({ text });
+}
+
 /** Accepts the suggested expression, or moves the focus from the filter to the list. */
 function onFilterKey(event: KeyboardEvent, suggestion: MessagesState['suggestion']): void {
   // While the user types, the suggestion can belong to an earlier text.
   if (event.key === 'Enter' && suggestion?.text === (event.target as HTMLInputElement).value)
-    changeFilter({ text: suggestion.expression, mode: 'expression' });
+    acceptFilter({ text: suggestion.expression, mode: 'expression' });
   if (event.key === 'Escape' || event.key === 'ArrowDown' || event.key === 'Enter') {
     event.preventDefault();
     rememberFilter(); // A change event normally adds the filter to the recent ones. If there is no list, the field keeps the focus and fires no such event.

@@ -2,22 +2,25 @@
 import { effect } from '@preact/signals-core';
 import type { MessageFilter } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { post } from '../host.ts';
+import { pageLifetime } from '../lifetime.ts';
 import { emptyFilter, filter, otherFilters, query } from './messagesState.ts';
 import { maxStoredFilters } from './savedState.ts';
+import { replaceSearch, type SearchFilter } from './searchFilter.ts';
 
 const debounceMs = 200;
 
-let timer: ReturnType<typeof setTimeout> | undefined;
+const timer = pageLifetime.variable<ReturnType<typeof setTimeout> | undefined>(undefined);
 
 /** Stores the current topic's filter, and activates the next topic's. Call it before the query changes. */
 export function switchFilter(nextTopic: string): void {
   const { topic } = query.value;
-  const isSet = filter.value.text !== '';
-  // A filter that was entered without a topic applies to the first one.
-  if (topic === '' && isSet) return;
+  const { text, mode, matchCase } = filter.value;
+  const isSet = text !== '' || mode !== 'text' || matchCase;
   const next = otherFilters.value.find((entry) => entry.topic === nextTopic)?.filter;
+  // A filter that was entered without a topic applies to the first one.
+  if (topic === '' && (text !== '' || next === undefined)) return;
   const others = otherFilters.value.filter((entry) => entry.topic !== nextTopic && entry.topic !== topic);
-  if (isSet) others.push({ topic, filter: filter.value });
+  if (isSet && topic !== '') others.push({ topic, filter: filter.value });
   otherFilters.value = others.slice(-maxStoredFilters);
   applyFilter(next ?? emptyFilter);
 }
@@ -26,14 +29,14 @@ export function switchFilter(nextTopic: string): void {
 export function dismissFilter(): void {
   if (filter.value.text === '') return;
   post({ type: 'rememberFilter', topic: query.value.topic, filter: filter.value });
-  applyFilter(emptyFilter);
+  applyFilter(replaceSearch(filter.value, ''));
 }
 
 /** Sends the filter without the delay for typing, so that it arrives before the next request. */
-function applyFilter(next: MessageFilter): void {
+function applyFilter(next: SearchFilter): void {
   if (JSON.stringify(next) === JSON.stringify(filter.value)) return;
   filter.value = next;
-  clearTimeout(timer);
+  clearTimeout(timer.value);
   post({ type: 'filterRecords', filter: next });
 }
 
@@ -44,7 +47,10 @@ export function watchFilter(): void {
     if (JSON.stringify(current) === JSON.stringify(previous)) return;
     const isTyping = previous?.mode === current.mode;
     previous = current;
-    clearTimeout(timer);
-    timer = setTimeout(() => post({ type: 'filterRecords', filter: current }), isTyping ? debounceMs : 0);
+    clearTimeout(timer.value);
+    timer.value = setTimeout(
+      () => post({ type: 'filterRecords', filter: current }),
+      isTyping ? debounceMs : 0,
+    );
   });
 }

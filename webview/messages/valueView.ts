@@ -2,6 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { RecordBytes, RecordDetail } from '../../src/views/dashboard/dashboardProtocol.ts';
+import { pageLifetime } from '../lifetime.ts';
 import type { Token } from '../token.ts';
 import { CodeView, LineBuffer } from './codeView.ts';
 import { renderFieldButtons } from './fieldButtons.ts';
@@ -26,7 +27,7 @@ interface PreparedValue {
   lineBuffer: LineBuffer<ValueLine> | undefined;
 }
 
-let prepared: PreparedValue | undefined;
+const prepared = pageLifetime.variable<PreparedValue | undefined>(undefined);
 
 /** Returns the JSON that a schema decoded, or else the raw bytes. */
 export function getDisplayBytes(field: RecordBytes): RecordBytes {
@@ -82,12 +83,12 @@ export function renderValueView(
 }
 
 function prepareValue(detail: RecordDetail): PreparedValue {
-  if (prepared?.detail !== detail) {
-    prepared?.lineBuffer?.stop();
+  if (prepared.value?.detail !== detail) {
+    prepared.value?.lineBuffer?.stop();
     const value = detail.value && getDisplayBytes(detail.value);
     const text = value === null ? '' : new TextDecoder().decode(value.bytes);
     const isComplete = value?.bytes.length === value?.size;
-    prepared = {
+    prepared.value = {
       detail,
       text,
       prettyText: isComplete ? movePayloadFirst(text) : text,
@@ -97,7 +98,7 @@ function prepareValue(detail: RecordDetail): PreparedValue {
       lineBuffer: undefined,
     };
   }
-  return prepared;
+  return prepared.value;
 }
 
 /** Longer values are not parsed. They count as JSON if they start with `{` or `[`. */

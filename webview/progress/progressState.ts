@@ -1,12 +1,13 @@
 /** The consumer groups' progress with the published messages, as last reported by the host. */
-import { signal } from '@preact/signals-core';
+
 import type {
   DashboardUpdate,
   MessageProgress,
   ProgressUpdate,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
+import { clusterLifetime } from '../lifetime.ts';
 
-export const progress = signal<Omit<ProgressUpdate, 'type'>>({ sends: [], skips: [] });
+export const progress = clusterLifetime.signal<Omit<ProgressUpdate, 'type'>>({ sends: [], skips: [] });
 
 /** Returns the groups that are in one state with the send's messages. */
 export function listGroups(sendId: string, wanted: MessageProgress['state']): readonly string[] {

@@ -10,7 +10,7 @@ import type {
   PublishResult,
   ScheduleStatus,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { createClusterSignal } from '../state.ts';
+import { clusterLifetime } from '../lifetime.ts';
 import type { TrackedField } from './mergeSuggestion.ts';
 
 /** The content of the form while nothing is known about the topic's messages. */
@@ -70,7 +70,7 @@ export const sending = signal<{ readonly id: string; readonly sent: number; read
   null,
 );
 /** The result shown below the form. It is cleared when the topic changes or a file is published. */
-export const result = createClusterSignal<PublishResult>();
+export const result = clusterLifetime.signal<PublishResult | null>(null);
 /** The problems that prevented publishing. They are cleared when the form changes. */
 export const problems = signal<readonly DraftProblem[]>([]);
 /** The running schedule, or null. */

@@ -50,6 +50,7 @@ export function summarizeCluster(input: SummaryInput | undefined): ClusterSummar
     withoutMajority: input.withoutMajority,
     topics: visibleTopics(cluster).map((topic) => ({
       name: topic.name,
+      id: topic.id,
       partitions: topic.partitions.length,
     })),
     groups: groups

@@ -132,7 +132,8 @@ export interface ClusterSummary {
    * elected.
    */
   readonly withoutMajority: boolean;
-  readonly topics: readonly { readonly name: string; readonly partitions: number }[];
+  /** A topic that is deleted and created again has another ID. */
+  readonly topics: readonly { readonly name: string; readonly id?: string; readonly partitions: number }[];
   readonly groups: readonly string[];
   /** The groups whose coordinator is not responding. Their data is the last known state. */
   readonly staleGroups: readonly string[];

@@ -73,6 +73,7 @@ export class DashboardSession implements DashboardFrame {
   /** Keeps the cluster state refreshing while the dashboard is visible. */
   #liveWatch: Disposable | undefined;
   #connection: SessionConnection | undefined;
+  #selectedCluster: string | undefined;
   #view: DashboardViewId = 'publish';
   #visible = true;
   #lastPosted = new Map<string, string>();
@@ -236,7 +237,6 @@ export class DashboardSession implements DashboardFrame {
     await this.#reconnect();
     const connection = this.#connection;
     this.#postTimeZone();
-    this.postIfChanged({ type: 'clusters', clusters: this.#deps.clusters() });
     this.#postConnectionStatus();
     if (connection === undefined) {
       this.#setError('poll', undefined);
@@ -351,9 +351,23 @@ export class DashboardSession implements DashboardFrame {
 
   async #reconnect(): Promise<void> {
     const connection = this.#deps.connection();
-    if (connection === this.#connection) return;
+    const isSwitch = this.#postClusters();
+    if (connection === this.#connection && !isSwitch) return;
     this.#connection = connection;
     await Promise.all(this.#views.map((view) => view.reconnect?.()));
+  }
+
+  /** Returns true if another cluster was selected. The page then drops its data, and needs all of it again. */
+  #postClusters(): boolean {
+    const clusters = this.#deps.clusters();
+    const isSwitch = clusters.selected !== (this.#selectedCluster ?? clusters.selected);
+    this.#selectedCluster = clusters.selected;
+    if (isSwitch) {
+      this.#lastPosted.clear();
+      this.#errors = {};
+    }
+    this.postIfChanged({ type: 'clusters', clusters });
+    return isSwitch;
   }
 
   #postClusterSummary(): void {

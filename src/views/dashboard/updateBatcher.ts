@@ -34,7 +34,9 @@ export class UpdateBatcher {
 
   post(update: DashboardUpdate): void {
     const index = this.#pending.findLastIndex(({ type }) => type === update.type);
-    const merged = mergeUpdates(this.#pending[index], update);
+    // The page drops a cluster's data when another one is selected, so no update may overtake the selection.
+    const selectionIndex = this.#pending.findLastIndex(({ type }) => type === 'clusters');
+    const merged = index > selectionIndex ? mergeUpdates(this.#pending[index], update) : undefined;
     if (merged !== undefined) this.#pending[index] = merged;
     else this.#pending.push(update);
     if (this.#pending.length >= maxPendingUpdates) this.flush();

@@ -7,7 +7,7 @@ import * as messages from '../../../webview/messages/messagesState.ts';
 import * as watched from '../../../webview/practice/watchedGroup.ts';
 import * as publishing from '../../../webview/publish/publishState.ts';
 import { parseDraft } from '../../../webview/publish/savedDraft.ts';
-import { clusters } from '../../../webview/state.ts';
+import { clusters, receive } from '../../../webview/state.ts';
 import { useFakeClock } from '../fakeClock.ts';
 import {
   draft,
@@ -126,13 +126,14 @@ describe('dashboard state', () => {
 describe('selecting another cluster', () => {
   it('clears the selections and the paused data of the views', () => {
     const original = clusters.value;
-    const { markedRows, pauseReason, pendingSelection, query, filter } = messages;
-    markedRows.value = { query: query.value, filter: filter.value, positions: [] };
+    const { markedRows, pauseReason, pendingSelection } = messages;
+    receive({ type: 'clusters', clusters: original });
+    markedRows.value = [];
     pauseReason.value = 'pause';
     pendingSelection.value = 3;
     watched.pausedGroup.value = { snapshot: sampleGroupTopicSnapshot(), points: [] };
-    clusters.value = { ...original, selected: 'other' };
-    clusters.value = original;
+    receive({ type: 'clusters', clusters: { ...original, selected: 'other' } });
+    receive({ type: 'clusters', clusters: original });
     for (const state of [markedRows, pauseReason, pendingSelection, watched.pausedGroup])
       assert.equal(state.value, null);
   });
@@ -146,10 +147,10 @@ describe('the result of an action', () => {
     const original = clusters.value;
     publishing.result.value = sends[0] ?? null;
     messages.result.value = failure;
-    clusters.value = { ...original };
+    receive({ type: 'clusters', clusters: { ...original } });
     assert.deepEqual([publishing.result.value, messages.result.value], [sends[0], failure]);
-    clusters.value = { ...original, selected: 'other' };
-    clusters.value = original;
+    receive({ type: 'clusters', clusters: { ...original, selected: 'other' } });
+    receive({ type: 'clusters', clusters: original });
     assert.deepEqual([publishing.result.value, messages.result.value], [null, null]);
   });
 

@@ -1,5 +1,5 @@
 /** Renders a graph of services and topics. Nodes and labels are HTML buttons above an SVG of the arrows. */
-import { computed, signal } from '@preact/signals-core';
+import { computed } from '@preact/signals-core';
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { ref } from 'lit-html/directives/ref.js';
@@ -8,6 +8,7 @@ import { iconButton } from '../../controls.ts';
 import { icon } from '../../icons.ts';
 import { inlineStyle } from '../../inlineStyle.ts';
 import { island } from '../../island.ts';
+import { clusterLifetime, pageLifetime } from '../../lifetime.ts';
 import { numbers } from '../../state.ts';
 import { isNarrowWindow } from '../../windowSize.ts';
 import { flow, flowPath } from '../flowState.ts';
@@ -32,17 +33,17 @@ const reservedSize: Size = { width: 16, height: 260 };
 /** A vertical picture has no table below it. */
 const verticalReservedHeight = 96;
 
-const givenGraph = signal(omitOwnPublisher({ nodes: [], edges: [] }));
+const givenGraph = pageLifetime.signal(omitOwnPublisher({ nodes: [], edges: [] }));
 const drawnGraph = computed(() => limitGraph(givenGraph.value));
 /** The visible size of the picture, which determines the scale. It is undefined until it is measured. */
-const visibleSize = signal<Size | undefined>(undefined);
+const visibleSize = pageLifetime.signal<Size | undefined>(undefined);
 /** The user's choice between the whole picture and readable texts. */
-const prefersOverview = signal<boolean | undefined>(undefined);
+const prefersOverview = clusterLifetime.signal<boolean | undefined>(undefined);
 const layouts = new LayoutQueue(runLayoutWorker);
-let hadProblem = false;
-let wasOverview = false;
-let resizeObserver: ResizeObserver | undefined;
-let textContext: CanvasRenderingContext2D | null | undefined;
+const hadProblem = clusterLifetime.variable(false);
+const wasOverview = clusterLifetime.variable(false);
+const resizeObserver = pageLifetime.variable<ResizeObserver | undefined>(undefined);
+const textContext = pageLifetime.variable<CanvasRenderingContext2D | null | undefined>(undefined);
 
 /** The picture is an island, so that hovering does not render the rest of the view. */
 export function flowPicture(graph: PictureGraph): TemplateResult {
@@ -70,8 +71,8 @@ function renderFitted(unfolded: FlowLayout): TemplateResult {
   const preferredHeight = canFit ? Math.ceil(layout.height * Math.min(bestScale, readableScale)) + 1 : 0;
   const fittingScale = getFittingScale(layout, visibleSize.value ?? space);
   const isOverview = prefersOverview.value ?? canFit;
-  if (wasOverview && !isOverview) revealStart(document.querySelector('.flow-drawing') ?? undefined);
-  wasOverview = isOverview;
+  if (wasOverview.value && !isOverview) revealStart(document.querySelector('.flow-drawing') ?? undefined);
+  wasOverview.value = isOverview;
   const scale = Math.max(isOverview ? minOverviewScale : readableScale, fittingScale);
   return html`${renderNotice(undefined)}
     <div class="flow-picture" ${inlineStyle({ height: `${preferredHeight}px` })} ${ref(observeSize)}>
@@ -183,33 +184,34 @@ function listStartItems(picture: Element): readonly Element[] {
 
 /** A problem outside the visible part would look like health. The picture holds still while it is in use. */
 function revealNewProblem(hasProblem: boolean): void {
-  if (hasProblem && !hadProblem && focus.getActiveItem() === undefined) {
+  if (hasProblem && !hadProblem.value && focus.getActiveItem() === undefined) {
     revealStart(document.querySelector('.flow-drawing') ?? undefined);
   }
-  hadProblem = hasProblem;
+  hadProblem.value = hasProblem;
 }
 
 function observeSize(picture: Element | undefined): void {
-  resizeObserver?.disconnect();
+  resizeObserver.value?.disconnect();
   if (picture === undefined) {
     queueMicrotask(focus.clearActiveItem);
     return;
   }
   // A new scale changes the observed height, which is an error within the observer's callback.
-  resizeObserver = new ResizeObserver(() =>
+  resizeObserver.value = new ResizeObserver(() =>
     requestAnimationFrame(() => {
       // The height includes the horizontal scroll bar, which disappears when the picture fits.
       const { height } = picture.getBoundingClientRect();
       if (height > 0) visibleSize.value = { width: picture.clientWidth, height };
     }),
   );
-  resizeObserver.observe(picture);
+  resizeObserver.value.observe(picture);
 }
 
 function measureName(name: string): number {
-  if (textContext === undefined) {
-    textContext = document.createElement('canvas').getContext('2d');
-    if (textContext !== null) textContext.font = `600 13px ${getComputedStyle(document.body).fontFamily}`;
+  if (textContext.value === undefined) {
+    textContext.value = document.createElement('canvas').getContext('2d');
+    if (textContext.value !== null)
+      textContext.value.font = `600 13px ${getComputedStyle(document.body).fontFamily}`;
   }
-  return textContext?.measureText(name).width ?? 0;
+  return textContext.value?.measureText(name).width ?? 0;
 }

@@ -1,11 +1,11 @@
 /** Tracks the hovered and the focused item of the picture, and moves the focus. */
-import { signal } from '@preact/signals-core';
+import { clusterLifetime } from '../../lifetime.ts';
 import { type FocusStop, findNearest, findNextStop, toHorizontalKey } from './navigation.ts';
 
-const hoveredItem = signal<string | undefined>(undefined);
-const focusedItem = signal<string | undefined>(undefined);
+const hoveredItem = clusterLifetime.signal<string | undefined>(undefined);
+const focusedItem = clusterLifetime.signal<string | undefined>(undefined);
 /** The stop that had the focus last. Tab returns to it. */
-const lastStop = signal<FocusStop | undefined>(undefined);
+const lastStop = clusterLifetime.signal<FocusStop | undefined>(undefined);
 
 export function getActiveItem(): string | undefined {
   return hoveredItem.value ?? focusedItem.value;

@@ -1,20 +1,22 @@
 /** Starts the layout worker on first use, and sends requests to it. */
+
+import { pageLifetime } from '../../lifetime.ts';
 import type { FlowLayout, LayoutRequest } from './flowLayout.ts';
 
 /** `currentScript` is only set while the bundle loads. */
 const bundleUrl = globalThis.document?.currentScript?.getAttribute('src') ?? '';
 
-let worker: Worker | undefined;
+const worker = pageLifetime.variable<Worker | undefined>(undefined);
 
 /** The caller must wait for the result before it sends the next request. */
 export async function runLayoutWorker(request: LayoutRequest): Promise<FlowLayout> {
-  const running = worker ?? (await startWorker());
-  worker = running;
+  const running = worker.value ?? (await startWorker());
+  worker.value = running;
   return new Promise((resolve, reject) => {
     running.onmessage = ({ data }: MessageEvent<FlowLayout>) => resolve(data);
     running.onerror = (event) => {
       running.terminate();
-      worker = undefined;
+      worker.value = undefined;
       reject(new Error(event.message ?? 'The layout worker did not start.'));
     };
     running.postMessage(request);

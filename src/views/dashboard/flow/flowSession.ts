@@ -119,7 +119,7 @@ export class FlowSession implements ViewSession {
   reconnect(): void {
     this.#deadLetters = new DeadLetterWatcher();
     this.#path.clear();
-    this.#update();
+    this.sendInitialState();
   }
 
   onMetadataUpdate(): void {

@@ -144,6 +144,7 @@ export class MessagesSession implements ViewSession {
     this.#deliveries.clear();
     await this.#source.stop();
     this.#histogram.reset();
+    this.#postAll();
   }
 
   onMetadataUpdate(): void {

@@ -246,7 +246,9 @@ describe('DashboardSession', () => {
   it('sends the translations, the cluster and the watched group to a new page', async () => {
     await openPage();
     assert.deepEqual(last('init').translations, { Topic: '토픽' });
-    assert.deepEqual(last('cluster').cluster.topics, [{ name: topic, partitions: 3 }]);
+    assert.deepEqual(last('cluster').cluster.topics, [
+      { name: topic, id: session.cluster?.topics[0]?.id, partitions: 3 },
+    ]);
     assert.deepEqual(
       snapshot().partitions.map((row) => row.lag),
       [0, 5, 0],
