@@ -67,14 +67,14 @@ describe('unknowns and assignments in Flow', function () {
     await row(/^ecommerce (?!.*assigned)/).waitFor();
   });
 
-  it('marks an arrow as false with the keyboard, and restores it', async () => {
+  it('hides an arrow as incorrect with the keyboard, and restores it', async () => {
     const confirm = (): Promise<void> => page.getByRole('button', { name: 'OK', exact: true }).click();
     await page.locator('.flow-face', { hasText: 'ecommerce' }).press('Delete');
     await pickItem(page, 'ecommerce publishes to parcel-shipped');
     await confirm();
     await row(/^ecommerce (?!.*parcel-shipped)/).waitFor();
     await capture(page, 'flow-denied');
-    await page.getByRole('button', { name: 'Marked as false (1)' }).click();
+    await page.getByRole('button', { name: 'Hidden as incorrect (1)' }).click();
     await confirm();
     await row(/^ecommerce .*parcel-shipped/).waitFor();
   });

@@ -72,7 +72,7 @@ describe('first-run experience', function () {
   });
 
   it('suggests next steps in an empty cluster and selects a new topic', async () => {
-    await page.getByRole('treeitem', { name: 'Connect your application' }).waitFor();
+    await page.getByRole('treeitem', { name: 'Copy address for your app' }).waitFor();
     const next = page.getByRole('treeitem', { name: 'Create a topic' });
     await next.click();
     await createTopic(page, topic);

@@ -52,7 +52,7 @@ function renderNextSteps(status: ExampleView): TemplateResult {
       onPress: () => openView('cluster'),
     },
     {
-      label: l10n.t('Connect your application'),
+      label: l10n.t('Copy address for your app'),
       tooltip: l10n.t('Copies the bootstrap servers.'),
       onPress: () => postAction('connect'),
     },

@@ -80,7 +80,7 @@ export function canAssign({ origin, isEddy, groups, clients }: ServiceNode): boo
   return state.flow.value?.code === 'read' && !isEddy && groups.length + clients.length > 0;
 }
 
-/** `item` is the ID of a node or an edge. The host prompts for the statements that are false. */
+/** `item` is the ID of a node or an edge. The host prompts for the statements that are incorrect. */
 export function markAsFalse(item: string): void {
   post({ type: 'flowDeny', item, includesInferred: state.showsInferred.value });
 }

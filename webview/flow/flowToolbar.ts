@@ -66,7 +66,7 @@ function renderOmissions(): TemplateResult | typeof nothing {
 function renderRestoreLink(): TemplateResult | typeof nothing {
   const count = state.flow.value?.denialCount ?? 0;
   if (count === 0) return nothing;
-  return renderLink(l10n.t('Marked as false ({0})', frame.numbers.value.count(count)), restoreDenials);
+  return renderLink(l10n.t('Hidden as incorrect ({0})', frame.numbers.value.count(count)), restoreDenials);
 }
 
 function renderInferredToggle(): TemplateResult | typeof nothing {

@@ -52,7 +52,7 @@ function renderForgetLink({ graph }: state.FlowSnapshot): TemplateResult | typeo
     [...groups, ...clients].some(({ match }) => match === 'remembered'),
   );
   if (!hasArrow && !hasOwner) return nothing;
-  return html`<span>${renderLink(l10n.t('Forget Arrows…'), forgetArrows)}</span>`;
+  return html`<span>${renderLink(l10n.t('Forget Past Traffic…'), forgetArrows)}</span>`;
 }
 
 /** Returns the limitation of the picture's sources, if there is one. */

@@ -83,6 +83,6 @@ export function renderAssignButton(
 
 export function renderDenyButton(node: FlowNode): TemplateResult | typeof nothing {
   if (!canMarkAsFalse(node)) return nothing;
-  const label = l10n.t('Mark as False…');
+  const label = l10n.t('Hide as Incorrect…');
   return html`<button type="button" class="link flow-assign" title=${label} aria-label="${label} (${node.name})" @click=${() => markAsFalse(node.id)}>${icon('circle-slash')}</button>`;
 }

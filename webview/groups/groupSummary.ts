@@ -30,7 +30,7 @@ export function renderSummary(snapshot: GroupTopicSnapshot, input: SummaryInput)
 
 /** The total lag can be steady while a partition is stuck or falls behind. */
 function isTrendMisleading({ trend, partitions }: GroupTopicSnapshot): boolean {
-  if (trend.kind !== 'steady') return false;
+  if (trend.kind !== 'steady' && trend.kind !== 'stalled') return false;
   return partitions.some((row) => row.progress?.isWarning || row.trend.kind === 'rising');
 }
 

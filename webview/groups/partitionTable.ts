@@ -101,6 +101,8 @@ export function renderTrend(trend: LagTrend, numbers: NumberFormatter): Template
       return html`<span class="dir muted">–</span>`;
     case 'steady':
       return html`<span class="dir muted">${l10n.t('steady')}</span>`;
+    case 'stalled':
+      return html`<span class="dir muted">${l10n.t('not falling')}</span>`;
     case 'rising':
       return html`<span class="dir warn" aria-label=${l10n.t('rising')}>${icon('triangle-up')}+${l10n.t('{0}/s', numbers.rate(trend.perSecond))}</span>`;
     case 'falling':

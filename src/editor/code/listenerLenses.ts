@@ -58,13 +58,13 @@ export class ListenerLenses implements vscode.CodeLensProvider, vscode.Disposabl
     for (const { name, line } of this.#listenersIn(document))
       topicsByLine.set(line, (topicsByLine.get(line) ?? new Set<string>()).add(name));
     return [...topicsByLine].flatMap(([line, topics]) => {
-      // Lenses are ordered by column, so this one follows the status of the consumer groups.
+      // Lenses are ordered by column, and a narrow editor cuts off the last ones. This one is first.
       const lensLine = this.#findNameLine(document, line, topics) ?? line;
-      const { end } = document.lineAt(Math.min(lensLine, document.lineCount - 1)).range;
+      const { start } = document.lineAt(Math.min(lensLine, document.lineCount - 1)).range;
       const listener = toCodeLocation(document.uri, line);
       return [...topics].slice(0, maxTopicsPerLine).map(
         (topic) =>
-          new vscode.CodeLens(new vscode.Range(end, end), {
+          new vscode.CodeLens(new vscode.Range(start, start), {
             title:
               topics.size === 1
                 ? vscode.l10n.t('Publish test message')

@@ -1,6 +1,6 @@
 /**
  * The quick fixes for naming findings: rename here or everywhere, ignore the name, adopt the convention, or
- * mark the name as false.
+ * hide the name as incorrect.
  */
 
 import * as vscode from 'vscode';
@@ -89,7 +89,7 @@ function denialActions(
 ): readonly vscode.CodeAction[] {
   const folder = vscode.workspace.getWorkspaceFolder(document.uri);
   if (folder?.uri.scheme !== 'file' || isKafkaFile(document)) return [];
-  const title = vscode.l10n.t('Mark {0} as false (not a topic)', name);
+  const title = vscode.l10n.t('Hide {0} as incorrect (not a topic)', name);
   return [commandAction(title, 'eddy.naming.markAsFalse', [name, document.uri])];
 }
 

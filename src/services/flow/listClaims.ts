@@ -1,4 +1,4 @@
-/** Lists the results that the user can mark as false at a node or an edge. */
+/** Lists the results that the user can hide as incorrect at a node or an edge. */
 import type { Claim } from '../../analysis/workspace/model/claim.ts';
 import type { FlowGraph, FlowNode } from './flowGraph.ts';
 

@@ -45,7 +45,9 @@ export function groupsTree(
     markGroupAge(groupNode(group, l10n), snapshot, group, l10n),
   );
   const rows = [...markFindings(groupRows, diagnosis.findings, l10n), ...moreNodes('groups', arranged, l10n)];
-  const countText = rowCountText(arranged, l10n);
+  const { totalCount } = arranged;
+  const totalText = totalCount === 1 ? l10n.t('1 group') : l10n.t('{0} groups', l10n.count(totalCount));
+  const countText = rowCountText(arranged, l10n, totalText);
   const counted = arranged.focusCount === undefined ? groups : arranged.visible;
   if (failure !== undefined)
     return {

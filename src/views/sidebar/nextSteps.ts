@@ -16,11 +16,11 @@ export function nextStepNodes(
 ): readonly TreeNode[] {
   const servers = bootstrapServers.join(',');
   const connectStep = stepNode('connect', {
-    label: l10n.t('Connect your application'),
     // Clients of a secured cluster need more settings than the bootstrap servers.
     ...(isSecured
-      ? { icon: 'code', command: 'eddy.cluster.showClientSetup' }
+      ? { label: l10n.t('Connect your application'), icon: 'code', command: 'eddy.cluster.showClientSetup' }
       : {
+          label: l10n.t('Copy address for your app'),
           tooltip: l10n.t('Copies {0}. Use this value as bootstrap.servers in your application.', servers),
           icon: 'copy',
           command: 'eddy.cluster.copyBootstrapServers',

@@ -7,12 +7,13 @@ import type { ArrangedRows, PagedList } from './viewOptions.ts';
 export function rowCountText(
   { visible, omitted, totalCount, focusCount }: ArrangedRows<unknown>,
   l10n: FormattingLocalizer,
+  unfilteredText = l10n.count(totalCount),
 ): string {
   const total = l10n.count(totalCount);
   if (focusCount !== undefined) return l10n.t('{0} of {1} in focus', l10n.count(focusCount), total);
   const matchingCount = visible.length + omitted.length;
   return matchingCount === totalCount
-    ? total
+    ? unfilteredText
     : l10n.t('{0} of {1}, filtered', l10n.count(matchingCount), total);
 }
 

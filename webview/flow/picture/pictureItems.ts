@@ -135,7 +135,7 @@ function renderPublishButton(topic: string): TemplateResult {
 
 function renderDenyBadge(node: FlowNode): TemplateResult | typeof nothing {
   if (!canMarkAsFalse(node)) return nothing;
-  const label = l10n.t('Mark as False…');
+  const label = l10n.t('Hide as Incorrect…');
   return html`<button type="button" class="flow-deny" tabindex="-1" aria-label=${label} title="${label} (Delete)" @click=${() => markAsFalse(node.id)}>${icon('circle-slash')}</button>`;
 }
 

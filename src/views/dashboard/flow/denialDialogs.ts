@@ -1,4 +1,4 @@
-/** The dialogs that mark results of the analysis as false, and restore them. */
+/** The dialogs that hide results of the analysis as incorrect, and restore them. */
 
 import { type Claim, toClaim, toDenials } from '../../../analysis/workspace/model/claim.ts';
 import type { WorkspaceDenial } from '../../../analysis/workspace/model/denial.ts';
@@ -22,13 +22,13 @@ export async function denyClaims(
   if (items.length === 0) {
     void host.notify(
       'info',
-      l10n.t('This item does not come from your code, so it cannot be marked as false.'),
+      l10n.t('This item does not come from your code, so it cannot be hidden as incorrect.'),
     );
     return;
   }
   const selected = await host.pickMany(
     items.map((item) => ({ ...item, isSelected: items.length === 1 })),
-    { title: l10n.t('Mark as False'), placeholder: l10n.t('Select the statements that are false') },
+    { title: l10n.t('Hide as Incorrect'), placeholder: l10n.t('Select the statements that are incorrect') },
   );
   addDenials(host, selected?.flat() ?? []);
 }
@@ -49,7 +49,7 @@ export async function restoreDenials(
   const { l10n } = host;
   const denials = roots.flatMap((root) => readDenials(root, model));
   if (denials.length === 0) {
-    void host.notify('info', l10n.t('Nothing is marked as false in this workspace.'));
+    void host.notify('info', l10n.t('Nothing is hidden as incorrect in this workspace.'));
     return;
   }
   const hasSeveralRoots = new Set(denials.map(({ root }) => root)).size > 1;
@@ -60,7 +60,7 @@ export async function restoreDenials(
     value: denial,
   }));
   const selected = await host.pickMany(items, {
-    title: l10n.t('Marked as false ({0})', denials.length),
+    title: l10n.t('Hidden as incorrect ({0})', denials.length),
     placeholder: l10n.t('Select the statements to restore'),
   });
   if (selected === undefined || selected.length === 0) return;

@@ -19,7 +19,7 @@ export type FlowUpdate =
       readonly canCreateTopics: boolean;
       /** The first problems of `.eddy/services.json`. */
       readonly assignmentProblems?: readonly string[];
-      /** The number of results that the user has marked as false. */
+      /** The number of results that the user has hidden as incorrect. */
       readonly denialCount?: number;
       /** The first reason why connectors or their states may be missing. It is localized. */
       readonly connectGap?: string | undefined;

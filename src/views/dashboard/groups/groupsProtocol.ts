@@ -175,9 +175,9 @@ export interface ConsumerRow {
   readonly killed: boolean;
 }
 
-/** The change of lag in messages per second. */
+/** The change of lag in messages per second. `stalled` means that messages wait and none is committed. */
 export type LagTrend =
-  | { readonly kind: 'unknown' | 'steady' }
+  | { readonly kind: 'unknown' | 'steady' | 'stalled' }
   | { readonly kind: 'rising' | 'falling'; readonly perSecond: number };
 
 /**

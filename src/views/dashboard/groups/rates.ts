@@ -35,8 +35,9 @@ export function computePartitionRates(samples: readonly LagSample[], partition: 
   const commitSamples = takeLongBatch(recent, partition) ?? busySamples;
   const consumedPerSecond = computeRate(commitSamples, (sample) => sample.committed[partition]);
   // With the short window, a backlog that only grows would look steady between two messages.
-  const isStalled = consumedPerSecond === 0 && busySamples.every(({ lags }) => (lags[partition] ?? 0) > 0);
-  const produceSamples = isStalled ? busySamples : takeWindow(recent, produceWindowMs);
+  const isStalledBacklog =
+    consumedPerSecond === 0 && busySamples.every(({ lags }) => (lags[partition] ?? 0) > 0);
+  const produceSamples = isStalledBacklog ? busySamples : takeWindow(recent, produceWindowMs);
   return {
     producedPerSecond: computeRate(produceSamples, (sample) => sample.ends[partition]),
     consumedPerSecond,
@@ -69,15 +70,15 @@ export function computeLagTrend(rates: PartitionRates, lag: number | undefined):
   const difference = producedPerSecond - consumedPerSecond;
   // A lag that the consumer can process in three seconds is normal between two commits, and is not a backlog.
   const isSmallLag = lag <= Math.max(1, consumedPerSecond * 3) && difference > 0;
-  const isStalled = consumedPerSecond === 0 && lag > maxSlowLag;
+  const isStalledBacklog = consumedPerSecond === 0 && lag > maxSlowLag;
   // Even slow growth of a stalled backlog is a trend. A rate below 0.05 would be shown as 0.0.
-  const minDifference = isStalled ? 0.05 : 0.5;
+  const minDifference = isStalledBacklog ? 0.05 : 0.5;
   if (
     isSmallLag ||
     Math.abs(difference) < Math.max(minDifference, Math.max(producedPerSecond, consumedPerSecond) / 10) ||
     lag === 0
   ) {
-    return { kind: 'steady' };
+    return { kind: consumedPerSecond === 0 && lag > 0 ? 'stalled' : 'steady' };
   }
   return { kind: difference > 0 ? 'rising' : 'falling', perSecond: Math.abs(difference) };
 }

@@ -33,7 +33,11 @@ export function partitionsLesson(l10n: Localizer): Lesson {
 function createTopic(l10n: Localizer): LessonStep {
   const createAction: LessonAction = { label: l10n.t('Create topic'), run: (tools) => tools.createTopic() };
   return {
-    task: () => l10n.t('Create the topic {0} with 3 partitions.', learnTopic),
+    task: () =>
+      l10n.t(
+        'Create the topic {0} with 3 partitions. A partition is an ordered list that holds a part of the messages.',
+        learnTopic,
+      ),
     action: () => createAction,
     check: ({ now }) => {
       const existing = topicPartitions(now);
@@ -83,7 +87,8 @@ function publishOrders(l10n: Localizer): LessonStep {
 
 function showMessages(l10n: Localizer): LessonStep {
   return {
-    task: () => l10n.t('Open the messages of the topic.'),
+    task: () =>
+      l10n.t('Open the messages of the topic. Each has an offset, which is its position in its partition.'),
     action: () => showTopic(l10n),
     check: ({ now }: StepHistory) =>
       now.shown.view === 'messages' && now.shown.topic === learnTopic

@@ -35,7 +35,7 @@ describe('groups tree', () => {
       const { rows, description } = buildTree({ viewOptions: { ...defaultViewOptions, filter } });
       return [rows.map(({ id }) => id), description];
     };
-    assert.deepEqual(ids(''), [['group billing'], '1']);
+    assert.deepEqual(ids(''), [['group billing'], '1 group']);
     assert.deepEqual(ids('ship'), [[], '0 of 1, filtered']);
     assert.deepEqual(buildTree({ snapshot: createSnapshot({ groups: [] }) }), { rows: [], description: '' });
   });
@@ -49,7 +49,7 @@ describe('groups tree', () => {
       /Partition 1: Received offset 1000 repeatedly \(4 times\), and has not committed it\./,
     );
     assert.equal(node(`lag billing ${orders}/1`, { groups }).view.icon, 'warning');
-    assert.equal(buildTree({ snapshot: createSnapshot({ groups }) }).description, '1 · 1 retrying');
+    assert.equal(buildTree({ snapshot: createSnapshot({ groups }) }).description, '1 group · 1 retrying');
   });
 
   it('links a failing group to its next message and its listener', () => {
@@ -122,7 +122,7 @@ describe('groups tree', () => {
   it('dims stale rows and shows their age, and shows a notice without a snapshot', () => {
     const { rows, description } = buildTree({ failure });
     assert.equal(rows[0]?.view.color, 'disabledForeground');
-    assert.match(description, /^as of .* · 1$/);
+    assert.match(description, /^as of .* · 1 group$/);
     const labels = (change: Partial<ExplorerState>) =>
       buildTree({ snapshot: undefined, ...change }).rows.map(({ view }) => view.label);
     assert.deepEqual(labels({}), ['Loading the cluster…']);

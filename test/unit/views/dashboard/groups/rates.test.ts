@@ -85,10 +85,10 @@ describe('partition rates', () => {
   });
 
   it('reports slow growth as rising only for a backlog without commits', () => {
-    assert.equal(computeLagTrend({ producedPerSecond: 0.4, consumedPerSecond: 0 }, 2).kind, 'steady');
+    assert.equal(computeLagTrend({ producedPerSecond: 0.4, consumedPerSecond: 0 }, 2).kind, 'stalled');
     assert.equal(computeLagTrend({ producedPerSecond: 0.4, consumedPerSecond: 0 }, 126).kind, 'rising');
     assert.equal(computeLagTrend({ producedPerSecond: 0.6, consumedPerSecond: 0.2 }, 126).kind, 'steady');
-    assert.equal(computeLagTrend({ producedPerSecond: 0, consumedPerSecond: 0 }, 126).kind, 'steady');
+    assert.equal(computeLagTrend({ producedPerSecond: 0, consumedPerSecond: 0 }, 126).kind, 'stalled');
   });
 
   it('smooths commits that arrive every five seconds', () => {
