@@ -5,7 +5,8 @@ import { cpSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFi
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import {
-  findDirectInputBoxes,
+  findDirectEditors,
+  findDirectPrompts,
   findFolderCycles,
   findForbiddenImports,
   findImpureCode,
@@ -37,7 +38,8 @@ describe('project code rules', () => {
     },
     { name: 'every file starts with a header comment', rule: findMissingHeader, paths: /^(src|webview)\// },
     { name: 'only an action sends its writing request', rule: findWritesOutsideActions, paths: /^src\// },
-    { name: 'input boxes keep their text', rule: findDirectInputBoxes, paths: /^src\// },
+    { name: 'prompts stay open when the focus moves', rule: findDirectPrompts, paths: /^src\// },
+    { name: 'files do not cover the dashboard', rule: findDirectEditors, paths: /^src\// },
     { name: 'comments fit the line width', rule: findWideComments, paths: /^(src|webview)\// },
     {
       name: 'functions do not exceed the maximum length',

@@ -300,10 +300,17 @@ export const findImpureCode: Rule = (path, text) => {
   );
 };
 
-/** By default, VS Code closes an input box and discards its text when the focus moves. */
-export const findDirectInputBoxes: Rule = (path, text) =>
-  path !== 'src/editor/common/inputBox.ts' && /\bwindow\.(?:show|create)InputBox\b/.test(text)
-    ? [`${path} must open its input box with editor/common/inputBox.ts`]
+/** By default, VS Code closes a prompt and discards its text when the focus moves. */
+export const findDirectPrompts: Rule = (path, text) =>
+  path !== 'src/editor/common/prompts.ts' && /\bwindow\.(?:show|create)(?:InputBox|QuickPick)\b/.test(text)
+    ? [`${path} must open its prompt with editor/common/prompts.ts`]
+    : [];
+
+/** By default, VS Code opens a file in the active group, even if that shows the dashboard. */
+export const findDirectEditors: Rule = (path, text) =>
+  path !== 'src/editor/common/openEditor.ts' &&
+  /\bwindow\.showTextDocument\b|'vscode\.(?:open|diff)'/.test(text)
+    ? [`${path} must open its editor with editor/common/openEditor.ts`]
     : [];
 
 export const findMissingHeader: Rule = (path, text) =>

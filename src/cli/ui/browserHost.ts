@@ -141,7 +141,6 @@ export class BrowserHost implements DashboardHost {
     options: PickOptions<Value>,
   ): Promise<Value | undefined> {
     const [value] = (await pickInPage(this.#calls, entries, { ...options, isMultiple: false })) ?? [];
-    if (value !== undefined) await options.followUp?.(value);
     return value;
   }
 

@@ -8,6 +8,7 @@ import type { Activities } from '../../services/clusters/live/activities.ts';
 import { activityIcon, activityLabels } from '../../views/sidebar/activityLabels.ts';
 import { joinLabels } from '../../views/sidebar/labels.ts';
 import type { Handlers } from '../commands/register.ts';
+import { showQuickPick } from '../common/prompts.ts';
 
 const contextKey = 'eddy.isActive';
 
@@ -55,7 +56,7 @@ async function pickActivityToStop(activities: Activities): Promise<void> {
     },
   };
   const title = vscode.l10n.t('Select what to stop');
-  const selected = await vscode.window.showQuickPick(running.length > 1 ? [...items, stopAllItem] : items, {
+  const selected = await showQuickPick(running.length > 1 ? [...items, stopAllItem] : items, {
     title,
   });
   selected?.stop();

@@ -6,7 +6,7 @@ import type { NodeRequest } from '../../cluster/server/control.ts';
 import { defaultSlowDelayMs, validateDelayInput } from '../../services/clusters/embedded/delay.ts';
 import { promptForFault } from '../../views/dashboard/cluster/faultWizard.ts';
 import type { Handlers } from '../commands/register.ts';
-import { showInputBox } from '../common/inputBox.ts';
+import { showInputBox } from '../common/prompts.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { WindowClusters } from './windowClusters.ts';

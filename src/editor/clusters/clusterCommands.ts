@@ -16,6 +16,7 @@ import { runCommand } from '../commands/runCommand.ts';
 import type { TargetOf } from '../commands/targets.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { withViewProgress } from '../common/progress.ts';
+import { showQuickPick } from '../common/prompts.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import { brokerCommands } from './brokerCommands.ts';
 import { clusterSection, readConfiguredPlace } from './settings.ts';
@@ -155,7 +156,11 @@ async function showMenu(clusters: WindowClusters): Promise<void> {
     kind === 'failed'
       ? [...stopItems.slice(0, 1), ...commonItems]
       : [...connectedItems, ...stopItems, ...commonItems];
-  const picked = await vscode.window.showQuickPick(items, { title: vscode.l10n.t('Eddy: Kafka cluster') });
+  // This is the status bar's menu, so a click elsewhere closes it.
+  const picked = await showQuickPick(items, {
+    title: vscode.l10n.t('Eddy: Kafka cluster'),
+    ignoreFocusOut: false,
+  });
   if (picked !== undefined) {
     await runCommand(picked.command);
   }

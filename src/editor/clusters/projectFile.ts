@@ -6,6 +6,7 @@ import { errorMessage } from '../../base/errors.ts';
 import { clusterFilePath } from '../../services/project/clusterFile.ts';
 import { describeIgnoredFiles } from '../../services/project/describeIgnoredFiles.ts';
 import type { LoadedClusterFile } from '../../services/project/loadClusterFile.ts';
+import { showTextDocument } from '../common/openEditor.ts';
 import { showNotice } from '../common/showNotice.ts';
 
 /** Each warning appears once per window. */
@@ -71,7 +72,7 @@ export async function notifyFileError(
   if (choice === showLog) log.show(true);
   if (choice !== open) return;
   const position = new vscode.Position(hasPosition ? Math.max(0, Number(line) - 1) : 0, 0);
-  await vscode.window.showTextDocument(vscode.Uri.file(hasPosition ? resolve(root, path) : clusterFile), {
+  await showTextDocument(vscode.Uri.file(hasPosition ? resolve(root, path) : clusterFile), {
     selection: new vscode.Range(position, position),
   });
 }

@@ -11,6 +11,7 @@ import { createProbe, testCluster } from '../../services/savedClusters/testClust
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { findSavedCluster } from '../commands/targets.ts';
+import { showQuickPick } from '../common/prompts.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { promptForCluster, promptForNameAndAccess, promptForRegistry } from './clusterWizard.ts';
 import { importFromFile } from './import/importCluster.ts';
@@ -65,7 +66,7 @@ async function pickAddMethod(): Promise<'manual' | 'file' | undefined> {
     },
   ] as const;
   const title = vscode.l10n.t('Connect to Kafka Cluster');
-  return (await vscode.window.showQuickPick(items, { title }))?.method;
+  return (await showQuickPick(items, { title }))?.method;
 }
 
 async function add(
@@ -212,7 +213,7 @@ async function pickCluster(clusters: WindowClusters, remotes: RemoteClusters): P
   ].map((item) => ({ ...item, picked: item.id === clusters.selected }));
   const addItem = { label: `$(add) ${vscode.l10n.t('Connect to Kafka Cluster…')}`, id: '' };
   const title = vscode.l10n.t('Select a cluster');
-  const picked = await vscode.window.showQuickPick([...items, addItem], { title });
+  const picked = await showQuickPick([...items, addItem], { title });
   if (picked?.id === '') {
     await runCommand('eddy.cluster.add');
     return undefined;

@@ -4,6 +4,7 @@
  */
 import * as vscode from 'vscode';
 import { languageId } from '../common/blocks.ts';
+import { isDashboardTab } from '../common/editorColumns.ts';
 import { startsOnOpen } from './settings.ts';
 
 export interface VisibleView {
@@ -35,9 +36,5 @@ function isKafkaFileVisible(): boolean {
 }
 
 function isDashboardVisible(): boolean {
-  return vscode.window.tabGroups.all.some(({ activeTab }) => {
-    const input = activeTab?.input;
-    // VS Code adds its own prefix to the view type.
-    return input instanceof vscode.TabInputWebview && input.viewType.endsWith('eddy.panel');
-  });
+  return vscode.window.tabGroups.all.some(({ activeTab }) => isDashboardTab(activeTab));
 }

@@ -2,6 +2,8 @@
 import * as vscode from 'vscode';
 import type { Subject } from '../../cluster/diagnosis/rule.ts';
 import type { LiveFlow } from '../../views/dashboard/flow/liveFlow.ts';
+import { showTextDocument } from '../common/openEditor.ts';
+import { createQuickPick } from '../common/prompts.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { scanWithProgress } from '../naming/scanWithProgress.ts';
 import { type NameSources, occurrencesInSourceFile } from '../naming/topicOccurrences.ts';
@@ -52,7 +54,7 @@ export async function showLocations(topic: string, locations: readonly vscode.Lo
 }
 
 async function pickLocation(topic: string, locations: readonly vscode.Location[]): Promise<void> {
-  const picker = vscode.window.createQuickPick<LocationItem>();
+  const picker = createQuickPick<LocationItem>();
   picker.title = vscode.l10n.t('{0} in Code', topic);
   picker.placeholder = vscode.l10n.t(
     'References: {0}. Use the arrow keys to preview them.',
@@ -81,7 +83,7 @@ async function pickLocation(topic: string, locations: readonly vscode.Location[]
 }
 
 async function openLocation({ uri, range }: vscode.Location, preserveFocus: boolean): Promise<void> {
-  await vscode.window.showTextDocument(uri, {
+  await showTextDocument(uri, {
     selection: range,
     preview: true,
     preserveFocus,

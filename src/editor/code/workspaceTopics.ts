@@ -14,6 +14,7 @@ import { groupTopicRows } from '../../views/sidebar/topicFolders.ts';
 import { defaultViewOptions, type TopicLayout } from '../../views/sidebar/viewOptions.ts';
 import { type TopicReference, workspaceTopicsTree } from '../../views/sidebar/workspaceTopicsTree.ts';
 import type { Handlers } from '../commands/register.ts';
+import { showTextDocument } from '../common/openEditor.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { TreePane } from '../explorer/treePane.ts';
 import { scanWithProgress } from '../naming/scanWithProgress.ts';
@@ -88,7 +89,7 @@ export class WorkspaceTopics implements vscode.Disposable {
       return;
     }
     const document = await vscode.workspace.openTextDocument({ language, content: format(topics) });
-    await vscode.window.showTextDocument(document, { preview: false });
+    await showTextDocument(document, { preview: false });
   }
 
   #isScanned(): boolean {
@@ -133,7 +134,7 @@ async function openLocation(location: unknown): Promise<void> {
   const [, file, line] = /^(.+)#(\d+)$/.exec(String(location)) ?? [];
   if (file === undefined) return;
   const start = new vscode.Position(Number(line), 0);
-  await vscode.window.showTextDocument(vscode.Uri.parse(file), {
+  await showTextDocument(vscode.Uri.parse(file), {
     selection: new vscode.Range(start, start),
     preview: true,
   });

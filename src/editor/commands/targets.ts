@@ -12,6 +12,7 @@ import type { CommandEntry, ConnectedTarget, TargetType } from '../../views/comm
 import type { Target } from '../../views/sidebar/tree.ts';
 import { toBlockReference } from '../common/blocks.ts';
 import { blockAtCursor } from '../common/openBlock.ts';
+import { showQuickPick } from '../common/prompts.ts';
 import { showNotice } from '../common/showNotice.ts';
 
 export type TargetOf<Type extends TargetType> = NonNullable<Awaited<ReturnType<Resolvers[Type]>>>;
@@ -107,7 +108,7 @@ export function hasLostRow({ target, menus = [] }: CommandEntry, args: readonly 
 export async function findSavedCluster(clusters: readonly SavedCluster[], id: string | undefined) {
   if (id !== undefined) return clusters.find((saved) => saved.id === id);
   const items = clusters.map((saved) => ({ label: saved.name, saved }));
-  return (await vscode.window.showQuickPick(items, { title: vscode.l10n.t('Select a cluster') }))?.saved;
+  return (await showQuickPick(items, { title: vscode.l10n.t('Select a cluster') }))?.saved;
 }
 
 function readClusterId(row: unknown): string | undefined {
@@ -158,5 +159,5 @@ async function pickName(
   emptyHint: string,
 ): Promise<string | undefined> {
   if (names.length === 0) return void showNotice('info', emptyHint);
-  return await vscode.window.showQuickPick(names, { title });
+  return await showQuickPick(names, { title });
 }

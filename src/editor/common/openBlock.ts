@@ -13,6 +13,7 @@ import {
   shiftProblem,
 } from '../../formats/kafkaFile/syntax.ts';
 import { type BlockReference, keyedBlocks, languageId, parseDocument } from './blocks.ts';
+import { showTextDocument } from './openEditor.ts';
 import { showNotice } from './showNotice.ts';
 
 export interface OpenBlock<Block> {
@@ -69,7 +70,7 @@ export async function revealProblem(
   problem: KafkaFileProblem,
   { document, start }: OpenBlock<KafkaFileBlock>,
 ): Promise<void> {
-  await vscode.window.showTextDocument(document, {
+  await showTextDocument(document, {
     selection: spanToRange(document, shiftProblem(problem, start)),
   });
 }

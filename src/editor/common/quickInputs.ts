@@ -7,18 +7,24 @@ import type {
   PickOptions,
   PromptOptions,
 } from '../../views/dashboard/host/dashboardHost.ts';
-import { createInputBox } from './inputBox.ts';
+import { createInputBox, createQuickPick } from './prompts.ts';
 
 interface Item<Value> extends vscode.QuickPickItem {
   readonly value?: Value | undefined;
   readonly buttons?: readonly (vscode.QuickInputButton & { readonly value: Value })[];
 }
 
+/**
+ * The time for which a finished prompt stays open, so that the next prompt can replace it. Closing it would
+ * return the focus to the dashboard after a delay, and the next prompt would not receive the user's keys.
+ */
+const closeDelayMs = 200;
+
 export async function pick<Value>(
   entries: readonly PickEntry<Value>[],
   options: PickOptions<Value>,
 ): Promise<Value | undefined> {
-  const picker = vscode.window.createQuickPick<Item<Value>>();
+  const picker = createQuickPick<Item<Value>>();
   const items = entries.map(toItem);
   let text = options.value?.trim() ?? '';
   const showItems = (): void => {
@@ -40,36 +46,25 @@ export async function pick<Value>(
   if (options.itemsForText !== undefined) {
     picker.onDidChangeValue((value) => {
       text = value.trim();
-      picker.ignoreFocusOut ||= text !== '';
       showItems();
     });
   }
-  try {
-    const selected = await show<Value>(picker, options, (accept) => {
-      picker.onDidAccept(() => {
-        const value = picker.selectedItems[0]?.value;
-        if (value !== undefined) accept(value);
-      });
-      picker.onDidTriggerItemButton(({ item, button }) =>
-        accept(item.buttons?.find((own) => own === button)?.value),
-      );
+  return await show<Value>(picker, options, (accept) => {
+    picker.onDidAccept(() => {
+      const value = picker.selectedItems[0]?.value;
+      if (value !== undefined) accept(value);
     });
-    if (selected === undefined || options.followUp === undefined) return selected;
-    // The picker stays open until the next prompt replaces it. Closing it would return the focus to the
-    // dashboard after a delay, and that would close the next prompt.
-    picker.busy = true;
-    await options.followUp(selected);
-    return selected;
-  } finally {
-    picker.dispose();
-  }
+    picker.onDidTriggerItemButton(({ item, button }) =>
+      accept(item.buttons?.find((own) => own === button)?.value),
+    );
+  });
 }
 
 export function pickMany<Value>(
   entries: readonly PickEntry<Value>[],
   options: PromptOptions,
 ): Promise<readonly Value[] | undefined> {
-  const picker = vscode.window.createQuickPick<Item<Value>>();
+  const picker = createQuickPick<Item<Value>>();
   picker.canSelectMany = true;
   picker.items = entries.map(toItem);
   picker.selectedItems = picker.items.filter(({ picked }) => picked);
@@ -77,7 +72,7 @@ export function pickMany<Value>(
     picker.onDidAccept(() =>
       accept(picker.selectedItems.flatMap(({ value }) => (value === undefined ? [] : [value]))),
     );
-  }).finally(() => picker.dispose());
+  });
 }
 
 export function input(options: InputOptions): Promise<string | undefined> {
@@ -104,12 +99,10 @@ export function input(options: InputOptions): Promise<string | undefined> {
   return show<string>(box, options, (accept, reject) => {
     box.onDidChangeValue((text) => validate(text).catch(reject));
     box.onDidAccept(() => canAccept(box.value).then((isValid) => isValid && accept(box.value), reject));
-  }).finally(() => box.dispose());
+  });
 }
 
-/**
- * Resolves with the accepted value, or with undefined after Back or Escape. The caller disposes of the input.
- */
+/** Resolves with the accepted value, or with undefined after Back or Escape. */
 function show<Value>(
   quickInput: vscode.InputBox | vscode.QuickPick<vscode.QuickPickItem>,
   { title, placeholder, step }: PromptOptions,
@@ -120,10 +113,9 @@ function show<Value>(
   if (step !== undefined) {
     quickInput.step = step.number;
     quickInput.totalSteps = step.total;
-    quickInput.ignoreFocusOut = true;
     quickInput.buttons = step.number > 1 ? [vscode.QuickInputButtons.Back] : [];
   }
-  return new Promise((resolve, reject) => {
+  return new Promise<Value | undefined>((resolve, reject) => {
     listen(resolve, reject);
     quickInput.onDidTriggerButton(() => {
       step?.onBack();
@@ -131,7 +123,7 @@ function show<Value>(
     });
     quickInput.onDidHide(() => resolve(undefined));
     quickInput.show();
-  });
+  }).finally(() => setTimeout(() => quickInput.dispose(), closeDelayMs));
 }
 
 function toItem<Value>(entry: PickEntry<Value>): Item<Value> {

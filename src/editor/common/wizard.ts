@@ -7,6 +7,7 @@ import {
   type StepResult,
   type TextPromptOptions,
 } from '../../views/dashboard/host/wizard.ts';
+import { createInputBox } from './prompts.ts';
 import { vsCodeDialogs } from './vsCodeDialogs.ts';
 
 export {
@@ -17,8 +18,6 @@ export {
   type StepResult,
   type WizardStep,
 } from '../../views/dashboard/host/wizard.ts';
-
-import { createInputBox } from './inputBox.ts';
 
 interface EditorTextOptions extends TextPromptOptions {
   /** Hides the text, and keeps its leading and trailing spaces. */
@@ -76,7 +75,6 @@ export function configureInput(input: Input, position: StepHeader): void {
   input.title = position.title;
   input.step = position.step;
   input.totalSteps = position.total;
-  input.ignoreFocusOut = true;
   input.buttons = position.step > 1 ? [vscode.QuickInputButtons.Back] : [];
 }
 

@@ -20,6 +20,8 @@ import { UpdateBatcher } from '../../views/dashboard/updateBatcher.ts';
 import type { Target } from '../../views/sidebar/tree.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import type { Handlers } from '../commands/register.ts';
+import { chooseDashboardColumn, dashboardViewType, trackDashboardColumn } from '../common/editorColumns.ts';
+import { showQuickPick } from '../common/prompts.ts';
 import { createCorrectionCommands } from './correctionCommands.ts';
 import type { DashboardDependencies } from './createSession.ts';
 import { renderWebviewHtml } from './html.ts';
@@ -36,7 +38,6 @@ interface OpenDashboardOptions {
   readonly listener?: ListenerLocation;
 }
 
-const viewType = 'eddy.panel';
 /** The time for which Open Dashboard waits for the first scan, to choose its view. */
 const maxScanWaitMs = 1_500;
 
@@ -67,6 +68,7 @@ export function registerDashboard(
       openPanel = openPanel === dashboard ? undefined : openPanel;
     });
     openPanel = dashboard;
+    trackDashboardColumn(panel, workspaceState);
     loadPage(panel, context.extensionUri, workspaceState.get(pageStateKey));
   };
   const show = async (argument: unknown): Promise<void> => {
@@ -80,14 +82,14 @@ export function registerDashboard(
     const panelSession = await getSession();
     if (openPanel === undefined) {
       const title = vscode.l10n.t('Eddy: Kafka');
-      const showOptions = { viewColumn: vscode.ViewColumn.Active, preserveFocus };
-      attachPanel(vscode.window.createWebviewPanel(viewType, title, showOptions), panelSession);
+      const showOptions = { viewColumn: chooseDashboardColumn(workspaceState), preserveFocus };
+      attachPanel(vscode.window.createWebviewPanel(dashboardViewType, title, showOptions), panelSession);
     } else {
       openPanel.panel.reveal(undefined, preserveFocus);
     }
     if (view !== undefined) openPanel?.show({ ...options, view });
   };
-  const serializer = vscode.window.registerWebviewPanelSerializer(viewType, {
+  const serializer = vscode.window.registerWebviewPanelSerializer(dashboardViewType, {
     async deserializeWebviewPanel(panel: vscode.WebviewPanel): Promise<void> {
       // The webview restores its form and selections from its own state.
       attachPanel(panel, await getSession());
@@ -222,7 +224,7 @@ async function selectTopic({
 }: OpenDashboardOptions): Promise<OpenDashboardOptions | undefined> {
   if (topics === undefined) return options;
   const placeHolder = vscode.l10n.t('Select the topic for this message type');
-  const topic = topics.length === 1 ? topics[0] : await vscode.window.showQuickPick(topics, { placeHolder });
+  const topic = topics.length === 1 ? topics[0] : await showQuickPick(topics, { placeHolder });
   return topic === undefined ? undefined : { ...options, topic };
 }
 

@@ -2,6 +2,7 @@
 import * as vscode from 'vscode';
 import type { DashboardHost } from '../../views/dashboard/host/dashboardHost.ts';
 import { showLocations } from '../code/findInCode.ts';
+import { openResource, showTextDocument } from '../common/openEditor.ts';
 import { showsUtc } from '../common/timeZone.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import { openCodeLocation } from '../naming/workspacePayloads.ts';
@@ -22,15 +23,10 @@ export function createVsCodeHost(state: vscode.Memento): DashboardHost {
         );
         await showLocations(title, locations);
       },
-      async openPath(file, options) {
-        const uri = vscode.Uri.file(file);
-        if (options?.beside)
-          await vscode.window.showTextDocument(uri, { viewColumn: vscode.ViewColumn.Beside });
-        else await vscode.commands.executeCommand('vscode.open', uri);
-      },
+      openPath: (file) => openResource(vscode.Uri.file(file)),
     },
     async openDocument(language, content) {
-      await vscode.window.showTextDocument(await vscode.workspace.openTextDocument({ language, content }));
+      await showTextDocument(await vscode.workspace.openTextDocument({ language, content }));
     },
     runCommand: async (command, argument) => await vscode.commands.executeCommand(command, argument),
   };

@@ -1,6 +1,7 @@
 /** The Create ACL wizard. It prompts for the principal, the resource, the permission and the operations. */
 import * as vscode from 'vscode';
 import type { AclTarget } from '../../client/adminService.ts';
+import { createQuickPick } from '../common/prompts.ts';
 import {
   configureInput,
   mapStepResult,
@@ -135,7 +136,7 @@ function promptMultiple(
   selected: readonly string[],
   position: StepHeader,
 ): Promise<StepResult<readonly string[]>> {
-  const picker = vscode.window.createQuickPick();
+  const picker = createQuickPick();
   configureInput(picker, position);
   picker.placeholder = vscode.l10n.t('Operations');
   picker.canSelectMany = true;

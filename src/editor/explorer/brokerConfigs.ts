@@ -3,11 +3,12 @@
  * that does not override it.
  */
 
-import * as vscode from 'vscode';
+import type * as vscode from 'vscode';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { BrokerInfo } from '../../client/model.ts';
 import { brokerConfigOwner, type ConfigOwner, clusterConfigOwner } from '../../views/sidebar/configOwner.ts';
 import type { TargetOf } from '../commands/targets.ts';
+import { showQuickPick } from '../common/prompts.ts';
 import { editConfigs } from './editConfigs.ts';
 
 type BrokerItem = vscode.QuickPickItem & { readonly owner: ConfigOwner };
@@ -29,7 +30,7 @@ async function pickBroker(
   if (first === undefined) return undefined;
   const allBrokersItem = { label: l10n.t('All brokers'), owner: clusterConfigOwner(first.id) };
   const items = [allBrokersItem, ...brokers.map(({ id }) => brokerItem(id, l10n))];
-  return await vscode.window.showQuickPick(items, { title: l10n.t('Select the broker to configure') });
+  return await showQuickPick(items, { title: l10n.t('Select the broker to configure') });
 }
 
 function brokerItem(broker: number, l10n: FormattingLocalizer): BrokerItem {

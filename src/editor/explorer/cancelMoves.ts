@@ -1,6 +1,5 @@
 /** Lists the partitions that are being moved to other brokers, and cancels the selected moves. */
 
-import * as vscode from 'vscode';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { describeActionResult } from '../../client/actionResult.ts';
 import type { PartitionReassignmentInfo } from '../../client/adminService.ts';
@@ -8,6 +7,7 @@ import { executeMoveCancellation } from '../../services/admin/moveCancellation.t
 import { commaList } from '../../views/sidebar/labels.ts';
 import { readOnlyReason } from '../commands/checkWritable.ts';
 import type { TargetOf } from '../commands/targets.ts';
+import { showQuickPick } from '../common/prompts.ts';
 import { showNotice } from '../common/showNotice.ts';
 
 export async function cancelMoves(target: TargetOf<'cluster'>): Promise<void> {
@@ -40,11 +40,11 @@ async function pickMoves(
   const title = l10n.t('Partition Reassignments');
   const { readOnly, name } = service.profile;
   if (readOnly === true) {
-    await vscode.window.showQuickPick(items, { title, placeHolder: readOnlyReason(name) });
+    await showQuickPick(items, { title, placeHolder: readOnlyReason(name) });
     return [];
   }
   const placeHolder = l10n.t('Select the reassignments to cancel');
-  const selected = await vscode.window.showQuickPick(items, { title, placeHolder, canPickMany: true });
+  const selected = await showQuickPick(items, { title, placeHolder, canPickMany: true });
   return selected?.map(({ move }) => move) ?? [];
 }
 

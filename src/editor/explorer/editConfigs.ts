@@ -13,6 +13,7 @@ import {
   validateConfigChange,
 } from '../../services/admin/configChange.ts';
 import type { ConfigOwner } from '../../views/sidebar/configOwner.ts';
+import { createQuickPick } from '../common/prompts.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { promptChoice, promptText } from '../common/wizard.ts';
 
@@ -55,7 +56,7 @@ function pickConfig(
     separator(l10n.t('default')),
     ...unchanged.map((entry) => toItem(entry, owner, l10n)),
   ];
-  const picker = vscode.window.createQuickPick<ConfigItem>();
+  const picker = createQuickPick<ConfigItem>();
   picker.title = title;
   picker.placeholder = l10n.t('Select a config to change');
   picker.matchOnDetail = true;

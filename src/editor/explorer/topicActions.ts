@@ -24,6 +24,7 @@ import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import type { TargetOf } from '../commands/targets.ts';
+import { showTextDocument } from '../common/openEditor.ts';
 import { withViewProgress } from '../common/progress.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { promptText } from '../common/wizard.ts';
@@ -153,5 +154,5 @@ function notifyCommandLimitations(
 
 async function openLine(file: string, line: number): Promise<void> {
   const start = new vscode.Position(line, 0);
-  await vscode.window.showTextDocument(vscode.Uri.file(file), { selection: new vscode.Range(start, start) });
+  await showTextDocument(vscode.Uri.file(file), { selection: new vscode.Range(start, start) });
 }

@@ -8,6 +8,7 @@ import { DisposableStore } from '../../base/disposable.ts';
 import type { ReceivedRecord } from '../../formats/messages/message.ts';
 import type { RecordFormats } from '../../services/run/formatRecord.ts';
 import { RecordHistory } from '../../services/run/recordHistory.ts';
+import { showTextDocument } from '../common/openEditor.ts';
 
 const scheme = 'eddy-consumer';
 /**
@@ -66,7 +67,7 @@ export class ConsumerOutput {
     );
     if (!isVisible) {
       const document = await vscode.workspace.openTextDocument(this.#uri);
-      await vscode.window.showTextDocument(document, {
+      await showTextDocument(document, {
         viewColumn: vscode.ViewColumn.Beside,
         preserveFocus: true,
         preview: false,

@@ -27,8 +27,9 @@ import {
 import { checkClusterGuard } from '../../services/run/preconditions.ts';
 import { createRunVariables } from '../../services/run/variables.ts';
 import { parseDocument } from '../common/blocks.ts';
-import { showInputBox } from '../common/inputBox.ts';
 import type { OpenBlock } from '../common/openBlock.ts';
+import { showTextDocument } from '../common/openEditor.ts';
+import { showInputBox } from '../common/prompts.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { getFileAccess } from '../schemas/encoders.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
@@ -172,6 +173,6 @@ function secretKey({ path, cluster }: ClusterEnvironment, name: string): string 
 
 async function showEnvironmentsError({ path = '', problems: [first = ''] }: Environments): Promise<void> {
   if (await showNotice('error', first, vscode.l10n.t('Open File'))) {
-    await vscode.window.showTextDocument(vscode.Uri.file(path));
+    await showTextDocument(vscode.Uri.file(path));
   }
 }

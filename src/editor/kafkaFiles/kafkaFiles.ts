@@ -6,7 +6,7 @@ import * as vscode from 'vscode';
 import type { Handlers } from '../commands/register.ts';
 import type { TargetOf } from '../commands/targets.ts';
 import { languageId } from '../common/blocks.ts';
-import { showInputBox } from '../common/inputBox.ts';
+import { showInputBox } from '../common/prompts.ts';
 import { ConsumerOutputs } from './consumerOutput.ts';
 import { Consumers } from './consumers.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';

@@ -7,6 +7,7 @@ import { readTopicShape, type ShapeSource } from '../../views/dashboard/publish/
 import { combineSources } from '../../views/dashboard/publish/suggestDraft.ts';
 import { describeEncoders } from '../../views/dashboard/publish/topicEncoding.ts';
 import { languageId } from '../common/blocks.ts';
+import { showTextDocument } from '../common/openEditor.ts';
 import { readWorkspaceSchemaChoices } from '../common/schemaChoices.ts';
 import { createWorkspaceScope, getFileAccess } from '../schemas/encoders.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
@@ -22,7 +23,7 @@ interface Suggestion {
 export async function openNewKafkaFile(source: Sources, topic: string): Promise<void> {
   const content = await writeKafkaFile(source, topic);
   const document = await vscode.workspace.openTextDocument({ language: languageId, content });
-  await vscode.window.showTextDocument(document);
+  await showTextDocument(document);
 }
 
 export async function writeKafkaFile(source: Sources, topic: string): Promise<string> {

@@ -5,6 +5,7 @@
 import * as vscode from 'vscode';
 import { findPlaceholder } from '../../formats/naming/validity.ts';
 import { completeName } from '../../views/dashboard/topics/completeName.ts';
+import { createQuickPick } from '../common/prompts.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { Conventions } from '../naming/conventions.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
@@ -43,7 +44,7 @@ async function showPicker(
   lastTopic: string | undefined,
 ): Promise<PickedTopic | undefined> {
   await topics.refresh(true);
-  const picker = vscode.window.createQuickPick<TopicItem>();
+  const picker = createQuickPick<TopicItem>();
   picker.title = title;
   picker.placeholder = vscode.l10n.t('Select a topic or enter a new topic name');
   picker.matchOnDescription = true;
@@ -55,7 +56,6 @@ async function showPicker(
   picker.items = [...missing, ...existing];
   return await new Promise((resolve) => {
     picker.onDidChangeValue((value) => {
-      picker.ignoreFocusOut = value !== '';
       picker.items = [...existing, ...newItems(value.trim(), topics, conventions)];
     });
     picker.onDidAccept(() => {

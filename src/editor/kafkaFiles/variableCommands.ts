@@ -9,6 +9,8 @@ import { environmentsPath } from '../../services/run/environments.ts';
 import type { Handlers } from '../commands/register.ts';
 import { parseDocument } from '../common/blocks.ts';
 import { spanToRange } from '../common/openBlock.ts';
+import { showTextDocument } from '../common/openEditor.ts';
+import { showQuickPick } from '../common/prompts.ts';
 import { getBaseFolder } from '../schemas/encoders.ts';
 import type { WorkspaceEnvironments } from './environments.ts';
 import { fileVariables, type VariableListItem } from './fileVariables.ts';
@@ -33,14 +35,14 @@ async function showVariables(uri: vscode.Uri, environments: WorkspaceEnvironment
     label: `$(edit) ${vscode.l10n.t('Edit {0}', environmentsPath)}`,
     origin: 'environment' as const,
   };
-  const selected = await vscode.window.showQuickPick([...items, editItem], {
+  const selected = await showQuickPick([...items, editItem], {
     title: vscode.l10n.t('Variables for {0}', environment.cluster.name),
     placeHolder: vscode.l10n.t('Select a variable to change it'),
   });
   if (selected === undefined) return;
   if (selected.origin === 'secret') await environments.promptForSecret(environment, selected.label);
   else if (selected.origin === 'environment') await editEnvironments(uri, environments);
-  else await vscode.window.showTextDocument(document, { selection: spanToRange(document, selected.origin) });
+  else await showTextDocument(document, { selection: spanToRange(document, selected.origin) });
 }
 
 function originText(origin: VariableListItem['origin']): string {
@@ -59,5 +61,5 @@ async function editEnvironments(uri: vscode.Uri, environments: WorkspaceEnvironm
       Buffer.from(`${JSON.stringify(initialContent, undefined, 2)}\n`),
     );
   }
-  await vscode.window.showTextDocument(file);
+  await showTextDocument(file);
 }

@@ -6,6 +6,7 @@ import * as vscode from 'vscode';
 import { type BaselineUpdate, mayHideNames, updateBaseline } from '../../formats/naming/baseline.ts';
 import { getVerdict } from '../../formats/naming/check.ts';
 import { addToIgnoreList, readTeamConfig, teamConfigPath } from '../../formats/naming/teamConfig.ts';
+import { showTextDocument } from '../common/openEditor.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { offerRenameAll } from './offerRenameAll.ts';
 import { pickConvention } from './pickConvention.ts';
@@ -64,12 +65,12 @@ export async function adoptConvention(sources: NameSources, resource: unknown): 
   });
   await writeWorkspaceText(file, update.text);
   await conventions.refresh(file);
-  await vscode.window.showTextDocument(file);
+  await showTextDocument(file);
   void showNotice('info', baseline.size === 0 ? describeAdoption(update) : describeUpdate(update));
 }
 
 async function showInvalidConfig(file: vscode.Uri): Promise<void> {
-  await vscode.window.showTextDocument(file);
+  await showTextDocument(file);
   void showNotice(
     'warning',
     vscode.l10n.t('Cannot read {0}. Fix the errors shown in the Problems panel first.', teamConfigPath),

@@ -13,6 +13,8 @@ import { formatAuditReport } from '../../formats/naming/auditReport.ts';
 import type { NamingPolicy } from '../../formats/naming/policy.ts';
 import type { Handlers } from '../commands/register.ts';
 import type { TargetOf } from '../commands/targets.ts';
+import { showTextDocument } from '../common/openEditor.ts';
+import { showQuickPick } from '../common/prompts.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { showsUtc, timeZoneOptions } from '../common/timeZone.ts';
 import type { Conventions } from './conventions.ts';
@@ -97,7 +99,7 @@ export class TopicAudits implements vscode.TextDocumentContentProvider, vscode.D
     const uri = vscode.Uri.from({ scheme, path: `/${title}.md` });
     this.#reports.set(uri.path, report);
     this.#changed.fire(uri);
-    await vscode.window.showTextDocument(await vscode.workspace.openTextDocument(uri), { preview: false });
+    await showTextDocument(await vscode.workspace.openTextDocument(uri), { preview: false });
   }
 
   async #export(argument: unknown): Promise<void> {
@@ -110,7 +112,7 @@ export class TopicAudits implements vscode.TextDocumentContentProvider, vscode.D
       );
       return;
     }
-    const choice = await vscode.window.showQuickPick(
+    const choice = await showQuickPick(
       [
         { label: vscode.l10n.t('Save as CSV…'), format: 'csv', isSaved: true } as const,
         { label: vscode.l10n.t('Save as JSON…'), format: 'json', isSaved: true } as const,

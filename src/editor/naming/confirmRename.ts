@@ -10,6 +10,7 @@ import type {
   Renames,
   RenameWarning,
 } from '../../services/rename/renamePlan.ts';
+import { showQuickPick } from '../common/prompts.ts';
 import { toFileUri } from './workspaceFiles.ts';
 
 const maxListedWarnings = 8;
@@ -54,12 +55,11 @@ export async function previewEdits(
     ...certain.map((edit) => toItem(edit, renames.size > 1 ? edit.oldName : '', true)),
     ...doubtful.map((edit) => toItem(edit, describeDoubt(edit.doubt, vscode.l10n), false)),
   ];
-  const selected = await vscode.window.showQuickPick(items, {
+  const selected = await showQuickPick(items, {
     title:
       renames.size > 1 ? vscode.l10n.t('Rename {0} topics', renames.size) : [...renames].flat().join(' → '),
     placeHolder: formatInstruction(doubtful.length),
     canPickMany: true,
-    ignoreFocusOut: true,
     matchOnDescription: true,
   });
   return selected?.map(({ edit }) => edit);

@@ -7,6 +7,8 @@ import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
+import { showTextDocument } from '../common/openEditor.ts';
+import { showQuickPick } from '../common/prompts.ts';
 import { toFileUri } from './workspaceFiles.ts';
 import type { WorkspaceNames } from './workspaceNames.ts';
 
@@ -68,11 +70,11 @@ export class IncompleteStatus implements vscode.Disposable {
       return;
     }
     const items = files.map((uri) => ({ label: vscode.workspace.asRelativePath(uri), uri }));
-    const picked = await vscode.window.showQuickPick(items, {
+    const picked = await showQuickPick(items, {
       title: vscode.l10n.t('Files that were not fully analyzed'),
       placeHolder: vscode.l10n.t('Topic names in these files may be missing. Select a file to open it.'),
     });
-    if (picked !== undefined) await vscode.window.showTextDocument(picked.uri);
+    if (picked !== undefined) await showTextDocument(picked.uri);
   }
 }
 

@@ -3,6 +3,7 @@ import * as vscode from 'vscode';
 import { NameLinter, type UsedName } from '../../formats/naming/nameLinter.ts';
 import { conventionFor, type TeamConfig } from '../../formats/naming/teamConfig.ts';
 import { suggestRenames } from '../../services/rename/suggestRenames.ts';
+import { showQuickPick } from '../common/prompts.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { promptForService } from './promptForService.ts';
 import { runRename } from './runRename.ts';
@@ -39,7 +40,7 @@ export async function offerRenameAll(
 }
 
 async function promptForRename(): Promise<boolean | undefined> {
-  const picked = await vscode.window.showQuickPick(
+  const picked = await showQuickPick(
     [
       {
         label: vscode.l10n.t('Rename the existing names…'),

@@ -7,6 +7,7 @@ import type { NameContext, NamingConvention } from '../../formats/naming/convent
 import { setConvention } from '../../formats/naming/setConvention.ts';
 import { minCoveredNames, suggestConvention } from '../../formats/naming/suggestConvention.ts';
 import { formatTeamConfig } from '../../formats/naming/teamConfig.ts';
+import { showQuickPick } from '../common/prompts.ts';
 import { showNotice } from '../common/showNotice.ts';
 
 /**
@@ -31,7 +32,7 @@ export async function pickConvention(
   }
   if (proposal === undefined || proposal.keys.template === current.template) return text;
   const describeCoverage = (count: number) => vscode.l10n.t('Matches {0} of {1} names', count, names.length);
-  const picked = await vscode.window.showQuickPick(
+  const picked = await showQuickPick(
     [
       {
         label: proposal.style ?? proposal.keys.template,

@@ -1,7 +1,7 @@
 /** Prompts for the service word if the project's files do not contain one. */
 import * as vscode from 'vscode';
 import { isServiceWord } from '../../formats/naming/serviceNames.ts';
-import { showInputBox } from '../common/inputBox.ts';
+import { showInputBox } from '../common/prompts.ts';
 import type { Conventions } from './conventions.ts';
 
 /** Saves the word for all later suggestions. Returns false if the user cancels. */

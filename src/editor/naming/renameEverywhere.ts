@@ -1,7 +1,7 @@
 /** Renames every use of a topic in the workspace, as one edit. */
 import * as vscode from 'vscode';
 import { findPlaceholder } from '../../formats/naming/validity.ts';
-import { showInputBox } from '../common/inputBox.ts';
+import { showInputBox, showQuickPick } from '../common/prompts.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { offerNewTopic } from './offerNewTopic.ts';
 import { promptForService } from './promptForService.ts';
@@ -73,7 +73,7 @@ async function pickTopicName(occurrences: readonly TopicOccurrence[]): Promise<s
     void showNotice('info', vscode.l10n.t('No topic names were found in this workspace.'));
     return undefined;
   }
-  return vscode.window.showQuickPick(names, {
+  return showQuickPick(names, {
     placeHolder: vscode.l10n.t('Select the topic name to change'),
   });
 }

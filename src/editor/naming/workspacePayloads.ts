@@ -9,6 +9,7 @@ import type {
   DeclaredPayload,
   TopicPayloads,
 } from '../../formats/messages/shape/declaredPayload.ts';
+import { showTextDocument } from '../common/openEditor.ts';
 import { relativePath } from './workspaceFiles.ts';
 
 export class WorkspacePayloads {
@@ -66,7 +67,7 @@ export async function openCodeLocation(location: CodeLocation): Promise<void> {
     const { path, line = 0 } = toFolderLocation(folder, location) ?? {};
     if (path === undefined) continue;
     const selection = new vscode.Range(line, 0, line, 0);
-    await vscode.window.showTextDocument(vscode.Uri.joinPath(folder.uri, path), { selection });
+    await showTextDocument(vscode.Uri.joinPath(folder.uri, path), { selection });
     return;
   }
 }

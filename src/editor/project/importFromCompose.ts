@@ -6,6 +6,7 @@ import type { WindowClusters } from '../clusters/windowClusters.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { withViewProgress } from '../common/progress.ts';
+import { showQuickPick } from '../common/prompts.ts';
 import { showNotice } from '../common/showNotice.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
 import { pickCodeTopics } from './pickCodeTopics.ts';
@@ -81,7 +82,7 @@ async function pickComposeFile(): Promise<ComposeFile | undefined> {
     title: vscode.l10n.t('Import from Docker Compose'),
     placeHolder: vscode.l10n.t('Select a Compose file'),
   };
-  return (await vscode.window.showQuickPick(items, options))?.file;
+  return (await showQuickPick(items, options))?.file;
 }
 
 function confirmReplace(paths: readonly string[]): Promise<boolean> {

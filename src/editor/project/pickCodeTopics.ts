@@ -4,6 +4,7 @@ import { errorMessage } from '../../base/errors.ts';
 import type { ClusterFile } from '../../services/project/clusterFile.ts';
 import type { CodeTopics } from '../../services/project/compose/findCodeTopics.ts';
 import { withDelayedProgress } from '../../views/dashboard/host/progress.ts';
+import { showQuickPick } from '../common/prompts.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
@@ -31,11 +32,10 @@ export async function pickCodeTopics(
     description: topic.partitions === undefined ? '' : vscode.l10n.t('Partitions: {0}', topic.partitions),
     picked: true,
   }));
-  const selected = await vscode.window.showQuickPick(items, {
+  const selected = await showQuickPick(items, {
     title: vscode.l10n.t('Add the topics that your code uses?'),
     placeHolder: vscode.l10n.t('Select topics to create, or press Escape for none'),
     canPickMany: true,
-    ignoreFocusOut: true,
   });
   return new Map(selected?.map(({ label, topic }) => [label, topic]));
 }

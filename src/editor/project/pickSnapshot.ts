@@ -1,6 +1,7 @@
 /** The list of snapshots in Restore Snapshot. Each item has a button that deletes its snapshot. */
 import * as vscode from 'vscode';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
+import { createQuickPick } from '../common/prompts.ts';
 import { formatSize, type SnapshotStore, type StoredSnapshot } from './snapshotStore.ts';
 
 interface SnapshotItem extends vscode.QuickPickItem {
@@ -26,7 +27,7 @@ export async function pickSnapshot(store: SnapshotStore): Promise<StoredSnapshot
 function showSnapshots(snapshots: readonly StoredSnapshot[]): Promise<SnapshotChoice | undefined> {
   const dates = new Intl.DateTimeFormat(vscode.env.language, { dateStyle: 'medium', timeStyle: 'short' });
   const buttons = [{ iconPath: new vscode.ThemeIcon('trash'), tooltip: vscode.l10n.t('Delete Snapshot') }];
-  const picker = vscode.window.createQuickPick<SnapshotItem>();
+  const picker = createQuickPick<SnapshotItem>();
   picker.title = vscode.l10n.t('Restore Snapshot');
   picker.placeholder = vscode.l10n.t('Select a snapshot');
   picker.items = snapshots.map((snapshot) => ({

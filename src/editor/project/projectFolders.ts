@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import * as vscode from 'vscode';
 import { clusterFilePath } from '../../services/project/clusterFile.ts';
+import { showTextDocument } from '../common/openEditor.ts';
 
 /** Returns no folder for an untrusted workspace, whose cluster file is ignored. */
 export function listProjectFolders(): readonly vscode.WorkspaceFolder[] {
@@ -23,5 +24,5 @@ export function findClusterFileFolder(): vscode.WorkspaceFolder | undefined {
 }
 
 export async function showClusterFile({ uri }: vscode.WorkspaceFolder): Promise<void> {
-  await vscode.window.showTextDocument(vscode.Uri.joinPath(uri, clusterFilePath), { preview: false });
+  await showTextDocument(vscode.Uri.joinPath(uri, clusterFilePath), { preview: false });
 }

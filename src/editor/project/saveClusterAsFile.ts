@@ -6,6 +6,7 @@ import type { TargetCluster } from '../../services/project/clusterPlan.ts';
 import type { ClusterDescription } from '../../services/project/describeAsClusterFile.ts';
 import { mergeDescription } from '../../services/project/mergeDescription.ts';
 import { withViewProgress } from '../common/progress.ts';
+import { showQuickPick } from '../common/prompts.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { findClusterFileFolder, requireProjectFolders, showClusterFile } from './projectFolders.ts';
 
@@ -45,7 +46,7 @@ async function pickFolder(): Promise<vscode.WorkspaceFolder | undefined> {
   if (folders.length === 1) return folders[0];
   const items = folders.map((folder) => ({ label: folder.name, folder }));
   const placeHolder = vscode.l10n.t('Select the folder for the cluster file');
-  return (await vscode.window.showQuickPick(items, { placeHolder }))?.folder;
+  return (await showQuickPick(items, { placeHolder }))?.folder;
 }
 
 async function promptForExistingFiles(paths: readonly string[]): Promise<'merge' | 'replace' | undefined> {

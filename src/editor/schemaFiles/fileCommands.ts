@@ -10,6 +10,7 @@ import type { SchemaSource } from '../../formats/schema/schema.ts';
 import { registerSchemaFile } from '../../views/dashboard/publish/registerSchemaFile.ts';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
 import { runCommand } from '../commands/runCommand.ts';
+import { showTextDocument } from '../common/openEditor.ts';
 import { readWorkspaceSchemaChoices } from '../common/schemaChoices.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
@@ -144,6 +145,6 @@ function showResult({ document, status }: CheckedFile): void {
 async function offerToShowProblems({ uri }: vscode.TextDocument, message: string): Promise<void> {
   const show = vscode.l10n.t('Show Problems');
   if ((await vscode.window.showErrorMessage(message, show)) !== show) return;
-  await vscode.window.showTextDocument(uri);
+  await showTextDocument(uri);
   await vscode.commands.executeCommand('workbench.panel.markers.view.focus');
 }

@@ -3,6 +3,7 @@ import { basename } from 'node:path';
 import * as vscode from 'vscode';
 import { packageFolders, toFolderGlob } from '../../base/skippedFolders.ts';
 import { pickSchemaFile as pickProjectFile } from '../../views/dashboard/publish/pickSchemaFile.ts';
+import { createQuickPick } from '../common/prompts.ts';
 import { createWorkspaceScope } from '../schemas/encoders.ts';
 import type { TopicNameCheck } from './annotations.ts';
 import { mayBeSchemaFile } from './schemaDocument.ts';
@@ -53,10 +54,9 @@ export function pickSubject(
     description: existing.has(label) ? '' : vscode.l10n.t('new subject'),
   });
   const items = Array.from(names, toItem);
-  const picker = vscode.window.createQuickPick();
+  const picker = createQuickPick();
   picker.title = vscode.l10n.t('Subject for {0}', basename(file.fsPath));
   picker.placeholder = vscode.l10n.t('Select a subject or enter a name, such as orders-value');
-  picker.ignoreFocusOut = true;
   picker.items = items;
   picker.onDidChangeValue((value) => {
     const input = value.trim();

@@ -9,6 +9,7 @@ import {
   planSchemaDeletion,
   type SchemaDeletion,
 } from '../../services/admin/schemaDeletion.ts';
+import { showQuickPick } from '../common/prompts.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { formatSubjectVersion, type SchemaSelector, type SubjectSelector } from './findSchema.ts';
 
@@ -33,7 +34,7 @@ export async function setLevel(registry: RegistryAdmin, { subject }: SchemaSelec
     subject === undefined
       ? vscode.l10n.t('Default compatibility level of {0}', registry.url)
       : vscode.l10n.t('Compatibility level of {0}', subject);
-  const picked = await vscode.window.showQuickPick(items, { title });
+  const picked = await showQuickPick(items, { title });
   if (picked === undefined || picked.level === currentLevel) return;
   await registry.setLevel(subject, picked.level);
   void showNotice('info', `${title}: ${picked.label}`);

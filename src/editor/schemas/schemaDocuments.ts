@@ -6,6 +6,8 @@ import * as vscode from 'vscode';
 import type { RegisteredSchema, RegistryAdmin } from '../../client/schemas/registryService.ts';
 import { schemaFileName } from '../../client/schemas/schemaNames.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
+import { showDiff, showTextDocument } from '../common/openEditor.ts';
+import { showQuickPick } from '../common/prompts.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { findSchema, type SchemaSelector, type SubjectSelector, toSchemaSelector } from './findSchema.ts';
 
@@ -37,7 +39,7 @@ export class SchemaDocuments implements vscode.TextDocumentContentProvider, vsco
   }
 
   async open(registry: RegistryAdmin, selector: SchemaSelector): Promise<void> {
-    await vscode.window.showTextDocument(await this.#load(registry, selector));
+    await showTextDocument(await this.#load(registry, selector));
   }
 
   /**
@@ -62,15 +64,17 @@ export class SchemaDocuments implements vscode.TextDocumentContentProvider, vsco
         ? otherVersions[0]
         : await pickVersion(version, otherVersions);
     if (otherVersion === undefined) return;
-    const pair = [Math.min(version, otherVersion), Math.max(version, otherVersion)];
-    const uris = await Promise.all(
-      pair.map((candidate) => this.#load(registry, { subject, version: candidate })),
-    );
-    await vscode.commands.executeCommand('vscode.diff', ...uris, `${subject} v${pair.join(' ↔ v')}`);
+    const older = Math.min(version, otherVersion);
+    const newer = Math.max(version, otherVersion);
+    const uris = await Promise.all([
+      this.#load(registry, { subject, version: older }),
+      this.#load(registry, { subject, version: newer }),
+    ]);
+    await showDiff(...uris, `${subject} v${older} ↔ v${newer}`);
   }
 
   async compareFile(registry: RegistryAdmin, selector: SchemaSelector, file: vscode.Uri): Promise<void> {
-    await vscode.commands.executeCommand('vscode.diff', await this.#load(registry, selector), file);
+    await showDiff(await this.#load(registry, selector), file);
   }
 
   dispose(): void {
@@ -107,7 +111,5 @@ export async function formatRegisteredSchema(
 
 async function pickVersion(version: number, otherVersions: readonly number[]): Promise<number | undefined> {
   const items = otherVersions.map((other) => ({ label: vscode.l10n.t('Version {0}', other), other }));
-  return (
-    await vscode.window.showQuickPick(items, { title: vscode.l10n.t('Compare version {0} with', version) })
-  )?.other;
+  return (await showQuickPick(items, { title: vscode.l10n.t('Compare version {0} with', version) }))?.other;
 }

@@ -4,6 +4,7 @@ import * as vscode from 'vscode';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
 import { createKafkaBlocks, schemaFileName, topicForSubject } from '../../client/schemas/schemaNames.ts';
 import { languageId } from '../common/blocks.ts';
+import { showTextDocument } from '../common/openEditor.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { findVersion, type SubjectSelector } from './findSchema.ts';
 import { formatRegisteredSchema } from './schemaDocuments.ts';
@@ -17,7 +18,7 @@ export async function saveSchema(registry: RegistryAdmin, selector: SubjectSelec
   });
   if (uri === undefined) return;
   await vscode.workspace.fs.writeFile(uri, new TextEncoder().encode(`${text.trimEnd()}\n`));
-  await vscode.window.showTextDocument(uri);
+  await showTextDocument(uri);
   const subjects = schema.references.map(({ subject }) => subject).join(', ');
   if (subjects !== '')
     void showNotice(
@@ -36,7 +37,5 @@ export async function generateBlocks(registry: RegistryAdmin, selector: SubjectS
     topicForSubject(schema.subject) ?? 'my-topic',
     example,
   );
-  await vscode.window.showTextDocument(
-    await vscode.workspace.openTextDocument({ language: languageId, content }),
-  );
+  await showTextDocument(await vscode.workspace.openTextDocument({ language: languageId, content }));
 }

@@ -16,6 +16,7 @@ import {
 } from '../../services/savedClusters/clientSetup.ts';
 import { usesSasl } from '../../services/savedClusters/savedCluster.ts';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
+import { showTextDocument } from '../common/openEditor.ts';
 import { mapStepResult, promptChoice, runWizard, type WizardStep } from '../common/wizard.ts';
 import type { KeyStore } from './keyStore.ts';
 
@@ -88,7 +89,7 @@ export class ClientSetups implements vscode.TextDocumentContentProvider, vscode.
     const document = await vscode.workspace.openTextDocument(uri);
     // Select the whole text, so that it can be copied with one shortcut.
     const selection = new vscode.Range(0, 0, text.split('\n').length, 0);
-    await vscode.window.showTextDocument(document, { preview: false, selection });
+    await showTextDocument(document, { preview: false, selection });
   }
 }
 

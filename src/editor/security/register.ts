@@ -15,7 +15,8 @@ import { usesSasl } from '../../services/savedClusters/savedCluster.ts';
 import { clusterSection } from '../clusters/settings.ts';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
 import type { Handlers } from '../commands/register.ts';
-import { showInputBox } from '../common/inputBox.ts';
+import { showTextDocument } from '../common/openEditor.ts';
+import { showInputBox, showQuickPick } from '../common/prompts.ts';
 import { ClientSetups } from './clientSetups.ts';
 import type { KeyStore } from './keyStore.ts';
 
@@ -46,7 +47,7 @@ export function registerSecurity(
     async 'eddy.cluster.openCertificate'() {
       // Creates the certificate if the cluster has never been started.
       await readSecurity(keys);
-      await vscode.window.showTextDocument(vscode.Uri.file(keys.caFile));
+      await showTextDocument(vscode.Uri.file(keys.caFile));
     },
     async 'eddy.cluster.setPassword'({ user }) {
       const file = clusters.local.projectFile;
@@ -102,13 +103,13 @@ async function offerClusterFile(user: string, path: string): Promise<void> {
     user,
   );
   if ((await vscode.window.showInformationMessage(message, open)) === open)
-    await vscode.window.showTextDocument(vscode.Uri.file(path));
+    await showTextDocument(vscode.Uri.file(path));
 }
 
 async function promptForPassword(keys: KeyStore, requestedUser: string | undefined): Promise<boolean> {
   const { users } = readSecuritySettings();
   const title = vscode.l10n.t('Set Password');
-  const user = requestedUser ?? (await vscode.window.showQuickPick([...users], { title }));
+  const user = requestedUser ?? (await showQuickPick([...users], { title }));
   if (user === undefined) return false;
   const prompt = vscode.l10n.t('Password of {0} (saved in VS Code secret storage)', user);
   const password = await showInputBox({ title, prompt, password: true });

@@ -145,6 +145,10 @@ export const Uri = withStubs({
     withStubs({ fsPath: [base.fsPath, ...names].join('/') }),
 });
 
+export const ViewColumn = { Active: -1, Beside: -2, One: 1 };
+export class TabInputText {}
+export class TabInputWebview {}
+
 export const TreeItemCollapsibleState = { None: 0, Collapsed: 1, Expanded: 2 };
 
 export class TreeItem {

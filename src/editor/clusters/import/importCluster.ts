@@ -34,7 +34,7 @@ import type { ClientSettings, ConfigFile } from '../../../services/savedClusters
 import { hasSpringKafkaSettings } from '../../../services/savedClusters/import/springConfig.ts';
 import { YamlSyntaxError } from '../../../services/savedClusters/import/yamlFile.ts';
 import type { SavedCluster } from '../../../services/savedClusters/savedCluster.ts';
-import { showInputBox } from '../../common/inputBox.ts';
+import { showInputBox, showQuickPick } from '../../common/prompts.ts';
 import { showNotice } from '../../common/showNotice.ts';
 import { type OpenedConfig, openConfig, statKind, uriWithPath } from './openConfig.ts';
 import { showFileMessage } from './showFileMessage.ts';
@@ -142,7 +142,7 @@ async function pickFile(): Promise<vscode.Uri | undefined> {
   const browseItem = { label: `$(folder-opened) ${vscode.l10n.t('Select File…')}`, uri: undefined };
   const title = vscode.l10n.t('Import Cluster');
   const placeHolder = vscode.l10n.t('client.properties (Java) or application.yml (Spring)');
-  const picked = await vscode.window.showQuickPick([...items, browseItem], { title, placeHolder });
+  const picked = await showQuickPick([...items, browseItem], { title, placeHolder });
   return picked === undefined ? undefined : (picked.uri ?? (await browse()));
 }
 
@@ -168,7 +168,7 @@ async function pickCandidate(
     candidate,
   }));
   const title = vscode.l10n.t('Select a cluster from {0}', file);
-  return (await vscode.window.showQuickPick(items, { title, matchOnDescription: true }))?.candidate;
+  return (await showQuickPick(items, { title, matchOnDescription: true }))?.candidate;
 }
 
 function candidateLabel({ profile, role }: ImportCandidate): string {

@@ -4,6 +4,7 @@
  */
 import * as vscode from 'vscode';
 import type { TextEncoding } from '../../../base/decodeText.ts';
+import { showTextDocument } from '../../common/openEditor.ts';
 
 export interface FileToOpen {
   readonly uri: vscode.Uri;
@@ -27,5 +28,5 @@ export async function showFileMessage(
   const options = encoding === undefined ? {} : { encoding };
   const document = await vscode.workspace.openTextDocument(uri, options);
   const start = new vscode.Position(line - 1, 0);
-  await vscode.window.showTextDocument(document, { selection: new vscode.Range(start, start) });
+  await showTextDocument(document, { selection: new vscode.Range(start, start) });
 }

@@ -10,7 +10,6 @@ import { servicesFilePath } from '../../../analysis/workspace/model/servicesFile
 import { errorMessage } from '../../../base/errors.ts';
 import { withAssignment, withService } from '../../../services/project/servicesFileEdits.ts';
 import type { HostDialogs, PickItem } from '../host/dashboardHost.ts';
-import { pickAndContinue } from '../host/pickAndContinue.ts';
 import { editServicesFile } from './editServicesFile.ts';
 import { pickServiceFolder, type ServiceFolder } from './pickServiceFolder.ts';
 
@@ -33,10 +32,8 @@ export async function assignToService(
   if (first === undefined) return;
   if (targets.length === 1) return await assignTarget(host, model, first, roots);
   const items = targets.map((value) => ({ label: describeTarget(host, value), value }));
-  await host.pick(items, {
-    title: l10n.t('Select a group or client'),
-    followUp: (target) => assignTarget(host, model, target, roots),
-  });
+  const target = await host.pick(items, { title: l10n.t('Select a group or client') });
+  if (target !== undefined) await assignTarget(host, model, target, roots);
 }
 
 async function assignTarget(
@@ -66,7 +63,7 @@ async function assignTarget(
 }
 
 /** Returns null if the user removes the assignment. */
-function pickService(
+async function pickService(
   host: HostDialogs,
   services: readonly AssignableService[],
   target: AssignmentTarget,
@@ -91,9 +88,8 @@ function pickService(
     placeholder: l10n.t('Select the service that it belongs to'),
     matchOnDescription: true,
   };
-  return pickAndContinue(host, items, options, async (choice) =>
-    choice === 'browse' ? await pickServiceFolder(host, roots) : choice,
-  );
+  const choice = await host.pick(items, options);
+  return choice === 'browse' ? await pickServiceFolder(host, roots) : choice;
 }
 
 function describeTarget({ l10n }: HostDialogs, { kind, id, topic }: AssignmentTarget): string {

@@ -3,7 +3,6 @@ import { readdir } from 'node:fs/promises';
 import { basename, join, posix } from 'node:path';
 import type { AssignableService } from '../../../analysis/workspace/model/assignment.ts';
 import type { HostDialogs, PickItem } from '../host/dashboardHost.ts';
-import { pickAndContinue } from '../host/pickAndContinue.ts';
 import { toDisplayPath } from '../host/projectPaths.ts';
 
 export type ServiceFolder = Pick<AssignableService, 'root' | 'folder'>;
@@ -21,15 +20,16 @@ export async function pickServiceFolder(
     const items: PickItem<string>[] = [{ label, icon: 'check', value: '.' }];
     if (folder !== '.') items.push({ label: '..', icon: 'arrow-up', value: '..' });
     for (const name of await listSubfolders(path)) items.push({ label: name, icon: 'folder', value: name });
-    return await pickAndContinue(host, items, { title }, async (selected) => {
-      if (selected === '.') return { root, folder };
-      return await browse(root, posix.join(folder, selected));
-    });
+    const selected = await host.pick(items, { title });
+    if (selected === undefined) return undefined;
+    if (selected === '.') return { root, folder };
+    return await browse(root, posix.join(folder, selected));
   };
   const [first] = roots;
   if (first !== undefined && roots.length === 1) return await browse(first);
   const rootItems = roots.map((value) => ({ label: basename(value), description: value, value }));
-  return await pickAndContinue(host, rootItems, { title }, browse);
+  const selectedRoot = await host.pick(rootItems, { title });
+  return selectedRoot === undefined ? undefined : await browse(selectedRoot);
 }
 
 async function listSubfolders(path: string): Promise<readonly string[]> {

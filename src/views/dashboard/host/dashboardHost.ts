@@ -69,7 +69,7 @@ export interface CodeOpener {
   /** Opens one of the lines. Prompts for it, with a preview, if there are several. */
   openOneOf(title: string, lines: readonly FileLine[]): Promise<void>;
   /** Opens a file by its absolute path. */
-  openPath(file: string, options?: { readonly beside: boolean }): Promise<void>;
+  openPath(file: string): Promise<void>;
 }
 
 export interface FileLine {
@@ -114,11 +114,6 @@ export interface PickOptions<Value> extends PromptOptions {
   readonly value?: string;
   /** Returns the items for the typed text, which is trimmed and not empty. They are shown last. */
   itemsForText?(text: string): readonly PickItem<Value>[];
-  /**
-   * Runs with the selected value before `pick` resolves, and can show further prompts. VS Code keeps the
-   * picker open until the next prompt replaces it.
-   */
-  followUp?(value: Value): Promise<void>;
 }
 
 export type PickEntry<Value> = PickItem<Value> | { readonly separator: string };

@@ -130,11 +130,7 @@ function createAgreeingHost(output: unknown[]): DashboardHost {
     },
     notify: async (_severity, message) => void output.push(message),
     withProgress: (_title, work) => work(new AbortController().signal, { report: () => {} }),
-    async pick(entries, { followUp }) {
-      const [value] = listValues(entries);
-      if (value !== undefined) await followUp?.(value);
-      return value;
-    },
+    pick: async (entries) => listValues(entries)[0],
     pickMany: async (entries) => listValues(entries),
     input: async ({ value }) => value ?? '1',
     openFile: async () => ({

@@ -4,7 +4,7 @@ import { setImmediate as settle } from 'node:timers/promises';
 import { createDeferred } from '../../deferred.ts';
 import { EventEmitter, type PickItem, window, withStubs } from '../fakeVscode.ts';
 
-const { input, pick } = await import('../../../../src/editor/common/quickInputs.ts');
+const { input, pick, pickMany } = await import('../../../../src/editor/common/quickInputs.ts');
 
 /** Replaces the next quick pick or input box with one that the test controls. */
 function fakeQuickInput() {
@@ -15,13 +15,16 @@ function fakeQuickInput() {
     items: [] as readonly PickItem[],
     selectedItems: [] as readonly PickItem[],
     validationMessage: undefined as unknown,
+    ignoreFocusOut: false,
     isDisposed: false,
+    disposed: createDeferred(),
     onDidAccept: accepted.event,
     onDidChangeValue: changed.event,
     onDidTriggerButton: back.event,
     goBack: () => back.fire(),
     dispose(): void {
       fake.isDisposed = true;
+      fake.disposed.resolve();
     },
     type(text: string): void {
       fake.value = text;
@@ -41,15 +44,17 @@ describe('quick inputs', () => {
   const { createQuickPick, createInputBox } = window as typeof window & { createQuickPick: unknown };
   afterEach(() => void Object.assign(window, { createQuickPick, createInputBox }));
 
-  it('keeps a picker open until the next prompt ends, so that the dashboard cannot take the focus', async () => {
-    const picker = fakeQuickInput();
-    const nextPrompt = createDeferred();
-    const result = pick([{ label: 'a', value: 1 }], { followUp: () => nextPrompt.promise });
-    await picker.accept('a');
-    assert.equal(picker.isDisposed, false);
-    nextPrompt.resolve();
-    assert.deepEqual([await result, picker.isDisposed], [1, true]);
-  });
+  for (const prompt of [pick, pickMany]) {
+    it(`${prompt.name} ignores a loss of focus, and lets the next prompt replace it`, async () => {
+      const picker = fakeQuickInput();
+      const result = prompt([{ label: 'a', value: 1 }], {});
+      assert.equal(picker.ignoreFocusOut, true);
+      void picker.accept('a');
+      await result;
+      assert.equal(picker.isDisposed, false);
+      await picker.disposed.promise;
+    });
+  }
 
   it('lists late and typed items last, and does not accept an item without a value', async () => {
     const picker = fakeQuickInput();

@@ -14,7 +14,6 @@ import { parseReadFormat } from '../../../../formats/messages/formats/readFormat
 import { windowKinds } from '../../../../formats/messages/formats/windowedKey.ts';
 import type { DashboardProject } from '../../dashboardInputs.ts';
 import type { DashboardHost, PickEntry, PickItem } from '../../host/dashboardHost.ts';
-import { pickAndContinue } from '../../host/pickAndContinue.ts';
 import { pickMessageType } from '../../host/pickMessageType.ts';
 import { findRootFolder, toDisplayPath } from '../../host/projectPaths.ts';
 
@@ -57,7 +56,8 @@ export async function pickDecoding(options: DecodingOptions): Promise<DecodingSe
     // Subjects load in the background, so that files can be selected even if the registry does not respond.
     moreEntries: subjectItems(isHeader ? { ...options, registry: undefined } : options),
   };
-  return await pickAndContinue(host, entries, pickOptions, async (select) => await select());
+  const select = await host.pick(entries, pickOptions);
+  return await select?.();
 }
 
 function pickerTitle({ host: { l10n }, topic, side }: DecodingOptions): string {

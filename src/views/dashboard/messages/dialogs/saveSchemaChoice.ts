@@ -35,6 +35,6 @@ export async function saveSchemaChoice(
   } else {
     void host.notify('error', problem);
   }
-  await host.code?.openPath(file, { beside: true });
+  await host.code?.openPath(file);
   return problem === undefined;
 }

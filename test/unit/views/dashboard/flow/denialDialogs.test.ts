@@ -115,7 +115,6 @@ describe('the dialogs for corrections', () => {
       'Use the folder jobs/night',
     );
     await assignToService(host, emptyModel, [{ kind: 'group', id: 'batch' }], [root]);
-    assert.equal(host.chainedPickerCount, host.pickers.length);
     assert.deepEqual(JSON.parse(readText()), {
       groups: { batch: 'jobs/night' },
       services: { 'jobs/night': {} },

@@ -21,8 +21,6 @@ export class ScriptedHost implements Host.DashboardHost {
   };
   /** The labels of each picker. A separator starts with `--`. */
   readonly pickers: (readonly string[])[] = [];
-  /** The number of pickers that had been shown when the first one closed. */
-  chainedPickerCount: number | undefined;
   readonly confirmations: Host.ConfirmOptions[] = [];
   /** The notifications and validation messages, such as `error: No such topic.` */
   readonly messages: string[] = [];
@@ -73,10 +71,7 @@ export class ScriptedHost implements Host.DashboardHost {
     if (input === undefined) return undefined;
     const item = all.find((entry) => 'label' in entry && entry.label === input.label);
     assert.ok(item !== undefined && 'label' in item, `no item ${input.label}`);
-    const value = (item.buttons?.find(({ tooltip }) => tooltip === input.button) ?? item).value;
-    if (value !== undefined) await options.followUp?.(value);
-    this.chainedPickerCount ??= this.pickers.length;
-    return value;
+    return (item.buttons?.find(({ tooltip }) => tooltip === input.button) ?? item).value;
   }
 
   /** A text that is rejected takes the next input. The text `Back` selects a wizard's Back button. */
