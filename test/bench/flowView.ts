@@ -23,6 +23,7 @@ const view = dashboardFrame(page);
 const kafka = new kafkajs.Kafka({ brokers: [`127.0.0.1:${port}`], logLevel: kafkajs.logLevel.NOTHING });
 const producer = kafka.producer();
 try {
+  await runCommand(page, 'View: Close All Editors');
   await runCommand(page, 'Eddy: Start Cluster');
   await page.locator('.statusbar-item', { hasText: 'Kafka: 3 brokers' }).waitFor();
   await createTopicsAndGroups();

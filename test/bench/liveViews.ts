@@ -53,6 +53,7 @@ async function measureCheckout(checkout: string): Promise<void> {
   const { page, close } = await openWorkbench({ 'eddy.cluster.port': port }, 'orders.kafka');
   let traffic: NumberedTraffic | undefined;
   try {
+    await runCommand(page, 'View: Close All Editors');
     await openEddy(page);
     await runCommand(page, 'Eddy: Start Cluster');
     await page.getByRole('treeitem', { name: /^Topics/ }).waitFor();

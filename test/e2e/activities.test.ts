@@ -36,6 +36,7 @@ describe('closing the dashboard', function () {
     port = await findFreePortRange(3);
     workbench = await openWorkbench({ 'eddy.cluster.port': port }, 'orders.kafka');
     page = workbench.page;
+    await runCommand(page, 'View: Close All Editors');
     await openEddy(page);
     await page.getByRole('button', { name: 'Start with an Example' }).click();
     await dashboardFrame(page).getByText('Example traffic: 20 messages/s').waitFor();

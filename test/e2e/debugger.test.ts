@@ -88,6 +88,7 @@ describe('a consumer in the debugger', function () {
     await publish('first', 'stop', 'last');
     await page.keyboard.press('F5');
     await row(/^group billing.*paused in debugger/).waitFor();
+    await runCommand(page, 'View: Close All Editors');
     await runCommand(page, 'Eddy: Open Dashboard');
     await dashboardFrame(page).getByRole('tab', { name: 'Groups' }).click();
     await dashboardFrame(page)

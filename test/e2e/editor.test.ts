@@ -12,6 +12,7 @@ import { eventually } from '../conformance/support.ts';
 import {
   captureTestEnd,
   dashboardFrame,
+  joinEditorGroups,
   openWorkbench,
   pickItem,
   repeatUntil,
@@ -43,6 +44,7 @@ describe('editor integration', function () {
   it('moves the focus to the next dashboard region on F6', async () => {
     await runCommand(page, 'Eddy: Start Cluster');
     await runCommand(page, 'Eddy: Open Dashboard');
+    await joinEditorGroups(page);
     const dashboard = dashboardFrame(page);
     // The second region appears when the cluster runs.
     await dashboard.getByRole('tab', { name: 'Publish' }).click();

@@ -84,11 +84,12 @@ describe('the Flow view in the workbench', function () {
     }
   });
 
-  it('opens the listener of a group', async () => {
+  it('opens the listener of a group beside the dashboard', async () => {
     await showTable('Groups');
     await row(/mailing/)
       .getByRole('button', { name: 'Go to code' })
       .click();
     await page.locator('.tab.active', { hasText: 'OrderEvents.java' }).waitFor();
+    await page.locator('.tab.active', { hasText: 'Eddy: Kafka' }).waitFor();
   });
 });

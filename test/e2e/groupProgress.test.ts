@@ -102,8 +102,10 @@ describe('progress of groups in the workbench', function () {
       .click();
     await row(/^Open Message · offset 0/).click();
     await dashboardFrame(page).getByLabel('Message at partition 0, offset 0').waitFor();
+    await page.locator('.tab.active', { hasText: 'orders.kafka' }).waitFor();
     await row(/^Go to Code/).click();
     await page.locator('.tab.active', { hasText: 'shipping.js' }).waitFor();
+    await page.locator('.tab.active', { hasText: 'Eddy: Kafka' }).waitFor();
     await lens(/^\s*shipping: not committing, lag 2.*audit: lag 0/).waitFor();
     await lens(/^Open Message$/).waitFor();
   });

@@ -59,6 +59,7 @@ describe('leader elections and re-created topics', function () {
 
   it("shows the tree's selected topic in the dashboard, and leaves the focus in the tree", async () => {
     await client.createTopic({ name: otherTopic, partitions: 1, replicationFactor: 3 });
+    await runCommand(page, 'View: Close All Editors');
     await runCommand(page, 'Eddy: Open Dashboard');
     await dashboardFrame(page).getByRole('tab', { name: 'Publish' }).click();
     const topicBox = dashboardFrame(page).getByRole('combobox', { name: 'Topic' });

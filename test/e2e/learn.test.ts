@@ -28,6 +28,7 @@ describe('lessons', function () {
     workbench = await openWorkbench({ 'eddy.cluster.port': await findFreePortRange(3) }, 'orders.kafka');
     page = workbench.page;
     learn = learnFrame(page);
+    await runCommand(page, 'View: Close All Editors');
     await openEddy(page);
   });
 

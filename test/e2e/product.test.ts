@@ -15,6 +15,7 @@ import {
   createTopic,
   dashboardFrame,
   expand,
+  joinEditorGroups,
   killBroker,
   openEddy,
   openWorkbench,
@@ -92,6 +93,7 @@ describe('packaged extension', function () {
   it('shows messages as they arrive, filters them and shows their details', async () => {
     await page.getByRole('treeitem', { name: topic }).hover();
     await page.getByRole('treeitem', { name: topic }).getByRole('button', { name: 'View Messages' }).click();
+    await joinEditorGroups(page);
     const dashboard = dashboardFrame(page);
     const rows = dashboard.locator('.records .rows .tr');
     await dashboard.getByText('1 of 1 messages shown').waitFor();

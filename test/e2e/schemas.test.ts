@@ -15,6 +15,7 @@ import {
   captureTestEnd,
   createTopic,
   dashboardFrame,
+  joinEditorGroups,
   openEddy,
   openWorkbench,
   pickItem,
@@ -96,6 +97,7 @@ describe('schemas in the workbench', function () {
 
   it("selects the topic's schema in the form, and reads the message with it", async () => {
     await runCommand(page, 'Eddy: Open Dashboard');
+    await joinEditorGroups(page);
     await dashboard.getByRole('tab', { name: 'Publish' }).click();
     await dashboard.locator('#topic').fill(topic);
     await page.keyboard.press('Enter');
@@ -180,7 +182,7 @@ describe('schemas in the workbench', function () {
       messages: [41n, 42n].map((id) => ({ key: long(id), value: `order ${id}`, headers })),
     });
     await producer.disconnect();
-    await page.locator('.tab', { hasText: 'Eddy' }).click();
+    await joinEditorGroups(page);
     await dashboard.getByRole('tab', { name: 'Messages' }).click();
     await dashboard.getByRole('combobox', { name: 'Topic' }).fill('payments-dlt');
     await page.keyboard.press('Enter');
@@ -204,6 +206,7 @@ describe('schemas in the workbench', function () {
     for (const item of ['double', 'Save the current selection']) {
       await detail.locator('#key-schema-line').getByRole('button', { name: 'Decode as…' }).click();
       await pickItem(page, 'Decode Keys of', item);
+      await page.locator('.quick-input-widget').waitFor({ state: 'hidden' });
       if (item === 'double') await detail.locator('.key').getByText('2.08e-322').waitFor();
     }
     await page.locator('.tab', { hasText: 'schemas.json' }).waitFor();

@@ -118,6 +118,7 @@ describe('VS Code window', function () {
       await openEddy(page);
       await startEmptyButton(page).click();
       await page.getByRole('treeitem', { name: /^Attached cluster/ }).waitFor();
+      await runCommand(page, 'View: Close All Editors');
       await runCommand(page, 'Eddy: Open Dashboard');
       const dashboard = dashboardFrame(page);
       await dashboard.getByRole('tab', { name: 'Cluster' }).click();

@@ -343,6 +343,15 @@ export async function readStoredState(page: Page): Promise<string> {
   });
 }
 
+/** Waits for a second editor group and joins it with the first, which gives the dashboard the full width. */
+export async function joinEditorGroups(page: Page): Promise<void> {
+  const secondGroup = page.locator('.editor-group-container').nth(1);
+  await secondGroup.locator('.tab.active').waitFor();
+  await runCommand(page, 'View: Join All Editor Groups');
+  await secondGroup.waitFor({ state: 'detached' });
+  await page.locator('.tab', { hasText: 'Eddy: Kafka' }).click();
+}
+
 /** Returns the webview in the editor area, as opposed to one in the side bar. */
 export function dashboardFrame(page: Page): FrameLocator {
   return page
