@@ -197,6 +197,10 @@ describe('the layout of the Messages view', function () {
     const filter = page.getByRole('textbox', { name: 'Filter by key' });
     await button(page, 'Details').click();
     await button(page, 'Go to latest').click();
+    await filter.fill('orderId=o-29');
+    await button(page, 'Use expression').click();
+    await page.getByText(/^1 of 32 messages shown/).waitFor();
+    // The second search starts in the text mode again.
     await filter.fill('customer.id = c-42');
     await assertInView(button(page, 'Use expression'));
     await filter.press('Enter');

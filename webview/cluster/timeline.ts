@@ -54,7 +54,7 @@ function renderSubject(event: ClusterEvent, what: string): TemplateResult {
     : html`<button type="button" class="subject" @click=${() => openEventTarget(target)}>${what}</button>`;
 }
 
-const routineApis = new Set(['Fetch', 'Heartbeat', 'ApiVersions']);
+const routineApis: ReadonlySet<string> = new Set(['Fetch', 'Heartbeat', 'ApiVersions']);
 
 export function renderRequestTable(): TemplateResult {
   const filterText = state.filter.value.toLowerCase();

@@ -1,6 +1,6 @@
 /** The user's actions in the Flow view. Each function updates the state and notifies the host. */
 
-import { batch, computed } from '@preact/signals-core';
+import { computed } from '@preact/signals-core';
 import type { FlowNode, ServiceNode } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import { post } from '../host.ts';
@@ -120,11 +120,7 @@ export function startExample(): void {
 }
 
 export function setFilter(filter: string): void {
-  batch(() => {
-    state.flowFilter.value = filter;
-    state.showsAll.value = false;
-    state.page.value = 0;
-  });
+  state.flowFilter.value = filter;
 }
 
 export function toggleShowAll(): void {
@@ -136,10 +132,7 @@ export function toggleInferred(): void {
 }
 
 export function selectTable(table: state.FlowTableId): void {
-  batch(() => {
-    state.selectedTable.value = table;
-    state.page.value = 0;
-  });
+  state.selectedTable.value = table;
 }
 
 export function showPage(page: number): void {

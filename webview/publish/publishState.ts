@@ -1,5 +1,5 @@
 /** The state of the Publish view, and the handler that updates it from the host's messages. */
-import { computed, signal } from '@preact/signals-core';
+import { computed } from '@preact/signals-core';
 import type {
   DashboardUpdate,
   Draft,
@@ -10,7 +10,8 @@ import type {
   PublishResult,
   ScheduleStatus,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { clusterLifetime } from '../lifetime.ts';
+import { clusterLifetime, createActionLifetime, pageLifetime } from '../lifetime.ts';
+import { createTopicLifetime } from '../state.ts';
 import type { TrackedField } from './mergeSuggestion.ts';
 
 /** The content of the form while nothing is known about the topic's messages. */
@@ -30,55 +31,61 @@ export const initialDraft: Draft = {
   stopAfter: null,
 };
 
-export const draft = signal<Draft>(initialDraft);
+export const draft = pageLifetime.signal<Draft>(initialDraft);
+const topicLifetime = createTopicLifetime(() => draft.value.topic);
+/** Ends with each change of the form. */
+const editLifetime = createActionLifetime(topicLifetime, () => draft.value);
 /** The fields that contain the user's input. A suggestion never replaces them. */
-export const editedFields = signal<ReadonlySet<TrackedField>>(new Set());
+export const editedFields = pageLifetime.signal<ReadonlySet<TrackedField>>(new Set());
 /** The topic whose suggestion was last applied to the form. */
-export const suggestedTopic = signal('');
+export const suggestedTopic = pageLifetime.signal('');
 /** The topic of the sample on which the form's content is based. Empty if there is no such sample. */
-export const sampleTopic = signal('');
+export const sampleTopic = pageLifetime.signal('');
 /** The suggestion that has filled all fields. null if the form kept or received other content. */
-export const appliedSuggestion = signal<DraftSuggestion | null>(null);
+export const appliedSuggestion = pageLifetime.signal<DraftSuggestion | null>(null);
 /** True if the user edited the message before the suggestion came, for example for another listener. */
-export const hadEdits = signal(false);
+export const hadEdits = pageLifetime.signal(false);
 /** The content that an action such as "Edit and resend" has put into the form. */
-export const copiedDraft = signal<Draft | null>(null);
+export const copiedDraft = pageLifetime.signal<Draft | null>(null);
 /** True if the key was filled in by an action, and the user has not changed it. */
-export const isKeyCopied = signal(false);
+export const isKeyCopied = pageLifetime.signal(false);
 /** The input of the topic that the user has just left. */
-export const leftDraft = signal<Draft | null>(null);
-export const sendsIdentical = signal(false);
+export const leftDraft = pageLifetime.signal<Draft | null>(null);
+export const sendsIdentical = pageLifetime.signal(false);
 /** The listener whose lens opened the form last. */
-export const lastListener = signal<{ readonly topic: string; readonly location: ListenerLocation } | null>(
-  null,
-);
+export const lastListener = pageLifetime.signal<{
+  readonly topic: string;
+  readonly location: ListenerLocation;
+} | null>(null);
 /** That listener, while the form has its topic. */
 export const listener = computed(() => {
   const last = lastListener.value;
   return last?.topic === draft.value.topic ? last.location : undefined;
 });
 /** The form's last topic that existed. It distinguishes a deleted topic from one that is not created yet. */
-export const existingTopic = signal('');
+export const existingTopic = pageLifetime.signal('');
 /** True if the user has expanded the practice consumers for a topic that does not show them by default. */
-export const showsPractice = signal(false);
-export const showsHeaders = signal(false);
-export const showsOptions = signal(false);
-export const draftInfo = signal<DraftInfo | null>(null);
-export const sends = signal<readonly PublishResult[]>([]);
+export const showsPractice = topicLifetime.signal(false);
+export const showsHeaders = pageLifetime.signal(false);
+export const showsOptions = pageLifetime.signal(false);
+export const draftInfo = clusterLifetime.signal<DraftInfo | null>(null);
+export const sends = pageLifetime.signal<readonly PublishResult[]>([]);
 /** The publish in progress, if any. */
-export const sending = signal<{ readonly id: string; readonly sent: number; readonly total: number } | null>(
-  null,
-);
-/** The result shown below the form. It is cleared when the topic changes or a file is published. */
-export const result = clusterLifetime.signal<PublishResult | null>(null);
-/** The problems that prevented publishing. They are cleared when the form changes. */
-export const problems = signal<readonly DraftProblem[]>([]);
+export const sending = pageLifetime.signal<{
+  readonly id: string;
+  readonly sent: number;
+  readonly total: number;
+} | null>(null);
+/** The result shown below the form. Publishing a file clears it. */
+export const result = topicLifetime.signal<PublishResult | null>(null);
+/** The problems that prevented publishing. */
+export const problems = editLifetime.signal<readonly DraftProblem[]>([]);
 /** The running schedule, or null. */
-export const schedule = signal<ScheduleStatus | null>(null);
+export const schedule = pageLifetime.signal<ScheduleStatus | null>(null);
 /** If true, the history shows only the form's topic. */
-export const onlyThisTopic = signal(false);
+export const onlyThisTopic = pageLifetime.signal(false);
 /** The topic names that the user chose to keep although they violate the naming convention. */
-export const keptNames = signal<ReadonlySet<string>>(new Set());
+export const keptNames = pageLifetime.signal<ReadonlySet<string>>(new Set());
 
 /** Replaces the whole form. */
 export function fill(content: Draft, edited: readonly TrackedField[]): void {

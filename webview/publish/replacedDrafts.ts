@@ -1,6 +1,7 @@
 /** Stores the input that an action has replaced, so that the user can undo the action. */
-import { batch, signal } from '@preact/signals-core';
+import { batch } from '@preact/signals-core';
 import type { Draft } from '../../src/views/dashboard/dashboardProtocol.ts';
+import { pageLifetime } from '../lifetime.ts';
 import { isLarge } from './largeValue.ts';
 import { findDifferences, trackedFields } from './mergeSuggestion.ts';
 import * as state from './publishState.ts';
@@ -9,7 +10,7 @@ import { parseDraft } from './savedDraft.ts';
 const maxDrafts = 10;
 
 /** Oldest first. */
-const replaced = signal<readonly Draft[]>([]);
+const replaced = pageLifetime.signal<readonly Draft[]>([]);
 
 /** Call it before an action replaces the form's content. */
 export function rememberInput(): void {

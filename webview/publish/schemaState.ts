@@ -1,5 +1,5 @@
 /** The schema status of the form's key and value, and the requests that update it. */
-import { effect, signal } from '@preact/signals-core';
+import { effect } from '@preact/signals-core';
 import type {
   DashboardUpdate,
   Draft,
@@ -8,6 +8,7 @@ import type {
   SchemaStatus,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { post } from '../host.ts';
+import { clusterLifetime, pageLifetime } from '../lifetime.ts';
 import { parseSchemaFormat } from './formats.ts';
 import { isLarge } from './largeValue.ts';
 import * as state from './publishState.ts';
@@ -17,8 +18,10 @@ type BySide<T> = Readonly<Partial<Record<SchemaSide, T>>>;
 
 const checkDebounceMs = 200;
 
-const responses = signal<BySide<Extract<DashboardUpdate, { readonly type: 'schemaStatus' }>>>({});
-const replacedTexts = signal<BySide<{ readonly typed: string; readonly example: string }>>({});
+const responses = clusterLifetime.signal<BySide<Extract<DashboardUpdate, { readonly type: 'schemaStatus' }>>>(
+  {},
+);
+const replacedTexts = pageLifetime.signal<BySide<{ readonly typed: string; readonly example: string }>>({});
 
 /** Returns undefined until the host has responded for the form's current schema. */
 export function getSchemaStatus(side: SchemaSide): SchemaStatus | undefined {

@@ -5,25 +5,26 @@
  */
 import { effect } from '@preact/signals-core';
 import { post } from '../host.ts';
+import { pageLifetime } from '../lifetime.ts';
 import { isLarge } from './largeValue.ts';
 import { draft } from './publishState.ts';
 
 const partLength = 256 * 1024;
-let syncedValue = '';
+const syncedValue = pageLifetime.variable('');
 
 /** Starts sending the large value whenever it changes. */
 export function syncLargeValues(): void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const send = (from: number): void => {
-    const { length } = syncedValue;
-    post({ type: 'storeLargeValue', part: syncedValue.slice(from, from + partLength), from, length });
+    const { length } = syncedValue.value;
+    post({ type: 'storeLargeValue', part: syncedValue.value.slice(from, from + partLength), from, length });
     if (from + partLength < length) timer = setTimeout(() => send(from + partLength));
   };
   effect(() => {
     const { value } = draft.value;
     const large = isLarge(value) ? value : '';
-    if (large === syncedValue) return;
-    syncedValue = large;
+    if (large === syncedValue.value) return;
+    syncedValue.value = large;
     clearTimeout(timer);
     send(0);
   });
@@ -31,5 +32,5 @@ export function syncLargeValues(): void {
 
 /** Records that the host already has this value. */
 export function markSynced(value: string): void {
-  syncedValue = value;
+  syncedValue.value = value;
 }

@@ -5,20 +5,21 @@ import { parseAbsoluteTime } from '../../src/base/parseDate.ts';
 import { parseTimeInput } from '../../src/base/parseTimeInput.ts';
 import { textField } from '../controls.ts';
 import { formatTimestamp } from '../format.ts';
+import { pageLifetime } from '../lifetime.ts';
 import { isUtc } from '../timeZone.ts';
 import { changeDraft } from './publishActions.ts';
 
 /** The last input. The draft stores an absolute time, so that it remains a valid PRODUCER block. */
-let typed = { text: '', timestamp: '' };
+const typed = pageLifetime.variable({ text: '', timestamp: '' });
 
 export function renderTimestampField(timestamp: string): TemplateResult {
   const field = textField({
     label: l10n.t('Timestamp'),
-    value: typed.timestamp === timestamp ? typed.text : timestamp,
+    value: typed.value.timestamp === timestamp ? typed.value.text : timestamp,
     placeholder: l10n.t('now'),
     onInput(text) {
-      typed = { text, timestamp: toDraftTimestamp(text.trim()) };
-      changeDraft({ timestamp: typed.timestamp });
+      typed.value = { text, timestamp: toDraftTimestamp(text.trim()) };
+      changeDraft({ timestamp: typed.value.timestamp });
     },
   });
   return html`<div class="opt"><span>${l10n.t('Timestamp')}</span>${field}${renderResult(timestamp)}</div>`;

@@ -326,9 +326,8 @@ export class MessagesSession implements ViewSession {
   }
 
   #setPaused(isPaused: boolean): void {
-    if (isPaused) {
-      this.#source.store.pause();
-    } else {
+    if (isPaused) this.#source.store.pause();
+    else {
       this.#source.store.resume();
       this.#clearSelection();
     }

@@ -44,6 +44,12 @@ describe('the update batcher', () => {
     assert.deepEqual(batches[1], [rows(3), show('a'), show('b')]);
   });
 
+  it("sends a cluster's data after the selection of that cluster", async () => {
+    const selection: DashboardUpdate = { type: 'clusters', clusters: { selected: 'other', all: [] } };
+    await post(rows(1), selection, rows(2), rows(3));
+    assert.deepEqual(batches, [[rows(1), selection, rows(3)]]);
+  });
+
   it('merges the snapshots of a group without losing points of the chart', async () => {
     const group = (reset: boolean, ...times: readonly number[]): DashboardUpdate => ({
       type: 'group',
