@@ -242,12 +242,30 @@ describe('the Publish view', function () {
     await page.getByRole('listitem').filter({ hasText: 'old.csv' }).getByText('Tombstones: 1').waitFor();
   });
 
-  it('suggests an edited message after Keep as test message', async () => {
+  it('keeps two test messages, and renames, updates and removes the second', async () => {
+    await openView(page, 'Publish');
     await selectTopic(page, 'loans');
     await fillValue(page, '{"weight": 302}');
     await runAction('Keep as test message');
-    await page.getByText('Saved the test message of loans').first().waitFor();
+    await page.getByText('Saved the test message "kept-loans"').first().waitFor();
     await page.getByText('Suggested from test-messages.kafka').waitFor();
     assert.equal(await readValue(page), '{"weight": 302}');
+    const picker = page.locator('.type-picker .selected-value');
+    await field('Value').fill('{"weight": 900}');
+    await runAction('Keep as test message');
+    await picker.getByText('kept-loans-2').waitFor();
+    await runAction('Rename test message…');
+    await page.locator('dialog input').fill('heavy');
+    await page.keyboard.press('Enter');
+    await picker.getByText('heavy').waitFor();
+    await field('Value').fill('{"weight": 901}');
+    await runAction('Update test message…');
+    await button(page, 'Replace').click();
+    await button(page, 'Reset to suggestion').waitFor({ state: 'hidden' });
+    assert.equal(await field('Value').inputValue(), '{"weight": 901}');
+    await runAction('Remove test message…');
+    await page.locator('dialog', { hasText: '"heavy"' }).getByRole('button', { name: 'Remove' }).click();
+    await picker.getByText('heavy').waitFor({ state: 'hidden' });
+    assert.equal(await field('Value').inputValue(), '{"weight": 302}');
   });
 });

@@ -18,6 +18,7 @@ import {
   suggestWhileShown,
   warnWhileTyping,
 } from './adviceState.ts';
+import { followTestMessage } from './followTestMessage.ts';
 import { isLarge } from './largeValue.ts';
 import { findDifferences, type TrackedField, trackedFields } from './mergeSuggestion.ts';
 import * as state from './publishState.ts';
@@ -198,8 +199,16 @@ export function keepDraft(): void {
   post({ type: 'keepDraft', draft: withoutEmptyHeaders(state.draft.value) });
 }
 
-export function saveKafka(): void {
-  post({ type: 'saveKafka', draft: withoutEmptyHeaders(state.draft.value) });
+export function updateTestMessage(typeName: string): void {
+  post({ type: 'updateTestMessage', typeName, draft: withoutEmptyHeaders(state.draft.value) });
+}
+
+export function renameTestMessage(typeName: string): void {
+  post({ type: 'renameTestMessage', typeName, topic: state.draft.value.topic });
+}
+
+export function removeTestMessage(typeName: string): void {
+  post({ type: 'removeTestMessage', typeName, topic: state.draft.value.topic });
 }
 
 function withoutEmptyHeaders(draft: Draft): Draft {
@@ -293,6 +302,7 @@ export function explainNaming(): void {
 function handleMessage(message: DashboardUpdate): void {
   state.receive(message);
   handleAdviceMessage(message);
+  followTestMessage(message, withoutEmptyHeaders(state.draft.value));
   const change = handleSchemaMessage(message);
   if (change !== undefined) changeDraft(change);
   if (message.type === 'largeValue') {

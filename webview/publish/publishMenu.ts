@@ -3,7 +3,16 @@ import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { menuItem, moreMenu } from '../moreMenu.ts';
 import { hostCan } from '../state.ts';
-import { clearForm, keepDraft, pasteKafka, publishFile, saveKafka } from './publishActions.ts';
+import { getSuggestion, isAwaitingSuggestion } from './adviceState.ts';
+import {
+  clearForm,
+  keepDraft,
+  pasteKafka,
+  publishFile,
+  removeTestMessage,
+  renameTestMessage,
+  updateTestMessage,
+} from './publishActions.ts';
 import type { FormInput } from './publishForm.ts';
 import { showsPractice } from './publishState.ts';
 
@@ -22,11 +31,19 @@ export function renderPublishMenu({ cluster, isReadOnly, isPracticeTopic }: Form
     })}
       ${hostCan('readClipboard') ? menuItem({ label: l10n.t('Fill form from copied .kafka block'), icon: 'copy', onPress: pasteKafka }) : nothing}
       ${menuItem({ label: l10n.t('Keep as test message'), icon: 'pin', onPress: keepDraft })}
-      ${hostCan('openDocument') ? menuItem({ label: l10n.t('Save as .kafka'), icon: 'export', onPress: saveKafka }) : nothing}
+      ${renderTestMessageItems()}
       ${isPracticeTopic ? nothing : menuItem({ label: practiceLabel, icon: 'beaker', onPress: togglePractice })}
       <hr />
       ${menuItem({ label: l10n.t('Clear form'), icon: 'trash', onPress: clearForm })}`,
   });
+}
+
+function renderTestMessageItems(): TemplateResult | typeof nothing {
+  const { isTestMessage, typeName } = getSuggestion() ?? {};
+  if (!isTestMessage || typeName === undefined || isAwaitingSuggestion()) return nothing;
+  return html`${menuItem({ label: l10n.t('Update test message…'), icon: 'check', onPress: () => updateTestMessage(typeName) })}
+    ${menuItem({ label: l10n.t('Rename test message…'), icon: 'edit', onPress: () => renameTestMessage(typeName) })}
+    ${menuItem({ label: l10n.t('Remove test message…'), icon: 'trash', onPress: () => removeTestMessage(typeName) })}`;
 }
 
 function togglePractice(): void {

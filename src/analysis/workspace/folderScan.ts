@@ -215,7 +215,7 @@ export class FolderScan {
     // A kept message applies before the next scan, and also if Git ignores its file.
     const keptText = await readSmallFile(join(this.#folder, keptMessagesPath), maxKeptFileBytes);
     const others = scanned.files.filter(({ path }) => path !== keptMessagesPath);
-    const files = [{ path: keptMessagesPath, readText: () => keptText }, ...others];
+    const files = [{ path: keptMessagesPath, keptFolder: this.#folder, readText: () => keptText }, ...others];
     return { ...found, serializers, ...findSavedMessages(topic, files) };
   }
 

@@ -23,7 +23,7 @@ import { pickFilter } from './messages/dialogs/pickFilter.ts';
 import { createSendBackDialogs } from './messages/dialogs/sendBackDialogs.ts';
 import { createTopicSchemas } from './messages/dialogs/topicSchemas.ts';
 import { createTraceDialogs } from './messages/dialogs/traceDialogs.ts';
-import { keepTestMessage } from './publish/keepTestMessage.ts';
+import { TestMessageActions } from './publish/testMessageActions.ts';
 
 const noExample = { view: null, onDidChange: () => ({ dispose: () => undefined }) };
 
@@ -40,7 +40,7 @@ export function createDashboardSession(inputs: DashboardInputs): DashboardSessio
     shown: inputs.shown ?? new DashboardViewState(),
     rules: project.nameRules,
     explainNaming: () => project.openNamingSettings?.(),
-    keepTestMessage: (message) => keepTestMessage(host, project.folders()[0], message),
+    testMessages: new TestMessageActions(host, () => project.folders()[0]),
     loadTemplates: () => project.templates.load(),
     findPayloads: (topic, listener) => project.findPayloads(topic, listener),
     // Publish has its own instance, so that its decoders do not affect when Messages reloads.
@@ -92,7 +92,6 @@ function hostDependencies(host: DashboardHost) {
     copyText: (text) => host.copyText(text),
     readClipboard: async () => await requireMember(host, 'readClipboard').readClipboard(),
     openCode: async (location) => await requireMember(host, 'code').code.openLocation(location),
-    openKafkaText: async (text) => await requireMember(host, 'openDocument').openDocument('kafka', text),
     openJson: async (data) =>
       await requireMember(host, 'openDocument').openDocument('json', JSON.stringify(data, null, 2)),
     startCluster: async () => await requireMember(host, 'runCommand').runCommand('eddy.cluster.start'),

@@ -135,8 +135,10 @@ export interface SavedMessage {
   readonly label: string;
   readonly site: CodeLocation;
   readonly text: ProducerText;
-  /** `kept` is the topic's test message. A block in a `test` file ranks below the production code. */
+  /** `kept` is the topic's default test message. A block in a `test` file ranks below production code. */
   readonly kind?: 'kept' | 'test' | undefined;
+  /** The absolute path of the workspace folder. It is set only for a block in its `test-messages.kafka`. */
+  readonly keptFolder?: string | undefined;
 }
 
 /** The formats and headers that follow from the serializers in the services' settings. */

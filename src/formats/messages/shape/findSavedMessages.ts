@@ -12,6 +12,7 @@ import { getKeptLabel } from './keptMessage.ts';
 
 interface ReadableFile {
   readonly path: string;
+  readonly keptFolder?: string;
   readText(): string;
 }
 
@@ -49,7 +50,14 @@ export function findSavedMessages(
       const problem =
         saved.length === maxMessages || end - start > maxBlockLength ? 'limit' : findProblem(text);
       if (problem !== undefined) addTo(skipped, problem, `${site.path}:${site.line + 1}`);
-      else saved.push({ label, kind, site, text: resolveSchemaPaths(text, file.path) });
+      else
+        saved.push({
+          label,
+          kind,
+          site,
+          keptFolder: file.keptFolder,
+          text: resolveSchemaPaths(text, file.path),
+        });
     }
   }
   for (const { path } of kafkaFiles.slice(maxFiles)) addTo(skipped, 'limit', path);

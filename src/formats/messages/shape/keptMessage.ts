@@ -1,35 +1,74 @@
-/** The PRODUCER block that Keep as Test Message writes. Its file and its name identify it. */
+/** Edits the PRODUCER blocks in the text of `test-messages.kafka`. The rest of the text never changes. */
+import { LineIndex } from '../../../base/lineIndex.ts';
 import { parseKafkaFile } from '../../kafkaFile/parse.ts';
 import { type ProducerText, writeProducerText } from '../../kafkaFile/producerText.ts';
-import { findProperty } from '../../kafkaFile/syntax.ts';
+import { findProperty, type PositionedBlock } from '../../kafkaFile/syntax.ts';
 
 export const maxKeptFileBytes = 1_000_000;
 
+/** Returns the label of the topic's default test message. */
 export function getKeptLabel(topic: string): string {
   return `kept-${topic}`;
 }
 
-/** Replaces the topic's kept block, or appends one. The rest of the file does not change. */
-export function withKeptMessage(content: string, message: ProducerText): string {
-  const label = getKeptLabel(message.topic);
-  const newline = content.includes('\r\n') ? '\r\n' : '\n';
-  // These options belong to one send, and not to the message.
-  const text = { ...message, partition: null, timestamp: '', acks: '', every: '' };
-  const written = writeProducerText(text, label).replaceAll('\n', newline);
+/** Includes the blocks that are not offered as test messages, such as those with errors. */
+export function listProducerLabels(content: string, topic: string): readonly string[] {
+  return parseKafkaFile(content)
+    .blocks.filter(
+      ({ block }) => block.kind === 'producer' && findProperty(block, 'topic')?.value.text === topic,
+    )
+    .map(({ block }) => block.label.text);
+}
+
+export function findUnusedLabel(content: string, topic: string): string {
+  const labels = new Set(listProducerLabels(content, topic));
+  let label = getKeptLabel(topic);
+  for (let count = 2; labels.has(label); count++) label = `${getKeptLabel(topic)}-${count}`;
+  return label;
+}
+
+export function appendKeptBlock(content: string, message: ProducerText, label: string): string {
+  const newline = detectNewline(content);
   const separator = `${newline}###${newline}`;
-  const { blocks } = parseKafkaFile(content);
-  const previous = blocks.find(
-    ({ block }) =>
-      block.kind === 'producer' &&
-      block.label.text === label &&
-      findProperty(block, 'topic')?.value.text === message.topic,
-  );
-  if (previous !== undefined)
-    return (
-      content.slice(0, previous.start) + written.slice(0, -separator.length) + content.slice(previous.end)
-    );
+  const written = writeBlock(message, label, newline) + separator;
   if (content === '') return written;
   // Without a separator, the new block would become a part of the last value.
-  const isLastBlockOpen = blocks.at(-1)?.end === content.length;
+  const isLastBlockOpen = parseKafkaFile(content).blocks.at(-1)?.end === content.length;
   return content + (isLastBlockOpen ? separator : newline) + written;
+}
+
+export function replaceKeptBlock(content: string, line: number, message: ProducerText): string {
+  const { start, end, block } = getBlockAt(content, line);
+  const written = writeBlock(message, block.label.text, detectNewline(content));
+  return content.slice(0, start) + written + content.slice(end);
+}
+
+export function renameKeptBlock(content: string, line: number, label: string): string {
+  const { start } = getBlockAt(content, line);
+  return content.slice(0, start) + content.slice(start).replace(/^[^\r\n]*/, () => `PRODUCER ${label}`);
+}
+
+/** Also removes the block's separator, unless that line has a title or the previous block needs it. */
+export function removeKeptBlock(content: string, line: number): string {
+  const { start, end } = getBlockAt(content, line);
+  const before = content.slice(0, start);
+  const after = content.slice(end);
+  const isAfterSeparator = /(?:^|###)$/.test(before.trimEnd());
+  return before + (isAfterSeparator ? after.replace(/^\r?\n###(?:[\r\n]+|$)/, '') : after);
+}
+
+function getBlockAt(content: string, line: number): PositionedBlock {
+  const lines = new LineIndex(content);
+  const found = parseKafkaFile(content).blocks.find(({ start }) => lines.positionAt(start).line === line);
+  if (found === undefined) throw new Error(`No block starts at line ${line}`);
+  return found;
+}
+
+function detectNewline(content: string): string {
+  return content.includes('\r\n') ? '\r\n' : '\n';
+}
+
+/** Returns the block without its separator. */
+function writeBlock(message: ProducerText, label: string, newline: string): string {
+  return writeProducerText(message, label).slice(0, -'\n###\n'.length).replaceAll('\n', newline);
 }

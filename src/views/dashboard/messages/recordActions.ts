@@ -1,12 +1,13 @@
 /** Actions on the records in the list: copy, edit and resend, keep, filter by a field, and export. */
 
 import { toEditableText } from '../../../client/formats/editableText.ts';
-import { type ProducerText, writeProducerText } from '../../../formats/kafkaFile/producerText.ts';
+import { writeProducerText } from '../../../formats/kafkaFile/producerText.ts';
 import { decodeLosslessText, formatHex } from '../../../formats/messages/bytes.ts';
 import { isErrorHeader } from '../../../formats/messages/deadLetter.ts';
 import { decodedText } from '../../../formats/messages/decoded.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 import { toProducerText } from '../../../formats/messages/producerForm.ts';
+import type { TestMessageDependencies } from '../publish/testMessageActions.ts';
 import type { DashboardFrame } from '../viewSession.ts';
 import { createTopicSource } from './createTopicSource.ts';
 import type { DeadLetters } from './deadLetters.ts';
@@ -20,9 +21,10 @@ import type { TopicSearch } from './search/topicSearch.ts';
 import type { TraceDependencies } from './trace/messageTrace.ts';
 import { findFields, type TraceField } from './trace/traceFields.ts';
 
-export interface RecordActionsDependencies extends Pick<TraceDependencies, 'traceDialogs' | 'topicSchemas'> {
+export interface RecordActionsDependencies
+  extends TestMessageDependencies,
+    Pick<TraceDependencies, 'traceDialogs' | 'topicSchemas'> {
   copyText(text: string): Promise<void>;
-  keepTestMessage(message: ProducerText): Promise<void>;
   /** Prompts for the scope and the target file. Returns undefined if the user cancels. */
   chooseExport(choices: ExportChoices): Promise<OpenExport | undefined>;
 }
@@ -65,7 +67,7 @@ export class RecordActions {
 
   async keep(record: StoredRecord | undefined): Promise<void> {
     if (record === undefined) return this.reportEvicted();
-    await this.#deps.keepTestMessage(toEditableText(record, await this.#decoder.inspect(record)));
+    await this.#deps.testMessages.keep(toEditableText(record, await this.#decoder.inspect(record)));
   }
 
   /** If `names` is null, prompts for the field. */

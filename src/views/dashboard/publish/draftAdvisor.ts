@@ -57,7 +57,6 @@ export interface AdvisorDependencies {
   /** Returns undefined if the code cannot be read in time. Never rejects. */
   findPayloads(topic: string, listener?: CodeLocation): Promise<TopicPayloads | undefined>;
   openCode(location: CodeLocation): Promise<void>;
-  keepTestMessage(message: ProducerText): Promise<void>;
   isExampleTopic(topic: string): boolean;
 }
 
@@ -166,16 +165,16 @@ export class DraftAdvisor {
     this.#codeSubscription?.dispose();
     if (!isEnabled) return;
     this.#codeSubscription = this.#deps.flowCode.onDidChange(() => {
-      if (!this.#isReadingSaved) void this.#refreshSaved();
+      if (!this.#isReadingSaved) void this.refreshSaved();
     });
   }
 
-  async keep(draft: Draft): Promise<void> {
-    await this.#deps.keepTestMessage(draft);
-    await this.#refreshSaved();
+  /** Returns the PRODUCER blocks of the last suggestion. */
+  listSaved(topic: string): TopicPayloads['saved'] {
+    return this.#suggested?.topic === topic ? this.#suggested.saved : [];
   }
 
-  async #refreshSaved(): Promise<void> {
+  async refreshSaved(): Promise<void> {
     if (this.#suggested === undefined) return;
     const { topic, listener, typeName, saved = [], count } = this.#suggested;
     this.#isReadingSaved = true;
@@ -318,6 +317,7 @@ export class DraftAdvisor {
       return {
         ...suggestFromSaved(selected.saved, selected.label, l10n),
         keyField: topicShape?.keyField,
+        isTestMessage: selected.saved.keptFolder !== undefined && selected.saved.label !== '',
         ...choices,
       };
     const shape = selected.origin === 'traffic' ? selected.shape : topicShape;

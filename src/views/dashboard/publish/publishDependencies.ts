@@ -8,8 +8,9 @@ import type { AdvisorDependencies } from './draftAdvisor.ts';
 import type { TopicDefaults, TopicNameRules } from './inspectDraft.ts';
 import type { LargeValueStore } from './largeValueStore.ts';
 import type { PublishedFiles } from './publishedFiles.ts';
+import type { TestMessageDependencies } from './testMessageActions.ts';
 
-export interface PublishDependencies extends AdvisorDependencies {
+export interface PublishDependencies extends TestMessageDependencies, AdvisorDependencies {
   readonly rules: TopicNameRules;
   /** Returns the configured partition and replica counts for a new topic. */
   topicDefaults(): TopicDefaults;
@@ -21,8 +22,6 @@ export interface PublishDependencies extends AdvisorDependencies {
   /** The localized message that is shown if the pasted text contains no PRODUCER block. */
   readonly noProducerText: string;
   readClipboard(): Promise<string>;
-  /** Opens the text as an untitled .kafka document. */
-  openKafkaText(text: string): Promise<void>;
   /** Publishes messages from a file. Prompts for a topic if it is undefined. */
   publishFile(topic: string | undefined): Promise<void>;
   confirmMany(profile: ClusterProfile, topic: string, count: number): Promise<boolean>;

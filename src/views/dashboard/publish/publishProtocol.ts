@@ -25,6 +25,13 @@ export type PublishUpdate =
     }
   | { readonly type: 'schemaExample'; readonly side: RecordSide; readonly text: string }
   | { readonly type: 'suggestion'; readonly topic: string; readonly suggestion: DraftSuggestion }
+  | { readonly type: 'testMessageSaved'; readonly name: string; readonly draft: Draft }
+  | {
+      readonly type: 'testMessageRenamed';
+      readonly topic: string;
+      readonly previousName: string;
+      readonly name: string;
+    }
   | {
       readonly type: 'draftWarnings';
       readonly id: number;
@@ -74,6 +81,8 @@ export interface DraftSuggestion {
   readonly types?: readonly { readonly name: string; readonly label: string }[];
   /** The name of the type that `fields` has. */
   readonly typeName?: string | undefined;
+  /** True if the type is a named block in `test-messages.kafka`, which the form can change. */
+  readonly isTestMessage?: boolean;
 }
 
 /**

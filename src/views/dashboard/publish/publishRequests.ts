@@ -19,6 +19,7 @@ const valuePosition = integer(0, draftLimits.valueLength);
 /** The name of a format or a schema. The limit is high, because the name may contain a file path. */
 const format = text(4096);
 const option = text(100);
+const typeName = text(4096);
 const sendId = text(64);
 
 const header = z.object({ key, value: text(draftLimits.headerLength), format: z.optional(option) });
@@ -99,7 +100,7 @@ export const publishRequest = requestUnion(() => [
   request('suggest', {
     topic: resourceName,
     listener: z.optional(listenerLocation),
-    typeName: z.optional(text(4096)),
+    typeName: z.optional(typeName),
   }),
   request('openSuggestionSource', {}),
   // The host responds with `draftWarnings`.
@@ -116,10 +117,11 @@ export const publishRequest = requestUnion(() => [
   request('stopSchedule', {}),
   // Fills the form from the clipboard, using the first PRODUCER block of `.kafka` text.
   request('pasteKafka', {}),
-  // Opens the form as a .kafka document.
-  request('saveKafka', { draft }),
-  // Saves the form as the topic's test message.
+  // Saves the form as a new test message.
   request('keepDraft', { draft }),
+  request('updateTestMessage', { typeName, draft }),
+  request('renameTestMessage', { typeName, topic: resourceName }),
+  request('removeTestMessage', { typeName, topic: resourceName }),
   // Prompts for a file of messages and sends them. If the topic is empty, prompts for it too.
   request('publishFile', { topic: resourceName }),
   request('clearSends', {}),

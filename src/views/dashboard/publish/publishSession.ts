@@ -6,11 +6,7 @@ import { toKafkaError } from '../../../client/errors.ts';
 import { PublishSchedule } from '../../../client/produce/publishSchedule.ts';
 import { followTopic, type SendSettings } from '../../../client/produce/sendSettings.ts';
 import { fetchTopicLimits, type TopicLimits } from '../../../client/produce/topicLimits.ts';
-import {
-  planProducerText,
-  readProducerText,
-  writeProducerText,
-} from '../../../formats/kafkaFile/producerText.ts';
+import { planProducerText, readProducerText } from '../../../formats/kafkaFile/producerText.ts';
 import { withEncoders } from '../../../services/run/planEncoders.ts';
 import type {
   DashboardViewId,
@@ -23,6 +19,7 @@ import type { DashboardFrame, SessionConnection, ViewSession } from '../viewSess
 import { DraftAdvisor, hasTemplates, type PlannedDraft } from './draftAdvisor.ts';
 import { DraftInspector } from './draftInspector.ts';
 import { DraftSchemas } from './draftSchemas.ts';
+import { FormTestMessages } from './formTestMessages.ts';
 import { withIsrShortage } from './isrShortage.ts';
 import { LargeValue } from './largeValue.ts';
 import type { PublishDependencies } from './publishDependencies.ts';
@@ -47,6 +44,7 @@ export class PublishSession implements ViewSession {
   readonly #deps: PublishDependencies;
   readonly #schemas: DraftSchemas;
   readonly #advisor: DraftAdvisor;
+  readonly #testMessages: FormTestMessages;
   readonly #inspector: DraftInspector;
   #inspectedFields = { topic: '', key: '', keyFormat: '' };
   readonly #history: PublishHistory;
@@ -62,6 +60,7 @@ export class PublishSession implements ViewSession {
     this.#schemas = new DraftSchemas(frame, dependencies.formSchemas, () => dependencies.loadTemplates());
     this.#largeValue = new LargeValue(dependencies.largeValueStore);
     this.#advisor = new DraftAdvisor(frame, dependencies);
+    this.#testMessages = new FormTestMessages(frame, dependencies, this.#advisor);
     this.#inspector = new DraftInspector(frame, dependencies, () => this.#postDraftInfo());
     this.#history = new PublishHistory(dependencies.publishedFiles, (id) => {
       this.#postHistory(id);
@@ -133,9 +132,13 @@ export class PublishSession implements ViewSession {
       case 'pasteKafka':
         return await this.#paste();
       case 'keepDraft':
-        return await this.#advisor.keep(request.draft);
-      case 'saveKafka':
-        return await this.#deps.openKafkaText(writeProducerText(request.draft));
+        return await this.#testMessages.keep(request.draft);
+      case 'updateTestMessage':
+        return await this.#testMessages.update(request.typeName, request.draft);
+      case 'renameTestMessage':
+        return await this.#testMessages.rename(request.topic, request.typeName);
+      case 'removeTestMessage':
+        return await this.#testMessages.remove(request.topic, request.typeName);
       case 'publishFile':
         return await this.#deps.publishFile(this.#canSend(request) ? request.topic : undefined);
       case 'clearSends':

@@ -25,6 +25,7 @@ import { FakeFlowCode } from './flow/fakeFlowCode.ts';
 import { noSchemas } from './messages/noSchemas.ts';
 import { noDialogs, traceDialogs } from './messages/recordFixtures.ts';
 import { formSchemas } from './publish/formSchemas.ts';
+import { noTestMessages } from './publish/noTestMessages.ts';
 
 const topic = 'ecommerce.order.event.created.v1';
 const watch = { group: 'billing', topic };
@@ -68,7 +69,6 @@ describe('DashboardSession', () => {
   let isAllowed: boolean;
   let isEmbedded: boolean;
   let clipboard: string;
-  let opened: string[];
   let ticks: (() => void)[];
   let activities: Activities;
   /** The content of the large value store. */
@@ -89,7 +89,7 @@ describe('DashboardSession', () => {
     activities = new Activities();
     storedValue = '';
     creationError = undefined;
-    [clipboard, opened, ticks] = ['', [], []];
+    [clipboard, ticks] = ['', []];
     templatesLoaded = Promise.resolve();
     live = new LiveCluster({
       get current() {
@@ -135,8 +135,7 @@ describe('DashboardSession', () => {
       confirmMany: async () => true,
       noProducerText: 'no producer',
       readClipboard: async () => clipboard,
-      openKafkaText: async (text) => void opened.push(text),
-      publishFile: async (topic) => void opened.push(`a file to ${topic ?? 'any topic'}`),
+      publishFile: async () => {},
       every: (_milliseconds, tick) => {
         ticks.push(tick);
         return () => ticks.splice(0);
@@ -175,7 +174,7 @@ describe('DashboardSession', () => {
       openJson: async () => undefined,
       formatFault: ({ api }) => api,
       topicSchemas: noSchemas,
-      keepTestMessage: async () => {},
+      testMessages: noTestMessages,
       chooseExport: async () => undefined,
       sendBackDialogs: noDialogs,
       workspaceState: { get: () => undefined, update: async () => undefined },
@@ -316,7 +315,7 @@ describe('DashboardSession', () => {
     await send({ type: 'createTopic', topic: 'orderCreated' });
     assert.equal(cluster.topics.has('orderCreated'), false);
     creationError = undefined;
-    [clipboard, opened, ticks] = ['', [], []];
+    [clipboard, ticks] = ['', []];
     await send({ type: 'createTopic', topic: 'orderCreated' });
     assert.equal(cluster.topics.get('orderCreated')?.length, 4);
     assert.equal(last('draftInfo').info.exists, true);
@@ -567,7 +566,7 @@ describe('DashboardSession', () => {
     assert.ok(finished !== -1 && finished < cleared, `${finished} ${cleared}`);
   });
 
-  it('pastes a .kafka block into the form and saves the form as a block', async () => {
+  it('pastes a .kafka block into the form', async () => {
     clipboard = 'PRODUCER\ntopic: a.b\nkey: k\nvalue-format: long\n12\n###\n';
     await send({ type: 'pasteKafka' });
     const { draft: pasted } = last('draft');
@@ -575,8 +574,6 @@ describe('DashboardSession', () => {
       [pasted.topic, pasted.key, pasted.value, pasted.valueFormat],
       ['a.b', 'k', '12', 'long'],
     );
-    await send({ type: 'saveKafka', draft: pasted });
-    assert.deepEqual(opened, [clipboard]);
     clipboard = 'nothing';
     await send({ type: 'pasteKafka' });
     assert.deepEqual(last('draftProblems').problems, [{ field: null, message: 'no producer' }]);

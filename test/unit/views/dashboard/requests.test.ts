@@ -31,7 +31,7 @@ const validRequests: readonly DashboardRequest[] = [
   { type: 'createTopic', topic: 'a.b' },
   { type: 'publishFile', topic: '' },
   {
-    type: 'saveKafka',
+    type: 'keepDraft',
     draft: { ...draft, headers: [{ key: '', value: 'AA==', format: 'string(base64)' }] },
   },
   { type: 'practice', watch, protocol: 'classic', count: 5 },
@@ -63,7 +63,9 @@ const validRequests: readonly DashboardRequest[] = [
   { type: 'copyRecord', position, part: 'kafka' },
   { type: 'resendRecord', position },
   { type: 'keepRecord', position },
-  { type: 'keepDraft', draft },
+  { type: 'updateTestMessage', typeName: 'a', draft },
+  { type: 'renameTestMessage', typeName: 'a', topic: 'orders' },
+  { type: 'removeTestMessage', typeName: 'a', topic: 'orders' },
   { type: 'startTrace', position, names: ['value', 'items', 0, 'sku'] },
   { type: 'startTrace', position, names: null },
   { type: 'closeTrace' },
@@ -107,8 +109,8 @@ describe('webview requests', () => {
   });
 
   it('removes empty schema fields from a draft', () => {
-    const sent = { type: 'saveKafka', draft: { ...draft, keySchema: '', valueSchema: 'a.avsc' } };
-    assert.deepEqual(parse(sent), { type: 'saveKafka', draft: { ...draft, valueSchema: 'a.avsc' } });
+    const sent = { type: 'keepDraft', draft: { ...draft, keySchema: '', valueSchema: 'a.avsc' } };
+    assert.deepEqual(parse(sent), { type: 'keepDraft', draft: { ...draft, valueSchema: 'a.avsc' } });
   });
 
   for (const [description, message] of Object.entries({

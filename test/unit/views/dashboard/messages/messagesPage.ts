@@ -16,6 +16,7 @@ import { MessagesSession } from '../../../../../src/views/dashboard/messages/mes
 import type { OpenExport } from '../../../../../src/views/dashboard/messages/runExport.ts';
 import type { DashboardFrame } from '../../../../../src/views/dashboard/viewSession.ts';
 import { FakeCluster } from '../fakeCluster.ts';
+import { noTestMessages } from '../publish/noTestMessages.ts';
 import { noSchemas } from './noSchemas.ts';
 import { noDialogs, traceDialogs } from './recordFixtures.ts';
 
@@ -57,7 +58,7 @@ export class MessagesPage {
       shown: new DashboardViewState(),
       copyText: async (text) => void this.copied.push(text),
       topicSchemas: { ...noSchemas, ...schemas },
-      keepTestMessage: async () => {},
+      testMessages: noTestMessages,
       chooseExport: async () => ({
         scope: 'shown',
         format: 'jsonl',

@@ -16,6 +16,7 @@ import type { DashboardFrame } from '../../../../../src/views/dashboard/viewSess
 import { avroOrder, bytes, FakeRegistry, orderJson } from '../../../client/schemas/orders.ts';
 import { useFakeClock } from '../../../fakeClock.ts';
 import { FakeCluster } from '../fakeCluster.ts';
+import { noTestMessages } from '../publish/noTestMessages.ts';
 import { noSchemas } from './noSchemas.ts';
 import { noDialogs, record, traceDialogs } from './recordFixtures.ts';
 
@@ -65,7 +66,10 @@ describe('MessagesSession', () => {
           problems: [],
         }),
       },
-      keepTestMessage: async ({ valueSchema }) => void copied.push(`kept with ${valueSchema}`),
+      testMessages: {
+        ...noTestMessages,
+        keep: async ({ valueSchema }) => void copied.push(`kept with ${valueSchema}`),
+      },
       chooseExport: async (offer) => {
         offered.push(offer);
         return undefined;

@@ -15,6 +15,7 @@ import type {
 } from '../../../../../src/views/dashboard/messages/sendBack.ts';
 import { useFakeClock } from '../../../fakeClock.ts';
 import { FakeCluster } from '../fakeCluster.ts';
+import { noTestMessages } from '../publish/noTestMessages.ts';
 import { noSchemas } from './noSchemas.ts';
 import { record, traceDialogs } from './recordFixtures.ts';
 
@@ -91,7 +92,7 @@ describe('sending dead letters back', () => {
         shown: new DashboardViewState(),
         copyText: async () => undefined,
         topicSchemas: noSchemas,
-        keepTestMessage: async () => {},
+        testMessages: noTestMessages,
         chooseExport: async () => undefined,
         sendBackDialogs: dialogs,
         workspaceState: { get: () => undefined, update: async () => undefined },

@@ -37,7 +37,6 @@ function setup(configured?: ConfiguredSerializers, found = noPayloads) {
     formSchemas: formSchemas(),
     createDecoder: async (topic) => ({ decoder: createTopicDecoder(topic, options) }),
     loadTemplates: async () => countingFunctions(),
-    keepTestMessage: async () => {},
     findPayloads: async () => ({ ...found, serializers: configured }),
     openCode: async (location) => void opened.push(location),
     flowCode: { onDidChange: () => ({ dispose: () => undefined }) },
@@ -78,7 +77,7 @@ describe('DraftAdvisor', () => {
     const text = { ...initialDraft, topic: 'orders', value: 'mine' };
     const saved = [{ label: 'kept-orders', kind: 'kept', site: { path: 'a.kafka', line: 0 }, text }] as const;
     dependencies.findPayloads = async () => ({ ...noPayloads, saved });
-    await advisor.keep(text);
+    await advisor.refreshSaved();
     assert.equal(posted.findLast((update) => update.type === 'suggestion')?.suggestion.fields.value, 'mine');
   });
 

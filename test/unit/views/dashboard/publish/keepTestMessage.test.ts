@@ -1,4 +1,4 @@
-/** Tests Keep as Test Message, from the action to the next sample. */
+/** Tests the actions on test messages, from the action to the next sample. */
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,7 +13,7 @@ import {
 import { toProducerText } from '../../../../../src/formats/messages/producerForm.ts';
 import { createTypeSample } from '../../../../../src/formats/messages/shape/createTypeSample.ts';
 import { createTopicSample } from '../../../../../src/services/run/topicSample.ts';
-import { keepTestMessage } from '../../../../../src/views/dashboard/publish/keepTestMessage.ts';
+import { TestMessageActions } from '../../../../../src/views/dashboard/publish/testMessageActions.ts';
 import { installedGrammars } from '../../../analysis/workspace/analysis/installedGrammars.ts';
 import { TestFolder } from '../../../analysis/workspace/testFolder.ts';
 
@@ -23,18 +23,89 @@ const listener = `import org.springframework.kafka.annotation.KafkaListener; rec
   class App { @KafkaListener(topics = "orders") void on(Order o) { if (!"a".equals(o.type())) return; } }`;
 const lens = { now: 0, preferred: { path: 'App.java', line: 1 } };
 
-describe('keepTestMessage', () => {
+describe('TestMessageActions', () => {
   const folder = new TestFolder();
   beforeEach(() => folder.create());
   afterEach(() => folder.remove());
   const getFile = (): string => join(folder.root, 'test-messages.kafka');
   const findPayloads = () => new FolderScan(folder.root, installedGrammars).findTopicPayloads('orders');
 
-  async function keep(message: ProducerText): Promise<string> {
+  /** The user confirms each dialog, and enters or selects `response`. */
+  function createActions(response?: string) {
     const notices: string[] = [];
-    await keepTestMessage({ l10n, notify: async (_, text) => void notices.push(text) }, folder.root, message);
+    const documents: string[] = [];
+    const actions = new TestMessageActions(
+      {
+        l10n,
+        notify: async (_, text, ...choices) => {
+          notices.push(text);
+          return choices.find((choice) => choice === response);
+        },
+        confirm: async (options) => options.actions[0],
+        input: async (options) => void notices.push((await options.validateOnAccept?.(response ?? '')) ?? ''),
+        saveFile: async () => undefined,
+        openDocument: async (_, text) => void documents.push(text),
+      },
+      () => folder.root,
+    );
+    return { actions, notices, documents };
+  }
+
+  async function keep(message: ProducerText): Promise<string> {
+    const { actions, notices } = createActions();
+    await actions.keep(message);
     return notices.join();
   }
+
+  async function getSaved(name: string) {
+    return (await findPayloads()).saved?.find(({ label }) => label === name) ?? assert.fail(name);
+  }
+
+  async function getSample(name?: string): Promise<string> {
+    const choices = await findNearestChoices(folder.root);
+    const schemas = { registry: undefined, choices, folder: folder.root, l10n };
+    return (await createTopicSample('orders', { found: await findPayloads(), schemas }, name, '--type')).line;
+  }
+
+  it('adds a second message without changing the default, and adds no duplicate', async () => {
+    await Promise.all([keep(order), keep({ ...order, value: '{"id":2}' })]);
+    assert.equal(await getSample(), '{"value":{"id":1}}');
+    assert.equal(await getSample('kept-orders-2'), '{"value":{"id":2}}');
+    assert.match(await keep(order), /already saved as "kept-orders"/);
+  });
+
+  it('renames a message, unless the name is empty or in use', async () => {
+    folder.write({ 'test-messages.kafka': ownBlock });
+    await keep(order);
+    const saved = await getSaved('kept-orders');
+    for (const name of [' ', 'mine'])
+      assert.equal(await createActions(name).actions.rename(saved), undefined);
+    await createActions(' 큰 주문 $& ').actions.rename(saved);
+    assert.equal(await getSample('큰 주문 $&'), '{"value":{"id":1}}');
+  });
+
+  it('removes only the selected block, and only if it is unchanged', async () => {
+    const { actions, notices } = createActions();
+    const other = 'PRODUCER mine\ntopic: refunds\n1\n###\n';
+    folder.write({ 'test-messages.kafka': ownBlock.replace('"a"', '"b"') });
+    const outdated = await getSaved('mine');
+    folder.write({ 'test-messages.kafka': `${other}${ownBlock}\n###\n\n${other}` });
+    await actions.remove(outdated);
+    assert.match(notices.join(), /no longer contains/);
+    await actions.remove(await getSaved('mine'));
+    assert.equal(readFileSync(getFile(), 'utf8'), other + other);
+  });
+
+  it('rejects a message that the list could not show', async () => {
+    folder.write({ 'test-messages.kafka': `${ownBlock}\n###\n`.repeat(20) });
+    assert.match(await keep(order), /no room/);
+  });
+
+  it('offers a separate file for a tombstone', async () => {
+    const { actions, documents } = createActions('Save as .kafka');
+    await actions.keep({ ...order, tombstone: true });
+    assert.match(documents.join(), /@tombstone/);
+  });
 
   it('gives the lens and scripts the same data, before the next scan', async () => {
     folder.write({ 'App.java': listener, 'a.kafka': ownBlock });
@@ -44,8 +115,8 @@ describe('keepTestMessage', () => {
     const value = `${text}\n###\nend`;
     const headers = [{ key: 'h', value: Buffer.from(text) }];
     const record = { topic: 'orders', key: Buffer.from(text), value: Buffer.from(text), headers };
-    assert.match(await keep(toProducerText({ ...record, value: Buffer.from(value) })), /^Saved/);
     await keep(toProducerText(record));
+    assert.match(await keep(toProducerText({ ...record, value: Buffer.from(value) })), /^Saved/);
     const found = await scan.findTopicPayloads('orders');
     assert.equal(createTypeSample('orders', found, undefined, lens).type?.name, 'kept-orders');
     const choices = await findNearestChoices(folder.root);
@@ -54,9 +125,9 @@ describe('keepTestMessage', () => {
     assert.deepEqual(JSON.parse(line), { key: text, value: text, headers: [['h', text]] });
   });
 
-  it('stores the schema, but not the options of one send', async () => {
-    const message = { ...order, valueFormat: 'avro', valueSchema: 'order.avsc' };
-    await keep({ ...message, every: '3s', partition: 2 });
+  it('stores the schema and the options', async () => {
+    const message = { ...order, valueFormat: 'avro', valueSchema: 'order.avsc', every: '3s', partition: 2 };
+    await keep(message);
     assert.deepEqual((await findPayloads()).saved?.[0]?.text, { ...message, keySchema: undefined });
   });
 
@@ -72,7 +143,7 @@ describe('keepTestMessage', () => {
       await keep({ ...order, topic: 'refunds' });
       const before = readFileSync(getFile(), 'utf8');
       assert.deepEqual(readProducerText(before), readProducerText(ownBlock + ending));
-      await keep({ ...order, value: '{"id":2}' });
+      await createActions().actions.update(await getSaved('kept-orders'), { ...order, value: '{"id":2}' });
       assert.equal(readFileSync(getFile(), 'utf8'), before.replace('"id":1', '"id":2'));
       assert.equal(
         createTypeSample('orders', await findPayloads(), undefined, lens).type?.name,

@@ -1,0 +1,141 @@
+/** The prompts and notifications for test messages, which Messages and the Publish form share. */
+import { errorMessage } from '../../../base/errors.ts';
+import type { Localizer } from '../../../base/localizer.ts';
+import { keptMessagesPath } from '../../../base/projectPaths.ts';
+import { type ProducerText, writeProducerText } from '../../../formats/kafkaFile/producerText.ts';
+import type { SavedMessage } from '../../../formats/messages/shape/declaredPayload.ts';
+import { getKeptLabel } from '../../../formats/messages/shape/keptMessage.ts';
+import type { DashboardHost } from '../host/dashboardHost.ts';
+import { TestMessageFile } from './testMessageFile.ts';
+
+type Host = Pick<DashboardHost, 'notify' | 'confirm' | 'input' | 'saveFile' | 'openDocument' | 'code'> & {
+  readonly l10n: Localizer;
+};
+
+export interface TestMessageDependencies {
+  readonly testMessages: Pick<TestMessageActions, 'keep' | 'update' | 'rename' | 'remove'>;
+}
+
+/** The methods report failures to the user, and never reject. */
+export class TestMessageActions {
+  readonly #host: Host;
+  readonly #getFolder: () => string | undefined;
+
+  constructor(host: Host, getFolder: () => string | undefined) {
+    this.#host = host;
+    this.#getFolder = getFolder;
+  }
+
+  /**
+   * Returns the name of the saved message.
+   * @param onRenamed Called if the user later renames the message from the notification.
+   */
+  async keep(
+    message: ProducerText,
+    onRenamed?: (previousName: string, name: string) => void,
+  ): Promise<string | undefined> {
+    const { l10n } = this.#host;
+    const reportError = (error: unknown): void => void this.#host.notify('error', errorMessage(error));
+    try {
+      const { saved, isNew } = await this.#getFile().add(message);
+      const notice = isNew
+        ? l10n.t('Saved the test message "{0}" in {1}.', saved.label, keptMessagesPath)
+        : l10n.t('This message is already saved as "{0}" in {1}.', saved.label, keptMessagesPath);
+      this.#offerNextSteps(notice, saved, (name) => onRenamed?.(saved.label, name)).catch(reportError);
+      return saved.label;
+    } catch (error) {
+      this.#offerSeparateFile(message, errorMessage(error)).catch(reportError);
+      return undefined;
+    }
+  }
+
+  /** Returns true if the message was replaced. */
+  update(target: SavedMessage, message: ProducerText): Promise<boolean> {
+    const { l10n } = this.#host;
+    const question = l10n.t('Replace the test message "{0}" with the message in the form?', target.label);
+    return this.#confirmEdit(question, l10n.t('Replace'), () =>
+      this.#getFile(target.keptFolder).update(target, message),
+    );
+  }
+
+  async remove(target: SavedMessage): Promise<void> {
+    const { l10n } = this.#host;
+    const question = l10n.t('Remove the test message "{0}" from {1}?', target.label, keptMessagesPath);
+    await this.#confirmEdit(question, l10n.t('Remove'), () =>
+      this.#getFile(target.keptFolder).remove(target),
+    );
+  }
+
+  /** Returns the new name. After a failure, the prompt stays open with the typed name. */
+  async rename(target: SavedMessage): Promise<string | undefined> {
+    const { l10n } = this.#host;
+    let newName: string | undefined;
+    await this.#host.input({
+      title: l10n.t('Name of the test message'),
+      prompt: l10n.t(
+        'The message named "{0}" is the default of this topic.',
+        getKeptLabel(target.text.topic),
+      ),
+      value: target.label,
+      validateOnAccept: async (text) => {
+        try {
+          await this.#getFile(target.keptFolder).rename(target, text.trim());
+          newName = text.trim();
+          return undefined;
+        } catch (error) {
+          return errorMessage(error);
+        }
+      },
+    });
+    return newName;
+  }
+
+  async #confirmEdit(question: string, action: string, edit: () => Promise<void>): Promise<boolean> {
+    const { l10n } = this.#host;
+    const choice = await this.#host.confirm({ severity: 'warning', message: question, actions: [action] });
+    if (choice === undefined) return false;
+    try {
+      await edit();
+      return true;
+    } catch (error) {
+      void this.#host.notify('error', l10n.t('The test message was not changed. {0}', errorMessage(error)));
+      return false;
+    }
+  }
+
+  async #offerNextSteps(
+    notice: string,
+    saved: SavedMessage,
+    onRenamed: (name: string) => void,
+  ): Promise<void> {
+    const { l10n, code } = this.#host;
+    const renameAction = l10n.t('Rename…');
+    const openAction = l10n.t('Open File');
+    const actions = code === undefined ? [renameAction] : [renameAction, openAction];
+    const choice = await this.#host.notify('info', notice, ...actions);
+    if (choice === openAction)
+      await code?.openOneOf(saved.label, [{ file: this.#getFile().path, line: saved.site.line }]);
+    if (choice !== renameAction) return;
+    const name = await this.rename(saved);
+    if (name !== undefined) onRenamed(name);
+  }
+
+  /** A tombstone or a large value cannot be a test message, but it is still a valid block. */
+  async #offerSeparateFile(message: ProducerText, reason: string): Promise<void> {
+    const host = this.#host;
+    const { l10n } = host;
+    const title = l10n.t('Save as .kafka');
+    const choice = await host.notify('error', l10n.t('The test message was not saved. {0}', reason), title);
+    if (choice === undefined) return;
+    const block = writeProducerText(message);
+    if (host.openDocument !== undefined) return await host.openDocument('kafka', block);
+    const writer = await host.saveFile({ title, name: 'message.kafka', filters: { Kafka: ['kafka'] } });
+    await writer?.write(block).finally(() => writer.close());
+  }
+
+  #getFile(folder = this.#getFolder()): TestMessageFile {
+    const { l10n } = this.#host;
+    if (folder === undefined) throw new Error(l10n.t('Open the folder of your project first.'));
+    return new TestMessageFile(folder, l10n);
+  }
+}
