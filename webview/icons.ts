@@ -24,6 +24,7 @@ export type IconName =
   | 'debug-step-back'
   | 'debug-step-over'
   | 'debug-stop'
+  | 'diff'
   | 'edit'
   | 'ellipsis'
   | 'error'

@@ -16,7 +16,7 @@ interface MoreMenuOptions {
   readonly content: TemplateResult;
 }
 
-interface MenuItemOptions {
+export interface MenuItemOptions {
   readonly label: string;
   readonly onPress: () => void;
   readonly icon?: IconName;
@@ -92,7 +92,7 @@ function onKeyDown(event: KeyboardEvent): void {
 }
 
 /** Skips fields and dropdowns, which need the arrow keys themselves. Tab reaches them. */
-function moveFocus(popover: HTMLElement, current: HTMLElement, step: number): void {
+export function moveFocus(popover: HTMLElement, current: HTMLElement, step: number): void {
   const items = [...popover.querySelectorAll<HTMLElement>('.more-item:enabled, vscode-checkbox')];
   const next = Math.max(items.indexOf(current) + step, -1);
   items.at(next % items.length)?.focus();

@@ -23,6 +23,7 @@ describe('the Messages view', function () {
   let page: Page;
   let client: ClusterClient;
   let brokers: string[];
+  const menuItem = (name: string) => page.getByRole('menuitem', { name });
 
   before('start the cluster', async () => {
     ({ page, client, brokers } = await bed.startCluster());
@@ -58,6 +59,8 @@ describe('the Messages view', function () {
     await page.keyboard.press('ArrowDown');
     await page.getByRole('heading', { name: /^payment-orders/ }).waitFor();
     await capture(page, 'trace-step');
+    await page.locator('#step-1').click({ button: 'right' });
+    await menuItem('Copy value').press('Escape');
     await page.setViewportSize({ width: 760, height: 800 });
     await page.locator('.detail dl').waitFor({ state: 'hidden' });
     await capture(page, 'trace-narrow');
@@ -120,6 +123,48 @@ describe('the Messages view', function () {
     await page.setViewportSize({ width: 1280, height: 800 });
     await selectTopic(page, 'pages');
     await header.waitFor({ state: 'detached' });
+  });
+
+  it('compares two selected rows from their context menu', async () => {
+    await selectTopic(page, 'pots');
+    await messageRows(page).filter({ hasText: 'PotGlazedEvent' }).click();
+    await page.locator('.detail .code').waitFor();
+    await messageRows(page)
+      .first()
+      .click({ modifiers: ['ControlOrMeta'] });
+    await messageRows(page).first().click({ button: 'right' });
+    await menuItem('Edit and resend').waitFor();
+    await capture(page, 'row-menu');
+    await assertAccessible(page, 'Context menu');
+    await menuItem('Compare the two messages').click();
+    await dialog(page)
+      .getByRole('row', { name: /__TypeId__.*PotGlazed.*PotReservation/ })
+      .waitFor();
+    assert.equal(await dialog(page).getByRole('rowheader').count(), 1);
+    await button(dialog(page), 'Close').click();
+    await messageRows(page).first().click({ button: 'right' });
+    await menuItem('Edit and resend').waitFor();
+    await page.getByText('2 of 2 messages shown').click();
+    await page.getByRole('menu').waitFor({ state: 'detached' });
+  });
+
+  it('opens the context menu with the keyboard, and compares messages of two topics', async () => {
+    await messageRows(page).first().click();
+    await page.keyboard.press('Shift+F10');
+    await menuItem('Select for compare').waitFor();
+    for (const key of ['ArrowDown', 'ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
+    await page.getByText('Right-click another message').first().waitFor();
+    await page.locator('#records:focus').waitFor();
+    await selectTopic(page, 'pages-dlt');
+    await messageRows(page).filter({ hasText: 'failed page' }).click({ button: 'right' });
+    await menuItem('Send back to pages').waitFor();
+    await menuItem('Compare with selected').click();
+    await dialog(page)
+      .getByRole('row', { name: /^value.*potId.*failed page/ })
+      .waitFor();
+    await capture(page, 'differences');
+    await assertAccessible(page, 'Differences');
+    await page.keyboard.press('Escape');
   });
 
   it('exports the messages as a download', async () => {

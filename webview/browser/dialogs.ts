@@ -1,8 +1,9 @@
-/** Opens the host's modal dialogs: confirmations, inputs, pickers and the selection of a file. */
+/** Opens the host's modal dialogs: confirmations, inputs, pickers, differences and the selection of a file. */
 import { effect } from '@preact/signals-core';
 import * as l10n from '@vscode/l10n';
 import { html, nothing, render, type TemplateResult } from 'lit-html';
 import type { DialogCall, InputCall, PickCall } from '../../src/views/dashboard/host/browserProtocol.ts';
+import { renderDiffTable } from './diffTable.ts';
 import { type DialogContext, dialogButton, isSubmitKey, renderModal } from './modal.ts';
 import { Picker } from './picker.ts';
 
@@ -44,6 +45,8 @@ function createTemplate(
   switch (call.kind) {
     case 'confirm':
       return () => renderConfirmation(context, call);
+    case 'diff':
+      return () => renderDiffTable(context, call);
     case 'openFile':
       return () => renderFileSelection(context, call, onFile);
     case 'input':

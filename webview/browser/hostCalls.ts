@@ -31,6 +31,7 @@ export class HostCalls {
         this.#show(id, call, (context) => openNotice(this.#noticeArea, context));
         break;
       case 'confirm':
+      case 'diff':
       case 'input':
       case 'pick':
       case 'openFile':

@@ -1,4 +1,4 @@
-/** Selects several rows for Send Back. The details and all other actions use the current row. */
+/** Selects several rows for Send Back or Compare. The details and all other actions use the current row. */
 import { computed } from '@preact/signals-core';
 import type { RecordPosition } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { post } from '../host.ts';

@@ -4,33 +4,16 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import type { RecordDetail, SelectedRecord } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { button, iconButton, radioGroup } from '../controls.ts';
 import { formatSize, type NumberFormatter } from '../format.ts';
-import { menuItem, moreMenu } from '../moreMenu.ts';
+import { type MenuItemOptions, menuItem, moreMenu } from '../moreMenu.ts';
 import { renderDetailSections } from './detailSections.ts';
 import { renderFailure } from './failureDetail.ts';
-import {
-  chooseFormat,
-  clearSelection,
-  copySelected,
-  editAndResend,
-  exportRecords,
-  filterByField,
-  keepSelected,
-  selectRow,
-  showAll,
-} from './messagesActions.ts';
-import {
-  hasTopicList,
-  markedRows,
-  selectedHistory,
-  selectedStep,
-  trace,
-  type ValueFormat,
-} from './messagesState.ts';
-import { isRowSelected, selectedPositions, sendBack } from './multiSelection.ts';
+import { chooseFormat, clearSelection, selectRow, showAll } from './messagesActions.ts';
+import { hasTopicList, selectedHistory, selectedStep, trace, type ValueFormat } from './messagesState.ts';
+import { listRecordCommands } from './recordCommands.ts';
 import { formatKey } from './recordFacts.ts';
 import { scrollToRow } from './recordTable.ts';
 import { renderSchemaLine } from './schemaLine.ts';
-import { selectStep, startTrace } from './traceActions.ts';
+import { selectStep } from './traceActions.ts';
 import { getDisplayBytes, isJson, renderValueView, resolveValueFormat } from './valueView.ts';
 
 /** With a longer topic, the title and the buttons of a dead letter do not fit in one row beside an editor. */
@@ -46,6 +29,7 @@ export interface DetailInput {
 
 export function renderRecordDetail(input: DetailInput): TemplateResult {
   const { detail } = input;
+  const { resend, sendBack, others } = listRecordCommands(detail);
   return html`<aside
     class="detail"
     id="record-detail"
@@ -54,9 +38,9 @@ export function renderRecordDetail(input: DetailInput): TemplateResult {
     tabindex="-1"
   >
     <div class="top">
-      ${renderTitle(detail)}${renderSendBack(detail)}
-      ${button({ label: l10n.t('Edit and resend'), onPress: editAndResend, tooltip: 'E' })}
-      ${renderMenu(input)}
+      ${renderTitle(detail)}${sendBack ? renderSendBack(detail, sendBack) : nothing}
+      ${button(omitIcon(resend))}
+      ${renderMenu(input, others)}
       ${iconButton({ icon: 'close', label: l10n.t('Close (Esc)'), onPress: clearSelection })}
     </div>
     ${renderValue(input)}${renderFailure(detail, selectedHistory.value)}${renderDetailSections(detail)}
@@ -72,30 +56,21 @@ function renderTitle({ topic, key, keyPayload, partition, offset }: RecordDetail
     <span class="muted record-position">${l10n.t('partition {0}, offset {1}', partition, offset)}</span></h2>`;
 }
 
-function renderSendBack(detail: RecordDetail): TemplateResult | typeof nothing {
-  const { originalTopic } = detail;
-  if (originalTopic === null) return nothing;
-  const count = selectedPositions.value.length;
-  const hasOthers = markedRows.value !== null && (count > 1 || !isRowSelected(detail));
-  const label = hasOthers
-    ? l10n.t('Send back selected ({0})', count)
-    : l10n.t('Send back to {0}', originalTopic);
-  return html`<span class="send-back" ?data-long=${originalTopic.length > maxInlineTopicLength}>${button({ label, appearance: 'primary', onPress: sendBack, tooltip: `${label} (B)` })}</span>`;
+function renderSendBack({ originalTopic }: RecordDetail, command: MenuItemOptions): TemplateResult {
+  const isLong = (originalTopic ?? '').length > maxInlineTopicLength;
+  return html`<span class="send-back" ?data-long=${isLong}>${button({ ...omitIcon(command), appearance: 'primary' })}</span>`;
 }
 
-function renderMenu(input: DetailInput): TemplateResult {
-  const { key, value } = input.detail;
+/** The row of buttons has no room for icons. */
+function omitIcon({ icon: _icon, ...command }: MenuItemOptions): MenuItemOptions {
+  return command;
+}
+
+function renderMenu(input: DetailInput, commands: readonly MenuItemOptions[]): TemplateResult {
   return moreMenu({
     id: 'record-menu',
     label: l10n.t('Message actions'),
-    content: html`${renderFormatPicker(input)}
-      ${menuItem({ label: l10n.t('Filter by a field…'), icon: 'filter', onPress: () => filterByField(null), tooltip: 'F' })}
-      ${menuItem({ label: l10n.t('Trace…'), icon: 'git-merge', onPress: () => startTrace(null), tooltip: l10n.t('Find the key, a header, or a field of this message in all topics (T)') })}
-      ${menuItem({ label: l10n.t('Copy value'), icon: 'copy', onPress: () => copySelected('value'), disabled: value === null })}
-      ${menuItem({ label: l10n.t('Copy key'), icon: 'copy', onPress: () => copySelected('key'), disabled: key === null })}
-      ${menuItem({ label: l10n.t('Copy for a .kafka file'), icon: 'copy', onPress: () => copySelected('kafka'), tooltip: 'C' })}
-      ${menuItem({ label: l10n.t('Keep as test message'), icon: 'pin', onPress: keepSelected, disabled: value === null })}
-      ${menuItem({ label: l10n.t('Export…'), icon: 'export', onPress: exportRecords })}
+    content: html`${renderFormatPicker(input)}${commands.map(menuItem)}
       ${renderNavigation(input)}`,
   });
 }

@@ -23,6 +23,7 @@ import { formatLabelText } from './formatLabel.ts';
 import { handleScroll, resumeFollowing } from './messagesActions.ts';
 import * as state from './messagesState.ts';
 import { changeSelection, isRowSelected, type SelectionMode } from './multiSelection.ts';
+import { openRowMenu } from './rowMenu.ts';
 import { formatShortDate, formatTimeOfDay, isSameDay } from './timeFormat.ts';
 
 export interface RecordTableInput {
@@ -135,8 +136,17 @@ function renderRow(
     aria-rowindex=${index + 2}
     aria-selected=${isSelected ? 'true' : 'false'}
     @mousedown=${preventTextRange}
+    @contextmenu=${(event: MouseEvent) => onContextMenu(event, index)}
     @click=${(event: MouseEvent) => changeSelection(index, getSelectionMode(event, 'toggle'))}
   >${row === undefined ? nothing : renderCells(row, showsDate, input)}</div>`;
+}
+
+/** A right click on one of several selected rows keeps them selected. */
+function onContextMenu(event: MouseEvent, index: number): void {
+  const row = state.rowAt(index);
+  if (row === undefined) return;
+  changeSelection(index, isRowSelected(row) ? 'keep' : 'replace');
+  openRowMenu(event);
 }
 
 /** Shift+click would also extend the browser's text selection. */

@@ -193,6 +193,8 @@ export function renderResult({
 
 export function describeActionResult(result: MessagesActionResult, numberFormatter: NumberFormatter): string {
   switch (result.kind) {
+    case 'selectedForCompare':
+      return l10n.t('Right-click another message to compare.');
     case 'copied':
       return {
         key: l10n.t('Key copied.'),

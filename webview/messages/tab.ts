@@ -1,6 +1,7 @@
 /** The Messages tab: connects the view to its state, and provides its status line and keyboard shortcuts. */
 import * as l10n from '@vscode/l10n';
 import { html } from 'lit-html';
+import { isContextMenuKey } from '../contextMenu.ts';
 import * as frame from '../state.ts';
 import type { View } from '../view.ts';
 import {
@@ -17,6 +18,7 @@ import { renderMessagesView } from './messagesView.ts';
 import { sendBack } from './multiSelection.ts';
 import { selectWhenLoaded } from './openMessage.ts';
 import { onListKey } from './recordTable.ts';
+import { openRowMenu } from './rowMenu.ts';
 import { renderResult, renderStatusLine } from './statusLine.ts';
 import { cancelTrace, closeTrace, onTraceKey, startTrace } from './traceActions.ts';
 import { renderTraceStatus } from './traceView.ts';
@@ -75,6 +77,10 @@ function onKey(event: KeyboardEvent): boolean {
     return true;
   }
   const hasSelection = state.records.value?.selected != null;
+  if (!inCode && hasSelection && isContextMenuKey(event)) {
+    openRowMenu(event);
+    return true;
+  }
   switch (isPlain ? event.key.toLowerCase() : '') {
     case ' ':
       if (trace === null) togglePause();

@@ -12,6 +12,7 @@ import { renderStepDeliveries } from './deliveries.ts';
 import { exportRecords } from './messagesActions.ts';
 import { findRowHistory, selectedStep } from './messagesState.ts';
 import { renderRowTime, renderRowValue } from './recordTable.ts';
+import { openRowMenu } from './rowMenu.ts';
 import { renderDeliveriesError, renderWithBoldValues } from './statusLine.ts';
 import { formatDelay, isSameDay } from './timeFormat.ts';
 import { cancelTrace, closeTrace, continueTrace, restartTrace, selectStep } from './traceActions.ts';
@@ -113,7 +114,11 @@ function renderStep(
   const service = findRowHistory(record)?.history.service;
   const isSelected = index === selectedStep.value;
   const delay = elapsedMs === null ? null : formatDelay(elapsedMs, numbers);
-  return html`<div class="tr ${isSelected ? 'sel' : ''}" id="step-${index}" role="row" aria-selected=${isSelected ? 'true' : 'false'} @click=${() => selectStep(index)}>
+  const onContextMenu = (event: MouseEvent): void => {
+    selectStep(index);
+    openRowMenu(event);
+  };
+  return html`<div class="tr ${isSelected ? 'sel' : ''}" id="step-${index}" role="row" aria-selected=${isSelected ? 'true' : 'false'} @click=${() => selectStep(index)} @contextmenu=${onContextMenu}>
     <span role="gridcell" class="mono time">${renderRowTime(record.timestamp, showsDate)}</span>
     <span role="gridcell" class="num" title=${previous && delay ? l10n.t('{0} after the message in {1}', delay, previous.record.topic) : nothing}>${delay && `+${delay}`}</span>
     <span role="gridcell" class="mono step" title=${record.topic}><span class="cut"><bdi>${record.topic}</bdi></span></span>

@@ -15,6 +15,7 @@ import type {
   FileDialogOptions,
   FileWriter,
   InputOptions,
+  MessageDiff,
   OpenedFile,
   PickEntry,
   PickOptions,
@@ -93,6 +94,10 @@ export class BrowserHost implements DashboardHost {
 
   showsUtc(): boolean {
     return false;
+  }
+
+  async showDiff({ titles, fields, omittedCount }: MessageDiff): Promise<void> {
+    await this.#calls.start({ kind: 'diff', titles, fields, omittedCount }).result;
   }
 
   async confirm(options: ConfirmOptions): Promise<string | undefined> {

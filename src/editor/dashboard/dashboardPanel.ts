@@ -25,6 +25,7 @@ import { showQuickPick } from '../common/prompts.ts';
 import { createCorrectionCommands } from './correctionCommands.ts';
 import type { DashboardDependencies } from './createSession.ts';
 import { renderWebviewHtml } from './html.ts';
+import { MessageDiffDocuments } from './messageDiffDocuments.ts';
 import { createVsCodeHost } from './vsCodeHost.ts';
 
 /** The argument of `eddy.panel.open`. Tree rows and code lenses pass it. */
@@ -48,6 +49,7 @@ export function registerDashboard(
 ) {
   const { clusters } = dependencies;
   const workspaceState = context.workspaceState;
+  const diffs = new MessageDiffDocuments();
   let openPanel: DashboardPanel | undefined;
   // The session outlives the panel, so its activities continue after the panel is closed.
   let session: DashboardSession | undefined;
@@ -56,7 +58,7 @@ export function registerDashboard(
     // The views are loaded on first use, to keep the activation fast.
     const { createSession } = await import('./createSession.ts');
     session ??= createSession(dependencies, {
-      host: createVsCodeHost(workspaceState),
+      host: createVsCodeHost(workspaceState, diffs),
       largeValueStore: createLargeValueStore(draftFile),
       post,
     });
@@ -103,6 +105,7 @@ export function registerDashboard(
   };
   context.subscriptions.push(
     serializer,
+    diffs,
     dependencies.onDidSelectRow((row) => openPanel?.follow(row)),
     clusters.onDidChange(() => session?.syncConnection()),
     { dispose },
@@ -110,7 +113,7 @@ export function registerDashboard(
   return {
     'eddy.panel.open': show,
     'eddy.panel.openFlow': () => show({ view: 'flow' }),
-    ...createCorrectionCommands(() => createVsCodeHost(workspaceState), dependencies.names.index),
+    ...createCorrectionCommands(() => createVsCodeHost(workspaceState, diffs), dependencies.names.index),
   } satisfies Handlers;
 }
 

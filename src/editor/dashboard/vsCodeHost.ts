@@ -6,13 +6,15 @@ import { openResource, showTextDocument } from '../common/openEditor.ts';
 import { showsUtc } from '../common/timeZone.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import { openCodeLocation } from '../naming/workspacePayloads.ts';
+import type { MessageDiffDocuments } from './messageDiffDocuments.ts';
 
-export function createVsCodeHost(state: vscode.Memento): DashboardHost {
+export function createVsCodeHost(state: vscode.Memento, diffs: MessageDiffDocuments): DashboardHost {
   return {
     ...vsCodeDialogs,
     language: vscode.env.language,
     translations: vscode.l10n.bundle ?? {},
     showsUtc,
+    showDiff: (diff) => diffs.show(diff),
     state,
     readClipboard: async () => await vscode.env.clipboard.readText(),
     code: {

@@ -17,6 +17,7 @@ import { checkWritable } from './host/checkWritable.ts';
 import type { DashboardHost, HostCapability } from './host/dashboardHost.ts';
 import { editFocus } from './host/editFocus.ts';
 import { requireMember } from './host/requireMember.ts';
+import { showMessageDiff } from './messages/compare/showMessageDiff.ts';
 import { chooseExport } from './messages/dialogs/chooseExport.ts';
 import { pickColumn } from './messages/dialogs/pickColumn.ts';
 import { pickFilter } from './messages/dialogs/pickFilter.ts';
@@ -126,6 +127,7 @@ function messagesDependencies(inputs: DashboardInputs) {
   const { host, cluster } = inputs;
   return {
     chooseExport: (choices) => chooseExport(host, choices),
+    showMessageDiff: (left, right) => showMessageDiff(host, left, right),
     pickColumn: (paths) => pickColumn(host, paths),
     pickFilter: (topic, filters, current) => pickFilter(host, topic, filters, current),
     sendBackDialogs: createSendBackDialogs(host, ({ profile }) =>

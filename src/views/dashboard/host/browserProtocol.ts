@@ -4,7 +4,7 @@
  */
 import * as z from 'zod/mini';
 import { anyObject, type Infer, integer, request, requestUnion, text } from '../requestSchema.ts';
-import type { ConfirmOptions, InputMessage, InputOptions, Severity } from './dashboardHost.ts';
+import type { ConfirmOptions, InputMessage, InputOptions, MessageDiff, Severity } from './dashboardHost.ts';
 
 export const maxResultLength = 16 * 1024 * 1024;
 const maxTypedLength = 64 * 1024;
@@ -48,9 +48,14 @@ export type HostCall = DialogCall | NoticeCall | TransferCall;
 
 export type DialogCall =
   | ({ readonly kind: 'confirm' } & ConfirmOptions)
+  | DiffCall
   | PickCall
   | InputCall
   | { readonly kind: 'openFile'; readonly title: string; readonly extensions: readonly string[] };
+
+export interface DiffCall extends Omit<MessageDiff, 'texts'> {
+  readonly kind: 'diff';
+}
 
 export interface NoticeCall {
   readonly kind: 'notice';

@@ -40,6 +40,8 @@ export interface DashboardHost extends HostDialogs {
   readonly translations: Translations;
   /** Returns true if times are shown in UTC. The user can change the setting at any time. */
   showsUtc(): boolean;
+  /** VS Code shows the texts in its diff editor, and a browser lists the fields. */
+  showDiff(diff: MessageDiff): Promise<void>;
   /** Stores JSON values across restarts, such as saved filters and columns. */
   readonly state: { get(key: string): unknown; update(key: string, value: unknown): PromiseLike<void> };
 
@@ -77,6 +79,21 @@ export interface FileLine {
   readonly file: string;
   /** The zero-based line. */
   readonly line: number;
+}
+
+export interface MessageDiff {
+  readonly titles: { readonly left: string; readonly right: string };
+  readonly texts: { readonly left: string; readonly right: string };
+  readonly fields: readonly FieldDifference[];
+  /** The number of differing fields beyond the limit of the list. */
+  readonly omittedCount: number;
+}
+
+/** A side is null if its message does not have the field. */
+export interface FieldDifference {
+  readonly path: string;
+  readonly left: string | null;
+  readonly right: string | null;
 }
 
 export type Severity = 'info' | 'warning' | 'error';

@@ -276,6 +276,7 @@ export interface Histogram {
 }
 
 export type MessagesActionResult =
+  | { readonly kind: 'selectedForCompare' }
   | { readonly kind: 'copied'; readonly part: RecordPart }
   | { readonly kind: 'gone' }
   | { readonly kind: 'unfilterable' }

@@ -112,6 +112,9 @@ export const messagesRequest = requestUnion(() => [
   request('copyRecord', { position, part }),
   request('resendRecord', { position }),
   request('keepRecord', { position }),
+  request('selectForCompare', { position }),
+  // If `left` is null, uses the record of `selectForCompare`.
+  request('compareRecords', { left: z.nullable(position), right: position }),
   request(['exportRecords', 'cancelExport'], {}),
   // Sends dead letters to their original topics. If `position` is null, sends all records that are shown.
   request('sendBack', {

@@ -210,6 +210,13 @@ export class MessagesSession implements ViewSession {
         return this.#actions.resend(this.#find(request.position), this.#deadLetters);
       case 'keepRecord':
         return await this.#actions.keep(this.#find(request.position));
+      case 'selectForCompare':
+        return await this.#actions.selectForCompare(this.#find(request.position));
+      case 'compareRecords':
+        return await this.#actions.compare(
+          request.left && this.#find(request.left),
+          this.#find(request.right),
+        );
       case 'filterByField':
         return await this.#actions.filterByField(this.#find(request.position), request.names);
       case 'exportRecords':

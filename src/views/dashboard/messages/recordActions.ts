@@ -1,4 +1,4 @@
-/** Actions on the records in the list: copy, edit and resend, keep, filter by a field, and export. */
+/** Actions on the records in the list: copy, edit and resend, keep, compare, filter by a field, and export. */
 
 import { toEditableText } from '../../../client/formats/editableText.ts';
 import { writeProducerText } from '../../../formats/kafkaFile/producerText.ts';
@@ -9,6 +9,7 @@ import type { StoredRecord } from '../../../formats/messages/message.ts';
 import { toProducerText } from '../../../formats/messages/producerForm.ts';
 import type { TestMessageDependencies } from '../publish/testMessageActions.ts';
 import type { DashboardFrame } from '../viewSession.ts';
+import type { InspectedRecord } from './compare/diffMessages.ts';
 import { createTopicSource } from './createTopicSource.ts';
 import type { DeadLetters } from './deadLetters.ts';
 import { createFieldExpression } from './fieldExpressions.ts';
@@ -25,6 +26,7 @@ export interface RecordActionsDependencies
   extends TestMessageDependencies,
     Pick<TraceDependencies, 'traceDialogs' | 'topicSchemas'> {
   copyText(text: string): Promise<void>;
+  showMessageDiff(left: InspectedRecord, right: InspectedRecord): Promise<void>;
   /** Prompts for the scope and the target file. Returns undefined if the user cancels. */
   chooseExport(choices: ExportChoices): Promise<OpenExport | undefined>;
 }
@@ -38,6 +40,8 @@ export class RecordActions {
   readonly #deps: RecordActionsDependencies;
   readonly #decoder: MessagesDecoder;
   #exportController = new AbortController();
+  /** The record that was selected for a comparison. It is retained when it leaves the list. */
+  #compareBase: Promise<InspectedRecord | undefined> | undefined;
 
   constructor(frame: DashboardFrame, dependencies: RecordActionsDependencies, decoder: MessagesDecoder) {
     this.#decoder = decoder;
@@ -68,6 +72,23 @@ export class RecordActions {
   async keep(record: StoredRecord | undefined): Promise<void> {
     if (record === undefined) return this.reportEvicted();
     await this.#deps.testMessages.keep(toEditableText(record, await this.#decoder.inspect(record)));
+  }
+
+  async selectForCompare(record: StoredRecord | undefined): Promise<void> {
+    this.#compareBase = this.#inspect(record);
+    if ((await this.#compareBase) === undefined) return this.reportEvicted();
+    this.#report({ kind: 'selectedForCompare' });
+  }
+
+  /** If `leftRecord` is null, uses the record of `selectForCompare`. */
+  async compare(
+    leftRecord: StoredRecord | undefined | null,
+    rightRecord: StoredRecord | undefined,
+  ): Promise<void> {
+    const left = await (leftRecord === null ? this.#compareBase : this.#inspect(leftRecord));
+    const right = await this.#inspect(rightRecord);
+    if (left === undefined || right === undefined) return this.reportEvicted();
+    await this.#deps.showMessageDiff(left, right);
   }
 
   /** If `names` is null, prompts for the field. */
@@ -114,6 +135,10 @@ export class RecordActions {
 
   reportEvicted(): void {
     this.#report({ kind: 'gone' });
+  }
+
+  async #inspect(record: StoredRecord | undefined): Promise<InspectedRecord | undefined> {
+    return record && { record, inspected: await this.#decoder.inspect(record) };
   }
 
   #report(result: MessagesActionResult): void {

@@ -123,6 +123,7 @@ function createAgreeingHost(output: unknown[]): DashboardHost {
     translations: {},
     l10n: createFormattingLocalizer(englishLocalizer, 'en'),
     showsUtc: () => true,
+    showDiff: async () => {},
     state: { get: (key) => state.get(key), update: async (key, value) => void state.set(key, value) },
     async confirm(options) {
       output.push(options);

@@ -175,6 +175,7 @@ describe('DashboardSession', () => {
       formatFault: ({ api }) => api,
       topicSchemas: noSchemas,
       testMessages: noTestMessages,
+      showMessageDiff: async () => {},
       chooseExport: async () => undefined,
       sendBackDialogs: noDialogs,
       workspaceState: { get: () => undefined, update: async () => undefined },

@@ -63,6 +63,8 @@ const validRequests: readonly DashboardRequest[] = [
   { type: 'copyRecord', position, part: 'kafka' },
   { type: 'resendRecord', position },
   { type: 'keepRecord', position },
+  { type: 'selectForCompare', position },
+  { type: 'compareRecords', left: position, right: position },
   { type: 'updateTestMessage', typeName: 'a', draft },
   { type: 'renameTestMessage', typeName: 'a', topic: 'orders' },
   { type: 'removeTestMessage', typeName: 'a', topic: 'orders' },

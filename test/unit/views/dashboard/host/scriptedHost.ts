@@ -34,6 +34,7 @@ export class ScriptedHost implements Host.DashboardHost {
   }
 
   showsUtc = () => false;
+  showDiff = async () => {};
   copyText = async () => undefined;
   openFile: Host.DashboardHost['openFile'] = async () => undefined;
 

@@ -59,6 +59,7 @@ export class MessagesPage {
       copyText: async (text) => void this.copied.push(text),
       topicSchemas: { ...noSchemas, ...schemas },
       testMessages: noTestMessages,
+      showMessageDiff: async () => {},
       chooseExport: async () => ({
         scope: 'shown',
         format: 'jsonl',

@@ -70,6 +70,7 @@ describe('MessagesSession', () => {
         ...noTestMessages,
         keep: async ({ valueSchema }) => void copied.push(`kept with ${valueSchema}`),
       },
+      showMessageDiff: async () => {},
       chooseExport: async (offer) => {
         offered.push(offer);
         return undefined;

@@ -93,6 +93,7 @@ describe('sending dead letters back', () => {
         copyText: async () => undefined,
         topicSchemas: noSchemas,
         testMessages: noTestMessages,
+        showMessageDiff: async () => {},
         chooseExport: async () => undefined,
         sendBackDialogs: dialogs,
         workspaceState: { get: () => undefined, update: async () => undefined },
