@@ -2,7 +2,6 @@
  * Runs each example project in a temporary folder, with its published dependencies and the local build of
  * Eddy.
  */
-import assert from 'node:assert/strict';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
