@@ -131,30 +131,31 @@ describe('the Publish view', function () {
     await note.waitFor();
   });
 
-  it('publishes varied copies by default, and identical copies on request', async () => {
-    await fillValue(page, '{"id":900,"days":2}');
-    await button(page, 'Publish many messages').click();
-    await page.getByText('New in each copy: key, id').waitFor();
+  it('varies only the suggested IDs of copies, and resets the count with the message', async () => {
+    async function publishCopies(count: number, description: string) {
+      await field('Count').clear();
+      await field('Count').pressSequentially(String(count));
+      await page.getByText(description).waitFor();
+      await button(page, `Publish ${count}`).click();
+      await page.locator('.result').getByText(`Published ${count} messages`).waitFor();
+      const records = (await sampleTopic(client, 'loans')).slice(0, count);
+      const listDistinct = (side: 'key' | 'value') => [
+        ...new Set(records.map((record) => Buffer.from(record[side] ?? []).toString())),
+      ];
+      return { keys: listDistinct('key'), valueCount: listDistinct('value').length };
+    }
+    assert.equal((await publishCopies(3, 'New in each copy: key, id')).keys.length, 3);
+    await field('Key').fill('user-7');
+    assert.deepEqual(await publishCopies(10, 'New in each copy: id'), { keys: ['user-7'], valueCount: 10 });
+    assert.deepEqual(await publishCopies(4, 'New in each copy: id'), { keys: ['user-7'], valueCount: 4 });
     await capture(page, 'publish-many');
-    await button(page, 'Publish 10 messages').click();
-    await page.locator('.result').getByText('Published 10 messages').waitFor();
-    await button(page, 'Publish many messages').click();
     await page.getByRole('checkbox', { name: 'Identical copies' }).click();
-    await button(page, 'Publish 10 messages').click();
-    await page
-      .getByRole('listitem')
-      .filter({ hasText: '10 messages' })
-      .filter({ hasText: 'loans' })
-      .nth(1)
-      .waitFor();
-    const records = await sampleTopic(client, 'loans');
-    const keys = records.map(({ key }) => Buffer.from(key ?? []).toString());
-    assert.deepEqual(
-      keys,
-      records.map(({ value }) => String(JSON.parse(Buffer.from(value ?? []).toString()).id)),
-    );
-    assert.deepEqual(keys.slice(0, 10), new Array(10).fill('900'));
-    assert.equal(new Set(keys.slice(10, 20)).size, 10);
+    assert.deepEqual(await publishCopies(5, 'Only templates'), { keys: ['user-7'], valueCount: 1 });
+    await button(page, 'Reset to suggestion').click();
+    await button(page, 'Publish').waitFor();
+    await field('Value').fill('{"id":900,"days":2}');
+    assert.deepEqual(await publishCopies(2, 'Only templates'), { keys: ['900'], valueCount: 1 });
+    await button(page, 'Reset to suggestion').click();
   });
 
   it('warns about a message that does not fit the class, and publishes it anyway', async () => {

@@ -50,7 +50,7 @@ describe('the layout of the Publish view', () => {
     });
   });
 
-  it('operates a menu by keyboard, and moves the focus to the next action', async () => {
+  it('operates a menu by keyboard, and returns the focus to its button', async () => {
     const { page } = cluster;
     await button(page, 'Message actions').press('Enter');
     await assertInView(button(page, 'Clear form'));
@@ -59,13 +59,11 @@ describe('the layout of the Publish view', () => {
     await pressKeys('ArrowDown', 'Escape');
     await button(page, 'Clear form').waitFor({ state: 'hidden' });
     await page.locator('#publish-actions:focus').waitFor();
-    await button(page, 'Publish many messages').focus();
-    await pressKeys('Enter', 'ArrowUp', 'Enter');
-    await page.locator('#publish-count:focus-within').waitFor();
   });
 
   it('keeps a changed option visible after its section is collapsed', async () => {
     const { page } = cluster;
+    await button(page, 'Options').click();
     await selectOption(page, 'Acks', '1 (leader only)');
     await capture(page, 'layout-publish-options');
     await button(page, 'Options').click();

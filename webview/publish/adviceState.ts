@@ -16,6 +16,7 @@ import { findDifferences, mergeSuggestion } from './mergeSuggestion.ts';
 import * as state from './publishState.ts';
 import { readKeyField } from './readKeyField.ts';
 import { rememberInput } from './replacedDrafts.ts';
+import { mergeSuggestedIds } from './suggestedIds.ts';
 import { formType, loadTopicEdits, pickedType, switchType } from './typeEdits.ts';
 
 const checkDebounceMs = 250;
@@ -24,7 +25,7 @@ const response = signal<Extract<DashboardUpdate, { readonly type: 'suggestion' }
 const checked = signal<{
   readonly draft: Draft;
   readonly warnings: readonly DraftWarning[];
-  readonly variedNames?: readonly string[] | undefined;
+  readonly variedIds?: Draft['suggestedIds'];
 } | null>(null);
 let lastCheck = { id: 0, draft: state.initialDraft };
 
@@ -99,10 +100,12 @@ export function hasEarlierEdits(): boolean {
   return state.hadEdits.value && differsFromSuggestion();
 }
 
-/** Replaces the key, the value and the headers, including the user's input. */
+/** Replaces the key, the value and the headers, including the user's input, and resets the count. */
 export function acceptSuggestion(): void {
   rememberInput();
   state.editedFields.value = new Set();
+  state.sendsIdentical.value = false;
+  state.draft.value = { ...state.draft.value, copies: 1 };
   applySuggestion();
 }
 
@@ -115,8 +118,8 @@ export function getWarnings(field: DraftWarning['field']): readonly DraftWarning
 }
 
 /** Returns the IDs that get a new value in each copy, or undefined until the message has been checked. */
-export function getVariedNames(): readonly string[] | undefined {
-  return checked.value?.draft === state.draft.value ? checked.value.variedNames : undefined;
+export function getVariedIds(): Draft['suggestedIds'] {
+  return checked.value?.draft === state.draft.value ? checked.value.variedIds : undefined;
 }
 
 /** Returns the field from which the key is taken, until the user edits the key. */
@@ -147,7 +150,7 @@ export function isFixCurrent(change: Partial<Draft>): boolean {
 
 export function handleAdviceMessage(message: DashboardUpdate): void {
   if (message.type === 'draftWarnings' && message.id === lastCheck.id)
-    checked.value = { draft: lastCheck.draft, warnings: message.warnings, variedNames: message.variedNames };
+    checked.value = { draft: lastCheck.draft, warnings: message.warnings, variedIds: message.variedIds };
   if (message.type !== 'suggestion' || message.topic !== state.draft.value.topic) return;
   const { types = [], typeName = '' } = message.suggestion;
   response.value = message;
@@ -216,6 +219,7 @@ function applySuggestion(): void {
   if (retainsIds && state.sampleTopic.value === draft.topic) return;
   const suggested = getSuggestedFields();
   state.sampleTopic.value = suggested.value === state.initialDraft.value ? '' : draft.topic;
-  state.draft.value = mergeSuggestion(draft, suggested, edited);
+  const merged = mergeSuggestion(draft, suggested, edited);
+  state.draft.value = mergeSuggestedIds(merged, getSuggestion()?.ids ?? [], edited);
   if (edited.has('value') && !edited.has('key')) followField(getFollowedField());
 }

@@ -11,7 +11,6 @@ export function describeOptions(draft: Draft): readonly string[] {
   if (!defaultFormats.includes(draft.valueFormat)) options.push(`${l10n.t('Value')}: ${draft.valueFormat}`);
   if (draft.timestamp !== '') options.push(`${l10n.t('Timestamp')}: ${draft.timestamp}`);
   if (!['', 'all', '-1'].includes(draft.acks)) options.push(`acks=${draft.acks}`);
-  if (draft.copies !== 1) options.push(`${l10n.t('Count')}: ${draft.copies}`);
   if (draft.every !== '' && draft.stopAfter !== null)
     options.push(`${l10n.t('Max sends')}: ${draft.stopAfter}`);
   return options;

@@ -114,10 +114,7 @@ function describeSuccess(result: PublishResult, sent: number, numbers: NumberFor
       );
 }
 
-/**
- * Returns the start of a history entry's second line: the error, the retries, the offset ranges, or the
- * topic.
- */
+/** Returns the start of a history entry's second line: the error, the retries, or the topic. */
 export function describeHistoryDetail(result: PublishResult, numbers: NumberFormatter): string {
   if (result.error !== null) {
     const message = withFailedPartitions(describeClientError(result.error) ?? result.error.message, result);
@@ -126,9 +123,7 @@ export function describeHistoryDetail(result: PublishResult, numbers: NumberForm
     return result.error.isrShortage === undefined ? `${message} (${result.topic})` : result.topic;
   }
   if (result.retries.count > 0) return describeRetries(result, numbers);
-  return result.partitions.length > 1 && result.acks !== '0'
-    ? formatOffsetRanges(result).join(', ')
-    : result.topic;
+  return result.topic;
 }
 
 /**
@@ -156,10 +151,12 @@ export function formatSendDuration(result: PublishResult, numbers: NumberFormatt
   return l10n.t('{0} ms', numbers.count(result.durationMs));
 }
 
-/** Returns one range per partition, such as `0: 18912–18914`. */
+/** Returns one range per partition, such as `partition 0: offsets 18912–18914`. */
 export function formatOffsetRanges(result: PublishResult): readonly string[] {
   return result.partitions.map(({ partition, first, last }) =>
-    first === last ? `${partition}: ${first}` : `${partition}: ${first}–${last}`,
+    first === last
+      ? l10n.t('partition {0}: offset {1}', partition, first)
+      : l10n.t('partition {0}: offsets {1}–{2}', partition, first, last),
   );
 }
 

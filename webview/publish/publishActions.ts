@@ -18,6 +18,7 @@ import {
   suggestWhileShown,
   warnWhileTyping,
 } from './adviceState.ts';
+import { getCopyPlan } from './copyPlan.ts';
 import { followTestMessage } from './followTestMessage.ts';
 import { isLarge } from './largeValue.ts';
 import { findDifferences, type TrackedField, trackedFields } from './mergeSuggestion.ts';
@@ -25,6 +26,7 @@ import * as state from './publishState.ts';
 import { rememberInput, restoreReplacedDrafts, saveReplacedDrafts } from './replacedDrafts.ts';
 import { parseDraft, parseListener } from './savedDraft.ts';
 import { checkWhileTyping, handleSchemaMessage } from './schemaState.ts';
+import { withTypedKey } from './suggestedIds.ts';
 import { markSynced, syncLargeValues } from './syncLargeValue.ts';
 import { enterTopic, formType, leaveTopic, restoreTypeEdits, saveTypeEdits } from './typeEdits.ts';
 
@@ -98,7 +100,7 @@ export function changeDraft(change: Partial<Draft>): void {
   if (edited.includes('key')) state.isKeyCopied.value = false;
   batch(() => {
     state.editedFields.value = new Set([...state.editedFields.value, ...edited]);
-    state.draft.value = changed;
+    state.draft.value = changed.key === state.draft.value.key ? changed : withTypedKey(changed);
     followField(keyField);
   });
   state.problems.value = [];
@@ -140,19 +142,17 @@ export function removeLargeValue(): void {
   changeDraft({ value: smallValue });
 }
 
-/**
- * Publishes the form. `copies` overrides the form's count. Does nothing while another send is in progress.
- */
-export function publish(copies = state.draft.value.copies): void {
-  const draft = { ...state.draft.value, copies };
+/** Publishes the form. Does nothing while another send is in progress. */
+export function publish(): void {
+  const draft = state.draft.value;
   if (state.sending.value !== null || !canPublish()) {
     return;
   }
   const id = nanoid();
-  state.sending.value = { id, sent: 0, total: copies };
+  state.sending.value = { id, sent: 0, total: draft.copies };
   state.result.value = null;
   state.problems.value = [];
-  const varies = copies > 1 && !state.sendsIdentical.value;
+  const { varies } = getCopyPlan();
   post({
     type: 'publish',
     id,

@@ -8,13 +8,11 @@ import { button } from '../controls.ts';
 import { describeReadOnly } from '../describeReadOnly.ts';
 import type { NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';
-import { menuItem, moreMenu } from '../moreMenu.ts';
-import { renderCopyChoice } from './copyChoice.ts';
+import { renderCopyChoice, renderCountField } from './copyChoice.ts';
 import { describePublishResult, getResultStyle } from './describeResult.ts';
 import { renderFieldProblems } from './draftProblems.ts';
-import { cancelPublish, canPublish, getSetUpStep, publish, runPrimaryAction } from './publishActions.ts';
+import { cancelPublish, canPublish, getSetUpStep, runPrimaryAction } from './publishActions.ts';
 import type { FormInput } from './publishForm.ts';
-import { showsOptions } from './publishState.ts';
 
 export function renderFooter(input: FormInput): TemplateResult {
   const { sending, schedule, publishKey, problems } = input;
@@ -22,6 +20,7 @@ export function renderFooter(input: FormInput): TemplateResult {
   const canCancel = sending !== null || schedule?.isStopping === true;
   return html`<div class="foot">
     ${renderFieldProblems(problems, null, 'topic', 'cluster')}
+    ${renderCopyChoice(input.draft)}
     ${button({
       label: getPublishLabel(input),
       appearance: 'primary',
@@ -30,7 +29,7 @@ export function renderFooter(input: FormInput): TemplateResult {
       tooltip: getDisabledReason(input) ?? publishKey,
       onPress: runPrimaryAction,
     })}
-    ${getSetUpStep() === undefined ? renderManyMenu(input, disabled) : nothing}
+    ${renderCountField(input.draft)}
     ${isOffline(input) ? renderStartButton() : nothing}
     <span class="result">${renderFooterStatus(input)}</span>
     ${canCancel ? html`<span class="late">${button({ label: l10n.t('Cancel'), onPress: cancelPublish })}</span>` : nothing}
@@ -40,27 +39,6 @@ export function renderFooter(input: FormInput): TemplateResult {
 
 function isOffline({ cluster }: FormInput): boolean {
   return cluster.status !== 'running' && getSetUpStep() === undefined;
-}
-
-function renderManyMenu({ numbers }: FormInput, disabled: boolean): TemplateResult {
-  const items = [10, 1_000].map((copies) =>
-    menuItem({
-      label: l10n.t('Publish {0} messages', numbers.count(copies)),
-      disabled,
-      onPress: () => publish(copies),
-    }),
-  );
-  return moreMenu({
-    id: 'publish-many',
-    label: l10n.t('Publish many messages'),
-    text: l10n.t('Many'),
-    content: html`${items}${renderCopyChoice()}<hr />${menuItem({ label: l10n.t('Set a count or schedule…'), onPress: editCount })}`,
-  });
-}
-
-function editCount(): void {
-  showsOptions.value = true;
-  document.getElementById('publish-count')?.focus();
 }
 
 function showHistory(): void {

@@ -26,6 +26,7 @@ import {
   renderWarnings,
 } from './adviceLines.ts';
 import { getFollowedField } from './adviceState.ts';
+import { getCopyPlan } from './copyPlan.ts';
 import { describeOptions } from './describeOptions.ts';
 import { renderFieldProblems } from './draftProblems.ts';
 import { emptyFormat } from './formats.ts';
@@ -182,6 +183,8 @@ function formatKeyPartition(draft: Draft, info: DraftInfo | null): string {
     return l10n.t('to partition {0}', draft.partition);
   }
   if (info === null || info.topic !== draft.topic || info.key !== draft.key) return '';
-  if (info.keyVaries) return l10n.t('partition varies');
+  const { key } = getCopyPlan();
+  if (key === 'unknown') return '';
+  if (info.keyVaries || (key === 'varies' && info.partitions > 1)) return l10n.t('partition varies');
   return info.keyPartition === null ? '' : l10n.t('to partition {0}', info.keyPartition);
 }

@@ -13,11 +13,14 @@ import {
   countSent,
   describeHistoryDetail,
   describeReplicas,
+  formatOffsetRanges,
   formatSendDuration,
   getResultStyle,
 } from './describeResult.ts';
 import { clearSends, editAgain } from './publishActions.ts';
 import * as state from './publishState.ts';
+
+const maxShownRanges = 6;
 
 export interface HistoryInput {
   readonly sends: readonly PublishResult[];
@@ -77,6 +80,7 @@ function renderEntry(send: PublishResult, numbers: NumberFormatter): TemplateRes
         ? nothing
         : html`<span title=${l10n.t('In-sync replicas when the message was published (lowest value of all partitions)')}>${replicas}</span>`
     }<span>${formatSendDuration(send, numbers)}</span></span>
+    ${renderOffsetRanges(send)}
     ${renderFileCounts(send, numbers)}
     ${send.warnings?.map((warning) => html`<span class="difference">${warning}</span>`)}
     ${renderGroupProgress(send, numbers)}
@@ -91,6 +95,14 @@ function describeContent({ file, copies, key }: PublishResult, numbers: NumberFo
 function getEditLabel({ file, draft }: PublishResult): string {
   if (file !== undefined) return l10n.t('A file cannot be edited in the form');
   return draft === null ? l10n.t('Too large to edit again') : l10n.t('Edit and resend');
+}
+
+/** The offsets of a single partition are in the entry's first line. */
+function renderOffsetRanges(send: PublishResult): TemplateResult | typeof nothing {
+  if (send.partitions.length < 2 || send.acks === '0') return nothing;
+  const ranges = formatOffsetRanges(send);
+  const shown = ranges.length > maxShownRanges ? [...ranges.slice(0, maxShownRanges), '…'] : ranges;
+  return html`<span class="l2 offset-ranges" title=${ranges.join('\n')}>${shown.map((range) => html`<span>${range}</span>`)}</span>`;
 }
 
 function renderFileCounts(send: PublishResult, numbers: NumberFormatter): TemplateResult | typeof nothing {

@@ -1,22 +1,21 @@
-/** Renders the form's options: formats, partition, timestamp, acks, count, schedule and tombstone. */
+/** Renders the form's options: formats, partition, timestamp, acks, schedule and tombstone. */
 
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Draft } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { checkbox, dropdown, textField } from '../controls.ts';
-import { getVariedNames } from './adviceState.ts';
-import { renderCopyChoice } from './copyChoice.ts';
+import { parseCount } from './copyChoice.ts';
+import { getCopyPlan } from './copyPlan.ts';
 import { renderFieldProblems } from './draftProblems.ts';
 import { renderFormatPicker } from './formatPicker.ts';
 import { emptyFormat, schemaFormats } from './formats.ts';
 import { changeDraft } from './publishActions.ts';
 import type { FormInput } from './publishForm.ts';
-import { sendsIdentical, showsOptions } from './publishState.ts';
+import { showsOptions } from './publishState.ts';
 import { createFormatChange } from './schemaState.ts';
 import { hasTemplate } from './templates.ts';
 import { renderTimestampField } from './timestampField.ts';
 
-const maxCopies = 10_000;
 const maxSends = 1_000_000;
 
 /** @param fullValue The complete value, of which the form may show only the start. */
@@ -39,12 +38,6 @@ export function renderOptions(input: FormInput, fullValue: string): TemplateResu
       })}</div>
       ${renderTimestampField(draft.timestamp)}
       <div class="opt"><span>${l10n.t('Acks')}</span>${renderAcksPicker(draft)}</div>
-      <div class="opt"><span>${l10n.t('Count')}</span>${textField({
-        id: 'publish-count',
-        label: l10n.t('Count'),
-        value: String(draft.copies),
-        onInput: (text) => changeDraft({ copies: parseCount(text, maxCopies) ?? 1 }),
-      })}</div>
       <div class="opt"><span>${l10n.t('Schedule')}</span>${renderSchedulePicker(draft)}</div>
       ${draft.every === '' ? nothing : renderStopAfterField(draft)}
       <div class="opt"><span>${l10n.t('Tombstone')}</span>${checkbox({
@@ -52,15 +45,9 @@ export function renderOptions(input: FormInput, fullValue: string): TemplateResu
         checked: draft.tombstone,
         onChange: (tombstone) => changeDraft({ tombstone }),
       })}</div>
-      ${hasCopyChoice(draft) ? html`<div class="hint">${renderCopyChoice()}</div>` : nothing}
       <div class="hint">${getOptionHint(input)}</div>
     </div>
     ${renderFieldProblems(problems, 'partition', 'timestamp', 'acks', 'every')}`;
-}
-
-/** A schedule repeats the message as it is. */
-function hasCopyChoice({ copies, every }: Draft): boolean {
-  return copies > 1 && every === '';
 }
 
 function renderFormats(draft: Draft, fullValue: string): TemplateResult {
@@ -153,15 +140,8 @@ function getOptionHint({ draft, draftInfo }: FormInput): string {
       'Without a key, copies go to all partitions in turn. A Java producer sends each batch to one partition.',
     );
   }
-  const mayVaryKey = getVariedNames()?.includes('key') ?? true;
-  if (hasCopyChoice(draft) && !sendsIdentical.value && mayVaryKey) return '';
+  if (getCopyPlan().key !== 'stays') return '';
   if (hasTemplate(draft.key))
     return l10n.t('The key contains a template, so each message can go to a different partition.');
   return l10n.t('All messages have the same key, so they go to the same partition, in order.');
-}
-
-/** Parses a count and clamps it between 1 and `max`. Returns null if the text has no digits. */
-function parseCount(text: string, max: number): number | null {
-  const number = Number.parseInt(text.replace(/\D/g, ''), 10);
-  return Number.isNaN(number) ? null : Math.max(1, Math.min(max, number));
 }

@@ -2,12 +2,13 @@
 import type { Draft } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { asFields, isCount, stringOr } from '../saved.ts';
 import type { lastListener } from './publishState.ts';
+import { parseSuggestedIds, withSuggestedIds } from './suggestedIds.ts';
 
 /** Returns the saved form. Missing or invalid fields get their value from `fallback`, or are left empty. */
 export function parseDraft(saved: unknown, fallback: Draft): Draft {
   const draft = asFields(saved);
   const { partition, copies, headers, tombstone, keySchema, valueSchema } = draft;
-  return {
+  const parsed: Draft = {
     topic: stringOr(draft.topic, fallback.topic),
     key: stringOr(draft.key, fallback.key),
     value: stringOr(draft.value, fallback.value),
@@ -30,6 +31,7 @@ export function parseDraft(saved: unknown, fallback: Draft): Draft {
     every: stringOr(draft.every, ''),
     stopAfter: isCount(draft.stopAfter, 1) ? draft.stopAfter : null,
   };
+  return withSuggestedIds(parsed, parseSuggestedIds(draft.suggestedIds));
 }
 
 export function parseListener(saved: unknown): typeof lastListener.value {

@@ -8,6 +8,7 @@ import { type TrackedField, trackedFields } from './mergeSuggestion.ts';
 import * as state from './publishState.ts';
 import { isUnchangedCopy, rememberInput } from './replacedDrafts.ts';
 import { parseDraft } from './savedDraft.ts';
+import { withSuggestedIds } from './suggestedIds.ts';
 
 interface TopicType {
   readonly topic: string;
@@ -126,9 +127,10 @@ function loadEdits(matches: (type: TopicType) => boolean): void {
   state.sampleTopic.value = found.sampleTopic;
 }
 
-function setMessage({ key, keyFormat, keySchema, value, valueFormat, valueSchema, headers }: Draft): void {
+function setMessage(source: Draft): void {
+  const { key, keyFormat, keySchema, value, valueFormat, valueSchema, headers, suggestedIds = [] } = source;
   const fields = { key, keyFormat, keySchema, value, valueFormat, valueSchema, headers };
-  state.draft.value = { ...state.draft.value, ...fields };
+  state.draft.value = withSuggestedIds({ ...state.draft.value, ...fields }, suggestedIds);
 }
 
 function isSameType(left: TopicType | null, right: TopicType | null): boolean {

@@ -237,12 +237,12 @@ describe('dashboard actions', () => {
   });
 
   it('publishes once when Publish is clicked repeatedly', () => {
-    publishing.publish(10);
-    publishing.publish(10);
+    publishing.changeDraft({ copies: 10 });
+    publishing.publish();
+    publishing.publish();
     assert.equal(page.posted.filter((message) => message.type === 'publish').length, 1);
     const sent = page.last('publish');
     assert.ok(sent?.type === 'publish' && sent.draft.copies === 10);
-    assert.equal(draft.value.copies, 1);
   });
 
   it('does not publish without an existing topic and partition', () => {
@@ -552,6 +552,19 @@ describe('dashboard actions', () => {
       assert.equal(draft.value.value, 'shown');
       publishing.changeTopic(topicName);
       assert.equal(draft.value.value, 'stored');
+    });
+
+    it('stores the suggested IDs with the draft, except for a key that was typed again', () => {
+      const valueId = { field: 'value', name: 'id', id: '1' } as const;
+      const ids = [{ field: 'key', name: 'key', id: '1' }, valueId] as const;
+      const suggestion = { ...label, fields: { key: '1', value: '{"id":1}' }, ids };
+      page.receive({ type: 'suggestion', topic: 'orders', suggestion });
+      for (const key of ['', '1']) publishing.changeDraft({ key });
+      publishing.changeTopic(topicName);
+      assert.equal(draft.value.suggestedIds, undefined);
+      publishing.publishModel.restore(page.savedState.publish);
+      publishing.changeTopic('orders');
+      assert.deepEqual(draft.value.suggestedIds, [valueId]);
     });
 
     it('keeps a selected format', () => {

@@ -1,4 +1,4 @@
-/** Gives each copy of the form's message new IDs and a new key. */
+/** Gives each copy of the form's message new values for the suggested IDs. The user's input stays. */
 import { addTo } from '../../../base/multimap.ts';
 import { randomHex } from '../../../client/formats/loadTopicShape.ts';
 import type { ProducerPlan } from '../../../formats/kafkaFile/plan.ts';
@@ -20,7 +20,7 @@ import {
   type TopicShape,
 } from '../../../formats/messages/shape/topicShape.ts';
 import type { DashboardHost } from '../host/dashboardHost.ts';
-import type { Draft } from './publishRequests.ts';
+import { type Draft, draftLimits, type PlacedId } from './publishRequests.ts';
 
 interface Original {
   readonly draft: Draft;
@@ -42,8 +42,8 @@ interface IdPlace {
 }
 
 export interface Variation {
-  /** The paths and header names that get new values. `key` is the message's key. */
-  readonly names: readonly string[];
+  /** The IDs that get new values. */
+  readonly ids: readonly PlacedId[];
   apply(text: MessageText): MessageText;
 }
 
@@ -80,7 +80,9 @@ export class CopyVariation {
 
   /** Returns undefined for a tombstone, because new keys would delete other messages. */
   plan(original: Original, shape: TopicShape | undefined): Variation | undefined {
-    const found = original.draft.tombstone ? undefined : findIds(original, shape);
+    const found = original.draft.tombstone
+      ? undefined
+      : findIds(original, shape, findTypedIds(original, shape));
     if (found === undefined) return undefined;
     this.#savedIds = this.#loadCounters();
     const { key, fields, headers } = found;
@@ -104,9 +106,7 @@ export class CopyVariation {
         ),
       };
     };
-    const names = [...paths, ...headerNames];
-    if (key !== undefined) names.unshift('key');
-    return { names, apply };
+    return { ids: toPlacedIds(found), apply };
   }
 
   #createId(topic: string, id: string, places: readonly IdPlace[]): string {
@@ -133,6 +133,35 @@ export class CopyVariation {
     this.#usedDigits.add(digits);
     return digits;
   }
+}
+
+/** Returns the IDs of a suggested message, within the limits of a draft. */
+export function listSuggestedIds(sample: Original, shape: TopicShape | undefined): readonly PlacedId[] {
+  return listAllIds(sample, shape)
+    .filter(({ name, id }) => Math.max(name.length, id.length) <= draftLimits.idLength)
+    .slice(0, draftLimits.suggestedIds);
+}
+
+/** A typed ID stays in every place that repeats it, so that the key still equals its field. */
+function findTypedIds(original: Original, shape: TopicShape | undefined): ReadonlySet<string> {
+  const { suggestedIds = [] } = original.draft;
+  const isSuggested = ({ field, name, id }: PlacedId): boolean =>
+    suggestedIds.some((other) => other.field === field && other.name === name && other.id === id);
+  const typed = listAllIds(original, shape).filter((placed) => !isSuggested(placed));
+  return new Set(typed.map(({ id }) => id));
+}
+
+function listAllIds(original: Original, shape: TopicShape | undefined): readonly PlacedId[] {
+  const found = findIds(original, shape, new Set());
+  return found === undefined ? [] : toPlacedIds(found);
+}
+
+function toPlacedIds({ key, fields, headers }: MessageIds): readonly PlacedId[] {
+  const ids: PlacedId[] = [];
+  if (key !== undefined) ids.push({ field: 'key', name: 'key', id: key });
+  for (const field of fields) ids.push({ field: 'value', name: field.path, id: scalarText(field) ?? '' });
+  for (const header of headers) ids.push({ field: 'headers', name: header.key, id: header.value });
+  return ids;
 }
 
 function groupPlacesById(
@@ -165,6 +194,7 @@ export function withKeyFromField(text: MessageText, keyField: KeyField | undefin
 function findIds(
   { draft, plan, functions }: Original,
   shape: TopicShape | undefined,
+  typedIds: ReadonlySet<string>,
 ): MessageIds | undefined {
   // A text that differs between two renderings comes from a template, and stays as the template renders it.
   const first = renderSeededText(plan, 1, 0, functions);
@@ -187,8 +217,9 @@ function findIds(
   // A number can equal the key by chance.
   const repeatsData =
     keyField === undefined && equalFields.some((field) => isTopicKey(field) || field.node.type === 'string');
-  const key = variesKey && !repeatsData ? keyId : undefined;
-  const varied = fields.filter((field) => field === keyField || ownIds.includes(field));
+  const key = variesKey && !repeatsData && !typedIds.has(keyId) ? keyId : undefined;
+  const untypedFields = fields.filter((field) => !typedIds.has(scalarText(field) ?? ''));
+  const varied = untypedFields.filter((field) => field === keyField || ownIds.includes(field));
   // A new order starts a new saga. A reply that only gets a new event ID still belongs to the existing one.
   const hasNewEntity = varied.some(({ name }) => /^_?id$/i.test(name) || !isMessageId(name));
   const isNewProcess = (name: string, id = ''): boolean =>
@@ -196,11 +227,11 @@ function findIds(
   const isVaried = (field: JsonField): boolean =>
     varied.includes(field) || (!field.path.includes('[]') && isNewProcess(field.name, scalarText(field)));
   const headers = draft.headers.filter(({ key: name, value, format }) => {
-    if (isBytes(format) || value.includes('{{')) return false;
+    if (isBytes(format) || value.includes('{{') || typedIds.has(value)) return false;
     const repeatsKey = value === key && /(?:id|key)$/i.test(name);
     return repeatsKey || isNewProcess(name, value) || (isMessageId(name) && isRenewable(value));
   });
-  return { key, fields: fields.filter(isVaried), headers };
+  return { key, fields: untypedFields.filter(isVaried), headers };
 }
 
 function isIdLike(field: JsonField): boolean {

@@ -33,11 +33,11 @@ import type { RecordSide } from '../../../formats/schema/wire.ts';
 import { withEncoders } from '../../../services/run/planEncoders.ts';
 import type { DashboardHost } from '../host/dashboardHost.ts';
 import type { DashboardFrame, SessionConnection } from '../viewSession.ts';
-import { CopyVariation, type Variation, withKeyFromField } from './copyVariation.ts';
+import { CopyVariation, listSuggestedIds, type Variation, withKeyFromField } from './copyVariation.ts';
 import { describeCopiedIds } from './describeCopiedIds.ts';
 import type { FormSchemas } from './draftSchemas.ts';
 import type { DraftWarning } from './publishProtocol.ts';
-import type { Draft, SendRequest } from './publishRequests.ts';
+import type { Draft, PlacedId, SendRequest } from './publishRequests.ts';
 import {
   describeType,
   type SourcedSuggestion,
@@ -126,6 +126,7 @@ export class DraftAdvisor {
       const { fields, differences } = isSaved
         ? { fields: suggestion.fields, differences: [] }
         : await this.#checkSample(topic, suggestion.fields, noted);
+      const ids = isSaved ? [] : await this.#listIds(toDraft(topic, fields));
       if (!isLatest()) return;
       if (connection !== this.#frame.connection) return await this.suggest(topic, listener, typeName);
       this.#suggested = {
@@ -150,6 +151,7 @@ export class DraftAdvisor {
           ...suggestion,
           notes: [...suggestion.notes, ...savedNotes],
           fields,
+          ids,
           copyNotes,
           canOpen: origin !== undefined,
         },
@@ -198,8 +200,8 @@ export class DraftAdvisor {
     await this.#declared?.loaded;
     const planned = await this.#plan(draft);
     const warnings = planned ? this.findWarnings(planned) : [];
-    const variedNames = planned && this.#variation.plan(planned, this.#getShape(draft.topic))?.names;
-    this.#frame.post({ type: 'draftWarnings', id, warnings, variedNames: planned && (variedNames ?? []) });
+    const variedIds = planned && this.#variation.plan(planned, this.#getShape(draft.topic))?.ids;
+    this.#frame.post({ type: 'draftWarnings', id, warnings, variedIds: planned && (variedIds ?? []) });
   }
 
   /** Returns the function that sets the IDs and the key of each copy. */
@@ -229,7 +231,7 @@ export class DraftAdvisor {
     fields: SourcedSuggestion['fields'],
     noted: readonly DeclaredPayload[],
   ): Promise<{ readonly fields: SourcedSuggestion['fields']; readonly differences: readonly string[] }> {
-    const draft = { ...emptyText, tombstone: false, copies: 1, stopAfter: null, topic, ...fields };
+    const draft = toDraft(topic, fields);
     const planned = this.#hasModel(topic) ? await this.#plan(draft) : undefined;
     const warnings = planned ? this.#compare(planned, noted) : [];
     const formatChanges = warnings
@@ -340,12 +342,23 @@ export class DraftAdvisor {
     return { ...suggestFromMessages(selected.shape, { key, value }, l10n), copyNotes, ...choices };
   }
 
-  async #plan(draft: Draft): Promise<PlannedDraft | undefined> {
+  /** Loads no schema, because the registry may not be running yet. */
+  async #listIds(sample: Draft): Promise<readonly PlacedId[]> {
+    const planned = await this.#planText(sample);
+    return planned ? listSuggestedIds(planned, this.#getShape(sample.topic)) : [];
+  }
+
+  async #planText(draft: Draft): Promise<PlannedDraft | undefined> {
     const functions = hasTemplates(draft) ? await this.#deps.loadTemplates() : undefined;
     const planned = planProducerText(draft, functions);
-    if (!('plan' in planned)) return undefined;
+    return 'plan' in planned ? { draft, plan: planned.plan, functions } : undefined;
+  }
+
+  async #plan(draft: Draft): Promise<PlannedDraft | undefined> {
+    const planned = await this.#planText(draft);
+    if (planned === undefined) return undefined;
     const loaded = await withEncoders(planned.plan, (request) => this.#loadEncoder(request));
-    return 'plan' in loaded ? { draft, plan: loaded.plan, functions } : undefined;
+    return 'plan' in loaded ? { ...planned, plan: loaded.plan } : undefined;
   }
 
   #loadEncoder(request: EncoderRequest): Promise<LoadedEncoder> {
@@ -365,6 +378,10 @@ export class DraftAdvisor {
         : null,
     };
   }
+}
+
+function toDraft(topic: string, fields: SourcedSuggestion['fields']): Draft {
+  return { ...emptyText, tombstone: false, copies: 1, stopAfter: null, topic, ...fields };
 }
 
 function isSlow(found: Promise<unknown>): Promise<boolean> {

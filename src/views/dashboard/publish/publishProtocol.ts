@@ -5,7 +5,7 @@ import type { ProducerField } from '../../../formats/kafkaFile/producerFields.ts
 import type { KeyField } from '../../../formats/messages/shape/topicShape.ts';
 import type { SchemaProblem } from '../../../formats/schema/schema.ts';
 import type { RecordSide } from '../../../formats/schema/wire.ts';
-import type { Draft, SchemaField } from './publishRequests.ts';
+import type { Draft, PlacedId, SchemaField } from './publishRequests.ts';
 
 export type { ProducerField } from '../../../formats/kafkaFile/producerFields.ts';
 
@@ -37,7 +37,7 @@ export type PublishUpdate =
       readonly id: number;
       readonly warnings: readonly DraftWarning[];
       /** The IDs that get a new value in each copy. */
-      readonly variedNames?: readonly string[] | undefined;
+      readonly variedIds?: readonly PlacedId[] | undefined;
     }
   /** Restores the form's large value after the webview has loaded again. */
   | { readonly type: 'largeValue'; readonly value: string }
@@ -76,6 +76,8 @@ export interface DraftSuggestion {
   readonly copyNotes?: readonly string[];
   /** Omitted fields get the form's initial content. */
   readonly fields: Partial<MessageFields>;
+  /** The IDs in `fields` that can vary between copies. A message that the user saved has none. */
+  readonly ids?: readonly PlacedId[];
   readonly keyField?: KeyField | undefined;
   /** The topic's message types, with localized labels. */
   readonly types?: readonly { readonly name: string; readonly label: string }[];

@@ -9,6 +9,8 @@ export const draftLimits = {
   headers: 1_000,
   headerLength: 1024 * 1024,
   copies: 10_000,
+  suggestedIds: 100,
+  idLength: 1024,
   stopAfter: 1_000_000,
   partition: 100_000,
 } as const;
@@ -23,6 +25,14 @@ const typeName = text(4096);
 const sendId = text(64);
 
 const header = z.object({ key, value: text(draftLimits.headerLength), format: z.optional(option) });
+
+/** An ID and its place in a message. `name` is the path in the value, the header's name, or `key`. */
+export type PlacedId = Infer<typeof placedId>;
+const placedId = z.object({
+  field: z.enum(['key', 'value', 'headers']),
+  name: text(draftLimits.idLength),
+  id: text(draftLimits.idLength),
+});
 
 /**
  * The content of the form, before templates are expanded and values are encoded. `ProducerText` documents the
@@ -39,6 +49,8 @@ const draft = z
     partition: z.nullable(integer(0, draftLimits.partition)),
     /** The number of records that one click on Publish sends. Templates are expanded for each of them. */
     copies: integer(1, draftLimits.copies),
+    /** The IDs that a suggestion filled in. Only these can vary between copies, while they are unchanged. */
+    suggestedIds: z.optional(z.array(placedId).check(z.maxLength(draftLimits.suggestedIds))),
     keyFormat: format,
     valueFormat: format,
     timestamp: option,
@@ -85,7 +97,7 @@ const send = {
   draft: draft.check(z.refine(({ topic }) => topic !== '')),
   /** Set while the key follows this field of the value. */
   keyField: z.optional(z.object({ path: key, isQuoted: z.boolean() })),
-  /** If true, each copy gets new IDs and a new key. */
+  /** If true, each copy gets new values for the draft's suggested IDs. */
   varies: z.optional(z.boolean()),
 };
 

@@ -165,8 +165,12 @@ describe('publish result descriptions', () => {
     assert.equal(describePublishResult(many, numbers), 'Published 10 messages to 3 partitions in 9 ms');
     const toOne = { ...many, copies: 3, partitions: many.partitions.slice(0, 1) };
     assert.equal(describePublishResult(toOne, numbers), 'Published 3 messages to partition 0 in 9 ms');
-    assert.deepEqual(formatOffsetRanges(many), ['0: 18912–18914', '1: 18818–18821', '2: 18867–18869']);
-    assert.deepEqual(formatOffsetRanges(single), ['0: 20288']);
+    assert.deepEqual(formatOffsetRanges(many), [
+      'partition 0: offsets 18912–18914',
+      'partition 1: offsets 18818–18821',
+      'partition 2: offsets 18867–18869',
+    ]);
+    assert.deepEqual(formatOffsetRanges(single), ['partition 0: offset 20288']);
   });
 
   it('uses specific messages for a lost majority and a cancellation', () => {

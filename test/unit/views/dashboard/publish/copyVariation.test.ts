@@ -2,7 +2,11 @@ import assert from 'node:assert/strict';
 import { planProducerText } from '../../../../../src/formats/kafkaFile/producerText.ts';
 import { summarizeShape, type TopicShape } from '../../../../../src/formats/messages/shape/topicShape.ts';
 import type { Draft } from '../../../../../src/views/dashboard/dashboardProtocol.ts';
-import { CopyVariation, withKeyFromField } from '../../../../../src/views/dashboard/publish/copyVariation.ts';
+import {
+  CopyVariation,
+  listSuggestedIds,
+  withKeyFromField,
+} from '../../../../../src/views/dashboard/publish/copyVariation.ts';
 import { initialDraft } from '../../../../../webview/publish/publishState.ts';
 
 function createCopies(stored = new Map<string, unknown>()): CopyVariation {
@@ -12,15 +16,42 @@ function createCopies(stored = new Map<string, unknown>()): CopyVariation {
   });
 }
 
-function vary(fields: Partial<Draft>, copies = createCopies(), shape?: TopicShape) {
+function toOriginal(fields: Partial<Draft>) {
   const draft = { ...initialDraft, topic: 'orders', ...fields };
   const planned = planProducerText(draft);
   assert.ok('plan' in planned);
-  const variation = copies.plan({ draft, plan: planned.plan, functions: undefined }, shape);
-  return variation && { names: variation.names, ...variation.apply(draft) };
+  return { draft, plan: planned.plan, functions: undefined };
+}
+
+function suggest(fields: Partial<Draft>, shape?: TopicShape): Partial<Draft> {
+  return { suggestedIds: listSuggestedIds(toOriginal(fields), shape), ...fields };
+}
+
+/** Without `suggestedIds`, the whole message counts as suggested. */
+function vary(fields: Partial<Draft>, copies = createCopies(), shape?: TopicShape) {
+  const original = toOriginal(suggest(fields, shape));
+  const variation = copies.plan(original, shape);
+  return variation && { names: variation.ids.map(({ name }) => name), ...variation.apply(original.draft) };
 }
 
 describe('CopyVariation', () => {
+  it('retains a typed key, field or header, and varies the remaining suggested IDs', () => {
+    const value = '{"orderId":7,"sagaId":"s-1"}';
+    const sample = suggest({ key: '7', value, headers: [{ key: 'event-id', value: 'e-1' }] });
+    const type = (change: Partial<Draft>) => vary({ ...sample, ...change })?.names;
+    assert.deepEqual(type({ key: 'user-7' }), ['orderId', 'sagaId', 'event-id']);
+    assert.deepEqual(type({ key: '9', value: value.replace('7', '9') }), ['event-id']);
+    assert.deepEqual(type({ headers: [{ key: 'event-id', value: 'e-5' }] }), ['key', 'orderId', 'sagaId']);
+  });
+
+  it('retains a suggested field that a typed key repeats', () => {
+    assert.deepEqual(vary({ ...suggest({ value: '{"orderId":7}' }), key: '7' })?.names, []);
+  });
+
+  it('varies nothing in a draft of an earlier version', () => {
+    assert.deepEqual(vary({ key: '7', value: '{"id":7}', suggestedIds: undefined })?.names, []);
+  });
+
   it('renews an ID in the key, the value and a header, and retains references', () => {
     assert.deepEqual(
       vary({ key: '7', value: '{"customerId":7,"orderId":7}', headers: [{ key: 'order-id', value: '7' }] }),
@@ -98,11 +129,9 @@ describe('CopyVariation', () => {
   });
 
   it('does not repeat a short random ID', () => {
-    const draft = { ...initialDraft, topic: 'parcels', key: 'parcel_9f3a1c' };
-    const planned = planProducerText(draft);
-    assert.ok('plan' in planned);
-    const variation = createCopies().plan({ draft, plan: planned.plan, functions: undefined }, undefined);
-    const keys = Array.from({ length: 20_000 }, () => variation?.apply(draft).key);
+    const original = toOriginal(suggest({ topic: 'parcels', key: 'parcel_9f3a1c' }));
+    const variation = createCopies().plan(original, undefined);
+    const keys = Array.from({ length: 20_000 }, () => variation?.apply(original.draft).key);
     assert.equal(new Set(keys).size, keys.length);
   });
 

@@ -149,6 +149,7 @@ describe('DraftAdvisor', () => {
       source: 'The fields are unknown, because no listener or publisher was found',
       canOpen: false,
       copyNotes: [],
+      ids: [],
       notes: ['Formats and headers are from application.yml.'],
       fields: { key: '', keyFormat: 'long', value: '{}', valueFormat: '', headers: [typeHeader] },
     });
