@@ -28,7 +28,7 @@ export function openContextMenu({ label, x, y, owner, listItems }: ContextMenuOp
   menu.tabIndex = -1;
   // An automatic popover would close when the user releases the mouse button that opened it.
   menu.popover = 'manual';
-  document.body.append(menu);
+  (owner.closest('main') ?? document.body).append(menu);
   menu.showPopover();
   menu.focus();
 

@@ -108,6 +108,18 @@ describe('progress of groups in the workbench', function () {
     await page.locator('.tab.active', { hasText: 'Eddy: Kafka' }).waitFor();
     await lens(/^\s*shipping: not committing, lag 2.*audit: lag 0/).waitFor();
     await lens(/^Open Message$/).waitFor();
+    await page.locator('.codelens-decoration', { hasText: /^Publish test message.*shipping/ }).waitFor();
+  });
+
+  it('compares two messages in the diff editor, beside the dashboard', async () => {
+    const dashboard = dashboardFrame(page);
+    await dashboard.getByRole('row', { name: 'first' }).click({ button: 'right' });
+    await dashboard.getByRole('menuitem', { name: 'Select for compare' }).click();
+    await page.keyboard.press('ArrowUp');
+    await page.keyboard.press('Shift+F10');
+    await dashboard.getByRole('menuitem', { name: 'Compare with selected' }).click();
+    await page.locator('.monaco-diff-editor .view-line', { hasText: '"second"' }).waitFor();
+    await page.locator('.tab.active', { hasText: 'Eddy: Kafka' }).waitFor();
   });
 
   it('shows the group of a listener first, even if another group fails', async () => {

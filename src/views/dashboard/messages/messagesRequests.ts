@@ -91,6 +91,19 @@ const searchRequest = requestUnion(() => [
   request(['stopSearch', 'continueSearch', 'closeSearch'], {}),
 ]);
 
+/** An action on one or two records that does not change the list's state in the host. */
+export type RecordRequest = Infer<typeof recordRequest>;
+const recordRequest = requestUnion(() => [
+  request('copyRecord', { position, part }),
+  request('resendRecord', { position }),
+  request('keepRecord', { position }),
+  request('selectForCompare', { position }),
+  // If `left` is null, uses the record of `selectForCompare`.
+  request('compareRecords', { left: z.nullable(position), right: position }),
+  // Builds a filter from a field of a record. If `names` is null, prompts for the field.
+  request('filterByField', { position, names: z.nullable(fieldNames) }),
+]);
+
 export type MessagesRequest = Infer<typeof messagesRequest>;
 export const messagesRequest = requestUnion(() => [
   // Starts reading, unless the same query is already running.
@@ -109,12 +122,6 @@ export const messagesRequest = requestUnion(() => [
   request('cancelRecords', {}),
   // The time range of the histogram. If null, the host picks one.
   request('recordsRange', { range: z.nullable(timeRange) }),
-  request('copyRecord', { position, part }),
-  request('resendRecord', { position }),
-  request('keepRecord', { position }),
-  request('selectForCompare', { position }),
-  // If `left` is null, uses the record of `selectForCompare`.
-  request('compareRecords', { left: z.nullable(position), right: position }),
   request(['exportRecords', 'cancelExport'], {}),
   // Sends dead letters to their original topics. If `position` is null, sends all records that are shown.
   request('sendBack', {
@@ -127,11 +134,10 @@ export const messagesRequest = requestUnion(() => [
   request('openSchema', { side }),
   // Loads the schemas again.
   request('decodeAgain', {}),
-  // Builds a filter from a field of a record. If `names` is null, prompts for the field.
-  request('filterByField', { position, names: z.nullable(fieldNames) }),
   // Traces a field of a record through all topics. If `names` is null, prompts for the field.
   request('startTrace', { position, names: z.nullable(fieldNames) }),
   request(['restartTrace', 'cancelTrace', 'continueTrace', 'closeTrace'], {}),
+  recordRequest,
   columnsRequest,
   searchRequest,
 ]);

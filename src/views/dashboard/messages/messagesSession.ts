@@ -205,20 +205,12 @@ export class MessagesSession implements ViewSession {
         this.#histogram.range = request.range;
         return this.poll();
       case 'copyRecord':
-        return await this.#actions.copy(this.#find(request.position), request.part);
       case 'resendRecord':
-        return this.#actions.resend(this.#find(request.position), this.#deadLetters);
       case 'keepRecord':
-        return await this.#actions.keep(this.#find(request.position));
       case 'selectForCompare':
-        return await this.#actions.selectForCompare(this.#find(request.position));
       case 'compareRecords':
-        return await this.#actions.compare(
-          request.left && this.#find(request.left),
-          this.#find(request.right),
-        );
       case 'filterByField':
-        return await this.#actions.filterByField(this.#find(request.position), request.names);
+        return await this.#actions.handle(request, (position) => this.#find(position), this.#deadLetters);
       case 'exportRecords':
         if (this.#trace.isOpen) return await this.#actions.exportTrace(this.#trace.records, this.#selected);
         return await this.#actions.exportList(this.#source, this.#search.current, this.#selected);

@@ -15,7 +15,7 @@ import type { DeadLetters } from './deadLetters.ts';
 import { createFieldExpression } from './fieldExpressions.ts';
 import type { InspectedSides, MessagesDecoder } from './messagesDecoder.ts';
 import type { MessagesActionResult } from './messagesProtocol.ts';
-import type { RecordPart } from './messagesRequests.ts';
+import type { RecordPart, RecordPosition, RecordRequest } from './messagesRequests.ts';
 import type { MessagesSource } from './messagesSource.ts';
 import { type ExportableRecords, type ExportChoices, type OpenExport, runExport } from './runExport.ts';
 import type { TopicSearch } from './search/topicSearch.ts';
@@ -49,7 +49,28 @@ export class RecordActions {
     this.#deps = dependencies;
   }
 
-  async copy(record: StoredRecord | undefined, part: RecordPart): Promise<void> {
+  async handle(
+    request: RecordRequest,
+    find: (position: RecordPosition) => StoredRecord | undefined,
+    deadLetters: DeadLetters,
+  ): Promise<void> {
+    switch (request.type) {
+      case 'copyRecord':
+        return await this.#copy(find(request.position), request.part);
+      case 'resendRecord':
+        return this.#resend(find(request.position), deadLetters);
+      case 'keepRecord':
+        return await this.#keep(find(request.position));
+      case 'selectForCompare':
+        return await this.#selectForCompare(find(request.position));
+      case 'compareRecords':
+        return await this.#compare(request.left && find(request.left), find(request.right));
+      case 'filterByField':
+        return await this.#filterByField(find(request.position), request.names);
+    }
+  }
+
+  async #copy(record: StoredRecord | undefined, part: RecordPart): Promise<void> {
     if (record === undefined) {
       return this.reportEvicted();
     }
@@ -58,7 +79,7 @@ export class RecordActions {
   }
 
   /** A dead letter gets its original topic as the target, and loses the headers about its failure. */
-  async resend(record: StoredRecord | undefined, deadLetters: DeadLetters): Promise<void> {
+  async #resend(record: StoredRecord | undefined, deadLetters: DeadLetters): Promise<void> {
     if (record === undefined) return this.reportEvicted();
     let text = toEditableText(record, await this.#decoder.inspect(record));
     const topic = deadLetters.findTarget(record);
@@ -69,19 +90,19 @@ export class RecordActions {
     this.#frame.post({ type: 'draft', draft: { ...text, copies: 1, stopAfter: null } });
   }
 
-  async keep(record: StoredRecord | undefined): Promise<void> {
+  async #keep(record: StoredRecord | undefined): Promise<void> {
     if (record === undefined) return this.reportEvicted();
     await this.#deps.testMessages.keep(toEditableText(record, await this.#decoder.inspect(record)));
   }
 
-  async selectForCompare(record: StoredRecord | undefined): Promise<void> {
+  async #selectForCompare(record: StoredRecord | undefined): Promise<void> {
     this.#compareBase = this.#inspect(record);
     if ((await this.#compareBase) === undefined) return this.reportEvicted();
     this.#report({ kind: 'selectedForCompare' });
   }
 
   /** If `leftRecord` is null, uses the record of `selectForCompare`. */
-  async compare(
+  async #compare(
     leftRecord: StoredRecord | undefined | null,
     rightRecord: StoredRecord | undefined,
   ): Promise<void> {
@@ -92,7 +113,7 @@ export class RecordActions {
   }
 
   /** If `names` is null, prompts for the field. */
-  async filterByField(record: StoredRecord | undefined, names: TraceField['names'] | null): Promise<void> {
+  async #filterByField(record: StoredRecord | undefined, names: TraceField['names'] | null): Promise<void> {
     if (record === undefined) return this.reportEvicted();
     const fields = findFields(record, await this.#decoder.inspect(record), names, 'filter');
     if (fields.length === 0) return this.#report({ kind: 'unfilterable' });
