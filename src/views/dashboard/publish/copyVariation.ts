@@ -32,7 +32,7 @@ interface Original {
 interface MessageIds {
   readonly key: string | undefined;
   readonly fields: readonly JsonField[];
-  readonly headers: MessageText['headers'];
+  readonly headers: Draft['headers'];
 }
 
 /** The key, field or header that contains an ID. Each has its own counter, because their ranges differ. */
