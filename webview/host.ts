@@ -119,6 +119,7 @@ const requiredFields: Readonly<Record<DashboardUpdate['type'], readonly [field: 
   largeValue: ['value', 'string'],
   suggestion: ['topic', 'string'],
   draftWarnings: ['warnings', 'object'],
+  valueCompletions: ['suggestions', 'object'],
   draftInfo: ['info', 'object'],
   schemaStatus: ['status', 'object'],
   schemaPicked: ['format', 'string'],

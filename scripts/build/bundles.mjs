@@ -144,6 +144,7 @@ export const builds = {
     entryPoints: {
       webview: 'webview/main.ts',
       learn: 'webview/learn/main.ts',
+      valueEditor: 'webview/valueEditor/main.ts',
       flowLayout: 'webview/flow/picture/layoutWorker.ts',
     },
     loader: { '.ttf': 'file' },

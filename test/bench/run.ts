@@ -30,6 +30,7 @@ const otherTables = [
   'publish',
   'trace',
   'flowView',
+  'keyPress',
   'liveViews',
 ];
 const allTables = [...javaTables, ...otherTables];

@@ -1,10 +1,12 @@
 /** Tests that the Publish view shows the message first, and that its rare controls work by keyboard. */
+
 import assert from 'node:assert/strict';
 import type { Locator, Page } from 'playwright-core';
 import { assertAccessible } from '../e2e/accessibility.ts';
 import { button, capture, openView, selectOption, selectTopic } from './controls.ts';
 import { assertInView, assertReadable, checkLayouts } from './layout.ts';
 import { type RunningCluster, TestBed } from './testBed.ts';
+import { fillValue } from './valueEditor.ts';
 
 const order = {
   orderId: 'o-75',
@@ -14,7 +16,7 @@ const order = {
   customer: { id: 'c-42', grade: 'GOLD' },
 };
 const block = `topic: orders\nkey: o-75\nheaders: source=web\n${JSON.stringify(order, null, 2)}\n`;
-const lines = (page: Page): Locator => page.locator('.editor .gutter > div');
+const lines = (page: Page): Locator => page.locator('.editor .cm-line');
 
 describe('the layout of the Publish view', () => {
   const bed = new TestBed({
@@ -81,19 +83,17 @@ describe('the layout of the Publish view', () => {
     await assertReadable(page);
   });
 
-  it('wraps long lines, and keeps the line numbers aligned', async () => {
+  it('wraps long lines', async () => {
     const { page } = cluster;
-    await page
-      .locator('#value')
-      .fill(JSON.stringify(new Array(6).fill(`${'주문 note '.repeat(9)}${'x'.repeat(90)}`), null, 2));
-    await capture(page, 'layout-publish-wrapped');
-    const [numbers, text] = await page.locator('.editor .gutter, #value').evaluateAll((layers) =>
-      layers.map((layer) => ({
-        height: layer.scrollHeight,
-        hiddenWidth: layer.scrollWidth - layer.clientWidth,
-      })),
+    await fillValue(
+      page,
+      JSON.stringify(new Array(6).fill(`${'주문 note '.repeat(9)}${'x'.repeat(90)}`), null, 2),
     );
-    assert.deepEqual(text, { height: numbers?.height, hiddenWidth: 0 });
+    await capture(page, 'layout-publish-wrapped');
+    const hiddenWidth = await page
+      .locator('.cm-scroller')
+      .evaluate((area) => area.scrollWidth - area.clientWidth);
+    assert.equal(hiddenWidth, 0);
   });
 
   it('scrolls to the history and to the practice consumers', async () => {

@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core';
 import { assertAccessible } from '../e2e/accessibility.ts';
 import { button, openView, selectTopic } from './controls.ts';
 import { TestBed } from './testBed.ts';
-import { fillValue } from './valueEditor.ts';
+import { fillValue, valueEditor } from './valueEditor.ts';
 
 const topic = 'ecommerce.order.event.created.v1';
 const subject = `${topic}-value`;
@@ -70,7 +70,7 @@ describe('schemas in the dashboard', function () {
   it('edits a message as JSON with its schema', async () => {
     await button(page, 'Edit and resend').click();
     await page.locator('#value:focus').waitFor();
-    await page.locator('.editor .colours').getByText(amount).waitFor();
+    await valueEditor(page).getByText(amount).waitFor();
     await page.getByText('Matches the schema').waitFor();
   });
 });

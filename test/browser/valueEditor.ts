@@ -9,10 +9,19 @@ export function valueEditor(scope: Scope): Locator {
 
 /** Replaces the whole value, and leaves the focus in the editor. */
 export async function fillValue(scope: Scope, text: string): Promise<void> {
-  await valueEditor(scope).fill(text);
+  const editor = valueEditor(scope);
+  // `fill` would select only the rendered lines.
+  await editor.press('ControlOrMeta+a');
+  if (text === '') return await editor.press('Backspace');
+  await editor.evaluate((content, pasted) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', pasted);
+    content.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+  }, text);
 }
 
 /** Returns the whole text of the editor, with LF line endings. */
 export function readValue(scope: Scope): Promise<string> {
-  return valueEditor(scope).inputValue();
+  // The DOM has only the visible lines. This is the path that `EditorView.findFromDOM` uses.
+  return valueEditor(scope).evaluate((content) => String(Reflect.get(content, 'cmTile').root.view.state.doc));
 }

@@ -15,6 +15,7 @@ export const sharedEntryPoints = [
   'src/cluster/server/worker.ts',
   'src/analysis/workspace/worker.ts',
   'src/analysis/workspace/analysis/parserWorker.ts',
+  'webview/valueEditor/main.ts',
 ];
 
 /** Asserts that `notices` has a section with licence terms for each bundled package and each grammar. */

@@ -53,7 +53,15 @@ describe('eddy ui', () => {
   it('follows the ready line of broker, and serves every file that the page needs', async () => {
     assert.match(broker.output.stdout, /^ready \S+\nui http:\/\/127\.0\.0\.1:\d+\/#token=\S+\n$/);
     const link = await broker.link();
-    for (const path of ['/', '/webview.js', '/webview.css', '/flowLayout.js', '/codicon.ttf', '/icon.png'])
+    for (const path of [
+      '/',
+      '/webview.js',
+      '/webview.css',
+      '/flowLayout.js',
+      '/valueEditor.js',
+      '/codicon.ttf',
+      '/icon.png',
+    ])
       assert.equal((await httpRequest(link, path)).status, 200, path);
     assert.equal((await httpRequest(link, '/ui.cjs')).status, 404);
   });

@@ -1,6 +1,6 @@
 /**
- * Handles values that are too long for a textarea, which becomes slow because the browser lays out every
- * line. Such a value is stored and sent in full, but only its start is shown.
+ * Handles values that are too long to edit, because the form checks and saves its value after every key
+ * press. Such a value is stored and sent in full, but only its start is shown.
  */
 
 const maxEditableLength = 64 * 1024;

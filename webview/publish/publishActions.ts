@@ -29,6 +29,8 @@ import { checkWhileTyping, handleSchemaMessage } from './schemaState.ts';
 import { withTypedKey } from './suggestedIds.ts';
 import { markSynced, syncLargeValues } from './syncLargeValue.ts';
 import { enterTopic, formType, leaveTopic, restoreTypeEdits, saveTypeEdits } from './typeEdits.ts';
+import { handleCompletionMessage } from './valueCompletions.ts';
+import { withValueEditor } from './valueEditor.ts';
 
 const inspectDebounceMs = 120;
 /** The content of the value field before a large value replaced it. */
@@ -271,9 +273,10 @@ export function editCopy(draft: Draft): void {
 
 /** Waits for the next frame, because the form may not be rendered yet. */
 export function focusValue(): void {
-  globalThis.requestAnimationFrame?.(() =>
-    document.getElementById(state.draft.value.tombstone ? 'key' : 'value')?.focus(),
-  );
+  globalThis.requestAnimationFrame?.(() => {
+    if (state.draft.value.tombstone) document.getElementById('key')?.focus();
+    else withValueEditor((editor) => editor.focus());
+  });
 }
 
 function fillForm(draft: Draft, edited: readonly TrackedField[]): void {
@@ -302,6 +305,7 @@ export function explainNaming(): void {
 function handleMessage(message: DashboardUpdate): void {
   state.receive(message);
   handleAdviceMessage(message);
+  handleCompletionMessage(message);
   followTestMessage(message, withoutEmptyHeaders(state.draft.value));
   const change = handleSchemaMessage(message);
   if (change !== undefined) changeDraft(change);

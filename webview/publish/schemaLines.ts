@@ -21,7 +21,7 @@ import {
   runSchemaAction,
   type SchemaSide,
 } from './schemaState.ts';
-import { selectRange } from './valueEditor.ts';
+import { withValueEditor } from './valueEditor.ts';
 
 type Rendered = TemplateResult | typeof nothing;
 
@@ -74,8 +74,8 @@ function renderProblem(
   value: string,
 ): Rendered {
   const line = lineNumberAt(value.replaceAll('\r\n', '\n'), start);
-  const lineLink =
-    side === 'key' ? nothing : renderLink(l10n.t('Line {0}', line), () => selectRange('value', start, end));
+  const select = (): void => withValueEditor((editor) => editor.select(start, end));
+  const lineLink = side === 'key' ? nothing : renderLink(l10n.t('Line {0}', line), select);
   return html`<span class="fact bad">${icon('error')}<span>${lineLink} ${message}</span></span>`;
 }
 

@@ -94,7 +94,7 @@ function getSchemaField(side: SchemaSide): SchemaField {
   const format = draft[`${side}Format`];
   const isNull = side === 'key' ? draft.key === '' : draft.tombstone;
   const isChecked = parseSchemaFormat(format) !== undefined && !isNull && !isLarge(draft[side]);
-  // Normalize line endings, so that problem offsets match the textarea.
+  // Normalize line endings, so that problem offsets match the editor.
   const text = isChecked ? draft[side].replaceAll('\r\n', '\n') : null;
   return { side, topic: draft.topic, format, schema: draft[`${side}Schema`] ?? '', text };
 }

@@ -9,6 +9,15 @@ export const literalPattern = String.raw`\{\{'(?:\{\{|\}\})[^\n]{0,300}?'\}\}`;
 export const templatePattern = String.raw`\{\{[a-z$](?:[^{}\n]|\{[^{}\n]*\})*\}\}`;
 
 const literals = new RegExp(literalPattern, 'g');
+const literalsAndTemplates = new RegExp(`${literalPattern}|${templatePattern}`, 'g');
+
+/**
+ * Replaces templates with digits, which are valid JSON both inside a string and as a value. The replacement
+ * has the same length, so positions stay correct.
+ */
+export function maskTemplates(text: string): string {
+  return text.replaceAll(literalsAndTemplates, ({ length }) => '1'.repeat(length));
+}
 
 export function hasLiteral(text: string): boolean {
   return text.includes("{{'") && text.search(literals) !== -1;

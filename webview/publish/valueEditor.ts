@@ -1,113 +1,106 @@
-/**
- * The value editor: a plain textarea with line numbers. Syntax colours are drawn in an overlay that ignores
- * the pointer, the focus and screen readers.
- */
+/** Loads the value editor on first use, and places it in the form. Its code is in `webview/valueEditor`. */
 
-import { html, nothing, type TemplateResult } from 'lit-html';
-import { live } from 'lit-html/directives/live.js';
+import * as l10n from '@vscode/l10n';
+import { html, render, type TemplateResult } from 'lit-html';
 import { ref } from 'lit-html/directives/ref.js';
-import { isLarge } from './largeValue.ts';
-import { tokenizeValue } from './valueTokens.ts';
+import type { SchemaStatus } from '../../src/views/dashboard/dashboardProtocol.ts';
+import { loadScript } from '../bundleFiles.ts';
+import { button } from '../controls.ts';
+import { pageLifetime } from '../lifetime.ts';
+import { type EditorPhrases, getEditorPhrases } from './editorPhrases.ts';
+import type { ValueCompletions } from './valueCompletions.ts';
 
+/** Offsets count each line ending as one character. */
 export interface ValueEditorOptions {
-  readonly id: string;
+  /** The Undo history is cleared when this key changes. */
+  readonly historyKey: string;
   readonly label: string;
   readonly value: string;
   readonly placeholder: string;
   readonly disabled: boolean;
   readonly readOnly: boolean;
   readonly invalid: boolean;
+  readonly problems: SchemaStatus['problems'];
   readonly onInput: (value: string) => void;
+  readonly complete: (text: string, offset: number) => Promise<ValueCompletions>;
 }
 
-const maxNumberedLines = 9_999;
-
-/** Restores CRLF line endings if the original text had them, because a textarea normalizes them to LF. */
-export function preserveLineEndings(original: string, typed: string): string {
-  return original.includes('\r\n') ? typed.replaceAll('\n', '\r\n') : typed;
+export interface ValueEditor {
+  readonly element: HTMLElement;
+  update(options: ValueEditorOptions): void;
+  focus(): void;
+  /** Replaces the selection, as if the user had typed the text. */
+  insert(text: string): void;
+  /** Selects a range and scrolls to it. */
+  select(start: number, end: number): void;
 }
 
-export function renderValueEditor({ value: original, ...options }: ValueEditorOptions): TemplateResult {
-  const value = original.replaceAll('\r\n', '\n');
-  const tokens = options.disabled ? undefined : tokenizeValue(value);
-  return html`<div class="editor ${tokens === undefined ? '' : 'coloured'} ${options.invalid ? 'invalid' : ''} ${options.disabled ? 'off' : ''}">
-    <div class="gutter mono" aria-hidden="true">${renderLineNumbers(value)}</div>
-    <textarea
-      id=${options.id}
-      class="mono"
-      aria-label=${options.label}
-      aria-invalid=${options.invalid ? 'true' : 'false'}
-      placeholder=${options.placeholder}
-      spellcheck="false"
-      autocomplete="off"
-      ?disabled=${options.disabled}
-      ?readonly=${options.readOnly}
-      .value=${live(value)}
-      @input=${(event: Event) => options.onInput(preserveLineEndings(original, (event.target as HTMLTextAreaElement).value))}
-      @paste=${(event: ClipboardEvent) => pasteLarge(event, options.onInput)}
-      @scroll=${(event: Event) => syncScroll(event.target as HTMLElement)}
-    ></textarea>
-    ${
-      tokens === undefined
-        ? nothing
-        : html`<div class="colours mono" aria-hidden="true" ${ref(syncScrollAfterRender)}><div>${tokens.map(({ kind, text }) => html`<span class="t-${kind}">${text}</span>`)}</div></div>`
-    }
-  </div>`;
+declare global {
+  interface Window {
+    /** Set by `valueEditor.js`. */
+    createValueEditor?: (getPhrases: () => EditorPhrases, options: ValueEditorOptions) => ValueEditor;
+  }
 }
 
-/**
- * Handles a large paste directly. The browser would otherwise lay out the whole text before the form could
- * truncate it.
- */
-function pasteLarge(event: ClipboardEvent, onInput: ValueEditorOptions['onInput']): void {
-  const { value, selectionStart, selectionEnd, readOnly } = event.target as HTMLTextAreaElement;
-  const pasted = event.clipboardData?.getData('text/plain') ?? '';
-  if (readOnly || !isLarge(pasted)) return;
-  event.preventDefault();
-  onInput(value.slice(0, selectionStart) + pasted.replaceAll('\r\n', '\n') + value.slice(selectionEnd));
+/** The page has one editor, so that its selection and history survive a visit to another tab. */
+const editor = pageLifetime.variable<ValueEditor | undefined>(undefined);
+const loading = pageLifetime.variable<Promise<void> | undefined>(undefined);
+const rendered = pageLifetime.variable<
+  { readonly container: Element; readonly options: ValueEditorOptions } | undefined
+>(undefined);
+
+export function renderValueEditor(options: ValueEditorOptions): TemplateResult {
+  const attach = (container: Element | undefined): void => {
+    if (container === undefined) return;
+    const isNew = container !== rendered.value?.container;
+    rendered.value = { container, options };
+    if (editor.value !== undefined) showEditor();
+    else if (isNew) loading.value ??= loadEditor();
+  };
+  return html`<div class="editor ${options.invalid ? 'invalid' : ''}" ${ref(attach)}></div>`;
 }
 
-/** Inserts text at the caret, as if the user had typed it. */
-export function insertAtCaret(id: string, text: string): void {
-  const area = document.getElementById(id);
-  if (!(area instanceof HTMLTextAreaElement) || area.disabled) return;
-  area.focus();
-  area.setRangeText(text, area.selectionStart, area.selectionEnd, 'end');
-  area.dispatchEvent(new Event('input', { bubbles: true }));
-}
-
-/**
- * Selects a range of text and scrolls to it. The caret is moved to the range before the textarea is focused,
- * because the browser scrolls to the caret on focus, but does not scroll to a new selection.
- */
-export function selectRange(id: string, start: number, end: number): void {
-  const area = document.getElementById(id);
-  if (!(area instanceof HTMLTextAreaElement)) return;
-  area.setSelectionRange(start, start);
-  area.focus();
-  area.setSelectionRange(start, end);
-}
-
-/** Each number has an invisible copy of its line, which wraps like the text and so has the same height. */
-function renderLineNumbers(value: string): readonly TemplateResult[] {
-  return value.split('\n', maxNumberedLines).map((line) => html`<div data-text=${line}></div>`);
-}
-
-/** Scrolls the line numbers and the overlay to the textarea's position. */
-function syncScroll(area: Element): void {
-  const gutter = area.previousElementSibling;
-  if (gutter !== null) gutter.scrollTop = area.scrollTop;
-  const colours = area.nextElementSibling;
-  if (colours !== null) colours.scrollTop = area.scrollTop;
-}
-
-/**
- * Scrolls the syntax colour overlay to the textarea's position when the overlay reappears. It is absent, for
- * example, while the value is a tombstone or too long to highlight.
- */
-function syncScrollAfterRender(colours: Element | undefined): void {
-  queueMicrotask(() => {
-    const area = colours?.previousElementSibling;
-    if (area) syncScroll(area);
+/** Runs an action when the editor has loaded, unless the user has moved the focus by then. */
+export function withValueEditor(action: (editor: ValueEditor) => void): void {
+  if (editor.value !== undefined) {
+    action(editor.value);
+    return;
+  }
+  const focused = document.activeElement;
+  void loading.value?.then(() => {
+    if (editor.value !== undefined && document.activeElement === focused) action(editor.value);
   });
+}
+
+async function loadEditor(): Promise<void> {
+  const isLoaded = await loadScript('valueEditor.js');
+  loading.value = undefined;
+  if (rendered.value === undefined) return;
+  if (isLoaded && window.createValueEditor !== undefined) {
+    editor.value = window.createValueEditor(getEditorPhrases, rendered.value.options);
+    editor.value.element.id = 'value';
+    showEditor();
+  } else {
+    rendered.value.container.replaceChildren(createFailureNotice());
+  }
+}
+
+function showEditor(): void {
+  if (editor.value === undefined || rendered.value === undefined) return;
+  const { container, options } = rendered.value;
+  if (editor.value.element.parentNode !== container) container.replaceChildren(editor.value.element);
+  editor.value.update(options);
+}
+
+function createFailureNotice(): HTMLElement {
+  const notice = document.createElement('div');
+  const retry = (): void => {
+    loading.value ??= loadEditor();
+  };
+  render(
+    html`<p role="alert">${l10n.t('The editor could not be loaded. Check that Eddy is still running.')}</p>
+      ${button({ label: l10n.t('Try again'), onPress: retry })}`,
+    notice,
+  );
+  return notice;
 }

@@ -1,4 +1,5 @@
 /** Renders the value field with its size, its JSON status and the template menu. */
+
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Draft } from '../../src/views/dashboard/dashboardProtocol.ts';
@@ -6,6 +7,7 @@ import { button } from '../controls.ts';
 import { byteLength, type NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';
 import { menuItem, moreMenu } from '../moreMenu.ts';
+import { clusters } from '../state.ts';
 import { renderWarnings } from './adviceLines.ts';
 import { renderFieldProblems } from './draftProblems.ts';
 import { countEncodedBytes, parseSchemaFormat } from './formats.ts';
@@ -16,21 +18,25 @@ import type { FormInput } from './publishForm.ts';
 import { renderSchemaSection } from './schemaLines.ts';
 import { getSchemaStatus } from './schemaState.ts';
 import { findFieldWithLiteral, unescapeLiterals } from './templates.ts';
-import { insertAtCaret, renderValueEditor } from './valueEditor.ts';
+import { requestCompletions } from './valueCompletions.ts';
+import { renderValueEditor, withValueEditor } from './valueEditor.ts';
 import { classifyValue } from './valueHint.ts';
 
 /** @param fullValue The complete value, of which the form may show only the start. */
 export function renderValueField(input: FormInput, fullValue: string): TemplateResult {
   const { draft, problems } = input;
   const isInvalid = problems.some(({ field }) => field === 'value' || field === 'valueFormat');
+  const schemaProblems = getSchemaStatus('value')?.problems ?? [];
   const isTruncated = isLarge(fullValue);
   return html`${renderValueEditor({
-    id: 'value',
+    historyKey: JSON.stringify([clusters.value.selected, draft.topic]),
     label: l10n.t('Value'),
     value: draft.value,
     disabled: draft.tombstone,
     readOnly: isTruncated,
-    invalid: isInvalid || Boolean(getSchemaStatus('value')?.problems.length),
+    invalid: isInvalid || schemaProblems.length > 0,
+    problems: schemaProblems,
+    complete: requestCompletions,
     placeholder: l10n.t('JSON or any text'),
     onInput: (value) => changeDraft({ value }),
   })}
@@ -52,7 +58,7 @@ export function renderValueTools({ numbers, draft }: FormInput, fullValue: strin
 
 function renderTemplateMenu(): TemplateResult {
   const items = templateChoices.map((label) =>
-    menuItem({ label, onPress: () => insertAtCaret('value', label) }),
+    menuItem({ label, onPress: () => withValueEditor((editor) => editor.insert(label)) }),
   );
   return moreMenu({
     id: 'publish-templates',

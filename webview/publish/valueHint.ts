@@ -1,6 +1,6 @@
 /** Classifies the text in the value field. The result is only a hint, and any text can be sent. */
 import { LineIndex } from '../../src/base/lineIndex.ts';
-import { literalPattern, templatePattern } from './templates.ts';
+import { maskTemplates } from './templates.ts';
 
 export type ValueHint =
   | { readonly kind: 'json' | 'text' | 'empty' }
@@ -13,13 +13,8 @@ export interface TextPosition {
   readonly column: number;
 }
 
-/**
- * Matches templates, which are replaced with digits before parsing. Digits are valid JSON both inside a
- * string and as a value. The replacement has the same length, so error positions stay correct.
- */
-const template = new RegExp(`${literalPattern}|${templatePattern}`, 'g');
 export function classifyValue(value: string): ValueHint {
-  const text = value.replaceAll(template, ({ length }) => '1'.repeat(length));
+  const text = maskTemplates(value);
   const trimmed = text.trim();
   if (trimmed === '') {
     return { kind: 'empty' };

@@ -11,6 +11,7 @@ const script = 'text/javascript; charset=utf-8';
 const files = [
   ['/webview.js', 'dist/webview.js', script],
   ['/flowLayout.js', 'dist/flowLayout.js', script],
+  ['/valueEditor.js', 'dist/valueEditor.js', script],
   ['/webview.css', 'dist/webview.css', 'text/css; charset=utf-8'],
   ['/codicon.ttf', 'dist/codicon.ttf', 'font/ttf'],
   ['/icon.png', 'media/icon.png', 'image/png'],

@@ -1,10 +1,8 @@
 /** Starts the layout worker on first use, and sends requests to it. */
 
+import { getBundleFileUrl } from '../../bundleFiles.ts';
 import { pageLifetime } from '../../lifetime.ts';
 import type { FlowLayout, LayoutRequest } from './flowLayout.ts';
-
-/** `currentScript` is only set while the bundle loads. */
-const bundleUrl = globalThis.document?.currentScript?.getAttribute('src') ?? '';
 
 const worker = pageLifetime.variable<Worker | undefined>(undefined);
 
@@ -25,7 +23,7 @@ export async function runLayoutWorker(request: LayoutRequest): Promise<FlowLayou
 
 /** The extension's files have another origin than the webview, so a worker can only start from a blob. */
 async function startWorker(): Promise<Worker> {
-  const response = await fetch(new URL('flowLayout.js', new URL(bundleUrl, document.baseURI)));
+  const response = await fetch(getBundleFileUrl('flowLayout.js'));
   if (!response.ok) throw new Error(`flowLayout.js: HTTP ${response.status}`);
   const url = URL.createObjectURL(new Blob([await response.text()], { type: 'text/javascript' }));
   const started = new Worker(url);

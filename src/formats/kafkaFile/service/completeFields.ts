@@ -15,7 +15,15 @@ export function completeJson(
   data: ServiceData,
   side: RecordSide,
 ): readonly CompletionSuggestion[] {
-  const { part, offset } = context;
+  return completeJsonText(context, (path) => fieldsAt(context, data, side, path), data.schema !== undefined);
+}
+
+/** Completes the JSON in `part`, which does not have to be in a .kafka file. */
+export function completeJsonText(
+  { part, offset }: Pick<CursorContext, 'part' | 'offset'>,
+  fields: (path: readonly string[]) => readonly SchemaField[],
+  hasSchema: boolean,
+): readonly CompletionSuggestion[] {
   const at = offset - part.start;
   // Insert a letter at the cursor, so that there is a token even if nothing is typed yet.
   const json = `${part.text.slice(0, at)}x${part.text.slice(at)}`;
@@ -25,7 +33,6 @@ export function completeJson(
   // An unterminated string token also includes the text that follows it.
   const isUnterminated = /^"(?:.*[^"]|.*,\s*")$/.test(token.text);
   const span = shiftSpan({ start: token.start, end: isUnterminated ? at : token.end - 1 }, part.start);
-  const fields = (path: readonly string[]) => fieldsAt(context, data, side, path);
   if (!token.isName) return completeSymbols(fields, token.path, span);
   const siblings = tokens.filter((other) => other !== token && other.isName && other.parent === token.parent);
   const existingNames = new Set(siblings.map(({ text }) => unquote(text)));
@@ -34,7 +41,7 @@ export function completeJson(
     .filter(({ name }) => !existingNames.has(name))
     .map(({ name, type, symbols }) => {
       const label = JSON.stringify(name);
-      const retriggers = suffix !== '' && data.schema !== undefined && symbols.length > 0;
+      const retriggers = suffix !== '' && hasSchema && symbols.length > 0;
       return {
         label,
         kind: 'field',

@@ -17,18 +17,25 @@ import type { CompletionSuggestion } from './suggestion.ts';
 type TemplateSuggestion = Omit<CompletionSuggestion, 'span'>;
 
 export function completeTemplate(context: CursorContext, data: ServiceData): readonly CompletionSuggestion[] {
-  const { line, part } = context;
-  const rest = sliceSpan(line, part.end).text;
-  const hasArgumentsOrIndex = /^[([]/.test(rest);
-  const closingBraces = hasArgumentsOrIndex || rest.startsWith('}}') ? '' : '}}';
-  const suggestions: readonly TemplateSuggestion[] = [
+  return completeFunctions(context, data, [
     ...completeVariables(context, data),
     ...(data.columns ?? []).map(
       (name): TemplateSuggestion => ({ label: `row${pathSegment(name)}`, kind: 'field' }),
     ),
     ...completeResults(context),
-    ...completeCalls(data, hasArgumentsOrIndex),
-  ];
+  ]);
+}
+
+/** Suggests the functions, after the given names that a file defines. */
+export function completeFunctions(
+  { line, part }: Pick<CursorContext, 'line' | 'part'>,
+  data: ServiceData,
+  names: readonly TemplateSuggestion[] = [],
+): readonly CompletionSuggestion[] {
+  const rest = sliceSpan(line, part.end).text;
+  const hasArgumentsOrIndex = /^[([]/.test(rest);
+  const closingBraces = hasArgumentsOrIndex || rest.startsWith('}}') ? '' : '}}';
+  const suggestions = [...names, ...completeCalls(data, hasArgumentsOrIndex)];
   return suggestions.map((suggestion) => ({
     ...suggestion,
     span: part,

@@ -124,7 +124,7 @@ function restOfLine(line: TextSpan, from: number, offset: number): TextSpan {
   return sliceSpan(line, start, Math.max(from + text.trimEnd().length, offset));
 }
 
-function templateAt(line: TextSpan, offset: number): CursorTarget | undefined {
+export function templateAt(line: TextSpan, offset: number): CursorTarget | undefined {
   const part = expandSpan(line, offset, /[\p{L}\p{N}_$.-]/u);
   return textBefore(line, part.start).endsWith('{{') ? { kind: 'template', part } : undefined;
 }

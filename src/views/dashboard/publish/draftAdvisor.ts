@@ -20,7 +20,7 @@ import {
 import { renderRecord } from '../../../formats/kafkaFile/render.ts';
 import type { TemplateFunctions } from '../../../formats/kafkaFile/template.ts';
 import { checkMessage } from '../../../formats/messages/shape/checkMessage.ts';
-import { type ShapeWarning, withoutGeneratedKey } from '../../../formats/messages/shape/compareShape.ts';
+import { withoutGeneratedKey } from '../../../formats/messages/shape/compareShape.ts';
 import { createTypeSample } from '../../../formats/messages/shape/createTypeSample.ts';
 import type {
   CodeLocation,
@@ -33,9 +33,11 @@ import type { RecordSide } from '../../../formats/schema/wire.ts';
 import { withEncoders } from '../../../services/run/planEncoders.ts';
 import type { DashboardHost } from '../host/dashboardHost.ts';
 import type { DashboardFrame, SessionConnection } from '../viewSession.ts';
+import type { CompletionSources } from './completeValue.ts';
 import { CopyVariation, listSuggestedIds, type Variation, withKeyFromField } from './copyVariation.ts';
 import { describeCopiedIds } from './describeCopiedIds.ts';
 import type { FormSchemas } from './draftSchemas.ts';
+import { localizeWarning } from './localizeWarning.ts';
 import type { DraftWarning } from './publishProtocol.ts';
 import type { Draft, PlacedId, SendRequest } from './publishRequests.ts';
 import {
@@ -211,6 +213,22 @@ export class DraftAdvisor {
     return (text) => withKeyFromField(variation?.apply(text) ?? text, templateField);
   }
 
+  /** Returns the types and the messages that `suggest` has read. */
+  getKnownValues(topic: string): Pick<CompletionSources, 'types' | 'samples'> {
+    const suggested = this.#suggested?.topic === topic ? this.#suggested : undefined;
+    const topicShape = this.#getShape(topic);
+    const messages = [
+      suggested?.fields,
+      topicShape?.example,
+      ...(topicShape?.types ?? []).map(({ shape }) => shape.example),
+      ...(suggested?.saved ?? []).map(({ text }) => text),
+    ];
+    return {
+      types: this.#getPayloads(topic).flatMap(({ value }) => value ?? []),
+      samples: messages.flatMap((message) => message?.value ?? []),
+    };
+  }
+
   saveCounters(): Promise<void> {
     return this.#variation.saveCounters();
   }
@@ -253,7 +271,8 @@ export class DraftAdvisor {
     const rendered = renderRecord(plan, 0, this.#frame.now(), functions);
     if ('problem' in rendered) return [];
     const warnings = checkMessage(rendered.value, this.#getShape(topic), this.#getPayloads(topic), noted);
-    return warnings.map((warning) => this.#localize(withoutGeneratedKey(warning, draft.value), draft));
+    const { l10n } = this.#deps.formSchemas;
+    return warnings.map((warning) => localizeWarning(withoutGeneratedKey(warning, draft.value), draft, l10n));
   }
 
   /** The notes describe only the unchanged suggestion. After an edit, every listener can cause a warning. */
@@ -367,17 +386,6 @@ export class DraftAdvisor {
       this.#deps.formSchemas.load(request, registry),
     );
   }
-
-  #localize({ field, template, values, fix }: ShapeWarning, draft: Draft): DraftWarning {
-    const { l10n } = this.#deps.formSchemas;
-    return {
-      field,
-      message: l10n.t(template, ...values),
-      fix: fix
-        ? { label: l10n.t(fix.template, ...fix.values), change: findChange(draft, fix.apply(draft)) }
-        : null,
-    };
-  }
 }
 
 function toDraft(topic: string, fields: SourcedSuggestion['fields']): Draft {
@@ -390,11 +398,4 @@ function isSlow(found: Promise<unknown>): Promise<boolean> {
 
 export function hasTemplates({ key, value, headers }: Draft): boolean {
   return [key, value, ...headers.map((header) => header.value)].some(isTemplate);
-}
-
-/** A removed schema becomes an empty string, because messages to the webview omit undefined properties. */
-function findChange(before: ProducerText, after: ProducerText): Partial<Draft> {
-  const names = Object.keys(after) as (keyof ProducerText)[];
-  const changed = names.filter((name) => !isDeepStrictEqual(before[name] ?? '', after[name] ?? ''));
-  return Object.fromEntries(changed.map((name) => [name, after[name] ?? '']));
 }

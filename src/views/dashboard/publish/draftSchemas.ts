@@ -2,6 +2,7 @@
  * Resolves the schemas of the Publish form's key and value, validates the text of both fields, and handles
  * clicks on the form's schema buttons.
  */
+
 import { basename } from 'node:path';
 import type { Localizer } from '../../../base/localizer.ts';
 import type {
@@ -20,8 +21,9 @@ import type { TemplateFunctions } from '../../../formats/kafkaFile/template.ts';
 import { formatNameByKind, parseSchemaOrigin } from '../../../formats/schema/origin.ts';
 import type { RecordSide } from '../../../formats/schema/wire.ts';
 import type { DashboardFrame } from '../viewSession.ts';
+import { type CompletionSources, completeValue } from './completeValue.ts';
 import type { SchemaStatus } from './publishProtocol.ts';
-import type { SchemaAction, SchemaField } from './publishRequests.ts';
+import type { PublishRequest, SchemaAction, SchemaField } from './publishRequests.ts';
 
 export interface FormSchemas {
   readonly l10n: Localizer;
@@ -67,6 +69,23 @@ export class DraftSchemas {
   async recheck(): Promise<void> {
     this.#encoderCache.clear();
     await Promise.all([...this.#latestFields.values()].map((field) => this.check({ ...field })));
+  }
+
+  async complete(
+    { id, field, offset }: Extract<PublishRequest, { readonly type: 'completeValue' }>,
+    known: Pick<CompletionSources, 'types' | 'samples'>,
+  ): Promise<void> {
+    const suggestions = await completeValue(field.text ?? '', offset, {
+      ...known,
+      now: this.#frame.now(),
+      loadTemplates: this.#loadTemplates,
+      loadSchema: async () => {
+        if (parseSchemaFormat(field.format, field.schema) === undefined) return undefined;
+        const loaded = await this.#load(field);
+        return loaded.failure ? loaded.local : loaded.encoder;
+      },
+    });
+    this.#frame.post({ type: 'valueCompletions', id, suggestions });
   }
 
   async runAction(action: SchemaAction, field: SchemaField): Promise<void> {

@@ -2,6 +2,7 @@
 
 import type { Acks } from '../../../client/model.ts';
 import type { ProducerField } from '../../../formats/kafkaFile/producerFields.ts';
+import type { CompletionSuggestion } from '../../../formats/kafkaFile/service/suggestion.ts';
 import type { KeyField } from '../../../formats/messages/shape/topicShape.ts';
 import type { SchemaProblem } from '../../../formats/schema/schema.ts';
 import type { RecordSide } from '../../../formats/schema/wire.ts';
@@ -22,6 +23,11 @@ export type PublishUpdate =
       readonly side: RecordSide;
       readonly format: string;
       readonly schema: string;
+    }
+  | {
+      readonly type: 'valueCompletions';
+      readonly id: number;
+      readonly suggestions: readonly CompletionSuggestion[];
     }
   | { readonly type: 'schemaExample'; readonly side: RecordSide; readonly text: string }
   | { readonly type: 'suggestion'; readonly topic: string; readonly suggestion: DraftSuggestion }

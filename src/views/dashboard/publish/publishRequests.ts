@@ -108,6 +108,8 @@ export const publishRequest = requestUnion(() => [
   // The host responds with `schemaStatus`.
   request('checkSchema', { field }),
   request('schemaAction', { action: schemaAction, field }),
+  // The host responds with `valueCompletions`.
+  request('completeValue', { id: integer(0, Number.MAX_SAFE_INTEGER), field, offset: valuePosition }),
   // The host responds with `suggestion`.
   request('suggest', {
     topic: resourceName,

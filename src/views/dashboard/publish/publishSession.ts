@@ -114,6 +114,8 @@ export class PublishSession implements ViewSession {
         return await this.#advisor.suggest(request.topic, request.listener, request.typeName);
       case 'openSuggestionSource':
         return await this.#advisor.openSource();
+      case 'completeValue':
+        return await this.#schemas.complete(request, this.#advisor.getKnownValues(request.field.topic));
       case 'checkDraft':
         return await this.#advisor.check(request.id, request.draft);
       case 'publish':

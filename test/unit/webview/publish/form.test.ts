@@ -11,9 +11,7 @@ import {
 import { convertFormat, countEncodedBytes } from '../../../../webview/publish/formats.ts';
 import { editRow, removeRow, withEmptyRow } from '../../../../webview/publish/headerRows.ts';
 import { hasLiteral, hasTemplate, unescapeLiterals } from '../../../../webview/publish/templates.ts';
-import { preserveLineEndings } from '../../../../webview/publish/valueEditor.ts';
 import { classifyValue } from '../../../../webview/publish/valueHint.ts';
-import { tokenizeValue } from '../../../../webview/publish/valueTokens.ts';
 import { sends } from '../fixtures/sampleData.ts';
 
 describe('header rows', () => {
@@ -79,7 +77,6 @@ describe('literal and encoded text', () => {
     assert.deepEqual([hasLiteral(literal), hasTemplate(literal)], [true, false]);
     assert.equal(hasTemplate(`${literal} {{$timestamp}}`), true);
     assert.deepEqual(classifyValue(literal), { kind: 'json' });
-    assert.ok(tokenizeValue(literal)?.every(({ kind }) => kind !== 'template'));
   });
 
   it('converts between base64 and hex', () => {
@@ -97,58 +94,6 @@ describe('literal and encoded text', () => {
       [4, 4],
     );
     assert.equal(countEncodedBytes('a', ''), undefined);
-  });
-
-  it('preserves the original line endings', () => {
-    assert.equal(preserveLineEndings('a\r\nb', 'a\nbc'), 'a\r\nbc');
-    assert.equal(preserveLineEndings('a\nb', 'a\nbc'), 'a\nbc');
-  });
-});
-
-describe('tokenizeValue', () => {
-  const kinds = (text: string) =>
-    (tokenizeValue(text) ?? []).flatMap(({ kind, text: piece }) => (kind === 'plain' ? [] : [[kind, piece]]));
-
-  it('distinguishes keys, strings, numbers, keywords and templates', () => {
-    assert.deepEqual(
-      kinds('{ "id": "a-{{string.uuid}}", "n": -8.5e3,\n "ok": true, "at": {{$timestamp}} }'),
-      [
-        ['key', '"id"'],
-        ['string', '"a-'],
-        ['template', '{{string.uuid}}'],
-        ['string', '"'],
-        ['key', '"n"'],
-        ['number', '-8.5e3'],
-        ['key', '"ok"'],
-        ['word', 'true'],
-        ['key', '"at"'],
-        ['template', '{{$timestamp}}'],
-      ],
-    );
-  });
-
-  it('handles quotes inside templates and incomplete input', () => {
-    assert.deepEqual(kinds('["{{number.int({"min":1})}}"').slice(0, 2), [
-      ['string', '"'],
-      ['template', '{{number.int({"min":1})}}'],
-    ]);
-    assert.deepEqual(kinds('{ "a": "half\n "b": 1'), [
-      ['key', '"a"'],
-      ['string', '"half'],
-      ['key', '"b"'],
-      ['number', '1'],
-    ]);
-  });
-
-  it('highlights only templates in text that is not JSON', () => {
-    assert.deepEqual(kinds('order 1 of {{person.fullName}}: "true"'), [['template', '{{person.fullName}}']]);
-  });
-
-  it('preserves every character and skips very long values', () => {
-    for (const text of ['', '  {"a" : [1,null , "x\\"y"]}\n', '{{x', '[tru, "\\', '{"가": {{a.b}}}\t']) {
-      assert.equal((tokenizeValue(text) ?? []).map((token) => token.text).join(''), text);
-    }
-    assert.equal(tokenizeValue(`["${'x'.repeat(40_000)}"]`), undefined);
   });
 });
 

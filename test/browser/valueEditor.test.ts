@@ -1,0 +1,103 @@
+/** Tests the value editor with the keyboard, against a real cluster. */
+import assert from 'node:assert/strict';
+import type { Page } from 'playwright-core';
+import { sampleTopic } from '../../src/client/formats/loadTopicShape.ts';
+import { assertAccessible } from '../e2e/accessibility.ts';
+import { parcelFiles, parcelLabel, parcelTopic } from '../e2e/parcelListener.ts';
+import { button, capture, openView, selectTopic } from './controls.ts';
+import { type RunningCluster, TestBed } from './testBed.ts';
+import { fillValue, readValue, valueEditor } from './valueEditor.ts';
+
+describe('the value editor', () => {
+  const bed = new TestBed({ files: parcelFiles });
+  let cluster: RunningCluster;
+  let page: Page;
+
+  async function pressKeys(...keys: readonly string[]): Promise<void> {
+    for (const key of keys) await page.keyboard.press(key);
+  }
+
+  async function complete(typed: string, option: string): Promise<void> {
+    await page.keyboard.type(typed);
+    await page
+      .locator('.cm-tooltip:not(.cm-tooltip-autocomplete-disabled)')
+      .getByRole('option', { name: option, selected: true })
+      .waitFor();
+    await pressKeys('Enter');
+  }
+
+  before('start the cluster', async () => {
+    cluster = await bed.startCluster('--topic', `${parcelTopic}:1`, '--topic', 'notes:1');
+    ({ page } = cluster);
+  });
+
+  it('loads on first use, and can try again after a failure', async () => {
+    await page.route('**/valueEditor.js', (route) => route.abort(), { times: 1 });
+    await openView(page, 'Publish');
+    await button(page, 'Try again').click();
+    await valueEditor(page).waitFor();
+  });
+
+  it('indents, and completes fields, enum values and templates', async () => {
+    await selectTopic(page, parcelTopic);
+    await page.getByText(parcelLabel).waitFor();
+    await fillValue(page, '');
+    await pressKeys('{', 'Enter');
+    await complete('"si', '"size"');
+    await complete('"SM', '"SMALL"');
+    await complete(',\n"wei', '"weight"');
+    await complete('{{number.in', 'number.int');
+    assert.equal(await readValue(page), '{\n  "size": "SMALL",\n  "weight": {{number.int}}\n}');
+  });
+
+  it('folds, searches, and underlines an error after a template', async () => {
+    await fillValue(page, '{\n  "a": {{number.int({"min":1})}},\n  "b": wrong\n}');
+    await page.locator('.cm-lintRange', { hasText: 'wrong' }).waitFor();
+    await page.locator('[title=Fold]:visible').click();
+    await page.locator('.cm-foldPlaceholder').click();
+    await valueEditor(page).press('ControlOrMeta+f');
+    await page.keyboard.type('min');
+    await page.locator('.cm-searchMatch').waitFor();
+    await capture(page, 'value-editor');
+    await assertAccessible(page, 'the value editor');
+    await pressKeys('Escape', 'Tab');
+    assert.equal(await page.locator('#value:focus').count(), 0);
+  });
+
+  it('keeps the Undo history across tabs, but not across topics', async () => {
+    await fillValue(page, 'first');
+    await fillValue(page, 'second');
+    await openView(page, 'Cluster');
+    await openView(page, 'Publish');
+    await valueEditor(page).press('ControlOrMeta+z');
+    assert.equal(await readValue(page), 'first');
+    await selectTopic(page, 'notes');
+    for (const key of ['ControlOrMeta+z', 'ControlOrMeta+Shift+z']) {
+      await valueEditor(page).press(key);
+      assert.equal(await readValue(page), '{}');
+    }
+  });
+
+  it('composes Korean, and publishes the exact text with Ctrl+Enter', async () => {
+    await fillValue(page, '[9007199254740993, ""]');
+    await pressKeys('ArrowLeft', 'ArrowLeft');
+    const session = await page.context().newCDPSession(page);
+    for (const steps of ['ㅎ하한', 'ㄱ그글']) {
+      for (const text of steps)
+        await session.send('Input.imeSetComposition', { text, selectionStart: 1, selectionEnd: 1 });
+      await session.send('Input.insertText', { text: steps.slice(-1) });
+    }
+    await pressKeys('ControlOrMeta+Enter');
+    await page.locator('.result .ok').waitFor();
+    const [message] = await sampleTopic(cluster.client, 'notes', { readTimeoutMs: 30_000 });
+    assert.equal(Buffer.from(message?.value ?? []).toString(), '[9007199254740993, "한글"]');
+  });
+
+  it('never restores the preview of a large value', async () => {
+    await fillValue(page, 'small');
+    await fillValue(page, 'line\n'.repeat(20_000));
+    await button(page, 'Remove value').click();
+    await valueEditor(page).press('ControlOrMeta+z');
+    assert.equal(await readValue(page), 'small');
+  });
+});

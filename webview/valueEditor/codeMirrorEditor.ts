@@ -1,0 +1,133 @@
+/** Keeps a CodeMirror view and the value of the Publish form equal. */
+import { autocompletion, closeBrackets } from '@codemirror/autocomplete';
+import { history, isolateHistory, undoDepth } from '@codemirror/commands';
+import { bracketMatching, foldGutter, indentOnInput } from '@codemirror/language';
+import { linter } from '@codemirror/lint';
+import { search } from '@codemirror/search';
+import { Compartment, EditorState, type Extension, type Transaction } from '@codemirror/state';
+import { EditorView, highlightSpecialChars, lineNumbers, placeholder } from '@codemirror/view';
+import type { EditorPhrases } from '../publish/editorPhrases.ts';
+import type { ValueEditor, ValueEditorOptions } from '../publish/valueEditor.ts';
+import { completeFromHost } from './completeFromHost.ts';
+import { editorKeys, takeOverHostCommands } from './editorKeys.ts';
+import { editorTheme } from './editorTheme.ts';
+import { findDiagnostics } from './findDiagnostics.ts';
+import { createExactState, readExactValue, replaceExactValue } from './lineEndings.ts';
+import { valueLanguage } from './valueLanguage.ts';
+
+const lintDebounceMs = 400;
+const settings = new Compartment();
+
+export class CodeMirrorEditor implements ValueEditor {
+  readonly element = document.createElement('div');
+  readonly #view: EditorView;
+  readonly #getPhrases: () => EditorPhrases;
+  /** The last options, with the editor's current text as `value`. */
+  #options: ValueEditorOptions;
+
+  constructor(getPhrases: () => EditorPhrases, options: ValueEditorOptions) {
+    this.#getPhrases = getPhrases;
+    this.#options = options;
+    // In a shadow root, CodeMirror uses a constructed style sheet. Elsewhere, it adds a <style> element,
+    // which the content security policy blocks.
+    const root = this.element.attachShadow({ mode: 'open' });
+    this.#view = new EditorView({
+      root,
+      parent: root,
+      state: this.#createState(),
+      dispatchTransactions: (transactions) => this.#apply(transactions),
+    });
+    takeOverHostCommands(this.#view);
+  }
+
+  update(options: ValueEditorOptions): void {
+    const view = this.#view;
+    const previous = this.#options;
+    this.#options = options;
+    const isReplaced = options.value !== previous.value;
+    // Undo must not restore the preview of a large value, or a text that only preceded the suggestion.
+    const canUndo = undoDepth(view.state) > 0 && !options.readOnly && !previous.readOnly;
+    if (options.historyKey !== previous.historyKey || (isReplaced && !canUndo)) {
+      view.setState(this.#createState());
+      return;
+    }
+    if (isReplaced)
+      view.dispatch(replaceExactValue(view.state, options.value), { annotations: isolateHistory.of('full') });
+    if (printSettings(options) !== printSettings(previous))
+      view.dispatch({ effects: settings.reconfigure(this.#createSettings()) });
+  }
+
+  focus(): void {
+    this.#view.focus();
+  }
+
+  insert(text: string): void {
+    const { state } = this.#view;
+    if (state.readOnly) return;
+    this.#view.dispatch(state.replaceSelection(text), { scrollIntoView: true, userEvent: 'input' });
+    this.focus();
+  }
+
+  select(start: number, end: number): void {
+    const { length } = this.#view.state.doc;
+    const selection = { anchor: Math.min(start, length), head: Math.min(end, length) };
+    this.#view.dispatch({ selection, scrollIntoView: true });
+    this.focus();
+  }
+
+  #apply(transactions: readonly Transaction[]): void {
+    this.#view.update(transactions);
+    if (!transactions.some(({ docChanged }) => docChanged)) return;
+    const value = readExactValue(this.#view.state);
+    if (value === this.#options.value) return;
+    this.#options = { ...this.#options, value };
+    this.#options.onInput(value);
+  }
+
+  #createState(): EditorState {
+    return createExactState(this.#options.value, [
+      settings.of(this.#createSettings()),
+      valueLanguage,
+      editorTheme,
+      editorKeys,
+      EditorView.lineWrapping,
+      lineNumbers(),
+      foldGutter(),
+      highlightSpecialChars(),
+      history(),
+      indentOnInput(),
+      bracketMatching(),
+      closeBrackets(),
+      search({ literal: true }),
+      autocompletion({
+        icons: false,
+        interactionDelay: 0,
+        override: [(context) => completeFromHost(context, this.#options.complete)],
+      }),
+      linter(({ state }) => findDiagnostics(state, this.#options.problems), {
+        delay: lintDebounceMs,
+        needsRefresh: ({ transactions }) => transactions.some(({ reconfigured }) => reconfigured),
+      }),
+    ]);
+  }
+
+  #createSettings(): Extension {
+    const { label, disabled, readOnly, invalid } = this.#options;
+    return [
+      EditorState.phrases.of(this.#getPhrases()),
+      EditorState.readOnly.of(readOnly || disabled),
+      EditorView.editable.of(!disabled),
+      EditorView.contentAttributes.of({
+        'aria-label': label,
+        'aria-invalid': String(invalid),
+        'aria-disabled': String(disabled),
+        tabindex: disabled ? '-1' : '0',
+      }),
+      placeholder(this.#options.placeholder),
+    ];
+  }
+}
+
+function printSettings({ label, disabled, readOnly, invalid, problems }: ValueEditorOptions): string {
+  return JSON.stringify([label, disabled, readOnly, invalid, problems]);
+}
