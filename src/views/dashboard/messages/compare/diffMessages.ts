@@ -21,11 +21,12 @@ const maxShownBytes = 16;
 /** The result has no fields only if the keys, headers and values have the same bytes. */
 export function diffMessages(left: InspectedRecord, right: InspectedRecord, l10n: Localizer): MessageDiff {
   const leftParts = toComparedParts(left.record, left.inspected, l10n);
-  const rightParts = toComparedParts(right.record, right.inspected, l10n);
+  const rightParts = reuseEqualParts(toComparedParts(right.record, right.inspected, l10n), leftParts);
+  const paths = [...leftParts.keys(), ...rightParts.keys()].filter((path) => path !== 'value');
   const visible: FieldDifference[] = [];
   // The differences that the text of a part may not show, such as whitespace or a schema ID.
   const hidden: FieldDifference[] = [];
-  for (const path of new Set([...leftParts.keys(), ...rightParts.keys()])) {
+  for (const path of new Set([...paths, 'value'])) {
     const leftPart = leftParts.get(path);
     const rightPart = rightParts.get(path);
     const countBefore = visible.length;
@@ -46,6 +47,16 @@ export function diffMessages(left: InspectedRecord, right: InspectedRecord, l10n
     fields: fields.slice(0, maxFields).map(shorten),
     omittedCount: Math.max(0, fields.length - maxFields),
   };
+}
+
+/** Two topics can decode the same bytes differently, which is not a difference between the messages. */
+function reuseEqualParts(parts: ComparedParts, others: ComparedParts): ComparedParts {
+  const result = new Map(parts);
+  for (const [path, other] of others) {
+    const bytes = parts.get(path)?.bytes;
+    if (bytes && other.bytes && Buffer.compare(bytes, other.bytes) === 0) result.set(path, other);
+  }
+  return result;
 }
 
 function formatTitle({ record }: InspectedRecord, l10n: Localizer): string {

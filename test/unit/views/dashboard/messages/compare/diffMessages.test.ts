@@ -74,7 +74,7 @@ describe('diffMessages', () => {
     ]);
   });
 
-  it('compares decoded values', () => {
+  it('compares decoded values, unless their bytes are equal', () => {
     const decode = (sum: number): InspectedRecord => ({
       record: record(0, { value: Buffer.of(0, sum) }),
       inspected: {
@@ -82,6 +82,9 @@ describe('diffMessages', () => {
       },
     });
     assert.deepEqual(rowsOf(diffMessages(decode(1), decode(2), englishLocalizer)), [['value.sum', '1', '2']]);
+    const undecoded = { ...decode(1), inspected: {} };
+    const sameBytes = diffMessages(decode(1), undecoded, englishLocalizer);
+    assert.deepEqual([sameBytes.fields, sameBytes.texts.right], [[], sameBytes.texts.left]);
   });
 
   it('compares repeated headers, their order, and those beyond the limit', () => {
