@@ -118,6 +118,8 @@ const requiredFields: Readonly<Record<DashboardUpdate['type'], readonly [field: 
   draft: ['draft', 'object'],
   largeValue: ['value', 'string'],
   suggestion: ['topic', 'string'],
+  testMessageSaved: ['draft', 'object'],
+  testMessageRenamed: ['name', 'string'],
   draftWarnings: ['warnings', 'object'],
   valueCompletions: ['suggestions', 'object'],
   draftInfo: ['info', 'object'],

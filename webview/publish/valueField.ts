@@ -40,7 +40,7 @@ export function renderValueField(input: FormInput, fullValue: string): TemplateR
     placeholder: l10n.t('JSON or any text'),
     onInput: (value) => changeDraft({ value }),
   })}
-    ${isTruncated ? html`<div class="hint problem">${l10n.t('Only the beginning is shown. To edit the value, select Save as .kafka.')}</div>` : nothing}
+    ${isTruncated ? html`<div class="hint problem">${l10n.t('Only the beginning is shown. To edit the value, select Keep as test message, and then Save as .kafka.')}</div>` : nothing}
     ${renderLiteralHint(findFieldWithLiteral(draft) === 'value')}
     ${renderFieldProblems(problems, 'value', 'valueFormat', 'valueSchema')}
     ${renderSchemaSection('value', input)}${renderWarnings('value')}`;
