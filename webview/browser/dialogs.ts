@@ -1,4 +1,4 @@
-/** Opens the host's modal dialogs: confirmations, inputs, pickers, differences and the selection of a file. */
+/** Opens the host's modal dialogs: confirmations, inputs, pickers, differences and file selection. */
 import { effect } from '@preact/signals-core';
 import * as l10n from '@vscode/l10n';
 import { html, nothing, render, type TemplateResult } from 'lit-html';

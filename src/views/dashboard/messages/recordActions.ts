@@ -1,4 +1,4 @@
-/** Actions on the records in the list: copy, edit and resend, keep, compare, filter by a field, and export. */
+/** Actions on the records in the list: copy, resend, keep, compare, filter by a field, and export. */
 
 import { toEditableText } from '../../../client/formats/editableText.ts';
 import { writeProducerText } from '../../../formats/kafkaFile/producerText.ts';
