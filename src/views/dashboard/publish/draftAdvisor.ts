@@ -11,12 +11,7 @@ import type { RecordDecoder } from '../../../client/formats/recordDecoder.ts';
 import type { EncoderRequest, LoadedEncoder } from '../../../client/schemas/encoder.ts';
 import { RecentEncoders } from '../../../client/schemas/recentEncoders.ts';
 import type { ProducerPlan } from '../../../formats/kafkaFile/plan.ts';
-import {
-  emptyText,
-  isTemplate,
-  type ProducerText,
-  planProducerText,
-} from '../../../formats/kafkaFile/producerText.ts';
+import { emptyText, isTemplate, planProducerText } from '../../../formats/kafkaFile/producerText.ts';
 import { renderRecord } from '../../../formats/kafkaFile/render.ts';
 import type { TemplateFunctions } from '../../../formats/kafkaFile/template.ts';
 import { checkMessage } from '../../../formats/messages/shape/checkMessage.ts';
