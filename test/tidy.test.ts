@@ -14,6 +14,7 @@ import {
   findLocalImports,
   findLongFunctions,
   findMissingHeader,
+  findUndeclaredState,
   findWideComments,
 } from './tidyRules.ts';
 import { findWritesOutsideActions } from './writeRules.ts';
@@ -40,6 +41,7 @@ describe('project code rules', () => {
     { name: 'only an action sends its writing request', rule: findWritesOutsideActions, paths: /^src\// },
     { name: 'prompts stay open when the focus moves', rule: findDirectPrompts, paths: /^src\// },
     { name: 'files do not cover the dashboard', rule: findDirectEditors, paths: /^src\// },
+    { name: 'module-level state has a lifetime', rule: findUndeclaredState, paths: /^webview\// },
     { name: 'comments fit the line width', rule: findWideComments, paths: /^(src|webview)\// },
     {
       name: 'functions do not exceed the maximum length',
@@ -144,6 +146,19 @@ describe('violations of the code rules', () => {
     itReports(
       `reports a write outside its action: ${JSON.stringify(text)}`,
       findWritesOutsideActions('src/views/a.ts', text),
+    );
+  }
+  for (const text of [
+    'export const a = signal(0);',
+    'const a: Signal<A> =\n  signal<A>(b);',
+    'const a = { b: signal(0) };',
+    'let a = 0;',
+    'const a = new Map<string, A>();',
+    'const a: A[] = [];',
+  ]) {
+    itReports(
+      `reports state without a lifetime: ${JSON.stringify(text)}`,
+      findUndeclaredState('webview/a.ts', text),
     );
   }
   itReports('reports a file without a header', findMissingHeader('src/a.ts', 'export const a = 1;'));

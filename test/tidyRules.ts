@@ -313,6 +313,18 @@ export const findDirectEditors: Rule = (path, text) =>
     ? [`${path} must open its editor with editor/common/openEditor.ts`]
     : [];
 
+const undeclaredStatePatterns: readonly RegExp[] = [
+  /^(?:export )?(?:let|var) (\w+)/gm,
+  /^(?:export )?const (\w+)(?:: [^=]+)? =\s+(?:[[{][^;(]*?)?(?<![.\w])signal[<(]/gm,
+  /^(?:export )?const (\w+)(?:: (?![Rr]eadonly)[^=]+)? =\s+(?:new (?:Map|Set)\b|\[\];|\{\};)/gm,
+];
+
+/** State without a lifetime is left over when the user selects another cluster or topic. */
+export const findUndeclaredState: Rule = (path, text) =>
+  undeclaredStatePatterns
+    .flatMap((pattern) => [...text.matchAll(pattern)])
+    .map(([, name]) => `${path} must create ${name} with a lifetime of webview/lifetime.ts`);
+
 export const findMissingHeader: Rule = (path, text) =>
   /^(?:#!.*\n)?(?:\/\*\*|\/\/)/.test(text) ? [] : [`${path} has no header comment`];
 

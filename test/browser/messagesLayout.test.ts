@@ -197,6 +197,8 @@ describe('the layout of the Messages view', function () {
     const filter = page.getByRole('textbox', { name: 'Filter by key' });
     await button(page, 'Details').click();
     await button(page, 'Go to latest').click();
+    // The mode that an earlier test selected has stayed with this topic.
+    await page.getByRole('button', { name: /^Expression/, pressed: true }).click();
     await filter.fill('orderId=o-29');
     await button(page, 'Use expression').click();
     await page.getByText(/^1 of 32 messages shown/).waitFor();

@@ -1,6 +1,6 @@
 /** The suggestion for the form's topic, the warnings about its message, and the requests that update them. */
 
-import { batch, computed, effect, signal, untracked } from '@preact/signals-core';
+import { batch, computed, effect, untracked } from '@preact/signals-core';
 import type {
   DashboardUpdate,
   Draft,
@@ -10,6 +10,7 @@ import type {
   MessageFields,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { post } from '../host.ts';
+import { clusterLifetime, pageLifetime } from '../lifetime.ts';
 import * as frame from '../state.ts';
 import { isLarge } from './largeValue.ts';
 import { findDifferences, mergeSuggestion } from './mergeSuggestion.ts';
@@ -21,13 +22,15 @@ import { formType, loadTopicEdits, pickedType, switchType } from './typeEdits.ts
 
 const checkDebounceMs = 250;
 
-const response = signal<Extract<DashboardUpdate, { readonly type: 'suggestion' }> | undefined>(undefined);
-const checked = signal<{
+const response = clusterLifetime.signal<
+  Extract<DashboardUpdate, { readonly type: 'suggestion' }> | undefined
+>(undefined);
+const checked = clusterLifetime.signal<{
   readonly draft: Draft;
   readonly warnings: readonly DraftWarning[];
   readonly variedIds?: Draft['suggestedIds'];
 } | null>(null);
-let lastCheck = { id: 0, draft: state.initialDraft };
+const lastCheck = pageLifetime.variable({ id: 0, draft: state.initialDraft });
 
 /**
  * The form's topic while the form is shown, if the topic exists or a listener reads it. Otherwise, an empty
@@ -39,7 +42,11 @@ const shownTopic = computed(() => {
   return frame.view.value === 'publish' && isKnown ? topic : '';
 });
 /** Changes when the topic's messages or schemas may have changed. */
-const clusterKey = computed(() => `${frame.clusters.value.selected} ${frame.cluster.value.status}`);
+const clusterKey = computed(() => {
+  const { status, topics } = frame.cluster.value;
+  const topicId = topics.find(({ name }) => name === shownTopic.value)?.id;
+  return `${frame.clusters.value.selected} ${status} ${topicId}`;
+});
 
 /** Opens the form for a listener. The fields that the user has edited keep their content. */
 export function suggestForListener(topic: string, location: ListenerLocation): void {
@@ -149,8 +156,12 @@ export function isFixCurrent(change: Partial<Draft>): boolean {
 }
 
 export function handleAdviceMessage(message: DashboardUpdate): void {
-  if (message.type === 'draftWarnings' && message.id === lastCheck.id)
-    checked.value = { draft: lastCheck.draft, warnings: message.warnings, variedIds: message.variedIds };
+  if (message.type === 'draftWarnings' && message.id === lastCheck.value.id)
+    checked.value = {
+      draft: lastCheck.value.draft,
+      warnings: message.warnings,
+      variedIds: message.variedIds,
+    };
   if (message.type !== 'suggestion' || message.topic !== state.draft.value.topic) return;
   const { types = [], typeName = '' } = message.suggestion;
   response.value = message;
@@ -185,8 +196,8 @@ export function warnWhileTyping(): void {
     const draft = state.draft.value;
     if (response.value?.topic !== shownTopic.value || isLarge(draft.value)) return undefined;
     const timer = setTimeout(() => {
-      lastCheck = { id: lastCheck.id + 1, draft };
-      post({ type: 'checkDraft', ...lastCheck });
+      lastCheck.value = { id: lastCheck.value.id + 1, draft };
+      post({ type: 'checkDraft', ...lastCheck.value });
     }, checkDebounceMs);
     return () => clearTimeout(timer);
   });

@@ -5,6 +5,7 @@ import { nanoid } from 'nanoid';
 import type { DashboardUpdate, Draft, PublishResult } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import { post } from '../host.ts';
+import { pageLifetime } from '../lifetime.ts';
 import { asFields, stringOr } from '../saved.ts';
 import * as frame from '../state.ts';
 import type { ViewModel } from '../view.ts';
@@ -34,7 +35,7 @@ import { withValueEditor } from './valueEditor.ts';
 
 const inspectDebounceMs = 120;
 /** The content of the value field before a large value replaced it. */
-let smallValue = '';
+const smallValue = pageLifetime.variable('');
 
 export const publishModel: ViewModel = {
   id: 'publish',
@@ -54,7 +55,7 @@ export const publishModel: ViewModel = {
   topic: { get: () => state.draft.value.topic, open: openOnTopic },
   saved: computed(() => {
     const draft = state.draft.value;
-    const value = isLarge(draft.value) ? smallValue : draft.value;
+    const value = isLarge(draft.value) ? smallValue.value : draft.value;
     const keptNames = [...state.keptNames.value];
     return {
       ...draft,
@@ -93,7 +94,7 @@ export const publishModel: ViewModel = {
 
 export function changeDraft(change: Partial<Draft>): void {
   const { value } = state.draft.value;
-  if (change.value !== undefined && isLarge(change.value) && !isLarge(value)) smallValue = value;
+  if (change.value !== undefined && isLarge(change.value) && !isLarge(value)) smallValue.value = value;
   const changed = { ...state.draft.value, ...change };
   const edited = [...findDifferences(state.draft.value, changed)];
   const keyField = edited.includes('value') && !edited.includes('key') ? getFollowedField() : undefined;
@@ -105,7 +106,6 @@ export function changeDraft(change: Partial<Draft>): void {
     state.draft.value = changed.key === state.draft.value.key ? changed : withTypedKey(changed);
     followField(keyField);
   });
-  state.problems.value = [];
   if (change.topic !== undefined) {
     state.result.value = null;
   }
@@ -141,7 +141,7 @@ function openOnTopic(selected: string | undefined): void {
 /** Removes the large value and restores the previous one. */
 export function removeLargeValue(): void {
   rememberInput();
-  changeDraft({ value: smallValue });
+  changeDraft({ value: smallValue.value });
 }
 
 /** Publishes the form. Does nothing while another send is in progress. */
@@ -281,7 +281,7 @@ export function focusValue(): void {
 
 function fillForm(draft: Draft, edited: readonly TrackedField[]): void {
   rememberInput();
-  smallValue = '';
+  smallValue.value = '';
   state.fill(draft, edited);
 }
 

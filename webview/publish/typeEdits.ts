@@ -1,7 +1,7 @@
 /** Stores the user's input for each topic and message type, so that selecting another one loses nothing. */
 
-import { signal } from '@preact/signals-core';
 import type { Draft } from '../../src/views/dashboard/dashboardProtocol.ts';
+import { pageLifetime } from '../lifetime.ts';
 import { asFields, stringOr } from '../saved.ts';
 import { isLarge } from './largeValue.ts';
 import { type TrackedField, trackedFields } from './mergeSuggestion.ts';
@@ -29,11 +29,11 @@ const maxSavedTypes = 20;
 const maxStoredTypes = 100;
 
 /** The type of the form's content. null if the topic has no choice of types. */
-export const formType = signal<TopicType | null>(null);
+export const formType = pageLifetime.signal<TopicType | null>(null);
 /** The type that the user selected in the picker. */
-export const pickedType = signal<TopicType | null>(null);
+export const pickedType = pageLifetime.signal<TopicType | null>(null);
 /** The input for the types that the form does not show, oldest first. */
-const storedEdits = signal<readonly TypeEdits[]>([]);
+const storedEdits = pageLifetime.signal<readonly TypeEdits[]>([]);
 
 export function hasStoredEdits(type: TopicType): boolean {
   return storedEdits.value.some((edits) => isSameType(edits, type));

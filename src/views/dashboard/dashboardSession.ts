@@ -357,7 +357,7 @@ export class DashboardSession implements DashboardFrame {
     await Promise.all(this.#views.map((view) => view.reconnect?.()));
   }
 
-  /** Returns true if another cluster was selected. The page then drops its data, and needs all of it again. */
+  /** Returns true if another cluster was selected. The page then drops its data, and needs it again. */
   #postClusters(): boolean {
     const clusters = this.#deps.clusters();
     const isSwitch = clusters.selected !== (this.#selectedCluster ?? clusters.selected);

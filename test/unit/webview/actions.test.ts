@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import type {
   DashboardRequest,
   DashboardUpdate,
@@ -768,6 +769,66 @@ describe('dashboard actions', () => {
       records.changeQuery({ topic: 'other' });
       const query = { topic: 'other', from: { kind: 'tail' }, partitions: null, uncommitted: false };
       assert.deepEqual(page.last('readRecords'), { type: 'readRecords', query });
+    });
+  });
+
+  describe('the mode of a search', () => {
+    beforeEach(() => {
+      records.changeQuery({ topic: 'orders' });
+      records.changeFilter({ text: 'a', mode: 'regex', matchCase: true });
+      page.receive({
+        type: 'filterChosen',
+        filter: { text: 'offset > 1', mode: 'expression', matchCase: false },
+      });
+    });
+
+    afterEach(() => records.changeFilter(list.emptyFilter));
+
+    it('stays while the expression is edited, and ends with its text', () => {
+      records.changeFilter({ text: 'offset > 12' });
+      assert.equal(list.filter.value.mode, 'expression');
+      records.changeFilter({ text: '' });
+      assert.deepEqual(list.filter.value, { text: '', mode: 'regex', matchCase: true });
+    });
+
+    it('ends with its search after a topic switch and a reload', () => {
+      records.changeQuery({ topic: 'payments' });
+      records.messagesModel.restore(structuredClone(page.savedState.messages));
+      records.changeQuery({ topic: 'orders' });
+      assert.equal(list.filter.value.mode, 'expression');
+      records.replaceFilter('b');
+      assert.equal(list.filter.value.mode, 'regex');
+    });
+
+    it('stays if the user chose it', () => {
+      records.changeFilter({ mode: 'text' });
+      records.changeFilter({ mode: 'expression' });
+      records.changeFilter({ text: '' });
+      for (const topic of ['payments', 'orders']) records.changeQuery({ topic });
+      records.replaceFilter('offset > 2');
+      assert.equal(list.filter.value.mode, 'expression');
+    });
+  });
+
+  describe('the state that 0.5.0 saved', () => {
+    after(() => records.messagesModel.restore({ filter: list.emptyFilter }));
+
+    it('has the drafts and filters of all topics, even after a cluster switch', () => {
+      const saved = JSON.parse(
+        readFileSync(new URL('fixtures/pageState-0.5.0.json', import.meta.url), 'utf8'),
+      );
+      records.messagesModel.restore(saved.messages);
+      publishing.publishModel.restore(saved.publish);
+      for (const selected of ['embedded', 'other', 'embedded'])
+        page.receive({ type: 'clusters', clusters: { selected, all: [] } });
+      setTopics('orders', 'payments');
+      assert.deepEqual(page.savedState.messages, saved.messages);
+      for (const topic of ['orders', 'payments']) {
+        publishing.changeTopic(topic);
+        assert.equal(draft.value.key, `${topic}-1`);
+        assert.equal(draft.value.value, `{"of":"${topic}"}`);
+        assert.deepEqual(draft.value.headers, [{ key: 'source', value: 'test' }]);
+      }
     });
   });
 });

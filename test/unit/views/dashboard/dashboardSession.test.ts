@@ -57,6 +57,7 @@ const embedded: EmbeddedClusterControl = {
 
 describe('DashboardSession', () => {
   let cluster: FakeCluster;
+  let selectedCluster: string;
   let running: boolean;
   let posted: DashboardUpdate[];
   let clock: number;
@@ -84,6 +85,7 @@ describe('DashboardSession', () => {
     cluster.topics.set('__consumer_offsets', [0]);
     cluster.committed.set('billing', [10, 15, 30]);
     running = true;
+    selectedCluster = 'embedded';
     posted = [];
     clock = 1_000_000;
     activities = new Activities();
@@ -115,8 +117,10 @@ describe('DashboardSession', () => {
       savePageState: async () => undefined,
       rules: { check: () => null, validateCreation: () => creationError },
       topicDefaults: () => ({ partitions: 4, replicas: 3 }),
-      clusters: () => ({ selected: 'embedded', all: [] }),
-      selectCluster: async () => undefined,
+      clusters: () => ({ selected: selectedCluster, all: [] }),
+      selectCluster: async (id) => {
+        selectedCluster = id;
+      },
       startCluster: async () => {
         running = true;
         fireConnectionChange();
@@ -241,6 +245,16 @@ describe('DashboardSession', () => {
     assert.equal(last('error').error, null);
     await send({ type: 'openView', view: 'groups' });
     assert.equal(last('error').error?.name, 'NETWORK');
+  });
+
+  it('reports a cluster switch first, and then sends even unchanged data again', async () => {
+    await openPage();
+    posted.length = 0;
+    await send({ type: 'selectCluster', id: 'other' });
+    assert.equal(posted[0]?.type, 'clusters');
+    const types: readonly string[] = posted.map(({ type }) => type);
+    for (const type of ['cluster', 'records', 'recordRows', 'draftInfo', 'group', 'findings', 'example'])
+      assert.ok(types.includes(type), type);
   });
 
   it('sends the translations, the cluster and the watched group to a new page', async () => {
