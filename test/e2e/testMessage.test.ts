@@ -5,7 +5,7 @@ import type { Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
 import { sampleTopic } from '../../src/client/formats/loadTopicShape.ts';
-import { fillValue } from '../browser/valueEditor.ts';
+import { fillValue, readValue, valueEditor } from '../browser/valueEditor.ts';
 import { assertAccessible } from './accessibility.ts';
 import { parcelFiles, parcelLabel, parcelTopic } from './parcelListener.ts';
 import {
@@ -82,6 +82,21 @@ describe('test message for a listener', function () {
     const { parcelId, size } = JSON.parse(Buffer.from(message?.value ?? []).toString());
     assert.match(parcelId, /^[\da-f-]{36}$/);
     assert.deepEqual([Buffer.from(message?.key ?? []).toString(), size], [parcelId, 'SMALL']);
+  });
+
+  it("shares the clipboard, Undo and Find with VS Code's own commands", async () => {
+    const dashboard = dashboardFrame(page);
+    const editor = valueEditor(dashboard);
+    await fillValue(dashboard, 'ab');
+    for (const key of ['a', 'c', 'End', 'v', 'v', 'z', 'f'])
+      await page.keyboard.press(`ControlOrMeta+${key}`);
+    await dashboard.getByRole('textbox', { name: 'Find' }).press('Escape');
+    assert.equal(await readValue(dashboard), 'abab');
+    // The Edit menu makes this call.
+    await editor.evaluate(() => document.execCommand('undo'));
+    assert.equal(await readValue(dashboard), 'ab');
+    await page.keyboard.type(' {{string.uu');
+    await dashboard.getByRole('option', { name: 'string.uuid' }).waitFor();
   });
 
   it('opens the class from the label, which still names it after an edit', async () => {

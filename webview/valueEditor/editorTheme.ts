@@ -11,6 +11,11 @@ const widget = {
   color: colour('foreground'),
   fontFamily: colour('font-family'),
 };
+/** Only the high contrast themes have a foreground for the selection. */
+const selected = {
+  background: colour('editor-selectionBackground'),
+  color: 'var(--vscode-editor-selectionForeground, currentColor)',
+};
 
 /** The default underline is a `data:` image, which the content security policy blocks. */
 function underline(name: string): Record<string, string> {
@@ -39,7 +44,7 @@ export const editorTheme: Extension = [
       lineHeight: 'max(18px, 1.25em)',
     },
     '.cm-content': { caretColor: colour('input-foreground') },
-    '.cm-content ::selection': { background: colour('editor-selectionBackground') },
+    '.cm-content ::selection': selected,
     '.cm-line': { paddingLeft: '2px' },
     '.template, .template *': { color: colour('textLink-foreground') },
     '.cm-content[aria-disabled=true] *': { color: colour('disabledForeground') },
@@ -52,7 +57,7 @@ export const editorTheme: Extension = [
     '.cm-lintRange-error': underline('editorError-foreground'),
     '.cm-lintRange-warning': underline('editorWarning-foreground'),
     '.cm-searchMatch': { background: 'none', outline: `1px solid ${colour('focusBorder')}` },
-    '.cm-searchMatch-selected': { background: colour('editor-selectionBackground') },
+    '.cm-searchMatch-selected': { outlineWidth: '2px' },
     '.cm-tooltip': { ...widget, border },
     '.cm-tooltip.cm-tooltip-autocomplete > ul': { fontFamily: 'var(--mono)' },
     '.cm-tooltip-autocomplete ul li[aria-selected]': {
