@@ -14,6 +14,9 @@ export async function fillValue(scope: Scope, text: string): Promise<void> {
   await editor.press('ControlOrMeta+a');
   if (text === '') return await editor.press('Backspace');
   await editor.evaluate((content, pasted) => {
+    // A suggestion may have replaced the selected text in the meantime.
+    const { view } = Reflect.get(content, 'cmTile').root;
+    view.dispatch({ selection: { anchor: 0, head: view.state.doc.length } });
     const clipboardData = new DataTransfer();
     clipboardData.setData('text/plain', pasted);
     content.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));

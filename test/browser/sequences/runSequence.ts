@@ -1,0 +1,31 @@
+/** Runs one sequence with its own cluster, server and browser profile, so that it can be replayed alone. */
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import type { TestBed } from '../testBed.ts';
+import { DashboardPage } from './dashboardPage.ts';
+import type { System } from './invariants.ts';
+import { Model } from './model.ts';
+import { SequenceCluster } from './sequenceCluster.ts';
+import { enterView } from './steps.ts';
+
+export async function runSequence(
+  bed: TestBed,
+  commands: Iterable<fc.AsyncCommand<Model, System>>,
+): Promise<void> {
+  const testMessagesPath = join(bed.folder, 'test-messages.kafka');
+  rmSync(testMessagesPath, { force: true });
+  const model = new Model();
+  const [page, cluster] = await Promise.all([bed.newPage(), SequenceCluster.start(bed, model)]);
+  const system: System = { dashboard: new DashboardPage(page), cluster, testMessagesPath };
+  const ui = await bed.start('ui', '--port', '0', '--bootstrap-servers', cluster.address);
+  try {
+    await page.goto(ui.printed('ui'));
+    await enterView(model, system, 'Messages');
+    await fc.asyncModelRun(() => ({ model, real: system }), commands);
+  } finally {
+    await page.context().close();
+    await ui.stop();
+    await system.cluster.stop();
+  }
+}
