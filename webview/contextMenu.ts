@@ -16,8 +16,8 @@ interface ContextMenuOptions {
 
 const windowMarginPx = 4;
 
-export function isContextMenuKey({ key, shiftKey }: KeyboardEvent): boolean {
-  return key === 'ContextMenu' || (key === 'F10' && shiftKey);
+export function isContextMenuKey(event: KeyboardEvent): boolean {
+  return event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey);
 }
 
 export function openContextMenu({ label, x, y, owner, listItems }: ContextMenuOptions): void {
