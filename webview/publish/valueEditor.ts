@@ -5,7 +5,6 @@ import { html, render, type TemplateResult } from 'lit-html';
 import { ref } from 'lit-html/directives/ref.js';
 import type { SchemaStatus } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { loadScript } from '../bundleFiles.ts';
-import { button } from '../controls.ts';
 import { pageLifetime } from '../lifetime.ts';
 import { type EditorPhrases, getEditorPhrases } from './editorPhrases.ts';
 import type { ValueCompletions } from './valueCompletions.ts';
@@ -99,7 +98,7 @@ function createFailureNotice(): HTMLElement {
   };
   render(
     html`<p role="alert">${l10n.t('The editor could not be loaded. Check that Eddy is still running.')}</p>
-      ${button({ label: l10n.t('Try again'), onPress: retry })}`,
+      <button type="button" class="link" @click=${retry}>${l10n.t('Try again')}</button>`,
     notice,
   );
   return notice;
