@@ -54,10 +54,10 @@ export function groupsTree(
       rows: rows.map((row) => dimNode(row)),
       description: joinLabels([asOfText(at, l10n), countText]),
     };
-  return {
-    rows,
-    description: groups.length === 0 ? '' : joinLabels([countText, ...countStatuses(counted, l10n)]),
-  };
+  const statuses = countStatuses(counted, l10n);
+  // A narrow side bar cuts off the end. The count is first only if it reports a filter or a focus.
+  const labels = countText === totalText ? [...statuses, countText] : [countText, ...statuses];
+  return { rows, description: groups.length === 0 ? '' : joinLabels(labels) };
 }
 
 /** Returns, for example, `1 retrying` and `2 stopped`. */

@@ -49,7 +49,7 @@ describe('groups tree', () => {
       /Partition 1: Received offset 1000 repeatedly \(4 times\), and has not committed it\./,
     );
     assert.equal(node(`lag billing ${orders}/1`, { groups }).view.icon, 'warning');
-    assert.equal(buildTree({ snapshot: createSnapshot({ groups }) }).description, '1 group · 1 retrying');
+    assert.equal(buildTree({ snapshot: createSnapshot({ groups }) }).description, '1 retrying · 1 group');
   });
 
   it('links a failing group to its next message and its listener', () => {
