@@ -123,6 +123,8 @@ describe('progress of groups in the workbench', function () {
   });
 
   it('shows the group of a listener first, even if another group fails', async () => {
+    // Beside the dashboard, the topic name is outside the visible part of its line.
+    await runCommand(page, 'View: Close All Editors');
     await openFile('audit.js');
     await lens(/^\s*audit: lag 0.*shipping: not committing/).waitFor();
     await page.locator('.view-line').getByText(topic).last().hover();
