@@ -3,6 +3,7 @@ import { signal } from '@preact/signals-core';
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { repeat } from 'lit-html/directives/repeat.js';
+import { clusterLifetime } from '../lifetime.ts';
 import * as frame from '../state.ts';
 import { showPage } from './flowActions.ts';
 import type { FlowRow } from './flowRows.ts';
@@ -23,7 +24,7 @@ export interface TableDefinition<Row> {
 
 export class FlowTable<Row extends FlowRow> {
   readonly #definition: TableDefinition<Row>;
-  #placed: readonly PlacedRow<Row>[] = [];
+  readonly #placed = clusterLifetime.variable<readonly PlacedRow<Row>[] | undefined>(undefined);
   #filter = '';
   /**
    * Incremented when the pointer or the focus leaves. An idle cluster sends no update that would sort the
@@ -69,9 +70,11 @@ export class FlowTable<Row extends FlowRow> {
     // The focus that a click leaves behind is not visible, and must not hold the rows for ever.
     const isInUse = document.querySelector(`.of-${id}:hover, .of-${id} :focus-visible`) !== null;
     const filter = state.flowFilter.value;
-    this.#placed = isInUse && filter === this.#filter ? holdRows(this.#placed, current) : current;
+    const previous = this.#placed.value;
+    const isHeld = isInUse && filter === this.#filter && previous !== undefined;
+    this.#placed.value = isHeld ? holdRows(previous, current) : current;
     this.#filter = filter;
-    return this.#placed;
+    return this.#placed.value;
   }
 }
 

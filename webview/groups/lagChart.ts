@@ -9,6 +9,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import type { LagPoint } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { formatClock, type NumberFormatter } from '../format.ts';
 import { inlineStyle } from '../inlineStyle.ts';
+import { clusterLifetime } from '../lifetime.ts';
 import { getPartitionStyle, renderPartitionMarker } from '../partitionStyles.ts';
 import type { LiveGroup } from '../practice/watchedGroup.ts';
 import { renderFlagLines, renderFlags } from './chartFlags.ts';
@@ -43,6 +44,13 @@ interface ChartInput {
   readonly span: ChartSpan;
 }
 
+interface ChartScales {
+  /** Identifies the group, the topic and the unit. */
+  readonly name: string;
+  readonly lag?: Scale;
+  readonly rate?: Scale;
+}
+
 export class LagChart {
   /** The plot sizes in pixels. */
   readonly #sizes = signal({ width: 800, lag: 240, rate: 84 });
@@ -53,7 +61,7 @@ export class LagChart {
     this.#sizes.value = { ...this.#sizes.value, rate };
   });
   readonly #cursor: Signal<number | undefined> = signal(undefined);
-  #scales = { name: '', lag: undefined as Scale | undefined, rate: undefined as Scale | undefined };
+  readonly #scales = clusterLifetime.variable<ChartScales>({ name: '' });
 
   /** Renders the values at the cursor, or the times of the axis while there is no cursor. */
   #renderTimeAxis(input: ChartInput, frame: ChartFrame): TemplateResult {
@@ -113,19 +121,23 @@ export class LagChart {
   #computeFrame({ group, unit, span: selectedSpan }: ChartInput, columns: LagColumns): ChartFrame {
     const { snapshot } = group;
     const name = JSON.stringify([snapshot.group, snapshot.topic, unit]);
-    if (name !== this.#scales.name) {
-      this.#scales = { name, lag: undefined, rate: undefined };
+    if (name !== this.#scales.value.name) {
+      this.#scales.value = { name };
       this.#cursor.value = undefined;
     }
     const span = getSpanMs(group, selectedSpan);
     const from = snapshot.at - span;
     const lag = nextScale(
-      this.#scales.lag,
+      this.#scales.value.lag,
       findMax([columns.total, ...columns.lines.map((line) => line.values)]),
       snapshot.at,
     );
-    const rate = nextScale(this.#scales.rate, findMax([columns.produced, columns.consumed]), snapshot.at);
-    this.#scales = { name, lag, rate };
+    const rate = nextScale(
+      this.#scales.value.rate,
+      findMax([columns.produced, columns.consumed]),
+      snapshot.at,
+    );
+    this.#scales.value = { name, lag, rate };
     return { from, to: snapshot.at, span, lag, rate };
   }
 

@@ -63,7 +63,7 @@ export const listener = computed(() => {
   return last?.topic === draft.value.topic ? last.location : undefined;
 });
 /** The form's last topic that existed. It distinguishes a deleted topic from one that is not created yet. */
-export const existingTopic = pageLifetime.signal('');
+export const existingTopic = clusterLifetime.signal('');
 /** True if the user has expanded the practice consumers for a topic that does not show them by default. */
 export const showsPractice = topicLifetime.signal(false);
 export const showsHeaders = pageLifetime.signal(false);

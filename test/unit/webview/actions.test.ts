@@ -633,6 +633,22 @@ describe('dashboard actions', () => {
       }
     });
 
+    it('keeps a draft with its topic while a cluster without that topic is selected', () => {
+      const running = cluster.value;
+      const switchCluster = (selected: string, topics: typeof running.topics): void => {
+        page.receive({ type: 'clusters', clusters: { selected, all: [] } });
+        page.receive({ type: 'cluster', cluster: { ...running, topics } });
+      };
+      switchCluster('embedded', running.topics);
+      publishing.changeDraft({ value: 'typed' });
+      openView('publish');
+      switchCluster('other', [{ name: 'invoices', partitions: 1 }]);
+      const topicOnOtherCluster = draft.value.topic;
+      switchCluster('embedded', running.topics);
+      assert.equal(topicOnOtherCluster, topicName);
+      assert.deepEqual([draft.value.topic, draft.value.value], [topicName, 'typed']);
+    });
+
     it('does not open on a deleted topic, and keeps the draft', () => {
       publishing.changeDraft({ value: 'typed' });
       setTopics('orders', 'payments');

@@ -1,5 +1,5 @@
 /** Computes one layout at a time, and only if the structure of the graph has changed. */
-import { signal } from '@preact/signals-core';
+import { clusterLifetime } from '../../lifetime.ts';
 import type { FlowLayout, LayoutRequest } from './flowLayout.ts';
 
 export interface LayoutState {
@@ -10,9 +10,9 @@ export interface LayoutState {
 }
 
 export class LayoutQueue {
-  readonly state = signal<LayoutState>({});
+  readonly state = clusterLifetime.signal<LayoutState>({});
   readonly #compute: (request: LayoutRequest) => Promise<FlowLayout>;
-  #lastKey = '';
+  readonly #lastKey = clusterLifetime.variable('');
   #next: LayoutRequest | undefined;
   #isRunning = false;
 
@@ -23,8 +23,8 @@ export class LayoutQueue {
   /** Replaces a request that has not started yet. */
   request(request: LayoutRequest): void {
     const key = JSON.stringify(request);
-    if (key === this.#lastKey) return;
-    this.#lastKey = key;
+    if (key === this.#lastKey.value) return;
+    this.#lastKey.value = key;
     this.#next = request;
     if (!this.#isRunning) void this.#run();
   }

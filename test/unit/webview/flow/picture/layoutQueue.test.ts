@@ -3,6 +3,7 @@ import { setImmediate } from 'node:timers/promises';
 import type { LayoutRequest } from '../../../../../webview/flow/picture/flowLayout.ts';
 import { layOutFlow } from '../../../../../webview/flow/picture/layOutFlow.ts';
 import { LayoutQueue } from '../../../../../webview/flow/picture/layoutQueue.ts';
+import { clusterLifetime } from '../../../../../webview/lifetime.ts';
 
 const requestOf = (id: string): LayoutRequest => ({
   nodes: [{ id, minWidth: 100, hasTwoLines: false, isRound: true }],
@@ -21,6 +22,17 @@ describe('LayoutQueue', () => {
     queue.request(requestOf('c'));
     assert.deepEqual(computed, ['a', 'c']);
     assert.ok(queue.state.value.layout?.nodes.has('c'));
+  });
+
+  it('drops the layout with its cluster, and computes an equal graph again', async () => {
+    const queue = new LayoutQueue(async (request) => layOutFlow(request));
+    queue.request(requestOf('a'));
+    await setImmediate();
+    clusterLifetime.end();
+    assert.deepEqual(Object.keys(queue.state.value), []);
+    queue.request(requestOf('a'));
+    await setImmediate();
+    assert.ok(queue.state.value.layout?.nodes.has('a'));
   });
 
   it('reports a failure, and recovers with the next graph', async () => {
