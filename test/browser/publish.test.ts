@@ -1,6 +1,7 @@
 /** Tests the Publish view: a new topic, schedules, the groups' progress, and suggestions from the code. */
 
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { crc32 } from 'node:zlib';
 import kafkajs from 'kafkajs';
 import type { Locator, Page } from 'playwright-core';
@@ -243,6 +244,15 @@ describe('the Publish view', function () {
     await page.getByRole('listitem').filter({ hasText: 'old.csv' }).getByText('Tombstones: 1').waitFor();
   });
 
+  it('downloads a value that is too large to edit', async () => {
+    await openView(page, 'Publish');
+    await fillValue(page, 'x'.repeat(70_000));
+    const download = page.waitForEvent('download');
+    await button(page, 'Save as .kafka').click();
+    assert.match(readFileSync(await (await download).path(), 'utf8'), /^x{70000}$/m);
+    await button(page, 'Remove value').click();
+  });
+
   it('keeps two test messages, and renames, updates and removes the second', async () => {
     await openView(page, 'Publish');
     await selectTopic(page, 'loans');
@@ -252,9 +262,11 @@ describe('the Publish view', function () {
     await page.getByText('Suggested from test-messages.kafka').waitFor();
     assert.equal(await readValue(page), '{"weight": 302}');
     const picker = page.locator('.type-picker .selected-value');
-    await fillValue(page, '{"weight": 900}');
+    await fillValue(page, '{"weight": 900}\n');
     await runAction('Keep as test message');
     await picker.getByText('kept-loans-2').waitFor();
+    // The block stores a value with a final line break as base64.
+    assert.equal(await readValue(page), '{"weight": 900}\n');
     await runAction('Rename test message…');
     await page.locator('dialog input').fill('heavy');
     await page.keyboard.press('Enter');

@@ -201,6 +201,10 @@ export function keepDraft(): void {
   post({ type: 'keepDraft', draft: withoutEmptyHeaders(state.draft.value) });
 }
 
+export function saveKafka(): void {
+  post({ type: 'saveKafka', draft: withoutEmptyHeaders(state.draft.value) });
+}
+
 export function updateTestMessage(typeName: string): void {
   post({ type: 'updateTestMessage', typeName, draft: withoutEmptyHeaders(state.draft.value) });
 }

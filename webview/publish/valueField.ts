@@ -13,7 +13,7 @@ import { renderFieldProblems } from './draftProblems.ts';
 import { countEncodedBytes, parseSchemaFormat } from './formats.ts';
 import { renderLiteralHint } from './headerLines.ts';
 import { isLarge } from './largeValue.ts';
-import { changeDraft, removeLargeValue } from './publishActions.ts';
+import { changeDraft, removeLargeValue, saveKafka } from './publishActions.ts';
 import type { FormInput } from './publishForm.ts';
 import { renderSchemaSection } from './schemaLines.ts';
 import { getSchemaStatus } from './schemaState.ts';
@@ -40,7 +40,7 @@ export function renderValueField(input: FormInput, fullValue: string): TemplateR
     placeholder: l10n.t('JSON or any text'),
     onInput: (value) => changeDraft({ value }),
   })}
-    ${isTruncated ? html`<div class="hint problem">${l10n.t('Only the beginning is shown. To edit the value, select Keep as test message, and then Save as .kafka.')}</div>` : nothing}
+    ${isTruncated ? html`<div class="hint problem">${l10n.t('Only the beginning is shown. To edit the value, select Save as .kafka.')}</div>` : nothing}
     ${renderLiteralHint(findFieldWithLiteral(draft) === 'value')}
     ${renderFieldProblems(problems, 'value', 'valueFormat', 'valueSchema')}
     ${renderSchemaSection('value', input)}${renderWarnings('value')}`;
@@ -52,6 +52,7 @@ export function renderValueTools({ numbers, draft }: FormInput, fullValue: strin
     return html`<span class="hint">${l10n.t('A null value is published. The text above is kept but not sent.')}</span>`;
   if (isLarge(fullValue))
     return html`<span class="hint">${renderLargeValueSize(fullValue, numbers)}
+      ${button({ label: l10n.t('Save as .kafka'), onPress: saveKafka })}
       ${button({ label: l10n.t('Remove value'), onPress: removeLargeValue })}</span>`;
   return html`<span class="hint">${renderValueInfo(draft, numbers)}${renderTemplateMenu()}</span>`;
 }

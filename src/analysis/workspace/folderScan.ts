@@ -6,7 +6,6 @@
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { keptMessagesPath } from '../../base/projectPaths.ts';
-import { readSmallFile } from '../../base/readSmallFile.ts';
 import { TaskQueue } from '../../base/taskQueue.ts';
 import type {
   CodeLocation,
@@ -14,7 +13,6 @@ import type {
   TopicPayloads,
 } from '../../formats/messages/shape/declaredPayload.ts';
 import { findSavedMessages } from '../../formats/messages/shape/findSavedMessages.ts';
-import { maxKeptFileBytes } from '../../formats/messages/shape/keptMessage.ts';
 import type { LanguageFamily } from '../scan/code/resolve/outline.ts';
 import { createWordSet } from '../scan/code/wordSet.ts';
 import type { TopicSite } from '../scan/payload/payloadType.ts';
@@ -53,6 +51,7 @@ import { type FileLinker, type LinkedFacts, type LinkedFolder, linkFolder } from
 import { type ServicesFile, servicesFilePath } from './model/servicesFile.ts';
 import type { TypeIdQuery, TypeIdRejection } from './model/typeIdCheck.ts';
 import { BuildFiles } from './modules/buildFiles.ts';
+import { readKeptFile } from './readKeptFile.ts';
 import type { ParsedSettings } from './settings/settingsFiles.ts';
 
 /**
@@ -213,9 +212,9 @@ export class FolderScan {
     });
     const serializers = findTopicSerializers(topic, scanned.uses, found.payloads, scanned.settings);
     // A kept message applies before the next scan, and also if Git ignores its file.
-    const keptText = await readSmallFile(join(this.#folder, keptMessagesPath), maxKeptFileBytes);
+    const keptFile = await readKeptFile(this.#folder);
     const others = scanned.files.filter(({ path }) => path !== keptMessagesPath);
-    const files = [{ path: keptMessagesPath, keptFolder: this.#folder, readText: () => keptText }, ...others];
+    const files = [keptFile, ...others];
     return { ...found, serializers, ...findSavedMessages(topic, files) };
   }
 

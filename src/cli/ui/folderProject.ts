@@ -3,6 +3,7 @@
 import { homedir } from 'node:os';
 import type { CodeLocation, TopicPayloads, TypeIdCheck } from '../../analysis/workspace/control.ts';
 import type { WorkspaceModel } from '../../analysis/workspace/model/workspaceModel.ts';
+import { readKeptFile } from '../../analysis/workspace/readKeptFile.ts';
 import {
   type FolderScanner,
   longScanTimeoutMs,
@@ -12,6 +13,7 @@ import {
 import { containsPath } from '../../base/containsPath.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import { readSmallFile } from '../../base/readSmallFile.ts';
+import { findSavedMessages } from '../../formats/messages/shape/findSavedMessages.ts';
 import { getRulerSegments } from '../../formats/naming/check.ts';
 import {
   checkNewName,
@@ -133,10 +135,18 @@ export class FolderProject {
 
   #findPayloads(topic: string, preferred: CodeLocation | undefined): Promise<TopicPayloads | undefined> {
     const isRead = () => this.#index.status === 'read';
-    const find = () => (isRead() ? this.#index.findPayloads(this.#folder, topic, { preferred }) : undefined);
+    const find = () =>
+      isRead() ? this.#index.findPayloads(this.#folder, topic, { preferred }) : this.#findTestMessages(topic);
     return waitForPayloads(this.#refresh().then(find), (reason) => {
       if (isRead()) this.#warn(`the message types of ${topic} could not be read: ${reason}`);
     });
+  }
+
+  /** Test messages also work in a folder whose code is not read, such as the home folder. */
+  async #findTestMessages(topic: string): Promise<TopicPayloads | undefined> {
+    const found = findSavedMessages(topic, [await readKeptFile(this.#folder)]);
+    if (!found.saved?.length) return undefined;
+    return { payloads: [], useCount: 0, unreadCount: 0, ...found };
   }
 
   #createNameRules(l10n: Localizer): DashboardProject['nameRules'] {

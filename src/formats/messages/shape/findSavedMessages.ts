@@ -10,7 +10,7 @@ import { parseSchemaOrigin } from '../../schema/origin.ts';
 import type { SavedMessage, TopicPayloads } from './declaredPayload.ts';
 import { getKeptLabel } from './keptMessage.ts';
 
-interface ReadableFile {
+export interface ReadableFile {
   readonly path: string;
   readonly keptFolder?: string;
   readText(): string;

@@ -173,14 +173,15 @@ export class DraftAdvisor {
     return this.#suggested?.topic === topic ? this.#suggested.saved : [];
   }
 
-  async refreshSaved(): Promise<void> {
+  /** @param isOutdated If true, the suggestion is replaced even if the blocks cannot be read. */
+  async refreshSaved(isOutdated = false): Promise<void> {
     if (this.#suggested === undefined) return;
     const { topic, listener, typeName, saved = [], count } = this.#suggested;
     this.#isReadingSaved = true;
     const found = await this.#deps.findPayloads(topic, listener);
     this.#isReadingSaved = false;
-    if (found === undefined || count !== this.#suggestCount) return;
-    if (!isDeepStrictEqual(found.saved ?? [], saved)) await this.suggest(topic, listener, typeName);
+    if ((found === undefined && !isOutdated) || count !== this.#suggestCount) return;
+    if (!isDeepStrictEqual(found?.saved ?? [], saved)) await this.suggest(topic, listener, typeName);
   }
 
   /** Shows the messages, the schema or the class from which the last suggestion came. */

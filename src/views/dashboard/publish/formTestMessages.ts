@@ -6,6 +6,9 @@ import type { Draft } from '../dashboardProtocol.ts';
 import type { DashboardFrame } from '../viewSession.ts';
 import type { DraftAdvisor } from './draftAdvisor.ts';
 import type { PublishDependencies } from './publishDependencies.ts';
+import type { PublishRequest } from './publishRequests.ts';
+
+type TestMessageRequest = Extract<PublishRequest, { readonly type: 'keepDraft' | `${string}TestMessage` }>;
 
 export class FormTestMessages {
   readonly #frame: DashboardFrame;
@@ -18,35 +21,63 @@ export class FormTestMessages {
     this.#advisor = advisor;
   }
 
-  async keep(draft: Draft): Promise<void> {
+  handle(request: TestMessageRequest): Promise<void> {
+    switch (request.type) {
+      case 'keepDraft':
+        return this.#keep(request.draft);
+      case 'updateTestMessage':
+        return this.#update(request.typeName, request.draft);
+      case 'renameTestMessage':
+        return this.#rename(request.topic, request.typeName);
+      case 'removeTestMessage':
+        return this.#remove(request.topic, request.typeName);
+    }
+  }
+
+  async #keep(draft: Draft): Promise<void> {
     const name = await this.#deps.testMessages.keep(draft, (previousName, newName) =>
       this.#frame.post({ type: 'testMessageRenamed', topic: draft.topic, previousName, name: newName }),
     );
     await this.#advisor.refreshSaved();
-    if (name !== undefined) this.#frame.post({ type: 'testMessageSaved', name, draft });
+    if (name !== undefined) this.#postSaved(name, draft);
   }
 
-  async update(name: string, draft: Draft): Promise<void> {
+  async #update(name: string, draft: Draft): Promise<void> {
     const isSaved = await this.#deps.testMessages.update(this.#getSaved(draft.topic, name), draft);
     await this.#advisor.refreshSaved();
-    if (isSaved) this.#frame.post({ type: 'testMessageSaved', name, draft });
+    if (isSaved) this.#postSaved(name, draft);
   }
 
-  async rename(topic: string, previousName: string): Promise<void> {
-    const name = await this.#deps.testMessages.rename(this.#getSaved(topic, previousName));
+  async #rename(topic: string, previousName: string): Promise<void> {
+    const usedNames = this.#advisor.listSaved(topic)?.map(({ label }) => label);
+    const name = await this.#deps.testMessages.rename(this.#getSaved(topic, previousName), usedNames);
     if (name !== undefined) this.#frame.post({ type: 'testMessageRenamed', topic, previousName, name });
   }
 
-  async remove(topic: string, name: string): Promise<void> {
-    await this.#deps.testMessages.remove(this.#getSaved(topic, name));
-    await this.#advisor.refreshSaved();
+  async #remove(topic: string, name: string): Promise<void> {
+    const isRemoved = await this.#deps.testMessages.remove(this.#getSaved(topic, name));
+    await this.#advisor.refreshSaved(isRemoved);
+  }
+
+  /**
+   * The form replaces its input with the test message only if both are equal. They differ if the block stores
+   * the value as base64, for example because of a final line break.
+   */
+  #postSaved(name: string, draft: Draft): void {
+    const saved = this.#findSaved(draft.topic, name);
+    if (saved === undefined) return;
+    this.#frame.post({ type: 'testMessageSaved', name, draft: { ...draft, value: saved.text.value } });
+  }
+
+  #findSaved(topic: string, name: string): SavedMessage | undefined {
+    const types = listMessageTypes({ payloads: [], saved: this.#advisor.listSaved(topic) }, undefined);
+    return types.find((type) => type.name === name)?.saved;
   }
 
   /** Returns the version that the form has received, so that an action never discards a newer one. */
   #getSaved(topic: string, name: string): SavedMessage {
-    const saved = this.#advisor.listSaved(topic);
-    const found = listMessageTypes({ payloads: [], saved }, undefined).find((type) => type.name === name);
-    if (found?.saved !== undefined) return found.saved;
+    const saved = this.#findSaved(topic, name);
+    if (saved !== undefined) return saved;
     const { l10n } = this.#deps.formSchemas;
     throw new Error(
       l10n.t(

@@ -131,6 +131,8 @@ export const publishRequest = requestUnion(() => [
   request('stopSchedule', {}),
   // Fills the form from the clipboard, using the first PRODUCER block of `.kafka` text.
   request('pasteKafka', {}),
+  // Opens or downloads the form as a separate .kafka file.
+  request('saveKafka', { draft }),
   // Saves the form as a new test message.
   request('keepDraft', { draft }),
   request('updateTestMessage', { typeName, draft }),

@@ -134,13 +134,12 @@ export class PublishSession implements ViewSession {
       case 'pasteKafka':
         return await this.#paste();
       case 'keepDraft':
-        return await this.#testMessages.keep(request.draft);
       case 'updateTestMessage':
-        return await this.#testMessages.update(request.typeName, request.draft);
       case 'renameTestMessage':
-        return await this.#testMessages.rename(request.topic, request.typeName);
       case 'removeTestMessage':
-        return await this.#testMessages.remove(request.topic, request.typeName);
+        return await this.#testMessages.handle(request);
+      case 'saveKafka':
+        return await this.#deps.testMessages.saveSeparately(request.draft);
       case 'publishFile':
         return await this.#deps.publishFile(this.#canSend(request) ? request.topic : undefined);
       case 'clearSends':

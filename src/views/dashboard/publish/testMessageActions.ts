@@ -5,7 +5,7 @@ import { keptMessagesPath } from '../../../base/projectPaths.ts';
 import { type ProducerText, writeProducerText } from '../../../formats/kafkaFile/producerText.ts';
 import type { SavedMessage } from '../../../formats/messages/shape/declaredPayload.ts';
 import { getKeptLabel } from '../../../formats/messages/shape/keptMessage.ts';
-import type { DashboardHost } from '../host/dashboardHost.ts';
+import type { ConfirmOptions, DashboardHost } from '../host/dashboardHost.ts';
 import { TestMessageFile } from './testMessageFile.ts';
 
 type Host = Pick<DashboardHost, 'notify' | 'confirm' | 'input' | 'saveFile' | 'openDocument' | 'code'> & {
@@ -13,10 +13,10 @@ type Host = Pick<DashboardHost, 'notify' | 'confirm' | 'input' | 'saveFile' | 'o
 };
 
 export interface TestMessageDependencies {
-  readonly testMessages: Pick<TestMessageActions, 'keep' | 'update' | 'rename' | 'remove'>;
+  readonly testMessages: Pick<TestMessageActions, 'keep' | 'update' | 'rename' | 'remove' | 'saveSeparately'>;
 }
 
-/** The methods report failures to the user, and never reject. */
+/** The methods that edit test messages report failures to the user, and never reject. */
 export class TestMessageActions {
   readonly #host: Host;
   readonly #getFolder: () => string | undefined;
@@ -53,21 +53,29 @@ export class TestMessageActions {
   update(target: SavedMessage, message: ProducerText): Promise<boolean> {
     const { l10n } = this.#host;
     const question = l10n.t('Replace the test message "{0}" with the message in the form?', target.label);
-    return this.#confirmEdit(question, l10n.t('Replace'), () =>
+    const detail = l10n.t(
+      'This replaces its whole block in {0}, including options and comments.',
+      target.site.path,
+    );
+    return this.#confirmEdit({ message: question, detail, actions: [l10n.t('Replace')] }, () =>
       this.#getFile(target.keptFolder).update(target, message),
     );
   }
 
-  async remove(target: SavedMessage): Promise<void> {
+  /** Returns true if the message was removed. */
+  remove(target: SavedMessage): Promise<boolean> {
     const { l10n } = this.#host;
-    const question = l10n.t('Remove the test message "{0}" from {1}?', target.label, keptMessagesPath);
-    await this.#confirmEdit(question, l10n.t('Remove'), () =>
+    const question = l10n.t('Remove the test message "{0}" from {1}?', target.label, target.site.path);
+    return this.#confirmEdit({ message: question, actions: [l10n.t('Remove')] }, () =>
       this.#getFile(target.keptFolder).remove(target),
     );
   }
 
-  /** Returns the new name. After a failure, the prompt stays open with the typed name. */
-  async rename(target: SavedMessage): Promise<string | undefined> {
+  /**
+   * Returns the new name. After a failure, the prompt stays open with the typed name.
+   * @param usedNames The names of the topic's blocks, including those in other files and workspace folders.
+   */
+  async rename(target: SavedMessage, usedNames: readonly string[] = []): Promise<string | undefined> {
     const { l10n } = this.#host;
     let newName: string | undefined;
     await this.#host.input({
@@ -79,7 +87,7 @@ export class TestMessageActions {
       value: target.label,
       validateOnAccept: async (text) => {
         try {
-          await this.#getFile(target.keptFolder).rename(target, text.trim());
+          await this.#getFile(target.keptFolder).rename(target, text.trim(), usedNames);
           newName = text.trim();
           return undefined;
         } catch (error) {
@@ -90,9 +98,22 @@ export class TestMessageActions {
     return newName;
   }
 
-  async #confirmEdit(question: string, action: string, edit: () => Promise<void>): Promise<boolean> {
+  /** Opens the message as a new `.kafka` file. A host without an editor downloads it. */
+  async saveSeparately(message: ProducerText): Promise<void> {
+    const host = this.#host;
+    const block = writeProducerText(message);
+    if (host.openDocument !== undefined) return await host.openDocument('kafka', block);
+    const title = host.l10n.t('Save as .kafka');
+    const writer = await host.saveFile({ title, name: 'message.kafka', filters: { Kafka: ['kafka'] } });
+    await writer?.write(block).finally(() => writer.close());
+  }
+
+  async #confirmEdit(
+    question: Omit<ConfirmOptions, 'severity'>,
+    edit: () => Promise<void>,
+  ): Promise<boolean> {
     const { l10n } = this.#host;
-    const choice = await this.#host.confirm({ severity: 'warning', message: question, actions: [action] });
+    const choice = await this.#host.confirm({ severity: 'warning', ...question });
     if (choice === undefined) return false;
     try {
       await edit();
@@ -122,15 +143,10 @@ export class TestMessageActions {
 
   /** A tombstone or a large value cannot be a test message, but it is still a valid block. */
   async #offerSeparateFile(message: ProducerText, reason: string): Promise<void> {
-    const host = this.#host;
-    const { l10n } = host;
-    const title = l10n.t('Save as .kafka');
-    const choice = await host.notify('error', l10n.t('The test message was not saved. {0}', reason), title);
-    if (choice === undefined) return;
-    const block = writeProducerText(message);
-    if (host.openDocument !== undefined) return await host.openDocument('kafka', block);
-    const writer = await host.saveFile({ title, name: 'message.kafka', filters: { Kafka: ['kafka'] } });
-    await writer?.write(block).finally(() => writer.close());
+    const { l10n } = this.#host;
+    const notice = l10n.t('The test message was not saved. {0}', reason);
+    const choice = await this.#host.notify('error', notice, l10n.t('Save as .kafka'));
+    if (choice !== undefined) await this.saveSeparately(message);
   }
 
   #getFile(folder = this.#getFolder()): TestMessageFile {

@@ -66,13 +66,14 @@ export class TestMessageFile {
     }));
   }
 
-  async rename(target: SavedMessage, name: string): Promise<void> {
+  async rename(target: SavedMessage, name: string, usedNames: readonly string[]): Promise<void> {
     const l10n = this.#l10n;
     const { topic } = target.text;
     if (name === '' || name.length > maxNameLength || /[\r\n]/.test(name))
       throw new Error(l10n.t('Enter a name of 1 to {0} characters.', maxNameLength));
     await this.#edit((previous) => {
-      if (name !== target.label && listProducerLabels(previous, topic).includes(name))
+      const isUsed = usedNames.includes(name) || listProducerLabels(previous, topic).includes(name);
+      if (name !== target.label && isUsed)
         throw new Error(l10n.t('Enter another name. {0} already has a test message with this name.', topic));
       return { content: renameKeptBlock(previous, this.#findLine(previous, target), name) };
     });

@@ -86,6 +86,14 @@ describe('the folder of eddy ui', function () {
     assert.equal(warnings.filter((warning) => /contains your home folder/.test(warning)).length, 1);
   });
 
+  it('offers the test messages of a folder whose code is not read', async () => {
+    folder.write({ 'test-messages.kafka': 'PRODUCER kept-orders\ntopic: orders\n1' });
+    const fail = () => Promise.reject(new Error('unreadable'));
+    const scanner = { scan: fail, checkTypeId: fail, findPayloads: fail, close: async () => {} };
+    const { project } = await open((await startEddy()).profile, { scanner });
+    assert.equal((await project.findPayloads('orders'))?.saved?.[0]?.label, 'kept-orders');
+  });
+
   it('enforces the naming convention, and keeps it while its file is invalid', async () => {
     folder.write({ '.eddy/naming.json': '{ "enforce": true }' });
     const { project, warnings } = await open((await startEddy()).profile);

@@ -65,6 +65,7 @@ const validRequests: readonly DashboardRequest[] = [
   { type: 'keepRecord', position },
   { type: 'selectForCompare', position },
   { type: 'compareRecords', left: position, right: position },
+  { type: 'saveKafka', draft },
   { type: 'updateTestMessage', typeName: 'a', draft },
   { type: 'renameTestMessage', typeName: 'a', topic: 'orders' },
   { type: 'removeTestMessage', typeName: 'a', topic: 'orders' },

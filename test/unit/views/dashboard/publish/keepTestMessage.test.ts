@@ -78,8 +78,8 @@ describe('TestMessageActions', () => {
     folder.write({ 'test-messages.kafka': ownBlock });
     await keep(order);
     const saved = await getSaved('kept-orders');
-    for (const name of [' ', 'mine'])
-      assert.equal(await createActions(name).actions.rename(saved), undefined);
+    for (const name of [' ', 'mine', 'elsewhere'])
+      assert.equal(await createActions(name).actions.rename(saved, ['elsewhere']), undefined);
     await createActions(' 큰 주문 $& ').actions.rename(saved);
     assert.equal(await getSample('큰 주문 $&'), '{"value":{"id":1}}');
   });
@@ -94,6 +94,15 @@ describe('TestMessageActions', () => {
     assert.match(notices.join(), /no longer contains/);
     await actions.remove(await getSaved('mine'));
     assert.equal(readFileSync(getFile(), 'utf8'), other + other);
+  });
+
+  it('edits a message in the workspace folder that contains it', async () => {
+    folder.write({ 'test-messages.kafka': ownBlock, 'second/test-messages.kafka': ownBlock });
+    const second = join(folder.root, 'second');
+    const { saved } = await new FolderScan(second, installedGrammars).findTopicPayloads('orders');
+    await createActions().actions.remove(saved?.[0] ?? assert.fail('no message'));
+    assert.equal(readFileSync(join(second, 'test-messages.kafka'), 'utf8'), '');
+    assert.equal(readFileSync(getFile(), 'utf8'), ownBlock);
   });
 
   it('rejects a message that the list could not show', async () => {

@@ -5,5 +5,6 @@ export const noTestMessages: TestMessageDependencies['testMessages'] = {
   keep: async () => undefined,
   update: async () => false,
   rename: async () => undefined,
-  remove: async () => undefined,
+  remove: async () => false,
+  saveSeparately: async () => undefined,
 };
