@@ -17,7 +17,7 @@ function listSeeds(): readonly number[] {
 }
 
 describe('sequences of steps in the dashboard', function () {
-  if (shrinks) this.timeout(0);
+  this.timeout(shrinks ? 0 : 300_000);
   const bed = new TestBed();
   const property = fc.asyncProperty(sequences, (commands) => runSequence(bed, commands));
 

@@ -6,7 +6,7 @@ import { openView } from '../actions.ts';
 import { post } from '../host.ts';
 import { changeQuery } from '../messages/messagesActions.ts';
 import { watchGroup } from '../practice/watchedGroup.ts';
-import { changeDraft } from '../publish/publishActions.ts';
+import { changeTopic } from '../publish/publishActions.ts';
 import { asFields, stringOr } from '../saved.ts';
 import * as frame from '../state.ts';
 import type { ViewModel } from '../view.ts';
@@ -44,7 +44,7 @@ export function openMessages(topic: string): void {
 
 export function openPublish(topic: string): void {
   frame.selectedTopic.value = topic;
-  changeDraft({ topic });
+  changeTopic(topic);
   openView('publish');
 }
 

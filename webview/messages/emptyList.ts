@@ -8,7 +8,7 @@ import type { MessagesState } from '../../src/views/dashboard/dashboardProtocol.
 import { openView } from '../actions.ts';
 import { type EmptyStateOptions, renderEmptyState } from '../emptyState.ts';
 import type { NumberFormatter } from '../format.ts';
-import { changeDraft } from '../publish/publishActions.ts';
+import { changeTopic } from '../publish/publishActions.ts';
 import { describeEmptySubset } from './describeSubset.ts';
 import { acceptFilter, changeFilter, changeQuery, startFrom } from './messagesActions.ts';
 import { isSubset } from './messagesState.ts';
@@ -102,7 +102,7 @@ function explainQuery(records: MessagesState): EmptyStateOptions | undefined {
 
 function explainEmptyTopic({ phase, query, topics }: MessagesState): EmptyStateOptions {
   const publish = (): void => {
-    changeDraft({ topic: topics.names[0] ?? query.topic });
+    changeTopic(topics.names[0] ?? query.topic);
     openView('publish');
   };
   return phase === 'live'

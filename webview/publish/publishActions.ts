@@ -29,7 +29,14 @@ import { parseDraft, parseListener } from './savedDraft.ts';
 import { checkWhileTyping, handleSchemaMessage } from './schemaState.ts';
 import { withTypedKey } from './suggestedIds.ts';
 import { markSynced, syncLargeValues } from './syncLargeValue.ts';
-import { enterTopic, formType, leaveTopic, restoreTypeEdits, saveTypeEdits } from './typeEdits.ts';
+import {
+  enterTopic,
+  formType,
+  inputTopic,
+  leaveTopic,
+  restoreTypeEdits,
+  saveTypeEdits,
+} from './typeEdits.ts';
 import { handleCompletionMessage } from './valueCompletions.ts';
 import { withValueEditor } from './valueEditor.ts';
 
@@ -49,7 +56,9 @@ export const publishModel: ViewModel = {
     warnWhileTyping();
     effect(() => {
       const { topic } = state.draft.value;
-      if (frame.hasTopic(topic)) state.existingTopic.value = topic;
+      if (!frame.hasTopic(topic)) return;
+      state.existingTopic.value = topic;
+      inputTopic.value = topic;
     });
   },
   topic: { get: () => state.draft.value.topic, open: openOnTopic },
@@ -111,11 +120,12 @@ export function changeDraft(change: Partial<Draft>): void {
   }
 }
 
-/** A draft stays with its topic. If that topic does not exist, the user may be correcting its name. */
+/** A draft stays with its topic. If that topic has never existed, the user may be correcting its name. */
 export function changeTopic(topic: string): void {
   const previous = state.draft.value.topic;
+  const hasExisted = frame.hasTopic(previous) || previous === inputTopic.value;
   batch(() => {
-    if (frame.hasTopic(previous) || state.listener.value !== undefined) leaveTopic(topic);
+    if (hasExisted || state.listener.value !== undefined) leaveTopic(topic);
     changeDraft({ topic });
     if (topic !== previous) enterTopic(topic);
   });

@@ -35,6 +35,9 @@ export const pickedType = pageLifetime.signal<TopicType | null>(null);
 /** The input for the types that the form does not show, oldest first. */
 const storedEdits = pageLifetime.signal<readonly TypeEdits[]>([]);
 
+/** The topic to which the form's input belongs, even if it was deleted or exists only in another cluster. */
+export const inputTopic = pageLifetime.signal('');
+
 export function hasStoredEdits(type: TopicType): boolean {
   return storedEdits.value.some((edits) => isSameType(edits, type));
 }
@@ -72,6 +75,7 @@ export function enterTopic(topic: string): void {
   const found = storedEdits.value.findLast((edits) => edits.topic === topic);
   if (found === undefined) return;
   rememberInput();
+  inputTopic.value = topic;
   formType.value = found.name === '' ? null : { topic, name: found.name };
   loadEdits((edits) => edits === found);
 }
@@ -84,11 +88,12 @@ export function loadTopicEdits(topic: string): void {
 
 export function saveTypeEdits(): unknown {
   const edits = storedEdits.value.filter(({ draft }) => !isLarge(draft.value)).slice(-maxSavedTypes);
-  return { form: formType.value, picked: pickedType.value, edits };
+  return { form: formType.value, picked: pickedType.value, topic: inputTopic.value, edits };
 }
 
 export function restoreTypeEdits(saved: unknown): void {
-  const { form, picked, edits } = asFields(saved);
+  const { form, picked, topic, edits } = asFields(saved);
+  inputTopic.value = stringOr(topic, '');
   formType.value = form ? parseType(form) : null;
   pickedType.value = picked ? parseType(picked) : null;
   if (!Array.isArray(edits)) return;

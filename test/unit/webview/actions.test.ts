@@ -7,6 +7,7 @@ import type {
   MessagesState,
 } from '../../../src/views/dashboard/dashboardProtocol.ts';
 import { connect, openView } from '../../../webview/actions.ts';
+import { openPublish } from '../../../webview/flow/flowActions.ts';
 import * as groups from '../../../webview/groups/groupsActions.ts';
 import * as records from '../../../webview/messages/messagesActions.ts';
 import * as list from '../../../webview/messages/messagesState.ts';
@@ -209,7 +210,7 @@ describe('dashboard actions', () => {
       sampleTopic: '',
       existingTopic: topicName,
       lastListener: null,
-      types: { form: null, picked: null, edits: [] },
+      types: { form: null, picked: null, topic: topicName, edits: [] },
       replaced: [],
     });
     publishing.publishModel.restore(page.savedState.publish);
@@ -548,7 +549,7 @@ describe('dashboard actions', () => {
         edited: ['value'],
         sampleTopic: '',
       };
-      const types = { form: null, picked: null, edits: [stored] };
+      const types = { form: null, picked: null, topic: topicName, edits: [stored] };
       publishing.publishModel.restore({ topic: 'orders', value: 'shown', editedFields: ['value'], types });
       assert.equal(draft.value.value, 'shown');
       publishing.changeTopic(topicName);
@@ -653,11 +654,32 @@ describe('dashboard actions', () => {
       publishing.changeDraft({ value: 'typed' });
       setTopics('orders', 'payments');
       openView('publish');
-      assert.deepEqual([draft.value.topic, draft.value.value], ['orders', 'typed']);
+      assert.deepEqual([draft.value.topic, draft.value.value], ['orders', initialDraft.value]);
       openView('groups');
       setTopics('payments', 'stock');
       openView('publish');
       assert.equal(draft.value.topic, '');
+      publishing.changeTopic(topicName);
+      assert.equal(draft.value.value, 'typed');
+    });
+
+    it('does not move the draft of a missing topic to the next topic', () => {
+      publishing.changeDraft({ value: 'typed' });
+      setTopics('orders', 'payments');
+      for (const topic of ['orders', 'payments']) {
+        publishing.changeTopic(topic);
+        assert.equal(draft.value.value, initialDraft.value);
+        publishing.changeTopic(topicName);
+        assert.equal(draft.value.value, 'typed');
+      }
+    });
+
+    it('leaves a draft with its topic when Flow opens another one', () => {
+      publishing.changeDraft({ value: 'typed' });
+      openPublish('orders');
+      assert.equal(draft.value.value, initialDraft.value);
+      openPublish(topicName);
+      assert.equal(draft.value.value, 'typed');
     });
   });
 
