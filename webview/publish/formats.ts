@@ -32,9 +32,10 @@ export function parseSchemaFormat(format: string): string | undefined {
 
 /** Returns the number of bytes that Base64 or hex text encodes, or undefined for other formats. */
 export function countEncodedBytes(text: string, format: string): number | undefined {
+  if (format !== 'string(base64)' && format !== 'string(hex)') return undefined;
   const { length } = text.replace(/[\s=]/g, '');
   if (format === 'string(base64)') return Math.floor((length * 3) / 4);
-  return format === 'string(hex)' ? Math.floor(length / 2) : undefined;
+  return Math.floor(length / 2);
 }
 
 /** Converts text between Base64 and hex, preserving the bytes. Other text is returned unchanged. */

@@ -34,10 +34,10 @@ export function createExactState(value: string, extensions: Extension): EditorSt
 
 export function readExactValue(state: EditorState): string {
   const endings = state.field(endingsField);
-  return state.doc
-    .toJSON()
-    .map((line, index) => line + (endings[index] ?? ''))
-    .join('');
+  const lines = state.doc.toJSON();
+  // This runs after each key press, and most values have only LF.
+  if (!endings.includes('\r\n')) return lines.join('\n');
+  return lines.map((line, index) => line + (endings[index] ?? '')).join('');
 }
 
 export function replaceExactValue(state: EditorState, value: string): TransactionSpec {
