@@ -93,9 +93,17 @@ describe('the value editor', () => {
     assert.equal(Buffer.from(message?.value ?? []).toString(), '[9007199254740993, "한글"]');
   });
 
+  it('edits 3,000 lines, and restores them after a reload', async () => {
+    const lines = '    "description": "an ordinary line of a message",\n'.repeat(3_000);
+    await fillValue(page, lines);
+    await pressKeys('1');
+    await page.reload();
+    assert.ok((await readValue(page)) === `${lines}1`);
+  });
+
   it('never restores the preview of a large value', async () => {
     await fillValue(page, 'small');
-    await fillValue(page, 'line\n'.repeat(20_000));
+    await fillValue(page, 'line\n'.repeat(60_000));
     await button(page, 'Remove value').click();
     await valueEditor(page).press('ControlOrMeta+z');
     assert.equal(await readValue(page), 'small');

@@ -2,7 +2,7 @@
 import { batch } from '@preact/signals-core';
 import type { Draft } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { pageLifetime } from '../lifetime.ts';
-import { isLarge } from './largeValue.ts';
+import { selectDraftsToSave } from './largeValue.ts';
 import { findDifferences, trackedFields } from './mergeSuggestion.ts';
 import * as state from './publishState.ts';
 import { parseDraft } from './savedDraft.ts';
@@ -40,7 +40,7 @@ export function undoReplacement(): void {
 }
 
 export function saveReplacedDrafts(): readonly Draft[] {
-  return replaced.value.filter(({ value }) => !isLarge(value));
+  return selectDraftsToSave(replaced.value, maxDrafts, ({ value }) => value);
 }
 
 export function restoreReplacedDrafts(saved: unknown): void {

@@ -3,7 +3,7 @@
 import type { Draft } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { pageLifetime } from '../lifetime.ts';
 import { asFields, stringOr } from '../saved.ts';
-import { isLarge } from './largeValue.ts';
+import { isLarge, selectDraftsToSave } from './largeValue.ts';
 import { type TrackedField, trackedFields } from './mergeSuggestion.ts';
 import * as state from './publishState.ts';
 import { isUnchangedCopy, rememberInput } from './replacedDrafts.ts';
@@ -87,7 +87,7 @@ export function loadTopicEdits(topic: string): void {
 }
 
 export function saveTypeEdits(): unknown {
-  const edits = storedEdits.value.filter(({ draft }) => !isLarge(draft.value)).slice(-maxSavedTypes);
+  const edits = selectDraftsToSave(storedEdits.value, maxSavedTypes, ({ draft }) => draft.value);
   return { form: formType.value, picked: pickedType.value, topic: inputTopic.value, edits };
 }
 
