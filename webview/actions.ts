@@ -66,11 +66,12 @@ export function retry(): void {
   post({ type: 'retry' });
 }
 
-/** Restores the open view, the selected topic, and each view's state, which is stored under its ID. */
+/** Restores the open view, the cluster, the topic, and each view's state, which is stored under its ID. */
 function restore(views: readonly ViewModel[], saved: unknown): void {
   const viewStates =
     typeof saved === 'object' && saved !== null ? (saved as Readonly<Record<string, unknown>>) : {};
   state.view.value = views.find(({ id }) => id === viewStates.view)?.id ?? state.view.value;
+  state.clusterId.value = stringOr(viewStates.clusterId, '');
   state.selectedTopic.value = stringOr(viewStates.topic, '');
   for (const view of views) {
     view.restore(viewStates[view.id]);
@@ -84,6 +85,7 @@ function restore(views: readonly ViewModel[], saved: unknown): void {
 function persistState(views: readonly ViewModel[]): void {
   const page = computed(() => ({
     view: state.view.value,
+    clusterId: state.clusterId.value,
     topic: state.selectedTopic.value,
     ...Object.fromEntries(views.map((view) => [view.id, view.saved.value])),
   }));
@@ -96,6 +98,7 @@ function persistState(views: readonly ViewModel[]): void {
   effect(() => {
     void [
       state.view.value,
+      state.clusterId.value,
       state.selectedTopic.value,
       ...views.filter((view) => view.debouncesSave !== true).map((view) => view.saved.value),
     ];

@@ -35,6 +35,8 @@ export const cluster = clusterLifetime.signal<ClusterSummary>({
   staleGroups: [],
 });
 export const clusters = pageLifetime.signal<ClusterChoices>({ selected: 'embedded', all: [] });
+/** The cluster to which the page's state belongs. It is saved with that state, and is empty while unknown. */
+export const clusterId = pageLifetime.signal('');
 const hasReceivedClusters = pageLifetime.variable(false);
 /** True if the selected cluster is read-only. */
 export const isReadOnly = computed(() =>
@@ -90,7 +92,8 @@ export function receive(message: DashboardUpdate): void {
       view.value = message.view;
       break;
     case 'cluster':
-      cluster.value = message.cluster;
+      // Restored state may belong to another cluster. The host sends the summary again after `ready`.
+      if (hasReceivedClusters.value || clusterId.value === '') cluster.value = message.cluster;
       break;
     case 'clusters':
       receiveClusters(message.clusters);
@@ -103,12 +106,13 @@ export function receive(message: DashboardUpdate): void {
   }
 }
 
-/** The first update is no switch. It names the cluster to which the page's state already belongs. */
+/** The first update is a switch too, if the page's state was saved with another cluster. */
 function receiveClusters(choices: ClusterChoices): void {
-  const isSwitch = hasReceivedClusters.value && choices.selected !== clusters.value.selected;
+  const isSwitch = clusterId.value !== '' && choices.selected !== clusterId.value;
   hasReceivedClusters.value = true;
   batch(() => {
     clusters.value = choices;
+    clusterId.value = choices.selected;
     if (isSwitch) clusterLifetime.end();
   });
 }

@@ -59,9 +59,8 @@ export const messagesModel: ViewModel = {
 export function changeQuery(change: Partial<MessagesQuery>): void {
   const previous = state.query.value;
   const isOtherTopic = change.topic !== undefined && change.topic !== previous.topic;
-  const isTopicSpecific = ['offset', 'time', 'pending'].includes(previous.from.kind);
-  const from: MessagesFrom = isTopicSpecific ? { kind: 'tail' } : previous.from;
-  const query = { ...previous, ...(isOtherTopic ? { partitions: null, from } : {}), ...change };
+  const base = isOtherTopic ? withoutPosition(previous) : previous;
+  const query = { ...base, ...change };
   // An aborted message must not replace the value of its key.
   if (query.from.kind === 'latestPerKey') query.uncommitted = false;
   if (state.isSubset(query.from)) query.uncommitted = false;
@@ -70,6 +69,25 @@ export function changeQuery(change: Partial<MessagesQuery>): void {
   if (isComplete(query.from)) {
     post({ type: 'readRecords', query });
   }
+}
+
+/** Removes the parts of a query that apply only to one topic of one cluster. */
+function withoutPosition(query: MessagesQuery): MessagesQuery {
+  const isTopicSpecific = ['offset', 'time', 'pending'].includes(query.from.kind);
+  const from: MessagesFrom = isTopicSpecific ? { kind: 'tail' } : query.from;
+  return { ...query, partitions: null, from };
+}
+
+/** A topic with the same name in another cluster has other partitions, offsets and groups. */
+function resetPositionOnClusterSwitch(): void {
+  let previousId = '';
+  frame.clusterId.subscribe((id) => {
+    const query = state.query.value;
+    const next = withoutPosition(query);
+    const hasPosition = query.partitions !== null || query.from !== next.from;
+    if (previousId !== '' && hasPosition) changeQuery(next);
+    previousId = id;
+  });
 }
 
 function showTopic(topic: string, start: MessagesStart | undefined): void {
@@ -376,6 +394,7 @@ function start(): void {
     post({ type: 'readRecords', query: state.query.value });
   }
   watchFilter();
+  resetPositionOnClusterSwitch();
   effect(() => post({ type: 'orderRecords', order: state.effectiveOrder.value }));
   effect(() => {
     const { first, count } = state.requestedWindow.value;

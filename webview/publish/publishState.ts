@@ -70,18 +70,25 @@ export const showsHeaders = pageLifetime.signal(false);
 export const showsOptions = pageLifetime.signal(false);
 export const draftInfo = clusterLifetime.signal<DraftInfo | null>(null);
 export const sends = pageLifetime.signal<readonly PublishResult[]>([]);
-/** The publish in progress, if any. */
+/** The publish in progress, if any. It outlives a switch, so that the user can still cancel it. */
 export const sending = pageLifetime.signal<{
   readonly id: string;
   readonly sent: number;
   readonly total: number;
 } | null>(null);
+/** Unlike `topicLifetime`, it continues when a publish creates its deleted topic again. */
+const targetLifetime = createActionLifetime(clusterLifetime, () => draft.value.topic);
+/** The ID of `sending`, until the form has another cluster or topic. Then only the history shows the result. */
+const formSendId = targetLifetime.variable<string | undefined>(undefined);
+computed(() => sending.value?.id).subscribe((id) => {
+  formSendId.value = id;
+});
 /** The result shown below the form. Publishing a file clears it. */
 export const result = topicLifetime.signal<PublishResult | null>(null);
 /** The problems that prevented publishing. */
 export const problems = editLifetime.signal<readonly DraftProblem[]>([]);
-/** The running schedule, or null. */
-export const schedule = pageLifetime.signal<ScheduleStatus | null>(null);
+/** The running schedule, or null. The host stops it when another cluster is selected. */
+export const schedule = clusterLifetime.signal<ScheduleStatus | null>(null);
 /** If true, the history shows only the form's topic. */
 export const onlyThisTopic = pageLifetime.signal(false);
 /** The topic names that the user chose to keep although they violate the naming convention. */
@@ -120,18 +127,18 @@ export function receive(message: DashboardUpdate): void {
       break;
     case 'sends':
       sends.value = message.sends;
-      if (message.finished !== null && isInProgress(message.finished)) {
-        sending.value = null;
+      if (message.finished !== null && belongsToForm(message.finished)) {
         result.value = message.sends.find((send) => send.id === message.finished) ?? null;
       } else if (message.sends.some(({ id, file }) => id === message.finished && file !== undefined)) {
         result.value = null;
       }
+      if (message.finished === sending.value?.id) sending.value = null;
       break;
     default:
       break;
   }
 }
 
-function isInProgress(id: string): boolean {
-  return id === sending.value?.id || id === schedule.value?.id;
+function belongsToForm(id: string): boolean {
+  return id === formSendId.value || id === schedule.value?.id;
 }

@@ -29,7 +29,12 @@ export interface FolderServicesOptions extends ConnectOptions {
   warn(message: string): void;
   /** Replaces the linter's thread, which exists only in a build. */
   readonly scanner?: FolderScanner;
+  /** Replaces the connection to `profile`, so that a test can switch between clusters. */
+  readonly cluster?: FolderCluster;
 }
+
+/** The public members of `ConnectedCluster`. */
+export type FolderCluster = Pick<ConnectedCluster, keyof ConnectedCluster>;
 
 export interface FolderServices {
   /** Returns the inputs of `createDashboardSession` for one tab. */
@@ -42,8 +47,7 @@ const maxFirstProbeMs = 300;
 
 /** Does not wait for a scan or for a slow cluster. The cluster does not have to run. */
 export async function openFolderServices(options: FolderServicesOptions): Promise<FolderServices> {
-  const { folder, warn, scanner = openScanner() } = options;
-  const cluster = new ConnectedCluster(options);
+  const { folder, warn, scanner = openScanner(), cluster = new ConnectedCluster(options) } = options;
   // The log of `broker --ui` would be appended to a progress line.
   const showsProgress = options.inProcess === undefined;
   const project = new FolderProject(folder, scanner, { warn, showsProgress });
@@ -113,7 +117,7 @@ export async function openFolderServices(options: FolderServicesOptions): Promis
 }
 
 function watchCluster(
-  cluster: ConnectedCluster,
+  cluster: FolderCluster,
   project: FolderProject,
   warn: (message: string) => void,
 ): { live: LiveCluster; liveFlow: LiveFlow } {
@@ -136,7 +140,7 @@ function watchCluster(
 }
 
 function toAccess(
-  cluster: ConnectedCluster,
+  cluster: FolderCluster,
   { settings }: FolderProject,
   { inProcess, profile }: ConnectOptions,
 ): DashboardClusterAccess {
@@ -180,7 +184,7 @@ function toAccess(
 }
 
 function watchFindings(
-  cluster: ConnectedCluster,
+  cluster: FolderCluster,
   live: LiveCluster,
   project: FolderProject,
   programs: ProgramNames,

@@ -164,6 +164,7 @@ export class DashboardSession implements DashboardFrame {
   /** Opens a view, for example from a command. */
   show(message: Extract<DashboardUpdate, { readonly type: 'show' }>): void {
     this.#selectView(message.view);
+    this.#announceCluster();
     this.post(message);
   }
 
@@ -323,10 +324,17 @@ export class DashboardSession implements DashboardFrame {
     const { translations, language, capabilities } = this.#deps;
     this.post({ type: 'init', translations, language, capabilities });
     this.#postTimeZone();
+    this.#announceCluster();
     for (const session of this.#views) {
       session.sendInitialState?.();
     }
     return this.poll();
+  }
+
+  /** A page drops its state when it detects a switch, so it must receive the cluster before any new state. */
+  #announceCluster(): void {
+    this.#lastPosted.delete('clusters');
+    this.postIfChanged({ type: 'clusters', clusters: this.#deps.clusters() });
   }
 
   #postTimeZone(): void {

@@ -857,10 +857,12 @@ describe('dashboard actions', () => {
       );
       records.messagesModel.restore(saved.messages);
       publishing.publishModel.restore(saved.publish);
+      assert.deepEqual(page.savedState.messages, saved.messages);
       for (const selected of ['embedded', 'other', 'embedded'])
         page.receive({ type: 'clusters', clusters: { selected, all: [] } });
       setTopics('orders', 'payments');
-      assert.deepEqual(page.savedState.messages, saved.messages);
+      const query = { ...saved.messages.query, partitions: null };
+      assert.deepEqual(page.savedState.messages, { ...saved.messages, query });
       for (const topic of ['orders', 'payments']) {
         publishing.changeTopic(topic);
         assert.equal(draft.value.key, `${topic}-1`);

@@ -124,6 +124,21 @@ describe('dashboard state', () => {
 });
 
 describe('selecting another cluster', () => {
+  for (const kind of ['publish', 'schedule']) {
+    it(`shows the late result of a ${kind} only in the history`, () => {
+      const original = clusters.value;
+      const schedule = { id: 'a', topic: 'a', intervalMs: 3_000, sent: 2, isStopping: false };
+      receive({ type: 'clusters', clusters: original });
+      if (kind === 'publish') publishing.sending.value = { id: 'a', sent: 0, total: 1 };
+      else publishing.receive({ type: 'schedule', schedule });
+      receive({ type: 'clusters', clusters: { ...original, selected: 'other' } });
+      publishing.receive({ type: 'sends', sends, finished: 'a' });
+      const shown = [publishing.result.value, publishing.sending.value, publishing.sends.value];
+      receive({ type: 'clusters', clusters: original });
+      assert.deepEqual(shown, [null, null, sends]);
+    });
+  }
+
   it('clears the selections and the paused data of the views', () => {
     const original = clusters.value;
     const { markedRows, pauseReason, pendingSelection } = messages;

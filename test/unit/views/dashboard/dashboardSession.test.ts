@@ -270,6 +270,15 @@ describe('DashboardSession', () => {
     assert.equal(snapshot().reset, true);
   });
 
+  it('names the cluster before any state that a page would drop on a switch', async () => {
+    await openPage();
+    posted.length = 0;
+    session.show({ type: 'show', view: 'groups' });
+    await session.receive({ type: 'ready', view: 'groups' });
+    const types = posted.slice(0, 5).map(({ type }) => type);
+    assert.deepEqual(types, ['clusters', 'show', 'init', 'timeZone', 'clusters']);
+  });
+
   it('sends only new chart points, and all points to a new page', async () => {
     await openPage();
     await tick();
