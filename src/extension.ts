@@ -17,7 +17,6 @@ import { RemoteClusters } from './editor/clusters/remoteClusters.ts';
 import { remoteCommands } from './editor/clusters/remoteCommands.ts';
 import { startOnOpen } from './editor/clusters/startOnOpen.ts';
 import { WindowClusters } from './editor/clusters/windowClusters.ts';
-import { ListenerLenses } from './editor/code/listenerLenses.ts';
 import { registerTopicsInCode } from './editor/code/register.ts';
 import { registerCommands } from './editor/commands/register.ts';
 import { openManual } from './editor/common/manual.ts';
@@ -95,7 +94,6 @@ export async function activate(context: vscode.ExtensionContext): Promise<void> 
     serveClusterRequests(local, () => vscode.commands.executeCommand('setContext', 'eddy.isSeen', true)),
     registerClusterFileDiagnostics(),
     ...registerDebugging(local, services.log),
-    new ListenerLenses(services.names, clusters, services.payloads),
     startOnOpen(explorer, () => local.start()),
   );
   context.subscriptions.push(...registerCommands(services, registerFeatures(context, services)));

@@ -58,7 +58,6 @@ export class ListenerLenses implements vscode.CodeLensProvider, vscode.Disposabl
     for (const { name, line } of this.#listenersIn(document))
       topicsByLine.set(line, (topicsByLine.get(line) ?? new Set<string>()).add(name));
     return [...topicsByLine].flatMap(([line, topics]) => {
-      // Lenses are ordered by column, and a narrow editor cuts off the last ones. This one is first.
       const lensLine = this.#findNameLine(document, line, topics) ?? line;
       const { start } = document.lineAt(Math.min(lensLine, document.lineCount - 1)).range;
       const listener = toCodeLocation(document.uri, line);

@@ -9,7 +9,9 @@ import type { LiveFlow } from '../../views/dashboard/flow/liveFlow.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import type { Handlers } from '../commands/register.ts';
 import type { NameSources } from '../naming/topicOccurrences.ts';
+import type { WorkspacePayloads } from '../naming/workspacePayloads.ts';
 import { findInCode, goToCode } from './findInCode.ts';
+import { ListenerLenses } from './listenerLenses.ts';
 import { ListenerStates } from './listenerStates.ts';
 import { TopicHover } from './topicHover.ts';
 import { TopicLenses } from './topicLenses.ts';
@@ -21,11 +23,12 @@ interface CodeDependencies {
   readonly liveFlow: LiveFlow;
   readonly clusters: ClusterAccess;
   readonly explorer: KafkaView;
+  readonly payloads: WorkspacePayloads;
 }
 
 export function registerTopicsInCode(
   context: vscode.ExtensionContext,
-  { live, liveFlow, clusters, explorer }: CodeDependencies,
+  { live, liveFlow, clusters, explorer, payloads }: CodeDependencies,
   sources: NameSources,
 ) {
   const watch = new TopicWatch(live, clusters);
@@ -37,6 +40,8 @@ export function registerTopicsInCode(
     lenses,
     view,
     vscode.languages.registerCodeLensProvider({ pattern: '**' }, lenses),
+    // VS Code shows the lenses of the latest provider first, and a narrow editor cuts off the last ones.
+    new ListenerLenses(sources.names, clusters, payloads),
     vscode.languages.registerHoverProvider({ pattern: '**' }, new TopicHover(sources, watch, listeners)),
   );
   return {
