@@ -1,6 +1,6 @@
 /** The page object of the sequences. No other file of this folder uses a selector or a label. */
 import type { Locator, Page } from 'playwright-core';
-import { button, messageRows, openView, topicBox } from '../controls.ts';
+import { button, messageRows, openView, selectOption, topicBox } from '../controls.ts';
 import { fillValue } from '../valueEditor.ts';
 import type { Message, ViewName } from './model.ts';
 
@@ -35,8 +35,8 @@ export class DashboardPage {
     await this.#page.reload();
   }
 
-  async waitForStoppedCluster(): Promise<void> {
-    await this.#page.locator('.strip [data-status=stopped]').waitFor({ state: 'attached' });
+  async selectCluster(name: string): Promise<void> {
+    await selectOption(this.#page, 'Cluster', name);
   }
 
   async readTopic(): Promise<string> {

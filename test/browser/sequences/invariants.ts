@@ -9,7 +9,9 @@ import type { SequenceCluster } from './sequenceCluster.ts';
 
 export interface System {
   readonly dashboard: DashboardPage;
+  /** The selected cluster. */
   cluster: SequenceCluster;
+  otherCluster: SequenceCluster;
   readonly testMessagesPath: string;
 }
 
@@ -21,6 +23,8 @@ export async function checkInvariants(model: Model, system: System): Promise<voi
   for (const topic of topics) {
     const unexpected = subtract(await system.cluster.read(topic), model.topics[topic].messages);
     assert.deepEqual({ writtenWithoutPress: unexpected }, { writtenWithoutPress: [] });
+    const misdirected = subtract(await system.otherCluster.read(topic), model.otherMessages[topic]);
+    assert.deepEqual({ writtenToOtherCluster: misdirected }, { writtenToOtherCluster: [] });
   }
 }
 

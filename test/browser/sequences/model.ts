@@ -1,5 +1,7 @@
 /** The state that a user expects after a sequence of steps. It has no suggestions, because Eddy chooses them. */
 
+import type { ClusterId } from '../switchableDashboard.ts';
+
 export const topics = ['orders', 'payments'] as const;
 export type Topic = (typeof topics)[number];
 export type ViewName = 'Messages' | 'Publish';
@@ -40,6 +42,7 @@ export const uneditedForm: FormContent = { typed: {}, copied: {}, hasNewText: fa
 export const customers = ['c-ann', 'c-bob'] as const;
 
 export class Model {
+  cluster: ClusterId = 'embedded';
   view: ViewName = 'Messages';
   topic: Topic = 'orders';
   /** The values of the test messages. */
@@ -48,6 +51,11 @@ export class Model {
   readonly topics: Readonly<Record<Topic, TopicModel>> = {
     orders: this.#createTopic(),
     payments: this.#createTopic(),
+  };
+  /** The messages of the cluster that is not selected. */
+  readonly otherMessages: Record<Topic, readonly Message[]> = {
+    orders: this.createMessages(),
+    payments: this.createMessages(),
   };
 
   get current(): TopicModel {
@@ -80,6 +88,16 @@ export class Model {
   /** A kept message is safe in its file, so the form may show another one after the user has moved on. */
   releaseKeptForm(): void {
     if (this.current.form.isKept) this.current.form = uneditedForm;
+  }
+
+  /** Searches and forms belong to the page, so only the messages change. */
+  switchCluster(): void {
+    this.cluster = this.cluster === 'embedded' ? 'staging' : 'embedded';
+    for (const topic of topics) {
+      const { messages } = this.topics[topic];
+      this.topics[topic].messages = this.otherMessages[topic];
+      this.otherMessages[topic] = messages;
+    }
   }
 
   replaceForm(form: FormContent): void {

@@ -1,7 +1,8 @@
-/** Runs one sequence with its own cluster, server and browser profile, so that it can be replayed alone. */
+/** Runs one sequence with its own clusters, server and browser profile, so that it can be replayed alone. */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
+import { startSwitchableDashboard } from '../switchableDashboard.ts';
 import type { TestBed } from '../testBed.ts';
 import { DashboardPage } from './dashboardPage.ts';
 import type { System } from './invariants.ts';
@@ -16,16 +17,23 @@ export async function runSequence(
   const testMessagesPath = join(bed.folder, 'test-messages.kafka');
   rmSync(testMessagesPath, { force: true });
   const model = new Model();
-  const [page, cluster] = await Promise.all([bed.newPage(), SequenceCluster.start(bed, model)]);
-  const system: System = { dashboard: new DashboardPage(page), cluster, testMessagesPath };
-  const ui = await bed.start('ui', '--port', '0', '--bootstrap-servers', cluster.address);
+  const [page, cluster, otherCluster] = await Promise.all([
+    bed.newPage(),
+    SequenceCluster.start(bed, (topic) => model.topics[topic].messages),
+    SequenceCluster.start(bed, (topic) => model.otherMessages[topic]),
+  ]);
+  const system: System = { dashboard: new DashboardPage(page), cluster, otherCluster, testMessagesPath };
+  const ui = await startSwitchableDashboard(bed, {
+    embedded: cluster.address,
+    staging: otherCluster.address,
+  });
   try {
-    await page.goto(ui.printed('ui'));
+    await page.goto(ui.link);
     await enterView(model, system, 'Messages');
     await fc.asyncModelRun(() => ({ model, real: system }), commands);
   } finally {
     await page.context().close();
-    await ui.stop();
-    await system.cluster.stop();
+    await ui.close();
+    await Promise.all([cluster.stop(), otherCluster.stop()]);
   }
 }

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { compact } from './dashboardPage.ts';
 import { checkInvariants, checkPublished, reach, type System } from './invariants.ts';
-import { customers, type Message, type Model, topics, uneditedForm, type ViewName } from './model.ts';
+import { customers, type Message, type Model, uneditedForm, type ViewName } from './model.ts';
 
 interface Step {
   readonly name: string;
@@ -146,10 +146,9 @@ const switchCluster: Step = {
   name: 'switch the cluster',
   view: 'Messages',
   async run(model, system) {
-    for (const topic of topics) model.topics[topic].messages = model.createMessages();
-    await system.cluster.stop();
-    await system.dashboard.waitForStoppedCluster();
-    system.cluster = await system.cluster.startSuccessor(model);
+    model.switchCluster();
+    [system.cluster, system.otherCluster] = [system.otherCluster, system.cluster];
+    await system.dashboard.selectCluster(model.cluster);
   },
 };
 
