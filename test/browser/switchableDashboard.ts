@@ -110,6 +110,7 @@ class SelectedCluster implements FolderCluster {
 
   #connect(id: string): OpenConnection {
     const profile = this.#profiles.find((candidate) => candidate.id === id);
-    return openConnection(profile ?? assert.fail(`There is no cluster ${id}`), {});
+    const reasons = { write: 'The cluster is read-only.', join: 'The cluster is read-only.' };
+    return openConnection(profile ?? assert.fail(`There is no cluster ${id}`), { reasons });
   }
 }

@@ -78,7 +78,7 @@ export const sending = pageLifetime.signal<{
 } | null>(null);
 /** Unlike `topicLifetime`, it continues when a publish creates its deleted topic again. */
 const targetLifetime = createActionLifetime(clusterLifetime, () => draft.value.topic);
-/** The ID of `sending`, until the form has another cluster or topic. Then only the history shows the result. */
+/** The ID of `sending`, until the form's cluster or topic changes. Then only the history has the result. */
 const formSendId = targetLifetime.variable<string | undefined>(undefined);
 computed(() => sending.value?.id).subscribe((id) => {
   formSendId.value = id;
