@@ -58,8 +58,9 @@ function offerExpression(text: string): EmptyStateOptions {
   };
 }
 
-function describeNoMatch({ search, isPartial }: MessagesState): string {
-  if (search === null && isPartial) return l10n.t('No loaded messages match the filter.');
+function describeNoMatch({ search, isPartial, newer }: MessagesState): string {
+  const mayHaveMatches = isPartial || newer > 0;
+  if (search === null && mayHaveMatches) return l10n.t('No loaded messages match the filter.');
   if (search !== null && search.phase !== 'ended') return l10n.t('No matches so far.');
   return l10n.t('No messages match the filter.');
 }

@@ -74,16 +74,21 @@ export function summarizeMessages(input: SummaryInput): MessagesState {
 
 /** Returns true if the topics can have messages that are not in the unfiltered list. */
 export async function mayHaveMoreMessages(source: MessagesSource): Promise<boolean> {
+  if (source.visibleStore.bufferedCount > 0) return true;
   return !hasWholeTopic(source) || (await source.mayHideMessages());
 }
 
-/** Returns true if the unfiltered list contains all messages of the query's topics. */
+/**
+ * Returns true if all messages of the query's topics are loaded. This includes those that arrived during a
+ * pause, because the filter covers them too.
+ */
 function hasWholeTopic({ query, reader, topics, visibleStore: store }: MessagesSource): boolean {
   const { list, read, bounds } = store;
   const { kind } = query.from;
   const isLimited = read >= bounds.records || list.evictedBySize || store.isFullOfBytes;
   const fromBeginning = kind === 'earliest' || (kind === 'tail' && !isLimited);
-  const isRead = reader?.phase === 'live' && read === list.all.length && reader.problems.length === 0;
+  const retainsAll = read === list.all.length + store.bufferedCount;
+  const isRead = reader?.phase === 'live' && retainsAll && reader.problems.length === 0;
   return fromBeginning && isRead && query.partitions === null && topics.omitted === 0;
 }
 

@@ -70,6 +70,11 @@ export class RecordStore {
     return [...this.list.all, ...this.#buffered.all];
   }
 
+  /** The number of records that wait for the end of the pause, including those that the filter hides. */
+  get bufferedCount(): number {
+    return this.#buffered.all.length;
+  }
+
   get isPaused(): boolean {
     return this.#isPaused;
   }

@@ -63,6 +63,19 @@ describe('the search of the Messages view', () => {
     assert.equal(getState().isPartial, false);
   });
 
+  it('is not offered for messages that arrive during a pause, although Send Back warns of them', async () => {
+    const warnings: boolean[] = [];
+    page.sendBackDialogs.checkWritable = () => true;
+    page.sendBackDialogs.chooseTopic = async () => null;
+    page.sendBackDialogs.confirmSendBack = async ({ isPartial }) => void warnings.push(isPartial);
+    await page.read('orders');
+    await page.send({ type: 'pauseRecords', isPaused: true });
+    await addOrders(12, 1);
+    await page.send({ type: 'sendBack', position: null });
+    const { newer, isPartial } = getState();
+    assert.deepEqual({ newer, isPartial, warnings }, { newer: 1, isPartial: false, warnings: [true] });
+  });
+
   it('stays open until the filter changes', async () => {
     await search(text('order-1'));
     await page.send({ type: 'filterRecords', filter: text('order-1') });
