@@ -35,7 +35,8 @@ export function trackDashboardColumn(panel: vscode.WebviewPanel, state: vscode.M
 /** Returns the active group, unless it shows the dashboard. Then a group that has the file is preferred. */
 export function chooseFileColumn(file?: vscode.Uri): vscode.ViewColumn {
   const { all, activeTabGroup } = vscode.window.tabGroups;
-  if (!isDashboardTab(activeTabGroup.activeTab)) return vscode.ViewColumn.Active;
+  // A click in the dashboard can arrive before its focus event. `ViewColumn.Active` would then cover it.
+  if (!isDashboardTab(activeTabGroup.activeTab)) return activeTabGroup.viewColumn;
   const isFileTab = ({ input }: vscode.Tab): boolean =>
     input instanceof vscode.TabInputText && input.uri.toString() === file?.toString();
   const otherGroups = all.filter(({ activeTab }) => !isDashboardTab(activeTab));

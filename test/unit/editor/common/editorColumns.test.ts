@@ -70,6 +70,11 @@ describe('editor columns', () => {
 
   it('opens a file in the active group if the dashboard is hidden', () => {
     setLayout(1, [listener, dashboard]);
-    assert.equal(chooseFileColumn(), ViewColumn.Active);
+    assert.equal(chooseFileColumn(), 1);
+  });
+
+  it('returns a fixed column, because the dashboard can become active before the file opens', () => {
+    setLayout(2, [dashboard], [listener]);
+    assert.equal(chooseFileColumn(), 2);
   });
 });
