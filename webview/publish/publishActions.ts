@@ -160,6 +160,8 @@ export function publish(): void {
   if (state.sending.value !== null || !canPublish()) {
     return;
   }
+  // The other views open on this topic, even if another topic was selected while the form had a draft.
+  frame.selectedTopic.value = draft.topic;
   const id = nanoid();
   state.sending.value = { id, sent: 0, total: draft.copies };
   state.result.value = null;

@@ -238,6 +238,14 @@ describe('dashboard actions', () => {
     assert.equal(draft.value.value, value);
   });
 
+  it('selects the topic of a published draft for the other views', () => {
+    publishing.changeDraft({ value: 'typed' });
+    page.receive({ type: 'treeSelection', row: { topic: 'payments' } });
+    assert.equal(page.savedState.topic, 'payments');
+    publishing.publish();
+    assert.equal(page.savedState.topic, draft.value.topic);
+  });
+
   it('publishes once when Publish is clicked repeatedly', () => {
     publishing.changeDraft({ copies: 10 });
     publishing.publish();
