@@ -272,9 +272,10 @@ describe('the Publish view', function () {
     await page.keyboard.press('Enter');
     await picker.getByText('heavy').waitFor();
     await fillValue(page, '{"weight": 901}');
+    await button(page, 'Reset to saved message').waitFor();
     await runAction('Update test message…');
     await button(page, 'Replace').click();
-    await button(page, 'Reset to suggestion').waitFor({ state: 'hidden' });
+    await button(page, 'Reset to saved message').waitFor({ state: 'hidden' });
     assert.equal(await readValue(page), '{"weight": 901}');
     await runAction('Remove test message…');
     await page.locator('dialog', { hasText: '"heavy"' }).getByRole('button', { name: 'Remove' }).click();

@@ -54,7 +54,10 @@ export function renderSuggestionSource(): TemplateResult | typeof nothing {
     canOpen && hostCan('openCode')
       ? html`<button type="button" class="link" @click=${openSuggestionSource}>${source}</button>`
       : html`<span>${source}</span>`;
-  const link = html`<button type="button" class="link" title=${l10n.t('Replaces the key, the value and the headers, and sets the count to 1')} @click=${acceptSuggestion}>${l10n.t('Reset to suggestion')}</button>`;
+  const resetLabel = suggestion.isTestMessage
+    ? l10n.t('Reset to saved message')
+    : l10n.t('Reset to suggestion');
+  const link = html`<button type="button" class="link" title=${l10n.t('Replaces the key, the value and the headers, and sets the count to 1')} @click=${acceptSuggestion}>${resetLabel}</button>`;
   if (showsCopiedMessage() && !hasEarlierEdits()) return link;
   return html`<span class="fact source">${icon('info')}${label}</span>
     ${hasEarlierEdits() ? html`<span>${l10n.t('Your earlier edits were kept.')}</span>` : nothing}

@@ -92,7 +92,7 @@ export class DashboardPage {
   }
 
   async resetForm(): Promise<void> {
-    await button(this.#page, 'Reset to suggestion').click();
+    await this.#page.getByRole('button', { name: /^Reset to (suggestion|saved message)$/ }).click();
   }
 
   async restoreReplacedText(): Promise<void> {
@@ -167,7 +167,7 @@ function inspectForm(pressesPublish: boolean): ShownForm | undefined {
   const publish = form?.querySelector<HTMLElement>('.foot vscode-button');
   if (!form || !publish || publish.hasAttribute('disabled')) return undefined;
   const text = form.innerText;
-  if (!/Suggested from|Reset to suggestion/.test(text)) return undefined;
+  if (!/Suggested from|Reset to (suggestion|saved message)/.test(text)) return undefined;
   const isPlanPending = text.includes('Only suggested IDs and templates');
   if (pressesPublish && isPlanPending) return undefined;
   const lines = [...(form.querySelector('#value')?.shadowRoot?.querySelectorAll('.cm-line') ?? [])];
