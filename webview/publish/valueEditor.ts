@@ -28,8 +28,8 @@ export interface ValueEditor {
   readonly element: HTMLElement;
   update(options: ValueEditorOptions): void;
   focus(): void;
-  /** Replaces the selection, as if the user had typed the text. */
-  insert(text: string): void;
+  /** Replaces the selection, and adds quotes where JSON requires them. */
+  insertTemplate(template: string): void;
   /** Selects a range and scrolls to it. */
   select(start: number, end: number): void;
 }

@@ -17,7 +17,7 @@ import { changeDraft, removeLargeValue, saveKafka } from './publishActions.ts';
 import type { FormInput } from './publishForm.ts';
 import { renderSchemaSection } from './schemaLines.ts';
 import { getSchemaStatus } from './schemaState.ts';
-import { findFieldWithLiteral, unescapeLiterals } from './templates.ts';
+import { findFieldWithLiteral, templateChoices, unescapeLiterals } from './templates.ts';
 import { requestCompletions } from './valueCompletions.ts';
 import { renderValueEditor, withValueEditor } from './valueEditor.ts';
 import { classifyValue } from './valueHint.ts';
@@ -59,7 +59,7 @@ export function renderValueTools({ numbers, draft }: FormInput, fullValue: strin
 
 function renderTemplateMenu(): TemplateResult {
   const items = templateChoices.map((label) =>
-    menuItem({ label, onPress: () => withValueEditor((editor) => editor.insert(label)) }),
+    menuItem({ label, onPress: () => withValueEditor((editor) => editor.insertTemplate(label)) }),
   );
   return moreMenu({
     id: 'publish-templates',
@@ -106,22 +106,3 @@ function renderValueInfo(draft: Draft, numbers: NumberFormatter): TemplateResult
     }
   }
 }
-
-/** The most common templates, offered for insertion. Any other template can be typed. */
-const templateChoices: readonly string[] = [
-  '{{string.uuid}}',
-  '{{number.int}}',
-  '{{number.int({"min":1,"max":100})}}',
-  '{{$timestamp}}',
-  '{{$date.iso}}',
-  '{{date.recent}}',
-  '{{person.fullName}}',
-  '{{internet.email}}',
-  '{{phone.number}}',
-  '{{location.city}}',
-  '{{commerce.productName}}',
-  '{{commerce.price}}',
-  '{{datatype.boolean}}',
-  '{{helpers.arrayElement(["NEW","PAID","SHIPPED"])}}',
-  '{{lorem.sentence}}',
-];

@@ -7,6 +7,7 @@ import { search } from '@codemirror/search';
 import { Compartment, EditorState, type Extension, type Transaction } from '@codemirror/state';
 import { EditorView, highlightSpecialChars, lineNumbers, placeholder } from '@codemirror/view';
 import type { EditorPhrases } from '../publish/editorPhrases.ts';
+import { quoteTemplate } from '../publish/templates.ts';
 import type { ValueEditor, ValueEditorOptions } from '../publish/valueEditor.ts';
 import { completeFromHost } from './completeFromHost.ts';
 import { editorKeys, takeOverHostCommands } from './editorKeys.ts';
@@ -61,9 +62,10 @@ export class CodeMirrorEditor implements ValueEditor {
     this.#view.focus();
   }
 
-  insert(text: string): void {
+  insertTemplate(template: string): void {
     const { state } = this.#view;
     if (state.readOnly) return;
+    const text = quoteTemplate(template, state.sliceDoc(0, state.selection.main.from));
     this.#view.dispatch(state.replaceSelection(text), { scrollIntoView: true, userEvent: 'input' });
     this.focus();
   }

@@ -10,7 +10,12 @@ import {
 } from '../../../../webview/publish/describeResult.ts';
 import { convertFormat, countEncodedBytes } from '../../../../webview/publish/formats.ts';
 import { editRow, removeRow, withEmptyRow } from '../../../../webview/publish/headerRows.ts';
-import { hasLiteral, hasTemplate, unescapeLiterals } from '../../../../webview/publish/templates.ts';
+import {
+  hasLiteral,
+  hasTemplate,
+  quoteTemplate,
+  unescapeLiterals,
+} from '../../../../webview/publish/templates.ts';
 import { classifyValue } from '../../../../webview/publish/valueHint.ts';
 import { sends } from '../fixtures/sampleData.ts';
 
@@ -46,7 +51,27 @@ describe('header rows', () => {
     assert.deepEqual(removeRow([...rows, { key: 'b', value: '' }], 0), [{ key: 'b', value: '' }]));
 });
 
+describe('quoteTemplate', () => {
+  const uuid = '{{string.uuid}}';
+
+  it('quotes generated text that is a JSON value', () => {
+    for (const before of ['{"id": ', '[', '["a\\"", '])
+      assert.equal(quoteTemplate(uuid, before), `"${uuid}"`);
+  });
+
+  it('adds no quotes in a string, in plain text or to a number', () => {
+    for (const before of ['{"id": "a:', '', 'id: ', '[INFO] ', `${uuid},`])
+      assert.equal(quoteTemplate(uuid, before), uuid);
+    assert.equal(quoteTemplate('{{number.int}}', '{"id": '), '{{number.int}}');
+  });
+});
+
 describe('classifyValue', () => {
+  it('reports a template that generates text outside a string', () => {
+    assert.equal(classifyValue('{"id": {{string.uuid}}}').kind, 'brokenJson');
+    assert.equal(classifyValue('{"id": "{{string.uuid}}"}').kind, 'json');
+  });
+
   it('recognizes JSON, text and an empty value', () => {
     assert.deepEqual(classifyValue('{"a":{"b":1}}'), { kind: 'json' });
     assert.deepEqual(classifyValue(' 12.5e3 '), { kind: 'json' });
