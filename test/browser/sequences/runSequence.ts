@@ -2,6 +2,7 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
+import { capture } from '../controls.ts';
 import { startSwitchableDashboard } from '../switchableDashboard.ts';
 import type { TestBed } from '../testBed.ts';
 import { DashboardPage } from './dashboardPage.ts';
@@ -31,6 +32,10 @@ export async function runSequence(
     await page.goto(ui.link);
     await enterView(model, system, 'Messages');
     await fc.asyncModelRun(() => ({ model, real: system }), commands);
+  } catch (error) {
+    // The page closes before the test bed takes its screenshot. A crashed page must not hide the error.
+    await capture(page, 'sequence-failed').catch(() => {});
+    throw error;
   } finally {
     await page.context().close();
     await ui.close();

@@ -205,8 +205,17 @@ export async function enterView(model: Model, system: System, view: ViewName): P
   model.view = view;
   // A form with input does not follow the topic of the list.
   if ((await dashboard.readTopic()) !== model.topic) await dashboard.selectTopic(model.topic);
-  if (view === 'Messages') await dashboard.closeDetail();
+  if (view === 'Messages') await closeDetail(system);
   await checkInvariants(model, system);
+}
+
+/** Waits for the host's response, so that the next step cannot mistake the old details for its own. */
+async function closeDetail({ dashboard }: System): Promise<void> {
+  await dashboard.closeDetail();
+  await reach('closed details', async () => {
+    const { detail } = await dashboard.readList();
+    assert.equal(detail, '');
+  });
 }
 
 async function selectMessage(model: Model, { dashboard }: System, index: number): Promise<Message> {
