@@ -5,6 +5,7 @@ import type { GroupTopicSnapshot, PracticeStatus } from '../../src/views/dashboa
 import { dropdown, iconButton, radioGroup } from '../controls.ts';
 import { menuItem, moreMenu } from '../moreMenu.ts';
 import { isUnsupportedGroupType } from '../practice/practiceBar.ts';
+import { hostCan } from '../state.ts';
 import { isNarrowWindow, isShortWindow } from '../windowSize.ts';
 import { runGroupAction, setSpan, setUnit, spans, togglePause, togglePracticeBar } from './groupsActions.ts';
 import { type ChartSpan, type LagUnit, showsRates } from './groupsState.ts';
@@ -73,12 +74,18 @@ function renderActions(snapshot: GroupTopicSnapshot, practice: PracticeStatus): 
     icon: 'beaker',
     onPress: () => togglePracticeBar(snapshot.group),
   });
+  const codeItem = menuItem({
+    label: l10n.t('Go to code'),
+    icon: 'file-code',
+    onPress: () => runGroupAction('goToCode'),
+  });
   const removeItem = menuItem({
     label: l10n.t('Remove member…'),
     icon: 'circle-slash',
     onPress: () => runGroupAction('removeMember'),
   });
   return html`${menuItem({ label: l10n.t('Reset offsets…'), icon: 'debug-step-back', onPress: () => runGroupAction('resetOffsets') })}
+    ${hostCan('editorCommands') ? codeItem : nothing}
     ${offersPractice ? practiceItem : nothing}${canRemove ? removeItem : nothing}
     ${menuItem({ label: l10n.t('Delete group…'), icon: 'trash', onPress: () => runGroupAction('delete') })}`;
 }

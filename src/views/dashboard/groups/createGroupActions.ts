@@ -20,10 +20,12 @@ export function createGroupActions(inputs: ActionInputs) {
     delete: deleteGroup,
   };
   return {
-    groupAction: (action: GroupAction, group: string) =>
-      runWrite(inputs, [`eddy.group.${action}`, { group }], ({ service }) =>
+    async groupAction(action: GroupAction, group: string): Promise<void> {
+      if (action === 'goToCode') return void (await host.runCommand?.('eddy.topic.findInCode', { group }));
+      await runWrite(inputs, [`eddy.group.${action}`, { group }], ({ service }) =>
         groupDialogs[action](host, { service, group }),
-      ),
+      );
+    },
     findingAction: (action: FindingAction, id: string) => runFindingAction(inputs, action, id),
     confirmSkip: (plan: SkipPlan) => confirmSkip(host, plan),
     confirmJoinGroup: (group: string, totalLag: number) => confirmJoinGroup(host, group, totalLag),

@@ -1,0 +1,12 @@
+/** Tests the editor commands that the Groups view runs. */
+import assert from 'node:assert/strict';
+import { createGroupActions } from '../../../../src/views/dashboard/groups/createGroupActions.ts';
+
+describe('createGroupActions', () => {
+  it("opens the code of the group's consumer", async () => {
+    const calls: unknown[] = [];
+    const host = { runCommand: async (...call: unknown[]) => calls.push(call) };
+    await createGroupActions({ host } as never).groupAction('goToCode', 'billing');
+    assert.deepEqual(calls, [['eddy.topic.findInCode', { group: 'billing' }]]);
+  });
+});
