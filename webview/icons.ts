@@ -29,6 +29,7 @@ export type IconName =
   | 'ellipsis'
   | 'error'
   | 'export'
+  | 'file-code'
   | 'filter'
   | 'fold'
   | 'folder-opened'

@@ -31,7 +31,7 @@ export const templateChoices: readonly string[] = [
 ];
 
 /** The offered templates whose result is valid JSON only inside a string. */
-const textTemplates = new Set(
+const textTemplates: ReadonlySet<string> = new Set(
   templateChoices.filter((template) => !/number\.int|timestamp|price|boolean/.test(template)),
 );
 
