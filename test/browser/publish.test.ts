@@ -246,10 +246,10 @@ describe('the Publish view', function () {
 
   it('downloads a value that is too large to edit', async () => {
     await openView(page, 'Publish');
-    await fillValue(page, 'x'.repeat(70_000));
+    await fillValue(page, 'x'.repeat(270_000));
     const download = page.waitForEvent('download');
     await button(page, 'Save as .kafka').click();
-    assert.match(readFileSync(await (await download).path(), 'utf8'), /^x{70000}$/m);
+    assert.match(readFileSync(await (await download).path(), 'utf8'), /^x{270000}$/m);
     await button(page, 'Remove value').click();
   });
 
