@@ -8,6 +8,7 @@ import { basename, dirname, extname, join, resolve } from 'node:path';
 import { containsPath } from '../../base/containsPath.ts';
 import { decodeText } from '../../base/decodeText.ts';
 import { listFiles } from '../../base/listFiles.ts';
+import { addTo } from '../../base/multimap.ts';
 import { avroIdlMessage } from '../../formats/schema/avro/schemaJson.ts';
 import { getMember, parseJson, parseJsonWithComments } from '../../formats/schema/exactJson.ts';
 import { stringValue } from '../../formats/schema/jsonText.ts';
@@ -43,7 +44,7 @@ export async function readSchemaFile(path: string, options: SchemaFileOptions = 
   const files = [main];
   for (const file of files) {
     for (const name of referencedNames(kind, file.text)) {
-      const referencePath = await search.find(name, file.path);
+      const referencePath = await search.find(name, file);
       if (kind === 'JSON' && referencePath === file.path) {
         file.text = withLocalReferences(file.text, name);
         continue;
@@ -74,13 +75,15 @@ interface TextFile {
 
 const avroProtocolMessage = 'Avro protocols are not supported. Save the type in an .avsc file, and use that.';
 const maxSearches = 2000;
-const maxAvroFolders = 100;
+const maxFolders = 100;
+const maxJsonFiles = 1000;
 
 class ReferenceSearch {
   readonly #kind: SchemaKind;
   readonly #folder: string;
   readonly #options: SchemaFileOptions;
   #avroFiles: Promise<ReadonlyMap<string, string>> | undefined;
+  #jsonFiles: Promise<ReadonlyMap<string, readonly string[]>> | undefined;
   #searches = 0;
 
   constructor(kind: SchemaKind, folder: string, options: SchemaFileOptions) {
@@ -90,7 +93,7 @@ class ReferenceSearch {
   }
 
   /** @param from the file that contains the reference */
-  async find(name: string, from: string): Promise<string | undefined> {
+  async find(name: string, from: TextFile): Promise<string | undefined> {
     if (++this.#searches > maxSearches)
       throw new SchemaError(`The schema has more than ${maxSearches} references.`);
     const { root, protoPaths = [] } = this.#options;
@@ -104,9 +107,49 @@ class ReferenceSearch {
           root,
         );
       case 'JSON':
-        return await findFirstFile([join(dirname(from), URL.canParse(name) ? basename(name) : name)], root);
+        return await this.#findJsonSchema(name, from);
     }
   }
+
+  /** A file name has priority over an `$id`. */
+  async #findJsonSchema(name: string, from: TextFile): Promise<string | undefined> {
+    const { root } = this.#options;
+    const fileName = URL.canParse(name) ? basename(name) : name;
+    const namedFile = await findFirstFile([join(dirname(from.path), fileName)], root);
+    if (namedFile !== undefined) return namedFile;
+    this.#jsonFiles ??= indexJsonFiles(this.#folder, root);
+    const files = await this.#jsonFiles;
+    const [closest, next] = files.get(resolveId(name, readJsonId(from.text))) ?? files.get(name) ?? [];
+    if (closest !== undefined && next !== undefined && dirname(closest) === dirname(next))
+      throw new SchemaError(`"${name}" refers to both ${closest} and ${next}. Change the "$id" of one file.`);
+    return closest;
+  }
+}
+
+/** Maps each `$id` to its `.json` files in a folder and its subfolders, closest first. */
+async function indexJsonFiles(
+  top: string,
+  root: string | undefined,
+): Promise<ReadonlyMap<string, readonly string[]>> {
+  const files = new Map<string, string[]>();
+  const paths = listFiles(top, { maxFolders }).filter((path) => path.endsWith('.json'));
+  for (const path of paths.slice(0, maxJsonFiles)) {
+    const id = readJsonId(await readText(path, root).catch(() => ''));
+    if (id) addTo(files, resolveId(id), path);
+  }
+  return files;
+}
+
+/** Returns the `$id` without its fragment. Draft 4 names it `id`. */
+function readJsonId(text: string): string | undefined {
+  if (!/"\$?id"/.test(text)) return undefined;
+  const { node } = parseJson(text);
+  if (node === undefined) return undefined;
+  return stringValue(getMember(node, '$id') ?? getMember(node, 'id'))?.split('#')[0];
+}
+
+function resolveId(id: string, base?: string): string {
+  return URL.canParse(id, base) ? new URL(id, base).href : id;
 }
 
 /**
@@ -145,9 +188,7 @@ function readAvroName(text: string): string | undefined {
  */
 async function indexAvroFiles(top: string, root: string | undefined): Promise<ReadonlyMap<string, string>> {
   const files = new Map<string, string>();
-  for (const path of listFiles(top, { maxFolders: maxAvroFolders }).filter((file) =>
-    file.endsWith('.avsc'),
-  )) {
+  for (const path of listFiles(top, { maxFolders }).filter((file) => file.endsWith('.avsc'))) {
     const name = readAvroName(await readText(path, root).catch(() => ''));
     if (name !== undefined && !files.has(name)) files.set(name, path);
   }

@@ -35,6 +35,27 @@ describe('readSchemaFile', () => {
     assert.equal(await read(files, { protoPaths: [join(folder, 'lib')] }), 'PROTOBUF shop/b.proto c.proto');
   });
 
+  it('resolves a $ref to the $id of a neighbouring file', async () => {
+    const names = ['urn:shop:money', 'https://shop.example/customer', '/address', 'urn:shop:missing'];
+    const files = {
+      'order.json': JSON.stringify({
+        $id: 'https://shop.example/order',
+        allOf: names.map(($ref) => ({ $ref })),
+      }),
+      'broken.json': '{',
+      'a.json': '{"id": "urn:shop:money#"}',
+      'b.json': '{"$id": "https://shop.example/customer"}',
+      'types/c.json': '{"$id": "https://shop.example/address"}',
+    };
+    assert.equal(await read(files), 'JSON urn:shop:money https://shop.example/customer /address');
+  });
+
+  it('rejects a $ref to an $id that two files have', async () => {
+    const money = '{"$id": "urn:shop:money"}';
+    const files = { 'order.json': '{"$ref": "urn:shop:money"}', 'a.json': money, 'b.json': money };
+    await assert.rejects(read(files), /both .*a\.json and .*b\.json/);
+  });
+
   it('resolves Avro types by name, including in files with a byte order mark', async () => {
     const files = {
       'a.json': '{"type": "record", "name": "shop.A", "fields": [{"name": "b", "type": "B"}]}',
