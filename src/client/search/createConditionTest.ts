@@ -6,8 +6,13 @@
 import { isReadableText } from '../../formats/messages/bytes.ts';
 import { namesLogicalType, startsLikeConnectJson } from '../../formats/messages/formats/connectJson.ts';
 import { decodeToJson, isPlainFormat } from '../../formats/messages/formats/decodeToJson.ts';
-import { decodeKnownHeader, isKnownHeader } from '../../formats/messages/formats/headers.ts';
+import {
+  decodeKnownHeader,
+  isKnownHeader,
+  knownHeaderNames,
+} from '../../formats/messages/formats/headers.ts';
 import type { RangeTest } from '../../formats/messages/prefilter/jsonEscapes.ts';
+import { TextSearcher } from '../../formats/messages/prefilter/textSearcher.ts';
 import { maxJsonBytes } from '../../formats/messages/recordFields.ts';
 import { readInteger } from '../../formats/messages/searchedForms.ts';
 import type { RecordBytesTest } from '../../formats/protocol/records.ts';
@@ -29,6 +34,8 @@ const maxScalarBytes = 16;
 const schemaPrefixBytes = 5;
 const never: RangeTest = () => false;
 const always: RangeTest = () => true;
+/** Finds the names of the well-known headers. It is created on first use. */
+let knownNameSearcher: TextSearcher | undefined;
 
 export function createConditionTest(
   condition: TextCondition,
@@ -40,7 +47,8 @@ export function createConditionTest(
   const testKey = createKeyTest(search, decoder);
   const testValue = createPayloadTest(search, 'value', decoder);
   const testHeaderBytes = condition.appliesTo('headers') ? search.hasText : never;
-  const testDecodedHeaders = decoder === undefined ? never : createHeadersTest(search, decoder);
+  const testDecodedHeaders =
+    decoder === undefined ? createKnownHeadersTest(search) : createHeadersTest(search, decoder);
   return (keyStart, keyLength, valueStart, valueLength, end) => {
     const valueEnd = valueStart + valueLength;
     if (testKey(keyStart, keyStart + keyLength) || testValue(valueStart, valueEnd)) return true;
@@ -151,7 +159,20 @@ function readShortId(bytes: Buffer, start: number): number | undefined {
   return id > 0 && id < 2 ** 31 ? id : undefined;
 }
 
-function createHeadersTest(search: BatchSearch, decoder: RecordDecoder): RangeTest {
+/** Searches for the names first, because parsing the headers of every record is slower. */
+function createKnownHeadersTest(search: BatchSearch): RangeTest {
+  const { condition, bytes } = search;
+  if (!condition.fitsScalar || !condition.appliesTo('headers')) return never;
+  knownNameSearcher ??= new TextSearcher(
+    knownHeaderNames.map((text) => ({ text, ignoresCase: false })),
+    false,
+  );
+  const hasKnownName = knownNameSearcher.open(bytes);
+  const testHeaders = createHeadersTest(search, undefined);
+  return (start, end) => hasKnownName(start, end) && testHeaders(start, end);
+}
+
+function createHeadersTest(search: BatchSearch, decoder: RecordDecoder | undefined): RangeTest {
   const reader = new VarintReader(search.bytes);
   /** The headers of the previous records, whose names are usually the same. */
   const previous: { readonly name: string; readonly test: RangeTest }[] = [];
@@ -172,10 +193,10 @@ function createHeadersTest(search: BatchSearch, decoder: RecordDecoder): RangeTe
 }
 
 /** The test returns true if the header selects a schema, or may be decoded to a searched text. */
-function createHeaderTest(search: BatchSearch, name: string, decoder: RecordDecoder): RangeTest {
+function createHeaderTest(search: BatchSearch, name: string, decoder: RecordDecoder | undefined): RangeTest {
   const { condition, bytes } = search;
   const schemaPrefix = findSchemaHeaderPrefix(name);
-  const field = condition.appliesTo('headers') ? decoder.getHeaderFormat(name) : undefined;
+  const field = condition.appliesTo('headers') ? decoder?.getHeaderFormat(name) : undefined;
   const testFormat = field === undefined ? never : createFormatTest(search, field, false);
   if (schemaPrefix !== undefined)
     return (start, end) =>

@@ -12,7 +12,9 @@ import { type DecodedPayload, decodedText } from './decoded.ts';
 import type { EvaluationFailure } from './evaluationFailure.ts';
 import { compileExpression } from './expression.ts';
 import { findUnsearchedPart } from './findUnsearchedPart.ts';
-import type { StoredRecord } from './message.ts';
+import { decodeKnownHeader } from './formats/headers.ts';
+import { parseJsonFragment } from './jsonFragment.ts';
+import type { RecordHeader, StoredRecord } from './message.ts';
 import { listUnescapedTexts, mayBeEscaped } from './prefilter/jsonEscapes.ts';
 import { maxJsonBytes } from './recordFields.ts';
 import { convertEnvelope, listUnicodeForms, readNumericKey } from './searchedForms.ts';
@@ -72,11 +74,21 @@ function compileText(text: string, matchCase: boolean): RecordTest {
 function createTextTest(text: string): TextTest {
   const otherForms = listUnicodeForms(text).filter((form) => form !== text);
   const composed = text.normalize();
+  const containsText = createContainsTest(text);
+  if (otherForms.length === 0) return containsText;
+  const containsComposed = createContainsTest(composed);
+  const otherTests = otherForms.map(createContainsTest);
   return (field) => {
-    if (field.includes(text)) return true;
+    if (containsText(field)) return true;
     // A decomposed syllable can be the start of another syllable, so the composed texts decide.
-    return otherForms.some((form) => field.includes(form)) && field.normalize().includes(composed);
+    return otherTests.some((test) => test(field)) && containsComposed(field.normalize());
   };
+}
+
+function createContainsTest(text: string): TextTest {
+  const fragment = parseJsonFragment(text);
+  if (fragment === undefined) return (field) => field.includes(text);
+  return (field) => fragment.pattern.test(field);
 }
 
 function alsoUnescaped(test: TextTest): TextTest {
@@ -125,12 +137,18 @@ function matchesAnyField({ key, value, headers, decoded }: StoredRecord, test: T
   return (
     (value !== null && test(searchedText(value, decoded?.value))) ||
     (key !== null && test(searchedText(key, decoded?.key))) ||
-    headers.some(
-      (header, index) =>
-        test(header.key) ||
-        (header.value !== null && test(decoded?.headers?.[index] ?? searchedText(header.value))),
-    )
+    headers.some((header, index) => matchesHeader(header, decoded?.headers?.[index], test))
   );
+}
+
+/** A well-known binary header matches by its displayed text, even if the output does not decode it. */
+function matchesHeader({ key, value }: RecordHeader, decoded: string | undefined, test: TextTest): boolean {
+  if (test(key)) return true;
+  if (value === null) return false;
+  if (decoded !== undefined) return test(decoded);
+  if (test(searchedText(value))) return true;
+  const knownText = decodeKnownHeader(key, value);
+  return knownText !== undefined && test(knownText);
 }
 
 function searchedText(bytes: Uint8Array, decoded?: DecodedPayload): string {

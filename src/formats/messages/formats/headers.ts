@@ -22,6 +22,8 @@ const integerHeaders: ReadonlySet<string> = new Set([
 
 const uuidHeader = 'kafka_correlationId';
 
+export const knownHeaderNames: readonly string[] = [...integerHeaders, uuidHeader];
+
 export function isKnownHeader(name: string): boolean {
   return name === uuidHeader || integerHeaders.has(name);
 }

@@ -3,6 +3,7 @@
 import { parseExpression } from '../expression.ts';
 import { type CelNode, childNodes, rootVariable } from '../expressionTree.ts';
 import type { MessageFilter } from '../filter.ts';
+import { parseJsonFragment } from '../jsonFragment.ts';
 import { listUnicodeForms } from '../searchedForms.ts';
 import { mayBeEscaped } from './jsonEscapes.ts';
 import { findRegexLiterals } from './regexLiterals.ts';
@@ -47,7 +48,11 @@ export function findRequiredTexts({ text, mode, matchCase }: MessageFilter): rea
     return toConditions(literals.flatMap((literal) => inAnyUnicodeForm({ ...literal, isJson: true })));
   }
   const searched = matchCase ? text : text.toLowerCase();
-  return [inAnyUnicodeForm({ text: searched, ignoresCase: !matchCase, isJson: mayBeEscaped(text) })];
+  const literals = parseJsonFragment(searched)?.literals ?? [searched];
+  const options = { ignoresCase: !matchCase, isJson: mayBeEscaped(text) };
+  // A value rejects more messages than the name before it, so it is tested first.
+  const lastLiterals = literals.slice(-maxConditions).reverse();
+  return lastLiterals.map((literal) => inAnyUnicodeForm({ text: literal, ...options }));
 }
 
 export function inAnyUnicodeForm(required: RequiredText): TextAlternatives {

@@ -127,6 +127,12 @@ const windowStart = Buffer.from('0000019000000000', 'hex');
 export const storedForms: Readonly<Record<string, StoredForm>> = {
   text: { encode: ({ label }) => Buffer.from(label) },
   JSON: { encode: toJson },
+  'indented JSON': {
+    encode: (parcel) => {
+      const nested = { parcel, stop: { day: parcel.day }, parts: [parcel.id, parcel.label, [1, null], {}] };
+      return Buffer.from(JSON.stringify(nested, undefined, '\t').replaceAll('": ', '" : '));
+    },
+  },
   'JSON in ASCII': { encode: (parcel) => Buffer.from(toAsciiJson(parcel)) },
   'the format json': { choice: { format: 'json' }, encode: toJson },
   'an outbox event': {

@@ -18,6 +18,8 @@ import { decodeRecords, encodeBatch, type RecordFilter } from '../../../../src/f
 import { ActiveFilter } from '../../../../src/views/dashboard/messages/activeFilter.ts';
 import { createFieldExpression } from '../../../../src/views/dashboard/messages/fieldExpressions.ts';
 import { findFields } from '../../../../src/views/dashboard/messages/trace/traceFields.ts';
+import { movePayloadFirst } from '../../../../webview/messages/movePayloadFirst.ts';
+import { prettyLines } from '../../../../webview/messages/valueLines.ts';
 import { record } from '../../views/dashboard/messages/recordFixtures.ts';
 import { bytes } from '../schemas/orders.ts';
 import { parcels, storedForms, TierRegistry, toEnvelope } from './displayedMessages.ts';
@@ -38,9 +40,13 @@ function createMessage(parts: Parameters<typeof record>[1]): StoredRecord {
   return record(0, { key: null, value: null, ...parts });
 }
 
-function passes({ key, value }: StoredRecord, filter: RecordFilter | undefined): boolean {
+function passes({ key, value, headers }: StoredRecord, filter: RecordFilter | undefined): boolean {
+  const storedHeaders = headers.map((header) => ({
+    ...header,
+    value: header.value && Buffer.from(header.value),
+  }));
   const batch = encodeBatch({
-    records: [{ key: key && Buffer.from(key), value: value && Buffer.from(value) }],
+    records: [{ key: key && Buffer.from(key), value: value && Buffer.from(value), headers: storedHeaders }],
   });
   return Array.from(decodeRecords(batch, codecs, undefined, filter)).length === 1;
 }
@@ -70,16 +76,27 @@ function listTypedValues(displayed: unknown): readonly string[] {
   return text.startsWith('{') ? listTypedValues(parseExactJson(text)) : [text.normalize()];
 }
 
+/** Returns the lines that Messages displays for a JSON object, with and without their indentation. */
+function listDisplayedLines(text: string): readonly string[] {
+  if (!text.startsWith('{')) return [];
+  const lines = Array.from(prettyLines(movePayloadFirst(text)), ({ tokens }) =>
+    tokens.map((token) => token.text).join(''),
+  );
+  return [...new Set(lines.flatMap((line) => [line, line.trim()]))];
+}
+
 describe('Search and Trace, with and without their prefilters', () => {
   for (const [name, { side = 'value', choice = { format: 'auto' }, encode }] of Object.entries(storedForms)) {
-    it(`find every displayed value in ${name}`, async () => {
+    it(`find every displayed value and line in ${name}`, async () => {
       const decoder = createDecoder({ [side]: choice });
       const property = fc.asyncProperty(parcels, fc.uuid(), fc.nat(), async (parcel, uuid, cut) => {
         const stored = Buffer.from(encode(parcel, uuid));
         const [message] = await decoder.decode([createMessage({ [side]: stored })]);
         assert.ok(message);
         assert.equal(message.decoded?.[side]?.reason, undefined);
-        for (const value of listTypedValues(decodedText(message.decoded?.[side]) ?? String(stored))) {
+        const displayed = decodedText(message.decoded?.[side]) ?? String(stored);
+        for (const line of listDisplayedLines(displayed)) assertRead(message, `--search=${line}`, decoder);
+        for (const value of listTypedValues(displayed)) {
           const characters = [...value];
           assertRead(message, `--search=${value}`, decoder);
           assertRead(message, `--search=${characters.slice(cut % characters.length).join('')}`, decoder);
@@ -98,6 +115,33 @@ describe('Search and Trace, with and without their prefilters', () => {
       assertRead(message, `--search=${text}`);
       await assertTraced(message, text);
     }
+  });
+
+  it('ignore only the whitespace between JSON tokens', () => {
+    const message = createMessage({ value: '{"id" : 12,"note":"a,b:c","city":"Köln"}'.normalize('NFD') });
+    for (const text of ['"ID": 12,', 'note": "a,', '"city": "Köln",', '12, "note"'])
+      assertRead(message, `--search=${text}`);
+    for (const text of [
+      '"id": 1,',
+      '"id": 1 2',
+      '"note": "a, b:c"',
+      '"note": "a.b',
+      'b: c',
+      '12 ',
+      '"id":12',
+    ])
+      assert.deepEqual(select(`--search=${text}`).select([message]), [], text);
+  });
+
+  it('find the number in a binary header of Spring that the output does not decode', () => {
+    const withHeader = (key: string): StoredRecord => ({
+      ...createMessage({}),
+      headers: [{ key, value: bytes('00000000 0000125c') }],
+    });
+    for (const name of ['kafka_dlt-original-offset', 'x-original-offset', 'retry_topic-attempts'])
+      for (const decoder of [undefined, createDecoder()])
+        assertRead(withHeader(name), '--search=4700', decoder);
+    assert.deepEqual(select('--search=4700').select([withHeader('other')]), []);
   });
 
   it('treat the payload of an envelope as the key', () => {
