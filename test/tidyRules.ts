@@ -229,10 +229,11 @@ const editorLayers = [
 ];
 
 /** The only files outside `base` whose code the webview shares with the other front ends. */
-const progressTexts = [
+const sharedTexts = [
   'src/cluster/diagnosis/progress/describeProgress.ts',
   'src/cluster/diagnosis/history/describeDelivery.ts',
   'src/cluster/diagnosis/history/describeReader.ts',
+  'src/formats/messages/describeFilterWarning.ts',
 ];
 
 /** Files whose types, but not values, may be imported from the given folders. */
@@ -412,7 +413,7 @@ function isTypeBridge(from: string, to: string): boolean {
 function isImportAllowed(from: string, to: string, typeOnly: boolean): boolean {
   if (isIn(to, 'src/base')) return isPure(to) || !(isPure(from) || isIn(from, 'webview'));
   if (typeOnly && isTypeBridge(from, to)) return true;
-  if (isIn(from, 'webview')) return isIn(to, 'webview') || progressTexts.includes(to);
+  if (isIn(from, 'webview')) return isIn(to, 'webview') || sharedTexts.includes(to);
   const [, fromFolder = '', fromLayer = ''] = from.split('/');
   const [root, toFolder = '', toLayer = ''] = to.split('/');
   if (root !== 'src') return false;

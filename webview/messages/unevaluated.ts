@@ -4,6 +4,7 @@
  */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { describeFilterWarning, describeOperand } from '../../src/formats/messages/describeFilterWarning.ts';
 import type {
   EvaluationFailure,
   FilterWarning,
@@ -47,29 +48,9 @@ export function describeUnevaluated(
 }
 
 export function describeWarnings(warnings: readonly FilterWarning[]): string {
-  const describe = (warning: FilterWarning): string => {
-    if (warning.kind === 'binary')
-      return l10n.t('Cannot filter by {0} because it is binary data.', warning.part);
-    return warning.suggestion === undefined
-      ? l10n.t('No message that was read has {0}.', warning.part)
-      : l10n.t('No message that was read has {0}. Did you mean {1}?', warning.part, warning.suggestion);
-  };
-  return warnings.map(describe).join(' ');
+  return warnings.map((warning) => describeFilterWarning(warning, l10n)).join(' ');
 }
 
 function describeReason({ parts, reason }: EvaluationFailure): string {
-  return parts.length === 0 ? reason : parts.map(describePart).join(', ');
-}
-
-function describePart({ part, type }: EvaluationFailure['parts'][number]): string {
-  const descriptions = {
-    null: l10n.t('{0} is null', part),
-    text: l10n.t('{0} is a string', part),
-    number: l10n.t('{0} is a number', part),
-    bool: l10n.t('{0} is a boolean', part),
-    list: l10n.t('{0} is a list', part),
-    object: l10n.t('{0} is an object', part),
-    time: l10n.t('{0} is a timestamp', part),
-  };
-  return descriptions[type];
+  return parts.length === 0 ? reason : parts.map((part) => describeOperand(part, l10n)).join(', ');
 }

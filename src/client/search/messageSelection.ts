@@ -4,9 +4,10 @@
  */
 import { englishLocalizer } from '../../base/localizer.ts';
 import { escapeUnprintable } from '../../base/textWidth.ts';
+import { describeFilterWarning } from '../../formats/messages/describeFilterWarning.ts';
 import type { EvaluationFailure, FilterWarning } from '../../formats/messages/evaluationFailure.ts';
 import type { MessageFilter, RecordTest } from '../../formats/messages/filter.ts';
-import { describeFilterWarning, FilterWarningCollector } from '../../formats/messages/filterWarnings.ts';
+import { FilterWarningCollector } from '../../formats/messages/filterWarnings.ts';
 import { findUnsearchedPart } from '../../formats/messages/findUnsearchedPart.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
 import { convertEnvelope, hasKey } from '../../formats/messages/searchedForms.ts';
@@ -102,7 +103,7 @@ export class MessageSelection {
     return selected;
   }
 
-  /** Returns the warnings about missing fields and binary data that no earlier call has returned. */
+  /** Returns the warnings about missing fields, types and binary data that no earlier call has returned. */
   takeFieldWarnings(): readonly string[] {
     const warnings = this.#warningCollector.warnings.filter(({ part }) => !this.#reportedParts.has(part));
     for (const { part } of warnings) this.#reportedParts.add(part);

@@ -32,6 +32,13 @@ export type FilterWarning =
       /** The closest path that a message has. */
       readonly suggestion: string | undefined;
     }
+  | (TypedOperand & {
+      readonly kind: 'typeMismatch';
+      /** The other side of the comparison. */
+      readonly other: TypedOperand;
+      /** The whole expression with matching types. */
+      readonly suggestion: string | undefined;
+    })
   | {
       readonly kind: 'binary';
       /** `key`, `value`, or the path of a header. */
@@ -91,7 +98,7 @@ function toFailure(parts: readonly TypedOperand[]): EvaluationFailure {
   return { reason: parts.map(({ part, type }) => `${part} ${typeDescriptions[type]}`).join(', '), parts };
 }
 
-function detectValueType(value: unknown): ValueType {
+export function detectValueType(value: unknown): ValueType {
   if (typeof value === 'object') {
     const isTime = value instanceof Date;
     return value === null ? 'null' : Array.isArray(value) ? 'list' : isTime ? 'time' : 'object';

@@ -25,10 +25,12 @@ import {
 const maxCachedPatterns = 20;
 const maxCachedReasons = 100;
 
+/** @param instrument can replace the evaluation of nodes, after the type check */
 export function compileExpression(
   text: string,
+  instrument?: (root: CelNode) => void,
 ): { readonly test: RecordTest } | { readonly error: FilterError } {
-  const compiled = compile(text);
+  const compiled = compile(text, instrument);
   if ('error' in compiled) {
     return compiled;
   }
@@ -72,11 +74,15 @@ interface CompiledExpression {
   readonly evaluate: (record: StoredRecord) => unknown;
 }
 
-function compile(text: string): CompiledExpression | { readonly error: FilterError } {
+function compile(
+  text: string,
+  instrument?: (root: CelNode) => void,
+): CompiledExpression | { readonly error: FilterError } {
   try {
     const evaluate = parse(text);
     rewriteAst(evaluate.ast as unknown as CelNode, text);
     const checked = evaluate.check();
+    instrument?.(evaluate.ast as unknown as CelNode);
     return checked.valid
       ? { type: checked.type ?? '', evaluate: createEvaluator((fields) => evaluate(fields as object)) }
       : toFilterError(checked.error);

@@ -1,17 +1,17 @@
 /**
  * Detects expressions that evaluate without an error but cannot work as intended: they name a field that no
- * message has, or read a number or a field from binary data.
+ * message has, compare different types, or read a number or a field from binary data.
  *
  * A check ends at the first message that disproves its warning, so a correct filter usually costs nothing.
  */
 
 import { findSimilarName } from '../../base/findSimilarName.ts';
-import type { Localizer } from '../../base/localizer.ts';
 import { decodeUtf8, isReadableText } from './bytes.ts';
 import type { FilterWarning } from './evaluationFailure.ts';
 import { collectFieldPaths, formatFieldPath } from './fieldPath.ts';
 import { type FieldReference, findFieldReferences } from './fieldReferences.ts';
 import type { StoredRecord } from './message.ts';
+import { TypeCheck } from './mismatch/typeCheck.ts';
 import { keyAsJson, maxJsonBytes, RecordFields } from './recordFields.ts';
 
 /** The number of messages that are examined in full. Later ones are only searched for a counterexample. */
@@ -31,6 +31,7 @@ interface Check {
 
 export class FilterWarningCollector {
   readonly #checks: Set<Check>;
+  readonly #typeChecks: readonly TypeCheck[];
   #missingCount: number;
 
   /** @param expressions valid filter expressions */
@@ -41,6 +42,7 @@ export class FilterWarningCollector {
       ({ root, steps }) => root !== 'schema' && steps.length === (root === 'headers' ? 1 : 0),
     );
     this.#missingCount = expressions.length === 0 ? 0 : minEvaluatedCount;
+    this.#typeChecks = expressions.map((expression) => new TypeCheck(expression));
     this.#checks = new Set([
       ...payloads.map((reference) => new NumberCheck(reference)),
       ...fields.map((reference) => new FieldCheck(reference)),
@@ -49,11 +51,13 @@ export class FilterWarningCollector {
 
   /** True if enough messages were added and no warning is possible, so that messages can be skipped. */
   get isSettled(): boolean {
+    if (this.#typeChecks.some((check) => check.hasMismatch)) return false;
     return this.#missingCount <= 0 && this.#checks.size === 0;
   }
 
   add(record: StoredRecord): void {
     this.#missingCount--;
+    for (const check of this.#typeChecks) check.add(record);
     for (const check of this.#checks) {
       if (check.add(record)) this.#checks.delete(check);
     }
@@ -62,17 +66,9 @@ export class FilterWarningCollector {
   /** The warnings about the messages that were added so far, at most one for each part of a message. */
   get warnings(): readonly FilterWarning[] {
     const warnings = [...this.#checks].flatMap(({ warning }) => warning ?? []);
+    warnings.push(...this.#typeChecks.flatMap((check) => check.warnings));
     return warnings.filter(({ part }, index) => warnings.findIndex((other) => other.part === part) === index);
   }
-}
-
-/** Describes the problem. The caller adds how to select a format, which differs between the front ends. */
-export function describeFilterWarning(warning: FilterWarning, l10n: Localizer): string {
-  if (warning.kind === 'binary')
-    return l10n.t('Cannot filter by {0} because it is binary data.', warning.part);
-  return warning.suggestion === undefined
-    ? l10n.t('No message that was read has {0}.', warning.part)
-    : l10n.t('No message that was read has {0}. Did you mean {1}?', warning.part, warning.suggestion);
 }
 
 /** Checks a key, value or header that the expression uses as a number. */

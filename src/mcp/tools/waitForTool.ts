@@ -116,12 +116,17 @@ async function waitForMessage(topic: string, args: Arguments, cluster: ClusterHa
         : errorMessage(error),
     );
   const [record] = matchCounter.messages;
-  if (matchCounter.isMet) return { met: true, from, untrustedMessage: record && previewMessage(record) };
+  const warnings = matchCounter.describeWarnings(l10n).map(toArgumentNames);
+  if (matchCounter.isMet) {
+    // A `!=` with a wrong type or field name matches every message.
+    const notes = warnings.length > 0 ? warnings : undefined;
+    return { met: true, from, notes, untrustedMessage: record && previewMessage(record) };
+  }
   const state =
     failure ?? (record ? 'No message matched.' : 'No message arrived. To include older messages, set from.');
   const reasons =
     record && matchCounter.explainMismatches(record, l10n).map((reason) => reason.slice(0, 300));
-  const notes = [...problems, ...matchCounter.describeWarnings(l10n).map(toArgumentNames)];
+  const notes = [...problems, ...warnings];
   return {
     met: false,
     from,

@@ -2,12 +2,17 @@
 import type { Localizer } from '../../../base/localizer.ts';
 import type { Expectation } from '../../../formats/kafkaFile/expectation.ts';
 import { type ExpressionCondition, formatFieldValue } from '../../../formats/messages/conditions.ts';
-import { describeFilterWarning, FilterWarningCollector } from '../../../formats/messages/filterWarnings.ts';
+import { describeFilterWarning } from '../../../formats/messages/describeFilterWarning.ts';
+import type { FilterWarning } from '../../../formats/messages/evaluationFailure.ts';
+import { FilterWarningCollector } from '../../../formats/messages/filterWarnings.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
+import { ignoreTypes, type LazyWarnings } from '../../../formats/messages/mismatch/ignoreTypes.ts';
 import { maxJsonBytes } from '../../../formats/messages/recordFields.ts';
 import { maxReportedMessages, recordLines } from '../outcome.ts';
 
 type ExpectedCount = Pick<Expectation, 'count' | 'withinMs'>;
+
+const maxTypeWarnings = 10;
 
 export class MatchCounter {
   readonly #conditions: readonly ExpressionCondition[];
@@ -23,18 +28,30 @@ export class MatchCounter {
    * was false.
    */
   #firstUndetermined: StoredRecord | undefined;
+  /** If no message is expected, these conditions ignore types, so that a wrong type cannot pass the test. */
+  readonly #firstPassConditions: readonly ExpressionCondition[];
+  /** The comparisons in which the first pass ignored a type of the current message. */
+  readonly #ignoredTypes: LazyWarnings[] = [];
+  /** The first message that matches only if types are ignored. */
+  #typeMismatch: { readonly record: StoredRecord; readonly warnings: readonly FilterWarning[] } | undefined;
 
   constructor(conditions: readonly ExpressionCondition[], expected: ExpectedCount) {
     this.#conditions = conditions;
     this.#expected = expected;
+    this.#firstPassConditions =
+      expected.count === 0
+        ? conditions.map((condition) =>
+            ignoreTypes(condition, (warnings) => this.#ignoredTypes.push(warnings)),
+          )
+        : conditions;
     this.#warningCollector = new FilterWarningCollector(conditions.map(({ text }) => text));
   }
 
   add(record: StoredRecord): void {
     this.#readCount += 1;
     this.#warningCollector.add(record);
-    const results = this.#conditions.map((condition) => evaluate(condition, record));
-    if (results.every((result) => result === true)) {
+    const results = this.#evaluate(record);
+    if (isMatch(results)) {
       this.#matchCount += 1;
       this.#lastMatch = record;
       if (this.#matches.length < maxReportedMessages) this.#matches.push(record);
@@ -48,10 +65,11 @@ export class MatchCounter {
 
   /** True if no further message can change the result. */
   get isDecided(): boolean {
-    return this.#matchCount > (this.#expected.count ?? 0);
+    return this.#matchCount > (this.#expected.count ?? 0) || this.#typeMismatch !== undefined;
   }
 
   get isMet(): boolean {
+    if (this.#typeMismatch !== undefined) return false;
     const { count } = this.#expected;
     return count === undefined
       ? this.#matchCount > 0
@@ -63,6 +81,7 @@ export class MatchCounter {
    * closest to matching.
    */
   get messages(): readonly StoredRecord[] {
+    if (this.#typeMismatch !== undefined) return [this.#typeMismatch.record];
     return this.#matchCount > 0 || this.isMet || this.#closestMismatch === undefined
       ? this.#matches
       : [this.#closestMismatch.record];
@@ -94,7 +113,11 @@ export class MatchCounter {
   }
 
   describeWarnings(l10n: Localizer): readonly string[] {
-    return this.#warningCollector.warnings.map((warning) => {
+    const warnings = [...this.#warningCollector.warnings];
+    for (const warning of this.#typeMismatch?.warnings ?? []) {
+      if (!warnings.some(({ part }) => part === warning.part)) warnings.push(warning);
+    }
+    return warnings.map((warning) => {
       const problem = describeFilterWarning(warning, l10n);
       if (warning.kind !== 'binary' || warning.side === undefined) return problem;
       const { side, format } = warning;
@@ -104,6 +127,17 @@ export class MatchCounter {
           : l10n.t('Add "{0}-format: {1}".', side, format);
       return `${problem} ${advice}`;
     });
+  }
+
+  /** Returns the exact result of each condition. A second pass is needed only if a type was ignored. */
+  #evaluate(record: StoredRecord): readonly (boolean | string)[] {
+    const firstResults = this.#firstPassConditions.map((condition) => evaluate(condition, record));
+    if (this.#ignoredTypes.length === 0) return firstResults;
+    const ignoredTypes = this.#ignoredTypes.splice(0).slice(0, maxTypeWarnings);
+    const results = this.#conditions.map((condition) => evaluate(condition, record));
+    if (isMatch(firstResults) && !isMatch(results))
+      this.#typeMismatch ??= { record, warnings: ignoredTypes.flatMap((createWarnings) => createWarnings()) };
+    return results;
   }
 
   #describeFailure(l10n: Localizer): { sentence: string; title: string; record: StoredRecord | undefined } {
@@ -126,6 +160,15 @@ export class MatchCounter {
       };
     }
     const title = l10n.t('Unexpected message:');
+    if (this.#typeMismatch !== undefined) {
+      return {
+        title,
+        record: this.#typeMismatch.record,
+        sentence: l10n.t(
+          'No message was expected, but one arrived that differs from the condition only in a type.',
+        ),
+      };
+    }
     if (this.#matchCount === count) {
       return {
         title,
@@ -139,6 +182,10 @@ export class MatchCounter {
         : l10n.t('More messages arrived than the expected {0}.', count);
     return { title, record: this.#lastMatch, sentence };
   }
+}
+
+function isMatch(results: readonly (boolean | string)[]): boolean {
+  return results.every((result) => result === true);
 }
 
 /**

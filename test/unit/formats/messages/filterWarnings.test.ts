@@ -1,5 +1,6 @@
-/** Tests the warnings about missing fields and binary data, and that correct filters get none. */
+/** Tests the warnings about missing fields, types and binary data, and that correct filters get none. */
 import assert from 'node:assert/strict';
+import { compileExpression } from '../../../../src/formats/messages/expression.ts';
 import { FilterWarningCollector } from '../../../../src/formats/messages/filterWarnings.ts';
 import type { StoredRecord } from '../../../../src/formats/messages/message.ts';
 import { record } from '../../views/dashboard/messages/recordFixtures.ts';
@@ -57,7 +58,7 @@ describe('warnings about missing fields', () => {
     'value.errors.exists(e, e.code == 1)',
     'value.items.exists(value, value.sku == "A")',
     'value.items.map(i, {"n": i.sku}).exists(key, key.n == "A")',
-    '"gift" in value.items && value.status.startsWith("P") && {"a": 1}.a == 1',
+    '"gift" in value.prices && value.status.startsWith("P") && {"a": 1}.a == 1',
   ]) {
     it(`accepts ${expression}`, () => assert.deepEqual(warn(expression, order), []));
   }
@@ -86,6 +87,61 @@ describe('warnings about missing fields', () => {
   });
 });
 
+describe('warnings about types', () => {
+  const typed = record(0, {
+    key: '7',
+    value:
+      '{"id":1001,"ref":"1001","price":"12.50","paid":true,"ids":[-1],"big":9007199254740993,"note":null}',
+    headers: { retries: '3' },
+  });
+
+  for (const [expression, part, corrected] of [
+    ['value.id == "1001"', 'value.id', 'value.id == 1001'],
+    ['!("1001" != (value.id))', 'value.id', '!(1001 != (value.id))'],
+    ['headers.retries == 3', 'headers.retries', 'headers.retries == "3"'],
+    ['headers.retries > 2', 'headers.retries', 'int(headers.retries) > 2'],
+    ['value.paid == "true"', 'value.paid', 'value.paid == true'],
+    ['value.price == 12.5', 'value.price', 'double(value.price) == 12.5'],
+    ['value.ref in [-1, 1001]', 'value.ref', 'value.ref in ["-1", "1001"]'],
+    ['"-1" in value.ids', 'value.ids[*]', '-1 in value.ids'],
+    ['value.ids.exists(i, i == "-1")', 'i', 'value.ids.exists(i, i == -1)'],
+    ['value.id == value.ref', 'value.id', 'value.id == int(value.ref)'],
+    ['value.paid || value.id == "1"', 'value.id', 'value.paid || value.id == 1'],
+    ['value.big == "9007199254740993"', 'value.big', 'value.big == 9007199254740993'],
+  ] as const) {
+    it(`corrects ${expression}`, () => {
+      assert.deepEqual(warn(expression, typed), [`typeMismatch ${part} ${corrected}`]);
+      const compiled = compileExpression(corrected);
+      assert.equal('test' in compiled && compiled.test(typed), true);
+      assert.deepEqual(warn(corrected, typed), []);
+    });
+  }
+
+  it('suggests nothing if no conversion helps', () =>
+    assert.deepEqual(warn('value.id == "abc"', typed), ['typeMismatch value.id']));
+
+  it('accepts null, both types together, and the conversions of keys and decoded data', () => {
+    for (const expression of [
+      'value.note == 1 && value.id != null',
+      'value.id == "1" || value.id == 1',
+      'value.id in ["1", 1]',
+      'key == 7',
+      'key == "7"',
+      'type(value.id) == string',
+    ])
+      assert.deepEqual(warn(expression, typed), [], expression);
+    const decoded = { value: { json: '{"id":"7"}', format: 'msgpack' } } as const;
+    assert.deepEqual(warn('value.id == 7', { ...typed, decoded }), []);
+  });
+
+  it('considers a single late message', () => {
+    const others = Array.from({ length: 1500 }, () => typed);
+    const last = record(1, { value: '{"id" : "x", "note": 1}' });
+    assert.deepEqual(warn('value.id == "1"', ...others, last), []);
+    assert.equal(warn('value.note == "1"', ...others, last).length, 1);
+  });
+});
+
 describe('warnings about binary data', () => {
   const withKey = (key: string | Buffer | null) => record(0, { key });
   const long = withKey(Buffer.alloc(8));
@@ -106,8 +162,8 @@ describe('warnings about binary data', () => {
     assert.deepEqual(warn('value.n == 7 && value.a.b == 1', packed), ['binary value']);
   });
 
-  it('does not warn about text, decoded data, a comparison with null, or if one key is a number', () => {
-    assert.deepEqual(warn('key == 3', withKey('order-1')), []);
+  it('does not report binary data for text, decoded data, a comparison with null, or if one key is a number', () => {
+    assert.deepEqual(warn('key == 3', withKey('order-1')), ['typeMismatch key key == "3"']);
     assert.deepEqual(warn('key == 3', { ...long, decoded: { key: { json: '0', format: 'long' } } }), []);
     assert.deepEqual(warn('key != null && size > 3', long), []);
     assert.deepEqual(warn('key == 3', ...Array.from({ length: 1500 }, () => long), withKey('4')), []);

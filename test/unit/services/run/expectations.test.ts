@@ -74,6 +74,41 @@ describe('unquoted variables in a condition', () => {
   });
 });
 
+describe('MatchCounter with different types', () => {
+  const refund = message({ id: 1001, code: '200', paid: true });
+
+  it('fails @expect-none if a message differs only in a type, even after one with the same type', () => {
+    const counter = countMatches('value.id == "1001"', 0, message({ id: 'a' }), refund);
+    assert.deepEqual([counter.isMet, counter.isDecided, counter.messages], [false, true, [refund]]);
+    assert.match(counter.report('refunds', englishLocalizer), /only in a type/);
+    assert.deepEqual(counter.describeWarnings(englishLocalizer), [
+      'value.id is a number, but "1001" is a string. Did you mean value.id == 1001?',
+    ]);
+    for (const expression of ['value.code in [200] && value.paid == "true"', '!(value.code != 200)'])
+      assert.equal(countMatches(expression, 0, refund).isMet, false, expression);
+  });
+
+  it('passes @expect-none if the message also differs in another way', () => {
+    for (const expression of [
+      'value.id == "1002"',
+      'value.id == "01001"',
+      'value.id == "1001" && !value.paid',
+      'type(value.id) == string && value.id == "1001"',
+    ])
+      assert.equal(countMatches(expression, 0, refund).isMet, true, expression);
+  });
+
+  it('does not change which messages match', () => {
+    assert.equal(countMatches('value.id == "1001"', undefined, refund).isMet, false);
+    assert.equal(countMatches('value.id != "1001"', 0, refund).isMet, false);
+  });
+
+  it('matches both types with string(), as in the manual', () => {
+    const records = [message({ id: 1234567890123 }), message({ id: '1234567890123' }), message({})];
+    assert.ok(countMatches('has(value.id) && string(value.id) == "1234567890123"', 2, ...records).isMet);
+  });
+});
+
 describe('MatchCounter', () => {
   it('reports the nearest message and only its false condition', () => {
     const records = [message({ id: 7, status: 'NEW' }), message({ id: 8, status: 'PAID' }), message({})];

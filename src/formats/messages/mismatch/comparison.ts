@@ -1,0 +1,77 @@
+/**
+ * Gives access to the operands of comparisons during an evaluation. The operands have passed the conversions
+ * of `expressionTree.ts`, so they have exactly the types that the filter compares.
+ */
+import { detectValueType, type ValueType } from '../evaluationFailure.ts';
+import { type CelNode, childNodes, rootVariable } from '../expressionTree.ts';
+
+export interface Comparison {
+  readonly node: CelNode;
+  /** The operand that is read from the message. If both are, it is the left one. */
+  readonly field: CelNode;
+  readonly other: CelNode;
+}
+
+/** Two values that were compared. For `in`, one of them is an item of the list. */
+export interface ComparedValues {
+  readonly comparison: Comparison;
+  readonly fieldValue: unknown;
+  readonly otherValue: unknown;
+}
+
+export interface Evaluator {
+  run(node: CelNode, context: unknown): unknown;
+}
+
+export const equalityOperators: readonly string[] = ['==', '!=', 'in'];
+const operators: readonly string[] = [...equalityOperators, '<', '<=', '>', '>='];
+
+export function listNodes(node: CelNode): readonly CelNode[] {
+  return [node, ...childNodes(node.args).flatMap(listNodes)];
+}
+
+/** Omits comparisons with `null`, which suit every type. */
+export function findComparisons(root: CelNode): readonly Comparison[] {
+  return listNodes(root).flatMap((node) => {
+    if (!operators.includes(node.op)) return [];
+    const operands = childNodes(node.args);
+    const field = operands.find((operand) => operand.op === 'rcall' || rootVariable(operand) !== undefined);
+    const other = operands.find((operand) => operand !== field);
+    if (field === undefined || other === undefined || other.args === null) return [];
+    return [{ node, field, other }];
+  });
+}
+
+/** Replaces the evaluation of a comparison. `compare` returns its normal result. */
+export function interceptComparison(
+  comparison: Comparison,
+  intercept: (pairs: readonly ComparedValues[], compare: () => unknown) => unknown,
+): void {
+  const { node, field } = comparison;
+  const [leftNode, rightNode] = node.args as readonly [CelNode, CelNode];
+  node.setMeta('evaluate', (evaluator: Evaluator, _node: CelNode, context: unknown) => {
+    const left = evaluator.run(leftNode, context);
+    const right = evaluator.run(rightNode, context);
+    const items = node.op === 'in' ? listItems(right) : [right];
+    const pairs = items.map((item) =>
+      field === leftNode
+        ? { comparison, fieldValue: left, otherValue: item }
+        : { comparison, fieldValue: item, otherValue: left },
+    );
+    return intercept(pairs, () => node.handle(left, right, node, evaluator));
+  });
+}
+
+/** Returns the type of the value that a text spells. `"007"` is only a text. */
+export function detectSpelledType(text: unknown): ValueType | undefined {
+  if (typeof text !== 'string') return undefined;
+  if (text === 'true' || text === 'false') return 'bool';
+  return /^-?(?:0|[1-9]\d{0,99})(?:\.\d+)?$/.test(text) ? 'number' : undefined;
+}
+
+/** Returns the values that `in` searches: the items of a list, or the names of an object. */
+function listItems(container: unknown): readonly unknown[] {
+  if (Array.isArray(container)) return container;
+  if (container instanceof Map) return [...container.keys()];
+  return detectValueType(container) === 'object' ? Object.keys(container as object) : [];
+}
