@@ -227,6 +227,17 @@ function testWaitFor(): void {
     assert.equal((await mcp.call('wait_for', wait)).untrustedMessage.offset, 3);
   });
 
+  it('warns about different types, whether or not a message matches', async () => {
+    await send('replies', [{ value: '{"code":200}' }]);
+    for (const operator of ['==', '!=']) {
+      const query = { topic: 'replies', filter: `has(value.code) && value.code ${operator} "200"` };
+      const result = await mcp.call('wait_for', { ...query, timeoutSeconds: 0 });
+      assert.equal(result.met, operator === '!=');
+      assert.match(result.notes[0], /Did you mean value\.code .= 200/);
+      assert.match(JSON.stringify(await mcp.call('read', query)), /value\.code is a number/);
+    }
+  });
+
   it('waits for a topic that does not exist yet', async () => {
     assert.match((await mcp.call('wait_for', { topic: 'late', timeoutSeconds: 0 })).state, /does not exist/);
     const [result] = await Promise.all([

@@ -26,7 +26,7 @@ headers: source=test
 
 CONSUMER the order is paid
 topic: payments
--- @expect: value.orderId == "{{created.value.id}}" && value.status == "PAID"
+-- @expect: string(value.orderId) == "{{created.value.id}}" && value.status == "PAID"
 -- @within: 10s
 
 ### separates blocks. @expect is a CEL condition on key, value and headers. Others: "-- @expect-count: 3", "-- @expect-none". A CONSUMER sees only messages published during the run, unless it has "from: earliest". Its topic must exist. After ###, "-- @do: kill 2" or "-- @do: wait 3s" is a step; faults end with the run.
