@@ -9,12 +9,6 @@ export function parseDuration(text: string): number | undefined {
   return Object.hasOwn(unitMs, unit) ? Math.round(Number(amount) * (unitMs[unit] as number)) : undefined;
 }
 
-/** Subtracts a duration from `now`. `10m`, `-10m` and `10 m` all mean ten minutes ago. */
-export function parseTimeAgo(text: string, now: number): number | undefined {
-  const agoMs = parseDuration(text.replace(/^-/, '').replace(/(?<=\d)\s+(?=[a-z])/, ''));
-  return agoMs === undefined ? undefined : now - agoMs;
-}
-
 /**
  * Rounds down to coarse steps. A row that changes every second is hard to read, and each change closes its
  * context menu.

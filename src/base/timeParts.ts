@@ -1,4 +1,4 @@
-/** Converts between timestamps and calendar fields, in local time or UTC. */
+/** Splits a timestamp into calendar fields, in local time or UTC. */
 
 export interface TimeParts {
   readonly year: number;
@@ -33,16 +33,4 @@ export function splitTime(at: number, isUtc: boolean): TimeParts {
         second: time.getSeconds(),
         millisecond,
       };
-}
-
-/** Returns the timestamp for these fields, or undefined for an invalid date such as 30 February. */
-export function joinTime(parts: TimeParts, isUtc: boolean): number | undefined {
-  const { year, month, day, hour, minute, second, millisecond } = parts;
-  const at = isUtc
-    ? Date.UTC(year, month - 1, day, hour, minute, second, millisecond)
-    : new Date(year, month - 1, day, hour, minute, second, millisecond).getTime();
-  const actual = splitTime(at, isUtc);
-  return (Object.keys(parts) as (keyof TimeParts)[]).every((name) => actual[name] === parts[name])
-    ? at
-    : undefined;
 }

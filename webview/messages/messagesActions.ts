@@ -1,5 +1,6 @@
 /** The user's actions in the Messages view. Each function updates the state and notifies the host. */
 import { computed, effect } from '@preact/signals-core';
+import { parseOffset } from '../../src/base/parseOffset.ts';
 import type {
   DashboardUpdate,
   MessageFilter,
@@ -18,7 +19,7 @@ import type { ViewModel } from '../view.ts';
 import * as state from './messagesState.ts';
 import { parseSavedState } from './savedState.ts';
 import { editSearch, overrideSearch, replaceSearch } from './searchFilter.ts';
-import { parseTime } from './timeFormat.ts';
+import { parseDashboardTime } from './timeFormat.ts';
 import { switchFilter, watchFilter } from './topicFilters.ts';
 
 export const messagesModel: ViewModel = {
@@ -133,13 +134,13 @@ export function setEditingTime(isEditing: boolean): void {
 export function submitStartPosition(text: string): void {
   const { from } = state.query.value;
   if (from.kind === 'offset') {
-    const offset = /^\s*\d{1,15}\s*$/.test(text) ? Number(text) : undefined;
+    const offset = parseOffset(text);
     state.startInputError.value = offset === undefined ? 'offset' : null;
     if (offset !== undefined) {
       changeQuery({ from: { kind: 'offset', offset } });
     }
   } else if (from.kind === 'time') {
-    const at = parseTime(text, Date.now());
+    const at = parseDashboardTime(text, Date.now());
     state.startInputError.value = at === undefined || at < 0 ? 'time' : null;
     if (at !== undefined && at >= 0) {
       changeQuery({ from: { kind: 'time', at, until: null } });

@@ -1,13 +1,13 @@
 /** Parses and formats times for the Messages view. */
 
 import * as l10n from '@vscode/l10n';
-import { parseTimeInput } from '../../src/base/parseTimeInput.ts';
+import { parseTimeField } from '../../src/base/parseTime.ts';
 import { formatClock, type NumberFormatter } from '../format.ts';
 import { isUtc, toTimeParts } from '../timeZone.ts';
 
 /** Parses the text of a time field in the dashboard's time zone. */
-export function parseTime(text: string, now: number): number | undefined {
-  return parseTimeInput(text, now, isUtc.value);
+export function parseDashboardTime(text: string, now: number): number | undefined {
+  return parseTimeField(text, now, isUtc.value);
 }
 
 /** Formats a time as `14:07:21.047`. */

@@ -1,13 +1,13 @@
 /** Renders the form's Timestamp field, and the time that results from its text. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { parseAbsoluteTime } from '../../src/base/parseDate.ts';
-import { parseTimeInput } from '../../src/base/parseTimeInput.ts';
+import { parseAbsoluteTime } from '../../src/base/parseTime.ts';
 import { textField } from '../controls.ts';
 import { formatTimestamp } from '../format.ts';
 import { pageLifetime } from '../lifetime.ts';
 import { isUtc } from '../timeZone.ts';
 import { changeDraft } from './publishActions.ts';
+import { toDraftTimestamp } from './toDraftTimestamp.ts';
 
 /** The last input. The draft stores an absolute time, so that it remains a valid PRODUCER block. */
 const typed = pageLifetime.variable({ text: '', timestamp: '' });
@@ -18,18 +18,11 @@ export function renderTimestampField(timestamp: string): TemplateResult {
     value: typed.value.timestamp === timestamp ? typed.value.text : timestamp,
     placeholder: l10n.t('now'),
     onInput(text) {
-      typed.value = { text, timestamp: toDraftTimestamp(text.trim()) };
+      typed.value = { text, timestamp: toDraftTimestamp(text.trim(), Date.now()) };
       changeDraft({ timestamp: typed.value.timestamp });
     },
   });
   return html`<div class="opt"><span>${l10n.t('Timestamp')}</span>${field}${renderResult(timestamp)}</div>`;
-}
-
-/** A text that is valid for `@timestamp` has the same meaning as in a `.kafka` file. */
-function toDraftTimestamp(text: string): string {
-  if (parseAbsoluteTime(text) !== undefined) return text;
-  const at = parseTimeInput(text, Date.now(), isUtc.value);
-  return at === undefined || at < 0 ? text : new Date(at).toISOString();
 }
 
 function renderResult(timestamp: string): TemplateResult | typeof nothing {

@@ -2,9 +2,8 @@
  * Parses the value of `--from` and `--to`: `earliest`, `latest`, an offset, a time, or the newest N messages.
  */
 
-import { parseTimeAgo } from '../../base/duration.ts';
 import { UsageError } from '../../base/errors.ts';
-import { parseDate } from '../../base/parseDate.ts';
+import { parseTime } from '../../base/parseTime.ts';
 
 export type ReadPosition =
   | { readonly kind: 'earliest' | 'latest' }
@@ -21,7 +20,7 @@ export function parseReadPosition(text: string, option: string, now: number): Re
   // are never that large.
   const isTimestamp = /^\d{13}$/.test(text);
   if (/^\d{1,16}$/.test(text) && !isTimestamp) return { kind: 'offset', offset: Number(text) };
-  const time = isTimestamp ? Number(text) : (parseTimeAgo(text, now) ?? parseTime(text, now));
+  const time = parseTime(text, { zone: 'local', now });
   if (time !== undefined) return { kind: 'time', time };
   throw new UsageError(
     `${option} ${text}: expected an offset, a time such as 2026-11-22T14:05, 14:05 or -10m, or earliest, latest or -100`,
@@ -41,21 +40,4 @@ export function rejectEpochSeconds(offset: number, ends: readonly number[], now:
   throw new UsageError(
     `${offset} is an offset beyond the end of the topic. If it is a time in seconds, use ${time} or ${new Date(time).toISOString()}`,
   );
-}
-
-/** Uses the local time zone unless the text specifies one. */
-function parseTime(text: string, now: number): number | undefined {
-  const [, date, clock, zone = ''] =
-    /^(\d{4}-\d\d-\d\d)?(?:(?:^|[T ])(\d\d:\d\d(?::\d\d(?:\.\d{1,3})?)?)(Z|[+-]\d\d:?\d\d)?)?$/.exec(text) ??
-    [];
-  if (date === undefined && clock === undefined) return undefined;
-  const time = parseDate(`${date ?? today(now)}T${clock ?? '00:00'}${zone}`);
-  return Number.isNaN(time) ? undefined : time;
-}
-
-function today(now: number): string {
-  const date = new Date(now);
-  return [date.getFullYear(), date.getMonth() + 1, date.getDate()]
-    .map((part) => String(part).padStart(2, '0'))
-    .join('-');
 }

@@ -32,6 +32,7 @@ import {
 } from '../../formats/messages/readJsonLine.ts';
 import type { LargeText } from '../../formats/messages/textWindow.ts';
 import { readToolMessage } from '../../formats/messages/tools/readToolMessage.ts';
+import { describeMessageUtcDate } from '../../formats/messages/utcDateNote.ts';
 import {
   chooseLayout,
   detectItemFormat,
@@ -81,6 +82,7 @@ type WarningKind =
   | 'rounded'
   | 'unchecked'
   | 'uncommitted'
+  | 'utcDate'
   | `tool: ${string}`;
 
 const layoutFormats = { text: 'text', csv: 'csv', valueLines: 'values', messageLines: 'json' } as const;
@@ -336,6 +338,8 @@ class MessageReader {
     const { l10n } = this.#options;
     const { message, editedSides, isUnchecked } = parsed;
     this.#warnAboutIgnoredFields(parsed, line);
+    const dateNote = this.#warnings.has('utcDate') ? undefined : describeMessageUtcDate(parsed, l10n);
+    if (dateNote !== undefined) this.#warn('utcDate', l10n.t('Line {0}: {1}', line, dateNote));
     if (isUncommitted(parsed.members) && !this.#warnings.has('uncommitted'))
       this.#warn(
         'uncommitted',

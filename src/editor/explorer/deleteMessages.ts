@@ -1,6 +1,7 @@
 /** The prompts of the Delete Messages command. */
 import * as vscode from 'vscode';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { parseOffset } from '../../base/parseOffset.ts';
 import { describeActionResult, formatNameList } from '../../client/actionResult.ts';
 import { formatPartition } from '../../cluster/diagnosis/clusterState.ts';
 import { executePurge, limitPurge, type PurgePlan, planPurge } from '../../services/admin/purge.ts';
@@ -101,7 +102,7 @@ async function promptForOffset(
       prompt: l10n.t('Delete all messages before this offset ({0} to {1})', String(low), String(high)),
       value: String(high),
       validate: (text) =>
-        /^\d+$/.test(text) && Number(text) >= low && Number(text) <= high
+        parseOffset(text) !== undefined && Number(text) >= low && Number(text) <= high
           ? undefined
           : l10n.t('Enter a whole number from {0} to {1}.', String(low), String(high)),
     },

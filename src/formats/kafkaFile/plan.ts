@@ -70,6 +70,8 @@ export interface ProducerPlan {
   readonly partition: number | undefined;
   readonly timestamp: number | undefined;
   /** Undefined means `all`. */
+  /** The source of `timestamp`, with resolved variables. */
+  readonly timestampText: string | undefined;
   readonly acks: Acks | undefined;
   /** The time between records. Undefined if the block does not repeat. */
   readonly intervalMs: number | undefined;
@@ -199,6 +201,7 @@ export function planFields(
     valueFormat: format('value'),
     partition: read('partition', fields.partition, readPartition),
     timestamp: read('timestamp', fields.timestamp, readTimestamp),
+    timestampText: fields.timestamp?.text,
     acks: read('acks', fields.acks, readAcks),
     intervalMs: read('every', fields.every, readInterval),
     cluster: fields.cluster,

@@ -5,7 +5,7 @@
 
 import { parseDuration } from '../../base/duration.ts';
 import { findSimilarName } from '../../base/findSimilarName.ts';
-import { parseAbsoluteTime } from '../../base/parseDate.ts';
+import { parseAbsoluteTime } from '../../base/parseTime.ts';
 import {
   createProblem,
   type KafkaFileProblem,

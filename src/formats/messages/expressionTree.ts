@@ -16,6 +16,7 @@ import { WrongTypeError } from './evaluationFailure.ts';
 import type { StoredTimes } from './formats/findStoredTimes.ts';
 import { isInexact, unquoteNumbers } from './json.ts';
 import { everyHeader, headersAsNumbers, keyAsJson, keyAsNumber, valueAsArgument } from './recordFields.ts';
+import { createTimestampFunction } from './timestampFunction.ts';
 
 /** An AST node of the CEL library. `meta` and `handle` are library internals that evaluate the node. */
 export interface CelNode {
@@ -86,6 +87,8 @@ export function rewriteAst(
     return;
   } else if (op === 'call' && Array.isArray(args) && args[0] === 'has') {
     replaceHas(node);
+  } else if (op === 'call' && Array.isArray(args) && args[0] === 'timestamp') {
+    replaceTimestamp(node);
   } else if (op === 'rcall' && Array.isArray(args)) {
     rewriteMethodCall(args, expression, variables);
     return;
@@ -290,6 +293,20 @@ function replaceHas(node: CelNode): void {
     };
     node.setMeta('macro', { ...macro, evaluate });
   }
+}
+
+/** Replaces the library's `timestamp()`, which rejects a date, and most times without a zone. */
+function replaceTimestamp(node: CelNode): void {
+  const [argument] = childNodes(node.args);
+  if (argument === undefined) return;
+  // The handler of a call has other parameters than that of an operator.
+  const call = node as unknown as { handle(values: unknown[], node: CelNode, evaluator: Evaluator): unknown };
+  let toTimestamp: ((value: unknown) => unknown) | undefined;
+  const evaluate: Evaluate = (evaluator, _node, context) => {
+    toTimestamp ??= createTimestampFunction((value) => call.handle([value], node, evaluator));
+    return toTimestamp(evaluator.run(argument, context));
+  };
+  node.setMeta('evaluate', evaluate);
 }
 
 /** Returns true for a path such as `value.a.b`, without brackets or optional access. */

@@ -3,7 +3,7 @@
  * are parsed. Other keys and values share the memory of the input.
  */
 import { isObject } from '../../base/isObject.ts';
-import { parseDate } from '../../base/parseDate.ts';
+import { parseTime } from '../../base/parseTime.ts';
 import type { RecordSide } from '../schema/wire.ts';
 import { isDecodingOfHeader } from './formats/headers.ts';
 import { jsonChecksum } from './jsonChecksum.ts';
@@ -210,10 +210,10 @@ function parsePartition(partition: unknown): number | undefined {
 function parseTimestamp(timestamp: unknown): number | undefined {
   if (timestamp === undefined) return undefined;
   if (timestamp === null) return -1;
-  const time =
-    typeof timestamp === 'string' && /^\d{4}-\d\d/.test(timestamp) ? parseDate(timestamp) : timestamp;
+  const isDate = typeof timestamp === 'string' && /^\d{4}-\d\d/.test(timestamp);
+  const time = isDate ? parseTime(timestamp, { zone: 'local', hasUtcDates: true }) : timestamp;
   if (typeof time === 'number' && Number.isSafeInteger(time) && time >= -1) return time;
-  if (typeof timestamp === 'string' && Number.isNaN(time))
+  if (isDate && time === undefined)
     throw new InvalidMessageError(
       'The timestamp {0} is not a valid date. Check the month, day and time.',
       timestamp.slice(0, 40),

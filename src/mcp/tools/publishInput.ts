@@ -13,6 +13,7 @@ import { exactFieldNames, isUncommitted } from '../../formats/messages/jsonLine.
 import { LineError } from '../../formats/messages/lineError.ts';
 import { hasCutPart, hasUnsafeInteger, isCut } from '../../formats/messages/messagePreview.ts';
 import { type ParsedMessage, readJsonText } from '../../formats/messages/readJsonLine.ts';
+import { describeMessageUtcDate } from '../../formats/messages/utcDateNote.ts';
 import type { RecordSide } from '../../formats/schema/wire.ts';
 
 /** The other fields are validated later, so that the tool's schema stays short. */
@@ -54,6 +55,7 @@ export async function encodeInput(
   const mapAdvice = "To use this registry's IDs, set mapSchemaIds.";
   const schemas = new ExportedSchemas({ topic: input.topic, registry, foreignIds, mapAdvice }, l10n, warn);
   let uncommittedLine: number | undefined;
+  let dateNote: string | undefined;
   const loader = new EncoderLoader(input.topic, registry, root);
   const selected = await loader.loadOptions({
     'key-format': input.keyFormat,
@@ -80,6 +82,10 @@ export async function encodeInput(
         encoders.set(side, { ...encoder, schema: encoder.schema && acceptQuotedIntegers(encoder.schema) });
     }
     if (isUncommitted(parsed.members)) uncommittedLine ??= line;
+    if (dateNote === undefined) {
+      dateNote = describeMessageUtcDate(parsed, l10n);
+      if (dateNote !== undefined) warn(line, dateNote);
+    }
     const resolved = await schemas.resolve(parsed, encoders, line);
     messages.push({ ...encodeMessage(resolved, encoders, line), line });
   }

@@ -31,6 +31,7 @@ import {
   type VariableScope,
 } from '../../formats/kafkaFile/variables/scope.ts';
 import { LineError } from '../../formats/messages/lineError.ts';
+import { describeUtcDate } from '../../formats/messages/utcDateNote.ts';
 import { describeKafkaError } from '../savedClusters/failure.ts';
 import { allowMismatchPragma } from './checkBlockShape.ts';
 import { withEncoders } from './planEncoders.ts';
@@ -148,7 +149,7 @@ export async function publishPrepared(
   const { count = 1, signal, onProgress } = options;
   const total = count * (rows?.length ?? 1);
   const sent = new SentOffsets();
-  const warnings: string[] = [];
+  const warnings: string[] = takeDateNotes(prepared);
   const recentMessages: PublishedMessage[] = [];
   const pipeline = new PublishPipeline({
     ...toPipelineOptions(prepared, options),
@@ -192,6 +193,16 @@ export async function publishPrepared(
   } catch (thrown) {
     return finish(await toFailure(thrown, prepared));
   }
+}
+
+const contextsWithDateNote = new WeakSet<PreparedProducer['context']>();
+
+/** Returns the note about a UTC date, but only for the first such block of a context. */
+function takeDateNotes({ plan, context, scope }: PreparedProducer): string[] {
+  const note = describeUtcDate(plan.timestampText ?? '', context.l10n);
+  if (note === undefined || contextsWithDateNote.has(context)) return [];
+  contextsWithDateNote.add(context);
+  return [maskSecrets(note, scope.variables)];
 }
 
 /** The blocks of a context sample each topic once. */

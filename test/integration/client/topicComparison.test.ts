@@ -7,6 +7,7 @@ import { noChoices } from '../../../src/client/schemas/topicChoices.ts';
 import { parseKafkaFile } from '../../../src/formats/kafkaFile/parse.ts';
 import { runFile } from '../../../src/services/run/runFile.ts';
 import { createRunVariables } from '../../../src/services/run/variables.ts';
+import { useTimeZone } from '../../unit/base/useTimeZone.ts';
 import { countingFunctions } from '../../unit/formats/kafkaFile/countingFunctions.ts';
 import { useFolderFixture } from '../cli/ui/folderFixture.ts';
 
@@ -80,6 +81,15 @@ describe('publishing to a topic with a subject and the frame of Apicurio', funct
       await runTwice('PRODUCER\ntopic: orders\n7\n'),
       /^The value has no schema ID.*"value-format:".*$/,
     );
+  });
+
+  describe('in Seoul', () => {
+    useTimeZone('Asia/Seoul');
+
+    it('warns once that the date of a block is UTC', async () => {
+      const block = 'PRODUCER\ntopic: orders\n-- @allow-mismatch\n-- @timestamp: 2020-01-02\n7\n';
+      assert.equal((await runTwice(block)).match(/2020-01-02 means midnight UTC/g)?.length, 1);
+    });
   });
 
   it('does not warn about a block that allows a mismatch', async () => {

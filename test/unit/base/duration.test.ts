@@ -4,7 +4,7 @@ import { parseReadPosition } from '../../../src/client/consume/readPosition.ts';
 import { parseClockAdvance } from '../../../src/cluster/server/duration.ts';
 import { readDuration, readStep } from '../../../src/formats/kafkaFile/steps.ts';
 import { readInterval } from '../../../src/formats/kafkaFile/values.ts';
-import { parseTime } from '../../../webview/messages/timeFormat.ts';
+import { parseDashboardTime } from '../../../webview/messages/timeFormat.ts';
 
 const now = 1_800_000_000_000;
 const durations = {
@@ -27,7 +27,7 @@ describe('durations', () => {
 
     it(`${text} ago is the same time in the dashboard and in read --from`, () => {
       for (const typed of [text, `-${text}`, text.replace(/[a-z]/, ' $&')]) {
-        assert.equal(parseTime(typed, now), now - ms, typed);
+        assert.equal(parseDashboardTime(typed, now), now - ms, typed);
         assert.deepEqual(parseReadPosition(typed, '--from', now), { kind: 'time', time: now - ms }, typed);
       }
     });
@@ -38,7 +38,7 @@ describe('durations', () => {
       assert.ok('problem' in readInterval(text) && 'problem' in readDuration(text), text);
       assert.throws(() => parseClockAdvance(text), RangeError, text);
       assert.throws(() => parseReadPosition(text, '--from', now), /expected an offset/, text);
-      assert.equal(parseTime(text, now), undefined, text);
+      assert.equal(parseDashboardTime(text, now), undefined, text);
     }
   });
 

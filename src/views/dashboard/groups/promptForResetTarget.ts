@@ -1,7 +1,7 @@
 /** Prompts for the new position of a group in Reset Offsets. */
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
-import { parseDate } from '../../../base/parseDate.ts';
-import { parseTimeInput } from '../../../base/parseTimeInput.ts';
+import { parseOffset } from '../../../base/parseOffset.ts';
+import { parseTimeField } from '../../../base/parseTime.ts';
 import type { ResetTarget } from '../../../client/groups/offsetReset.ts';
 import type { HostDialogs, InputMessage, PickItem } from '../host/dashboardHost.ts';
 import { mapStepResult, promptStep, promptText, type StepHeader, type StepResult } from '../host/wizard.ts';
@@ -61,15 +61,16 @@ async function promptForValue(
     case 'time':
       return await promptForTime(host, position);
     case 'offset': {
-      const validate = integerValidator(/^\d+$/, l10n.t('Enter 0 or a higher whole number.'));
+      const validate = (text: string): string | undefined =>
+        parseOffset(text) === undefined ? l10n.t('Enter 0 or a higher whole number.') : undefined;
       const result = await promptText(host, { prompt: l10n.t('Offset'), value: '0', validate }, position);
       return mapStepResult(result, (text) => ({ kind: 'offset', offset: Number(text) }));
     }
     case 'shift': {
-      const validate = integerValidator(
-        /^[+-]?\d+$/,
-        l10n.t('Enter a whole number. Use a negative number to move back.'),
-      );
+      const validate = (text: string): string | undefined =>
+        parseOffset(text.replace(/^\s*[+-](?=\d)/, '')) === undefined
+          ? l10n.t('Enter a whole number. Use a negative number to move back.')
+          : undefined;
       const result = await promptText(
         host,
         { prompt: l10n.t('Number of messages to move by'), value: '-10', validate },
@@ -78,10 +79,6 @@ async function promptForValue(
       return mapStepResult(result, (text) => ({ kind: 'shift', by: Number(text) }));
     }
   }
-}
-
-function integerValidator(pattern: RegExp, message: string): (text: string) => string | undefined {
-  return (text) => (pattern.test(text) && Number.isSafeInteger(Number(text)) ? undefined : message);
 }
 
 async function promptForTime(host: HostDialogs, position: StepHeader): Promise<StepResult<ResetTarget>> {
@@ -108,10 +105,8 @@ function createTimeItems(text: string, l10n: FormattingLocalizer, label = text):
   return [{ label, detail: describeTime(timestamp, now, l10n), value: { kind: 'time', timestamp } }];
 }
 
-/** An ISO date has JavaScript's meaning here: UTC without a time of day, and local time with one. */
-function parseResetTime(text: string, now: number, l10n: FormattingLocalizer): number | undefined {
-  const isoTime = /^\s*\d{4}(?:-|\s*$)/.test(text) ? parseDate(text.trim()) : Number.NaN;
-  const time = Number.isNaN(isoTime) ? parseTimeInput(text, now, l10n.showsUtc()) : isoTime;
+export function parseResetTime(text: string, now: number, l10n: FormattingLocalizer): number | undefined {
+  const time = parseTimeField(text, now, l10n.showsUtc());
   // In ListOffsets, negative timestamps have special meanings.
   return time === undefined ? undefined : Math.max(0, time);
 }

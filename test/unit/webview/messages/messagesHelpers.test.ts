@@ -16,7 +16,7 @@ import {
   formatBucketWidth,
   formatShortDate,
   formatTimeOfDay,
-  parseTime,
+  parseDashboardTime,
 } from '../../../../webview/messages/timeFormat.ts';
 import { prettyLines, rawLines } from '../../../../webview/messages/valueLines.ts';
 import { wrapLines } from '../../../../webview/messages/wrapLines.ts';
@@ -146,24 +146,27 @@ describe('time parsing and formatting', () => {
   const now = new Date(2026, 10, 22, 14, 7, 31).getTime();
 
   it('parses a time of day, a date, a relative time and epoch milliseconds', () => {
-    assert.equal(parseTime('14:05', now), new Date(2026, 10, 22, 14, 5).getTime());
-    assert.equal(parseTime('2026-11-21 9:30:15.5', now), new Date(2026, 10, 21, 9, 30, 15, 500).getTime());
-    assert.equal(parseTime('2026-11-21', now), new Date(2026, 10, 21).getTime());
-    assert.equal(parseTime('2026-11-22T05:00:00Z', now), Date.UTC(2026, 10, 22, 5));
-    assert.equal(parseTime('11/22/26', now), new Date(2026, 10, 22).getTime());
-    assert.equal(parseTime('10m', now), now - 600_000);
-    assert.equal(parseTime('1795411644000', now), 1_795_411_644_000);
+    assert.equal(parseDashboardTime('14:05', now), new Date(2026, 10, 22, 14, 5).getTime());
+    assert.equal(
+      parseDashboardTime('2026-11-21 9:30:15.5', now),
+      new Date(2026, 10, 21, 9, 30, 15, 500).getTime(),
+    );
+    assert.equal(parseDashboardTime('2026-11-21', now), new Date(2026, 10, 21).getTime());
+    assert.equal(parseDashboardTime('2026-11-22T05:00:00Z', now), Date.UTC(2026, 10, 22, 5));
+    assert.equal(parseDashboardTime('11/22/26', now), new Date(2026, 10, 22).getTime());
+    assert.equal(parseDashboardTime('10m', now), now - 600_000);
+    assert.equal(parseDashboardTime('1795411644000', now), 1_795_411_644_000);
     for (const text of ['11/22/26 05:00 GMT', '2026-11-22 14:00+0900', 'Sun, 22 Nov 2026 05:00:00 GMT'])
-      assert.equal(parseTime(text, now), Date.UTC(2026, 10, 22, 5), text);
+      assert.equal(parseDashboardTime(text, now), Date.UTC(2026, 10, 22, 5), text);
     for (const text of ['', 'soon', 'order 2026', '25:00', '14:60', '2026-02-30', '7']) {
-      assert.equal(parseTime(text, now), undefined, text);
+      assert.equal(parseDashboardTime(text, now), undefined, text);
     }
   });
 
   it('parses and formats in UTC when that is selected', () => {
     isUtc.value = true;
     try {
-      assert.equal(parseTime('2026-11-21 9:30', now), Date.UTC(2026, 10, 21, 9, 30));
+      assert.equal(parseDashboardTime('2026-11-21 9:30', now), Date.UTC(2026, 10, 21, 9, 30));
       for (const text of [
         '2026/11/21 9:30',
         'Nov 21, 2026 9:30 AM',
@@ -173,8 +176,8 @@ describe('time parsing and formatting', () => {
         '21 Nov 2026 04:30 EST',
         '21 Nov 2026 18:30 GMT+0900',
       ])
-        assert.equal(parseTime(text, now), Date.UTC(2026, 10, 21, 9, 30), text);
-      assert.equal(parseTime('14:05', Date.UTC(2026, 10, 22, 23)), Date.UTC(2026, 10, 22, 14, 5));
+        assert.equal(parseDashboardTime(text, now), Date.UTC(2026, 10, 21, 9, 30), text);
+      assert.equal(parseDashboardTime('14:05', Date.UTC(2026, 10, 22, 23)), Date.UTC(2026, 10, 22, 14, 5));
       assert.equal(formatTimeOfDay(Date.UTC(2026, 10, 22, 14, 7, 21, 47)), '14:07:21.047');
       assert.equal(formatTimestamp(Date.UTC(2026, 10, 22, 14, 7, 21, 47)), '2026-11-22 14:07:21.047');
       assert.equal(formatShortDate(Date.UTC(2026, 10, 22, 23, 59), now), '11-22 23:59');

@@ -3,7 +3,7 @@
  * is slow, but independent of the byte scanner.
  */
 import { isObject } from '../../../../../src/base/isObject.ts';
-import { parseDate } from '../../../../../src/base/parseDate.ts';
+import { parseTime } from '../../../../../src/base/parseTime.ts';
 import { isDecodingOfHeader } from '../../../../../src/formats/messages/formats/headers.ts';
 import { jsonChecksum } from '../../../../../src/formats/messages/jsonChecksum.ts';
 import {
@@ -106,7 +106,9 @@ function parseTimestamp(timestamp: unknown): number | undefined {
   if (timestamp === undefined) return undefined;
   if (timestamp === null) return -1;
   const time =
-    typeof timestamp === 'string' && /^\d{4}-\d\d/.test(timestamp) ? parseDate(timestamp) : timestamp;
+    typeof timestamp === 'string' && /^\d{4}-\d\d/.test(timestamp)
+      ? (parseTime(timestamp, { zone: 'local', hasUtcDates: true }) ?? Number.NaN)
+      : timestamp;
   if (typeof time === 'number' && Number.isSafeInteger(time) && time >= -1) return time;
   if (typeof timestamp === 'string' && Number.isNaN(time))
     throw new InvalidMessageError(

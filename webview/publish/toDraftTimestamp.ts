@@ -1,0 +1,11 @@
+/** Converts the text of the Timestamp field to a value for `@timestamp`. */
+import { parseAbsoluteTime, parseTimeField } from '../../src/base/parseTime.ts';
+import { isUtc } from '../timeZone.ts';
+
+/** Returns the text itself if it is invalid, or if it has the same meaning in a `.kafka` file. */
+export function toDraftTimestamp(text: string, now: number): string {
+  if (/^\d+$/.test(text)) return text;
+  const at = parseTimeField(text, now, isUtc.value);
+  if (at === undefined || at < 0 || at === parseAbsoluteTime(text)) return text;
+  return new Date(at).toISOString();
+}
