@@ -26,6 +26,8 @@ export function parseTime(text: string, options: TimeOptions): number | undefine
   if (/^\d+$/.test(trimmed)) return parseDigits(trimmed, options);
   const agoMs = parseDuration(trimmed.replace(/^-/, '').replace(/(?<=\d)\s+(?=[a-z])/, ''));
   if (agoMs !== undefined) return options.now === undefined ? undefined : options.now - agoMs;
+  // Files with the placeholder `0001-01-01 00:00` stay valid, because `Date.parse` reads that year as 2001.
+  if (options.hasUtcDates && trimmed.startsWith('00')) return parseOtherNotation(text, options);
   const match = isoLikePattern.exec(trimmed);
   return match === null ? parseOtherNotation(trimmed, options) : parseIsoLike(match, options);
 }

@@ -102,6 +102,12 @@ for (const zone of zones) {
   });
 }
 
+describe('a message file', () => {
+  it('can have the minimum date of a database as its timestamp', async () => {
+    assert.equal((await readCsv('0001-01-01 00:00:00')).error, '');
+  });
+});
+
 describe('timestamp() in a filter', () => {
   it('also accepts the arguments of the CEL library', () => {
     assert.equal(callTimestamp('1795356300'), 1_795_356_300_000);
