@@ -1,7 +1,12 @@
 /** Warns if the messages to publish differ from the topic's recent messages, or else from its subject. */
 
 import type { Localizer } from '../../base/localizer.ts';
-import { compareShape, minSampleSize, type ShapeWarning } from '../../formats/messages/shape/compareShape.ts';
+import {
+  compareShape,
+  minSampleSize,
+  type ShapeWarning,
+  selectTemplate,
+} from '../../formats/messages/shape/compareShape.ts';
 import { selectTypeShape } from '../../formats/messages/shape/selectTypeShape.ts';
 import type { TopicShape } from '../../formats/messages/shape/topicShape.ts';
 import { type RecordSide, readFrame } from '../../formats/schema/wire.ts';
@@ -34,10 +39,13 @@ export async function createShapeWarner(target: ComparedTopic): Promise<ShapeWar
   const teamChoices = target.choices ?? (await findNearestChoices(root, root));
   const decoder = createTopicDecoder(topic, { registry, teamChoices, detects: true, skipsLarge: true, l10n });
   const shape = await loadTopicShape(service, topic, decoder);
+  const place = target.hintSyntax === 'block' ? 'block' : 'message';
   const checkShape: ShapeWarner = (message) => {
     if (shape === undefined) return [];
     return compareShape(message, shape).map(
-      (warning) => l10n.t(warning.template, ...warning.values) + formatHint(warning, message, shape, target),
+      (warning) =>
+        l10n.t(selectTemplate(warning, place), ...warning.values) +
+        formatHint(warning, message, shape, target),
     );
   };
   if (shape !== undefined && shape.sampleSize >= minSampleSize) return checkShape;

@@ -9,7 +9,11 @@ import { findPragma, findProperty, type ProducerBlock, type Span } from '../../f
 import { renderMessage } from '../../formats/kafkaFile/variables/renderMessage.ts';
 import type { VariableScope } from '../../formats/kafkaFile/variables/scope.ts';
 import { checkMessage } from '../../formats/messages/shape/checkMessage.ts';
-import { type ShapeWarning, withoutGeneratedKey } from '../../formats/messages/shape/compareShape.ts';
+import {
+  type ShapeWarning,
+  selectTemplate,
+  withoutGeneratedKey,
+} from '../../formats/messages/shape/compareShape.ts';
 import type { DeclaredPayload } from '../../formats/messages/shape/declaredPayload.ts';
 import type { TopicShape } from '../../formats/messages/shape/topicShape.ts';
 import { withEncoders } from './planEncoders.ts';
@@ -50,6 +54,7 @@ export async function checkBlockShape(
   if ('problem' in rendered) return [];
   return checkMessage(rendered.value.record, shape, payloads).map((warning) => ({
     ...withoutGeneratedKey(warning, block.value?.text ?? ''),
+    template: selectTemplate(warning, 'block'),
     span: findSpan(block, warning),
   }));
 }

@@ -22,6 +22,7 @@ import {
   type JsonType,
   listValueFields,
   type PayloadEncoding,
+  parseJsonBytes,
   type TopicShape,
 } from './topicShape.ts';
 
@@ -67,6 +68,17 @@ const encodingTemplates = {
     format: 'The value does not have the format {1}, but the last {0} values do.',
   },
 } as const;
+
+const nullTextTemplates = {
+  message: 'The value is the text "null". To publish a tombstone, use a message such as {0}.',
+  block: 'The value is the text "null". To publish a tombstone, add "-- @tombstone" to the block.',
+  form: 'The value is the text "null". To publish a tombstone, select Tombstone in Options.',
+} as const;
+
+/** Returns the warning's template for the place where the user wrote the message. */
+export function selectTemplate({ template }: ShapeText, place: keyof typeof nullTextTemplates): string {
+  return template === nullTextTemplates.message ? nullTextTemplates[place] : template;
+}
 
 export function compareShape(message: MessageToSend, topic: TopicShape): readonly ShapeWarning[] {
   // Even a single message shows which serializer the topic uses.
@@ -115,6 +127,9 @@ export function withoutGeneratedKey(warning: ShapeWarning, typedValue: string): 
 function checkEncoding(message: MessageToSend, side: RecordSide, shape: TopicShape): readonly ShapeWarning[] {
   const encoding = shape.encodings[side];
   if (encoding === undefined || hasEncoding(message, side, encoding)) return [];
+  // This warning has no fix, because fixes are also applied in bulk and a tombstone deletes data.
+  if (side === 'value' && encoding === 'json' && isNullText(message.value))
+    return [{ field: side, template: nullTextTemplates.message, values: ['{"key":…,"value":null}'] }];
   const [kind, formatName = ''] = encoding.split(':') as [
     keyof (typeof encodingTemplates)[RecordSide],
     string?,
@@ -130,6 +145,10 @@ function checkEncoding(message: MessageToSend, side: RecordSide, shape: TopicSha
       fix: createFormatFix(message, side, shape),
     },
   ];
+}
+
+function isNullText(value: Uint8Array | null): boolean {
+  return value !== null && parseJsonBytes(value)?.type === 'null';
 }
 
 function hasEncoding(message: MessageToSend, side: RecordSide, encoding: PayloadEncoding): boolean {

@@ -2,18 +2,15 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Localizer } from '../../../base/localizer.ts';
 import type { ProducerText } from '../../../formats/kafkaFile/producerText.ts';
-import type { ShapeWarning } from '../../../formats/messages/shape/compareShape.ts';
+import { type ShapeWarning, selectTemplate } from '../../../formats/messages/shape/compareShape.ts';
 import type { DraftWarning } from './publishProtocol.ts';
 import type { Draft } from './publishRequests.ts';
 
-export function localizeWarning(
-  { field, template, values, fix }: ShapeWarning,
-  draft: Draft,
-  l10n: Localizer,
-): DraftWarning {
+export function localizeWarning(warning: ShapeWarning, draft: Draft, l10n: Localizer): DraftWarning {
+  const { field, values, fix } = warning;
   return {
     field,
-    message: l10n.t(template, ...values),
+    message: l10n.t(selectTemplate(warning, 'form'), ...values),
     fix: fix
       ? { label: l10n.t(fix.template, ...fix.values), change: findChange(draft, fix.apply(draft)) }
       : null,

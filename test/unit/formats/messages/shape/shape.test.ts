@@ -7,7 +7,11 @@ import { noChoices } from '../../../../../src/client/schemas/topicChoices.ts';
 import { type ProducerText, planProducerText } from '../../../../../src/formats/kafkaFile/producerText.ts';
 import { renderRecord } from '../../../../../src/formats/kafkaFile/render.ts';
 import type { StoredRecord } from '../../../../../src/formats/messages/message.ts';
-import { compareShape, type ShapeWarning } from '../../../../../src/formats/messages/shape/compareShape.ts';
+import {
+  compareShape,
+  type ShapeWarning,
+  selectTemplate,
+} from '../../../../../src/formats/messages/shape/compareShape.ts';
 import type { TopicShape } from '../../../../../src/formats/messages/shape/topicShape.ts';
 import { fixMessages, loadMessageFixer } from '../../../../../src/services/run/fixMessages.ts';
 import { avroOrder, bytes, FakeRegistry } from '../../../client/schemas/orders.ts';
@@ -72,6 +76,18 @@ function warningsOf(text: ProducerText, shape: TopicShape): readonly ShapeWarnin
 }
 
 const localize = ({ template, values }: ShapeWarning): string => englishLocalizer.t(template, ...values);
+
+describe('the text null among JSON values', () => {
+  it('gets a warning that explains how to publish a tombstone', async () => {
+    const shape = await load(orders);
+    const [warning, ...others] = warningsOf({ ...shape.example, value: 'null\n' }, shape);
+    assert.ok(warning);
+    assert.deepEqual([warning.fix, others], [undefined, []]);
+    assert.match(localize(warning), /tombstone.*"value":null/);
+    assert.match(selectTemplate(warning, 'block'), /-- @tombstone/);
+    assert.match(selectTemplate(warning, 'form'), /Tombstone in Options/);
+  });
+});
 
 describe('the example of a topic', () => {
   it('is the first message of the newest key, with a new ID and unchanged references', async () => {
