@@ -23,6 +23,7 @@ import { openTerminalNames } from '../common/openTerminalNames.ts';
 import { getTerminal, printError, writeStdout, writeStyled } from '../common/output.ts';
 import { formatScanProgress } from '../common/terminalProgress.ts';
 import { createDecoding } from './decoding.ts';
+import { ExpressionHint } from './expressionHint.ts';
 import { followRanges } from './followRanges.ts';
 import { HistoryLookup } from './historyLookup.ts';
 import { listHistoryCells, writeJsonWithHistory } from './historyText.ts';
@@ -63,15 +64,23 @@ async function read(
     for (let start = 0; start < records.length; start += historiesPerWrite)
       await write(formatRecords(await lookup.addHistories(records.slice(start, start + historiesPerWrite))));
   };
+  const hint = new ExpressionHint(query.search);
+  const prefilter = selection.createPrefilter((topic) => decoding?.getDecoder(topic));
   const pipeline: ReadPipeline = {
-    prefilter: selection.createPrefilter((topic) => decoding?.getDecoder(topic)),
-    select: async (records) => selection.select((await decoding?.decode(records)) ?? records),
+    prefilter: prefilter && ((topic, batch) => (hint.requestBatch() ? undefined : prefilter(topic, batch))),
+    select: async (records) => {
+      const decoded = (await decoding?.decode(records)) ?? records;
+      hint.sample(decoded);
+      return selection.select(decoded);
+    },
     onMatches: (records) => (query.deliveries ? printHistories(records) : write(formatRecords(records))),
     isFull: () => selection.isFull,
   };
   const result = await scanMessages(service, plan, query, pipeline);
   if (selection.hasNoMatch && !query.follow && process.stderr.isTTY)
     printError(`no match; searched ${formatScanProgress(result)}, partitions: ${ranges.length}`);
+  const hintText = hint.describe();
+  if (selection.hasNoMatch && hintText !== undefined) printError(hintText);
   if (result.hasDeleted) printError('some messages were removed from the topic before they could be read');
   for (const warning of selection.takeFieldWarnings()) printError(warning);
   const blockedNote = selection.isFull ? undefined : describeBlocked(plan);

@@ -21,6 +21,9 @@ import { convertEnvelope, listUnicodeForms, readNumericKey } from './searchedFor
 
 type TextTest = (text: string) => boolean;
 
+/** The maximum length of a filter that Messages accepts, and of a suggested expression. */
+export const maxFilterLength = 2_000;
+
 const sides: readonly RecordSide[] = ['value', 'key'];
 
 export interface MessageFilter {

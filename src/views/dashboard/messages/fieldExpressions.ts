@@ -1,8 +1,8 @@
 /** Builds filter expressions from a field of a message, or from a text such as `customer.id = c-42`. */
+
 import { collectFieldPaths } from '../../../formats/messages/fieldPath.ts';
-import { compileFilter, type RecordTest } from '../../../formats/messages/filter.ts';
+import { compileFilter, maxFilterLength, type RecordTest } from '../../../formats/messages/filter.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
-import { maxFilterLength } from './messagesRequests.ts';
 import type { TraceField } from './trace/traceFields.ts';
 
 const maxSampleRecords = 200;
@@ -31,7 +31,8 @@ export function createFieldExpression(
 export function suggestExpression(text: string, records: readonly StoredRecord[]): string | undefined {
   const usesVariable = /\b(?:value|key|headers)[.[]|^(?:offset|partition|size|timestamp)\b/.test(text);
   if (usesVariable && /[=<>(]/.test(text) && isValid(text)) return text;
-  const [, name, sign, operand] = comparison.exec(text.trim()) ?? [];
+  // A line that is copied from JSON can end with a comma.
+  const [, name, sign, operand] = comparison.exec(text.trim().replace(/,$/, '')) ?? [];
   if (name === undefined || sign === undefined || operand === undefined) return undefined;
   if (/&&|\|\|/.test(operand)) return undefined;
   const operator = /^[=:]/.test(sign) ? '==' : sign;
@@ -40,6 +41,11 @@ export function suggestExpression(text: string, records: readonly StoredRecord[]
     .map((path) => formatComparison(path, `${operator} ${toLiteral(operand, path, sample)}`))
     .filter(isValid);
   return candidates.find((expression) => matchesAny(expression, sample)) ?? candidates[0];
+}
+
+/** Returns true if the text consists of a name, an operator and a value. */
+export function isComparison(text: string): boolean {
+  return comparison.test(text.trim());
 }
 
 function takeSample(records: readonly StoredRecord[]): readonly StoredRecord[] {

@@ -1,8 +1,9 @@
 /** The requests that the Messages view sends to the host. */
+
 import * as z from 'zod/mini';
+import { maxFilterLength } from '../../../formats/messages/filter.ts';
 import { type Infer, integer, request, requestUnion, resourceName, side, text } from '../requestSchema.ts';
 
-export const maxFilterLength = 2_000;
 const maxWindowRows = 1_000;
 const maxSelectedRows = 100_000;
 const maxDateMs = 8_640_000_000_000_000;
