@@ -1,5 +1,5 @@
 /**
- * Finds one message among 3 million on Apache Kafka, with `eddy read` and with `kcat | grep`. The figures
+ * Finds one message among millions on Apache Kafka, with `eddy read` and with `kcat | grep`. The figures
  * include the start of each process. Requires kcat, Bash, and 4 GB of memory for the topics.
  */
 import assert from 'node:assert/strict';
@@ -13,7 +13,15 @@ import { CountingProxy } from '../interop/sharedCluster/countingProxy.ts';
 import { options } from './options.ts';
 import { cli } from './processes.ts';
 import { median, milliseconds, printHeading, printRow } from './resultTable.ts';
-import { avroSchema, fillSearchTopic, type SearchTopic, searchTopics, wantedId } from './searchTopics.ts';
+import {
+  avroSchema,
+  avroTopic,
+  fillSearchTopic,
+  largeTopics,
+  type SearchTopic,
+  smallTopic,
+  wantedId,
+} from './searchTopics.ts';
 
 interface Times {
   readonly wallMs: number;
@@ -22,6 +30,7 @@ interface Times {
 
 const rounds = options.rounds ?? 1;
 const commandTimeoutMs = 300_000;
+const fieldFilter = ['--where', `value.orderId == "${wantedId}"`];
 
 const kafka = await startApacheKafka({
   brokers: 1,
@@ -32,13 +41,15 @@ const folder = mkdtempSync(join(tmpdir(), 'eddy-search-'));
 const schemaPath = join(folder, 'order.avsc');
 try {
   writeFileSync(schemaPath, avroSchema);
-  for (const topic of searchTopics) await fillSearchTopic(kafka.bootstrapServers, topic);
-  for (const topic of searchTopics) {
+  for (const topic of [...largeTopics, smallTopic]) await fillSearchTopic(kafka.bootstrapServers, topic);
+  for (const topic of largeTopics) {
     printHeading(`one message in 3 million, ${topic.name}`, 'Eddy', 'kcat | grep', 'ratio');
     await compareLocally(topic, kafka.bootstrapServers);
     // A search for a key does not depend on the format of the values.
-    if (!topic.isAvro) await compareRemotely(topic, proxy.bootstrapServers);
+    if (topic !== avroTopic) await compareRemotely(topic, proxy.bootstrapServers);
   }
+  printHeading('one small message in a million, half in lz4 batches', 'Eddy', 'kcat | grep', 'ratio');
+  await compareSmallMessages(kafka.bootstrapServers);
 } finally {
   proxy.close();
   rmSync(folder, { recursive: true });
@@ -49,7 +60,7 @@ async function compareLocally(topic: SearchTopic, servers: string): Promise<void
   const kcat = await measureKcat(topic, servers);
   const text = await measureEddy(topic, servers, ['--search', wantedId]);
   printComparison('--search, CPU time', text.cpuMs, kcat.cpuMs);
-  const field = await measureEddy(topic, servers, ['--where', `value.orderId == "${wantedId}"`]);
+  const field = await measureEddy(topic, servers, fieldFilter);
   printComparison('--where on a field, CPU time', field.cpuMs, kcat.cpuMs);
 }
 
@@ -59,6 +70,12 @@ async function compareRemotely(topic: SearchTopic, servers: string): Promise<voi
   printComparison('--where on the key, 80 ms round trip, wall time', all.wallMs, kcat.wallMs);
   const first = await measureEddy(topic, servers, ['--key', wantedId, '--max', '1']);
   printComparison('--key with --max 1, 80 ms round trip, wall time', first.wallMs, kcat.wallMs);
+}
+
+async function compareSmallMessages(servers: string): Promise<void> {
+  const kcat = await measureKcat(smallTopic, servers);
+  const field = await measureEddy(smallTopic, servers, fieldFilter);
+  printComparison('--where on a field, CPU time', field.cpuMs, kcat.cpuMs);
 }
 
 function printComparison(label: string, eddyMs: number, kcatMs: number): void {
@@ -72,7 +89,7 @@ function measureKcat({ name }: SearchTopic, servers: string): Promise<Times> {
 
 function measureEddy(topic: SearchTopic, servers: string, filter: readonly string[]): Promise<Times> {
   const command = [process.execPath, cli, 'read', topic.name, '--bootstrap-servers', servers, ...filter];
-  if (topic.isAvro) command.push('--value-schema', schemaPath);
+  if (topic === avroTopic) command.push('--value-schema', schemaPath);
   return measure('"$@"', [...command, '--format', 'json']);
 }
 

@@ -18,20 +18,38 @@ import { connectRaw } from './rawConnection.ts';
 
 export interface SearchTopic {
   readonly name: string;
-  readonly header: BatchHeader;
-  readonly isAvro: boolean;
+  readonly messages: number;
+  /** The batches use these headers in turn. */
+  readonly headers: readonly BatchHeader[];
+  readonly encodeValue: (order: Order) => Buffer;
 }
 
-export const searchTopics: readonly SearchTopic[] = [
-  { name: 'uncompressed', header: {}, isAvro: false },
-  { name: 'lz4', header: { codec: 3 }, isAvro: false },
-  { name: 'zstd', header: { codec: 4 }, isAvro: false },
-  { name: 'Avro', header: {}, isAvro: true },
+type Order = ReturnType<typeof createOrder>;
+
+export const avroTopic: SearchTopic = {
+  name: 'Avro',
+  messages: 3_000_000,
+  headers: [{}],
+  encodeValue: encodeAvro,
+};
+
+export const largeTopics: readonly SearchTopic[] = [
+  { name: 'uncompressed', messages: 3_000_000, headers: [{}], encodeValue: encodeJson },
+  { name: 'lz4', messages: 3_000_000, headers: [{ codec: 3 }], encodeValue: encodeJson },
+  { name: 'zstd', messages: 3_000_000, headers: [{ codec: 4 }], encodeValue: encodeJson },
+  avroTopic,
 ];
 
+/** With values of about 70 bytes, the startup and the cost per message outweigh the cost per byte. */
+export const smallTopic: SearchTopic = {
+  name: 'small',
+  messages: 1_000_000,
+  headers: [{}, { codec: 3 }],
+  encodeValue: ({ orderId, accountId, state, cents }) => encodeJson({ orderId, accountId, state, cents }),
+};
+
 const partitions = 24;
-const batchesPerPartition = 1_000;
-/** About 60 KB before compression. */
+/** Before compression, a batch has about 60 KB, or 11 KB in the small topic. */
 const messagesPerBatch = 125;
 const distinctBatches = 97;
 /** The wanted number is not a multiple of the step, so only one message has it. */
@@ -56,7 +74,7 @@ export async function fillSearchTopic(address: string, topic: SearchTopic): Prom
   const batches = Array.from({ length: distinctBatches }, (_, batch) => {
     const first = batch * messagesPerBatch;
     const numbers = Array.from({ length: messagesPerBatch }, (_, index) => (first + index) * numberStep);
-    return encodeOrders(topic, numbers);
+    return encodeOrders(topic, numbers, batch);
   });
   const connection = connectRaw(address);
   let timestamp = Date.now() - 3_600_000;
@@ -72,13 +90,13 @@ export async function fillSearchTopic(address: string, topic: SearchTopic): Prom
     const failures = response?.responses[0]?.partitionResponses.filter(({ errorCode }) => errorCode !== 0);
     assert.deepEqual(failures, []);
   };
-  for (let round = 0; round < batchesPerPartition; round++) {
-    const next = batches.splice(0, partitions);
+  for (let remaining = topic.messages / messagesPerBatch; remaining > 0; remaining -= partitions) {
+    const next = batches.splice(0, Math.min(partitions, remaining));
     await produce(next.map((records, index) => ({ index, records })));
     batches.push(...next);
   }
   const index = hashKey(Buffer.from(wantedId)).murmur2 % partitions;
-  await produce([{ index, records: encodeOrders(topic, [wantedNumber]) }]);
+  await produce([{ index, records: encodeOrders(topic, [wantedNumber], 0) }]);
   connection.close();
 }
 
@@ -91,18 +109,26 @@ async function createTopic(address: string, name: string): Promise<void> {
   await client.close();
 }
 
-function encodeOrders({ header, isAvro }: SearchTopic, numbers: readonly number[]): Buffer {
+function encodeOrders(
+  { headers, encodeValue }: SearchTopic,
+  numbers: readonly number[],
+  batch: number,
+): Buffer {
   const records = numbers.map(createOrder).map((order) => ({
     key: Buffer.from(order.orderId),
-    value: isAvro ? encodeAvro(Object.values(order)) : Buffer.from(JSON.stringify(order)),
+    value: encodeValue(order),
   }));
-  return encodeBatch({ ...header, records, compression: codecs });
+  return encodeBatch({ ...headers[batch % headers.length], records, compression: codecs });
+}
+
+function encodeJson(order: Partial<Order>): Buffer {
+  return Buffer.from(JSON.stringify(order));
 }
 
 /** Avro encodes longs and strings like the fields of a Kafka record. */
-function encodeAvro(fields: readonly (string | number)[]): Buffer {
+function encodeAvro(order: Order): Buffer {
   const writer = new VarintWriter(1_024);
-  for (const field of fields) {
+  for (const field of Object.values(order)) {
     if (typeof field === 'number') writer.varint(field);
     else writer.text(field);
   }
