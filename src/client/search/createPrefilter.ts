@@ -10,9 +10,9 @@ import {
   inAnyUnicodeForm,
   type TextAlternatives,
 } from '../../formats/messages/prefilter/requiredTexts.ts';
+import { findKeyStarts } from '../../formats/protocol/findKeyStarts.ts';
 import { RecordError } from '../../formats/protocol/recordBatch.ts';
 import type { RecordBytesTest, RecordFilter } from '../../formats/protocol/records.ts';
-import { VarintReader } from '../../formats/protocol/recordVarints.ts';
 import type { RecordDecoder } from '../formats/recordDecoder.ts';
 import { createConditionTest } from './createConditionTest.ts';
 import { TextCondition } from './textCondition.ts';
@@ -49,36 +49,24 @@ export function createTextPrefilter(
   return (topic) => (records) => {
     const decoder = getDecoder(topic);
     const tests = conditions.map((condition) => createConditionTest(condition, records, topic, decoder));
+    // Decoding reports a malformed record or header, after it has delivered the records before it.
     try {
-      const keyStarts = findCandidates(records, tests);
+      const keyStarts = findKeyStarts(records, combineTests(tests));
+      if (keyStarts === undefined) return () => true;
       return keyStarts.size === 0 ? undefined : (keyStart) => keyStarts.has(keyStart);
     } catch (error) {
-      // Decoding reports the malformed record, after it has delivered the records before it.
       if (error instanceof RecordError) return () => true;
       throw error;
     }
   };
 }
 
-/** Returns the positions of the keys of the records that pass all tests. */
-function findCandidates(records: Buffer, tests: readonly RecordBytesTest[]): ReadonlySet<number> {
-  const keyStarts = new Set<number>();
-  const reader = new VarintReader(records);
-  while (reader.remaining > 0) {
-    const end = reader.varint() + reader.position;
-    reader.skip(1);
-    reader.varlong();
-    reader.varint();
-    const keyLength = Math.max(0, reader.varint());
-    const keyStart = reader.position;
-    reader.skip(keyLength);
-    const valueLength = Math.max(0, reader.varint());
-    const valueStart = reader.position;
-    if (valueStart + valueLength >= end) throw RecordError.invalid('Record is shorter than its contents');
-    reader.skip(end - valueStart);
-    let isCandidate = true;
-    for (const test of tests) isCandidate &&= test(keyStart, keyLength, valueStart, valueLength, end);
-    if (isCandidate) keyStarts.add(keyStart);
-  }
-  return keyStarts;
+/** A record must pass all tests. Most searches have only one, which needs no loop. */
+function combineTests(tests: readonly RecordBytesTest[]): RecordBytesTest {
+  const [first] = tests;
+  if (first !== undefined && tests.length === 1) return first;
+  return (keyStart, keyLength, valueStart, valueLength, end) => {
+    for (const test of tests) if (!test(keyStart, keyLength, valueStart, valueLength, end)) return false;
+    return true;
+  };
 }
