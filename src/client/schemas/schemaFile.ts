@@ -32,13 +32,30 @@ export interface SchemaFileOptions {
 
 /** @throws {SchemaError} if a file cannot be read */
 export async function readSchemaFile(path: string, options: SchemaFileOptions = {}): Promise<SchemaSource> {
-  const { referencedNames } = await import('../../formats/schema/kinds.ts');
+  const { findSchemaProblems } = await import('../../formats/schema/kinds.ts');
   if (/\.(?:avdl|avpr)$/i.test(path)) {
     const reason = /l$/i.test(path) ? avroIdlMessage : avroProtocolMessage;
     throw new SchemaError(`Cannot read the schema file ${path}: ${reason}`);
   }
   const main: TextFile = { path: resolve(path), text: options.text ?? (await readText(path, options.root)) };
   const kind = options.kind ?? detectKind(main);
+  const source = await readReferences(kind, main, options);
+  // A named file can already provide an `$id`. Another reference to it would change the registered schema.
+  if (kind !== 'JSON' || findSchemaProblems(source).length === 0) return source;
+  return await readReferences(kind, main, { ...options, searchesIds: true });
+}
+
+interface SearchOptions extends SchemaFileOptions {
+  /** Also finds a JSON Schema by its `$id`. */
+  readonly searchesIds?: boolean;
+}
+
+async function readReferences(
+  kind: SchemaKind,
+  main: TextFile,
+  options: SearchOptions,
+): Promise<SchemaSource> {
+  const { referencedNames } = await import('../../formats/schema/kinds.ts');
   const search = new ReferenceSearch(kind, dirname(main.path), options);
   const references = new Map<string, TextFile>();
   const files = [main];
@@ -81,12 +98,12 @@ const maxJsonFiles = 1000;
 class ReferenceSearch {
   readonly #kind: SchemaKind;
   readonly #folder: string;
-  readonly #options: SchemaFileOptions;
+  readonly #options: SearchOptions;
   #avroFiles: Promise<ReadonlyMap<string, string>> | undefined;
   #jsonFiles: Promise<ReadonlyMap<string, readonly string[]>> | undefined;
   #searches = 0;
 
-  constructor(kind: SchemaKind, folder: string, options: SchemaFileOptions) {
+  constructor(kind: SchemaKind, folder: string, options: SearchOptions) {
     this.#kind = kind;
     this.#folder = folder;
     this.#options = options;
@@ -113,10 +130,10 @@ class ReferenceSearch {
 
   /** A file name has priority over an `$id`. */
   async #findJsonSchema(name: string, from: TextFile): Promise<string | undefined> {
-    const { root } = this.#options;
+    const { root, searchesIds } = this.#options;
     const fileName = URL.canParse(name) ? basename(name) : name;
     const namedFile = await findFirstFile([join(dirname(from.path), fileName)], root);
-    if (namedFile !== undefined) return namedFile;
+    if (namedFile !== undefined || !searchesIds) return namedFile;
     this.#jsonFiles ??= indexJsonFiles(this.#folder, root);
     const files = await this.#jsonFiles;
     const [closest, next] = files.get(resolveId(name, readJsonId(from.text))) ?? files.get(name) ?? [];

@@ -50,6 +50,15 @@ describe('readSchemaFile', () => {
     assert.equal(await read(files), 'JSON urn:shop:money https://shop.example/customer /address');
   });
 
+  it('adds no reference by $id if the named files complete the schema', async () => {
+    const money = '{"$id": "urn:shop:money"}';
+    const files = {
+      'order.json': '{"allOf": [{"$ref": "a.json"}, {"$ref": "urn:shop:money"}]}',
+      'a.json': money,
+    };
+    assert.equal(await read({ ...files, 'copy.json': money }), 'JSON a.json');
+  });
+
   it('rejects a $ref to an $id that two files have', async () => {
     const money = '{"$id": "urn:shop:money"}';
     const files = { 'order.json': '{"$ref": "urn:shop:money"}', 'a.json': money, 'b.json': money };
