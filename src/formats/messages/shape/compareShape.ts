@@ -55,6 +55,7 @@ const encodingTemplates = {
     framed: 'The key has no schema ID, but the last {0} keys have one.',
     unframed: 'The key is text, but the last {0} keys are encoded with a schema.',
     json: 'The key is not valid JSON, but the last {0} keys are.',
+    jsonContainer: 'The key is not a JSON object or array, but the last {0} keys are.',
     text: 'The key is binary, but the last {0} keys are text.',
     binary: 'The key is text, but the last {0} keys are binary.',
     format: 'The key does not have the format {1}, but the last {0} keys do.',
@@ -63,6 +64,7 @@ const encodingTemplates = {
     framed: 'The value has no schema ID, but the last {0} values have one.',
     unframed: 'The value is text, but the last {0} values are encoded with a schema.',
     json: 'The value is not valid JSON, but the last {0} values are.',
+    jsonContainer: 'The value is not a JSON object or array, but the last {0} values are.',
     text: 'The value is binary, but the last {0} values are text.',
     binary: 'The value is text, but the last {0} values are binary.',
     format: 'The value does not have the format {1}, but the last {0} values do.',
@@ -135,16 +137,21 @@ function checkEncoding(message: MessageToSend, side: RecordSide, shape: TopicSha
     string?,
   ];
   const values = [String(shape.sampleSize), formatName];
-  // Valid JSON that was encoded with a schema must not be reported as a syntax error.
-  const isBinaryAmongJson = kind === 'json' && !isReadableText(message[side] ?? new Uint8Array());
+  const expected = kind === 'json' ? findUnmetJsonRule(message[side] ?? new Uint8Array()) : kind;
   return [
     {
       field: side,
-      template: encodingTemplates[side][isBinaryAmongJson ? 'text' : kind],
+      template: encodingTemplates[side][expected],
       values,
       fix: createFormatFix(message, side, shape),
     },
   ];
+}
+
+/** A scalar, or JSON that was encoded with a schema, must not be reported as a syntax error. */
+function findUnmetJsonRule(bytes: Uint8Array): 'text' | 'json' | 'jsonContainer' {
+  if (!isReadableText(bytes)) return 'text';
+  return parseJsonBytes(bytes) === undefined ? 'json' : 'jsonContainer';
 }
 
 function isNullText(value: Uint8Array | null): boolean {

@@ -89,6 +89,16 @@ describe('the text null among JSON values', () => {
   });
 });
 
+describe('a JSON scalar among JSON objects', () => {
+  it('is not reported as invalid JSON', async () => {
+    const shape = await load(orders);
+    for (const value of ['42', 'true', '"paid"']) {
+      const warnings = warningsOf({ ...shape.example, value }, shape);
+      assert.match(warnings.map(localize).join(), /^The value is not a JSON object or array/);
+    }
+  });
+});
+
 describe('the example of a topic', () => {
   it('is the first message of the newest key, with a new ID and unchanged references', async () => {
     const shape = await load(orders);
