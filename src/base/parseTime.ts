@@ -80,9 +80,14 @@ function pad(part: string | number): string {
 }
 
 const yearPattern = /\b\d{4}\b|^\d\d?[-/.]\d\d?[-/.]\d\d\b/;
+const monthNames =
+  'jan|january|feb|february|mar|march|apr|april|may|jun|june|jul|july|aug|august|' +
+  'sep|sept|september|oct|october|nov|november|dec|december';
 /** Matches a month that cannot be mistaken for a day, because it follows the year or has a name. */
-const clearMonthPattern =
-  /^\d{4}(?:-\d\d|[-/.]\d\d?[-/.]\d)|\b(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)/i;
+const clearMonthPattern = new RegExp(
+  String.raw`^\d{4}(?:-\d\d|[-/.]\d\d?[-/.]\d)|\b(?:${monthNames})(?![a-z])`,
+  'i',
+);
 const ambiguousMonthPattern = /^\d{1,4}[-/.]\d|^\d{4}-/;
 const zonePattern = /z$|gmt|utc?\b|\b[ecmp][sd]t\b|:\d\d[\d.\sapm]*[+-]\d/i;
 

@@ -21,7 +21,9 @@ export function parseReadPosition(text: string, option: string, now: number): Re
   const isTimestamp = /^\d{13}$/.test(text);
   if (/^\d{1,16}$/.test(text) && !isTimestamp) return { kind: 'offset', offset: Number(text) };
   const time = parseTime(text, { zone: 'local', now });
-  if (time !== undefined) return { kind: 'time', time };
+  // `1500-10` is more likely a calculated offset than October of the year 1500.
+  const isSubtraction = /^\d+-\d+$/.test(text) && !/^20\d\d-\d\d$/.test(text);
+  if (time !== undefined && !isSubtraction) return { kind: 'time', time };
   throw new UsageError(
     `${option} ${text}: expected an offset, a time such as 2026-11-22T14:05, 14:05 or -10m, or earliest, latest or -100`,
   );

@@ -44,6 +44,7 @@ function listSpellings({ winter, summer, today }: (typeof zones)[number]): reado
     ['local', '2026-11-01 01:30', `2026-11-01T01:30${summer}`],
     ['otherNotation', '2026/12/30 14:05', `2026-12-30T14:05${winter}`],
     ['otherNotation', '30 Apr 2026', `2026-04-30T00:00${summer}`],
+    ['otherNotation', 'September 3, 2026', `2026-09-03T00:00${summer}`],
     ['relative', '9:05', `${today}T09:05${summer}`],
     ['relative', '14:05Z', `${today}T14:05Z`],
     ['relative', '-10m', '2026-03-08T19:50Z'],
@@ -53,7 +54,7 @@ function listSpellings({ winter, summer, today }: (typeof zones)[number]): reado
 }
 
 const impossibleDates = ['2025-04-31T08:00Z', '2025-02-29', '2024-02-30 10:30', '2025/6/31', 'Sep 31, 2025'];
-const invalidTexts = [...impossibleDates, '2025-13-30', '25:00', 'order 2026', '1000-2000'];
+const invalidTexts = [...impossibleDates, '2025-13-30', '25:00', 'order 2026', 'marketing-2026', '1000-2000'];
 
 interface Place {
   readonly parse: (text: string) => Time | Promise<Time>;
@@ -101,6 +102,15 @@ for (const zone of zones) {
     });
   });
 }
+
+describe('an option that also takes an offset', () => {
+  it('does not read a subtraction as a year and a month', () => {
+    for (const text of ['1500-10', '5000-1', '2000-1']) {
+      assert.equal(parseOption(parseReadPosition, text), undefined, text);
+      assert.equal(parseOption(parseResetTarget, text), undefined, text);
+    }
+  });
+});
 
 describe('a message file', () => {
   it('can have the minimum date of a database as its timestamp', async () => {
