@@ -126,7 +126,7 @@ async function runAll(
         sendSettings,
         l10n: englishLocalizer,
         signal: stop.signal,
-        onPublishWarning: (text: string) => printError(`warning: ${path}: ${text}`),
+        onWarning: (text: string) => printError(`warning: ${path}: ${text}`),
         onCommit: embedded === undefined ? printCommit : undefined,
       };
       files.push({

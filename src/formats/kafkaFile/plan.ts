@@ -29,6 +29,7 @@ import {
 import { parseTemplate, type Template, type TemplateFunctions, unknownCallProblems } from './template.ts';
 import {
   type Acks,
+  checkStartPosition,
   parseStartPosition,
   readAcks,
   readInterval,
@@ -69,9 +70,9 @@ export interface ProducerPlan {
   readonly encoders?: Readonly<Partial<Record<RecordSide, SchemaEncoder>>>;
   readonly partition: number | undefined;
   readonly timestamp: number | undefined;
-  /** Undefined means `all`. */
   /** The source of `timestamp`, with resolved variables. */
   readonly timestampText: string | undefined;
+  /** Undefined means `all`. */
   readonly acks: Acks | undefined;
   /** The time between records. Undefined if the block does not repeat. */
   readonly intervalMs: number | undefined;
@@ -228,13 +229,17 @@ export function planConsumer(block: ConsumerBlock, scope?: VariableScope): PlanR
       ) ?? baseFormat
     );
   };
+  const readStart = (): StartPosition => {
+    const source = resolveVariables(findProperty(block, 'from')?.value, scope, problems);
+    const position = read(source, parseStartPosition) ?? 'latest';
+    if (source !== undefined) problems.push(...checkStartPosition(source, position));
+    return position;
+  };
   const partitions = resolveVariables(findProperty(block, 'partitions')?.value, scope, problems);
   const plan: ConsumerPlan = {
     topic: resolveTopic(block, scope, problems),
     group: (resolveVariables(block.label, scope, problems) ?? block.label).text || undefined,
-    from:
-      read(resolveVariables(findProperty(block, 'from')?.value, scope, problems), parseStartPosition) ??
-      'latest',
+    from: readStart(),
     partitions:
       partitions === undefined || partitions.text === '' ? undefined : read(partitions, readPartitions),
     keyFormat: format('key'),

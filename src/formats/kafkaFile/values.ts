@@ -5,7 +5,7 @@
 
 import { parseDuration } from '../../base/duration.ts';
 import { findSimilarName } from '../../base/findSimilarName.ts';
-import { parseAbsoluteTime } from '../../base/parseTime.ts';
+import { parseAbsoluteTime, parseTime } from '../../base/parseTime.ts';
 import {
   createProblem,
   type KafkaFileProblem,
@@ -34,6 +34,14 @@ export function parseStartPosition(text: string): ValueOrProblem<StartPosition> 
     findSimilarName(normalizedText, ['earliest', 'latest'])?.name ??
     (/^\d+$/.test(normalizedText) ? normalizedText : undefined);
   return { problem: { ...error, ...spellingFix(text, intended) } };
+}
+
+/** Warns if `parseStartPosition` has ignored a part of the text, such as the month and day of a date. */
+export function checkStartPosition(source: TextSpan, position: StartPosition): readonly KafkaFileProblem[] {
+  if (typeof position !== 'number' || Number(source.text) === position) return [];
+  const template =
+    '"{0}" is read as offset {1}, because "from" ignores text after the number. Use earliest, latest, or an offset.';
+  return [createProblem('from', 'warning', source, template, source.text, String(position))];
 }
 
 /** No real topic has this many partitions, so a higher number is a typo. */
@@ -152,6 +160,13 @@ export function readTimestamp(text: string): ValueOrProblem<number> {
   const timestamp = parseAbsoluteTime(text);
   if (timestamp !== undefined) {
     return { value: timestamp };
+  }
+  const utcTime = parseTime(text, { zone: 'utc' });
+  if (utcTime !== undefined) {
+    const isoTime = new Date(utcTime).toISOString().replace(/(?:\.000)?Z$/, '');
+    const zoneTemplate =
+      '"{0}" has no time zone, so it would differ between machines. Write {1}Z for UTC, or add a zone such as +09:00.';
+    return { problem: createProblem('pragma', 'error', fullSpan(text), zoneTemplate, text, isoTime) };
   }
   const template =
     '"{0}" is not a valid timestamp. Use epoch milliseconds or a date such as 2026-11-02T10:00:00Z.';

@@ -7,8 +7,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { errorMessage } from '../../base/errors.ts';
 import type { PartitionOffset } from '../../client/model.ts';
 import { findBlockProblems } from '../../formats/kafkaFile/findProblems.ts';
+import { planConsumer } from '../../formats/kafkaFile/plan.ts';
 import { readStep } from '../../formats/kafkaFile/steps.ts';
-import type { KafkaFile, ProducerBlock } from '../../formats/kafkaFile/syntax.ts';
+import type { ConsumerBlock, KafkaFile, ProducerBlock } from '../../formats/kafkaFile/syntax.ts';
 import {
   createBlockScope,
   maskSecrets,
@@ -127,12 +128,29 @@ async function performAction(action: RunAction, run: RunState): Promise<ActionOu
   const outcome =
     block.kind === 'producer'
       ? await produce(block, scope, run)
-      : await explainFailure(await checkExpectation(block, scope, run.startOffsets, context), file, context);
+      : await consume(block, scope, run.startOffsets, run);
+  // `consume` reports the warning about `from`, with resolved variables.
   const warnings = findBlockProblems(block, variables.functions)
-    .filter(({ severity }) => severity === 'warning')
+    .filter(({ severity, code }) => severity === 'warning' && code !== 'from')
     .map(({ template, values }) => l10n.t(template, ...values))
     .concat(outcome.warnings ?? []);
   return { ...outcome, warnings: [...new Set(warnings)].map((warning) => l10n.t('Warning: {0}', warning)) };
+}
+
+async function consume(
+  block: ConsumerBlock,
+  scope: VariableScope,
+  startOffsets: readonly PartitionOffset[],
+  { file, context }: RunState,
+): Promise<ActionOutcome> {
+  const reported: string[] = [];
+  const { l10n, onWarning = (text: string) => reported.push(text) } = context;
+  const planResult = planConsumer(block, scope);
+  const problem = 'plan' in planResult ? planResult.warnings.find(({ code }) => code === 'from') : undefined;
+  if (problem !== undefined) onWarning(l10n.t(problem.template, ...problem.values));
+  const checked = await checkExpectation(block, scope, startOffsets, context);
+  const outcome = await explainFailure(checked, file, context);
+  return { ...outcome, warnings: reported.concat(outcome.warnings ?? []) };
 }
 
 async function produce(block: ProducerBlock, scope: VariableScope, run: RunState): Promise<ActionOutcome> {
@@ -150,8 +168,8 @@ async function produce(block: ProducerBlock, scope: VariableScope, run: RunState
   const countSummary =
     sent.count > 0 ? l10n.t('Messages published to {0}: {1}.', topic, sent.count) : undefined;
   const reported = warning === undefined ? [] : [warning];
-  const { onPublishWarning = (text: string) => reported.push(text) } = run.context;
-  for (const text of warnings) onPublishWarning(text);
+  const { onWarning = (text: string) => reported.push(text) } = run.context;
+  for (const text of warnings) onWarning(text);
   return {
     state: failure === undefined ? 'passed' : 'errored',
     text: [failure?.message, countSummary].filter((line) => line !== undefined).join('\n'),

@@ -60,7 +60,7 @@ describe('publishing to a topic with a subject and the frame of Apicurio', funct
       brokers: undefined,
       variables: createRunVariables({ functions: countingFunctions() }),
       signal: new AbortController().signal,
-      onPublishWarning: (text) => warnings.push(text),
+      onWarning: (text) => warnings.push(text),
     });
     assert.deepEqual(
       results.map(({ state }) => state),
@@ -81,6 +81,12 @@ describe('publishing to a topic with a subject and the frame of Apicurio', funct
       await runTwice('PRODUCER\ntopic: orders\n7\n'),
       /^The value has no schema ID.*"value-format:".*$/,
     );
+  });
+
+  it('warns that a time in "from" is an offset, also if it comes from a variable', async () => {
+    const block =
+      'CONSUMER\ntopic: orders\n-- @var start = 3:05\nfrom: {{start}}\n-- @expect-none\n-- @within: 100ms\n';
+    assert.match(await runTwice(block), /"3:05" is read as offset 3/);
   });
 
   describe('in Seoul', () => {

@@ -140,8 +140,13 @@ describe('producer diagnostics', () => {
 });
 
 describe('consumer diagnostics', () => {
+  it('warns if only the first digits of the start position are used', () => {
+    for (const text of ['2026-12-30', '14:05', '10m', '1,000'])
+      assert.deepEqual(summary(...consumer, `from: ${text}`), [`warning from "${text}"`]);
+  });
+
   it('reports nothing for a valid block', () => {
-    assert.deepEqual(summary(...consumer, 'from: 1abc', 'partitions: 0,2-3', 'key-format: none'), []);
+    assert.deepEqual(summary(...consumer, 'from: 1', 'partitions: 0,2-3', 'key-format: none'), []);
     assert.deepEqual(summary('CONSUMER', ' topic : a', '-- x', ''), []);
   });
 

@@ -140,14 +140,9 @@ describe('pragma values', () => {
     assert.equal(valueOrMessage(readTimestamp('1700000000000')), 1_700_000_000_000);
     assert.equal(valueOrMessage(readTimestamp('2026-11-02T10:00:00Z')), 1_793_613_600_000);
     assert.equal(valueOrMessage(readTimestamp('2026-11-02T10:00:00.5+09:00')), 1_793_581_200_500);
-    for (const text of [
-      '',
-      'now',
-      '2026-13-40T10:00:00Z',
-      'Mon',
-      '2026-11-02 10:00',
-      '2026-11-02T10:00:00',
-    ]) {
+    for (const text of ['2026-11-02 10:00', '2026-11-02T10:00:00'])
+      assert.match(String(valueOrMessage(readTimestamp(text))), /no time zone.*2026-11-02T10:00:00Z/);
+    for (const text of ['', 'now', '2026-13-40T10:00:00Z', 'Mon']) {
       assert.match(String(valueOrMessage(readTimestamp(text))), /" is not a valid timestamp\./, text);
     }
   });
