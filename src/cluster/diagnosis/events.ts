@@ -43,6 +43,17 @@ interface ProcessExited {
   readonly process: ClientProcess;
 }
 
+/**
+ * The first result of the debugger check of a process, or a change. It follows the first `processFound`.
+ * Without this event, it is unknown whether the process has a debugger.
+ */
+interface DebuggerChanged {
+  readonly type: 'debuggerChanged';
+  readonly at: number;
+  readonly process: ClientProcess;
+  readonly mayHaveDebugger: boolean;
+}
+
 /** A client has sent a batch. If the broker rejects it, a `rejected` event follows. */
 export interface BatchSent extends ClientEvent, TopicPartition {
   readonly type: 'batchSent';
@@ -195,6 +206,7 @@ export type ClientActivity =
   | Disconnected
   | ProcessFound
   | ProcessExited
+  | DebuggerChanged
   | BatchSent
   | Fetched
   | FetchCompleted
