@@ -11,6 +11,7 @@ import type { FilterWarning } from './evaluationFailure.ts';
 import { collectFieldPaths, formatFieldPath } from './fieldPath.ts';
 import { type FieldReference, findFieldReferences } from './fieldReferences.ts';
 import type { StoredRecord } from './message.ts';
+import { findMixedTypeFields } from './mismatch/findMixedTypeFields.ts';
 import { TypeCheck } from './mismatch/typeCheck.ts';
 import { keyAsJson, maxJsonBytes, RecordFields } from './recordFields.ts';
 
@@ -42,7 +43,8 @@ export class FilterWarningCollector {
       ({ root, steps }) => root !== 'schema' && steps.length === (root === 'headers' ? 1 : 0),
     );
     this.#missingCount = expressions.length === 0 ? 0 : minEvaluatedCount;
-    this.#typeChecks = expressions.map((expression) => new TypeCheck(expression));
+    const mixedTypeFields = findMixedTypeFields(expressions);
+    this.#typeChecks = expressions.map((expression) => new TypeCheck(expression, mixedTypeFields));
     this.#checks = new Set([
       ...payloads.map((reference) => new NumberCheck(reference)),
       ...fields.map((reference) => new FieldCheck(reference)),

@@ -2,7 +2,7 @@
  * Gives access to the operands of comparisons during an evaluation. The operands have passed the conversions
  * of `expressionTree.ts`, so they have exactly the types that the filter compares.
  */
-import { detectValueType, type ValueType } from '../evaluationFailure.ts';
+import type { ValueType } from '../evaluationFailure.ts';
 import { type CelNode, childNodes, rootVariable } from '../expressionTree.ts';
 
 export interface Comparison {
@@ -30,14 +30,15 @@ export function listNodes(node: CelNode): readonly CelNode[] {
   return [node, ...childNodes(node.args).flatMap(listNodes)];
 }
 
-/** Omits comparisons with `null`, which suit every type. */
+/** Omits comparisons with `null`, which suit every type, and with literals that JSON lacks, such as `1u`. */
 export function findComparisons(root: CelNode): readonly Comparison[] {
   return listNodes(root).flatMap((node) => {
     if (!operators.includes(node.op)) return [];
     const operands = childNodes(node.args);
     const field = operands.find((operand) => operand.op === 'rcall' || rootVariable(operand) !== undefined);
     const other = operands.find((operand) => operand !== field);
-    if (field === undefined || other === undefined || other.args === null) return [];
+    if (field === undefined || other === undefined) return [];
+    if (other.op === 'value' && typeof other.args === 'object') return [];
     return [{ node, field, other }];
   });
 }
@@ -69,9 +70,9 @@ export function detectSpelledType(text: unknown): ValueType | undefined {
   return /^-?(?:0|[1-9]\d{0,99})(?:\.\d+)?$/.test(text) ? 'number' : undefined;
 }
 
-/** Returns the values that `in` searches: the items of a list, or the names of an object. */
+/** Returns the values that `in` compares by type. In a plain object, `1` also finds the name `"1"`. */
 function listItems(container: unknown): readonly unknown[] {
   if (Array.isArray(container)) return container;
   if (container instanceof Map) return [...container.keys()];
-  return detectValueType(container) === 'object' ? Object.keys(container as object) : [];
+  return [];
 }

@@ -1,8 +1,20 @@
 /** Creates the warnings about comparisons of different types, and corrects the expression. */
-import { detectValueType, type FilterWarning, type TypedOperand } from '../evaluationFailure.ts';
+import {
+  detectValueType,
+  type FilterWarning,
+  type TypedOperand,
+  type ValueType,
+} from '../evaluationFailure.ts';
 import { compileExpression } from '../expression.ts';
 import { type CelNode, childNodes } from '../expressionTree.ts';
-import { type ComparedValues, type Comparison, detectSpelledType, equalityOperators } from './comparison.ts';
+import { unquoteNumbers } from '../json.ts';
+import {
+  type ComparedValues,
+  type Comparison,
+  detectSpelledType,
+  equalityOperators,
+  listNodes,
+} from './comparison.ts';
 
 interface Edit {
   readonly node: CelNode;
@@ -32,37 +44,61 @@ export function createMismatchWarnings(
   });
 }
 
-function findEdits({ comparison, fieldValue, otherValue }: ComparedValues): readonly Edit[] {
-  const { node, field, other } = comparison;
+function findEdits(mismatch: ComparedValues): readonly Edit[] {
+  const { comparison, fieldValue, otherValue } = mismatch;
+  const { field, other } = comparison;
+  if (typeof fieldValue === 'object' || typeof otherValue === 'object') return [];
   const fieldType = detectValueType(fieldValue);
   const otherType = detectValueType(otherValue);
   const others = listOthers(comparison).filter(({ args }) => args !== null);
-  const convert = (operand: CelNode, name: string): readonly Edit[] =>
+  const name = selectConversion(mismatch);
+  const convert = (operand: CelNode): readonly Edit[] =>
     isContainer(operand, comparison) ? [] : [{ node: operand, replace: (source) => `${name}(${source})` }];
 
   if (others.every((item) => item.op === 'value' && detectSpelledType(item.args) === fieldType))
     return others.map((item) => ({ node: item, replace: () => String(item.args) }));
-  // "12.50" equals 12.5 only as a number, and "10" sorts before "9".
-  const needsNumber = isDecimalText(fieldValue) || !equalityOperators.includes(node.op);
-  if (fieldType === 'text' && !needsNumber && others.every(isScalarLiteral))
-    return others.map((item) => ({ node: item, replace: (source) => `"${source}"` }));
-  if (detectSpelledType(fieldValue) === otherType) return convert(field, selectConversion(fieldValue));
-  if (detectSpelledType(otherValue) === fieldType) return convert(other, selectConversion(otherValue));
+  if (fieldType === 'text' && canCompareAsText(mismatch) && others.every(isScalarLiteral))
+    return others.map((item) => ({ node: item, replace: () => `"${formatLiteral(item)}"` }));
+  if (isConvertible(fieldValue, otherType)) return convert(field);
+  if (isConvertible(otherValue, fieldType)) return convert(other);
   return [];
 }
 
-function selectConversion(text: unknown): string {
-  if (detectSpelledType(text) === 'bool') return 'bool';
-  return isDecimalText(text) ? 'double' : 'int';
+/** "12.50" and "007" equal 12.5 and 7 only as numbers, and "10" sorts before "9". */
+function canCompareAsText(mismatch: ComparedValues): boolean {
+  const { comparison, fieldValue } = mismatch;
+  if (!equalityOperators.includes(comparison.node.op) || hasDecimal(mismatch)) return false;
+  return String(unquoteNumbers(fieldValue)) === fieldValue;
 }
 
-function isDecimalText(value: unknown): boolean {
-  return detectSpelledType(value) === 'number' && String(value).includes('.');
+function isConvertible(text: unknown, type: ValueType): boolean {
+  if (typeof text !== 'string') return false;
+  return detectSpelledType(text) === type || detectValueType(unquoteNumbers(text)) === type;
+}
+
+function selectConversion(mismatch: ComparedValues): string {
+  const values = [mismatch.fieldValue, mismatch.otherValue];
+  if (values.some((value) => typeof value === 'boolean')) return 'bool';
+  if (hasDecimal(mismatch)) return 'double';
+  if (equalityOperators.includes(mismatch.comparison.node.op)) return 'int';
+  // `int()` fails for a decimal in a later message, but `double()` rounds large integers.
+  return values.every((value) => Number.isSafeInteger(Number(value))) ? 'double' : 'int';
+}
+
+/** CEL parses an integer literal as a bigint, so a literal of the type `number` is a decimal. */
+function hasDecimal({ comparison, fieldValue, otherValue }: ComparedValues): boolean {
+  if (listNodes(comparison.other).some(({ args }) => typeof args === 'number')) return true;
+  return [fieldValue, otherValue].some((value) => /^-?\d+\.\d+$/.test(String(value)));
 }
 
 function isScalarLiteral({ op, args }: CelNode): boolean {
   if (op === '-_') return childNodes(args).every(isScalarLiteral);
   return op === 'value' && ['number', 'bool'].includes(detectValueType(args));
+}
+
+function formatLiteral({ args }: CelNode): string {
+  const [negated] = childNodes(args);
+  return negated === undefined ? String(args) : `-${formatLiteral(negated)}`;
 }
 
 /** Returns the items of the list in `field in [1, 2]`, and otherwise the other operand. */

@@ -1,5 +1,5 @@
 /**
- * Finds the comparisons of an expression whose two sides never had the same type. The check of a field ends
+ * Finds the comparisons of an expression whose two sides never had the same type. Each check ends
  * at the first message with equal types, so a correct filter usually costs one more evaluation in total.
  */
 import { decodeUtf8, isReadableText } from '../bytes.ts';
@@ -37,9 +37,9 @@ export class TypeCheck {
   readonly #evaluate: RecordTest | undefined;
   #evaluationCount = 0;
 
-  constructor(expression: string) {
+  constructor(expression: string, ignoredFields: ReadonlySet<string>) {
     this.#expression = expression;
-    const compiled = compileExpression(expression, (root) => this.#instrument(root));
+    const compiled = compileExpression(expression, (root) => this.#instrument(root, ignoredFields));
     this.#evaluate = 'test' in compiled ? compiled.test : undefined;
   }
 
@@ -65,11 +65,13 @@ export class TypeCheck {
     return [...this.#open.values()].flatMap(({ mismatch }) => mismatch ?? []);
   }
 
-  #instrument(root: CelNode): void {
+  #instrument(root: CelNode, ignoredFields: ReadonlySet<string>): void {
     for (const node of listNodes(root)) {
       if (node.op === '&&' || node.op === '||') disableShortCircuit(node);
     }
     for (const comparison of findComparisons(root)) {
+      const { start, end } = comparison.field;
+      if (ignoredFields.has(this.#expression.slice(start, end))) continue;
       this.#open.set(comparison, { pattern: createPattern(comparison, 'null') });
       interceptComparison(comparison, (pairs, compare) => {
         for (const pair of pairs) this.#observe(pair);
@@ -83,17 +85,9 @@ export class TypeCheck {
     const state = this.#open.get(comparison);
     if (state === undefined || fieldValue === null || otherValue === null) return;
     const type = detectValueType(fieldValue);
-    if (type === detectValueType(otherValue)) this.#close(comparison.field);
+    if (type === detectValueType(otherValue)) this.#open.delete(comparison);
     else if (state.mismatch === undefined && !isBinary(fieldValue))
       this.#open.set(comparison, { mismatch: pair, pattern: createPattern(comparison, type) });
-  }
-
-  /** Ends all checks of a field, because `value.id == 7 || value.id == "7"` is not a mistake. */
-  #close(field: CelNode): void {
-    const source = ({ start, end }: CelNode): string => this.#expression.slice(start, end);
-    for (const comparison of this.#open.keys()) {
-      if (source(comparison.field) === source(field)) this.#open.delete(comparison);
-    }
   }
 
   #mayChangeResult({ value, decoded }: StoredRecord): boolean {

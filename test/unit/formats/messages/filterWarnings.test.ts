@@ -92,14 +92,19 @@ describe('warnings about types', () => {
     key: '7',
     value:
       '{"id":1001,"ref":"1001","price":"12.50","paid":true,"ids":[-1],"big":9007199254740993,"note":null}',
-    headers: { retries: '3' },
+    headers: { retries: '3', code: '007' },
   });
 
   for (const [expression, part, corrected] of [
     ['value.id == "1001"', 'value.id', 'value.id == 1001'],
     ['!("1001" != (value.id))', 'value.id', '!(1001 != (value.id))'],
     ['headers.retries == 3', 'headers.retries', 'headers.retries == "3"'],
-    ['headers.retries > 2', 'headers.retries', 'int(headers.retries) > 2'],
+    ['headers.retries > 2', 'headers.retries', 'double(headers.retries) > 2'],
+    ['headers.retries == 3.0', 'headers.retries', 'double(headers.retries) == 3.0'],
+    ['headers.retries == 0x3', 'headers.retries', 'headers.retries == "3"'],
+    ['headers.code == 7', 'headers.code', 'int(headers.code) == 7'],
+    ['value.ref < 9007199254740993', 'value.ref', 'int(value.ref) < 9007199254740993'],
+    ['value.id > 0 && value.id != "7"', 'value.id', 'value.id > 0 && value.id != 7'],
     ['value.paid == "true"', 'value.paid', 'value.paid == true'],
     ['value.price == 12.5', 'value.price', 'double(value.price) == 12.5'],
     ['value.ref in [-1, 1001]', 'value.ref', 'value.ref in ["-1", "1001"]'],
@@ -117,6 +122,14 @@ describe('warnings about types', () => {
     });
   }
 
+  it('suggests a conversion that also accepts the decimals of later messages', () => {
+    const prices = ['10', '12.50'].map((price) => record(0, { value: { price } }));
+    for (const test of ['> 5', '== 12.5', 'in [10, 12.5]']) {
+      const expected = `typeMismatch value.price double(value.price) ${test}`;
+      assert.deepEqual(warn(`value.price ${test}`, ...prices), [expected]);
+    }
+  });
+
   it('suggests nothing if no conversion helps', () =>
     assert.deepEqual(warn('value.id == "abc"', typed), ['typeMismatch value.id']));
 
@@ -127,7 +140,9 @@ describe('warnings about types', () => {
       'value.id in ["1", 1]',
       'key == 7',
       'key == "7"',
-      'type(value.id) == string',
+      'type(value.id) == string && value.id == "1"',
+      'value.id == 1001u',
+      '1 in value',
     ])
       assert.deepEqual(warn(expression, typed), [], expression);
     const decoded = { value: { json: '{"id":"7"}', format: 'msgpack' } } as const;

@@ -98,6 +98,14 @@ describe('MatchCounter with different types', () => {
       assert.equal(countMatches(expression, 0, refund).isMet, true, expression);
   });
 
+  it('does not warn if another condition handles the type', () => {
+    for (const expression of [
+      'type(value.id) == string && value.id == "1001"',
+      'value.id != 1001 && value.id != "1001"',
+    ])
+      assert.deepEqual(countMatches(expression, 0, refund).describeWarnings(englishLocalizer), []);
+  });
+
   it('does not change which messages match', () => {
     assert.equal(countMatches('value.id == "1001"', undefined, refund).isMet, false);
     assert.equal(countMatches('value.id != "1001"', 0, refund).isMet, false);
