@@ -133,6 +133,13 @@ describe('Search and Trace, with and without their prefilters', () => {
       assert.deepEqual(select(`--search=${text}`).select([message]), [], text);
   });
 
+  it('do not ignore the spaces around a bracket or a part of a number', () => {
+    const message = createMessage({ value: '{"id":123,"parts":[142,7]}' });
+    for (const text of ['  142,', '  7', '"id": 123 ']) assertRead(message, `--search=${text}`);
+    for (const text of ['] ', ' [', '  42,', '"id": 12 '])
+      assert.deepEqual(select(`--search=${text}`).select([message]), [], text);
+  });
+
   it('find the number in a binary header of Spring that the output does not decode', () => {
     const withHeader = (key: string): StoredRecord => ({
       ...createMessage({}),
