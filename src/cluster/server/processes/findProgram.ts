@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import { findJavaProgram } from './findJavaProgram.ts';
 import { findProgramFile, shortenProgramPath } from './findProgramFile.ts';
 import type { ProcessLaunch } from './processSource.ts';
-import { type OptionSyntax, skipOptions } from './skipOptions.ts';
+import { listPossibleOptions, type OptionSyntax, skipOptions } from './skipOptions.ts';
 
 const nodeSyntax: OptionSyntax = {
   complete:
@@ -12,6 +12,7 @@ const nodeSyntax: OptionSyntax = {
     /^(-[rC]|--(require|import|(experimental-)?loader|conditions|env-file(-if-exists)?|watch-path|disable-warning))$/,
 };
 const pythonSyntax: OptionSyntax = { complete: /^-([bBdEiIOPqsSuv]+$|[WX].)/, withValue: /^-[WX]$/ };
+const pythonDebugger = /(^|\/)(debugpy|pydevd\.py)$/;
 const otherSyntax: OptionSyntax = {
   complete: /^(run|exec|-A|--allow-.+|--watch|--hot)$/,
   withValue: /^-[Ir]$/,
@@ -20,9 +21,10 @@ const otherSyntax: OptionSyntax = {
 export async function findProgram(launch: ProcessLaunch): Promise<string | undefined> {
   const { executable, args, folder } = launch;
   const name = getExecutableName(launch);
-  if (/^javaw?$/.test(name)) return await findJavaProgram(launch);
-  if (/^(pythonw?|pypy)[\d.]*t?$/.test(name)) return await findPythonProgram(launch);
-  if (/^node(js)?$/.test(name)) return await findNodeProgram(launch);
+  const runtime = getRuntime(launch);
+  if (runtime === 'java') return await findJavaProgram(launch);
+  if (runtime === 'python') return await findPythonProgram(launch);
+  if (runtime === 'node') return await findNodeProgram(launch);
   if (/^(dotnet|bun|deno|ruby|php|perl)[\d.]*$/.test(name))
     return await findProgramFile(skipOptions(args, otherSyntax)[0] ?? '', folder);
   // `go run` builds into a temporary folder or its cache.
@@ -32,6 +34,22 @@ export async function findProgram(launch: ProcessLaunch): Promise<string | undef
 
 export function getExecutableName({ executable }: ProcessLaunch): string {
   return basename(executable.toLowerCase(), '.exe');
+}
+
+export function getRuntime(launch: ProcessLaunch): 'java' | 'python' | 'node' | 'other' {
+  const name = getExecutableName(launch);
+  if (/^javaw?$/.test(name)) return 'java';
+  if (/^(pythonw?|pypy)[\d.]*t?$/.test(name)) return 'python';
+  return /^node(js)?$/.test(name) ? 'node' : 'other';
+}
+
+export function listNodeOptions({ args }: ProcessLaunch): readonly string[] {
+  return listPossibleOptions(args, nodeSyntax);
+}
+
+/** Searches all arguments, because the debugger's path can be split at spaces. */
+export function hasPythonDebugger({ args }: ProcessLaunch): boolean {
+  return args.some((argument) => pythonDebugger.test(argument));
 }
 
 async function findNodeProgram({ args, folder }: ProcessLaunch): Promise<string | undefined> {
@@ -48,7 +66,7 @@ async function findPythonProgram({ args, folder }: ProcessLaunch): Promise<strin
   const [target = '', ...rest] = operands.slice(isModule ? 1 : 0);
   const name = basename(target);
   if (/^(uvicorn|gunicorn|hypercorn|daphne)$/.test(name)) return await findServedModule(rest, folder);
-  if (name === 'debugpy' || name === 'pydevd.py') return undefined;
+  if (pythonDebugger.test(target)) return undefined;
   if (!isModule) return await findProgramFile(target, folder);
   return /^[\w.]+$/.test(target) ? target : undefined;
 }

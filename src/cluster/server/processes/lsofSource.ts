@@ -1,4 +1,5 @@
 /** Finds processes on macOS. With `-F`, `lsof` prints one field per line, after an identifying letter. */
+import { basename } from 'node:path';
 import { getSocketKey, type ProcessLaunch, type ProcessSource, type SocketPorts } from './processSource.ts';
 import { runSystemTool } from './runSystemTool.ts';
 
@@ -26,13 +27,13 @@ async function findOwners(sockets: readonly SocketPorts[]): Promise<ReadonlyMap<
 
 async function readLaunch(pid: number): Promise<ProcessLaunch | undefined> {
   const files = await runLsof('-p', String(pid), '-d', 'cwd,txt');
-  const executable = /^ftxt\nn(.+)$/m.exec(files)?.[1];
+  const [executable, ...mapped] = [...files.matchAll(/^ftxt\nn(.+)$/gm)].map(([, path = '']) => path);
   if (executable === undefined) return undefined;
   const folder = /^fcwd\nn(.+)$/m.exec(files)?.[1];
   const commandLine = await runSystemTool('ps', ['-ww', '-o', 'args=', '-p', String(pid)], toolEnvironment);
   // The executable's path can contain spaces.
   const [, ...args] = commandLine.trim().replace(executable, 'executable').split(' ');
-  return { executable, folder, args, isSplitAtSpaces: true };
+  return { executable, folder, args, isSplitAtSpaces: true, libraries: mapped.map((path) => basename(path)) };
 }
 
 function runLsof(...selection: readonly string[]): Promise<string> {

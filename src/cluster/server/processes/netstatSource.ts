@@ -1,5 +1,6 @@
 /** Finds processes on Windows. Its tools translate headings and states, so only the values are parsed. */
 import { win32 } from 'node:path';
+import { getRuntime } from './findProgram.ts';
 import { isOwnProcess } from './isOwnProcess.ts';
 import { getSocketKey, type ProcessSource } from './processSource.ts';
 import { runSystemTool } from './runSystemTool.ts';
@@ -21,9 +22,15 @@ export function createNetstatSource(run = runWindowsTool): ProcessSource {
       return owners;
     },
     async readLaunch(pid) {
-      const output = await run('tasklist.exe', ['/fo', 'csv', '/nh', '/fi', `PID eq ${pid}`]);
+      const query = ['/fo', 'csv', '/nh', '/fi', `PID eq ${pid}`];
+      const output = await run('tasklist.exe', query);
       const executable = new RegExp(`^"([^"]+)","${pid}"`, 'm').exec(output)?.[1];
-      return executable === undefined ? undefined : { executable, args: [] };
+      if (executable === undefined) return undefined;
+      const launch = { executable, args: [] };
+      if (getRuntime(launch) !== 'java') return launch;
+      // The modules show whether the JDWP agent is loaded. After a failure, only that is unknown.
+      const modules = await run('tasklist.exe', [...query, '/m']).catch(() => '');
+      return { ...launch, libraries: modules.match(/[\w.-]+\.dll/gi) ?? [] };
     },
   };
 }

@@ -2,6 +2,7 @@
 import { readdirSync, readlinkSync, statSync } from 'node:fs';
 import { readdir, readFile, readlink } from 'node:fs/promises';
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import { createProcDebuggerCheck } from './createProcDebuggerCheck.ts';
 import { getSocketKey, type ProcessLaunch, type ProcessSource, type SocketPorts } from './processSource.ts';
 
 /** Descriptors are read synchronously and in slices, because the thread pool needs more CPU time. */
@@ -10,7 +11,11 @@ const maxReads = 200_000;
 /** An established connection within one address. Captures the address, both ports, the user and the inode. */
 const socketRow = /: (\w+):(\w{4}) \1:(\w{4}) 01 \S+ \S+ \S+ +(\d+) +\d+ (\d+)/g;
 
-export const procSource: ProcessSource = { findOwners, readLaunch };
+export const procSource: ProcessSource = {
+  findOwners,
+  readLaunch,
+  createDebuggerCheck: createProcDebuggerCheck,
+};
 
 async function findOwners(sockets: readonly SocketPorts[]): Promise<ReadonlyMap<string, number>> {
   const keysByLink = await readSocketLinks(new Set(sockets.map(getSocketKey)));

@@ -4,7 +4,15 @@ export interface ProcessSource {
   findOwners(sockets: readonly SocketPorts[]): Promise<ReadonlyMap<string, number>>;
   /** Returns undefined if the process has ended, or cannot be inspected. */
   readLaunch(pid: number): Promise<ProcessLaunch | undefined>;
+  /**
+   * Available if the platform shows when a debugger attaches. The check must not retain the arguments.
+   * @param atLaunch the result of `detectDebugger`
+   */
+  createDebuggerCheck?(pid: number, launch: ProcessLaunch, atLaunch: boolean | undefined): DebuggerCheck;
 }
+
+/** Returns whether a debugger may be attached now, or undefined if it is unknown. It never throws. */
+export type DebuggerCheck = () => boolean | undefined;
 
 /** The two ends of a loopback connection. */
 export interface SocketPorts {
@@ -19,6 +27,8 @@ export interface ProcessLaunch {
   readonly args: readonly string[];
   /** True if an argument that contains spaces appears as several arguments. */
   readonly isSplitAtSpaces?: boolean;
+  /** The file names of the loaded libraries, if the source lists them. */
+  readonly libraries?: readonly string[];
   readonly folder?: string | undefined;
 }
 

@@ -1,12 +1,14 @@
-/** Looks up the processes of new connections in batches, and reports when those processes end. */
+/** Looks up the processes of new connections in batches, and reports their debuggers and their exits. */
 import { BoundedMap } from '../../../base/boundedMap.ts';
 import { errorMessage } from '../../../base/errors.ts';
 import type { ClientProcess } from '../../diagnosis/connections/clientProcess.ts';
 import type { ClientActivity, ObservedClient } from '../../diagnosis/events.ts';
+import { DebuggerWatcher } from './debuggerWatcher.ts';
+import { detectDebugger } from './detectDebugger.ts';
 import { findProgram } from './findProgram.ts';
 import { isForwarder } from './isForwarder.ts';
 import { LookupBudget } from './lookupBudget.ts';
-import { getSocketKey, type ProcessSource, type SocketPorts } from './processSource.ts';
+import { type DebuggerCheck, getSocketKey, type ProcessSource, type SocketPorts } from './processSource.ts';
 
 const maxProcesses = 1_000;
 
@@ -18,13 +20,21 @@ interface TrackerHost {
   log(message: string): void;
 }
 
+interface TrackedProcess {
+  readonly owner: ClientProcess;
+  readonly checkDebugger: DebuggerCheck;
+}
+
 export class ProcessTracker {
   readonly #host: TrackerHost;
   readonly #budget = new LookupBudget();
   readonly #pending = new Map<ObservedClient, SocketPorts>();
   readonly #owners = new Map<ObservedClient, ClientProcess>();
   /** The running processes by PID. The value is undefined for a forwarder. */
-  readonly #processes = new BoundedMap<number, ClientProcess | undefined>(maxProcesses);
+  readonly #processes = new BoundedMap<number, TrackedProcess | undefined>(maxProcesses);
+  readonly #debuggers = new DebuggerWatcher(maxProcesses, (process, mayHaveDebugger) =>
+    this.#host.emit({ type: 'debuggerChanged', at: this.#host.now(), process, mayHaveDebugger }),
+  );
   /** Set until the batch is complete, so that batches never overlap. */
   #timer: NodeJS.Timeout | undefined;
   #processCount = 0;
@@ -47,17 +57,20 @@ export class ProcessTracker {
   /** Checks the processes without a connection. Call it regularly, so that a reused PID is a new process. */
   reportExits(): void {
     const connected = new Set<ClientProcess | undefined>(this.#owners.values());
-    for (const [pid, owner] of this.#processes) {
+    for (const [pid, tracked] of this.#processes) {
+      const owner = tracked?.owner;
       if (connected.has(owner) || this.#host.isRunning(pid)) continue;
       this.#processes.delete(pid);
-      if (owner !== undefined)
-        this.#host.emit({ type: 'processExited', at: this.#host.now(), process: owner });
+      if (owner === undefined) continue;
+      this.#debuggers.remove(owner);
+      this.#host.emit({ type: 'processExited', at: this.#host.now(), process: owner });
     }
   }
 
   close(): void {
     clearTimeout(this.#timer);
     this.#pending.clear();
+    this.#debuggers.close();
   }
 
   #schedule(): void {
@@ -85,10 +98,12 @@ export class ProcessTracker {
       // The cluster's own process is an editor or a test runner, which can contain many unrelated clients.
       if (pid === undefined || pid === process.pid || !this.#pending.has(client)) continue;
       if (!this.#processes.has(pid)) await this.#addProcess(pid);
-      const owner = this.#processes.get(pid);
-      if (owner === undefined || !this.#pending.has(client)) continue;
+      const tracked = this.#processes.get(pid);
+      if (tracked === undefined || !this.#pending.has(client)) continue;
+      const { owner, checkDebugger } = tracked;
       this.#owners.set(client, owner);
       this.#host.emit({ type: 'processFound', at: this.#host.now(), client, process: owner });
+      this.#debuggers.add(owner, checkDebugger);
     }
   }
 
@@ -96,8 +111,15 @@ export class ProcessTracker {
     const launch = await this.#host.source.readLaunch(pid);
     if (launch === undefined) return;
     const program = await findProgram(launch);
-    if (isForwarder(launch, program)) this.#processes.set(pid, undefined);
-    else this.#processes.set(pid, { id: ++this.#processCount, pid, program, folder: launch.folder });
+    if (isForwarder(launch, program)) {
+      this.#processes.set(pid, undefined);
+      return;
+    }
+    const atLaunch = await detectDebugger(launch);
+    this.#processes.set(pid, {
+      owner: { id: ++this.#processCount, pid, program, folder: launch.folder },
+      checkDebugger: this.#host.source.createDebuggerCheck?.(pid, launch, atLaunch) ?? (() => atLaunch),
+    });
   }
 
   #logFailure(error: unknown): void {

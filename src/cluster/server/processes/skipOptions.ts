@@ -18,3 +18,9 @@ export function skipOptions(args: readonly string[], syntax: OptionSyntax): read
   }
   return [];
 }
+
+/** Returns the arguments before the program. After an unknown option, any argument can be an option. */
+export function listPossibleOptions(args: readonly string[], syntax: OptionSyntax): readonly string[] {
+  const operands = skipOptions(args, syntax);
+  return operands[0]?.startsWith('-') ? args : args.slice(0, args.length - operands.length);
+}

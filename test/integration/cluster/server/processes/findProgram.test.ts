@@ -13,6 +13,9 @@ const programs: Readonly<Record<string, string | undefined>> = {
   'java @complete Secret': 'shop.App',
   'java -p lib -m shop/shop.App': 'shop.App',
   'java --module=shop/shop.App Secret': undefined,
+  'java -jar -Dprofile=local --add-opens Secret app.jar Secret': 'app.jar',
+  'java -jar @classpath app.jar': 'app.jar',
+  'java -jar --unknown Secret app.jar': undefined,
   'java @missing Secret': undefined,
   'java @cycle Secret': undefined,
   'java --unknown Secret shop.App': undefined,
@@ -33,6 +36,13 @@ const programs: Readonly<Record<string, string | undefined>> = {
 };
 const programsWithoutBoundaries: typeof programs = {
   'java -javaagent:/Applications/My IDE.app/rt.jar=1 -classpath /My Shop/classes shop.App': 'shop.App',
+  'java -classpath /classes:/Applications/IntelliJ IDEA CE.app/lib/rt.jar shop.App Secret': 'shop.App',
+  'java -cp /a.jar:/IntelliJ IDEA 2025.1 Community Edition.app/rt.jar:/My Shop/b.jar shop.App': 'shop.App',
+  'java -cp /classes shop.App /Applications/My.app/file Secret': 'shop.App',
+  'java -cp /classes shop.App My.app/file Secret': 'shop.App',
+  'java -cp /classes Main data/file Secret': 'Main',
+  'java -jar -Dprofile=local app.jar Secret': 'app.jar',
+  'java -jar -Dpassword=my Secret app.jar': 'app.jar',
   'java -Dpassword=my Secret -jar app.jar': 'app.jar',
   'java -Dpassword=my Secret shop.App': undefined,
 };
