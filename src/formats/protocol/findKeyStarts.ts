@@ -5,7 +5,7 @@
 import type { RecordBytesTest } from './records.ts';
 
 const attributesBytes = 1;
-/** A longer varint can be out of range, which only decoding detects. Four bytes hold lengths below 128 MiB. */
+/** A longer varint can be out of range, which only decoding detects. Four bytes cover 128 MiB. */
 const maxVarintBytes = 4;
 const maxTimestampBytes = 7;
 
