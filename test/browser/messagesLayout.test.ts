@@ -202,7 +202,11 @@ describe('the layout of the Messages view', function () {
     await filter.fill('orderId=o-29');
     await button(page, 'Use expression').click();
     await page.getByText(/^1 of 32 messages shown/).waitFor();
-    // The second search starts in the text mode again.
+    // Enter also works before the suggestion has arrived.
+    await filter.fill('');
+    await filter.pressSequentially('customer.id:c-42\n');
+    await page.getByText('30 of 32 messages shown').waitFor();
+    // The next search starts in the text mode again.
     await filter.fill('customer.id = c-42');
     await assertInView(button(page, 'Use expression'));
     await filter.press('Enter');

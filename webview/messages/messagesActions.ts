@@ -19,6 +19,7 @@ import type { ViewModel } from '../view.ts';
 import * as state from './messagesState.ts';
 import { parseSavedState } from './savedState.ts';
 import { editSearch, overrideSearch, replaceSearch } from './searchFilter.ts';
+import { acceptSubmittedSuggestion } from './submitFilter.ts';
 import { parseDashboardTime } from './timeFormat.ts';
 import { switchFilter, watchFilter } from './topicFilters.ts';
 
@@ -341,6 +342,7 @@ function getSelectedPosition(): RecordPosition | undefined {
 function handleMessage(message: DashboardUpdate): void {
   state.receive(message);
   keepSelectionInPlace();
+  acceptSubmittedSuggestion();
   switch (message.type) {
     case 'show':
       if (message.view === 'messages' && message.topic !== undefined) showTopic(message.topic, message.start);

@@ -56,6 +56,8 @@ export const queryLifetime = createActionLifetime(topicLifetime, () => query.val
 export const emptyFilter: MessageFilter = { text: '', mode: 'text', matchCase: false };
 /** The filter of the query's topic. */
 export const filter = pageLifetime.signal<SearchFilter>(emptyFilter);
+/** The filter for which the user last pressed Enter. */
+export const submittedFilter = queryLifetime.signal<SearchFilter | null>(null);
 /** The filters of the other topics, with the most recently shown topic last. */
 export const otherFilters = pageLifetime.signal<readonly TopicFilter[]>([]);
 /** True if the histogram is shown even in a short window. */

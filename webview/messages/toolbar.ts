@@ -16,7 +16,6 @@ import { formatClock, formatTimestamp } from '../format.ts';
 import { icon } from '../icons.ts';
 import { renderListMenu } from './listMenu.ts';
 import {
-  acceptFilter,
   changeFilter,
   changeQuery,
   rememberFilter,
@@ -26,6 +25,7 @@ import {
   submitStartPosition,
 } from './messagesActions.ts';
 import { deliveries, supportsUncommitted } from './messagesState.ts';
+import { submitFilter } from './submitFilter.ts';
 import { formatShortDate, isSameDay } from './timeFormat.ts';
 
 export interface ToolbarInput {
@@ -217,7 +217,7 @@ function renderFilterField({ filter, records }: ToolbarInput): TemplateResult {
       .value=${live(filter.text)}
       @input=${onFilterInput}
       @change=${rememberFilter}
-      @keydown=${(event: KeyboardEvent) => onFilterKey(event, records?.suggestion)}
+      @keydown=${onFilterKey}
     />
     ${
       filter.text === ''
@@ -240,10 +240,8 @@ function onFilterInput(event: InputEvent): void {
 }
 
 /** Accepts the suggested expression, or moves the focus from the filter to the list. */
-function onFilterKey(event: KeyboardEvent, suggestion: MessagesState['suggestion']): void {
-  // While the user types, the suggestion can belong to an earlier text.
-  if (event.key === 'Enter' && suggestion?.text === (event.target as HTMLInputElement).value)
-    acceptFilter({ text: suggestion.expression, mode: 'expression' });
+function onFilterKey(event: KeyboardEvent): void {
+  if (event.key === 'Enter') submitFilter();
   if (event.key === 'Escape' || event.key === 'ArrowDown' || event.key === 'Enter') {
     event.preventDefault();
     rememberFilter(); // A change event normally adds the filter to the recent ones. If there is no list, the field keeps the focus and fires no such event.

@@ -4,6 +4,7 @@ import type {
   InputMessage,
   InputOptions,
   PickEntry,
+  PickItem,
   PickOptions,
   PromptOptions,
 } from '../../views/dashboard/host/dashboardHost.ts';
@@ -27,8 +28,9 @@ export async function pick<Value>(
   const picker = createQuickPick<Item<Value>>();
   const items = entries.map(toItem);
   let text = options.value?.trim() ?? '';
+  let typed: readonly PickItem<Value>[] = [];
   const showItems = (): void => {
-    const typed = text === '' ? [] : (options.itemsForText?.(text) ?? []);
+    typed = text === '' ? [] : (options.itemsForText?.(text) ?? []);
     picker.items = [...items, ...typed.map(toItem)];
   };
   picker.value = options.value ?? '';
@@ -51,8 +53,9 @@ export async function pick<Value>(
   }
   return await show<Value>(picker, options, (accept) => {
     picker.onDidAccept(() => {
-      const value = picker.selectedItems[0]?.value;
-      if (value !== undefined) accept(value);
+      // After a paste or fast typing, Enter can arrive before VS Code shows the item for the text.
+      const item = picker.selectedItems[0] ?? typed.find(({ label }) => label === text);
+      if (item?.value !== undefined) accept(item.value);
     });
     picker.onDidTriggerItemButton(({ item, button }) =>
       accept(item.buttons?.find((own) => own === button)?.value),

@@ -72,6 +72,16 @@ describe('quick inputs', () => {
     assert.equal(await result, null);
   });
 
+  it('accepts the typed text before its item is shown, but not an unseen suggestion', async () => {
+    const picker = fakeQuickInput();
+    const result = pick([], { itemsForText: (text) => [{ label: text.toLowerCase(), value: text }] });
+    picker.type('Orders');
+    await picker.accept();
+    picker.type('audit');
+    await picker.accept();
+    assert.equal(await result, 'audit');
+  });
+
   it('keeps an input open until both validations pass', async () => {
     const box = fakeQuickInput();
     const result = input({
