@@ -19,6 +19,8 @@ export const groupsModel: ViewModel = {
   id: 'groups',
   receive: handleMessage,
   start: () => watched.watchGroup(watched.watch.value),
+  // Watching a group does not change the topic of the other views.
+  topic: { get: () => '', open: followTopic },
   saved: computed(() => ({
     ...watched.watch.value,
     unit: state.unit.value,
@@ -27,6 +29,7 @@ export const groupsModel: ViewModel = {
   })),
   restore(saved) {
     const watch = asFields(saved);
+    state.followedTopic.value = frame.selectedTopic.value;
     state.unit.value = watch.unit === 'seconds' ? 'seconds' : 'messages';
     state.span.value = spans.find((span) => span === watch.span) ?? 'auto';
     protocol.value = watch.protocol === 'consumer' ? 'consumer' : 'classic';
@@ -62,6 +65,7 @@ function handleMessage(message: DashboardUpdate): void {
   if (message.type === 'show' && message.view === 'groups') {
     const { group, topic } = message;
     if (group !== undefined || topic !== undefined) {
+      state.followedTopic.value = frame.selectedTopic.value;
       watched.watchGroup({ group: group ?? watched.watch.value.group, topic: topic ?? '' });
     }
   }
@@ -71,10 +75,19 @@ function handleMessage(message: DashboardUpdate): void {
   }
 }
 
+/** Watches a group that reads the newly selected topic, preferably the current group. */
+function followTopic(topic: string | undefined): void {
+  if (topic === state.followedTopic.value) return;
+  const readers = frame.cluster.value.readers?.filter((reader) => reader.topic === topic) ?? [];
+  followGroup(readers.find(({ group }) => group === watched.watch.value.group) ?? readers[0] ?? {});
+}
+
 /** Watches the group that is selected in the tree. The chart is not reset if it already shows that group. */
 function followGroup({ group, topic }: Partial<WatchTarget>): void {
   const current = watched.watch.value;
-  if (group === undefined || (group === current.group && (topic ?? current.topic) === current.topic)) return;
+  if (group === undefined) return;
+  state.followedTopic.value = frame.selectedTopic.value;
+  if (group === current.group && (topic ?? current.topic) === current.topic) return;
   watched.watchGroup({ group, topic: topic ?? '' });
 }
 

@@ -21,6 +21,8 @@ export const span = pageLifetime.signal<ChartSpan>('auto');
 export const showsRates = pageLifetime.signal(false);
 /** The application's group for which the user has opened the practice consumer bar. */
 export const practiceOpenFor = clusterLifetime.signal<string | null>(null);
+/** The selected topic that the view last followed. A group that the user selects afterwards stays open. */
+export const followedTopic = pageLifetime.variable('');
 const lastFindings = clusterLifetime.signal<GroupFindings | undefined>(undefined);
 /** Undefined until the host has reported the findings of the watched group. */
 export const findings = computed(() =>

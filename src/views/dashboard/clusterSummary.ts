@@ -6,7 +6,8 @@
 import type { ClusterInfo, TopicInfo } from '../../client/model.ts';
 import { isElectionGroup } from '../../cluster/diagnosis/isElectionGroup.ts';
 import type { PolledGroup } from '../../services/clusters/live/clusterSnapshot.ts';
-import type { ClusterChoices, ClusterSummary } from './dashboardProtocol.ts';
+import type { ClusterChoices, ClusterSummary, WatchTarget } from './dashboardProtocol.ts';
+import { listGroupTopics } from './groups/groupTopicSnapshot.ts';
 
 interface SummaryInput {
   readonly name: string;
@@ -62,9 +63,13 @@ export function summarizeCluster(input: SummaryInput | undefined): ClusterSummar
       .filter(({ lastKnown, coordinator }) => lastKnown === true || !reachableBrokerIds.includes(coordinator))
       .map((group) => group.groupId),
   };
-  if (topicsAt === undefined) return summary;
+  if (topicsAt === undefined) return { ...summary, readers: groups.flatMap(listWatchTargets) };
   const focused = new Set(focusedGroups);
   return { ...summary, shared: { topicsAt, defaultGroup: summary.groups.find((id) => focused.has(id)) } };
+}
+
+function listWatchTargets(group: PolledGroup): readonly WatchTarget[] {
+  return listGroupTopics(group).map((topic) => ({ group: group.groupId, topic }));
 }
 
 /** Returns the topics sorted by name, without internal ones, which users do not publish to or watch. */

@@ -135,6 +135,8 @@ export interface ClusterSummary {
   /** A topic that is deleted and created again has another ID. */
   readonly topics: readonly { readonly name: string; readonly id?: string; readonly partitions: number }[];
   readonly groups: readonly string[];
+  /** The topics that each group reads. Omitted on a shared cluster, where Groups does not follow the topic. */
+  readonly readers?: readonly WatchTarget[];
   /** The groups whose coordinator is not responding. Their data is the last known state. */
   readonly staleGroups: readonly string[];
   /** Set on a shared cluster, whose data is not refreshed every second. */

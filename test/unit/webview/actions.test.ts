@@ -317,6 +317,19 @@ describe('dashboard actions', () => {
     assert.deepEqual(watch.value, { group: 'shipping', topic: '' });
   });
 
+  it('opens Groups on a reader of the new topic, and then keeps the group that the user selects', () => {
+    const reader = { group: 'refunder', topic: 'refunds' };
+    setTopics(topicName, reader.topic);
+    page.receive({ type: 'cluster', cluster: { ...cluster.value, readers: [practice, reader] } });
+    page.receive({ type: 'show', view: 'publish', topic: reader.topic });
+    openView('groups');
+    assert.deepEqual(watch.value, reader);
+    watchGroup(practice);
+    openView('publish');
+    openView('groups');
+    assert.deepEqual(watch.value, practice);
+  });
+
   it('keeps watching an unlisted group while its coordinator is down', () => {
     watchGroup({ group: 'billing', topic: '' });
     page.receive({ type: 'group', group: sampleGroupTopicSnapshot() });
