@@ -259,6 +259,7 @@ describe('the Publish view', function () {
     await fillValue(page, '{"weight": 302}');
     await runAction('Keep as test message');
     await page.getByText('Saved the test message "kept-loans"').first().waitFor();
+    assert.equal(await button(page, 'Rename…').count(), 0);
     await page.getByText('Suggested from test-messages.kafka').waitFor();
     assert.equal(await readValue(page), '{"weight": 302}');
     const picker = page.locator('.type-picker .selected-value');
@@ -275,6 +276,15 @@ describe('the Publish view', function () {
     await button(page, 'Reset to saved message').waitFor();
     await runAction('Update test message…');
     await button(page, 'Replace').click();
+    await button(page, 'Reset to saved message').waitFor({ state: 'hidden' });
+    assert.equal(await readValue(page), '{"weight": 901}');
+    await fillValue(page, '{"weight": 555}');
+    await button(page, 'Publish').click();
+    await openView(page, 'Messages');
+    await page.getByRole('row', { name: '"weight": 555' }).click();
+    await button(page, 'Edit and resend').click();
+    await picker.getByText('Copied message').waitFor();
+    await selectOption(page, 'Message type', 'heavy · saved');
     await button(page, 'Reset to saved message').waitFor({ state: 'hidden' });
     assert.equal(await readValue(page), '{"weight": 901}');
     await runAction('Remove test message…');

@@ -33,14 +33,19 @@ export function renderTypePicker(topic: string): TemplateResult | typeof nothing
     value: name,
     label: hasStoredEdits({ topic, name }) ? l10n.t('{0} (edited)', label) : label,
   }));
+  const isCopy = showsCopiedMessage() && !isAwaitingSuggestion();
+  const copyOption = { value: '', label: l10n.t('Copied message') };
+  if (isCopy) options.unshift(copyOption);
   const picker = dropdown({
     label: l10n.t('Message type'),
-    value: getSelectedType() ?? '',
+    value: isCopy ? copyOption.value : (getSelectedType() ?? ''),
     options,
-    onChoose: selectType,
+    onChoose(name) {
+      if (name !== copyOption.value) selectType(name);
+    },
   });
   // The dropdown tracks its selection by position, so another list needs a new element.
-  return html`<div class="type-picker">${keyed(JSON.stringify(types), picker)}</div>`;
+  return html`<div class="type-picker">${keyed(JSON.stringify([types, isCopy]), picker)}</div>`;
 }
 
 export function renderSuggestionSource(): TemplateResult | typeof nothing {

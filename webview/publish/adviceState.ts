@@ -60,7 +60,10 @@ export function suggestForListener(topic: string, location: ListenerLocation): v
 }
 
 export function selectType(name: string): void {
-  if (name === getSelectedType()) return;
+  if (name === getSelectedType()) {
+    if (showsCopiedMessage()) acceptSuggestion();
+    return;
+  }
   batch(() => {
     pickedType.value = { topic: state.draft.value.topic, name };
     state.suggestedTopic.value = '';

@@ -35,9 +35,8 @@ export class FormTestMessages {
   }
 
   async #keep(draft: Draft): Promise<void> {
-    const name = await this.#deps.testMessages.keep(draft, (previousName, newName) =>
-      this.#frame.post({ type: 'testMessageRenamed', topic: draft.topic, previousName, name: newName }),
-    );
+    // A notification with buttons would cover Publish. The form has the same actions.
+    const name = await this.#deps.testMessages.keep(draft, { offersNextSteps: false });
     await this.#advisor.refreshSaved();
     if (name !== undefined) this.#postSaved(name, draft);
   }

@@ -28,11 +28,11 @@ export class TestMessageActions {
 
   /**
    * Returns the name of the saved message.
-   * @param onRenamed Called if the user later renames the message from the notification.
+   * @param options.offersNextSteps If false, the notification has no buttons.
    */
   async keep(
     message: ProducerText,
-    onRenamed?: (previousName: string, name: string) => void,
+    { offersNextSteps = true }: { readonly offersNextSteps?: boolean } = {},
   ): Promise<string | undefined> {
     const { l10n } = this.#host;
     const reportError = (error: unknown): void => void this.#host.notify('error', errorMessage(error));
@@ -41,7 +41,8 @@ export class TestMessageActions {
       const notice = isNew
         ? l10n.t('Saved the test message "{0}" in {1}.', saved.label, keptMessagesPath)
         : l10n.t('This message is already saved as "{0}" in {1}.', saved.label, keptMessagesPath);
-      this.#offerNextSteps(notice, saved, (name) => onRenamed?.(saved.label, name)).catch(reportError);
+      if (offersNextSteps) this.#offerNextSteps(notice, saved).catch(reportError);
+      else void this.#host.notify('info', notice);
       return saved.label;
     } catch (error) {
       this.#offerSeparateFile(message, errorMessage(error)).catch(reportError);
@@ -124,11 +125,7 @@ export class TestMessageActions {
     }
   }
 
-  async #offerNextSteps(
-    notice: string,
-    saved: SavedMessage,
-    onRenamed: (name: string) => void,
-  ): Promise<void> {
+  async #offerNextSteps(notice: string, saved: SavedMessage): Promise<void> {
     const { l10n, code } = this.#host;
     const renameAction = l10n.t('Rename…');
     const openAction = l10n.t('Open File');
@@ -136,9 +133,7 @@ export class TestMessageActions {
     const choice = await this.#host.notify('info', notice, ...actions);
     if (choice === openAction)
       await code?.openOneOf(saved.label, [{ file: this.#getFile().path, line: saved.site.line }]);
-    if (choice !== renameAction) return;
-    const name = await this.rename(saved);
-    if (name !== undefined) onRenamed(name);
+    if (choice === renameAction) await this.rename(saved);
   }
 
   /** A tombstone or a large value cannot be a test message, but it is still a valid block. */
