@@ -113,7 +113,7 @@ describe('the cluster file', () => {
     if (process.platform === 'win32') this.skip();
     writeProject({ brokers: 0 });
     const { status, stderr } = eddy('exec', '--no-file', '--brokers', '1', '--', './missing');
-    assert.match(stderr, /^eddy: \.\/missing was not found/);
+    assert.match(stderr, /^eddy: \.\/missing was not found.*\n$/);
     assert.equal(status, 127);
   });
 

@@ -72,7 +72,8 @@ describe('the findings of exec', () => {
   });
 
   it('print nothing if there are none', () => {
-    const { status, stderr } = exec(['--fail-on-findings'], '-e', '');
-    assert.deepEqual([status, stderr], [0, '']);
+    const { status, stderr } = exec(['--fail-on-findings'], cli, 'topics');
+    assert.equal(status, 0);
+    assert.doesNotMatch(stderr, /finding|no client connected/);
   });
 });

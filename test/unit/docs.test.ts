@@ -59,6 +59,15 @@ describe('docs', () => {
     );
   });
 
+  it('takes the Java code of the testing guide from the Spring example', () => {
+    const readUnindented = (path: string): string =>
+      readFileSync(join(root, path), 'utf8').replaceAll(/^ +/gm, '');
+    const example = readUnindented('examples/spring-boot/src/test/java/shop/ShopTest.java');
+    const blocks = [...readUnindented('docs/guide/test-with-eddy.md').matchAll(/```java\n(.*?)```/gs)];
+    assert.ok(blocks.length > 0);
+    for (const [, code = ''] of blocks) assert.ok(example.includes(code), code);
+  });
+
   it('keeps the README under 120 lines', () => {
     assert.ok(readFileSync(join(root, 'README.md'), 'utf8').split('\n').length < 120);
   });

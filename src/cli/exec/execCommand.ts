@@ -10,7 +10,7 @@ import type { FindingHistory } from '../../cluster/server/monitor/findingHistory
 import { getClusterVariables, registryVariable } from '../../services/project/clusterVariables.ts';
 import { findProjectFolder } from '../../services/project/findProjectFolder.ts';
 import { countOf } from '../admin/subcommands.ts';
-import { ignoreBrokenPipe, printError } from '../common/output.ts';
+import { ignoreBrokenPipe, printError, printErrorLines } from '../common/output.ts';
 import { type RunCluster, startOptions, startRunCluster } from '../launch/runCluster.ts';
 
 /** These exit codes follow the conventions of POSIX shells. */
@@ -39,6 +39,7 @@ export async function execCommand(args: readonly string[]): Promise<number> {
   } finally {
     await cluster.close();
   }
+  if (!cluster.wasUsed()) reportUnusedCluster(exitCode);
   const isStrict = values['fail-on-findings'];
   const findings = await listFindings(history, cluster.clusterFile);
   await printFindings({ findings, isTruncated: history.isTruncated }, cluster.clusterFile);
@@ -67,6 +68,22 @@ function createEnvironment({ servers, registryUrl }: RunCluster): NodeJS.Process
     );
   }
   return env;
+}
+
+function reportUnusedCluster(exitCode: number): void {
+  // A command that could not start already has an error message.
+  if (exitCode === notFoundExitCode || exitCode === notExecutableExitCode) return;
+  const otherReason =
+    exitCode === 0
+      ? 'The build tool may also have skipped the tests that use Kafka.'
+      : 'The command may also have failed before it could connect.';
+  const lines = [
+    "no client connected to Eddy's brokers, so Eddy has checked nothing.",
+    'Usually, the tests start their own broker with @EmbeddedKafka or Testcontainers, or have a fixed address.',
+    otherReason,
+    'Let the tests connect to KAFKA_BOOTSTRAP_SERVERS. See "Test with Eddy" in the manual.',
+  ];
+  printErrorLines(lines.join('\n  '));
 }
 
 async function listFindings(

@@ -18,7 +18,8 @@ export const execHelp: CommandHelp = {
   usage: '[options] -- COMMAND...',
   text: `Starts a temporary cluster with a schema registry, runs the command, and then stops the cluster. The command
 gets the addresses in KAFKA_BOOTSTRAP_SERVERS and SCHEMA_REGISTRY_URL, and in the variables that Spring Boot,
-Quarkus, Micronaut and Eddy's own commands read. Afterwards, standard error lists the findings of the whole run.
+Quarkus, Micronaut and Eddy's own commands read. Afterwards, standard error lists the findings of the whole run,
+or reports that no client connected.
 
   --fail-on-findings        exit with 1 if the command succeeds, but there were findings
 ${temporaryClusterOptions}

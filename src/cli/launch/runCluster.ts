@@ -31,6 +31,8 @@ export interface RunCluster extends BrokerControl {
   readonly clusterFile: string | undefined;
   /** Evaluates the rules once more, and returns all findings since the start. */
   readFindingHistory(): FindingHistory;
+  /** Whether a client has connected since the cluster was ready. */
+  wasUsed(): boolean;
   close(): Promise<unknown>;
 }
 
@@ -47,6 +49,7 @@ export async function startRunCluster(values: StartOptionValues): Promise<RunClu
       file?.content.schemaRegistry !== false || registryPort !== undefined || schemas.length > 0,
     schemaRegistryPort: registryPort ?? 0,
   });
+  let wasUsed = false;
   const { server, bootstrapServers, registryUrl, security } = await launchCluster(
     { file, options, schemas, onWarning: printError },
     {
@@ -54,10 +57,15 @@ export async function startRunCluster(values: StartOptionValues): Promise<RunClu
         printErrorLines(`the cluster failed: ${errorStack(error)}`);
         process.exit(3);
       },
+      onClientAccess: () => {
+        wasUsed = true;
+      },
       log: () => {},
       memoryChanged: () => {},
     },
   );
+  // Eddy has connected to apply the cluster file and its seed files, which does not count.
+  wasUsed = false;
   return {
     registryUrl,
     security,
@@ -70,6 +78,7 @@ export async function startRunCluster(values: StartOptionValues): Promise<RunClu
       server.monitor.diagnose();
       return server.monitor.history;
     },
+    wasUsed: () => wasUsed,
     close: () => server.close(),
   };
 }

@@ -3,6 +3,7 @@
  * verifies the signature with IAM. The payload is the same as in Amazon's Java login module.
  */
 
+import { userAgent } from '../../base/userAgent.ts';
 import { localError } from '../errors.ts';
 import type { AwsKeys, IamOptions } from '../model.ts';
 import { resolveAwsKeys } from './awsKeys.ts';
@@ -69,7 +70,7 @@ export function createIamPayload(host: string, region: string, keys: AwsKeys, no
   return JSON.stringify({
     version: '2020_10_22',
     host,
-    'user-agent': 'eddy',
+    'user-agent': userAgent,
     ...Object.fromEntries(pairs.map(([name, value]) => [name.toLowerCase(), value])),
     'x-amz-signature': signAwsRequest(keys.secretAccessKey, scope, time, request),
   });

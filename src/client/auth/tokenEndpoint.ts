@@ -2,6 +2,7 @@
 import type { IncomingMessage } from 'node:http';
 import { isIP } from 'node:net';
 import { errorMessage } from '../../base/errors.ts';
+import { userAgent } from '../../base/userAgent.ts';
 import { KafkaError, localError } from '../errors.ts';
 import type { SaslOptions } from '../model.ts';
 import { maskCredentials, omitUrlCredentials } from './maskCredentials.ts';
@@ -80,7 +81,7 @@ async function postForm(
       authorization,
       accept: 'application/json',
       'content-type': 'application/x-www-form-urlencoded',
-      'user-agent': 'eddy',
+      'user-agent': userAgent,
     },
     signal: AbortSignal.timeout(timeoutMs),
   };

@@ -4,6 +4,7 @@
  */
 import { Buffer } from 'node:buffer';
 import type { IncomingMessage, RequestOptions } from 'node:http';
+import { userAgent } from '../../base/userAgent.ts';
 import { maskCredentials } from '../auth/maskCredentials.ts';
 import { toRequestOptions } from '../auth/requestOptions.ts';
 import { withSystemAuthorities } from '../auth/systemAuthorities.ts';
@@ -46,6 +47,7 @@ export async function sendRegistryRequest(
     );
   const login = await loginHeaders(profile);
   const headers = {
+    'user-agent': userAgent,
     ...login,
     accept: `${mediaType}, application/json, */*`,
     ...(body && { 'content-type': mediaType }),

@@ -85,7 +85,8 @@ async function listen(
   probe?: Promise<readonly string[]>,
 ): Promise<void> {
   const createContext = (settings: ClientSettings): ListenContext<Server> => ({
-    createServer: () => createListenerServer(listener, settings),
+    createServer: () =>
+      createListenerServer(listener, settings).on('connection', () => host.onClientAccess?.()),
     log: (message) => host.log(message),
   });
   const first = await openPort(listener.port, createContext({ saslMode: getFirstSaslMode(host) }), probe);

@@ -6,6 +6,7 @@
 import { createHash } from 'node:crypto';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { errorMessage } from '../../base/errors.ts';
+import { userAgent } from '../../base/userAgent.ts';
 import { RegistryApiError } from '../registry/registryApiError.ts';
 import { handleRegistryRequest, needsSchemaTools, type RegistryRequest } from '../registry/routes.ts';
 import type { SchemaTools } from '../registry/schemaInspector.ts';
@@ -26,6 +27,7 @@ export class RegistryServer {
   readonly #hostNames: Set<string>;
   readonly #log: (message: string) => void;
   readonly #logRejection: (message: string) => void;
+  readonly #onEddyRequest: (() => void) | undefined;
   #onReady: ((storage: RegistryLog) => void) | undefined;
   /**
    * Resolves when the brokers are ready, and requests wait for it. The registry's port opens before the
@@ -38,10 +40,16 @@ export class RegistryServer {
   #status: RegistryStatus | undefined;
 
   /** @param hostNames the names that requests may use, in addition to the loopback names */
-  constructor(hostNames: readonly string[], log: (message: string) => void, logRejection = log) {
+  constructor(
+    hostNames: readonly string[],
+    log: (message: string) => void,
+    logRejection = log,
+    onEddyRequest?: () => void,
+  ) {
     this.#hostNames = new Set([loopbackHost, 'localhost', ...hostNames.map((name) => name.toLowerCase())]);
     this.#log = log;
     this.#logRejection = logRejection;
+    this.#onEddyRequest = onEddyRequest;
   }
 
   get status(): RegistryStatus | undefined {
@@ -102,6 +110,7 @@ export class RegistryServer {
   }
 
   async #respond(message: IncomingMessage, response: ServerResponse): Promise<void> {
+    if (message.headers['user-agent'] === userAgent) this.#onEddyRequest?.();
     try {
       this.#rejectBrowserRequests(message);
       const request = await readRequest(message);

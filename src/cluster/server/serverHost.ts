@@ -43,6 +43,11 @@ export interface ServerHost {
    * undefined, the server applies the change.
    */
   applyChange?(request: ClusterRequest): Promise<ClusterResponse> | undefined;
+  /**
+   * Called for each connection to a broker, and for each registry request from Eddy's own client. Other
+   * registry requests do not count, because an application can use the registry with another cluster.
+   */
+  readonly onClientAccess?: () => void;
   /** Called after a broken invariant or a write error has stopped the cluster. */
   onFailure(error: unknown): void;
   /** Logs one line for troubleshooting. */

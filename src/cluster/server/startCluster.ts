@@ -80,6 +80,7 @@ async function openRegistry(
     [advertisedHost, ...listeners.flatMap(({ brokers }) => brokers.map((broker) => broker.host))],
     (message) => host.log(message),
     host.logRegistryRejection,
+    host.onClientAccess,
   );
   await registry.listen(options.schemaRegistryPort);
   return registry;
