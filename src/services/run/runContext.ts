@@ -9,7 +9,7 @@ export interface RunContext extends PublishContext {
   readonly brokers: BrokerControl | undefined;
   readonly variables: RunVariables;
   readonly signal: AbortSignal;
-  /** If set, it receives the warnings about published messages and `from`, and the results omit them. */
+  /** If set, it receives the warnings about publishing, `from` and types, and the results omit them. */
   onWarning?(text: string): void;
   /** Called after an expectation with `-- @group:` has committed offsets. */
   readonly onCommit?: ((groupId: string, offsets: readonly PartitionOffset[]) => void) | undefined;
