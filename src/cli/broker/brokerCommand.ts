@@ -49,7 +49,9 @@ const maxMemoryMebibytes = 1_048_576;
 /** Starts the cluster and returns. The cluster runs until it receives a signal or `quit`. */
 export async function brokerCommand(args: readonly string[]): Promise<void> {
   const values = parseBrokerOptions(args);
-  const explicit = parseExplicitOptions(values);
+  const explicit = parseExplicitOptions(values.dev ? { ...values, 'fast-rejoin': true } : values);
+  if (values.dev && values['no-process-lookup'])
+    printError('--dev cannot detect debuggers with --no-process-lookup, so it only turns on fast rejoin');
   const uiAddress = parseUiOptions(values);
   const schemas = (values.schema ?? []).map(parseSchema);
   const file = await selectClusterFile(values);
@@ -80,6 +82,7 @@ export async function brokerCommand(args: readonly string[]): Promise<void> {
       memoryChanged: () => {},
     },
   );
+  cluster.server.holds.setDebuggedProcesses(values.dev);
   if (values['hold-paused-clients']) cluster.server.setHold('always');
   const { bootstrapServers, registryUrl } = cluster;
   const control = recorder?.attach(cluster.server);
@@ -227,6 +230,7 @@ interface BrokerOptionValues extends SecurityArguments, StartArguments {
   readonly 'restore-strays': boolean;
   readonly 'allow-deletion': boolean;
   readonly 'stop-with-stdin': boolean;
+  readonly dev: boolean;
   readonly 'hold-paused-clients': boolean;
   readonly ui: boolean;
   readonly 'ui-port'?: string | undefined;
@@ -257,6 +261,7 @@ function parseBrokerOptions(args: readonly string[]): BrokerOptionValues {
       advertise: { type: 'string' },
       'enforce-naming': { type: 'boolean', default: false },
       'stop-with-stdin': { type: 'boolean', default: false },
+      dev: { type: 'boolean', default: false },
       'hold-paused-clients': { type: 'boolean', default: false },
       ui: { type: 'boolean', default: false },
       'ui-port': { type: 'string' },

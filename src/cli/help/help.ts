@@ -52,6 +52,7 @@ const commands: Readonly<Record<string, CommandHelp>> = {
   --brokers 3             number of brokers, 1 to 9
   --topic name:partitions create a topic; can be repeated
   --set NAME=VALUE        set a broker config, such as num.partitions=1; can be repeated
+  --dev                   as in the editor: --fast-rejoin, and a client in a debugger does not time out
   --fast-rejoin           a restarted consumer does not wait for its old session to expire
   --hold-paused-clients   for debugging: connected but silent clients never time out; hides slow handlers
   --no-process-lookup     do not look up the process, program and folder of each client

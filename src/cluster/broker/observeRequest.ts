@@ -21,6 +21,7 @@ export function observeRequest(
 ): (response: object | null | undefined) => void {
   const at = timers.now;
   const { clientId } = connection;
+  hold.presence.findProcess(connection)?.onRequest();
   const onResponse = observer.requestReceived?.({
     at,
     connection,

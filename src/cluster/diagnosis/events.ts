@@ -201,7 +201,26 @@ export interface HoldChanged {
   readonly mode: HoldMode;
 }
 
+/** The brokers wait for a process while it is silent, because it may have a debugger. It may be running. */
+interface ProcessHoldChanged {
+  readonly type: 'processHoldChanged';
+  readonly at: number;
+  readonly process: ClientProcess;
+  readonly isHeld: boolean;
+}
+
+/** The user has held or released the members of a group that have this client ID. */
+interface ConsumerHoldChanged {
+  readonly type: 'consumerHoldChanged';
+  readonly at: number;
+  readonly groupId: string;
+  readonly clientId: string;
+  readonly isHeld: boolean;
+}
+
 export type ClientActivity =
+  | ProcessHoldChanged
+  | ConsumerHoldChanged
   | HoldChanged
   | Disconnected
   | ProcessFound

@@ -86,7 +86,7 @@ export class ClientSockets {
     socket.setTimeout(maxIdleMs);
     socket.on('timeout', () =>
       run(() => {
-        if (cluster.hold.getHeldMs(maxIdleMs) > 0) socket.setTimeout(maxIdleMs);
+        if (cluster.hold.retainsIdleConnection(connection, maxIdleMs)) socket.setTimeout(maxIdleMs);
         else socket.destroy();
       }),
     );

@@ -57,6 +57,9 @@ export async function handleClusterRequest(
     case 'advance':
       server.advance(request.by);
       return { type: 'done' };
+    case 'holdConsumer':
+      server.holds.setConsumer(request);
+      return { type: 'done' };
     case 'reset':
       return { type: 'done', keptTopics: await server.resetMessages() };
     default:

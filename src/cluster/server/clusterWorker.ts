@@ -83,8 +83,9 @@ export class ClusterWorker {
         this.#isTracing = message.on;
         return { type: 'done', id };
       case 'holdPausedClients':
-        this.#requireServer().setHold(message.on ? 'debugger' : 'off');
-        this.#isDebuggerPaused = message.on;
+        this.#requireServer().holds.setDebuggedProcesses(message.scope !== 'none');
+        this.#isDebuggerPaused = message.scope === 'all';
+        this.#requireServer().setHold(this.#isDebuggerPaused ? 'debugger' : 'off');
         return { type: 'done', id };
       case 'saveSnapshot':
         writeSnapshot(message.path, this.#requireServer().exportData());
@@ -198,6 +199,7 @@ export class ClusterWorker {
       await server.close();
       this.#server = await this.#startServer(options, disks);
       this.#server.traceRequests(this.#isTracing);
+      this.#server.holds.copyFrom(server.holds);
       if (this.#isDebuggerPaused) this.#server.setHold('debugger');
     } catch (error) {
       this.#server = undefined;

@@ -4,7 +4,6 @@
  * of `server/` that `editor/` may import.
  */
 
-import type { JsonWebKey } from 'node:crypto';
 import type { PortDenial } from '../../base/describePortDenial.ts';
 import type { Fault } from '../../formats/faults/fault.ts';
 import type { NamingPolicy } from '../../formats/naming/policy.ts';
@@ -12,8 +11,7 @@ import type { PublishedRange } from '../../formats/protocol/publishedRange.ts';
 import type { RequestTrace } from '../broker/clusterObserver.ts';
 import type { NetworkFault } from '../broker/faultInjectingNetwork.ts';
 import type { GroupEvent } from '../broker/group/groupEvents.ts';
-import type { ClientHeldEvent } from '../broker/hold/clientHold.ts';
-import type { TokenRules } from '../broker/sasl/tokenRules.ts';
+import type { ClientHeldEvent, ConsumerHold } from '../broker/hold/clientHold.ts';
 import type { ClientList, PublisherList } from '../diagnosis/clientList.ts';
 import type { PartitionMessageCount } from '../diagnosis/clusterState.ts';
 import type {
@@ -25,12 +23,19 @@ import type { LagPeriod } from '../diagnosis/lag/lagSeries.ts';
 import type { GroupProgress } from '../diagnosis/progress/groupProgress.ts';
 import type { DiagnosisReport } from '../diagnosis/report.ts';
 import type { AdditionalListener, ContainerListenerOptions } from './listenerOptions.ts';
+import type { ListenerSecurity } from './listenerSecurity.ts';
 
 export type { Fault, FaultableApi, FaultEffect } from '../../formats/faults/fault.ts';
 export type { ErrorName } from '../../formats/protocol/errors.ts';
 export type { RequestTrace } from '../broker/clusterObserver.ts';
 export type { GroupEvent, RebalanceReason } from '../broker/group/groupEvents.ts';
 export type { AdditionalListener, ContainerListenerOptions, ContainerPort } from './listenerOptions.ts';
+export type {
+  AuthorizerSettings,
+  ListenerSecurity,
+  SaslMechanismName,
+  TokenSettings,
+} from './listenerSecurity.ts';
 
 /**
  * When files are flushed to disk. `os` leaves it to the operating system, as Kafka does; data survives a
@@ -53,43 +58,6 @@ export interface StorageOptions {
    * that the cluster metadata does not list.
    */
   readonly restoresStrays?: boolean;
-}
-
-export type SaslMechanismName = 'PLAIN' | 'SCRAM-SHA-256' | 'SCRAM-SHA-512' | 'OAUTHBEARER';
-
-/** The rules for accepting OAUTHBEARER tokens. */
-export interface TokenSettings extends TokenRules {
-  /** The trusted public keys and shared secrets. If omitted, only unsigned tokens are accepted. */
-  readonly keys?: readonly JsonWebKey[];
-}
-
-/** Enables ACL checks, as with Kafka's StandardAuthorizer. */
-export interface AuthorizerSettings {
-  /** Kafka's `super.users`: principals such as `User:admin`. */
-  readonly superUsers: readonly string[];
-  /** Kafka's `allow.everyone.if.no.acl.found`. */
-  readonly allowsWithoutAcl: boolean;
-}
-
-/**
- * The encryption, authentication and authorization of client connections. `tls` and `sasl` select Kafka's
- * security protocol: PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL.
- */
-export interface ListenerSecurity {
-  /** In PEM format. If `clientCa` is set, clients need a certificate signed by it. */
-  readonly tls?: { readonly cert: string; readonly key: string; readonly clientCa?: string };
-  readonly sasl?: {
-    readonly mechanisms: readonly SaslMechanismName[];
-    readonly users: readonly { readonly name: string; readonly password: string }[];
-    /** Kafka's `connections.max.reauth.ms`. 0 disables re-authentication. */
-    readonly maxReauthMs: number;
-    /** If true, the clients of the first listener may omit the login. They are then `ANONYMOUS`. */
-    readonly isOptional?: boolean;
-    /** Used only with OAUTHBEARER. */
-    readonly tokens?: TokenSettings;
-  };
-  /** If omitted, every authenticated client has all permissions. */
-  readonly authorizer?: AuthorizerSettings;
 }
 
 /** The options for starting a cluster. */
@@ -276,6 +244,9 @@ export interface DataOrigin {
   readonly clusterFile: string | undefined;
 }
 
+/** The silent clients that do not time out. It is `all` while a debug session of the editor is paused. */
+export type HoldScope = 'all' | 'debuggedProcesses' | 'none';
+
 export interface MessagePosition {
   readonly topic: string;
   readonly partition: number;
@@ -296,6 +267,7 @@ export type ClusterRequest =
   | { readonly type: 'advance'; readonly by: string | number }
   /** Empties the user topics, and does not seed. The response lists Connect's topics as `keptTopics`. */
   | { readonly type: 'reset' }
+  | ({ readonly type: 'holdConsumer' } & ConsumerHold)
   | { readonly type: 'checkGroup'; readonly condition: GroupCondition }
   | { readonly type: 'listStoppedMembers'; readonly groupId: string }
   /** Without `groupId`, it reads all groups. Share groups are omitted. */
@@ -379,8 +351,7 @@ export type ControlRequest =
    * snapshot is rejected, the cluster is unchanged.
    */
   | { readonly type: 'restoreSnapshot'; readonly path: string }
-  /** Reports whether a debug session is paused. While it is, silent clients do not time out. */
-  | { readonly type: 'holdPausedClients'; readonly on: boolean }
+  | { readonly type: 'holdPausedClients'; readonly scope: HoldScope }
   /** Turns the tracing of client requests on or off. */
   | { readonly type: 'traceRequests'; readonly on: boolean }
   | { readonly type: 'listGroupTopics'; readonly groupId: string };

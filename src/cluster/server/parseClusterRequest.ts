@@ -47,6 +47,11 @@ const fieldsByType: Readonly<Record<ClusterRequest['type'], Readonly<Record<stri
   listOwnRanges: { topic: (value) => typeof value === 'string' },
   advance: { by: (value) => typeof value === 'string' || typeof value === 'number' },
   reset: {},
+  holdConsumer: {
+    groupId: (value) => typeof value === 'string',
+    clientId: (value) => typeof value === 'string',
+    isHeld: (value) => typeof value === 'boolean',
+  },
   stopNode: { nodeId },
   killNode: { nodeId },
   startNode: { nodeId },

@@ -4,7 +4,6 @@
  */
 
 import { Clock } from '../../base/clock.ts';
-import { codecs } from '../../formats/compression/codecs.ts';
 import { validateDelay, validateFault } from '../../formats/faults/faultValidation.ts';
 import { Cluster } from '../broker/cluster.ts';
 import { ClusterInspector } from '../broker/clusterInspector.ts';
@@ -15,7 +14,6 @@ import type { HoldMode } from '../diagnosis/events.ts';
 import { Alarm } from './alarm.ts';
 import { ClientSockets } from './clientSockets.ts';
 import { ClusterEventLog, findActiveController } from './clusterEventLog.ts';
-import { newClusterId } from './clusterId.ts';
 import type {
   BrokerAddress,
   Fault,
@@ -28,6 +26,7 @@ import { createMissingTopics } from './createMissingTopics.ts';
 import { createObserver } from './createObserver.ts';
 import { parseClockAdvance } from './duration.ts';
 import { emptyUserTopics } from './emptyUserTopics.ts';
+import { HoldSelector } from './holdSelector.ts';
 import {
   closeListener,
   listClientIds,
@@ -36,12 +35,11 @@ import {
   reopenListener,
 } from './listener.ts';
 import { loopbackHost } from './loopback.ts';
-import type { ClosedCluster, ExportedCluster, InitialDisks } from './memoryFileStore.ts';
+import type { ClosedCluster, ExportedCluster } from './memoryFileStore.ts';
 import { MemoryMonitor } from './memoryMonitor.ts';
 import { ClusterMonitor } from './monitor/clusterMonitor.ts';
 import { describeListeners, listLoopbackPorts } from './nodeRoutes.ts';
 import { Persistence } from './persistence.ts';
-import { createSaslOptions } from './saslOptions.ts';
 import { serveControlRequest } from './serveControlRequest.ts';
 import type { ServerHost } from './serverHost.ts';
 import { exportRunningCluster } from './snapshotFile.ts';
@@ -53,9 +51,11 @@ import {
   noRegistryReason,
   readyNodeIds,
 } from './status.ts';
+import { toClusterOptions } from './toClusterOptions.ts';
 
 export class KafkaServer {
   readonly monitor: ClusterMonitor;
+  readonly holds: HoldSelector;
   readonly #host: ServerHost;
   readonly #clock = new Clock();
   readonly #network = new FaultInjectingNetwork(this.#clock.now());
@@ -92,29 +92,25 @@ export class KafkaServer {
     );
     this.#observer = createObserver(() => this.monitor, this.#eventLog, serverHost);
     this.#persistence = persistence;
-    const disks: InitialDisks | undefined = persistence ?? serverHost.disks;
     this.#listeners = new Map(listeners.map((listener) => [listener.nodeId, listener]));
     const configs = new BrokerConfigs(serverHost.configs);
     this.#cluster = new Cluster({
-      endpoints: listeners.map(({ port }) => ({ host: serverHost.advertisedHost ?? loopbackHost, port })),
+      ...toClusterOptions(serverHost, listeners, persistence ?? serverHost.disks),
       describeListeners: (nodeId) => describeListeners(serverHost, this.#getListener(nodeId)),
-      ...createSaslOptions(serverHost.security?.sasl),
-      authorizer: serverHost.security?.authorizer,
       configs,
       now: this.#clock.now(),
-      random: Math.random,
-      processingClockMs: () => performance.now(),
       network: this.#network,
-      compression: codecs,
       observer: this.#observer,
       controlHandler: async (request, nodeId, respond) => {
         const response = await serveControlRequest(this, serverHost, request, nodeId);
         this.#run(() => respond(response));
       },
-      memoryLimitBytes: serverHost.memoryLimitBytes,
-      createTopicPolicy: (name) => serverHost.createTopicPolicy?.(name),
-      clusterId: disks?.clusterId ?? newClusterId(Math.random),
-      ...(disks && { memory: disks.memory, openDisk: (nodeId) => disks.disk(nodeId) }),
+    });
+    this.holds = new HoldSelector({
+      hold: this.#cluster.hold,
+      run: (action) => this.#run(action),
+      now: () => this.#clock.now(),
+      emit: (activity) => this.monitor.onHoldChanged(activity),
     });
     this.monitor = new ClusterMonitor({
       inspector: new ClusterInspector(this.#cluster),
@@ -122,6 +118,8 @@ export class KafkaServer {
       hasSchema: (id) => serverHost.registry?.hasSchema(id),
       now: () => this.#clock.now(),
       findPorts: (connection) => (serverHost.processLookup ? this.#sockets.findPorts(connection) : undefined),
+      listHolds: () => this.holds.list(),
+      onLookup: (activity, connection) => this.holds.observe(activity, connection),
       isDisturbed: () => isDisturbed(this.nodes, this.schemaRegistry),
       log: (message) => serverHost.log(message),
     });
@@ -231,7 +229,7 @@ export class KafkaServer {
     return getMemoryStatus(this.#cluster);
   }
 
-  /** Postpones the timeouts of silent clients: while a debugger is paused, or always. */
+  /** Postpones the timeouts of all silent clients: while a debugger is paused, or always. */
   setHold(mode: HoldMode): void {
     this.#run(() => this.#cluster.hold.set(mode !== 'off'));
     this.monitor.setHold(mode);

@@ -1,6 +1,7 @@
 /** Connects the debuggers of all languages to the local cluster. */
 import * as vscode from 'vscode';
 import { errorMessage } from '../../base/errors.ts';
+import type { HoldScope } from '../../cluster/server/control.ts';
 import type { LocalCluster } from '../clusters/localCluster.ts';
 import { getTerminalVariables } from '../project/terminalVariables.ts';
 import { addLaunchVariables } from './addLaunchVariables.ts';
@@ -15,9 +16,12 @@ export function registerDebugging(
   log: vscode.LogOutputChannel,
 ): readonly vscode.Disposable[] {
   const sessions = new PausedSessions(updateHold);
+  function getHoldScope(): HoldScope {
+    if (!vscode.workspace.getConfiguration().get(holdSetting, true)) return 'none';
+    return sessions.isAnyPaused ? 'all' : 'debuggedProcesses';
+  }
   function updateHold(): void {
-    const isHeld = sessions.isAnyPaused && vscode.workspace.getConfiguration().get(holdSetting, true);
-    local.embedded?.holdPausedClients(isHeld).catch((error: unknown) => {
+    local.embedded?.holdPausedClients(getHoldScope()).catch((error: unknown) => {
       log.error(`could not send the debugger's state to the cluster: ${errorMessage(error)}`);
     });
   }

@@ -125,12 +125,6 @@ const sleep: RunCommand = ({ cluster }, { words }) => {
   return [];
 };
 
-/** `hold on` reports that a debug session is paused, and `hold off` that it has continued or ended. */
-const hold: RunCommand = ({ cluster }, { words }) => {
-  cluster.cluster.hold.set(words[0] === 'on');
-  return [];
-};
-
 /**
  * `until orders-0 leader=2`, `isr=1,2,3` or `isr=none` runs the cluster until the metadata matches.
  * `until orders-0 at=3 end=2` runs it until that replica has this log end offset.
@@ -198,7 +192,6 @@ export const clusterCommands: ReadonlyMap<string, RunCommand> = new Map([
   ['advance', advance],
   ['leap', leap],
   ['sleep', sleep],
-  ['hold', hold],
   ['until', until],
   ['describe', describe],
   ['quorum', quorum],

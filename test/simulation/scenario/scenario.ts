@@ -4,6 +4,7 @@
  */
 import { clusterCommands } from './clusterCommands.ts';
 import { groupCommands } from './groupCommands.ts';
+import { holdCommands } from './holdCommands.ts';
 import { processCommands, type ScenarioProcess } from './processCommands.ts';
 import { recordCommands } from './recordCommands.ts';
 import { ScenarioCluster } from './scenarioCluster.ts';
@@ -48,6 +49,7 @@ const commands: ReadonlyMap<string, RunCommand> = new Map([
   ...recordCommands,
   ...groupCommands,
   ...processCommands,
+  ...holdCommands,
   ...shareCommands,
   ...streamsCommands,
   ...transactionCommands,

@@ -3,7 +3,9 @@
  * defaults, and a client can send requests to any node. All changes are recorded as events.
  */
 import { Cluster } from '../../../src/cluster/broker/cluster.ts';
+import type { ClientConnection } from '../../../src/cluster/broker/clusterObserver.ts';
 import { BrokerConfigs } from '../../../src/cluster/broker/config/configs.ts';
+import type { ProcessHold } from '../../../src/cluster/broker/hold/processHold.ts';
 import type { Partition } from '../../../src/cluster/broker/replica/partition.ts';
 import { Timers } from '../../../src/cluster/broker/timers.ts';
 import type { Api, Decoded, Encodable } from '../../../src/formats/protocol/schema.ts';
@@ -42,6 +44,9 @@ export class ScenarioCluster {
   readonly inspector: ClusterInspector;
   readonly network: SimulatedNetwork;
   readonly clients: ClientNetwork;
+  /** The connections that have sent a request. */
+  readonly connections = new Set<ClientConnection>();
+  readonly processHolds = new Map<string, ProcessHold>();
   readonly #timers = new Timers(startMs);
   readonly #disks: SimulatedDisks | undefined;
   readonly #recorder: EventRecorder;
@@ -62,6 +67,7 @@ export class ScenarioCluster {
       network: this.network,
       messageSerializer: serializingCarrier,
       observer: {
+        requestReceived: ({ connection }) => void this.connections.add(connection),
         clientHeld: ({ clientId, deadline, id }) =>
           this.note(`the ${deadline} timeout of ${clientId} in ${id} is held`),
         groupEvent: (event) => {

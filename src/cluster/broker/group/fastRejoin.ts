@@ -134,7 +134,7 @@ export class FastRejoin {
       member.isInterrupted ||= cause === 'broker';
       if (member.connections.size > 0 || member.isInterrupted || member.closesIdleConnections) return;
       member.isIdle = cause === 'idle';
-      member.wasPaused = this.#hold?.wasInterrupted(idleGraceMs) === true;
+      member.wasPaused = this.#hold?.wasInterrupted(groupId, memberId, idleGraceMs) === true;
       this.#onDisconnected(groupId, memberId, member);
     });
     member.connections.set(connection, unwatch);

@@ -32,7 +32,10 @@ export function expireAbandonedSession(
   const member = group?.members.get(client?.memberId ?? '');
   if (group === undefined || client === undefined || member?.identity.groupInstanceId !== null) return;
   const { sessionTimeoutMs } = member.terms;
-  if (hold.wasInterrupted(sessionTimeoutMs) && hold.presence.wasSilent(client, sessionTimeoutMs))
+  if (
+    hold.wasInterrupted(groupId, member.id, sessionTimeoutMs) &&
+    hold.presence.wasSilent(client, sessionTimeoutMs)
+  )
     expireSession(shard, group, member.id);
 }
 

@@ -2,10 +2,15 @@
  * The hold for clients that are paused in a debugger, which Kafka does not have. Time during the hold does
  * not count toward the timeouts of a client that is connected but silent. Afterward, the client has the rest
  * of its timeout, so a slow handler still times out. All nodes share one instance.
+ *
+ * The host can hold all clients (`set`), one process (`createProcess`) or one consumer (`setConsumer`).
  */
+
+import type { ClientConnection } from '../clusterObserver.ts';
 import type { Timers } from '../timers.ts';
-import { ClientPresence } from './clientPresence.ts';
+import { ClientPresence, type PresentClient } from './clientPresence.ts';
 import { maxReconnectMs } from './closedConnections.ts';
+import { ProcessHold } from './processHold.ts';
 
 /** How often a postponed deadline is checked again, for example to detect a closed connection. */
 export const holdCheckIntervalMs = 500;
@@ -27,6 +32,13 @@ export interface ClientHeldEvent extends ClientDeadline {
   readonly clientId: string;
 }
 
+/** The user's choice for the members of a group that have one client ID. It also applies to future members. */
+export interface ConsumerHold {
+  readonly groupId: string;
+  readonly clientId: string;
+  readonly isHeld: boolean;
+}
+
 /** The times are those of `Timers.awakeMs`. */
 interface HoldPeriod {
   startMs: number;
@@ -39,6 +51,7 @@ export class ClientHold {
   readonly #timers: Timers;
   readonly #onHeld: (event: ClientHeldEvent) => void;
   readonly #periods: HoldPeriod[] = [];
+  readonly #consumers = new Map<string, ConsumerHold>();
 
   constructor(timers: Timers, onHeld: (event: ClientHeldEvent) => void) {
     this.presence = new ClientPresence(timers);
@@ -60,7 +73,32 @@ export class ClientHold {
     this.#periods.shift();
   }
 
-  /** Returns for how much of the last `spanMs` the hold was on. */
+  /** Returns a process that is not held yet. `presence.setProcess` assigns its connections. */
+  createProcess(): ProcessHold {
+    return new ProcessHold(this.#timers);
+  }
+
+  setConsumer(consumer: ConsumerHold): void {
+    const key = getConsumerKey(consumer.groupId, consumer.clientId);
+    if (consumer.isHeld) this.#consumers.set(key, consumer);
+    else this.#consumers.delete(key);
+  }
+
+  holdsConsumer(groupId: string, clientId: string): boolean {
+    return this.#consumers.has(getConsumerKey(groupId, clientId));
+  }
+
+  listConsumers(): readonly ConsumerHold[] {
+    return [...this.#consumers.values()];
+  }
+
+  /** Returns true if a connection that was idle for `idleMs` must stay open. */
+  retainsIdleConnection(connection: ClientConnection, idleMs: number): boolean {
+    if (this.getHeldMs(idleMs) > 0 || this.presence.findProcess(connection)?.wasPaused(idleMs)) return true;
+    return this.listConsumers().some(({ clientId }) => clientId === connection.clientId);
+  }
+
+  /** Returns for how much of the last `spanMs` all clients were held. */
   getHeldMs(spanMs: number): number {
     const { awakeMs } = this.#timers;
     let heldMs = 0;
@@ -75,11 +113,14 @@ export class ClientHold {
    */
   postpones(target: ClientDeadline, timeoutMs: number, overdueMs: number): boolean {
     const elapsedMs = timeoutMs + overdueMs;
-    if (this.getHeldMs(elapsedMs) <= Math.max(0, overdueMs)) return false;
     const { deadline, id, memberId } = target;
     const clients = this.presence.find(id, memberId);
     const [first] = clients;
     if (first === undefined) return false;
+    const areAllHeld = this.getHeldMs(elapsedMs) > Math.max(0, overdueMs);
+    // A member can need many steps for its next heartbeat. The other timeouts start again after a pause.
+    const spanMs = deadline === 'session' ? elapsedMs : timeoutMs;
+    if (!areAllHeld && !this.#isSelected(id, clients, spanMs)) return false;
     // An expired session proves the silence. Heartbeats do not show whether locked records are processed.
     const needsSilence = deadline === 'rebalance' || deadline === 'transaction';
     const { now, awakeMs } = this.#timers;
@@ -93,11 +134,28 @@ export class ClientHold {
 
   /** Returns true if a member is replacing its coordinator connection during or just after a pause. */
   awaitsReconnect(groupId: string, memberId: string): boolean {
-    return this.wasInterrupted(maxReconnectMs) && this.presence.isReconnecting(groupId, memberId);
+    return (
+      this.presence.isReconnecting(groupId, memberId) &&
+      this.wasInterrupted(groupId, memberId, maxReconnectMs)
+    );
   }
 
-  /** Returns true if the hold was on or the machine slept in the last `spanMs`. */
-  wasInterrupted(spanMs: number): boolean {
-    return this.getHeldMs(spanMs) > 0 || this.#timers.now - this.#timers.wokeAtMs < spanMs;
+  /** Returns true if a member was held or the machine slept in the last `spanMs`. */
+  wasInterrupted(groupId: string, memberId: string, spanMs: number): boolean {
+    if (this.getHeldMs(spanMs) > 0 || this.#timers.now - this.#timers.wokeAtMs < spanMs) return true;
+    return this.#isSelected(groupId, this.presence.find(groupId, memberId), spanMs);
   }
+
+  /** Returns true if the hold of a single process or consumer applies to one of the clients. */
+  #isSelected(id: string, clients: readonly PresentClient[], spanMs: number): boolean {
+    return clients.some(({ role, clientId, process }) => {
+      if (process?.hasExited) return false;
+      if (process?.wasPaused(spanMs)) return true;
+      return role === 'member' && this.holdsConsumer(id, clientId);
+    });
+  }
+}
+
+function getConsumerKey(groupId: string, clientId: string): string {
+  return JSON.stringify([groupId, clientId]);
 }

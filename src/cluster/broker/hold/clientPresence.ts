@@ -5,11 +5,11 @@ import { visitErrors } from '../../../formats/protocol/visitErrors.ts';
 import type { ClientConnection } from '../clusterObserver.ts';
 import type { Timers } from '../timers.ts';
 import { ClosedConnections } from './closedConnections.ts';
+import { minMemberSilenceMs, type ProcessHold } from './processHold.ts';
 
 type Role = 'member' | 'producer';
 
-/** A running member sends a heartbeat at least every five seconds by default. */
-const minSilenceMs: Readonly<Record<Role, number>> = { member: 6_000, producer: 1_000 };
+const minSilenceMs: Readonly<Record<Role, number>> = { member: minMemberSilenceMs, producer: 1_000 };
 const maxClientsPerConnection = 100;
 
 const rolesByApi: ReadonlyMap<string, Role> = new Map([
@@ -40,6 +40,8 @@ export interface PresentClient {
   readonly clientId: string;
   /** Undefined for a producer. */
   readonly memberId: string | undefined;
+  /** Undefined until the host has looked it up. */
+  process: ProcessHold | undefined;
   /** The time of the last response, in milliseconds since the epoch. */
   seenAtMs: number;
   /** The end of the last silence, in milliseconds since the epoch. */
@@ -52,6 +54,7 @@ export class ClientPresence {
   readonly #timers: Timers;
   /** A connection has one member per group, so it does not retain a member that its client has abandoned. */
   readonly #connections = new Map<object, Map<string, PresentClient>>();
+  readonly #processes = new WeakMap<object, ProcessHold>();
   readonly #closed: ClosedConnections<PresentClient>;
 
   constructor(timers: Timers) {
@@ -72,6 +75,15 @@ export class ClientPresence {
     for (const [key, client] of clients)
       if (client.role === 'member') members.set(`${key} ${client.memberId}`, client);
     this.#closed.onClosed(connection, members);
+  }
+
+  setProcess(connection: object, process: ProcessHold): void {
+    this.#processes.set(connection, process);
+    for (const client of this.#connections.get(connection)?.values() ?? []) client.process = process;
+  }
+
+  findProcess(connection: object): ProcessHold | undefined {
+    return this.#processes.get(connection);
   }
 
   /** Skips rejected requests, and practice consumers, which demonstrate Kafka's session timeout. */
@@ -135,7 +147,11 @@ export class ClientPresence {
     const { clientId } = connection;
     // A postponed rebalance must stay postponed after a reconnect.
     const previous = this.#closed.find(`${key} ${memberId}`);
+    // The look-up of a new connection takes time, and a member ID belongs to only one process.
+    const process = this.#processes.get(connection) ?? previous?.process;
+    if (process !== undefined) this.#processes.set(connection, process);
     clients.set(key, {
+      process,
       role,
       clientId,
       memberId,

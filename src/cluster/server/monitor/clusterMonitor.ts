@@ -5,7 +5,6 @@
 
 import { BoundedMap } from '../../../base/boundedMap.ts';
 import { errorStack } from '../../../base/errors.ts';
-import { englishLocalizer } from '../../../base/localizer.ts';
 import type { RequestHeader } from '../../../formats/protocol/frames.ts';
 import { apiVersionsApi } from '../../../formats/protocol/messages/apiVersions.ts';
 import { metadataApi } from '../../../formats/protocol/messages/metadata.ts';
@@ -22,7 +21,7 @@ import type { GroupEvent, OffsetChange } from '../../broker/group/groupEvents.ts
 import { type ClientFamily, getClientFamily, isEddyClientId } from '../../diagnosis/clientFamily.ts';
 import type { ClientList, TopicPublisher } from '../../diagnosis/clientList.ts';
 import type { ClusterState } from '../../diagnosis/clusterState.ts';
-import { Diagnoser, getFindingId } from '../../diagnosis/diagnoser.ts';
+import { Diagnoser } from '../../diagnosis/diagnoser.ts';
 import type {
   ClientActivity,
   HoldMode,
@@ -38,7 +37,7 @@ import type {
 } from '../../diagnosis/history/messageHistory.ts';
 import type { DiagnosisReport } from '../../diagnosis/report.ts';
 import type { Finding, Rule } from '../../diagnosis/rule.ts';
-import { explainFinding, rules } from '../../diagnosis/ruleTable.ts';
+import { rules } from '../../diagnosis/ruleTable.ts';
 import type { MessagePosition } from '../control.ts';
 import { isOwnProcess } from '../processes/isOwnProcess.ts';
 import type { SocketPorts } from '../processes/processSource.ts';
@@ -49,6 +48,7 @@ import { ConnectMonitor } from './connectMonitor.ts';
 import { DeadLetterIndex } from './deadLetterIndex.ts';
 import { FetchIndex } from './fetchIndex.ts';
 import { FindingHistory } from './findingHistory.ts';
+import { FindingLogger } from './findingLogger.ts';
 import { GroupMonitor } from './groupMonitor.ts';
 import { LibraryRecognizer } from './libraryRecognizer.ts';
 import { PublisherIndex } from './publisherIndex.ts';
@@ -75,6 +75,8 @@ interface MonitorHost {
   now(): number;
   /** Returns undefined if the connection's process must not or cannot be looked up. */
   findPorts?(connection: ClientConnection): SocketPorts | undefined;
+  listHolds?(): readonly ClientActivity[];
+  onLookup?(activity: ClientActivity, connection: ClientConnection | undefined): void;
   /** Returns true while a fault is injected or the brokers have no majority. */
   isDisturbed(): boolean;
   log(message: string): void;
@@ -91,11 +93,16 @@ export class ClusterMonitor {
   readonly #publishers = new PublisherIndex();
   /** The open connections that have sent a request after ApiVersions. */
   readonly #clients = new Map<object, ObservedClient>();
+  readonly #connections = new WeakMap<ObservedClient, ClientConnection>();
   readonly #processes = new ProcessTracker({
     source: selectProcessSource(),
     isRunning: isOwnProcess,
     now: () => this.#host.now(),
-    emit: (activity) => this.#emit(activity),
+    emit: (activity) => {
+      this.#emit(activity);
+      const connection = 'client' in activity ? this.#connections.get(activity.client) : undefined;
+      this.#host.onLookup?.(activity, connection);
+    },
     log: (message) => this.#host.log(message),
   });
   readonly #registry = new ClientRegistry({
@@ -103,6 +110,7 @@ export class ClusterMonitor {
     listFetchedTopics: (connection) => this.#listFetchedTopics(connection),
     listTopicNames: () => this.#host.inspector.listTopics().map(({ name }) => name),
   });
+  readonly #findingLogger = new FindingLogger((message) => this.#host.log(message));
   readonly #recognizer = new LibraryRecognizer();
   readonly #families = new BoundedMap<string, ClientFamily>(maxClientIds);
   /** The APIs with a `requestSent` event. An event for every request would slow the brokers down. */
@@ -116,7 +124,6 @@ export class ClusterMonitor {
   #connectionCount = 0;
   /** Undefined while the diagnosis is paused. */
   #diagnoser: Diagnoser | undefined;
-  #loggedFindings: ReadonlySet<string> = new Set();
   #latest: { readonly at: number; readonly findings: readonly Finding[] } | undefined;
   #holdMode: HoldMode = 'off';
   #pausedUntil = 0;
@@ -197,6 +204,7 @@ export class ClusterMonitor {
     if (this.#host.now() < this.#pausedUntil) return;
     this.#diagnoser = new Diagnoser(this.#rules);
     if (this.#holdMode !== 'off') this.setHold(this.#holdMode);
+    for (const hold of this.#host.listHolds?.() ?? []) this.#diagnoser.observe(hold);
     this.groups.restartWaits();
   }
 
@@ -269,6 +277,10 @@ export class ClusterMonitor {
       this.#emit({ type: 'topicAutoCreated', at: this.#host.now(), topic, clientId });
   }
 
+  onHoldChanged(activity: ClientActivity): void {
+    this.#emit(activity);
+  }
+
   onTopicDeleted(topic: string): void {
     this.groups.lag.recorder.deleteTopic(topic);
     this.#emit({ type: 'topicDeleted', at: this.#host.now(), topic });
@@ -298,6 +310,7 @@ export class ClusterMonitor {
     const family = getClientFamily(clientId, software.name || this.#recognizer.getSoftwareName(clientId));
     const client = { connectionId: ++this.#connectionCount, clientId, family, brokerId: connection.brokerId };
     this.#clients.set(connection, client);
+    this.#connections.set(client, connection);
     this.#registry.addConnection(client, connection, this.#host.now());
     this.#families.set(clientId, family);
     const ports = this.#host.findPorts?.(connection);
@@ -359,24 +372,13 @@ export class ClusterMonitor {
     return this.groups.canReuse(this.#latest.at) ? this.#latest.findings : undefined;
   }
 
-  #recordFindings(findings: readonly Finding[]): void {
-    for (const finding of findings) {
-      this.history.add(finding);
-      if (this.#loggedFindings.has(getFindingId(finding))) continue;
-      const { message, fix } = explainFinding(finding, englishLocalizer);
-      this.#host.log(`finding ${finding.rule}: ${message} ${fix}`);
-    }
-    this.#loggedFindings = new Set(findings.map(getFindingId));
-  }
-
   #evaluate(): readonly Finding[] {
     if (this.#host.isDisturbed()) this.pause();
     else if (this.#diagnoser === undefined) this.restart();
     const reusable = this.#findReusable();
     if (reusable !== undefined) return reusable;
-    const { inspector } = this.#host;
     const sources = {
-      inspector,
+      inspector: this.#host.inspector,
       publishers: this.#publishers,
       hasSchema: this.#host.hasSchema,
       getFamily: (id: string) => this.#getFamily(id),
@@ -388,7 +390,8 @@ export class ClusterMonitor {
       const state = { ...readClusterState(sources, source, groups), connect };
       const findings = this.#diagnoser.evaluate(state, consumers);
       this.#latest = { at: source.now, findings };
-      this.#recordFindings(findings);
+      for (const finding of findings) this.history.add(finding);
+      this.#findingLogger.update(findings);
       if (!this.#host.disabledRules.includes('stuck-consumer'))
         this.history.addStalls(this.#diagnoser.stalls);
       return findings;

@@ -45,8 +45,10 @@ const maxReuseMs = 4_000;
 const changingActivities: ReadonlySet<ClientActivity['type']> = new Set([
   'batchSent',
   'commitSent',
+  'consumerHoldChanged',
   'holdChanged',
   'memberRemoved',
+  'processHoldChanged',
   'topicDeleted',
 ]);
 

@@ -91,8 +91,8 @@ export class EmbeddedCluster {
       clients: this.#clients,
       changeNode: (request) => this.changeNode(request),
       traceRequests: (on) => this.traceRequests(on),
-      holdPausedClients: async (on) => {
-        await this.#channel?.request({ type: 'holdPausedClients', on }, 'done');
+      holdPausedClients: async (scope) => {
+        await this.#channel?.request({ type: 'holdPausedClients', scope }, 'done');
       },
       findPublishers: (positions) => this.findPublishers(positions),
       refreshNodes: () => this.refreshNodes(),

@@ -1,0 +1,28 @@
+/** Derives the cluster's options from the host's settings, the open ports and the stored data. */
+import { codecs } from '../../formats/compression/codecs.ts';
+import type { ClusterOptions } from '../broker/clusterOptions.ts';
+import { newClusterId } from './clusterId.ts';
+import type { NodeListener } from './listener.ts';
+import { loopbackHost } from './loopback.ts';
+import type { InitialDisks } from './memoryFileStore.ts';
+import { createSaslOptions } from './saslOptions.ts';
+import type { ServerHost } from './serverHost.ts';
+
+export function toClusterOptions(
+  host: ServerHost,
+  listeners: readonly NodeListener[],
+  disks: InitialDisks | undefined,
+): Omit<ClusterOptions, 'configs' | 'now' | 'network'> {
+  return {
+    endpoints: listeners.map(({ port }) => ({ host: host.advertisedHost ?? loopbackHost, port })),
+    ...createSaslOptions(host.security?.sasl),
+    authorizer: host.security?.authorizer,
+    random: Math.random,
+    processingClockMs: () => performance.now(),
+    compression: codecs,
+    memoryLimitBytes: host.memoryLimitBytes,
+    createTopicPolicy: (name) => host.createTopicPolicy?.(name),
+    clusterId: disks?.clusterId ?? newClusterId(Math.random),
+    ...(disks && { memory: disks.memory, openDisk: (nodeId) => disks.disk(nodeId) }),
+  };
+}
