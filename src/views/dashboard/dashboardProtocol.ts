@@ -11,7 +11,7 @@ import type { ExampleRequest, ExampleUpdate } from './example/exampleProtocol.ts
 import type { FlowUpdate } from './flow/flowProtocol.ts';
 import type { FlowRequest } from './flow/flowRequests.ts';
 import type { DashboardViewId, FrameRequest } from './frameRequests.ts';
-import type { GroupsUpdate } from './groups/groupsProtocol.ts';
+import type { GroupsUpdate, WatchTarget } from './groups/groupsProtocol.ts';
 import type { GroupsRequest } from './groups/groupsRequests.ts';
 import type { HostCapability } from './host/dashboardHost.ts';
 import type { DeliveriesUpdate } from './messages/deliveries/deliveriesProtocol.ts';
@@ -135,7 +135,7 @@ export interface ClusterSummary {
   /** A topic that is deleted and created again has another ID. */
   readonly topics: readonly { readonly name: string; readonly id?: string; readonly partitions: number }[];
   readonly groups: readonly string[];
-  /** The topics that each group reads. Omitted on a shared cluster, where Groups does not follow the topic. */
+  /** The topics of each group. Omitted on a shared cluster, where Groups does not follow the topic. */
   readonly readers?: readonly WatchTarget[];
   /** The groups whose coordinator is not responding. Their data is the last known state. */
   readonly staleGroups: readonly string[];
