@@ -1,6 +1,7 @@
 /** Tests the Groups view: resetting offsets, practice consumers, and skipping a message. */
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
+import { deferred } from '../unit/deferred.ts';
 import type { ClusterClient } from '../../src/client/clusterClient.ts';
 import { cleanUp, eventually } from '../conformance/support.ts';
 import { assertAccessible } from '../e2e/accessibility.ts';
@@ -106,5 +107,22 @@ describe('the Groups view', function () {
     await consumer.disconnect();
     await page.getByText('The message was skipped.').first().waitFor();
     assert.deepEqual(await getOffsets('invoices'), [1, 2, 1]);
+  });
+
+  it('holds and releases a consumer that has timed out', async () => {
+    const breakpoint = deferred();
+    const options = { brokers, topic, groupId: 'refunds', sessionTimeout: 6_000 };
+    await startConsumerAtEnd(clean, options, () => breakpoint.promise);
+    try {
+      await produce(0);
+      await openGroup('refunds');
+      await page.getByText('If you stop kafkajs at breakpoints').waitFor();
+      await capture(page, 'groups-hold');
+      await button(page, 'Hold consumer').click();
+      await button(page, 'Release consumer').click();
+      await button(page, 'Hold consumer').waitFor();
+    } finally {
+      breakpoint.resolve();
+    }
   });
 });

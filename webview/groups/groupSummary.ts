@@ -6,6 +6,7 @@ import { formatLagCount, type NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';
 import { openMessage } from '../messages/openMessage.ts';
 import { describeGroup, explainLag, showsCheckMark } from './describeGroup.ts';
+import { renderHoldNote } from './holdNote.ts';
 import { renderTrend } from './partitionTable.ts';
 
 interface SummaryInput {
@@ -25,6 +26,7 @@ export function renderSummary(snapshot: GroupTopicSnapshot, input: SummaryInput)
       ${isExplained ? nothing : renderStatus(snapshot, isStale)}${renderTimeLag(snapshot, numbers)}
     </div>
     <p class="muted">${isExplained ? describeGroup({ ...snapshot, pace: null }, numbers) : renderNote(snapshot, input)}</p>
+    ${isStale ? nothing : renderHoldNote(snapshot)}
   </div>`;
 }
 

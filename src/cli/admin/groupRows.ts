@@ -9,6 +9,7 @@ import type { ClusterService } from '../../client/clusterService.ts';
 import type { GroupDetail, GroupMember, GroupPartition } from '../../client/model.ts';
 import { formatPartition } from '../../cluster/diagnosis/clusterState.ts';
 import { isElectionGroup } from '../../cluster/diagnosis/isElectionGroup.ts';
+import { describeHoldInTerminal } from '../../cluster/diagnosis/progress/describeHold.ts';
 import { describePace } from '../../cluster/diagnosis/progress/describePace.ts';
 import { describeNote, describeStatus } from '../../cluster/diagnosis/progress/describeProgress.ts';
 import {
@@ -184,5 +185,6 @@ function listNotes({ groupId, protocolType, progress, failure }: GroupDetail): r
   if (skipping.length > 0) summaries.push(summarizeProgress(skipping));
   const notes = [progress, ...summaries].flatMap((item) => describeNote(item, englishFormatter) ?? []);
   if (progress.pace !== undefined) notes.push(describePace(progress.pace, englishFormatter));
+  notes.push(...describeHoldInTerminal(progress.hold));
   return [...new Set(notes)].map((note) => `${groupId}: ${note}`);
 }

@@ -6,7 +6,7 @@ import { englishLocalizer } from '../../base/localizer.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { describeDeadLetters } from '../../client/diagnosis/describeDeadLetters.ts';
 import { describeGaps } from '../../client/diagnosis/describeGaps.ts';
-import { describeGroupFacts } from '../../client/diagnosis/describeGroupFacts.ts';
+import { describeGroupFacts, describeGroupHolds } from '../../client/diagnosis/describeGroupFacts.ts';
 import { describeLateStarts } from '../../client/diagnosis/describeLateStarts.ts';
 import { describeOfflineTopics } from '../../client/diagnosis/describeOfflineTopics.ts';
 import type { FindingsReader, FindingsReport } from '../../client/diagnosis/findingsReader.ts';
@@ -63,6 +63,7 @@ export async function doctorCommand(args: readonly string[]): Promise<number> {
     // A fact is not a finding. Standard output and the exit code contain only the findings.
     const groups = await reader.readProgress();
     for (const fact of describeGroupFacts(groups, englishFormatter)) printError(fact);
+    for (const fact of describeGroupHolds(groups)) printError(fact);
     for (const fact of await describeLateStarts(service, report.connect)) printError(fact);
     for (const fact of await describeDeadLetters(service, groups, () => code.read())) printError(fact);
     for (const problem of await checkServicesFile(findProjectFolder(path))) printError(problem);

@@ -1,6 +1,7 @@
 /** Formats the facts of the groups that are not known to be fine, for the command line, tests and agents. */
 
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { describeHoldInTerminal } from '../../cluster/diagnosis/progress/describeHold.ts';
 import { describePace } from '../../cluster/diagnosis/progress/describePace.ts';
 import { describeNote, describeStatus } from '../../cluster/diagnosis/progress/describeProgress.ts';
 import type { GroupProgress } from '../../cluster/diagnosis/progress/groupProgress.ts';
@@ -37,4 +38,11 @@ export function describeGroupFacts(
   });
   if (listed.length === lines.length) return lines;
   return [...lines, l10n.t('Groups that are not listed: {0}.', l10n.count(listed.length - lines.length))];
+}
+
+/** Returns one line per offered or active hold. A held group is listed even if it is fine. */
+export function describeGroupHolds(groups: readonly GroupProgress[]): readonly string[] {
+  return groups
+    .flatMap(({ groupId, hold }) => describeHoldInTerminal(hold).map((line) => `Group "${groupId}": ${line}`))
+    .slice(0, maxListedGroups);
 }

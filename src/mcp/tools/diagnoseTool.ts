@@ -7,7 +7,7 @@ import { emptyModel } from '../../analysis/workspace/model/workspaceModel.ts';
 import { englishFormatter } from '../../base/formattingLocalizer.ts';
 import { describeDeadLetters } from '../../client/diagnosis/describeDeadLetters.ts';
 import { describeGaps } from '../../client/diagnosis/describeGaps.ts';
-import { describeGroupFacts } from '../../client/diagnosis/describeGroupFacts.ts';
+import { describeGroupFacts, describeGroupHolds } from '../../client/diagnosis/describeGroupFacts.ts';
 import { describeLateStarts } from '../../client/diagnosis/describeLateStarts.ts';
 import { describeOfflineTopics } from '../../client/diagnosis/describeOfflineTopics.ts';
 import type { FindingsReport } from '../../client/diagnosis/findingsReader.ts';
@@ -64,8 +64,10 @@ export async function readFindings(
     const places = locations.map((reference) => `${reference.path}:${reference.line + 1}`);
     findings.push({ ...explained, code: [...new Set(places)], untrustedEvidence: evidence });
   }
+  const progress = await cluster.findings.readProgress();
   const groups = [
-    ...describeGroupFacts(await cluster.findings.readProgress(), englishFormatter),
+    ...describeGroupFacts(progress, englishFormatter),
+    ...describeGroupHolds(progress),
     ...(await describeLateStarts(cluster.service, report.connect)),
   ];
   return { findings, groups, notes: [...listNotes(report), ...(code?.problem ? [code.problem] : [])] };

@@ -15,12 +15,21 @@ export interface ActionInputs extends Pick<DashboardInputs, 'host' | 'cluster' |
  * The command can also start the cluster, and it updates the tree.
  */
 export async function runWrite(
-  { host, cluster: { access } }: ActionInputs,
+  inputs: ActionInputs,
   [command, argument]: readonly [EditorCommand, unknown],
   dialog: (connection: DashboardConnection) => Promise<unknown>,
 ): Promise<void> {
-  if (host.runCommand !== undefined) return void (await host.runCommand(command, argument));
+  const { host } = inputs;
+  if (host.runCommand === undefined) await runDirectWrite(inputs, dialog);
+  else await host.runCommand(command, argument);
+}
+
+/** Runs a write on the current connection, without an editor command. */
+export async function runDirectWrite(
+  { host, cluster: { access } }: ActionInputs,
+  write: (connection: DashboardConnection) => Promise<unknown>,
+): Promise<void> {
   const connection = access.current;
   if (connection === undefined) throw new Error(host.l10n.t('The cluster is not ready. Try again.'));
-  if (checkWritable(host, access, connection.service.profile)) await dialog(connection);
+  if (checkWritable(host, access, connection.service.profile)) await write(connection);
 }

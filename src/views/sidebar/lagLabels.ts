@@ -8,6 +8,7 @@ import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { PartialProgress } from '../../client/groups/groupsOfTopic.ts';
 import type { GroupPartition } from '../../client/model.ts';
 import { formatPartition } from '../../cluster/diagnosis/clusterState.ts';
+import { describeHold } from '../../cluster/diagnosis/progress/describeHold.ts';
 import { describePace } from '../../cluster/diagnosis/progress/describePace.ts';
 import {
   describeNotableStatus,
@@ -110,6 +111,7 @@ export function progressTooltipLines(
   const isApproximate = progress?.waiting !== undefined && progress.isApproximate;
   return [
     noteText(progress, l10n),
+    ...describeHold(progress?.hold, l10n.t('Select Hold consumer in the Groups view.'), l10n),
     progress?.pace && describePace(progress.pace, l10n),
     isApproximate ? l10n.t('The lag is approximate, because not all offsets could be checked.') : undefined,
     ...(progress === undefined ? [] : explainKafkaLag(progress, partitions, l10n)),

@@ -10,6 +10,7 @@ import { describeDeparture, describeDisconnect } from './describeDeparture.ts';
 import {
   findIdleReason,
   type GroupProgress,
+  type HoldReason,
   isAddedPartitionSkip,
   isTimeout,
   type PauseFact,
@@ -169,16 +170,13 @@ function describeLateStart(
     : l10n.t('Started at offset {0}. Earlier messages that it has not received: {1}.', offset, total);
 }
 
-function describePause({ type, at }: PauseFact, l10n: ProgressLocalizer): string {
+function describePause({ type, at, holdReason = 'always' }: PauseFact, l10n: ProgressLocalizer): string {
   const time = l10n.time(at);
   switch (type) {
     case 'paused':
       return l10n.t('Has sent no heartbeat since {0}. Eddy keeps it in the group while you debug.', time);
     case 'held':
-      return l10n.t(
-        'Has sent no heartbeat since {0}, so it is paused or blocked. Eddy keeps it in the group because of --hold-paused-clients.',
-        time,
-      );
+      return describeHeldSilence(holdReason, time, l10n);
     case 'possiblyPaused':
       return l10n.t(
         'May be paused in the debugger. It sends heartbeats, but a message has waited since {0}.',
@@ -186,6 +184,23 @@ function describePause({ type, at }: PauseFact, l10n: ProgressLocalizer): string
       );
     case 'rejoinedAfterPause':
       return l10n.t('Left the group at {0} after a pause, so it may have processed messages twice.', time);
+  }
+}
+
+function describeHeldSilence(reason: HoldReason, time: string, l10n: Localizer): string {
+  switch (reason) {
+    case 'always':
+      return l10n.t(
+        'Has sent no heartbeat since {0}, so it is paused or blocked. Eddy keeps it in the group because of --hold-paused-clients.',
+        time,
+      );
+    case 'process':
+      return l10n.t(
+        'Has sent no heartbeat since {0}, so it is paused or blocked. Eddy keeps it in the group because a debugger may be attached.',
+        time,
+      );
+    case 'user':
+      return l10n.t('Has sent no heartbeat since {0}, so it is paused or blocked.', time);
   }
 }
 
@@ -327,7 +342,7 @@ function describeTransaction(transactionalId: string | undefined, time: string, 
     : l10n.t('Waits for the transaction of {0}, which has been open since {1}.', transactionalId, time);
 }
 
-function listNames(names: readonly string[]): string {
+export function listNames(names: readonly string[]): string {
   return `${names.slice(0, maxListedNames).join(', ')}${names.length > maxListedNames ? ', …' : ''}`;
 }
 

@@ -82,7 +82,7 @@ export interface DepartureFact extends Disconnect {
 
 /**
  * - `paused`: the member has been silent since `at`, and the brokers wait for it.
- * - `held`: the same with `--hold-paused-clients`, where no debugger is known to be paused.
+ * - `held`: the same, but no debugger is known to be paused.
  * - `possiblyPaused`: a debugger may be paused, and a member with heartbeats has not committed since `at`.
  * - `rejoinedAfterPause`: the client ended its membership at `at`, although the brokers waited.
  */
@@ -91,7 +91,28 @@ export interface PauseFact {
   readonly at: number;
   /** The timeouts that the client enforces itself, in the terms of its library. */
   readonly settings: readonly string[];
+  /** Set for `held`. Older versions of Eddy omit it, and have only `always`. */
+  readonly holdReason?: HoldReason;
 }
+
+/**
+ * The reason why the brokers wait for a member, without a paused debug session in the editor.
+ *
+ * - `always`: the cluster runs with `--hold-paused-clients`.
+ * - `process`: a debugger may be attached to the member's process.
+ * - `user`: the user holds this consumer.
+ */
+export type HoldReason = 'always' | 'process' | 'user';
+
+/** Two lists of client IDs, of which at least one is not empty. */
+export interface GroupHold {
+  /** The consumers that are silent or have timed out, and that the brokers do not wait for. */
+  readonly candidates: readonly string[];
+  /** The consumers that the user holds. */
+  readonly held: readonly string[];
+}
+
+export const maxHoldCandidates = 100;
 
 /**
  * One observation about a group. It names no cause. `describeFact` turns it into a sentence. `at` is in
@@ -223,6 +244,8 @@ export interface GroupProgress extends Progress {
   /** The partition that `fact` describes. Undefined if it describes the whole group. */
   readonly subject: TopicPartition | undefined;
   readonly partitions: readonly PartitionProgress[];
+  /** Only an Eddy cluster reports it. */
+  readonly hold?: GroupHold;
 }
 
 /** Returns true for the old offsets of a topic that the group no longer reads. */

@@ -5,6 +5,7 @@ import { getSettingName } from '../libraryTerms.ts';
 import type { ProgressFact } from './groupProgress.ts';
 import { getMaxCommitDelayMs, lossNoteMs, type Verdict } from './judgePartition.ts';
 import type { PartitionView } from './measurePartition.ts';
+import { backgroundHeartbeatFamilies } from './memberIndex.ts';
 import type { Membership } from './membership.ts';
 
 /** A pause explains none of these facts, so it must not hide them. */
@@ -45,7 +46,7 @@ function findPause(
   const isInKnownPause = status === 'reading' && index.pauses.includes(now);
   // Another IDE does not report its pauses. The only sign of one is that the fetches have stopped too.
   const isBlocked = status === 'not-committing' && !isFetching && !isPracticeClientId(owner.clientId);
-  const mayBeInUnknownPause = index.pauses.mode === 'always' && isBlocked;
+  const mayBeInUnknownPause = isBlocked && index.findHoldReason(owner.memberId) !== undefined;
   if (!isInKnownPause && !mayBeInUnknownPause) return undefined;
   return { type: 'possiblyPaused', at: wait.since, settings: listPollLimits(owner) };
 }
@@ -56,7 +57,12 @@ function findSilentPause({ group, index, now }: Membership, member: MemberState)
   const settings = listPollLimits(member);
   if (member.family === 'librdkafka' && group.kind === 'classic')
     settings.unshift(getSettingName('sessionTimeout', member));
-  return { type: index.pauses.mode === 'always' ? 'held' : 'paused', at, settings };
+  const holdReason = index.findHoldReason(member.memberId);
+  // A slow handler cannot stop the heartbeats of a background thread.
+  const isSuspended = holdReason === 'process' && backgroundHeartbeatFamilies.includes(member.family);
+  if (holdReason === undefined || isSuspended || index.pauses.includes(now))
+    return { type: 'paused', at, settings };
+  return { type: 'held', at, settings, holdReason };
 }
 
 /** Returns no setting for a client that does not limit the time between its polls. */

@@ -8,7 +8,8 @@ import type { ConnectionIndex } from '../connections/connectionIndex.ts';
 import type { ClientActivity, LeaveSent, MemberActive, MemberRemoved, ObservedClient } from '../events.ts';
 import { isPollTimeout } from '../history/handovers.ts';
 import { DebuggerPauses, getOverlapMs, type Period, resumeGraceMs } from './debuggerPauses.ts';
-import type { DepartureFact } from './groupProgress.ts';
+import type { DepartureFact, HoldReason } from './groupProgress.ts';
+import { HoldIndex, maxHeartbeatAgeMs } from './holdIndex.ts';
 
 export interface Departure extends Pick<DepartureFact, 'cause' | 'at' | 'closeReason'> {
   /** The time at which the membership ended. */
@@ -41,22 +42,21 @@ interface Consumer extends Pick<MemberActive, 'groupId' | 'memberId' | 'client' 
   removal?: MemberRemoved | undefined;
   evictions?: Evictions;
   /** The latest silence that the brokers have waited for, including the grace period. */
-  pause?: Period;
+  pause?: Period | undefined;
   pauseExit?: PauseExit;
 }
 
 const maxConsumers = 5_000;
-/** Members send a heartbeat every 3 s, or every 5 s with the consumer protocol. */
-const maxHeartbeatAgeMs = 7_000;
 /** KafkaJS sends a heartbeat only between fetches and messages, so shorter gaps are normal. */
 const minSilenceMs = 10_000;
 /** A consumer that resubscribes returns immediately. An evicted one first finishes its messages. */
 const minAbsenceMs = 500;
 /** These clients send heartbeats during processing, so a session timeout means that the process stopped. */
-const backgroundHeartbeatFamilies: readonly ClientFamily[] = ['java', 'librdkafka', 'go'];
+export const backgroundHeartbeatFamilies: readonly ClientFamily[] = ['java', 'librdkafka', 'go'];
 
 export class MemberIndex {
   readonly pauses = new DebuggerPauses();
+  readonly holds = new HoldIndex();
   readonly #byConnection = new BoundedMap<number, Consumer>(maxConsumers);
   readonly #byMemberId = new BoundedMap<string, Consumer>(maxConsumers);
   /** The latest departure of each member. With the consumer protocol, a member returns with the same ID. */
@@ -77,6 +77,7 @@ export class MemberIndex {
       const consumer = this.#byConnection.get(activity.client.connectionId);
       if (consumer !== undefined) consumer.topic = activity.topic;
     } else if (activity.type === 'memberRemoved') this.#addRemoval(activity);
+    else this.holds.observe(activity);
   }
 
   /**
@@ -172,13 +173,52 @@ export class MemberIndex {
       .filter(({ at, periodMs }) => now - at <= 3 * periodMs + maxHeartbeatAgeMs);
   }
 
+  /** Returns the time since the last pause of the client's process, if that process is held. */
+  findRunningMs({ connectionId }: ObservedClient, now: number): number | undefined {
+    const process = this.#connections?.findProcess(connectionId);
+    return process && this.holds.findRunningMs(process, now);
+  }
+
+  countEvictions({ connectionId }: ObservedClient): number {
+    return this.#byConnection.get(connectionId)?.evictions?.count ?? 0;
+  }
+
+  /** A held member is not necessarily paused. */
+  findHoldReason(memberId: string): HoldReason | undefined {
+    if (this.pauses.mode === 'always') return 'always';
+    const consumer = this.#byMemberId.get(memberId);
+    if (consumer === undefined) return undefined;
+    const process = this.#connections?.findMemberProcess(memberId);
+    if (process !== undefined && this.holds.holdsProcess(process, consumer.activeAt)) return 'process';
+    return this.holds.holdsConsumer(consumer.groupId, consumer.client.clientId) ? 'user' : undefined;
+  }
+
+  /** Returns the member's client ID, unless the brokers already hold the member or never would. */
+  findUnheldClientId(memberId: string): string | undefined {
+    const clientId = this.#byMemberId.get(memberId)?.client.clientId;
+    if (clientId === undefined || isPracticeClientId(clientId)) return undefined;
+    return this.findHoldReason(memberId) === undefined ? clientId : undefined;
+  }
+
+  /** Returns the members whose sessions have expired after `since`, or that are still connected. */
+  listTimedOut(groupId: string, since: number, now: number): readonly string[] {
+    const memberIds: string[] = [];
+    for (const [memberId, { cause, endedAt }] of this.#departures) {
+      const consumer = cause === 'session-timeout' ? this.#byMemberId.get(memberId) : undefined;
+      if (consumer?.groupId !== groupId) continue;
+      if (endedAt >= since || this.#isConnected(consumer, now)) memberIds.push(memberId);
+    }
+    return memberIds;
+  }
+
   /** Returns the time of the member's last request if it is silent, and the brokers wait for it. */
   findPauseStart(memberId: string, now: number): number | undefined {
-    if (this.pauses.mode !== 'always' && !this.pauses.includes(now)) return undefined;
+    const isHeld = this.findHoldReason(memberId) !== undefined;
+    if (!isHeld && !this.pauses.includes(now)) return undefined;
     const consumer = this.#findHoldable(memberId, now);
     if (consumer === undefined || isRemoved(consumer) || !this.isSilent(memberId, now)) return undefined;
     const from = consumer.activeAt;
-    if (this.pauses.mode === 'always') return from;
+    if (isHeld) return from;
     // A pause does not explain a silence that was already reported before it.
     return this.pauses.getRunningMs({ from, until: now }) > minSilenceMs ? undefined : from;
   }
@@ -268,10 +308,13 @@ export class MemberIndex {
     const previous = this.#byConnection.get(client.connectionId);
     const isKnown = previous?.groupId === groupId && previous.memberId === memberId;
     if (previous !== undefined) this.#resume(previous, at);
+    // After a pause, a Java member returns on a new connection.
+    const reconnected = isKnown ? undefined : this.#byMemberId.get(memberId);
+    const pause = reconnected && this.#findPause(reconnected, at);
     const inherited =
       previous?.groupId === groupId
         ? previous
-        : { connectedAt: at, connection: this.#connections?.getOrCreate(client, at) };
+        : { connectedAt: at, pause, connection: this.#connections?.getOrCreate(client, at) };
     const consumer: Consumer = isKnown
       ? previous
       : { ...inherited, client, groupId, memberId, isStatic, activeAt: at };
@@ -288,6 +331,8 @@ export class MemberIndex {
     if (removal !== undefined && !isResubscription) addEviction(consumer, removal);
     consumer.removal = undefined;
     consumer.activeAt = at;
+    const process = this.#connections?.findMemberProcess(memberId);
+    if (process !== undefined) this.holds.addHeartbeat(process, at);
   }
 }
 

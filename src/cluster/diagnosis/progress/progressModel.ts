@@ -12,6 +12,7 @@ import { DeliveryHistory } from '../history/deliveryHistory.ts';
 import { isElectionGroup } from '../isElectionGroup.ts';
 import { AddedPartitions } from './addedPartitions.ts';
 import { CommitInterval } from './commitInterval.ts';
+import { findGroupHold } from './findGroupHold.ts';
 import { type GroupProgress, isUnsubscribed, type PartitionProgress } from './groupProgress.ts';
 import { GroupWork } from './groupWork.ts';
 import { isOwnChangelog } from './isOwnChangelog.ts';
@@ -103,7 +104,11 @@ export class ProgressModel {
     const waitingPartitions: WaitingPartition[] = [];
     const progress = groups
       .filter((group) => !isElectionGroup(group))
-      .map((group) => this.#updateGroup(source, group, waitingPartitions));
+      .map((group) => {
+        const measured = this.#updateGroup(source, group, waitingPartitions);
+        const hold = findGroupHold(measured, group, this.members, source.now);
+        return hold === undefined ? measured : { ...measured, hold };
+      });
     return { groups: progress, waitingPartitions, members: this.members, readers: this.readers };
   }
 

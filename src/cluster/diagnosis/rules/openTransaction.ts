@@ -1,5 +1,7 @@
 /** Reports a transaction that has been open for long, if a group is waiting for its end. */
 
+import { BoundedMap } from '../../../base/boundedMap.ts';
+import type { ObservedClient } from '../events.ts';
 import type { TopicPartition } from '../../../base/topicPartition.ts';
 import {
   type ClusterState,
@@ -18,13 +20,22 @@ interface Evidence {
 }
 
 const minOpenMs = 20_000;
+const maxProducers = 1_000;
 
 export const openTransaction: Rule<Evidence> = {
   id: 'open-transaction',
   description: 'An open transaction blocks the consumers that read committed messages.',
   severity: 'warning',
   needsActivity: false,
-  createCheck: () => ({ evaluate }),
+createCheck() {
+const producers = new BoundedMap<string, ObservedClient>(maxProducers);
+return {
+observe(activity) {
+if (activity.type === 'batchSent' && activity.transactionalId) producers.set(activity.transactionalId, activity.client);
+},
+evaluate: (state, consumers) => evaluate(state, consumers, producers),
+};
+},
   explain: ({ subject: { groupId = '', topic = '', partition = 0 }, evidence }, l10n) => ({
     label: l10n.t('blocked by a transaction'),
     message: l10n.t(
@@ -43,11 +54,16 @@ export const openTransaction: Rule<Evidence> = {
 };
 
 /** A later transaction in the same partition is not the cause, so each partition counts once. */
-function evaluate(state: ClusterState, { members }: Consumers): readonly Problem<Evidence>[] {
+function evaluate(state: ClusterState, { members }: Consumers, producers: ReadonlyMap<string, ObservedClient>): readonly Problem<Evidence>[] {
   const seen = new Set<string>();
   return state.openTransactions
     .filter(
-      ({ startedAt }) => members.pauses.getRunningMs({ from: startedAt, until: state.now }) >= minOpenMs,
+      ({ startedAt, transactionalId }) => {
+const producer = producers.get(transactionalId);
+const runningMs = producer && members.findRunningMs(producer, state.now);
+if (runningMs !== undefined && runningMs < minOpenMs) return false;
+return members.pauses.getRunningMs({ from: startedAt, until: state.now }) >= minOpenMs;
+}
     )
     .toSorted((a, b) => a.startedAt - b.startedAt)
     .flatMap((transaction) => {

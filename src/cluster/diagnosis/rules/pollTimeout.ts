@@ -25,16 +25,20 @@ export const pollTimeout: Rule<Evidence> = {
     const members = new MemberIndex();
     return {
       observe: (activity) => members.observe(activity),
-      evaluate: (state) =>
+      evaluate: (state, consumers) =>
         keepOnePerGroup(
-          members.listEvictions(state.now).flatMap(({ groupId, client, count, cause, topic }) => {
-            const group = state.groups.find((candidate) => candidate.groupId === groupId);
-            if (group === undefined || isElectionGroup(group)) return [];
-            if (count < minEvictions || isCaughtUp(state, group)) return [];
-            const { clientId, family } = client;
-            const subject = { role: 'consumer', groupId, topic, clientId, family } as const;
-            return [{ key: groupId, subject, evidence: { count, cause } }];
-          }),
+          members
+            .listEvictions(state.now)
+            .flatMap(({ groupId, client, count: observedCount, cause, topic }) => {
+              // This rule's index restarts after a fault. Only the shared one excludes the pauses of held clients.
+              const count = Math.min(observedCount, consumers.members.countEvictions(client));
+              const group = state.groups.find((candidate) => candidate.groupId === groupId);
+              if (group === undefined || isElectionGroup(group)) return [];
+              if (count < minEvictions || isCaughtUp(state, group)) return [];
+              const { clientId, family } = client;
+              const subject = { role: 'consumer', groupId, topic, clientId, family } as const;
+              return [{ key: groupId, subject, evidence: { count, cause } }];
+            }),
         ),
     };
   },

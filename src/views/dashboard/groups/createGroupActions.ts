@@ -1,8 +1,9 @@
 /** The actions of the Groups view: the dialogs of a group, and the actions of its findings. */
 
+import { type HoldChange, holdConsumers } from '../../../client/groups/holdConsumers.ts';
 import type { SkipPlan } from '../../../client/groups/skipMessage.ts';
 import type { FindingAction } from '../../../services/clusters/live/displayedFinding.ts';
-import { type ActionInputs, runWrite } from '../actionInputs.ts';
+import { type ActionInputs, runDirectWrite, runWrite } from '../actionInputs.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';
 import { createTopic } from '../topics/createTopic.ts';
 import { deleteGroup, removeMember } from './groupDialogs.ts';
@@ -26,6 +27,8 @@ export function createGroupActions(inputs: ActionInputs) {
         groupDialogs[action](host, { service, group }),
       );
     },
+    holdConsumers: (change: HoldChange) =>
+      runDirectWrite(inputs, ({ service }) => holdConsumers(service, change)),
     findingAction: (action: FindingAction, id: string) => runFindingAction(inputs, action, id),
     confirmSkip: (plan: SkipPlan) => confirmSkip(host, plan),
     confirmJoinGroup: (group: string, totalLag: number) => confirmJoinGroup(host, group, totalLag),

@@ -149,6 +149,7 @@ export function buildGroupTopicSnapshot(input: SnapshotInput): GroupTopicSnapsho
     ...toLagFields(total),
     trend: computeLagTrend(isRateHidden ? noRates : totalRates, total.waiting),
     progress: progress === undefined ? null : toStatusText(progress, input.l10n),
+    hold: progress?.hold,
     message: findNotableMessage(progress) ?? null,
     pace: progress === undefined ? null : measurePace(progress, ratedRows, hasOwners),
     sessionTimeoutMs: input.sessionTimeoutMs ?? defaultSessionTimeoutMs,

@@ -1,7 +1,7 @@
 /** The messages that the host sends to the Groups view. The view's requests are in `groupsRequests.ts`. */
 import type { GroupKind } from '../../../client/groups/groupKinds.ts';
 import type { PartitionOffset, StreamsTasks, Subtopology } from '../../../client/model.ts';
-import type { ProgressStatus } from '../../../cluster/diagnosis/progress/groupProgress.ts';
+import type { GroupHold, ProgressStatus } from '../../../cluster/diagnosis/progress/groupProgress.ts';
 import type { ClusterEvent, NodeRequest, RebalanceReason } from '../../../cluster/server/control.ts';
 import type { DisplayedFinding } from '../../../services/clusters/live/displayedFinding.ts';
 import type { PracticeProtocol } from './groupsRequests.ts';
@@ -88,6 +88,7 @@ export interface GroupTopicSnapshot extends LagFields {
   readonly trend: LagTrend;
   /** The progress of the whole group, in all its topics. null if it is unknown. */
   readonly progress: StatusText | null;
+  readonly hold?: GroupHold | undefined;
   /** The message to inspect if the group is not fine. It can be in another topic. */
   readonly message: PartitionOffset | null;
   readonly pace: GroupPace | null;

@@ -1,5 +1,6 @@
 /** The requests that the Groups view sends to the host. */
 import * as z from 'zod/mini';
+import { maxHoldCandidates } from '../../../cluster/diagnosis/progress/groupProgress.ts';
 import { type Infer, integer, request, requestUnion, resourceName, text } from '../requestSchema.ts';
 
 export const maxPracticeConsumers = 5;
@@ -33,5 +34,10 @@ export const groupsRequest = requestUnion(() => [
   request('killPractice', { name: resourceName }),
   // Starts a command on the watched group.
   request('groupAction', { action: groupAction, group: resourceName }),
+  request('holdConsumers', {
+    groupId: resourceName,
+    clientIds: z.array(resourceName).check(z.maxLength(maxHoldCandidates)),
+    isHeld: z.boolean(),
+  }),
   request('findingAction', { action: findingAction, finding: text(10_000) }),
 ]);

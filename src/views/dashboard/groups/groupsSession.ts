@@ -4,6 +4,7 @@ import type { Disposable } from '../../../base/disposable.ts';
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
 import { isPracticeClientId } from '../../../base/practiceClientId.ts';
 import { toKafkaError } from '../../../client/errors.ts';
+import type { HoldChange } from '../../../client/groups/holdConsumers.ts';
 import type { EmbeddedClusterControl } from '../../../services/clusters/embedded/embeddedClusterControl.ts';
 import type { Demand } from '../../../services/clusters/live/demand.ts';
 import type { FindingAction } from '../../../services/clusters/live/displayedFinding.ts';
@@ -36,6 +37,7 @@ export interface GroupsDependencies {
   embedded(): EmbeddedClusterControl | undefined;
   /** Runs a command on a group. Resolves when the command has finished. */
   groupAction(action: GroupAction, group: string): Promise<unknown>;
+  holdConsumers(change: HoldChange): Promise<void>;
   /**
    * Prompts whether practice consumers may join a group that an application may be using.
    * @param totalLag The group's lag. The practice consumers would consume these messages, and the application
@@ -189,6 +191,10 @@ export class GroupsSession implements ViewSession {
       case 'groupAction':
         await this.#deps.groupAction(request.action, request.group);
         return this.#frame.refreshMetadata();
+      case 'holdConsumers':
+        await this.#deps.holdConsumers(request);
+        this.#frame.clearActionError();
+        return this.#frame.poll();
       case 'findingAction':
         await this.#deps.findingAction(request.action, request.finding);
         return;

@@ -34,6 +34,7 @@ const writes: Readonly<Record<string, object>> = {
   practice: { type: 'practice', watch, count: 1, protocol: 'classic' },
   resetOffsets: { type: 'groupAction', action: 'resetOffsets', group: 'billing' },
   removeMember: { type: 'groupAction', action: 'removeMember', group: 'billing' },
+  'hold a consumer': { type: 'holdConsumers', groupId: 'billing', clientIds: ['app'], isHeld: true },
   'delete a group': { type: 'groupAction', action: 'delete', group: 'billing' },
   brokerAction: { type: 'brokerAction', request: { type: 'slowNode', nodeId: 1, delayMs: 1 } },
   chooseFault: { type: 'chooseFault', broker: 1 },

@@ -102,6 +102,20 @@ export class ConsumerScenario {
     return this;
   }
 
+  /** Closes only the coordinator connection, as Java does when it resumes after its session timeout. */
+  closeCoordinatorConnection(): this {
+    const client = fakeClient(this.clientId, this.#family, 1_000);
+    this.cluster.progress.connections.getOrCreate(client, this.cluster.now);
+    return this.kill();
+  }
+
+  /** Sends a heartbeat of the same member on a new connection. */
+  reconnect(): this {
+    this.#connectionId++;
+    this.#observe({ type: 'memberActive', ...this.#identity });
+    return this;
+  }
+
   /** Fetches from each offset in turn. */
   fetch(...offsets: readonly number[]): this {
     const { client } = this.#identity;

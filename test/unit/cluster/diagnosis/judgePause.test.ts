@@ -1,6 +1,7 @@
 /** Tests the status, notes and findings of consumers while a debugger is paused. */
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
+import { describeGroupHolds } from '../../../../src/client/diagnosis/describeGroupFacts.ts';
 import type { ClientFamily } from '../../../../src/cluster/diagnosis/clientFamily.ts';
 import type { HoldMode } from '../../../../src/cluster/diagnosis/events.ts';
 import { describeStatus } from '../../../../src/cluster/diagnosis/progress/describeProgress.ts';
@@ -50,6 +51,19 @@ describe('A consumer at a breakpoint', () => {
       assert.deepEqual([...scenario.reported], []);
       assert.match(showAfter(scenario, 15, 'blocked'), blockedTexts[mode]);
       assert.deepEqual([...scenario.reported], ['stuck-consumer']);
+    });
+
+    it(`stays paused after a step has closed its coordinator connection (${mode})`, () => {
+      const scenario = receive('java', mode);
+      scenario.run(65, 'silent');
+      assert.match(showAfter(scenario.closeCoordinatorConnection(), 30, 'silent'), silentTexts[mode]);
+    });
+
+    it(`has no stall after it has reconnected, if no view has observed the pause (${mode})`, () => {
+      const scenario = receive('java', mode);
+      scenario.cluster.now += 65_000;
+      assert.match(showAfter(scenario.closeCoordinatorConnection().reconnect(), 1), /^(reading|possibly)/);
+      assert.deepEqual([...scenario.reported], []);
     });
 
     it(`is stopped after its connection has closed (${mode})`, () => {
@@ -158,6 +172,97 @@ describe('A consumer at a breakpoint', () => {
       assert.deepEqual([...scenario.reported], []);
     });
   }
+});
+
+describe('A consumer in a process with a debugger', () => {
+  const process = { id: 1, pid: 100 };
+
+  function attach(family: ClientFamily, debugged = process): ConsumerScenario {
+    const scenario = receive(family, 'off');
+    scenario.cluster.observe({ type: 'processFound', client: fakeClient('app', family, 1), process });
+    scenario.cluster.observe({ type: 'processHoldChanged', process: debugged, isHeld: true });
+    return scenario;
+  }
+
+  it('is paused through a step, until the debugger detaches', () => {
+    const scenario = attach('java');
+    assert.match(showAfter(scenario, 65, 'silent'), /^paused in debugger/);
+    assert.match(showAfter(scenario.closeCoordinatorConnection(), 20, 'silent'), /^paused in debugger/);
+    assert.match(showAfter(scenario.reconnect(), 20, 'silent'), /^paused in debugger/);
+    assert.deepEqual([...scenario.reported], []);
+    assert.equal(readGroups(scenario.cluster)[0]?.hold, undefined);
+    scenario.cluster.observe({ type: 'processHoldChanged', process, isHeld: false });
+    assert.match(show(scenario), /^! /);
+  });
+
+  it('is only possibly paused if a slow handler also stops its heartbeats', () => {
+    assert.match(showAfter(attach('kafkajs'), 20, 'silent'), /^possibly paused.*a debugger may be attached/);
+  });
+
+  it('does not explain the silence of another process', () => {
+    assert.match(showAfter(attach('java', { id: 2, pid: 200 }), 20, 'silent'), /^! not committing/);
+  });
+
+  it('is not paused while another consumer of its process keeps running', () => {
+    const scenario = attach('kafkajs');
+    const client = fakeClient('other', 'kafkajs', 50);
+    scenario.cluster.observe({ type: 'processFound', client, process });
+    for (let heartbeat = 0; heartbeat < 8; heartbeat++) {
+      scenario.cluster.observe({ type: 'memberActive', client, groupId: 'other', memberId: 'other-1' });
+      scenario.run(3, 'silent');
+    }
+    assert.match(show(scenario), /^! not committing/);
+  });
+
+  it('is not reported as slow if it leaves after its pauses', () => {
+    const scenario = attach('java');
+    for (let round = 0; round < 2; round++) {
+      scenario.run(20, 'silent');
+      scenario.remove('left', pollTimeoutReason).join().fetch(10).run(1);
+    }
+    assert.ok(!scenario.reported.has('poll-timeout'));
+  });
+});
+
+describe('The offer to hold a consumer', () => {
+  const offer = /^Group "payment": If you stop app at breakpoints, .*Hold consumer.*--dev.*$/;
+  const showHolds = ({ cluster }: ConsumerScenario): string =>
+    describeGroupHolds(readGroups(cluster)).join('\n');
+  const setHeld = ({ cluster }: ConsumerScenario, isHeld: boolean, groupId = 'payment'): void =>
+    cluster.observe({ type: 'consumerHoldChanged', groupId, clientId: 'app', isHeld });
+
+  it('appears during a silence, and is replaced while the user holds the consumer', () => {
+    const scenario = receive('java', 'off');
+    assert.equal(showHolds(scenario), '');
+    scenario.run(20, 'silent');
+    setHeld(scenario, true, 'other');
+    assert.match(showHolds(scenario), offer);
+    setHeld(scenario, true);
+    assert.match(show(scenario), /^possibly paused.*paused or blocked\. This client/);
+    assert.match(showHolds(scenario), /^Group "payment": Eddy holds app, .*$/);
+    setHeld(scenario, false);
+    assert.match(showHolds(scenario), offer);
+  });
+
+  it('remains after the session timeout and the repeated delivery', () => {
+    const scenario = receive('java', 'off').fetch(13);
+    scenario.run(45, 'silent');
+    scenario.remove('sessionTimeout').run(1);
+    assert.match(showHolds(scenario), offer);
+    assert.match(showAfter(scenario.join().fetch(10, 13).commit(13), 1), /after a timeout/);
+    assert.match(showHolds(scenario), offer);
+  });
+
+  it('does not appear for a killed consumer, or during a known pause', () => {
+    for (const scenario of [
+      receive('java', 'off').kill(),
+      receive('java', 'debugger'),
+      receive('java', 'always'),
+    ]) {
+      scenario.run(20, 'silent');
+      assert.equal(showHolds(scenario), '');
+    }
+  });
 });
 
 describe('Other consumers during a pause', () => {
