@@ -1,11 +1,11 @@
 /** Tests the Groups view: resetting offsets, practice consumers, and skipping a message. */
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
-import { deferred } from '../unit/deferred.ts';
 import type { ClusterClient } from '../../src/client/clusterClient.ts';
 import { cleanUp, eventually } from '../conformance/support.ts';
 import { assertAccessible } from '../e2e/accessibility.ts';
 import { startConsumerAtEnd } from '../e2e/startConsumerAtEnd.ts';
+import { createDeferred } from '../unit/deferred.ts';
 import { button, capture, dialog, pickItem } from './controls.ts';
 import { TestBed } from './testBed.ts';
 
@@ -110,7 +110,7 @@ describe('the Groups view', function () {
   });
 
   it('holds and releases a consumer that has timed out', async () => {
-    const breakpoint = deferred();
+    const breakpoint = createDeferred();
     const options = { brokers, topic, groupId: 'refunds', sessionTimeout: 6_000 };
     await startConsumerAtEnd(clean, options, () => breakpoint.promise);
     try {

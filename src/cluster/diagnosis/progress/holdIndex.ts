@@ -42,7 +42,7 @@ export class HoldIndex {
     return getOverlapMs(running, { from: memberActiveAt, until: Infinity }) <= maxHeartbeatAgeMs;
   }
 
-  /** Returns the time since the last pause of a held process. Only the heartbeats of members reveal a pause. */
+  /** Returns the time since the last pause of a held process. Only its heartbeats reveal a pause. */
   findRunningMs({ id }: ClientProcess, now: number): number | undefined {
     const running = this.#processes.get(id);
     if (running === undefined) return undefined;

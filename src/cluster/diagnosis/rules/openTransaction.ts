@@ -1,7 +1,6 @@
 /** Reports a transaction that has been open for long, if a group is waiting for its end. */
 
 import { BoundedMap } from '../../../base/boundedMap.ts';
-import type { ObservedClient } from '../events.ts';
 import type { TopicPartition } from '../../../base/topicPartition.ts';
 import {
   type ClusterState,
@@ -11,6 +10,7 @@ import {
   type TransactionState,
 } from '../clusterState.ts';
 import type { Consumers } from '../consumers/stalls.ts';
+import type { ObservedClient } from '../events.ts';
 import type { Problem, Rule } from '../rule.ts';
 
 interface Evidence {
@@ -27,15 +27,16 @@ export const openTransaction: Rule<Evidence> = {
   description: 'An open transaction blocks the consumers that read committed messages.',
   severity: 'warning',
   needsActivity: false,
-createCheck() {
-const producers = new BoundedMap<string, ObservedClient>(maxProducers);
-return {
-observe(activity) {
-if (activity.type === 'batchSent' && activity.transactionalId) producers.set(activity.transactionalId, activity.client);
-},
-evaluate: (state, consumers) => evaluate(state, consumers, producers),
-};
-},
+  createCheck() {
+    const producers = new BoundedMap<string, ObservedClient>(maxProducers);
+    return {
+      observe(activity) {
+        if (activity.type === 'batchSent' && activity.transactionalId)
+          producers.set(activity.transactionalId, activity.client);
+      },
+      evaluate: (state, consumers) => evaluate(state, consumers, producers),
+    };
+  },
   explain: ({ subject: { groupId = '', topic = '', partition = 0 }, evidence }, l10n) => ({
     label: l10n.t('blocked by a transaction'),
     message: l10n.t(
@@ -54,17 +55,19 @@ evaluate: (state, consumers) => evaluate(state, consumers, producers),
 };
 
 /** A later transaction in the same partition is not the cause, so each partition counts once. */
-function evaluate(state: ClusterState, { members }: Consumers, producers: ReadonlyMap<string, ObservedClient>): readonly Problem<Evidence>[] {
+function evaluate(
+  state: ClusterState,
+  { members }: Consumers,
+  producers: ReadonlyMap<string, ObservedClient>,
+): readonly Problem<Evidence>[] {
   const seen = new Set<string>();
   return state.openTransactions
-    .filter(
-      ({ startedAt, transactionalId }) => {
-const producer = producers.get(transactionalId);
-const runningMs = producer && members.findRunningMs(producer, state.now);
-if (runningMs !== undefined && runningMs < minOpenMs) return false;
-return members.pauses.getRunningMs({ from: startedAt, until: state.now }) >= minOpenMs;
-}
-    )
+    .filter(({ startedAt, transactionalId }) => {
+      const producer = producers.get(transactionalId);
+      const runningMs = producer && members.findRunningMs(producer, state.now);
+      if (runningMs !== undefined && runningMs < minOpenMs) return false;
+      return members.pauses.getRunningMs({ from: startedAt, until: state.now }) >= minOpenMs;
+    })
     .toSorted((a, b) => a.startedAt - b.startedAt)
     .flatMap((transaction) => {
       const partitions = transaction.partitions.filter((partition) => !seen.has(formatPartition(partition)));

@@ -30,7 +30,7 @@ export const pollTimeout: Rule<Evidence> = {
           members
             .listEvictions(state.now)
             .flatMap(({ groupId, client, count: observedCount, cause, topic }) => {
-              // This rule's index restarts after a fault. Only the shared one excludes the pauses of held clients.
+              // Only the shared index excludes the pauses of held clients, but a fault does not reset it.
               const count = Math.min(observedCount, consumers.members.countEvictions(client));
               const group = state.groups.find((candidate) => candidate.groupId === groupId);
               if (group === undefined || isElectionGroup(group)) return [];

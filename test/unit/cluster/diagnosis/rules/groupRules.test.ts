@@ -249,6 +249,28 @@ describe('open-transaction', () => {
     assert.equal(cluster.run(20).length, 1);
   });
 
+  it('does not count the pause of a held process', () => {
+    const cluster = createCluster(openTransaction);
+    const partition = { topic: 'orders', partition: 0 };
+    const transactionalId = 'checkout';
+    const client = fakeClient('checkout', 'java', 7);
+    const process = { id: 1, pid: 100 };
+    const batch = { ...partition, messageCount: 1, sizeBytes: 70, acks: -1, producerId: 1, transactionalId };
+    const heartbeat = { type: 'memberActive', client, groupId: 'checkout', memberId: 'checkout-1' } as const;
+    cluster.ranges.set('orders-0', { start: 0, end: 1, lastStable: 0 });
+    cluster.groups = [fakeGroup('payment', [fakeMember('app', partition)])];
+    cluster.openTransactions = [{ transactionalId, startedAt: cluster.now, partitions: [partition] }];
+    cluster.observe({ type: 'processFound', client, process });
+    cluster.observe({ type: 'processHoldChanged', process, isHeld: true });
+    cluster.observe({ type: 'batchSent', client, ...batch });
+    cluster.observe(heartbeat);
+    assert.deepEqual(cluster.run(60), []);
+    for (const expected of [0, 0, 0, 1]) {
+      cluster.observe(heartbeat);
+      assert.equal(cluster.run(5).length, expected);
+    }
+  });
+
   function block(committed: number) {
     const cluster = createCluster(openTransaction);
     cluster.ranges.set('orders-0', { start: 0, end: 3, lastStable: 2 });
