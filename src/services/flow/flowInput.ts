@@ -23,7 +23,7 @@ export interface FlowInput {
   /** The uses of topics in the workspace, including those with an unknown name or direction. */
   readonly locations: readonly ServiceLocation[];
   readonly serviceIds: readonly ServiceIds[];
-  readonly services?: readonly Pick<WorkspaceService, 'name' | 'root' | 'folder'>[];
+  readonly services?: readonly Pick<WorkspaceService, 'name' | 'root' | 'folder' | 'mainClasses'>[];
   readonly linkedRoots?: readonly LinkedRoot[];
   readonly assignments: readonly Assignment[];
   readonly denials?: readonly WorkspaceDenial[];

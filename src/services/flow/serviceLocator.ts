@@ -10,6 +10,7 @@ export interface ServiceFolder {
   /** The absolute paths of the scanned folder and of the service. */
   readonly root: string;
   readonly path: string;
+  readonly mainClasses: readonly string[];
   readonly locations: FlowInput['locations'];
 }
 
@@ -26,8 +27,9 @@ export class ServiceLocator {
     for (const location of locations)
       if (location.act !== 'named') addTo(byService, location.service, location);
     this.#services = services
-      .map(({ name, root, folder }) => ({
+      .map(({ name, root, folder, mainClasses = [] }) => ({
         name,
+        mainClasses,
         root: toForwardSlashes(root),
         path: toServicePath({ root, folder }),
         locations: byService.get(name) ?? [],
@@ -47,7 +49,7 @@ export class ServiceLocator {
 
   /** Any program can be started in a service's folder, so the folder counts only with one of its topics. */
   #findCandidate(program: Program, topics: ReadonlySet<string>): ServiceFolder | undefined {
-    const containing = program.kind === 'class' ? this.#findByPackage(program) : this.#findByFile(program);
+    const containing = program.kind === 'class' ? this.#findByClass(program) : this.#findByFile(program);
     if (containing !== undefined) return containing;
     const nearby = this.#listNearby(program);
     const named = findOnly(nearby.filter(({ path }) => path.endsWith(`/${program.name}`)));
@@ -63,6 +65,12 @@ export class ServiceLocator {
     const service = this.#services.find(({ path }) => isInFolder(program.path, path));
     if (service === undefined || isDependency(program) || this.#hasNested(service)) return undefined;
     return service;
+  }
+
+  #findByClass(program: Program): ServiceFolder | undefined {
+    const className = program.path.slice(1).replaceAll('/', '.');
+    const declaring = this.#listNearby(program).filter(({ mainClasses }) => mainClasses.includes(className));
+    return findOnly(declaring) ?? this.#findByPackage(program);
   }
 
   /** The Kafka code of a service is normally in the package of its main class, or below it. */

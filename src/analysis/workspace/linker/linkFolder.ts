@@ -18,6 +18,7 @@ import type { BuildFiles } from '../modules/buildFiles.ts';
 import type { ModuleGraph } from '../modules/moduleGraph.ts';
 import { readModules } from '../modules/readModules.ts';
 import type { ParsedSettings } from '../settings/settingsFiles.ts';
+import { addMainClasses } from './addMainClasses.ts';
 import { ConfiguredTopics } from './configuredTopics.ts';
 import { Corrector } from './corrector.ts';
 import { expandDestinations } from './expandDestinations.ts';
@@ -131,7 +132,7 @@ export async function linkFolder(folder: AnalysedFolder): Promise<LinkedFolder> 
     files: linkFiles(fileLinker.linkNames),
     uses: corrector.uses,
     folderServices: candidates.map(({ path }) => [posix.dirname(path), corrector.findOwner(path)]),
-    services: corrector.listServices(ids),
+    services: addMainClasses(corrector.listServices(ids), modules, files),
     declaredTopics: corrector.correctDeclarations(declaredTopics),
     uncorrected: isCorrected ? { files: linkFiles(linkActiveNames), uses: foundUses } : undefined,
   };

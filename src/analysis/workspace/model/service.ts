@@ -8,4 +8,6 @@ export interface Service extends Partial<DeclaredIds> {
   readonly folder: string;
   /** The folders of the modules that the service depends on, directly or not, in classpath order. */
   readonly libraries: readonly string[];
+  /** The qualified names of the Java and Kotlin classes that may start the service. */
+  readonly mainClasses?: readonly string[];
 }

@@ -58,6 +58,15 @@ describe('the name of a process in the flow graph', () => {
     });
   }
 
+  it('is the service that declares the main class, if several share its package', () => {
+    const input = createShop([publish(start('com.Till', '/shop'))]);
+    const services = [
+      { name: 'orders', root: '/shop', folder: 'orders', mainClasses: ['com.Intake'] },
+      { name: 'billing', root: '/shop', folder: 'billing', mainClasses: ['com.Till'] },
+    ];
+    assert.deepEqual(listSeen({ ...input, services }), ['billing publishes events']);
+  });
+
   it('is shared by two instances, and differs between services with one client ID', () => {
     const publishers = ['orders', 'orders', 'billing'].map((name) => publish(start('main', `/shop/${name}`)));
     assert.deepEqual(listSeen(createShop(publishers)), [

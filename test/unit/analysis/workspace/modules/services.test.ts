@@ -526,6 +526,17 @@ describe('services and their libraries', () => {
     );
   });
 
+  it('lists the main classes of each service, also from files without Kafka code', async () => {
+    folder.write({
+      ...shared,
+      'till/Till.java': 'package shop;\nclass Till { public static void main(String[] args) {} }',
+      'mail/Mail.kt': 'package shop\nfun main() {}',
+    });
+    const { services } = await new FolderScan(folder.root, installedGrammars).scan();
+    const classes = Object.fromEntries(services.map((service) => [service.folder, service.mainClasses]));
+    assert.deepEqual(classes, { till: ['shop.Till'], mail: ['shop.Mail', 'shop.MailKt'] });
+  });
+
   it('updates the services of an unchanged library after edits of other files', async () => {
     const scan = new FolderScan(folder.root, installedGrammars);
     folder.write(shared);
