@@ -5,12 +5,14 @@ import type { DebuggerCheck, ProcessLaunch } from './processSource.ts';
 
 /** The remaining names are read by the next checks. */
 const maxNameReads = 500;
+/** Linux lists threads in the order of their creation. In the first check, only the last ones count as new. */
+const newThreadCount = 16;
 /** The JDWP agent has this thread only while a debugger is attached. Linux truncates names to 15 bytes. */
 const debuggerThread = 'JDWP Command Re';
 
 interface ThreadName {
   readonly name: string;
-  /** A new thread briefly has its parent's name, so two checks read each name. */
+  /** A new thread briefly has its parent's name, so two checks read its name. */
   readonly isConfirmed: boolean;
 }
 
@@ -62,12 +64,14 @@ function updateNames(
   previous: ReadonlyMap<string, ThreadName>,
 ): ReadonlyMap<string, ThreadName> {
   const threads = new Map<string, ThreadName>();
+  const oldThreadCount = previous.size === 0 ? threadIds.length - newThreadCount : 0;
   let readCount = 0;
   for (const threadId of threadIds) {
     let thread = previous.get(threadId);
     if (!thread?.isConfirmed && readCount < maxNameReads) {
       readCount++;
-      thread = { name: readName(pid, threadId), isConfirmed: thread !== undefined };
+      const isConfirmed = thread !== undefined || threads.size < oldThreadCount;
+      thread = { name: readName(pid, threadId), isConfirmed };
     }
     if (thread !== undefined) threads.set(threadId, thread);
   }

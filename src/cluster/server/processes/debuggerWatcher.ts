@@ -3,10 +3,10 @@ import { BoundedMap } from '../../../base/boundedMap.ts';
 import type { ClientProcess } from '../../diagnosis/connections/clientProcess.ts';
 import type { DebuggerCheck } from './processSource.ts';
 
-/** Well below the shortest session timeout, so that a debugger is known before its client times out. */
-const intervalMs = 1_000;
+/** A third of Kafka's minimum session timeout, so that a debugger is known before its client times out. */
+const intervalMs = 2_000;
 /** With more processes, each one is checked less often. */
-const maxChecksPerInterval = 25;
+const maxChecksPerInterval = 50;
 
 type DebuggerListener = (process: ClientProcess, mayHaveDebugger: boolean) => void;
 

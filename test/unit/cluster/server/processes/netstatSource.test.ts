@@ -1,5 +1,6 @@
 /** Tests the parsing of the Windows tools. The samples are written for this test, and are not recordings. */
 import assert from 'node:assert/strict';
+import { detectDebugger } from '../../../../../src/cluster/server/processes/detectDebugger.ts';
 import { createNetstatSource } from '../../../../../src/cluster/server/processes/netstatSource.ts';
 
 const sourceWith = (...lines: readonly string[]) => createNetstatSource(async () => lines.join('\r\n'));
@@ -17,6 +18,14 @@ describe('createNetstatSource', () => {
     const sockets = [5001, 5002, 5003, 5004].map((clientPort) => ({ clientPort, brokerPort: 9092 }));
     const owners = Object.fromEntries(await source.findOwners(sockets));
     assert.deepEqual(owners, { '5001>9092': process.pid, '5002>9092': process.pid });
+  });
+
+  it('detects the JDWP agent among the modules of a JVM', async () => {
+    const results = { 'ntdll.dll,jvm.dll,jdwp.dll': true, 'ntdll.dll,jvm.dll': false, 'N/A': undefined };
+    for (const [modules, expected] of Object.entries(results)) {
+      const launch = await sourceWith(`"java.exe","412","${modules}"`).readLaunch(412);
+      assert.equal(await detectDebugger(launch ?? assert.fail('no launch')), expected);
+    }
   });
 
   it('reads the name of the executable', async () => {

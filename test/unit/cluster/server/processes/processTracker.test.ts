@@ -24,7 +24,10 @@ function createTracker({ executable = '/shop/orders', pid = process.pid + 1, dur
     source,
     isRunning: () => system.isRunning,
     now: Date.now,
-    emit: (event) => events.push(`${event.type} ${'process' in event && event.process.id}`),
+    emit: (event) => {
+      if (event.type === 'debuggerChanged') events.push(`debugger ${event.mayHaveDebugger}`);
+      else events.push(`${event.type} ${'process' in event && event.process.id}`);
+    },
     log: (message) => events.push(message),
   });
   let connectionId = 0;
@@ -33,7 +36,7 @@ function createTracker({ executable = '/shop/orders', pid = process.pid + 1, dur
     tracker.addConnection(client, { clientPort: connectionId, brokerPort: 9092 });
     return client;
   };
-  return { tracker, system, events, connect };
+  return { tracker, system, events, connect, source };
 }
 
 describe('ProcessTracker', () => {
@@ -60,6 +63,32 @@ describe('ProcessTracker', () => {
     await clock.advance(100);
     assert.deepEqual(events, ['processFound 1', 'processExited 1', 'processFound 2']);
   });
+
+  it('reports the debugger of a launch once, after its process', async () => {
+    const { events, connect } = createTracker({ executable: '__debug_bin1' });
+    connect();
+    connect();
+    await clock.advance(100);
+    assert.deepEqual(events, ['processFound 1', 'debugger true', 'processFound 1']);
+  });
+
+  it('reports each known change of the debugger until the process exits', async () => {
+    const { tracker, system, source, events, connect } = createTracker();
+    const results = [false, true, undefined, true, false, true];
+    source.createDebuggerCheck = () => () => results.shift();
+    const client = connect();
+    await clock.advance(8_100);
+    tracker.removeConnection(client);
+    system.isRunning = false;
+    tracker.reportExits();
+    await clock.advance(2_000);
+    assert.deepEqual(events.slice(1), [
+      'debugger false',
+      'debugger true',
+      'debugger false',
+      'processExited 1',
+    ]);
+  }).timeout(30_000);
 
   it('ignores forwarders and its own process', async () => {
     const names = ['/usr/bin/ssh', '/usr/bin/socat', '/usr/bin/docker-proxy', 'com.docker.backend.exe'];
