@@ -32,7 +32,7 @@ export interface ClientHeldEvent extends ClientDeadline {
   readonly clientId: string;
 }
 
-/** The user's choice for the members of a group that have one client ID. It also applies to future members. */
+/** The user's choice for a group's current and future members with one client ID. */
 export interface ConsumerHold {
   readonly groupId: string;
   readonly clientId: string;

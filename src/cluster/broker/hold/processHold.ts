@@ -1,6 +1,6 @@
 /**
- * The hold for one process that may have a debugger. The debugger's state is unknown, so the process counts as
- * paused only if all its connections are silent. A running process therefore times out as in Kafka.
+ * The hold for one process that may have a debugger. The debugger's state is unknown, so the process
+ * counts as paused only if all its connections are silent. An active process times out as in Kafka.
  */
 import type { Timers } from '../timers.ts';
 import { maxReconnectMs } from './closedConnections.ts';
