@@ -16,6 +16,7 @@ const otherTables = [
   'socket',
   'diagnosis',
   'processLookup',
+  'debuggerLookup',
   'progress',
   'history',
   'failover',

@@ -5,7 +5,7 @@ import type { DebuggerCheck, ProcessLaunch } from './processSource.ts';
 
 /** The remaining names are read by the next checks. */
 const maxNameReads = 500;
-/** Linux lists threads in the order of their creation. In the first check, only the last ones count as new. */
+/** Linux lists threads from the oldest. In the first check, only the last ones count as new. */
 const newThreadCount = 16;
 /** The JDWP agent has this thread only while a debugger is attached. Linux truncates names to 15 bytes. */
 const debuggerThread = 'JDWP Command Re';
