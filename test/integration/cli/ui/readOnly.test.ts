@@ -47,12 +47,14 @@ async function describeState(client: ClusterClient, registry: RegistryClient): P
   const offsets = await client.offsets(['orders', 'ledger']);
   const { members, partitions } = await client.describeGroup('billing');
   const status = await (await client.eddy())?.request({ type: 'status' }, 'status');
+  const progress = await (await client.eddy())?.request({ type: 'readProgress' }, 'progress');
   return JSON.stringify([
     topics,
     offsets,
     members.map(({ memberId }) => memberId),
     partitions,
     status?.nodes,
+    progress?.groups.flatMap(({ hold }) => hold?.held ?? []),
     await registry.subjects(),
   ]);
 }
