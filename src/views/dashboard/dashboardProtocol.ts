@@ -11,8 +11,8 @@ import type { ExampleRequest, ExampleUpdate } from './example/exampleProtocol.ts
 import type { FlowUpdate } from './flow/flowProtocol.ts';
 import type { FlowRequest } from './flow/flowRequests.ts';
 import type { DashboardViewId, FrameRequest } from './frameRequests.ts';
-import type { GroupsUpdate, WatchTarget } from './groups/groupsProtocol.ts';
-import type { GroupsRequest } from './groups/groupsRequests.ts';
+import type { GroupsUpdate } from './groups/groupsProtocol.ts';
+import type { GroupsRequest, WatchTarget } from './groups/groupsRequests.ts';
 import type { HostCapability } from './host/dashboardHost.ts';
 import type { DeliveriesUpdate } from './messages/deliveries/deliveriesProtocol.ts';
 import type { FiltersRequest, FiltersUpdate } from './messages/filtersProtocol.ts';
