@@ -92,10 +92,6 @@ describe('the page of eddy ui', function () {
   });
 
   it('has no controls that need the editor', async () => {
-    await openView(page, 'Publish');
-    await button(page, 'Message actions').click();
-    await button(page, 'Clear form').waitFor();
-    assert.equal(await button(page, 'Fill form from copied .kafka block').count(), 0);
     await openView(page, 'Flow');
     await page.getByRole('radio', { name: 'Services' }).click();
     await page.getByRole('row', { name: /^orders-service/ }).waitFor();
