@@ -29,9 +29,10 @@ describe('Java consumers at a breakpoint', function () {
       ...['--brokers', '1', '--topic', 'orders:1', '--hold-paused-clients', '--fast-rejoin'],
       ...brokerConfigs.flatMap((config) => ['--set', config]),
     );
+    const script = [pauses.join(), 'DebuggedConsumers#process'];
     const program = [...javaFlags, '-cp', classPath, 'DebuggedConsumers'];
     const args = [cluster.servers.join(), 'orders', `${sessionTimeoutMs}`, `${pauses.length}`];
-    const output = await runJava(classPath, 'ScriptedDebugger', [pauses.join(), ...program, ...args], {
+    const output = await runJava(classPath, 'ScriptedDebugger', [...script, ...program, ...args], {
       timeoutMs: 220_000,
     });
     for (const groupId of ['classic', 'consumer']) {

@@ -9,10 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Debugs {@link DebuggedConsumers} through JDWP on loopback. Every stop suspends all threads.
+ * Debugs a program through JDWP on loopback. Every stop suspends all threads.
  *
  * <p>The first argument lists the pauses in ms. "1500,1500+700" waits and continues at the first hit. At the
- * second hit, it waits, steps over a line, waits 700 ms and continues. The other arguments are those of `java`.
+ * second hit, it waits, steps over a line, waits 700 ms and continues. The second argument is the breakpoint, as
+ * "Class#method". The other arguments are those of `java`.
  */
 public class ScriptedDebugger {
   public static void main(String[] args) throws Exception {
@@ -22,22 +23,24 @@ public class ScriptedDebugger {
     listener.get("localAddress").setValue("127.0.0.1");
     var port = connector.startListening(listener).replaceFirst(".*:", "");
     var command = new ArrayList<>(List.of("java", "-agentlib:jdwp=transport=dt_socket,address=127.0.0.1:" + port));
-    command.addAll(List.of(args).subList(1, args.length));
+    command.addAll(List.of(args).subList(2, args.length));
     var program = new ProcessBuilder(command).inheritIO().start();
     Runtime.getRuntime().addShutdownHook(new Thread(program::destroyForcibly));
-    debug(connector.accept(listener), args[0].split(","));
+    var breakpoint = args[1].split("#");
+    debug(connector.accept(listener), args[0].split(","), breakpoint[0], breakpoint[1]);
     System.exit(program.waitFor());
   }
 
-  private static void debug(VirtualMachine vm, String[] pauses) throws InterruptedException {
+  private static void debug(VirtualMachine vm, String[] pauses, String className, String method)
+      throws InterruptedException {
     var requests = vm.eventRequestManager();
     // The first event reports the start, and leaves the program suspended.
     vm.eventQueue().remove();
     var loading = requests.createClassPrepareRequest();
-    loading.addClassFilter("DebuggedConsumers");
+    loading.addClassFilter(className);
     loading.enable();
     var type = resumeUntil(vm, ClassPrepareEvent.class).referenceType();
-    requests.createBreakpointRequest(type.methodsByName("process").get(0).location()).enable();
+    requests.createBreakpointRequest(type.methodsByName(method).get(0).location()).enable();
     for (var pause : pauses) {
       var waitsMs = pause.split("\\+");
       var thread = resumeUntil(vm, BreakpointEvent.class).thread();
