@@ -35,6 +35,15 @@ export class HoldIndex {
     this.#processes.set(id, { from, until: at });
   }
 
+  /** After a member has left, its missing heartbeats are no sign of a pause. */
+  clearHeartbeats({ id }: ClientProcess): void {
+    if (this.#processes.has(id)) this.#processes.set(id, undefined);
+  }
+
+  hasProcess({ id }: ClientProcess): boolean {
+    return this.#processes.has(id);
+  }
+
   /** The brokers do not wait for a silent member while the rest of its process keeps running. */
   holdsProcess({ id }: ClientProcess, memberActiveAt: number): boolean {
     const running = this.#processes.get(id);

@@ -46,7 +46,7 @@ function findPause(
   const isInKnownPause = status === 'reading' && index.pauses.includes(now);
   // Another IDE does not report its pauses. The only sign of one is that the fetches have stopped too.
   const isBlocked = status === 'not-committing' && !isFetching && !isPracticeClientId(owner.clientId);
-  const mayBeInUnknownPause = isBlocked && index.findHoldReason(owner.memberId) !== undefined;
+  const mayBeInUnknownPause = isBlocked && index.mayHaveUnreportedPause(owner.memberId, wait.since);
   if (!isInKnownPause && !mayBeInUnknownPause) return undefined;
   return { type: 'possiblyPaused', at: wait.since, settings: listPollLimits(owner) };
 }

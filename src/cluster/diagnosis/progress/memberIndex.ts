@@ -3,6 +3,7 @@ import { BoundedMap } from '../../../base/boundedMap.ts';
 import type { CloseReason } from '../../../base/closureIndex.ts';
 import { isPracticeClientId } from '../../../base/practiceClientId.ts';
 import type { ClientFamily } from '../clientFamily.ts';
+import type { ClientProcess } from '../connections/clientProcess.ts';
 import type { Connection } from '../connections/connection.ts';
 import type { ConnectionIndex } from '../connections/connectionIndex.ts';
 import type { ClientActivity, LeaveSent, MemberActive, MemberRemoved, ObservedClient } from '../events.ts';
@@ -173,10 +174,9 @@ export class MemberIndex {
       .filter(({ at, periodMs }) => now - at <= 3 * periodMs + maxHeartbeatAgeMs);
   }
 
-  /** Returns the time since the last pause of the client's process, if that process is held. */
-  findRunningMs({ connectionId }: ObservedClient, now: number): number | undefined {
+  findHeldProcess({ connectionId }: ObservedClient): ClientProcess | undefined {
     const process = this.#connections?.findProcess(connectionId);
-    return process && this.holds.findRunningMs(process, now);
+    return process !== undefined && this.holds.hasProcess(process) ? process : undefined;
   }
 
   countEvictions({ connectionId }: ObservedClient): number {
@@ -191,6 +191,19 @@ export class MemberIndex {
     const process = this.#connections?.findMemberProcess(memberId);
     if (process !== undefined && this.holds.holdsProcess(process, consumer.activeAt)) return 'process';
     return this.holds.holdsConsumer(consumer.groupId, consumer.client.clientId) ? 'user' : undefined;
+  }
+
+  /**
+   * Returns true if another IDE may have stopped a member that still sends heartbeats. An attached debugger
+   * alone is no evidence. The member must also have been silent after `since`, outside the editor's pauses.
+   */
+  mayHaveUnreportedPause(memberId: string, since: number): boolean {
+    const reason = this.findHoldReason(memberId);
+    const consumer = this.#byMemberId.get(memberId);
+    if (reason !== 'process' || consumer === undefined) return reason !== undefined;
+    const { groupId, client, pause } = consumer;
+    if (this.holds.holdsConsumer(groupId, client.clientId)) return true;
+    return pause !== undefined && pause.until > since && this.pauses.getPausedMs(pause) === 0;
   }
 
   /** Returns the member's client ID, unless the brokers already hold the member or never would. */
@@ -273,6 +286,8 @@ export class MemberIndex {
     if (consumer === undefined) return;
     const wasPaused = this.#resume(consumer, removal.at) || this.pauses.includes(removal.at);
     consumer.removedAt = removal.at;
+    const process = this.findHeldProcess(consumer.client);
+    if (process !== undefined && removal.cause === 'left' && !wasPaused) this.holds.clearHeartbeats(process);
     this.#addDeparture(consumer, removal);
     // The brokers wait for a connected member, so librdkafka has timed out its own session.
     if (wasPaused && removal.cause === 'sessionTimeout' && consumer.client.family === 'librdkafka')

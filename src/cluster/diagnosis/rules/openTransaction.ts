@@ -1,6 +1,7 @@
 /** Reports a transaction that has been open for long, if a group is waiting for its end. */
 
 import { BoundedMap } from '../../../base/boundedMap.ts';
+import type { Localizer } from '../../../base/localizer.ts';
 import type { TopicPartition } from '../../../base/topicPartition.ts';
 import {
   type ClusterState,
@@ -9,6 +10,7 @@ import {
   isSamePartition,
   type TransactionState,
 } from '../clusterState.ts';
+import type { ClientProcess } from '../connections/clientProcess.ts';
 import type { Consumers } from '../consumers/stalls.ts';
 import type { ObservedClient } from '../events.ts';
 import type { Problem, Rule } from '../rule.ts';
@@ -17,6 +19,8 @@ interface Evidence {
   readonly transactionalId: string;
   readonly openSeconds: number;
   readonly lastStableOffset: number;
+  /** Set if the brokers hold the producer's process, because it may have a debugger. */
+  readonly isHeld?: true;
 }
 
 const minOpenMs = 20_000;
@@ -48,11 +52,21 @@ export const openTransaction: Rule<Evidence> = {
       partition,
       evidence.lastStableOffset,
     ),
-    fix: l10n.t(
-      'Commit or abort the transaction on every path in the producer, also after an error. If the producer has crashed, restart it with the same transactional ID.',
-    ),
+    fix: describeFix(evidence, l10n),
   }),
 };
+
+/** A producer sends no heartbeats, so a pause looks the same as a missing commit. */
+function describeFix({ isHeld }: Evidence, l10n: Localizer): string {
+  const fix = l10n.t(
+    'Commit or abort the transaction on every path in the producer, also after an error. If the producer has crashed, restart it with the same transactional ID.',
+  );
+  if (!isHeld) return fix;
+  const hint = l10n.t(
+    'A debugger may be attached to the producer. If it is at a breakpoint, you can ignore this warning.',
+  );
+  return `${hint} ${fix}`;
+}
 
 /** A later transaction in the same partition is not the cause, so each partition counts once. */
 function evaluate(
@@ -60,11 +74,15 @@ function evaluate(
   { members }: Consumers,
   producers: ReadonlyMap<string, ObservedClient>,
 ): readonly Problem<Evidence>[] {
+  function findHeldProcess(transactionalId: string): ClientProcess | undefined {
+    const producer = producers.get(transactionalId);
+    return producer && members.findHeldProcess(producer);
+  }
   const seen = new Set<string>();
   return state.openTransactions
     .filter(({ startedAt, transactionalId }) => {
-      const producer = producers.get(transactionalId);
-      const runningMs = producer && members.findRunningMs(producer, state.now);
+      const process = findHeldProcess(transactionalId);
+      const runningMs = process && members.holds.findRunningMs(process, state.now);
       if (runningMs !== undefined && runningMs < minOpenMs) return false;
       return members.pauses.getRunningMs({ from: startedAt, until: state.now }) >= minOpenMs;
     })
@@ -73,6 +91,10 @@ function evaluate(
       const partitions = transaction.partitions.filter((partition) => !seen.has(formatPartition(partition)));
       for (const partition of partitions) seen.add(formatPartition(partition));
       return partitions.flatMap((partition) => findProblem(state, transaction, partition) ?? []).slice(0, 1);
+    })
+    .map((problem): Problem<Evidence> => {
+      if (findHeldProcess(problem.evidence.transactionalId) === undefined) return problem;
+      return { ...problem, evidence: { ...problem.evidence, isHeld: true } };
     });
 }
 

@@ -199,6 +199,31 @@ describe('A consumer in a process with a debugger', () => {
     assert.match(showAfter(attach('kafkajs'), 20, 'silent'), /^possibly paused.*a debugger may be attached/);
   });
 
+  it('is not committing if its handler blocks without any pause', () => {
+    assert.match(showAfter(attach('java'), 60, 'blocked'), /^! not committing/);
+  });
+
+  it('is not committing if its handler blocks after the editor has resumed it', () => {
+    const scenario = hold(attach('java'), 'debugger');
+    scenario.run(30, 'silent');
+    assert.match(showAfter(hold(scenario, 'off'), 60, 'blocked'), /^! not committing/);
+  });
+
+  it('is possibly paused during quick steps after a breakpoint, but not at a later message', () => {
+    const scenario = attach('java');
+    scenario.run(30, 'silent');
+    assert.match(showAfter(scenario, 60, 'blocked'), /^possibly paused/);
+    scenario.commit(13).run(1);
+    assert.match(showAfter(scenario.publish(1).fetch(13), 300, 'blocked'), /^! not committing/);
+  });
+
+  it('is not paused on a cluster that does not hold its process', () => {
+    const scenario = receive('java', 'off');
+    scenario.cluster.observe({ type: 'processFound', client: fakeClient('app', 'java', 1), process });
+    scenario.cluster.observe({ type: 'debuggerChanged', process, mayHaveDebugger: true });
+    assert.match(showAfter(scenario, 30, 'silent'), /^! not committing/);
+  });
+
   it('does not explain the silence of another process', () => {
     assert.match(showAfter(attach('java', { id: 2, pid: 200 }), 20, 'silent'), /^! not committing/);
   });

@@ -249,7 +249,7 @@ describe('open-transaction', () => {
     assert.equal(cluster.run(20).length, 1);
   });
 
-  it('does not count the pause of a held process', () => {
+  function openInHeldProcess() {
     const cluster = createCluster(openTransaction);
     const partition = { topic: 'orders', partition: 0 };
     const transactionalId = 'checkout';
@@ -263,6 +263,25 @@ describe('open-transaction', () => {
     cluster.observe({ type: 'processFound', client, process });
     cluster.observe({ type: 'processHoldChanged', process, isHeld: true });
     cluster.observe({ type: 'batchSent', client, ...batch });
+    return { cluster, heartbeat, process };
+  }
+
+  it('mentions the debugger of a producer that has no heartbeats, while its process is held', () => {
+    const { cluster, process } = openInHeldProcess();
+    assert.match(cluster.run(21)[0]?.fix ?? '', /^A debugger may be attached.* Commit or abort/);
+    cluster.observe({ type: 'processHoldChanged', process, isHeld: false });
+    assert.match(cluster.run()[0]?.fix ?? '', /^Commit or abort/);
+  });
+
+  it('reports a held process whose only consumer has closed', () => {
+    const { cluster, heartbeat } = openInHeldProcess();
+    cluster.observe(heartbeat);
+    cluster.observe({ type: 'memberRemoved', groupId: 'checkout', memberId: 'checkout-1', cause: 'left' });
+    assert.equal(cluster.run(21).length, 1);
+  });
+
+  it('does not count the pause of a held process', () => {
+    const { cluster, heartbeat } = openInHeldProcess();
     cluster.observe(heartbeat);
     assert.deepEqual(cluster.run(60), []);
     for (const expected of [0, 0, 0, 1]) {
