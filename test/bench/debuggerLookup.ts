@@ -40,6 +40,7 @@ try {
 async function measureTracker(): Promise<readonly string[]> {
   let foundCount = 0;
   const tracker = new ProcessTracker({
+    needsDebuggers: () => true,
     source: procSource,
     isRunning: isOwnProcess,
     now: Date.now,

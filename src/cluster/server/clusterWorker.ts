@@ -83,7 +83,7 @@ export class ClusterWorker {
         this.#isTracing = message.on;
         return { type: 'done', id };
       case 'holdPausedClients':
-        this.#requireServer().holds.setDebuggedProcesses(message.scope !== 'none');
+        this.#requireServer().holds.setDebuggedProcesses(message.scope !== 'none', message.targets);
         this.#isDebuggerPaused = message.scope === 'all';
         this.#requireServer().setHold(this.#isDebuggerPaused ? 'debugger' : 'off');
         return { type: 'done', id };

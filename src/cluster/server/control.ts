@@ -247,6 +247,13 @@ export interface DataOrigin {
 /** The silent clients that do not time out. It is `all` while a debug session of the editor is paused. */
 export type HoldScope = 'all' | 'debuggedProcesses' | 'none';
 
+/** The processes that the editor debugs. It reports their pauses, so they need no hold of their own. */
+export interface DebugTargets {
+  readonly pids: readonly number[];
+  /** True during a Node debug session, which reports no PID. All Node programs then count as targets. */
+  readonly includesNode: boolean;
+}
+
 export interface MessagePosition {
   readonly topic: string;
   readonly partition: number;
@@ -351,7 +358,7 @@ export type ControlRequest =
    * snapshot is rejected, the cluster is unchanged.
    */
   | { readonly type: 'restoreSnapshot'; readonly path: string }
-  | { readonly type: 'holdPausedClients'; readonly scope: HoldScope }
+  | { readonly type: 'holdPausedClients'; readonly scope: HoldScope; readonly targets: DebugTargets }
   /** Turns the tracing of client requests on or off. */
   | { readonly type: 'traceRequests'; readonly on: boolean }
   | { readonly type: 'listGroupTopics'; readonly groupId: string };

@@ -4,10 +4,13 @@ import type { ClientConnection } from '../broker/clusterObserver.ts';
 import type { ClientHold, ConsumerHold } from '../broker/hold/clientHold.ts';
 import type { ProcessHold } from '../broker/hold/processHold.ts';
 import type { ClientProcess } from '../diagnosis/connections/clientProcess.ts';
-import type { ClientActivity } from '../diagnosis/events.ts';
+import type { ClientActivity, ObservedClient } from '../diagnosis/events.ts';
+import type { DebugTargets } from './control.ts';
 
 const maxProcesses = 1_000;
 const maxHeldConsumers = 100;
+const noTargets: DebugTargets = { pids: [], includesNode: false };
+const nodeProgram = /\.[cm]?[jt]s$/;
 
 interface SelectorHost {
   readonly hold: ClientHold;
@@ -28,13 +31,19 @@ export class HoldSelector {
   readonly #host: SelectorHost;
   readonly #processes = new BoundedMap<number, KnownProcess>(maxProcesses);
   #holdsDebuggedProcesses = false;
+  #editorTargets = noTargets;
 
   constructor(host: SelectorHost) {
     this.#host = host;
   }
 
-  /** Turns the hold on or off for all processes that may have a debugger, including future ones. */
-  setDebuggedProcesses(isOn: boolean): void {
+  get holdsDebuggedProcesses(): boolean {
+    return this.#holdsDebuggedProcesses;
+  }
+
+  /** Turns the hold on or off for current and future processes that may have another IDE's debugger. */
+  setDebuggedProcesses(isOn: boolean, editorTargets: DebugTargets = noTargets): void {
+    this.#editorTargets = editorTargets;
     this.#holdsDebuggedProcesses = isOn;
     for (const known of this.#processes.values()) this.#update(known);
   }
@@ -62,14 +71,19 @@ export class HoldSelector {
 
   /** Continues the holds of a cluster that this one replaces. */
   copyFrom(previous: HoldSelector): void {
-    this.setDebuggedProcesses(previous.#holdsDebuggedProcesses);
+    this.setDebuggedProcesses(previous.#holdsDebuggedProcesses, previous.#editorTargets);
     for (const consumer of previous.#host.hold.listConsumers()) this.setConsumer(consumer);
   }
 
-  /** Receives the results of the process look-up. `connection` belongs to a `processFound` event. */
-  observe(activity: ClientActivity, connection: ClientConnection | undefined): void {
+  /** Receives the results of the process look-up. */
+  observe(
+    activity: ClientActivity,
+    findConnection: (client: ObservedClient) => ClientConnection | undefined,
+  ): void {
     const { hold, run } = this.#host;
-    if (activity.type === 'processFound' && connection !== undefined) {
+    if (activity.type === 'processFound') {
+      const connection = findConnection(activity.client);
+      if (connection === undefined) return;
       run(() => hold.presence.setProcess(connection, this.#getOrAdd(activity.process).hold));
     } else if (activity.type === 'debuggerChanged') {
       this.#setDebugger(activity.process, activity.mayHaveDebugger);
@@ -97,8 +111,14 @@ export class HoldSelector {
     return known;
   }
 
+  #isEditorTarget({ pid, program = '' }: ClientProcess): boolean {
+    const { pids, includesNode } = this.#editorTargets;
+    return pids.includes(pid) || (includesNode && nodeProgram.test(program));
+  }
+
   #update(known: KnownProcess): void {
-    const isHeld = this.#holdsDebuggedProcesses && known.mayHaveDebugger;
+    const isHeld =
+      this.#holdsDebuggedProcesses && known.mayHaveDebugger && !this.#isEditorTarget(known.process);
     if (isHeld === known.isHeld) return;
     known.isHeld = isHeld;
     this.#host.run(() => known.hold.set(isHeld));

@@ -118,8 +118,7 @@ export class KafkaServer {
       hasSchema: (id) => serverHost.registry?.hasSchema(id),
       now: () => this.#clock.now(),
       findPorts: (connection) => (serverHost.processLookup ? this.#sockets.findPorts(connection) : undefined),
-      listHolds: () => this.holds.list(),
-      onLookup: (activity, connection) => this.holds.observe(activity, connection),
+      holds: this.holds,
       isDisturbed: () => isDisturbed(this.nodes, this.schemaRegistry),
       log: (message) => serverHost.log(message),
     });

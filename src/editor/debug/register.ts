@@ -5,6 +5,7 @@ import type { HoldScope } from '../../cluster/server/control.ts';
 import type { LocalCluster } from '../clusters/localCluster.ts';
 import { getTerminalVariables } from '../project/terminalVariables.ts';
 import { addLaunchVariables } from './addLaunchVariables.ts';
+import { DebugTargetTracker } from './debugTargetTracker.ts';
 import { PausedSessions } from './pausedSessions.ts';
 import { waitForLaunchVariables } from './waitForLaunchVariables.ts';
 
@@ -16,18 +17,23 @@ export function registerDebugging(
   log: vscode.LogOutputChannel,
 ): readonly vscode.Disposable[] {
   const sessions = new PausedSessions(updateHold);
+  const targetTracker = new DebugTargetTracker(updateHold);
   function getHoldScope(): HoldScope {
     if (!vscode.workspace.getConfiguration().get(holdSetting, true)) return 'none';
     return sessions.isAnyPaused ? 'all' : 'debuggedProcesses';
   }
   function updateHold(): void {
-    local.embedded?.holdPausedClients(getHoldScope()).catch((error: unknown) => {
+    local.embedded?.holdPausedClients(getHoldScope(), targetTracker.targets).catch((error: unknown) => {
       log.error(`could not send the debugger's state to the cluster: ${errorMessage(error)}`);
     });
   }
   return [
     vscode.debug.registerDebugAdapterTrackerFactory(allDebuggers, sessions),
-    vscode.debug.onDidTerminateDebugSession((session) => sessions.remove(session)),
+    vscode.debug.registerDebugAdapterTrackerFactory(allDebuggers, targetTracker),
+    vscode.debug.onDidTerminateDebugSession((session) => {
+      sessions.remove(session);
+      targetTracker.remove(session);
+    }),
     // A cluster starts without a hold, even during a pause.
     local.onDidChangeConnection(updateHold),
     vscode.workspace.onDidChangeConfiguration((event) => {

@@ -16,6 +16,8 @@ import { ProcessHold } from './processHold.ts';
 export const holdCheckIntervalMs = 500;
 /** Each step in a debugger starts a period. Beyond this limit, the two oldest periods are merged. */
 const maxPeriods = 1_000;
+/** The time that is added to a session after its process has resumed, for quick steps in a debugger. */
+const maxSteppingMs = 60_000;
 
 export interface ClientDeadline {
   readonly deadline: 'session' | 'rebalance' | 'recordLock' | 'transaction';
@@ -119,7 +121,7 @@ export class ClientHold {
     if (first === undefined) return false;
     const areAllHeld = this.getHeldMs(elapsedMs) > Math.max(0, overdueMs);
     // A member can need many steps for its next heartbeat. The other timeouts start again after a pause.
-    const spanMs = deadline === 'session' ? elapsedMs : timeoutMs;
+    const spanMs = deadline === 'session' ? timeoutMs + Math.min(overdueMs, maxSteppingMs) : timeoutMs;
     if (!areAllHeld && !this.#isSelected(id, clients, spanMs)) return false;
     // An expired session proves the silence. Heartbeats do not show whether locked records are processed.
     const needsSilence = deadline === 'rebalance' || deadline === 'transaction';

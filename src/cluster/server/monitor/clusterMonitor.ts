@@ -39,6 +39,7 @@ import type { DiagnosisReport } from '../../diagnosis/report.ts';
 import type { Finding, Rule } from '../../diagnosis/rule.ts';
 import { rules } from '../../diagnosis/ruleTable.ts';
 import type { MessagePosition } from '../control.ts';
+import type { HoldSelector } from '../holdSelector.ts';
 import { isOwnProcess } from '../processes/isOwnProcess.ts';
 import type { SocketPorts } from '../processes/processSource.ts';
 import { ProcessTracker } from '../processes/processTracker.ts';
@@ -75,8 +76,7 @@ interface MonitorHost {
   now(): number;
   /** Returns undefined if the connection's process must not or cannot be looked up. */
   findPorts?(connection: ClientConnection): SocketPorts | undefined;
-  listHolds?(): readonly ClientActivity[];
-  onLookup?(activity: ClientActivity, connection: ClientConnection | undefined): void;
+  readonly holds?: HoldSelector;
   /** Returns true while a fault is injected or the brokers have no majority. */
   isDisturbed(): boolean;
   log(message: string): void;
@@ -97,11 +97,11 @@ export class ClusterMonitor {
   readonly #processes = new ProcessTracker({
     source: selectProcessSource(),
     isRunning: isOwnProcess,
+    needsDebuggers: () => this.#host.holds?.holdsDebuggedProcesses === true,
     now: () => this.#host.now(),
     emit: (activity) => {
       this.#emit(activity);
-      const connection = 'client' in activity ? this.#connections.get(activity.client) : undefined;
-      this.#host.onLookup?.(activity, connection);
+      this.#host.holds?.observe(activity, (client) => this.#connections.get(client));
     },
     log: (message) => this.#host.log(message),
   });
@@ -204,7 +204,7 @@ export class ClusterMonitor {
     if (this.#host.now() < this.#pausedUntil) return;
     this.#diagnoser = new Diagnoser(this.#rules);
     if (this.#holdMode !== 'off') this.setHold(this.#holdMode);
-    for (const hold of this.#host.listHolds?.() ?? []) this.#diagnoser.observe(hold);
+    for (const hold of this.#host.holds?.list() ?? []) this.#diagnoser.observe(hold);
     this.groups.restartWaits();
   }
 

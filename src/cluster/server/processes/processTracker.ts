@@ -15,6 +15,8 @@ const maxProcesses = 1_000;
 interface TrackerHost {
   readonly source: ProcessSource;
   isRunning(pid: number): boolean;
+  /** Returns false while the cluster does not use the results of debugger checks. */
+  needsDebuggers(): boolean;
   now(): number;
   emit(activity: ClientActivity): void;
   log(message: string): void;
@@ -103,7 +105,7 @@ export class ProcessTracker {
       const { owner, checkDebugger } = tracked;
       this.#owners.set(client, owner);
       this.#host.emit({ type: 'processFound', at: this.#host.now(), client, process: owner });
-      this.#debuggers.add(owner, checkDebugger);
+      this.#debuggers.add(owner, () => (this.#host.needsDebuggers() ? checkDebugger() : undefined));
     }
   }
 

@@ -91,8 +91,8 @@ export class EmbeddedCluster {
       clients: this.#clients,
       changeNode: (request) => this.changeNode(request),
       traceRequests: (on) => this.traceRequests(on),
-      holdPausedClients: async (scope) => {
-        await this.#channel?.request({ type: 'holdPausedClients', scope }, 'done');
+      holdPausedClients: async (scope, targets) => {
+        await this.#channel?.request({ type: 'holdPausedClients', scope, targets }, 'done');
       },
       findPublishers: (positions) => this.findPublishers(positions),
       refreshNodes: () => this.refreshNodes(),

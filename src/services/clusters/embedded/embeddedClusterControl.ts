@@ -1,5 +1,5 @@
 /** The interface through which views inspect and control the running embedded cluster. */
-import type { HoldScope } from '../../../cluster/server/control.ts';
+import type { DebugTargets, HoldScope } from '../../../cluster/server/control.ts';
 import type { NodeControl } from './clusterControl.ts';
 import type { ClusterEvents } from './clusterEvents.ts';
 
@@ -13,5 +13,5 @@ export interface EmbeddedClusterControl extends NodeControl {
 
 export interface HoldControl {
   /** Postpones the timeouts of connected clients, until the scope changes or the cluster stops. */
-  holdPausedClients(scope: HoldScope): Promise<void>;
+  holdPausedClients(scope: HoldScope, targets: DebugTargets): Promise<void>;
 }

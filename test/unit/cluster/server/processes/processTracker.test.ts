@@ -9,7 +9,7 @@ import { ProcessTracker } from '../../../../../src/cluster/server/processes/proc
 import { useFakeClock } from '../../../fakeClock.ts';
 
 function createTracker({ executable = '/shop/orders', pid = process.pid + 1, durationMs = 1 } = {}) {
-  const system = { batchCount: 0, isRunning: true, isBroken: false };
+  const system = { batchCount: 0, isRunning: true, isBroken: false, needsDebuggers: true };
   const events: string[] = [];
   const source: ProcessSource = {
     async findOwners(sockets) {
@@ -23,6 +23,7 @@ function createTracker({ executable = '/shop/orders', pid = process.pid + 1, dur
   const tracker = new ProcessTracker({
     source,
     isRunning: () => system.isRunning,
+    needsDebuggers: () => system.needsDebuggers,
     now: Date.now,
     emit: (event) => {
       if (event.type === 'debuggerChanged') events.push(`debugger ${event.mayHaveDebugger}`);
@@ -88,6 +89,17 @@ describe('ProcessTracker', () => {
       'debugger false',
       'processExited 1',
     ]);
+  }).timeout(30_000);
+
+  it('checks for debuggers only while the cluster holds their processes', async () => {
+    const { system, events, connect } = createTracker({ executable: '__debug_bin1' });
+    system.needsDebuggers = false;
+    connect();
+    await clock.advance(100);
+    assert.deepEqual(events, ['processFound 1']);
+    system.needsDebuggers = true;
+    await clock.advance(2_000);
+    assert.deepEqual(events, ['processFound 1', 'debugger true']);
   }).timeout(30_000);
 
   it('ignores forwarders and its own process', async () => {
