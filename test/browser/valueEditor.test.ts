@@ -17,13 +17,13 @@ describe('the value editor', () => {
     for (const key of keys) await page.keyboard.press(key);
   }
 
-  async function complete(typed: string, option: string): Promise<void> {
+  async function complete(typed: string, option: string, acceptKey = 'Enter'): Promise<void> {
     await page.keyboard.type(typed);
     await page
       .locator('.cm-tooltip:not(.cm-tooltip-autocomplete-disabled)')
       .getByRole('option', { name: option, selected: true })
       .waitFor();
-    await pressKeys('Enter');
+    await pressKeys(acceptKey);
   }
 
   before('start the cluster', async () => {
@@ -43,7 +43,7 @@ describe('the value editor', () => {
     await page.getByText(parcelLabel).waitFor();
     await fillValue(page, '');
     await pressKeys('{', 'Enter');
-    await complete('"si', '"size"');
+    await complete('"si', '"size"', 'Tab');
     await complete('"SM', '"SMALL"');
     await complete(',\n"wei', '"weight"');
     await complete('{{number.in', 'number.int');

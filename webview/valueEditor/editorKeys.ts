@@ -1,5 +1,5 @@
 /** The keys of the value editor, and their separation from VS Code's own commands. */
-import { closeBracketsKeymap } from '@codemirror/autocomplete';
+import { acceptCompletion, closeBracketsKeymap } from '@codemirror/autocomplete';
 import { defaultKeymap, historyKeymap, redo, selectAll, undo } from '@codemirror/commands';
 import { foldKeymap } from '@codemirror/language';
 import { nextDiagnostic } from '@codemirror/lint';
@@ -7,7 +7,7 @@ import { searchKeymap } from '@codemirror/search';
 import type { Extension } from '@codemirror/state';
 import { type Command, type EditorView, keymap } from '@codemirror/view';
 
-/** Tab has no binding, so it moves the focus. The form handles Ctrl+Enter. */
+/** Tab accepts an open suggestion, as in VS Code. Otherwise, it moves the focus. The form handles Ctrl+Enter. */
 export const editorKeys: Extension = keymap.of([
   ...closeBracketsKeymap,
   ...searchKeymap,
@@ -15,6 +15,7 @@ export const editorKeys: Extension = keymap.of([
   ...historyKeymap,
   ...foldKeymap,
   { key: 'Mod-Shift-z', run: redo, preventDefault: true },
+  { key: 'Tab', run: acceptCompletion },
   { key: 'F8', run: nextDiagnostic },
 ]);
 
