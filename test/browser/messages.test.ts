@@ -85,6 +85,22 @@ describe('the Messages view', function () {
     assert.equal(await page.locator('#markup, b:text-is("bold")').count(), 0);
   });
 
+  it('offers a text search for an invalid expression, and the matches that a pause hides', async () => {
+    const filter = page.locator('#records-filter');
+    await client.createTopic({ name: 'cities', partitions: 1, replicationFactor: 3 });
+    await client.produce([{ topic: 'cities', value: Buffer.from('Seoul') }]);
+    await selectTopic(page, 'cities');
+    await messageRows(page).filter({ hasText: 'Seoul' }).click();
+    await page.getByText('Paused, 0 new').waitFor();
+    await client.produce([{ topic: 'cities', value: Buffer.from('Oslo') }]);
+    await page.getByRole('button', { name: /^Expression/ }).click();
+    await filter.fill('Oslo');
+    await button(page, 'Search as text').click();
+    await button(page, 'Show new messages').click();
+    await messageRows(page).filter({ hasText: 'Oslo' }).waitFor();
+    await filter.fill('');
+  });
+
   it('decodes a key as another type, and sends a dead letter back', async () => {
     const headers = [{ key: 'kafka_dlt-original-topic', value: Buffer.from('pages') }];
     const key = Buffer.from('00000000000004d2', 'hex');

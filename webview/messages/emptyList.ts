@@ -10,7 +10,7 @@ import { type EmptyStateOptions, renderEmptyState } from '../emptyState.ts';
 import type { NumberFormatter } from '../format.ts';
 import { changeTopic } from '../publish/publishActions.ts';
 import { describeEmptySubset } from './describeSubset.ts';
-import { acceptFilter, changeFilter, changeQuery, startFrom } from './messagesActions.ts';
+import { acceptFilter, changeFilter, changeQuery, resumeFollowing, startFrom } from './messagesActions.ts';
 import { isSubset } from './messagesState.ts';
 import { describeSearched } from './searchBar.ts';
 import { describeUnevaluated, describeWarnings, showUnevaluated } from './unevaluated.ts';
@@ -24,6 +24,7 @@ export function renderEmptyList(records: MessagesState, numbers: NumberFormatter
 /** Explains the case in which messages were read but the filter hides them all. */
 function explainFilter(records: MessagesState, numbers: NumberFormatter): EmptyStateOptions | undefined {
   const { unevaluated, filterWarnings, retained, search, isPartial } = records;
+  if (search === null && records.newer > 0) return offerNewMessages(numbers.count(records.newer));
   if (retained === 0 && search === null) return undefined;
   const message = describeNoMatch(records);
   const searched =
@@ -46,6 +47,13 @@ function explainFilter(records: MessagesState, numbers: NumberFormatter): EmptyS
   return { message, detail, action: { label: l10n.t('Clear filter'), icon: 'close', onPress } };
 }
 
+function offerNewMessages(count: string): EmptyStateOptions {
+  return {
+    message: l10n.t('The list is paused. New matching messages: {0}.', count),
+    action: { label: l10n.t('Show new messages'), icon: 'play', onPress: resumeFollowing },
+  };
+}
+
 function offerExpression(text: string): EmptyStateOptions {
   const onPress = (): void => {
     acceptFilter({ text, mode: 'expression' });
@@ -58,9 +66,8 @@ function offerExpression(text: string): EmptyStateOptions {
   };
 }
 
-function describeNoMatch({ search, isPartial, newer }: MessagesState): string {
-  const mayHaveMatches = isPartial || newer > 0;
-  if (search === null && mayHaveMatches) return l10n.t('No loaded messages match the filter.');
+function describeNoMatch({ search, isPartial }: MessagesState): string {
+  if (search === null && isPartial) return l10n.t('No loaded messages match the filter.');
   if (search !== null && search.phase !== 'ended') return l10n.t('No matches so far.');
   return l10n.t('No messages match the filter.');
 }

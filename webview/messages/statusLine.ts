@@ -11,7 +11,7 @@ import { post } from '../host.ts';
 import { icon } from '../icons.ts';
 import { describeDeliveriesError } from './deliveries.ts';
 import { describeSubsetGap } from './describeSubset.ts';
-import { cancelReading, resumeFollowing, togglePause } from './messagesActions.ts';
+import { cancelReading, changeFilter, resumeFollowing, togglePause } from './messagesActions.ts';
 import { describeProblem } from './problems.ts';
 import { scrollToRow } from './recordTable.ts';
 import { renderUnevaluated } from './unevaluated.ts';
@@ -32,8 +32,18 @@ export function renderStatusLine(input: StatusInput): TemplateResult {
     startInputError === null ? describeFilterError(records) : describeStartInputError(startInputError);
   return html`${renderCounts(input, records)}${renderTopics(input, records)}
     ${error === undefined ? nothing : html`<span class="bad" role="alert">${icon('error')}<span class="cut">${error}</span></span>`}
+    ${records.filterError ? renderTextSearchButton() : nothing}
     ${error === undefined ? html`${renderPartitionProblem(records)}${renderUnevaluated(records, input.numbers)}${renderDeliveriesError()}${renderLimit(input, records)}` : nothing}
     ${renderResult(input)}${renderPause(input, records)}`;
+}
+
+/** An invalid filter is often plain text that was typed in the mode of the previous search. */
+function renderTextSearchButton(): TemplateResult {
+  const searchAsText = (): void => {
+    changeFilter({ mode: 'text' });
+    document.getElementById('records-filter')?.focus();
+  };
+  return html`<button type="button" class="link" @click=${searchAsText}>${l10n.t('Search as text')}</button>`;
 }
 
 function renderCounts({ numbers: numberFormatter }: StatusInput, records: MessagesState): TemplateResult {
