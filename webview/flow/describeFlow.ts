@@ -3,6 +3,7 @@
  * healthy: a service that does nothing causes no lag either.
  */
 import * as l10n from '@vscode/l10n';
+import { findIdleReason } from '../../src/cluster/diagnosis/progress/groupProgress.ts';
 import type {
   ClusterSummary,
   FlowGraph,
@@ -103,7 +104,7 @@ function describeGroups(graph: FlowGraph, { isNarrowed }: FlowCluster, numbers: 
     return { isWarning: true, lead, details: describeFirst(troubled) };
   }
   const known = readings.filter((reading) => !isUnknown(reading));
-  const inactive = known.filter((reading) => !isWorking(reading) && !isFormerSubscription(reading, graph));
+  const inactive = known.filter((reading) => isInactive(reading, graph));
   if (inactive.length > 0) {
     const lead = l10n.t('Groups that are not reading: {0} of {1}.', ...count(inactive));
     return { isWarning: false, lead, details: describeFirst(inactive) };
@@ -131,6 +132,11 @@ function describeGroups(graph: FlowGraph, { isNarrowed }: FlowCluster, numbers: 
     lead: l10n.t('Groups that are reading: {0} of {1}.', ...count(active)),
     details: [lag],
   };
+}
+
+function isInactive(reading: FlowReading, graph: FlowGraph): boolean {
+  if (findIdleReason(reading.fact) === 'paused') return true;
+  return !isWorking(reading) && !isFormerSubscription(reading, graph);
 }
 
 /** A working group can still have offsets in a topic that it no longer reads. */

@@ -100,6 +100,10 @@ describe('the headline of the Flow view', () => {
       graphOf([groupReading('mail', 'orders', { status: 'stopped' }), audit]),
       'Groups that are not reading: 1 of 2. mail: stopped.',
     ],
+    'does not count a paused group as reading': [
+      graphOf([groupReading('mail', 'orders', { fact: { type: 'paused', at: 0, settings: [] } }), audit]),
+      'Groups that are not reading: 1 of 2. mail: paused in debugger.',
+    ],
     'ignores a topic that a working group no longer reads': [
       graphOf([groupReading('audit', 'old', { status: 'unassigned' }), audit]),
       'Groups that are reading: 1 of 1. No group has lag.',
