@@ -6,7 +6,7 @@ import { BoundedMap } from './boundedMap.ts';
 
 /**
  * - `broker`: a broker or an injected fault has closed the connection. The client may still be running.
- * - `reconnect`: a Java member has closed only its coordinator connection, as it does after a long pause.
+ * - `reconnect`: a Java member is replacing its connections, as it does after a long pause.
  * - `shutdown`: the consumer has ended its fetch sessions first, which a killed process cannot do.
  * - `abrupt`: the consumer has omitted a request that it sends in a shutdown.
  * - `unknown`: a shutdown and a killed process look the same with this client.
@@ -17,6 +17,7 @@ export type CloseReason = 'broker' | 'reconnect' | 'shutdown' | 'abrupt' | 'unkn
 export interface Closure {
   readonly at: number;
   readonly isClosedByBroker: boolean;
+  readonly isJavaMember: boolean;
   /** Undefined unless the client is known to end its fetch sessions in a shutdown. */
   readonly fetchSession: FetchSessionState | undefined;
   /** The other connections of a Java member at that time. Empty if its process may have exited. */
@@ -33,18 +34,20 @@ interface Client {
   readonly clientId: string;
 }
 
-interface CloseEvent extends Pick<Closure, 'at' | 'isClosedByBroker'> {
-  readonly isJavaMember: boolean;
-}
+type CloseEvent = Pick<Closure, 'at' | 'isClosedByBroker' | 'isJavaMember'>;
 
 interface CloseContext {
   readonly now: number;
   /** True if the consumer sends no leave request in a shutdown. */
   readonly neverLeaves?: boolean;
-  /** True if its process is known to have ended. */
-  readonly hasExited?: boolean;
+  /** Undefined if its process is unknown. */
+  readonly hasExited?: boolean | undefined;
+  /** The time between the member's last request and the closure. */
+  readonly silentMs?: number;
 }
 
+/** A running member sends a heartbeat at least every five seconds by default. */
+export const minMemberSilenceMs = 6_000;
 /** The default `max.poll.interval.ms`. The wait needs a limit, because processes can share a client ID. */
 const maxSuspendedMs = 300_000;
 /** The connections of a process that exits close within this time, in any order. */
@@ -56,13 +59,20 @@ const maxClientIds = 1_000;
 const maxSiblings = 100;
 
 /** Explains the closed connection of a consumer that has sent no leave request. */
-export function explainClosure(closure: Closure, { now, neverLeaves, hasExited }: CloseContext): CloseReason {
-  const { at, isClosedByBroker, fetchSession, siblings } = closure;
+export function explainClosure(closure: Closure, context: CloseContext): CloseReason {
+  const { isClosedByBroker, fetchSession } = closure;
   if (isClosedByBroker) return 'broker';
-  const hasKeptSiblings = siblings.length > 0 && siblings.every(({ isOpen }) => isOpen);
-  if (hasKeptSiblings && !hasExited && now - at < maxSuspendedMs) return 'reconnect';
-  if (!neverLeaves || fetchSession === 'open') return 'abrupt';
+  if (isReconnect(closure, context)) return 'reconnect';
+  if (!context.neverLeaves || fetchSession === 'open') return 'abrupt';
   return fetchSession === 'closed' ? 'shutdown' : 'unknown';
+}
+
+function isReconnect(closure: Closure, { now, hasExited, silentMs = 0 }: CloseContext): boolean {
+  const { at, isJavaMember, siblings } = closure;
+  if (!isJavaMember || hasExited || now - at >= maxSuspendedMs) return false;
+  // After a pause beyond `request.timeout.ms`, the member can also close the connections of its fetches.
+  if (hasExited === false && silentMs >= minMemberSilenceMs) return true;
+  return siblings.length > 0 && siblings.every(({ isOpen }) => isOpen);
 }
 
 /** Collects the evidence from all connections with the same client ID. */
@@ -88,7 +98,8 @@ export class ClosureIndex {
     const mayBeExit = previous !== undefined && at - previous.at < exitSpanMs;
     if (mayBeExit) previous.siblings = [];
     const siblings = isJavaMember && !mayBeExit ? this.#listSiblings(clientId) : [];
-    const closure = { at, isClosedByBroker, fetchSession: this.#findFetchSession(clientId, at), siblings };
+    const fetchSession = this.#findFetchSession(clientId, at);
+    const closure = { at, isClosedByBroker, isJavaMember, fetchSession, siblings };
     this.#latest.set(clientId, closure);
     return closure;
   }

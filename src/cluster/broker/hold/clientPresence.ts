@@ -1,11 +1,12 @@
 /** Records which open connections belong to a group member or a transactional producer. */
+import { minMemberSilenceMs } from '../../../base/closureIndex.ts';
 import { isPracticeClientId } from '../../../base/practiceClientId.ts';
 import { errorCodes } from '../../../formats/protocol/errors.ts';
 import { visitErrors } from '../../../formats/protocol/visitErrors.ts';
 import type { ClientConnection } from '../clusterObserver.ts';
 import type { Timers } from '../timers.ts';
 import { ClosedConnections } from './closedConnections.ts';
-import { minMemberSilenceMs, type ProcessHold } from './processHold.ts';
+import type { ProcessHold } from './processHold.ts';
 
 type Role = 'member' | 'producer';
 
@@ -119,9 +120,9 @@ export class ClientPresence {
     return reconnecting === undefined ? [] : [reconnecting];
   }
 
-  /** Returns true if a Java member has closed only its coordinator connection. */
+  /** Returns true if a Java member is replacing its coordinator connection. */
   isReconnecting(groupId: string, memberId: string): boolean {
-    return this.#closed.hasKeptOtherConnections(`member ${groupId} ${memberId}`);
+    return this.#closed.isReconnecting(`member ${groupId} ${memberId}`);
   }
 
   findMember(connection: object, groupId: string): PresentClient | undefined {

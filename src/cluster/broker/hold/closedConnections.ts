@@ -1,7 +1,7 @@
 /**
  * Retains the members of closed connections while they may reconnect. When a Java consumer resumes after its
  * session timeout, it closes its coordinator connection. After a step, the debugger suspends it again before
- * it has opened a new one. Its other connections stay open, which distinguishes it from a killed process.
+ * it has opened a new one. `explainClosure` distinguishes it from a killed process.
  */
 import { BoundedMap } from '../../../base/boundedMap.ts';
 import { type Closure, ClosureIndex, explainClosure } from '../../../base/closureIndex.ts';
@@ -12,11 +12,19 @@ import type { Timers } from '../timers.ts';
 export const maxReconnectMs = 5_000;
 const maxEntries = 1_000;
 
-export class ClosedConnections<Member> {
+interface ClosedMember {
+  /** In milliseconds since the epoch. */
+  readonly seenAtMs: number;
+  readonly process: { readonly hasExited: boolean } | undefined;
+}
+
+export class ClosedConnections<Member extends ClosedMember> {
   readonly #timers: Timers;
   /** Its clock is `Timers.awakeMs`. */
   readonly #index = new ClosureIndex();
-  readonly #members = new BoundedMap<string, { member: Member; closure: Closure }>(maxEntries);
+  readonly #members = new BoundedMap<string, { member: Member; closure: Closure; silentMs: number }>(
+    maxEntries,
+  );
 
   constructor(timers: Timers) {
     this.#timers = timers;
@@ -32,7 +40,8 @@ export class ClosedConnections<Member> {
     // The hold waits for a member with other connections, whichever side has closed this one.
     const event = { at: this.#timers.awakeMs, isClosedByBroker: false, isJavaMember };
     const closure = this.#index.close(connection, event);
-    for (const [key, member] of members) this.#members.set(key, { member, closure });
+    for (const [key, member] of members)
+      this.#members.set(key, { member, closure, silentMs: this.#timers.now - member.seenAtMs });
   }
 
   /** Returns the member if it may still reconnect. */
@@ -40,11 +49,14 @@ export class ClosedConnections<Member> {
     const entry = this.#members.get(key);
     if (entry === undefined) return undefined;
     const isRecent = this.#timers.awakeMs - entry.closure.at < maxReconnectMs;
-    return isRecent || this.hasKeptOtherConnections(key) ? entry.member : undefined;
+    return isRecent || this.isReconnecting(key) ? entry.member : undefined;
   }
 
-  hasKeptOtherConnections(key: string): boolean {
-    const closure = this.#members.get(key)?.closure;
-    return closure !== undefined && explainClosure(closure, { now: this.#timers.awakeMs }) === 'reconnect';
+  isReconnecting(key: string): boolean {
+    const entry = this.#members.get(key);
+    if (entry === undefined) return false;
+    const { member, closure, silentMs } = entry;
+    const hasExited = member.process?.hasExited;
+    return explainClosure(closure, { now: this.#timers.awakeMs, hasExited, silentMs }) === 'reconnect';
   }
 }

@@ -51,12 +51,17 @@ export class Connection {
    * Returns undefined while the connection is open.
    * @param member undefined for a consumer with a manual assignment
    */
-  findCloseReason(member: Pick<MemberActive, 'isStatic'> | undefined, now: number): CloseReason | undefined {
+  findCloseReason(
+    member: Pick<MemberActive, 'isStatic'> | undefined,
+    now: number,
+    activeAt?: number,
+  ): CloseReason | undefined {
     if (this.closure === undefined) return undefined;
     const isStreams = this.client.clientId.includes('-StreamThread-');
     const neverLeaves = member === undefined || member.isStatic === true || isStreams;
-    const hasExited = this.processState?.exitedAt !== undefined;
-    return explainClosure(this.closure, { now, neverLeaves, hasExited });
+    const hasExited = this.processState && this.processState.exitedAt !== undefined;
+    const silentMs = activeAt === undefined ? 0 : this.closure.at - activeAt;
+    return explainClosure(this.closure, { now, neverLeaves, hasExited, silentMs });
   }
 
   /** The certainty of `groupIds`. A process that runs several groups does not identify one of them. */

@@ -147,7 +147,10 @@ export class MemberIndex {
   /** Returns the reason why the member's latest connection has closed, or undefined if it is open. */
   findCloseReason(memberId: string, now: number): CloseReason | undefined {
     const consumer = this.#byMemberId.get(memberId);
-    return consumer?.connection?.findCloseReason(consumer, now);
+    if (consumer === undefined) return undefined;
+    // A removed member is silent without being paused.
+    const activeAt = isRemoved(consumer) ? undefined : consumer.activeAt;
+    return consumer.connection?.findCloseReason(consumer, now, activeAt);
   }
 
   /** Returns true if the member has disconnected, and was already silent at the given time. */
@@ -255,7 +258,7 @@ export class MemberIndex {
     return this.#isConnected(consumer, now) ? consumer : undefined;
   }
 
-  /** A member that is replacing its coordinator connection still has its other connections. */
+  /** A member that is replacing its coordinator connection counts as connected. */
   #isConnected({ client, memberId }: Consumer, now: number): boolean {
     return this.#byConnection.has(client.connectionId) || this.findCloseReason(memberId, now) === 'reconnect';
   }

@@ -195,6 +195,18 @@ describe('A consumer in a process with a debugger', () => {
     assert.match(show(scenario), /^! /);
   });
 
+  it('is paused after a step has closed all its connections, until its process exits', () => {
+    const scenario = attach('java');
+    scenario.run(65, 'silent');
+    assert.match(showAfter(scenario.kill(), 20, 'silent'), /^paused in debugger/);
+    scenario.cluster.observe({ type: 'processExited', process });
+    assert.match(show(scenario), /^! stopped/);
+  });
+
+  it('is stopped if it disconnects without a pause', () => {
+    assert.match(showAfter(attach('java').kill(), 20, 'silent'), /^! stopped/);
+  });
+
   it('is only possibly paused if a slow handler also stops its heartbeats', () => {
     assert.match(showAfter(attach('kafkajs'), 20, 'silent'), /^possibly paused.*a debugger may be attached/);
   });

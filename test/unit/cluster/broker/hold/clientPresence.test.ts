@@ -1,6 +1,7 @@
 /** Tests for how long a member counts as present after its coordinator connection has closed. */
 import assert from 'node:assert/strict';
 import { ClientPresence } from '../../../../../src/cluster/broker/hold/clientPresence.ts';
+import { ProcessHold } from '../../../../../src/cluster/broker/hold/processHold.ts';
 import { Timers } from '../../../../../src/cluster/broker/timers.ts';
 
 const member = { groupId: 'billing', memberId: 'alice' };
@@ -19,7 +20,7 @@ function connect(name = 'apache-kafka-java') {
     timers.advanceTo(atMs);
     return presence.find(member.groupId, member.memberId).length > 0;
   };
-  return { presence, open, coordinator, fetcher, isPresentAt };
+  return { timers, presence, open, coordinator, fetcher, isPresentAt };
 }
 
 describe('ClientPresence', () => {
@@ -43,6 +44,22 @@ describe('ClientPresence', () => {
       for (const name of order) client.presence.onClosed(client[name]);
       assert.equal(client.presence.isReconnecting(member.groupId, member.memberId), false);
       assert.equal(client.isPresentAt(5_000), false);
+    });
+
+  for (const [silentMs, isAwaited] of [
+    [65_000, true],
+    [3_000, false],
+  ] as const)
+    it(`${isAwaited ? 'waits' : 'does not wait'} for a running JVM that disconnects after ${silentMs} ms`, () => {
+      const { timers, presence, coordinator, fetcher, isPresentAt } = connect();
+      const process = new ProcessHold(timers);
+      presence.setProcess(coordinator, process);
+      timers.advanceTo(silentMs);
+      presence.onClosed(fetcher);
+      presence.onClosed(coordinator);
+      assert.equal(isPresentAt(90_000), isAwaited);
+      process.onExited();
+      assert.equal(isPresentAt(90_001), false);
     });
 
   it('recognizes a new connection by a commit, because the next pause can precede a heartbeat', () => {
