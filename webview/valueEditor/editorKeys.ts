@@ -7,7 +7,7 @@ import { searchKeymap } from '@codemirror/search';
 import type { Extension } from '@codemirror/state';
 import { type Command, type EditorView, keymap } from '@codemirror/view';
 
-/** Tab accepts an open suggestion, as in VS Code. Otherwise, it moves the focus. The form handles Ctrl+Enter. */
+/** Tab accepts an open suggestion. Otherwise, it moves the focus. The form handles Ctrl+Enter. */
 export const editorKeys: Extension = keymap.of([
   ...closeBracketsKeymap,
   ...searchKeymap,
