@@ -3,7 +3,6 @@
  * healthy: a service that does nothing causes no lag either.
  */
 import * as l10n from '@vscode/l10n';
-import { findIdleReason } from '../../src/cluster/diagnosis/progress/groupProgress.ts';
 import type {
   ClusterSummary,
   FlowGraph,
@@ -135,7 +134,7 @@ function describeGroups(graph: FlowGraph, { isNarrowed }: FlowCluster, numbers: 
 }
 
 function isInactive(reading: FlowReading, graph: FlowGraph): boolean {
-  if (findIdleReason(reading.fact) === 'paused') return true;
+  if (reading.fact?.type === 'paused' || reading.fact?.type === 'held') return true;
   return !isWorking(reading) && !isFormerSubscription(reading, graph);
 }
 
