@@ -325,7 +325,7 @@ const undeclaredStatePatterns: readonly RegExp[] = [
 export const findUndeclaredState: Rule = (path, text) =>
   undeclaredStatePatterns
     .flatMap((pattern) => [...text.matchAll(pattern)])
-    .map(([, name]) => `${path} must create ${name} with a lifetime of webview/lifetime.ts`);
+    .map(([, name]) => `${path} must create ${name} with a lifetime of webview/page/lifetime.ts`);
 
 export const findMissingHeader: Rule = (path, text) =>
   /^(?:#!.*\n)?(?:\/\*\*|\/\/)/.test(text) ? [] : [`${path} has no header comment`];

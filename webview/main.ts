@@ -3,21 +3,21 @@
  * navigation. It is built as `webview.js`, with `webview.css` and `codicon.ttf` next to it. The bundler
  * copies the font with its `file` loader, and adds no hash to the file name.
  */
-import './language.ts';
+import './format/language.ts';
 import './main.css';
 import { effect } from '@preact/signals-core';
 import { render } from 'lit-html';
-import { connect } from './actions.ts';
-import { announceChanges } from './announceChanges.ts';
-import { Announcer } from './announcer.ts';
-import { renderApp } from './app.ts';
 import { BrowserChannel } from './browser/browserChannel.ts';
 import { followAddress } from './browser/followAddress.ts';
-import { watchTheme } from './colours.ts';
-import { registerControls } from './controls.ts';
-import { useChannel } from './host.ts';
-import * as state from './state.ts';
-import { views } from './views.ts';
+import { registerControls } from './controls/controls.ts';
+import { announceChanges } from './frame/announceChanges.ts';
+import { Announcer } from './frame/announcer.ts';
+import { renderApp } from './frame/app.ts';
+import { connect } from './frame/connect.ts';
+import { views } from './frame/views.ts';
+import { useChannel } from './page/host.ts';
+import { watchTheme } from './rendering/colours.ts';
+import * as state from './state/state.ts';
 
 function start(root: HTMLElement): void {
   registerControls();

@@ -2,8 +2,8 @@
 import { effect } from '@preact/signals-core';
 import * as l10n from '@vscode/l10n';
 import { html, nothing, render } from 'lit-html';
-import { icon } from '../icons.ts';
-import { isLocalized } from '../state.ts';
+import { icon } from '../controls/icons.ts';
+import { isLocalized } from '../state/state.ts';
 import type { HostSocket, SocketStatus } from './hostSocket.ts';
 import { dialogButton } from './modal.ts';
 

@@ -2,8 +2,8 @@
 import { computed, effect } from '@preact/signals-core';
 import type { DashboardUpdate } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { watch } from '../practice/watchedGroup.ts';
-import * as state from '../state.ts';
-import type { View } from '../view.ts';
+import * as state from '../state/state.ts';
+import type { View } from '../state/view.ts';
 import { formatAddress, isNavigation, parseAddress, type ViewAddress } from './address.ts';
 
 /** Safari throws an error after 100 changes of the history in 10 s. */

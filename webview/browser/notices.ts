@@ -3,8 +3,8 @@ import { effect } from '@preact/signals-core';
 import * as l10n from '@vscode/l10n';
 import { html, nothing, render, type TemplateResult } from 'lit-html';
 import type { NoticeCall } from '../../src/views/dashboard/host/browserProtocol.ts';
-import { iconButton } from '../controls.ts';
-import { icon } from '../icons.ts';
+import { iconButton } from '../controls/controls.ts';
+import { icon } from '../controls/icons.ts';
 import { type DialogContext, dialogButton } from './modal.ts';
 
 const infoLifetimeMs = 10_000;

@@ -2,7 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import { errorMessage } from '../../src/base/errors.ts';
 import type { CallResult, TransferCall } from '../../src/views/dashboard/host/browserProtocol.ts';
-import { pageLifetime } from '../lifetime.ts';
+import { pageLifetime } from '../page/lifetime.ts';
 
 /** The files that the user has selected, by the ID of their dialog. A `File` does not hold its content. */
 export const uploads = pageLifetime.variable(new Map<number, File>());

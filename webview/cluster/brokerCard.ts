@@ -9,9 +9,9 @@ import type {
   ReplicaRole,
   TopicChips,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { button } from '../controls.ts';
-import { type IconName, icon } from '../icons.ts';
-import * as frame from '../state.ts';
+import { button } from '../controls/controls.ts';
+import { type IconName, icon } from '../controls/icons.ts';
+import * as frame from '../state/state.ts';
 import { chooseFault, runBrokerAction } from './clusterActions.ts';
 import * as state from './clusterState.ts';
 

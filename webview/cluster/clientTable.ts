@@ -2,8 +2,8 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { ClientSummary } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { formatClock, formatSize } from '../format.ts';
-import * as frame from '../state.ts';
+import { formatClock, formatSize } from '../format/format.ts';
+import * as frame from '../state/state.ts';
 import { filterClients, formatLibrary, summarizePublishing } from './clientRows.ts';
 import { openEventTarget } from './clusterActions.ts';
 import * as state from './clusterState.ts';

@@ -1,11 +1,11 @@
 /** The user's actions in the Cluster view. Each function updates the state and notifies the host. */
 import type { BrokerAction } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { openView } from '../actions.ts';
 import * as comparison from '../comparison/comparisonState.ts';
-import { post } from '../host.ts';
 import { changeQuery } from '../messages/messagesActions.ts';
+import { post } from '../page/host.ts';
 import { watchGroup } from '../practice/watchedGroup.ts';
-import type { ViewModel } from '../view.ts';
+import { openView } from '../state/actions.ts';
+import type { ViewModel } from '../state/view.ts';
 import * as state from './clusterState.ts';
 import type { EventLinkTarget } from './eventTarget.ts';
 

@@ -8,7 +8,7 @@ import type {
   RequestTrace,
   TransactionList,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { clusterLifetime, createActionLifetime, pageLifetime } from '../lifetime.ts';
+import { clusterLifetime, createActionLifetime, pageLifetime } from '../page/lifetime.ts';
 
 const maxEvents = 2_000;
 const maxRequests = 5_000;

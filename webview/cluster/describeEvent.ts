@@ -1,10 +1,10 @@
 /** Describes a cluster event by its kind, what happened, and why. */
 import * as l10n from '@vscode/l10n';
 import type { ClusterEvent } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { describeFaultRequest } from '../describeFault.ts';
-import { describeHold } from '../describeHold.ts';
-import { describeRebalanceReason } from '../describeRebalanceReason.ts';
-import type { IconName } from '../icons.ts';
+import type { IconName } from '../controls/icons.ts';
+import { describeFaultRequest } from '../texts/describeFault.ts';
+import { describeHold } from '../texts/describeHold.ts';
+import { describeRebalanceReason } from '../texts/describeRebalanceReason.ts';
 import { selectMainPartition } from './eventTarget.ts';
 
 export interface EventDescription {

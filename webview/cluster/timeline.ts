@@ -2,9 +2,9 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { ClusterEvent, RequestTrace } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { formatClock } from '../format.ts';
-import { icon } from '../icons.ts';
-import * as frame from '../state.ts';
+import { icon } from '../controls/icons.ts';
+import { formatClock } from '../format/format.ts';
+import * as frame from '../state/state.ts';
 import { openEventTarget } from './clusterActions.ts';
 import * as state from './clusterState.ts';
 import { describeEvent } from './describeEvent.ts';

@@ -2,8 +2,8 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { TransactionRow } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { button } from '../controls.ts';
-import * as frame from '../state.ts';
+import { button } from '../controls/controls.ts';
+import * as frame from '../state/state.ts';
 import { abortTransaction } from './clusterActions.ts';
 import * as state from './clusterState.ts';
 

@@ -1,7 +1,7 @@
 /** Builds the rows of the comparison table. Each row describes one aspect under KRaft and under ZooKeeper. */
 import * as l10n from '@vscode/l10n';
 import type { FaultComparison } from '../../src/views/dashboard/dashboardProtocol.ts';
-import type { NumberFormatter } from '../format.ts';
+import type { NumberFormatter } from '../format/format.ts';
 
 export interface ComparisonRow {
   readonly name: string;

@@ -5,8 +5,8 @@ import type {
   ComparisonSelection,
   DashboardUpdate,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { post } from '../host.ts';
-import { clusterLifetime, pageLifetime } from '../lifetime.ts';
+import { post } from '../page/host.ts';
+import { clusterLifetime, pageLifetime } from '../page/lifetime.ts';
 
 export const comparison = clusterLifetime.signal<Comparison | null>(null);
 export const selection = pageLifetime.signal<ComparisonSelection>({ fault: 'latest', partitions: 1_000 });

@@ -12,10 +12,10 @@ import type {
   Comparison,
   FaultComparison,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { dropdown } from '../controls.ts';
-import { renderEmptyState } from '../emptyState.ts';
-import { formatClock } from '../format.ts';
-import * as frame from '../state.ts';
+import { dropdown } from '../controls/controls.ts';
+import { renderEmptyState } from '../controls/emptyState.ts';
+import { formatClock } from '../format/format.ts';
+import * as frame from '../state/state.ts';
 import { buildFaultRows, buildOutageRows, type ComparisonRow } from './comparisonRows.ts';
 import * as state from './comparisonState.ts';
 import { renderAxis, renderLane, renderLegend } from './lanes.ts';

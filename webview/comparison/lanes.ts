@@ -5,8 +5,8 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Lane, LaneSegment } from '../../src/views/dashboard/dashboardProtocol.ts';
-import type { NumberFormatter } from '../format.ts';
-import * as frame from '../state.ts';
+import type { NumberFormatter } from '../format/format.ts';
+import * as frame from '../state/state.ts';
 
 export function renderAxis(endMs: number, numbers: NumberFormatter): TemplateResult {
   const ticks = [0, 1, 2, 3].map((index) => (endMs * index) / 4);

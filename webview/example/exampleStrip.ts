@@ -5,14 +5,14 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { ExampleAction, ExampleView } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { openView } from '../actions.ts';
-import { button } from '../controls.ts';
-import { post } from '../host.ts';
-import { icon } from '../icons.ts';
-import { menuItem, moreMenu } from '../moreMenu.ts';
+import { button } from '../controls/controls.ts';
+import { icon } from '../controls/icons.ts';
+import { menuItem, moreMenu } from '../controls/moreMenu.ts';
+import { post } from '../page/host.ts';
 import { getPracticeCount, setPracticeConsumers } from '../practice/practiceActions.ts';
 import { maxConsumers } from '../practice/practiceBar.ts';
-import { isNarrowWindow } from '../windowSize.ts';
+import { isNarrowWindow } from '../rendering/windowSize.ts';
+import { openView } from '../state/actions.ts';
 import { example } from './exampleState.ts';
 
 interface NextStep {

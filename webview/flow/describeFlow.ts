@@ -9,7 +9,7 @@ import type {
   FlowReading,
   TopicNode,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import type { NumberFormatter } from '../format.ts';
+import type { NumberFormatter } from '../format/format.ts';
 import { describeReadingStatus, describeReason } from './describeState.ts';
 import { isWorking, listDeadLetters, listServices, listTopics } from './flowRows.ts';
 

@@ -5,7 +5,7 @@ import {
   describeReaderStatus,
 } from '../../src/cluster/diagnosis/history/describeReader.ts';
 import type { FlowEdge } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { numbers } from '../state.ts';
+import { numbers } from '../state/state.ts';
 
 type FlowReader = NonNullable<FlowEdge['readers']>[number];
 

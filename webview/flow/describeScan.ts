@@ -1,6 +1,6 @@
 /** The texts that depend on the progress of the first code scan. */
 import * as l10n from '@vscode/l10n';
-import { numbers } from '../state.ts';
+import { numbers } from '../state/state.ts';
 import { isScanning, scanProgress } from './flowState.ts';
 
 export function describeScan(): string {

@@ -1,8 +1,8 @@
 /** Describes the status of a service in the Flow view's table. */
 import * as l10n from '@vscode/l10n';
 import type { ServiceNode } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { describeProcessState } from '../describeProcessState.ts';
-import * as frame from '../state.ts';
+import * as frame from '../state/state.ts';
+import { describeProcessState } from '../texts/describeProcessState.ts';
 import { describeMissingService } from './describeScan.ts';
 import { describeConnector } from './describeState.ts';
 

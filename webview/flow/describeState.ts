@@ -7,7 +7,7 @@ import type {
   ServiceNode,
   TopicNode,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { formatClock } from '../format.ts';
+import { formatClock } from '../format/format.ts';
 
 export function describeReason(letter: FlowDeadLetter | undefined): string | undefined {
   if (letter?.reason === undefined || letter.staleAt === undefined) return letter?.reason;

@@ -1,7 +1,7 @@
 /** The texts of the Topics table's cells for partitions, messages, size and retention. */
 import * as l10n from '@vscode/l10n';
 import type { TopicFacts, TopicNode } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { formatSize, type NumberFormatter } from '../format.ts';
+import { formatSize, type NumberFormatter } from '../format/format.ts';
 
 interface Cell {
   readonly text: string;

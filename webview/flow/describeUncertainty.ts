@@ -2,7 +2,7 @@
 
 import * as l10n from '@vscode/l10n';
 import type { ServiceMatch, UnresolvedUse } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { formatTimestamp } from '../format.ts';
+import { formatTimestamp } from '../format/format.ts';
 
 /** Returns the reason for a match, or undefined if it is not an inference. */
 export function explainInference(match: ServiceMatch | undefined): string | undefined {

@@ -2,14 +2,14 @@
 
 import { computed } from '@preact/signals-core';
 import type { FlowNode, ServiceNode } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { openView } from '../actions.ts';
-import { post } from '../host.ts';
 import { changeQuery } from '../messages/messagesActions.ts';
+import { post } from '../page/host.ts';
+import { asFields, stringOr } from '../page/saved.ts';
 import { watchGroup } from '../practice/watchedGroup.ts';
 import { changeTopic } from '../publish/publishActions.ts';
-import { asFields, stringOr } from '../saved.ts';
-import * as frame from '../state.ts';
-import type { ViewModel } from '../view.ts';
+import { openView } from '../state/actions.ts';
+import * as frame from '../state/state.ts';
+import type { ViewModel } from '../state/view.ts';
 import * as state from './flowState.ts';
 
 /** The limit of a `flowCreateTopics` request. */

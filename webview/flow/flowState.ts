@@ -1,8 +1,8 @@
 /** The state of the Flow view, and the handler that updates it from the host's messages. */
 import { batch, computed } from '@preact/signals-core';
 import type { DashboardUpdate, FlowPath, FlowUpdate } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { clusterLifetime, createActionLifetime, pageLifetime } from '../lifetime.ts';
-import * as frame from '../state.ts';
+import { clusterLifetime, createActionLifetime, pageLifetime } from '../page/lifetime.ts';
+import * as frame from '../state/state.ts';
 import { narrowToFocus } from './narrowToFocus.ts';
 import { omitInferredEdges } from './omitInferredEdges.ts';
 import { chooseVisibleNodes, type RecentProblems, trackProblems } from './visibleNodes.ts';

@@ -3,12 +3,12 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
-import { getStartAction } from '../actions.ts';
-import { button, iconButton } from '../controls.ts';
-import { describeReadOnly } from '../describeReadOnly.ts';
-import { icon } from '../icons.ts';
-import * as frame from '../state.ts';
-import { isNarrowWindow } from '../windowSize.ts';
+import { button, iconButton } from '../controls/controls.ts';
+import { icon } from '../controls/icons.ts';
+import { isNarrowWindow } from '../rendering/windowSize.ts';
+import { getStartAction } from '../state/actions.ts';
+import * as frame from '../state/state.ts';
+import { describeReadOnly } from '../texts/describeReadOnly.ts';
 import { describeFlow } from './describeFlow.ts';
 import { explainInferredEdge } from './describeUncertainty.ts';
 import {

@@ -6,7 +6,7 @@ import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { explainUnsubscribed } from '../../src/cluster/diagnosis/progress/describeProgress.ts';
 import type { ServiceNode, TopicNode, UnresolvedUse } from '../../src/views/dashboard/dashboardProtocol.ts';
-import * as frame from '../state.ts';
+import * as frame from '../state/state.ts';
 import { describeFlowReader } from './describeReaders.ts';
 import { describeService } from './describeService.ts';
 import { describeOutage } from './describeState.ts';

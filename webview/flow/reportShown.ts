@@ -1,6 +1,6 @@
 /** Reports the topics and groups on screen to the host, which refreshes them before all others. */
-import { post } from '../host.ts';
-import { pageLifetime } from '../lifetime.ts';
+import { post } from '../page/host.ts';
+import { pageLifetime } from '../page/lifetime.ts';
 import { listFoldedTopics, toReadingKey } from './flowRows.ts';
 import * as state from './flowState.ts';
 

@@ -2,9 +2,9 @@
 
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { formatClock } from '../format.ts';
-import { icon } from '../icons.ts';
-import type { View } from '../view.ts';
+import { icon } from '../controls/icons.ts';
+import { formatClock } from '../format/format.ts';
+import type { View } from '../state/view.ts';
 import { describeScan } from './describeScan.ts';
 import { flowModel, forgetArrows } from './flowActions.ts';
 import { listServices } from './flowRows.ts';

@@ -9,9 +9,9 @@ import type {
   MatchedId,
   ServiceNode,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { formatClock } from '../format.ts';
-import { icon } from '../icons.ts';
-import * as frame from '../state.ts';
+import { icon } from '../controls/icons.ts';
+import { formatClock } from '../format/format.ts';
+import * as frame from '../state/state.ts';
 import { describeLatestReason } from './describeLatestReason.ts';
 import { describeCount } from './describeTopicFacts.ts';
 import { describeLastSeen, explainInference } from './describeUncertainty.ts';

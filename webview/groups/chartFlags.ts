@@ -6,11 +6,11 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { GroupEvent } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { describeFaultRequest } from '../describeFault.ts';
-import { describeHold } from '../describeHold.ts';
-import { describeRebalanceReason } from '../describeRebalanceReason.ts';
-import { formatClock } from '../format.ts';
-import { inlineStyle } from '../inlineStyle.ts';
+import { formatClock } from '../format/format.ts';
+import { inlineStyle } from '../rendering/inlineStyle.ts';
+import { describeFaultRequest } from '../texts/describeFault.ts';
+import { describeHold } from '../texts/describeHold.ts';
+import { describeRebalanceReason } from '../texts/describeRebalanceReason.ts';
 import { type ChartFrame, toPercent } from './chartLabels.ts';
 
 /** The largest fraction of the plot's width that one label may cover. It matches `chart.css`. */

@@ -3,9 +3,9 @@
  * Positions are percentages of the plot, so that they stay correct after a resize.
  */
 import { html, type TemplateResult } from 'lit-html';
-import { formatClock } from '../format.ts';
-import { inlineStyle } from '../inlineStyle.ts';
-import { renderPartitionMarker } from '../partitionStyles.ts';
+import { formatClock } from '../format/format.ts';
+import { inlineStyle } from '../rendering/inlineStyle.ts';
+import { renderPartitionMarker } from './partitionStyles.ts';
 import { listTicks, type Scale } from './scale.ts';
 import type { LagColumns } from './series.ts';
 

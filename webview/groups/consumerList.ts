@@ -5,14 +5,14 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { ConsumerRow, GroupTopicSnapshot } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { button, iconButton } from '../controls.ts';
-import { icon } from '../icons.ts';
-import { renderPartitionMarker } from '../partitionStyles.ts';
+import { button, iconButton } from '../controls/controls.ts';
+import { icon } from '../controls/icons.ts';
 import { groupPracticeFailures } from '../practice/failures.ts';
 import { killPractice } from '../practice/practiceActions.ts';
 import { type PracticeInput, renderRateDropdown } from '../practice/practiceBar.ts';
 import { getKnownRate } from './describeGroup.ts';
 import { isIdle, splitConsumers } from './links.ts';
+import { renderPartitionMarker } from './partitionStyles.ts';
 
 type StreamsTasks = NonNullable<ConsumerRow['tasks']>;
 

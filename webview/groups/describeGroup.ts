@@ -6,8 +6,8 @@ import type {
   LagFields,
   PartitionRow,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { describeRebalanceReason } from '../describeRebalanceReason.ts';
-import type { NumberFormatter } from '../format.ts';
+import type { NumberFormatter } from '../format/format.ts';
+import { describeRebalanceReason } from '../texts/describeRebalanceReason.ts';
 
 type Sentences = readonly string[];
 

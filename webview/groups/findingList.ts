@@ -2,10 +2,10 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { FindingRow } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { type ButtonOptions, button } from '../controls.ts';
-import { post } from '../host.ts';
-import { icon } from '../icons.ts';
-import { menuItem, moreMenu } from '../moreMenu.ts';
+import { type ButtonOptions, button } from '../controls/controls.ts';
+import { icon } from '../controls/icons.ts';
+import { menuItem, moreMenu } from '../controls/moreMenu.ts';
+import { post } from '../page/host.ts';
 
 type Action = FindingRow['actions'][number];
 

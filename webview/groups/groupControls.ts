@@ -2,11 +2,11 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { GroupTopicSnapshot, PracticeStatus } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { dropdown, iconButton, radioGroup } from '../controls.ts';
-import { menuItem, moreMenu } from '../moreMenu.ts';
+import { dropdown, iconButton, radioGroup } from '../controls/controls.ts';
+import { menuItem, moreMenu } from '../controls/moreMenu.ts';
 import { isUnsupportedGroupType } from '../practice/practiceBar.ts';
-import { hostCan } from '../state.ts';
-import { isNarrowWindow, isShortWindow } from '../windowSize.ts';
+import { isNarrowWindow, isShortWindow } from '../rendering/windowSize.ts';
+import { hostCan } from '../state/state.ts';
 import { runGroupAction, setSpan, setUnit, spans, togglePause, togglePracticeBar } from './groupsActions.ts';
 import { type ChartSpan, type LagUnit, showsRates } from './groupsState.ts';
 import { isPracticeGroup } from './practiceVisibility.ts';

@@ -2,7 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { GroupTopicSnapshot } from '../../src/views/dashboard/dashboardProtocol.ts';
-import type { NumberFormatter } from '../format.ts';
+import type { NumberFormatter } from '../format/format.ts';
 
 export function renderGroupState(
   { state, rebalancingSince, at, coordinator, generation, epoch, assignor }: GroupTopicSnapshot,

@@ -2,8 +2,8 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { FindingRow, GroupTopicSnapshot } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { formatLagCount, type NumberFormatter } from '../format.ts';
-import { icon } from '../icons.ts';
+import { icon } from '../controls/icons.ts';
+import { formatLagCount, type NumberFormatter } from '../format/format.ts';
 import { openMessage } from '../messages/openMessage.ts';
 import { describeGroup, explainLag, showsCheckMark } from './describeGroup.ts';
 import { renderHoldNote } from './holdNote.ts';

@@ -5,12 +5,12 @@ import type {
   GroupAction,
   WatchTarget,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { post } from '../host.ts';
+import { post } from '../page/host.ts';
+import { asFields, stringOr } from '../page/saved.ts';
 import { practice, protocol } from '../practice/practiceState.ts';
 import * as watched from '../practice/watchedGroup.ts';
-import { asFields, stringOr } from '../saved.ts';
-import * as frame from '../state.ts';
-import type { ViewModel } from '../view.ts';
+import * as frame from '../state/state.ts';
+import type { ViewModel } from '../state/view.ts';
 import * as state from './groupsState.ts';
 
 export const spans: readonly state.ChartSpan[] = ['auto', '1', '5', '15'];

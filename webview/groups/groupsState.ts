@@ -5,7 +5,7 @@ import type {
   GroupFindings,
   GroupTopicSnapshot,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { clusterLifetime, pageLifetime } from '../lifetime.ts';
+import { clusterLifetime, pageLifetime } from '../page/lifetime.ts';
 import { pendingRequest, practice, support } from '../practice/practiceState.ts';
 import { failure, live, pausedGroup, watch } from '../practice/watchedGroup.ts';
 

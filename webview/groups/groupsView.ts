@@ -11,12 +11,9 @@ import type {
   ProtocolSupport,
   WatchTarget,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { openView } from '../actions.ts';
-import { Combobox } from '../combobox.ts';
-import { renderEmptyState } from '../emptyState.ts';
-import type { NumberFormatter } from '../format.ts';
-import { inlineStyle } from '../inlineStyle.ts';
-import { getPartitionClass } from '../partitionStyles.ts';
+import { Combobox } from '../controls/combobox.ts';
+import { renderEmptyState } from '../controls/emptyState.ts';
+import type { NumberFormatter } from '../format/format.ts';
 import { getPracticeCount, practiceGroup, setPracticeConsumers } from '../practice/practiceActions.ts';
 import {
   getEffectiveProtocol,
@@ -27,7 +24,9 @@ import {
 } from '../practice/practiceBar.ts';
 import type { LiveGroup } from '../practice/watchedGroup.ts';
 import { watchGroup } from '../practice/watchedGroup.ts';
-import { isShortWindow } from '../windowSize.ts';
+import { inlineStyle } from '../rendering/inlineStyle.ts';
+import { isShortWindow } from '../rendering/windowSize.ts';
+import { openView } from '../state/actions.ts';
 import { renderConsumerList } from './consumerList.ts';
 import { renderFindings } from './findingList.ts';
 import { renderGroupControls } from './groupControls.ts';
@@ -36,6 +35,7 @@ import { renderSummary } from './groupSummary.ts';
 import { type ChartSpan, type LagUnit, showsRates } from './groupsState.ts';
 import { LagChart } from './lagChart.ts';
 import { buildLinks, getRowHeight, splitConsumers } from './links.ts';
+import { getPartitionClass } from './partitionStyles.ts';
 import { renderPartitionTable } from './partitionTable.ts';
 import { isPracticeGroup } from './practiceVisibility.ts';
 import { toTimeLagPoints } from './series.ts';

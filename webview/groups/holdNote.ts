@@ -3,7 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { describeHeld, describeHoldOffer } from '../../src/cluster/diagnosis/progress/describeHold.ts';
 import type { GroupTopicSnapshot } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { post } from '../host.ts';
+import { post } from '../page/host.ts';
 
 export function renderHoldNote({ group, hold }: GroupTopicSnapshot): TemplateResult | typeof nothing {
   if (hold === undefined) return nothing;

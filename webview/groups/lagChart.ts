@@ -7,11 +7,10 @@ import { type Signal, signal } from '@preact/signals-core';
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { LagPoint } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { formatClock, type NumberFormatter } from '../format.ts';
-import { inlineStyle } from '../inlineStyle.ts';
-import { clusterLifetime } from '../lifetime.ts';
-import { getPartitionStyle, renderPartitionMarker } from '../partitionStyles.ts';
+import { formatClock, type NumberFormatter } from '../format/format.ts';
+import { clusterLifetime } from '../page/lifetime.ts';
 import type { LiveGroup } from '../practice/watchedGroup.ts';
+import { inlineStyle } from '../rendering/inlineStyle.ts';
 import { renderFlagLines, renderFlags } from './chartFlags.ts';
 import {
   type ChartFrame,
@@ -23,6 +22,7 @@ import {
 } from './chartLabels.ts';
 import { getKnownRate } from './describeGroup.ts';
 import type { ChartSpan, LagUnit } from './groupsState.ts';
+import { getPartitionStyle, renderPartitionMarker } from './partitionStyles.ts';
 import { Plot } from './plot.ts';
 import { listTicks, nextScale, type Scale, spreadLabels } from './scale.ts';
 import { findNearestPoint, type LagColumns, toLagColumns, toTimeLagPoints } from './series.ts';

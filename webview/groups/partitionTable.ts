@@ -10,12 +10,12 @@ import type {
   LagTrend,
   PartitionRow,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { formatLagCount, type NumberFormatter } from '../format.ts';
-import { icon } from '../icons.ts';
+import { icon } from '../controls/icons.ts';
+import { formatLagCount, type NumberFormatter } from '../format/format.ts';
 import { openMessage } from '../messages/openMessage.ts';
-import { getPartitionClass, renderPartitionMarker } from '../partitionStyles.ts';
 import type { LiveGroup } from '../practice/watchedGroup.ts';
 import { explainLag } from './describeGroup.ts';
+import { getPartitionClass, renderPartitionMarker } from './partitionStyles.ts';
 import { buildSparklinePath, sparkHeight, sparkWidth } from './sparkline.ts';
 
 /** The maximum number of rows. A note below the table shows how many partitions are omitted. */

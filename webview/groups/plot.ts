@@ -3,7 +3,7 @@
  * that they stay readable and follow the theme.
  */
 import uPlot from 'uplot';
-import { resolveColour, resolveTint } from '../colours.ts';
+import { resolveColour, resolveTint } from '../rendering/colours.ts';
 
 interface PlotLine {
   readonly values: readonly (number | null)[];

@@ -1,13 +1,13 @@
 /** The Groups tab: connects the view to its state, and provides its status line and keyboard shortcuts. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { formatClock } from '../format.ts';
-import { icon } from '../icons.ts';
+import { icon } from '../controls/icons.ts';
+import { formatClock } from '../format/format.ts';
 import { practice, protocol, support } from '../practice/practiceState.ts';
 import * as watched from '../practice/watchedGroup.ts';
 import { draft } from '../publish/publishState.ts';
-import * as frame from '../state.ts';
-import type { View } from '../view.ts';
+import * as frame from '../state/state.ts';
+import type { View } from '../state/view.ts';
 import { describeConsumers } from './describeConsumers.ts';
 import { groupsModel, togglePause } from './groupsActions.ts';
 import * as state from './groupsState.ts';

@@ -5,7 +5,7 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { GroupTopicSnapshot, SubtopologyRow } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { icon } from '../icons.ts';
+import { icon } from '../controls/icons.ts';
 
 export function renderTopology({
   topology: subtopologies,

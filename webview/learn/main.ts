@@ -2,7 +2,7 @@
  * The entry point of the Learn webview, built as `learn.js`. It renders the page that the host sends and
  * reports button clicks.
  */
-import '../language.ts';
+import '../format/language.ts';
 import './learn.css';
 import { html, nothing, render, type TemplateResult } from 'lit-html';
 import type {
@@ -14,8 +14,8 @@ import type {
   LessonList,
   OpenLesson,
 } from '../../src/views/learn/learnProtocol.ts';
-import { icon } from '../icons.ts';
-import { pageLifetime } from '../lifetime.ts';
+import { icon } from '../controls/icons.ts';
+import { pageLifetime } from '../page/lifetime.ts';
 
 declare function acquireVsCodeApi(): { postMessage(message: LearnRequest): void };
 

@@ -5,7 +5,7 @@
 import { type Signal, signal } from '@preact/signals-core';
 import { html, type TemplateResult } from 'lit-html';
 import { createRef, type Ref, ref } from 'lit-html/directives/ref.js';
-import { inlineStyle } from '../inlineStyle.ts';
+import { inlineStyle } from '../rendering/inlineStyle.ts';
 
 const lineHeight = 18;
 const overscanLines = 10;

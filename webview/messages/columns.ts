@@ -2,8 +2,8 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { MessagesOrder } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { icon } from '../icons.ts';
-import { isUtc } from '../timeZone.ts';
+import { icon } from '../controls/icons.ts';
+import { isUtc } from '../format/timeZone.ts';
 import { chooseColumn, removeColumn, resizeColumn, sortBy } from './messagesActions.ts';
 import {
   type ColumnName,

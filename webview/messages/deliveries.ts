@@ -15,10 +15,10 @@ import type {
   RecordPosition,
   ShownHistory,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { describeProcessState } from '../describeProcessState.ts';
-import { formatClock } from '../format.ts';
-import { icon } from '../icons.ts';
-import { numbers } from '../state.ts';
+import { icon } from '../controls/icons.ts';
+import { formatClock } from '../format/format.ts';
+import { numbers } from '../state/state.ts';
+import { describeProcessState } from '../texts/describeProcessState.ts';
 import { deliveries, findRowHistory, selectedHistory } from './messagesState.ts';
 import { listReaderLines, renderReader, renderReaderSummary } from './readerDeliveries.ts';
 

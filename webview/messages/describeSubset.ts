@@ -2,7 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import { describeHistoryGap } from '../../src/cluster/diagnosis/history/describeDelivery.ts';
 import type { MessagesState, SubsetGap } from '../../src/views/dashboard/dashboardProtocol.ts';
-import type { EmptyStateOptions } from '../emptyState.ts';
+import type { EmptyStateOptions } from '../controls/emptyState.ts';
 
 export function describeSubsetGap(gap: SubsetGap): string {
   switch (gap) {

@@ -3,9 +3,9 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { RecordDetail } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { icon } from '../icons.ts';
-import { pageLifetime } from '../lifetime.ts';
-import { numbers } from '../state.ts';
+import { icon } from '../controls/icons.ts';
+import { pageLifetime } from '../page/lifetime.ts';
+import { numbers } from '../state/state.ts';
 import { renderDeliveries, renderDeliverySummary } from './deliveries.ts';
 import { deliveries } from './messagesState.ts';
 import { renderRecordFacts, renderRecordHeaders } from './recordFacts.ts';

@@ -5,10 +5,10 @@
 import * as l10n from '@vscode/l10n';
 import type { TemplateResult } from 'lit-html';
 import type { MessagesState } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { openView } from '../actions.ts';
-import { type EmptyStateOptions, renderEmptyState } from '../emptyState.ts';
-import type { NumberFormatter } from '../format.ts';
+import { type EmptyStateOptions, renderEmptyState } from '../controls/emptyState.ts';
+import type { NumberFormatter } from '../format/format.ts';
 import { changeTopic } from '../publish/publishActions.ts';
+import { openView } from '../state/actions.ts';
 import { describeEmptySubset } from './describeSubset.ts';
 import { acceptFilter, changeFilter, changeQuery, resumeFollowing, startFrom } from './messagesActions.ts';
 import { isSubset } from './messagesState.ts';

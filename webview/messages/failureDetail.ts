@@ -10,7 +10,7 @@ import type {
   RecordDetail,
   RecordPosition,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { icon } from '../icons.ts';
+import { icon } from '../controls/icons.ts';
 import { openMessage } from './openMessage.ts';
 
 type Part = TemplateResult | typeof nothing;

@@ -1,7 +1,7 @@
 /** Renders the small buttons that filter by or trace a header or a field of the selected record. */
 import * as l10n from '@vscode/l10n';
 import { html, type TemplateResult } from 'lit-html';
-import { type IconName, icon } from '../icons.ts';
+import { type IconName, icon } from '../controls/icons.ts';
 import { filterByField } from './messagesActions.ts';
 import { startTrace } from './traceActions.ts';
 

@@ -11,10 +11,10 @@ import type {
   MessagesState,
   TimeRange,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { iconButton } from '../controls.ts';
-import { formatClock, type NumberFormatter } from '../format.ts';
-import { inlineStyle } from '../inlineStyle.ts';
-import { pageLifetime } from '../lifetime.ts';
+import { iconButton } from '../controls/controls.ts';
+import { formatClock, type NumberFormatter } from '../format/format.ts';
+import { pageLifetime } from '../page/lifetime.ts';
+import { inlineStyle } from '../rendering/inlineStyle.ts';
 import { type Brush, brushBetween, brushToRange, moveEdge, rangeToBrush, roundUpAxisMax } from './brush.ts';
 import { readTimeRange, setHistogramRange } from './messagesActions.ts';
 import { pendingRange } from './messagesState.ts';

@@ -1,8 +1,8 @@
 /** Renders the menu with the rare options and actions of the message list. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { checkbox } from '../controls.ts';
-import { menuItem, moreMenu } from '../moreMenu.ts';
+import { checkbox } from '../controls/controls.ts';
+import { menuItem, moreMenu } from '../controls/moreMenu.ts';
 import {
   changeFilter,
   changeQuery,

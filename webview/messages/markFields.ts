@@ -1,5 +1,5 @@
 /** Marks the fields that have buttons. It runs before wrapping, which can separate a value from its key. */
-import type { Token } from '../token.ts';
+import type { Token } from './token.ts';
 import type { ValueLine } from './valueLines.ts';
 
 export function* markFields(lines: Iterable<ValueLine>): Generator<ValueLine> {

@@ -13,9 +13,9 @@ import type {
   RecordPosition,
   TimeRange,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { post } from '../host.ts';
-import * as frame from '../state.ts';
-import type { ViewModel } from '../view.ts';
+import { post } from '../page/host.ts';
+import * as frame from '../state/state.ts';
+import type { ViewModel } from '../state/view.ts';
 import * as state from './messagesState.ts';
 import { parseSavedState } from './savedState.ts';
 import { editSearch, overrideSearch, replaceSearch } from './searchFilter.ts';

@@ -19,8 +19,8 @@ import type {
   TimeRange,
   TraceState,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { clusterLifetime, createActionLifetime, pageLifetime } from '../lifetime.ts';
-import { createTopicLifetime } from '../state.ts';
+import { clusterLifetime, createActionLifetime, pageLifetime } from '../page/lifetime.ts';
+import { createTopicLifetime } from '../state/state.ts';
 import type { SearchFilter } from './searchFilter.ts';
 
 export type ValueFormat = 'raw' | 'pretty' | 'hex';

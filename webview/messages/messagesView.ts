@@ -12,11 +12,11 @@ import type {
   TimeRange,
   TraceState,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { openView } from '../actions.ts';
-import { renderEmptyState } from '../emptyState.ts';
-import type { NumberFormatter } from '../format.ts';
-import { island } from '../island.ts';
-import * as frame from '../state.ts';
+import { renderEmptyState } from '../controls/emptyState.ts';
+import type { NumberFormatter } from '../format/format.ts';
+import { island } from '../rendering/island.ts';
+import { openView } from '../state/actions.ts';
+import * as frame from '../state/state.ts';
 import { renderEmptyList } from './emptyList.ts';
 import { renderHistogram } from './histogram.ts';
 import type { ValueFormat } from './messagesState.ts';

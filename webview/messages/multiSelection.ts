@@ -1,7 +1,7 @@
 /** Selects several rows for Send Back or Compare. The details and all other actions use the current row. */
 import { computed } from '@preact/signals-core';
 import type { RecordPosition } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { post } from '../host.ts';
+import { post } from '../page/host.ts';
 import { selectRow } from './messagesActions.ts';
 import * as state from './messagesState.ts';
 

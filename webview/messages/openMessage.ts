@@ -5,9 +5,9 @@
 
 import { effect } from '@preact/signals-core';
 import type { MessagesPhase, RecordPosition } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { openView } from '../actions.ts';
-import { post } from '../host.ts';
-import { pageLifetime } from '../lifetime.ts';
+import { post } from '../page/host.ts';
+import { pageLifetime } from '../page/lifetime.ts';
+import { openView } from '../state/actions.ts';
 import { changeQuery } from './messagesActions.ts';
 import { isSamePosition, markedRows, query, records, rowHeight, trace } from './messagesState.ts';
 import { dismissFilter } from './topicFilters.ts';

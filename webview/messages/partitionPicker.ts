@@ -2,9 +2,9 @@
 
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { checkbox } from '../controls.ts';
-import { icon } from '../icons.ts';
-import { pageLifetime } from '../lifetime.ts';
+import { checkbox } from '../controls/controls.ts';
+import { icon } from '../controls/icons.ts';
+import { pageLifetime } from '../page/lifetime.ts';
 import { changeQuery } from './messagesActions.ts';
 
 /** A longer list of checkboxes would be unusable. */

@@ -2,8 +2,8 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { MessagesProblem, MessagesState } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { button } from '../controls.ts';
-import { icon } from '../icons.ts';
+import { button } from '../controls/controls.ts';
+import { icon } from '../controls/icons.ts';
 import { readAgain } from './messagesActions.ts';
 
 /** Renders an error that affects all partitions. Problems of single partitions appear in the status line. */

@@ -1,9 +1,9 @@
 /** The actions on the current message. Its details and its context menu both show this list. */
 import * as l10n from '@vscode/l10n';
 import type { RecordDetail, RecordPosition } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { post } from '../host.ts';
-import { clusterLifetime } from '../lifetime.ts';
-import type { MenuItemOptions } from '../moreMenu.ts';
+import type { MenuItemOptions } from '../controls/moreMenu.ts';
+import { post } from '../page/host.ts';
+import { clusterLifetime } from '../page/lifetime.ts';
 import {
   copySelected,
   editAndResend,

@@ -2,9 +2,9 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { RecordDetail, SelectedRecord } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { button, iconButton, radioGroup } from '../controls.ts';
-import { formatSize, type NumberFormatter } from '../format.ts';
-import { type MenuItemOptions, menuItem, moreMenu } from '../moreMenu.ts';
+import { button, iconButton, radioGroup } from '../controls/controls.ts';
+import { type MenuItemOptions, menuItem, moreMenu } from '../controls/moreMenu.ts';
+import { formatSize, type NumberFormatter } from '../format/format.ts';
 import { renderDetailSections } from './detailSections.ts';
 import { renderFailure } from './failureDetail.ts';
 import { chooseFormat, clearSelection, selectRow, showAll } from './messagesActions.ts';

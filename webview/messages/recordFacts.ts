@@ -2,9 +2,9 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { HeaderDetail, RecordBytes, RecordDetail } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { iconButton } from '../controls.ts';
-import { formatSize, formatTimestamp, type NumberFormatter } from '../format.ts';
-import { isUtc } from '../timeZone.ts';
+import { iconButton } from '../controls/controls.ts';
+import { formatSize, formatTimestamp, type NumberFormatter } from '../format/format.ts';
+import { isUtc } from '../format/timeZone.ts';
 import { renderFieldButtons } from './fieldButtons.ts';
 import { addColumn, filterByField } from './messagesActions.ts';
 import { records, selectedHistory } from './messagesState.ts';

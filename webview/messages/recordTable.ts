@@ -13,10 +13,10 @@ import type {
   RecordSide,
   UncommittedStatus,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { formatSize, type NumberFormatter } from '../format.ts';
-import { icon } from '../icons.ts';
-import { inlineStyle } from '../inlineStyle.ts';
-import { pageLifetime } from '../lifetime.ts';
+import { icon } from '../controls/icons.ts';
+import { formatSize, type NumberFormatter } from '../format/format.ts';
+import { pageLifetime } from '../page/lifetime.ts';
+import { inlineStyle } from '../rendering/inlineStyle.ts';
 import { buildColumnStyles, renderTableHeader } from './columns.ts';
 import { renderExceptionMark } from './deliveries.ts';
 import { formatLabelText } from './formatLabel.ts';

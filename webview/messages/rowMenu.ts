@@ -1,6 +1,6 @@
 /** The context menu of a message in the list or in a trace. */
 import * as l10n from '@vscode/l10n';
-import { openContextMenu } from '../contextMenu.ts';
+import { openContextMenu } from '../controls/contextMenu.ts';
 import * as state from './messagesState.ts';
 import { listRecordCommands } from './recordCommands.ts';
 

@@ -4,7 +4,7 @@ import type {
   MessagesOrder,
   MessagesQuery,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { asFields, isCount, stringOr } from '../saved.ts';
+import { asFields, isCount, stringOr } from '../page/saved.ts';
 import type { ColumnName, TopicFilter, ValueFormat } from './messagesState.ts';
 import type { FilterOptions, SearchFilter } from './searchFilter.ts';
 

@@ -11,10 +11,10 @@ import type {
   RecordSide,
   SchemaInfo,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { button } from '../controls.ts';
-import { post } from '../host.ts';
-import { icon } from '../icons.ts';
-import { hostCan } from '../state.ts';
+import { button } from '../controls/controls.ts';
+import { icon } from '../controls/icons.ts';
+import { post } from '../page/host.ts';
+import { hostCan } from '../state/state.ts';
 import { formatLabelText } from './formatLabel.ts';
 
 export const schemaTypeNames = { AVRO: 'Avro', PROTOBUF: 'Protobuf', JSON: 'JSON Schema' } as const;

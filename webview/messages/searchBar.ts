@@ -10,10 +10,10 @@ import type {
   MessagesState,
   SearchState,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { type ButtonOptions, button, iconButton } from '../controls.ts';
-import { formatClock, formatSize, type NumberFormatter } from '../format.ts';
-import { post } from '../host.ts';
-import { icon } from '../icons.ts';
+import { type ButtonOptions, button, iconButton } from '../controls/controls.ts';
+import { icon } from '../controls/icons.ts';
+import { formatClock, formatSize, type NumberFormatter } from '../format/format.ts';
+import { post } from '../page/host.ts';
 import { changeQuery } from './messagesActions.ts';
 import * as state from './messagesState.ts';
 import { scrollToRow } from './recordTable.ts';

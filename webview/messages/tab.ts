@@ -1,9 +1,9 @@
 /** The Messages tab: connects the view to its state, and provides its status line and keyboard shortcuts. */
 import * as l10n from '@vscode/l10n';
 import { html } from 'lit-html';
-import { isContextMenuKey } from '../contextMenu.ts';
-import * as frame from '../state.ts';
-import type { View } from '../view.ts';
+import { isContextMenuKey } from '../controls/contextMenu.ts';
+import * as frame from '../state/state.ts';
+import type { View } from '../state/view.ts';
 import {
   cancelReading,
   clearSelection,

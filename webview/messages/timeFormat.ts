@@ -2,8 +2,8 @@
 
 import * as l10n from '@vscode/l10n';
 import { parseTimeField } from '../../src/base/parseTime.ts';
-import { formatClock, type NumberFormatter } from '../format.ts';
-import { isUtc, toTimeParts } from '../timeZone.ts';
+import { formatClock, type NumberFormatter } from '../format/format.ts';
+import { isUtc, toTimeParts } from '../format/timeZone.ts';
 
 /** Parses the text of a time field in the dashboard's time zone. */
 export function parseDashboardTime(text: string, now: number): number | undefined {

@@ -10,10 +10,10 @@ import type {
   MessagesQuery,
   MessagesState,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { Combobox } from '../combobox.ts';
-import { dropdown, textField } from '../controls.ts';
-import { formatClock, formatTimestamp } from '../format.ts';
-import { icon } from '../icons.ts';
+import { Combobox } from '../controls/combobox.ts';
+import { dropdown, textField } from '../controls/controls.ts';
+import { icon } from '../controls/icons.ts';
+import { formatClock, formatTimestamp } from '../format/format.ts';
 import { renderListMenu } from './listMenu.ts';
 import {
   changeFilter,

@@ -1,8 +1,8 @@
 /** Stores a filter for each topic, and keeps the host informed of the current one. */
 import { effect } from '@preact/signals-core';
 import type { MessageFilter } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { post } from '../host.ts';
-import { pageLifetime } from '../lifetime.ts';
+import { post } from '../page/host.ts';
+import { pageLifetime } from '../page/lifetime.ts';
 import { emptyFilter, filter, otherFilters, query } from './messagesState.ts';
 import { maxStoredFilters } from './savedState.ts';
 import { replaceSearch, type SearchFilter } from './searchFilter.ts';

@@ -1,5 +1,5 @@
 /** The user's actions on a trace, which the Messages view shows in place of its list. */
-import { post } from '../host.ts';
+import { post } from '../page/host.ts';
 import * as state from './messagesState.ts';
 
 /** Traces a field of the selected record. If `names` is null, the host prompts for the field. */

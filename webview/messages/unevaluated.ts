@@ -11,9 +11,9 @@ import type {
   MessagesState,
   UnevaluatedRecords,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import type { NumberFormatter } from '../format.ts';
-import { post } from '../host.ts';
-import { icon } from '../icons.ts';
+import { icon } from '../controls/icons.ts';
+import type { NumberFormatter } from '../format/format.ts';
+import { post } from '../page/host.ts';
 import { renderDecodeAs } from './schemaLine.ts';
 
 export function renderUnevaluated(

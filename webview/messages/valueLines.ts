@@ -2,7 +2,7 @@
  * Splits a value into numbered lines, either unchanged or as pretty-printed JSON. Lines are generated lazily,
  * so that the caller can pause while it processes a large value.
  */
-import type { Token } from '../token.ts';
+import type { Token } from './token.ts';
 
 export interface ValueLine {
   /** undefined for the continuation of a wrapped line. */

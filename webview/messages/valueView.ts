@@ -2,8 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { RecordBytes, RecordDetail } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { pageLifetime } from '../lifetime.ts';
-import type { Token } from '../token.ts';
+import { pageLifetime } from '../page/lifetime.ts';
 import { CodeView, LineBuffer } from './codeView.ts';
 import { renderFieldButtons } from './fieldButtons.ts';
 import { findFieldPath } from './findFieldPath.ts';
@@ -12,6 +11,7 @@ import { markFields } from './markFields.ts';
 import { addColumn } from './messagesActions.ts';
 import type { ValueFormat } from './messagesState.ts';
 import { movePayloadFirst } from './movePayloadFirst.ts';
+import type { Token } from './token.ts';
 import { prettyLines, rawLines, type ValueLine } from './valueLines.ts';
 import { wrapLines } from './wrapLines.ts';
 

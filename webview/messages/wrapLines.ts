@@ -1,5 +1,5 @@
 /** Wraps the lines of a value. CSS cannot do this, because the virtual list has rows of one height. */
-import type { Token } from '../token.ts';
+import type { Token } from './token.ts';
 import type { ValueLine } from './valueLines.ts';
 
 /** Hangul starts here. Most later characters, such as CJK and emoji, are wider than one column. */

@@ -1,6 +1,6 @@
 /** The user's actions on practice consumers. Each function updates the state and notifies the host. */
 import type { PracticeProtocol, WatchTarget } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { post } from '../host.ts';
+import { post } from '../page/host.ts';
 import * as state from './practiceState.ts';
 import * as watched from './watchedGroup.ts';
 

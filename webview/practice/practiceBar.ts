@@ -12,9 +12,9 @@ import type {
   ProtocolSupport,
   WatchTarget,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { dropdown, radioGroup } from '../controls.ts';
-import type { NumberFormatter } from '../format.ts';
-import { icon } from '../icons.ts';
+import { dropdown, radioGroup } from '../controls/controls.ts';
+import { icon } from '../controls/icons.ts';
+import type { NumberFormatter } from '../format/format.ts';
 import { describeConsumerCount } from './describeConsumerCount.ts';
 import { groupPracticeFailures } from './failures.ts';
 import { choosePracticeProtocol, setPracticeRate } from './practiceActions.ts';

@@ -6,7 +6,7 @@ import type {
   ProtocolSupport,
   WatchTarget,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { clusterLifetime, pageLifetime } from '../lifetime.ts';
+import { clusterLifetime, pageLifetime } from '../page/lifetime.ts';
 
 export const practice = clusterLifetime.signal<PracticeStatus>({
   group: '',

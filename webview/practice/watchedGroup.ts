@@ -6,8 +6,8 @@ import type {
   LagPoint,
   WatchTarget,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { post } from '../host.ts';
-import { clusterLifetime, createActionLifetime, pageLifetime } from '../lifetime.ts';
+import { post } from '../page/host.ts';
+import { clusterLifetime, createActionLifetime, pageLifetime } from '../page/lifetime.ts';
 
 export interface LiveGroup {
   readonly snapshot: GroupTopicSnapshot;

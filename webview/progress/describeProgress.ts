@@ -1,7 +1,7 @@
 /** Describes a consumer group's progress with a send, and the status of a skip. */
 import * as l10n from '@vscode/l10n';
 import type { MessageProgress, SkipStatus } from '../../src/views/dashboard/dashboardProtocol.ts';
-import type { NumberFormatter } from '../format.ts';
+import type { NumberFormatter } from '../format/format.ts';
 
 /** Returns the text after the group's name, and an explanation, which can be empty. */
 export function describeProgress(

@@ -6,10 +6,10 @@ import type {
   PublishResult,
   SkipStatus,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import type { NumberFormatter } from '../format.ts';
-import { post } from '../host.ts';
-import { type IconName, icon } from '../icons.ts';
-import { isReadOnly } from '../state.ts';
+import { type IconName, icon } from '../controls/icons.ts';
+import type { NumberFormatter } from '../format/format.ts';
+import { post } from '../page/host.ts';
+import { isReadOnly } from '../state/state.ts';
 import { describeProgress, describeSkip } from './describeProgress.ts';
 import { progress } from './progressState.ts';
 

@@ -5,7 +5,7 @@ import type {
   MessageProgress,
   ProgressUpdate,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { clusterLifetime } from '../lifetime.ts';
+import { clusterLifetime } from '../page/lifetime.ts';
 
 export const progress = clusterLifetime.signal<Omit<ProgressUpdate, 'type'>>({ sends: [], skips: [] });
 

@@ -4,9 +4,9 @@ import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
 import type { DraftWarning } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { button, dropdown } from '../controls.ts';
-import { icon } from '../icons.ts';
-import { hostCan } from '../state.ts';
+import { button, dropdown } from '../controls/controls.ts';
+import { icon } from '../controls/icons.ts';
+import { hostCan } from '../state/state.ts';
 import {
   acceptSuggestion,
   differsFromSuggestion,

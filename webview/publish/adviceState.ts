@@ -9,9 +9,9 @@ import type {
   ListenerLocation,
   MessageFields,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { post } from '../host.ts';
-import { clusterLifetime, pageLifetime } from '../lifetime.ts';
-import * as frame from '../state.ts';
+import { post } from '../page/host.ts';
+import { clusterLifetime, pageLifetime } from '../page/lifetime.ts';
+import * as frame from '../state/state.ts';
 import { isLarge } from './largeValue.ts';
 import { findDifferences, mergeSuggestion } from './mergeSuggestion.ts';
 import * as state from './publishState.ts';

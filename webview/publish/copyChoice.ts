@@ -2,7 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Draft } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { checkbox, textField } from '../controls.ts';
+import { checkbox, textField } from '../controls/controls.ts';
 import { canVary, getCopyPlan } from './copyPlan.ts';
 import { changeDraft } from './publishActions.ts';
 import { sendsIdentical } from './publishState.ts';

@@ -1,8 +1,8 @@
 /** Describes the result of a send, for the line below the form and for the publish history. */
 import * as l10n from '@vscode/l10n';
 import type { PublishResult } from '../../src/views/dashboard/dashboardProtocol.ts';
-import type { NumberFormatter } from '../format.ts';
-import type { IconName } from '../icons.ts';
+import type { IconName } from '../controls/icons.ts';
+import type { NumberFormatter } from '../format/format.ts';
 import { hasDeadLetter, listGroups } from '../progress/progressState.ts';
 
 /**

@@ -1,7 +1,7 @@
 /** Renders validation problems below the form fields that they belong to. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { DraftProblem } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { icon } from '../icons.ts';
+import { icon } from '../controls/icons.ts';
 
 /**
  * Renders the problems of the given fields. They have the ARIA role `alert`, because they appear in response

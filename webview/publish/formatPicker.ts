@@ -1,6 +1,6 @@
 /** Renders the format dropdown of a key, value or header. */
 import { html, type TemplateResult } from 'lit-html';
-import { dropdown } from '../controls.ts';
+import { dropdown } from '../controls/controls.ts';
 import { convertFormat, formats, parseSchemaFormat } from './formats.ts';
 
 interface FormatPickerOptions {

@@ -1,7 +1,7 @@
 /** Renders the form's headers, one per row, followed by an empty row for a new one. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { iconButton, textField } from '../controls.ts';
+import { iconButton, textField } from '../controls/controls.ts';
 import { renderWarnings } from './adviceLines.ts';
 import { renderFieldProblems } from './draftProblems.ts';
 import { renderFormatPicker } from './formatPicker.ts';

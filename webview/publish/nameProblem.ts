@@ -6,9 +6,9 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { TopicNameProblem } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { button } from '../controls.ts';
-import { icon } from '../icons.ts';
-import { hostCan } from '../state.ts';
+import { button } from '../controls/controls.ts';
+import { icon } from '../controls/icons.ts';
+import { hostCan } from '../state/state.ts';
 import { changeDraft, explainNaming, keepName } from './publishActions.ts';
 
 export function renderNameProblem(name: string, problem: TopicNameProblem): TemplateResult {

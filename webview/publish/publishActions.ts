@@ -3,12 +3,12 @@
 import { batch, computed, effect } from '@preact/signals-core';
 import { nanoid } from 'nanoid';
 import type { DashboardUpdate, Draft, PublishResult } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { openView } from '../actions.ts';
-import { post } from '../host.ts';
-import { pageLifetime } from '../lifetime.ts';
-import { asFields, stringOr } from '../saved.ts';
-import * as frame from '../state.ts';
-import type { ViewModel } from '../view.ts';
+import { post } from '../page/host.ts';
+import { pageLifetime } from '../page/lifetime.ts';
+import { asFields, stringOr } from '../page/saved.ts';
+import { openView } from '../state/actions.ts';
+import * as frame from '../state/state.ts';
+import type { ViewModel } from '../state/view.ts';
 import {
   followField,
   getFollowedField,

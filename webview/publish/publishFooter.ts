@@ -3,11 +3,11 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { PublishResult } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { getStartAction } from '../actions.ts';
-import { button } from '../controls.ts';
-import { describeReadOnly } from '../describeReadOnly.ts';
-import type { NumberFormatter } from '../format.ts';
-import { icon } from '../icons.ts';
+import { button } from '../controls/controls.ts';
+import { icon } from '../controls/icons.ts';
+import type { NumberFormatter } from '../format/format.ts';
+import { getStartAction } from '../state/actions.ts';
+import { describeReadOnly } from '../texts/describeReadOnly.ts';
 import { renderCopyChoice, renderCountField } from './copyChoice.ts';
 import { describePublishResult, getResultStyle } from './describeResult.ts';
 import { renderFieldProblems } from './draftProblems.ts';

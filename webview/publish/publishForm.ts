@@ -13,11 +13,11 @@ import type {
   PublishResult,
   ScheduleStatus,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { Combobox } from '../combobox.ts';
-import { button, textField } from '../controls.ts';
-import type { NumberFormatter } from '../format.ts';
-import { icon } from '../icons.ts';
-import { sectionToggle } from '../sectionToggle.ts';
+import { Combobox } from '../controls/combobox.ts';
+import { button, textField } from '../controls/controls.ts';
+import { icon } from '../controls/icons.ts';
+import { sectionToggle } from '../controls/sectionToggle.ts';
+import type { NumberFormatter } from '../format/format.ts';
 import {
   renderEarlierInput,
   renderSuggestionNotes,

@@ -5,9 +5,9 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { PublishResult } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { checkbox, iconButton } from '../controls.ts';
-import { formatClock, type NumberFormatter } from '../format.ts';
-import { icon } from '../icons.ts';
+import { checkbox, iconButton } from '../controls/controls.ts';
+import { icon } from '../controls/icons.ts';
+import { formatClock, type NumberFormatter } from '../format/format.ts';
 import { renderGroupProgress } from '../progress/groupProgress.ts';
 import {
   countSent,

@@ -1,8 +1,8 @@
 /** Renders the menu with the form's rare actions. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { menuItem, moreMenu } from '../moreMenu.ts';
-import { hostCan } from '../state.ts';
+import { menuItem, moreMenu } from '../controls/moreMenu.ts';
+import { hostCan } from '../state/state.ts';
 import { getSuggestion, isAwaitingSuggestion } from './adviceState.ts';
 import {
   clearForm,

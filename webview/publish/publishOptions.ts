@@ -3,7 +3,7 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Draft } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { checkbox, dropdown, textField } from '../controls.ts';
+import { checkbox, dropdown, textField } from '../controls/controls.ts';
 import { parseCount } from './copyChoice.ts';
 import { getCopyPlan } from './copyPlan.ts';
 import { renderFieldProblems } from './draftProblems.ts';

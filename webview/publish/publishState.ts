@@ -10,8 +10,8 @@ import type {
   PublishResult,
   ScheduleStatus,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { clusterLifetime, createActionLifetime, pageLifetime } from '../lifetime.ts';
-import { createTopicLifetime } from '../state.ts';
+import { clusterLifetime, createActionLifetime, pageLifetime } from '../page/lifetime.ts';
+import { createTopicLifetime } from '../state/state.ts';
 import type { TrackedField } from './mergeSuggestion.ts';
 
 /** The content of the form while nothing is known about the topic's messages. */

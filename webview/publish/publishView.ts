@@ -10,10 +10,10 @@ import type {
   PublishResult,
   WatchTarget,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { openView } from '../actions.ts';
-import { formatLagCount } from '../format.ts';
+import { formatLagCount } from '../format/format.ts';
 import { getPracticeCount, setPracticeConsumers } from '../practice/practiceActions.ts';
 import { getEffectiveProtocol, getRunningConsumers, renderPracticeBar } from '../practice/practiceBar.ts';
+import { openView } from '../state/actions.ts';
 import { type FormInput, renderPublishForm } from './publishForm.ts';
 import { renderPublishHistory } from './publishHistory.ts';
 import { showsPractice } from './publishState.ts';

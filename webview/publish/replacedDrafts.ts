@@ -1,7 +1,7 @@
 /** Stores the input that an action has replaced, so that the user can undo the action. */
 import { batch } from '@preact/signals-core';
 import type { Draft } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { pageLifetime } from '../lifetime.ts';
+import { pageLifetime } from '../page/lifetime.ts';
 import { selectDraftsToSave } from './largeValue.ts';
 import { findDifferences, trackedFields } from './mergeSuggestion.ts';
 import * as state from './publishState.ts';

@@ -1,6 +1,6 @@
 /** Parses the saved form after the page was hidden or VS Code restarted. */
 import type { Draft } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { asFields, isCount, stringOr } from '../saved.ts';
+import { asFields, isCount, stringOr } from '../page/saved.ts';
 import type { lastListener } from './publishState.ts';
 import { parseSuggestedIds, withSuggestedIds } from './suggestedIds.ts';
 

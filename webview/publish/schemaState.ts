@@ -7,8 +7,8 @@ import type {
   SchemaField,
   SchemaStatus,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { post } from '../host.ts';
-import { clusterLifetime, pageLifetime } from '../lifetime.ts';
+import { post } from '../page/host.ts';
+import { clusterLifetime, pageLifetime } from '../page/lifetime.ts';
 import { parseSchemaFormat } from './formats.ts';
 import { isLarge } from './largeValue.ts';
 import * as state from './publishState.ts';

@@ -1,6 +1,6 @@
 /** Tracks which IDs of a draft came from a suggestion. All other content counts as the user's input. */
 import type { Draft } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { asFields } from '../saved.ts';
+import { asFields } from '../page/saved.ts';
 import type { TrackedField } from './mergeSuggestion.ts';
 
 type SuggestedIds = NonNullable<Draft['suggestedIds']>;

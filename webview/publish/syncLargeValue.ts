@@ -4,8 +4,8 @@
  * the page.
  */
 import { effect } from '@preact/signals-core';
-import { post } from '../host.ts';
-import { pageLifetime } from '../lifetime.ts';
+import { post } from '../page/host.ts';
+import { pageLifetime } from '../page/lifetime.ts';
 import { isLarge } from './largeValue.ts';
 import { draft } from './publishState.ts';
 

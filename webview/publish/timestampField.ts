@@ -2,10 +2,10 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { parseAbsoluteTime } from '../../src/base/parseTime.ts';
-import { textField } from '../controls.ts';
-import { formatTimestamp } from '../format.ts';
-import { pageLifetime } from '../lifetime.ts';
-import { isUtc } from '../timeZone.ts';
+import { textField } from '../controls/controls.ts';
+import { formatTimestamp } from '../format/format.ts';
+import { isUtc } from '../format/timeZone.ts';
+import { pageLifetime } from '../page/lifetime.ts';
 import { changeDraft } from './publishActions.ts';
 import { toDraftTimestamp } from './toDraftTimestamp.ts';
 

@@ -1,8 +1,8 @@
 /** Stores the user's input for each topic and message type, so that selecting another one loses nothing. */
 
 import type { Draft } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { pageLifetime } from '../lifetime.ts';
-import { asFields, stringOr } from '../saved.ts';
+import { pageLifetime } from '../page/lifetime.ts';
+import { asFields, stringOr } from '../page/saved.ts';
 import { isLarge, selectDraftsToSave } from './largeValue.ts';
 import { type TrackedField, trackedFields } from './mergeSuggestion.ts';
 import * as state from './publishState.ts';

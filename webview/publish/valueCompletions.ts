@@ -1,8 +1,8 @@
 /** Requests the completions for the value editor from the host. */
 
 import type { DashboardUpdate } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { post } from '../host.ts';
-import { pageLifetime } from '../lifetime.ts';
+import { post } from '../page/host.ts';
+import { pageLifetime } from '../page/lifetime.ts';
 import * as state from './publishState.ts';
 
 export type ValueCompletions = Extract<DashboardUpdate, { readonly type: 'valueCompletions' }>['suggestions'];

@@ -4,8 +4,8 @@ import * as l10n from '@vscode/l10n';
 import { html, render, type TemplateResult } from 'lit-html';
 import { ref } from 'lit-html/directives/ref.js';
 import type { SchemaStatus } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { loadScript } from '../bundleFiles.ts';
-import { pageLifetime } from '../lifetime.ts';
+import { loadScript } from '../page/bundleFiles.ts';
+import { pageLifetime } from '../page/lifetime.ts';
 import { type EditorPhrases, getEditorPhrases } from './editorPhrases.ts';
 import type { ValueCompletions } from './valueCompletions.ts';
 

@@ -3,11 +3,11 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Draft } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { button } from '../controls.ts';
-import { byteLength, type NumberFormatter } from '../format.ts';
-import { icon } from '../icons.ts';
-import { menuItem, moreMenu } from '../moreMenu.ts';
-import { clusters } from '../state.ts';
+import { button } from '../controls/controls.ts';
+import { icon } from '../controls/icons.ts';
+import { menuItem, moreMenu } from '../controls/moreMenu.ts';
+import { byteLength, type NumberFormatter } from '../format/format.ts';
+import { clusters } from '../state/state.ts';
 import { renderWarnings } from './adviceLines.ts';
 import { renderFieldProblems } from './draftProblems.ts';
 import { countEncodedBytes, parseSchemaFormat } from './formats.ts';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { describeFaultRequest } from '../../../webview/describeFault.ts';
-import { NumberFormatter } from '../../../webview/format.ts';
-import { receive } from '../../../webview/state.ts';
+import { NumberFormatter } from '../../../webview/format/format.ts';
+import { receive } from '../../../webview/state/state.ts';
+import { describeFaultRequest } from '../../../webview/texts/describeFault.ts';
 
 describe('the translations of the webview', () => {
   after(() => receive({ type: 'init', translations: {}, language: 'en', capabilities: [] }));

@@ -15,8 +15,8 @@ import type {
   ServiceNode,
   TopicNode,
 } from '../../../src/views/dashboard/dashboardProtocol.ts';
-import { describeProcessState } from '../../describeProcessState.ts';
-import { numbers } from '../../state.ts';
+import { numbers } from '../../state/state.ts';
+import { describeProcessState } from '../../texts/describeProcessState.ts';
 import { describeFlowReader } from '../describeReaders.ts';
 import { describeMissingService } from '../describeScan.ts';
 import { describeConnector, describeOutage, describeReadingStatus } from '../describeState.ts';

@@ -4,13 +4,13 @@ import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { ref } from 'lit-html/directives/ref.js';
 import { repeat } from 'lit-html/directives/repeat.js';
-import { iconButton } from '../../controls.ts';
-import { icon } from '../../icons.ts';
-import { inlineStyle } from '../../inlineStyle.ts';
-import { island } from '../../island.ts';
-import { clusterLifetime, pageLifetime } from '../../lifetime.ts';
-import { numbers } from '../../state.ts';
-import { isNarrowWindow } from '../../windowSize.ts';
+import { iconButton } from '../../controls/controls.ts';
+import { icon } from '../../controls/icons.ts';
+import { clusterLifetime, pageLifetime } from '../../page/lifetime.ts';
+import { inlineStyle } from '../../rendering/inlineStyle.ts';
+import { island } from '../../rendering/island.ts';
+import { isNarrowWindow } from '../../rendering/windowSize.ts';
+import { numbers } from '../../state/state.ts';
 import { flow, flowPath } from '../flowState.ts';
 import {
   chooseFittingLayout,

@@ -1,5 +1,5 @@
 /** Computes one layout at a time, and only if the structure of the graph has changed. */
-import { clusterLifetime } from '../../lifetime.ts';
+import { clusterLifetime } from '../../page/lifetime.ts';
 import type { FlowLayout, LayoutRequest } from './flowLayout.ts';
 
 export interface LayoutState {

@@ -1,5 +1,5 @@
 /** Tracks the hovered and the focused item of the picture, and moves the focus. */
-import { clusterLifetime } from '../../lifetime.ts';
+import { clusterLifetime } from '../../page/lifetime.ts';
 import { type FocusStop, findNearest, findNextStop, toHorizontalKey } from './navigation.ts';
 
 const hoveredItem = clusterLifetime.signal<string | undefined>(undefined);

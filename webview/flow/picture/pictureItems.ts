@@ -4,9 +4,9 @@ import * as l10n from '@vscode/l10n';
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
 import { classMap } from 'lit-html/directives/class-map.js';
 import type { FlowEdge, FlowNode, ServiceNode } from '../../../src/views/dashboard/dashboardProtocol.ts';
-import { icon } from '../../icons.ts';
-import { inlineStyle } from '../../inlineStyle.ts';
-import { numbers } from '../../state.ts';
+import { icon } from '../../controls/icons.ts';
+import { inlineStyle } from '../../rendering/inlineStyle.ts';
+import { numbers } from '../../state/state.ts';
 import { describeLatestReason } from '../describeLatestReason.ts';
 import { summarizeReaders } from '../describeReaders.ts';
 import {

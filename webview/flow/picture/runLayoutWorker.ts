@@ -1,7 +1,7 @@
 /** Starts the layout worker on first use, and sends requests to it. */
 
-import { getBundleFileUrl } from '../../bundleFiles.ts';
-import { pageLifetime } from '../../lifetime.ts';
+import { getBundleFileUrl } from '../../page/bundleFiles.ts';
+import { pageLifetime } from '../../page/lifetime.ts';
 import type { FlowLayout, LayoutRequest } from './flowLayout.ts';
 
 const worker = pageLifetime.variable<Worker | undefined>(undefined);

@@ -5,7 +5,7 @@ import {
   describeForAnnouncement,
   type FlowCluster,
 } from '../../../../webview/flow/describeFlow.ts';
-import { NumberFormatter } from '../../../../webview/format.ts';
+import { NumberFormatter } from '../../../../webview/format/format.ts';
 import { graphOf, groupReading, serviceNode, stuck, topicNode } from '../fixtures/flowGraphs.ts';
 
 function headline(graph: FlowGraph, change: Partial<FlowCluster> = {}): string {

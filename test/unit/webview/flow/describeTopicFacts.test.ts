@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { TopicFacts } from '../../../../src/services/flow/flowGraph.ts';
 import { describeTopicFacts } from '../../../../webview/flow/describeTopicFacts.ts';
-import { NumberFormatter } from '../../../../webview/format.ts';
+import { NumberFormatter } from '../../../../webview/format/format.ts';
 
 function listTexts(facts: Partial<TopicFacts>, messageCount?: number): readonly string[] {
   const topic = { messageCount, facts: { partitionCount: 3, ...facts } };

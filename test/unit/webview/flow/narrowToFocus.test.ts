@@ -5,7 +5,7 @@ import type { FlowGroup } from '../../../../src/services/flow/flowInput.ts';
 import { describeFlow } from '../../../../webview/flow/describeFlow.ts';
 import { listTopicRows } from '../../../../webview/flow/flowRows.ts';
 import { narrowToFocus } from '../../../../webview/flow/narrowToFocus.ts';
-import { NumberFormatter } from '../../../../webview/format.ts';
+import { NumberFormatter } from '../../../../webview/format/format.ts';
 import { createGroup, createInput } from '../../services/flow/flowSamples.ts';
 
 const focus = {

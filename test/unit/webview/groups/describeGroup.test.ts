@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { GroupTopicSnapshot, PartitionRow } from '../../../../src/views/dashboard/dashboardProtocol.ts';
-import { formatLagCount, NumberFormatter } from '../../../../webview/format.ts';
+import { formatLagCount, NumberFormatter } from '../../../../webview/format/format.ts';
 import {
   describeGroup,
   explainLag,

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { formatTimestamp } from '../../../../webview/format.ts';
+import { formatTimestamp } from '../../../../webview/format/format.ts';
+import { isUtc } from '../../../../webview/format/timeZone.ts';
 import {
   brushBetween,
   brushToRange,
@@ -20,7 +21,6 @@ import {
 } from '../../../../webview/messages/timeFormat.ts';
 import { prettyLines, rawLines } from '../../../../webview/messages/valueLines.ts';
 import { wrapLines } from '../../../../webview/messages/wrapLines.ts';
-import { isUtc } from '../../../../webview/timeZone.ts';
 
 const toTexts = (
   lines: Iterable<{ readonly tokens: readonly { readonly text: string }[] }>,

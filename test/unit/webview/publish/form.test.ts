@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { NumberFormatter } from '../../../../webview/format.ts';
+import { NumberFormatter } from '../../../../webview/format/format.ts';
 import { progress } from '../../../../webview/progress/progressState.ts';
 import {
   describeHistoryDetail,

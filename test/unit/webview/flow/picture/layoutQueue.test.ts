@@ -3,7 +3,7 @@ import { setImmediate } from 'node:timers/promises';
 import type { LayoutRequest } from '../../../../../webview/flow/picture/flowLayout.ts';
 import { layOutFlow } from '../../../../../webview/flow/picture/layOutFlow.ts';
 import { LayoutQueue } from '../../../../../webview/flow/picture/layoutQueue.ts';
-import { clusterLifetime } from '../../../../../webview/lifetime.ts';
+import { clusterLifetime } from '../../../../../webview/page/lifetime.ts';
 
 const requestOf = (id: string): LayoutRequest => ({
   nodes: [{ id, minWidth: 100, hasTwoLines: false, isRound: true }],

@@ -2,18 +2,18 @@
 
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { ClusterSummary, DashboardError } from '../src/views/dashboard/dashboardProtocol.ts';
-import { getStartAction, openView, retry, selectCluster } from './actions.ts';
+import type { ClusterSummary, DashboardError } from '../../src/views/dashboard/dashboardProtocol.ts';
+import { describeLostMajority } from '../cluster/describeLostMajority.ts';
+import { button, dropdown, iconButton } from '../controls/controls.ts';
+import { renderEmptyState } from '../controls/emptyState.ts';
+import { icon } from '../controls/icons.ts';
+import { renderExampleStrip } from '../example/exampleStrip.ts';
+import { formatClock } from '../format/format.ts';
+import { getStartAction, openView, retry, selectCluster } from '../state/actions.ts';
+import * as state from '../state/state.ts';
+import type { View } from '../state/view.ts';
+import { describeReadOnly } from '../texts/describeReadOnly.ts';
 import type { Announcer } from './announcer.ts';
-import { describeLostMajority } from './cluster/describeLostMajority.ts';
-import { button, dropdown, iconButton } from './controls.ts';
-import { describeReadOnly } from './describeReadOnly.ts';
-import { renderEmptyState } from './emptyState.ts';
-import { renderExampleStrip } from './example/exampleStrip.ts';
-import { formatClock } from './format.ts';
-import { icon } from './icons.ts';
-import * as state from './state.ts';
-import type { View } from './view.ts';
 import { views } from './views.ts';
 
 /** Renders the dashboard, or nothing until the host has sent the translations. */

@@ -1,6 +1,6 @@
 /** Explains why a read-only cluster accepts no change. */
 import * as l10n from '@vscode/l10n';
-import { hostCan } from './state.ts';
+import { hostCan } from '../state/state.ts';
 
 /** Outside the editor, the text names the flag of `eddy ui` that allows changes. */
 export function describeReadOnly(editorText: string): string {

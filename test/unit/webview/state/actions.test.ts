@@ -5,27 +5,27 @@ import type {
   DashboardUpdate,
   Draft,
   MessagesState,
-} from '../../../src/views/dashboard/dashboardProtocol.ts';
-import { connect, openView } from '../../../webview/actions.ts';
-import { openPublish } from '../../../webview/flow/flowActions.ts';
-import * as groups from '../../../webview/groups/groupsActions.ts';
-import * as records from '../../../webview/messages/messagesActions.ts';
-import * as list from '../../../webview/messages/messagesState.ts';
-import { openMessage } from '../../../webview/messages/openMessage.ts';
+} from '../../../../src/views/dashboard/dashboardProtocol.ts';
+import { openPublish } from '../../../../webview/flow/flowActions.ts';
+import { connect } from '../../../../webview/frame/connect.ts';
+import * as groups from '../../../../webview/groups/groupsActions.ts';
+import * as records from '../../../../webview/messages/messagesActions.ts';
+import * as list from '../../../../webview/messages/messagesState.ts';
+import { openMessage } from '../../../../webview/messages/openMessage.ts';
 import {
   getPracticeCount,
   getPracticeTarget,
   setPracticeConsumers,
-} from '../../../webview/practice/practiceActions.ts';
-import { pendingRequest } from '../../../webview/practice/practiceState.ts';
-import { live, pausedGroup, watch, watchGroup } from '../../../webview/practice/watchedGroup.ts';
+} from '../../../../webview/practice/practiceActions.ts';
+import { pendingRequest } from '../../../../webview/practice/practiceState.ts';
+import { live, pausedGroup, watch, watchGroup } from '../../../../webview/practice/watchedGroup.ts';
 import {
   acceptSuggestion,
   getWarnings,
   hasEarlierEdits,
   isFixCurrent,
-} from '../../../webview/publish/adviceState.ts';
-import * as publishing from '../../../webview/publish/publishActions.ts';
+} from '../../../../webview/publish/adviceState.ts';
+import * as publishing from '../../../../webview/publish/publishActions.ts';
 import {
   draft,
   draftInfo,
@@ -34,12 +34,13 @@ import {
   keptNames,
   sending,
   sends,
-} from '../../../webview/publish/publishState.ts';
-import { restoreReplacedDrafts, undoReplacement } from '../../../webview/publish/replacedDrafts.ts';
-import { restoreTypeEdits } from '../../../webview/publish/typeEdits.ts';
-import { cluster, view } from '../../../webview/state.ts';
-import { useFakeClock } from '../fakeClock.ts';
-import { sampleGroupTopicSnapshot, sampleHostMessages, topicName } from './fixtures/sampleData.ts';
+} from '../../../../webview/publish/publishState.ts';
+import { restoreReplacedDrafts, undoReplacement } from '../../../../webview/publish/replacedDrafts.ts';
+import { restoreTypeEdits } from '../../../../webview/publish/typeEdits.ts';
+import { openView } from '../../../../webview/state/actions.ts';
+import { cluster, view } from '../../../../webview/state/state.ts';
+import { useFakeClock } from '../../fakeClock.ts';
+import { sampleGroupTopicSnapshot, sampleHostMessages, topicName } from '../fixtures/sampleData.ts';
 
 /**
  * A fake webview environment. It records posted requests and saved state, and delivers messages from the
@@ -874,7 +875,7 @@ describe('dashboard actions', () => {
 
     it('has the drafts and filters of all topics, even after a cluster switch', () => {
       const saved = JSON.parse(
-        readFileSync(new URL('fixtures/pageState-0.5.0.json', import.meta.url), 'utf8'),
+        readFileSync(new URL('../fixtures/pageState-0.5.0.json', import.meta.url), 'utf8'),
       );
       records.messagesModel.restore(saved.messages);
       publishing.publishModel.restore(saved.publish);

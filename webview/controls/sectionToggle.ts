@@ -1,7 +1,7 @@
 /** Renders the button that expands or collapses a section. */
 import { html, type TemplateResult } from 'lit-html';
+import type { OwnedSignal } from '../page/lifetime.ts';
 import { icon } from './icons.ts';
-import type { OwnedSignal } from './lifetime.ts';
 
 export function sectionToggle(label: string, isExpanded: OwnedSignal<boolean>): TemplateResult {
   const toggle = (): void => {

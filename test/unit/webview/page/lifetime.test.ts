@@ -1,8 +1,8 @@
 /** Tests when the state of a cluster, a topic and an action ends. */
 import assert from 'node:assert/strict';
 import { batch, effect, signal } from '@preact/signals-core';
-import { clusterLifetime, createActionLifetime } from '../../../webview/lifetime.ts';
-import { cluster, createTopicLifetime } from '../../../webview/state.ts';
+import { clusterLifetime, createActionLifetime } from '../../../../webview/page/lifetime.ts';
+import { cluster, createTopicLifetime } from '../../../../webview/state/state.ts';
 
 describe('lifetimes', () => {
   const topic = signal('orders');

@@ -11,10 +11,10 @@ import type {
   DashboardUpdate,
   DashboardViewId,
   HostCapability,
-} from '../src/views/dashboard/dashboardProtocol.ts';
-import { NumberFormatter } from './format.ts';
-import { clusterLifetime, Lifetime, pageLifetime } from './lifetime.ts';
-import { isUtc } from './timeZone.ts';
+} from '../../src/views/dashboard/dashboardProtocol.ts';
+import { NumberFormatter } from '../format/format.ts';
+import { isUtc } from '../format/timeZone.ts';
+import { clusterLifetime, Lifetime, pageLifetime } from '../page/lifetime.ts';
 
 /**
  * True after the host has sent the translations. Until then, `l10n.t` returns English, so do not call it

@@ -1,8 +1,8 @@
 /** Shares the selected topic between the tabs: a tab opens on the topic that was selected last. */
 import { computed, effect, untracked } from '@preact/signals-core';
-import type { DashboardViewId } from '../src/views/dashboard/dashboardProtocol.ts';
-import * as state from './state.ts';
-import type { ViewTopic } from './view.ts';
+import type { DashboardViewId } from '../../src/views/dashboard/dashboardProtocol.ts';
+import * as state from '../state/state.ts';
+import type { ViewTopic } from '../state/view.ts';
 
 /** Reports the view's topic when it changes, and offers the selected topic when the view opens. */
 export function shareTopic(id: DashboardViewId, viewTopic: ViewTopic): void {

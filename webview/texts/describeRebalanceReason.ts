@@ -1,6 +1,6 @@
 /** Describes the reason for a rebalance, for the cluster timeline and the Groups view. */
 import * as l10n from '@vscode/l10n';
-import type { ClusterEvent } from '../src/views/dashboard/dashboardProtocol.ts';
+import type { ClusterEvent } from '../../src/views/dashboard/dashboardProtocol.ts';
 
 type GroupEvent = Extract<ClusterEvent, { readonly type: 'group' }>['event'];
 type Reason = Extract<GroupEvent, { readonly type: 'rebalance' }>['reason'];

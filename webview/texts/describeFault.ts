@@ -1,6 +1,6 @@
 /** Describes an injected fault, for the cluster timeline and the lag chart. */
 import * as l10n from '@vscode/l10n';
-import type { ClusterEvent } from '../src/views/dashboard/dashboardProtocol.ts';
+import type { ClusterEvent } from '../../src/views/dashboard/dashboardProtocol.ts';
 
 type FaultRequest = Extract<ClusterEvent, { readonly type: 'nodeAction' }>['request'];
 

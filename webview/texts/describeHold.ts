@@ -1,6 +1,6 @@
 /** Describes what Kafka would have done to a client that Eddy has waited for. */
 import * as l10n from '@vscode/l10n';
-import type { ClusterEvent } from '../src/views/dashboard/dashboardProtocol.ts';
+import type { ClusterEvent } from '../../src/views/dashboard/dashboardProtocol.ts';
 
 type Deadline = Extract<ClusterEvent, { readonly type: 'clientHeld' }>['deadline'];
 

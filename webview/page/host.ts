@@ -7,7 +7,7 @@ import type {
   DashboardRequest,
   DashboardUpdate,
   UpdateBatch,
-} from '../src/views/dashboard/dashboardProtocol.ts';
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 import { pageLifetime } from './lifetime.ts';
 
 /** The transport and the storage of the page. VS Code provides them, or `browser/browserChannel.ts`. */

@@ -4,17 +4,17 @@
  */
 import { effect } from '@preact/signals-core';
 import * as l10n from '@vscode/l10n';
+import { describeLostMajority } from '../cluster/describeLostMajority.ts';
+import { describeForAnnouncement } from '../flow/describeFlow.ts';
+import { focusedGraph } from '../flow/flowState.ts';
+import { describeGroupState } from '../groups/groupState.ts';
+import { result as messagesResult } from '../messages/messagesState.ts';
+import { describeActionResult } from '../messages/statusLine.ts';
+import { live } from '../practice/watchedGroup.ts';
+import { describePublishResult } from '../publish/describeResult.ts';
+import { result } from '../publish/publishState.ts';
+import * as state from '../state/state.ts';
 import type { Announcer } from './announcer.ts';
-import { describeLostMajority } from './cluster/describeLostMajority.ts';
-import { describeForAnnouncement } from './flow/describeFlow.ts';
-import { focusedGraph } from './flow/flowState.ts';
-import { describeGroupState } from './groups/groupState.ts';
-import { result as messagesResult } from './messages/messagesState.ts';
-import { describeActionResult } from './messages/statusLine.ts';
-import { live } from './practice/watchedGroup.ts';
-import { describePublishResult } from './publish/describeResult.ts';
-import { result } from './publish/publishState.ts';
-import * as state from './state.ts';
 
 export function announceChanges(announcer: Announcer): void {
   announceOnChange(announcer, false, () => {

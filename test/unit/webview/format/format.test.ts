@@ -1,7 +1,16 @@
 import assert from 'node:assert/strict';
-import { fillPlaceholders } from '../../../src/base/localizer.ts';
-import { filterListOptions, filterOptions, maxShownOptions } from '../../../webview/filterOptions.ts';
-import { byteLength, formatClock, NumberFormatter, normalizeLanguage } from '../../../webview/format.ts';
+import { fillPlaceholders } from '../../../../src/base/localizer.ts';
+import {
+  filterListOptions,
+  filterOptions,
+  maxShownOptions,
+} from '../../../../webview/controls/filterOptions.ts';
+import {
+  byteLength,
+  formatClock,
+  NumberFormatter,
+  normalizeLanguage,
+} from '../../../../webview/format/format.ts';
 
 describe('formatting', () => {
   it('fills placeholders and leaves those without a value', () => {

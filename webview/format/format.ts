@@ -1,6 +1,6 @@
 /** Formats numbers, sizes and times for display. */
 import * as l10n from '@vscode/l10n';
-import type { LagFields } from '../src/views/dashboard/dashboardProtocol.ts';
+import type { LagFields } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { toTimeParts } from './timeZone.ts';
 
 /**

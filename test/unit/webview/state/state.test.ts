@@ -1,21 +1,21 @@
 import assert from 'node:assert/strict';
-import type { GroupTopicSnapshot, LagPoint } from '../../../src/views/dashboard/dashboardProtocol.ts';
-import { Announcer } from '../../../webview/announcer.ts';
-import * as groups from '../../../webview/groups/groupsState.ts';
-import { parseHostMessage } from '../../../webview/host.ts';
-import * as messages from '../../../webview/messages/messagesState.ts';
-import * as watched from '../../../webview/practice/watchedGroup.ts';
-import * as publishing from '../../../webview/publish/publishState.ts';
-import { parseDraft } from '../../../webview/publish/savedDraft.ts';
-import { clusters, receive } from '../../../webview/state.ts';
-import { useFakeClock } from '../fakeClock.ts';
+import type { GroupTopicSnapshot, LagPoint } from '../../../../src/views/dashboard/dashboardProtocol.ts';
+import { Announcer } from '../../../../webview/frame/announcer.ts';
+import * as groups from '../../../../webview/groups/groupsState.ts';
+import * as messages from '../../../../webview/messages/messagesState.ts';
+import { parseHostMessage } from '../../../../webview/page/host.ts';
+import * as watched from '../../../../webview/practice/watchedGroup.ts';
+import * as publishing from '../../../../webview/publish/publishState.ts';
+import { parseDraft } from '../../../../webview/publish/savedDraft.ts';
+import { clusters, receive } from '../../../../webview/state/state.ts';
+import { useFakeClock } from '../../fakeClock.ts';
 import {
   draft,
   sampleGroupTopicSnapshot,
   sampleHostMessages,
   sends,
   topicName,
-} from './fixtures/sampleData.ts';
+} from '../fixtures/sampleData.ts';
 
 function point(at: number): LagPoint {
   return { at, lags: [1], ages: [0], total: 1, produced: 0, consumed: 0 };

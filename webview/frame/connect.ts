@@ -1,19 +1,13 @@
-/**
- * The page's startup and the user's actions in the dashboard frame, the part of the page that all views
- * share. Each action updates the state and notifies the extension host.
- */
+/** Starts the dashboard: connects the views to the host, and restores and saves their state. */
 
 import { computed, effect } from '@preact/signals-core';
-import * as l10n from '@vscode/l10n';
-import type { DashboardViewId } from '../src/views/dashboard/dashboardProtocol.ts';
-import type { EmptyStateOptions } from './emptyState.ts';
-import * as example from './example/exampleState.ts';
-import { listen, onPageHide, post, readState, writeState } from './host.ts';
-import * as progress from './progress/progressState.ts';
-import { stringOr } from './saved.ts';
+import * as example from '../example/exampleState.ts';
+import { listen, onPageHide, post, readState, writeState } from '../page/host.ts';
+import { stringOr } from '../page/saved.ts';
+import * as progress from '../progress/progressState.ts';
+import * as state from '../state/state.ts';
+import type { ViewModel } from '../state/view.ts';
 import { shareTopic } from './sharedTopic.ts';
-import * as state from './state.ts';
-import type { ViewModel } from './view.ts';
 
 const saveDebounceMs = 120;
 
@@ -45,25 +39,6 @@ function followTopic(views: readonly ViewModel[], topic: string | undefined): vo
   if (topic === undefined) return;
   state.selectedTopic.value = topic;
   if (state.hasTopic(topic)) views.find(({ id }) => id === state.view.value)?.topic?.open(topic);
-}
-
-export function openView(view: DashboardViewId): void {
-  state.view.value = view;
-  post({ type: 'openView', view });
-}
-
-export function selectCluster(id: string): void {
-  post({ type: 'selectCluster', id });
-}
-
-/** Returns the button that starts the cluster, or undefined if the host cannot start one. */
-export function getStartAction(): EmptyStateOptions['action'] {
-  if (!state.hostCan('editorCommands')) return undefined;
-  return { label: l10n.t('Start cluster'), icon: 'play', onPress: () => post({ type: 'startCluster' }) };
-}
-
-export function retry(): void {
-  post({ type: 'retry' });
 }
 
 /** Restores the open view, the cluster, the topic, and each view's state, which is stored under its ID. */

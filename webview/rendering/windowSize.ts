@@ -1,6 +1,6 @@
 /** The window's size, for changes that CSS cannot make. The stylesheets use the same limits. */
 import type { ReadonlySignal } from '@preact/signals-core';
-import { pageLifetime } from './lifetime.ts';
+import { pageLifetime } from '../page/lifetime.ts';
 
 export const isNarrowWindow = watchMedia('(max-width: 700px)');
 export const isShortWindow = watchMedia('(max-height: 560px)');

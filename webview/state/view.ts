@@ -1,7 +1,7 @@
 /** The interface between the dashboard frame and each view. */
 import type { ReadonlySignal } from '@preact/signals-core';
 import type { TemplateResult } from 'lit-html';
-import type { DashboardUpdate, DashboardViewId } from '../src/views/dashboard/dashboardProtocol.ts';
+import type { DashboardUpdate, DashboardViewId } from '../../src/views/dashboard/dashboardProtocol.ts';
 
 /** The topic of a view that shares its selection with the other views. */
 export interface ViewTopic {

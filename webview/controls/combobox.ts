@@ -6,7 +6,7 @@
 import { type Signal, signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
-import { isPattern } from '../src/base/wildcard.ts';
+import { isPattern } from '../../src/base/wildcard.ts';
 import { type FilteredOptions, filterListOptions, filterOptions, splitLastEntry } from './filterOptions.ts';
 import { type IconName, icon } from './icons.ts';
 
