@@ -1,8 +1,9 @@
 /**
- * Performs the queued file operations in the background, one step at a time. If the process dies, the files
- * therefore reflect a single point in the cluster's history. This class does not decide what is written.
+ * Performs the queued file operations, one step at a time. If the process dies, the files therefore reflect a
+ * single point in the cluster's history. This class does not decide what is written.
  */
 
+import { writevSync } from 'node:fs';
 import type { FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { errorCode } from '../../base/errors.ts';
@@ -15,10 +16,8 @@ import { UnsyncedFiles } from './unsyncedFiles.ts';
 
 /** The number of files that stay open between appends. */
 const maxOpenFiles = 200;
-/** The number of files that are written or flushed concurrently. */
+/** The number of files that are opened or flushed concurrently. */
 const maxConcurrentWrites = 4;
-/** Small appends are merged up to this size, to save system calls. */
-const writeBatchBytes = 256 * 1024;
 /** The suffix of the temporary file that atomically replaces another. */
 export const temporarySuffix = '.tmp';
 
@@ -122,18 +121,7 @@ export class FileStorage {
   async #append(path: string, parts: readonly Buffer[]): Promise<void> {
     const handle = await this.#open(path);
     this.#unsynced.fileChanged(path);
-    for (let first = 0; first < parts.length; ) {
-      let bytes = 0;
-      let end = first;
-      while (end < parts.length && (end === first || bytes < writeBatchBytes))
-        bytes += parts[end++]?.length ?? 0;
-      const singlePart = parts[first];
-      await writeFully(
-        handle,
-        end === first + 1 && singlePart !== undefined ? singlePart : Buffer.concat(parts.slice(first, end)),
-      );
-      first = end;
-    }
+    await writeFully(handle, parts);
   }
 
   /** Writes a temporary file and renames it, as Kafka does for checkpoints. */
@@ -142,7 +130,7 @@ export class FileStorage {
     const temporaryPath = `${path}${temporarySuffix}`;
     const handle = await this.#create(temporaryPath, 'w');
     try {
-      await writeFully(handle, bytes);
+      await writeFully(handle, [bytes]);
       if (this.#flush === 'always') await handle.sync();
     } finally {
       await handle.close();
@@ -211,10 +199,27 @@ export class FileStorage {
   }
 }
 
-/** Retries single writes. Repeating `appendFile` would duplicate the bytes that it wrote before it failed. */
-async function writeFully(handle: FileHandle, bytes: Buffer): Promise<void> {
-  for (let offset = 0; offset < bytes.length; )
-    offset += (await retryWhileBusy(() => handle.write(bytes, offset))).bytesWritten;
+/**
+ * Writes synchronously, because a copy to the page cache costs less than a round trip to the thread pool. The
+ * responses wait for the write in either case.
+ *
+ * Only a single call is retried. Repeating all calls would duplicate the bytes that are already written.
+ */
+async function writeFully(handle: FileHandle, parts: readonly Buffer[]): Promise<void> {
+  let remaining = parts;
+  while (remaining.length > 0) {
+    const writtenBytes = await retryWhileBusy(() => writevSync(handle.fd, remaining));
+    remaining = skipBytes(remaining, writtenBytes);
+  }
+}
+
+function skipBytes(parts: readonly Buffer[], count: number): readonly Buffer[] {
+  let offset = count;
+  for (const [index, part] of parts.entries()) {
+    if (offset < part.length) return [part.subarray(offset), ...parts.slice(index + 1)];
+    offset -= part.length;
+  }
+  return [];
 }
 
 /** Runs `action` for each item, with at most `concurrency` calls in progress. */

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import syncFs from 'node:fs';
 import fs, { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
@@ -90,6 +91,22 @@ for (const flush of ['os', 'always'] as const) {
       assert.equal(await readText('node-1/0.log'), 'before after');
     });
 
+    it('appends more parts than one system call accepts', async () => {
+      const lines = Array.from({ length: 5_000 }, (_, index) => `${index}\n`);
+      const storage = queue.forDirectory('node-1');
+      for (const line of lines) storage.append('t-0/0.log', Buffer.from(line));
+      await files.close();
+      assert.equal(await readText('node-1/t-0/0.log'), lines.join(''));
+    });
+
+    it('continues a partial write, and repeats no bytes after a busy error', async () => {
+      const storage = queue.forDirectory('node-1');
+      for (const text of ['ab', '', 'c', 'defgh', '']) storage.append('t-0/0.log', Buffer.from(text));
+      await withPartialWrites(() => files.close());
+      assert.equal(failure, undefined);
+      assert.equal(await readText('node-1/t-0/0.log'), 'abcdefgh');
+    });
+
     it('stops at the first failure and reports it', async () => {
       await writeFile(join(directory(), 'node-1'), 'a file where a directory should be');
       const storage = queue.forDirectory('node-1');
@@ -133,4 +150,23 @@ async function captureSyncsBefore(last: string, action: () => Promise<void>): Pr
     syncBuiltinESMExports();
   }
   return syncedPaths;
+}
+
+/** Runs `action` while each write stores at most three bytes. The second write fails with EBUSY. */
+async function withPartialWrites(action: () => Promise<void>): Promise<void> {
+  const { writevSync } = syncFs;
+  let callCount = 0;
+  syncFs.writevSync = (file, parts) => {
+    callCount += 1;
+    if (callCount === 2) throw Object.assign(new Error('The file is busy.'), { code: 'EBUSY' });
+    return writevSync(file, [Buffer.concat(parts as readonly Buffer[]).subarray(0, 3)]);
+  };
+  syncBuiltinESMExports();
+  try {
+    await action();
+  } finally {
+    syncFs.writevSync = writevSync;
+    syncBuiltinESMExports();
+  }
+  assert.equal(callCount, 4);
 }
