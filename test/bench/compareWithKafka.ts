@@ -2,14 +2,22 @@
  * Compares Eddy with Apache Kafka 4.4 and with franz-go's kfake on the same machine. Each has three brokers,
  * and topics with three partitions and three replicas, but kfake does not replicate. Kafka's performance
  * tools are the client of all three, with acks=all. Kafka runs with the heap and garbage collector of its
- * start script, and keeps its logs in memory if the system supports that. Each result is a median.
+ * start script, and keeps its logs in memory if the system supports that. Eddy runs twice: in memory, and
+ * with a data directory on the disk of the temporary folder. Each result is a median.
  */
 import { startApacheKafka } from '../interop/apacheKafka.ts';
 import { buildKfake } from './buildKfake.ts';
 import { type Figures, measureInTurns } from './measureInTurns.ts';
 import { options } from './options.ts';
-import { PerformanceTools } from './performanceTools.ts';
-import { cpuSeconds, peakResidentBytes, type ServerProcess, startEddy, startServer } from './processes.ts';
+import { PerformanceTools, payloads } from './performanceTools.ts';
+import {
+  cpuSeconds,
+  peakResidentBytes,
+  type ServerProcess,
+  startEddy,
+  startEddyOnDisk,
+  startServer,
+} from './processes.ts';
 import {
   mebibytes,
   median,
@@ -32,11 +40,6 @@ interface MeasuredCluster {
 
 const rounds = options.rounds ?? 5;
 const startCount = Math.min(rounds, 3);
-const payloads = [
-  { label: '100 B', bytes: 100, messages: 1_000_000 },
-  { label: '1 KB', bytes: 1_000, messages: 200_000 },
-  { label: '10 KB', bytes: 10_000, messages: 20_000 },
-];
 /** Sets `linger.ms` to 0, because the default of 5 ms would hide the latency of the brokers. */
 const latencyOptions = {
   messagesPerSecond: 500,
@@ -74,10 +77,11 @@ tools.end();
 /** Starts the clusters one after the other, Eddy first. */
 async function startClusters(): Promise<readonly MeasuredCluster[]> {
   const eddy = await timeStart('Eddy', startEddy);
+  const eddyOnDisk = await timeStart('Eddy on disk', startEddyOnDisk);
   const { bootstrapServers, processIds, startedInMs, stop } = await startApacheKafka({ javaFlags, settings });
   const kafka = { name: 'Kafka 4.4', servers: bootstrapServers, processIds, startedInMs, end: stop };
-  if (kfake === undefined) return [eddy, kafka];
-  return [eddy, kafka, await timeStart('kfake', () => startServer(kfake, []))];
+  if (kfake === undefined) return [eddy, eddyOnDisk, kafka];
+  return [eddy, eddyOnDisk, kafka, await timeStart('kfake', () => startServer(kfake, []))];
 }
 
 async function timeStart(name: string, start: () => Promise<ServerProcess>): Promise<MeasuredCluster> {

@@ -1,15 +1,15 @@
 /**
- * Measures the cost of replication: Eddy with one broker and with three replicas, compared with franz-go's
- * kfake, which does not replicate. The client is Kafka's producer performance tool, with acks=all. Requires
- * Java 17 and Maven, but does not start Apache Kafka.
+ * Measures the cost of replication and of a data directory: Eddy with one broker, with three replicas and on
+ * disk, compared with franz-go's kfake, which does not replicate. The client is Kafka's producer performance
+ * tool, with acks=all. Requires Java 17 and Maven, but does not start Apache Kafka.
  *
  * A client sends separate requests to each leader. Three brokers with one replica show that cost alone.
  */
 import { buildKfake } from './buildKfake.ts';
 import { measureInTurns } from './measureInTurns.ts';
 import { options } from './options.ts';
-import { PerformanceTools } from './performanceTools.ts';
-import { cpuSeconds, type ServerProcess, startEddy, startServer } from './processes.ts';
+import { PerformanceTools, payloads } from './performanceTools.ts';
+import { cpuSeconds, type ServerProcess, startEddy, startEddyOnDisk, startServer } from './processes.ts';
 import { microseconds, perSecond, printHeading, printRow } from './resultTable.ts';
 import { withTopic } from './withTopic.ts';
 
@@ -21,39 +21,45 @@ const kfake = kfakeProgram === undefined ? undefined : await startServer(kfakePr
 const single = await startEddy(['--brokers', '1']);
 const unreplicated = await startEddy();
 const replicated = await startEddy();
+const onDisk = await startEddyOnDisk();
 const columns = new Map<string, ServerProcess>([
   ...(kfake === undefined ? [] : [['kfake', kfake] as const]),
   ['Eddy, 1 broker', single],
   ['3 unreplicated', unreplicated],
   ['Eddy, 3 replicas', replicated],
+  ['3 on disk', onDisk],
 ]);
 const clusters = [...columns.values()];
 
 const medianOf = await measureInTurns(clusters, rounds, async (cluster) => {
-  const small = await produce(cluster, 100, 1_000_000);
-  const large = await produce(cluster, 1_000, 200_000);
-  return { smallRate: small.rate, largeRate: large.rate, smallCpu: small.cpu, largeCpu: large.cpu };
+  const figures: Record<string, number> = {};
+  for (const { label, bytes, messages } of payloads) {
+    const { rate, cpu } = await produce(cluster, bytes, messages);
+    figures[`rate ${label}`] = rate;
+    figures[`cpu ${label}`] = cpu;
+  }
+  return figures;
 });
 
-const baselines = new Map([
-  ...(kfake === undefined ? [] : [['kfake', kfake] as const]),
-  ['1 broker', single],
-]);
-const ratioColumns = [...baselines.keys()].map((name) => `replicas/${name}`);
-printHeading('Kafka’s producer tool, acks=all', ...columns.keys(), ...ratioColumns);
-for (const [label, figure, format] of [
-  ['messages of 100 B produced', 'smallRate', perSecond],
-  ['messages of 1 KB produced', 'largeRate', perSecond],
-  ['CPU time to produce a message of 100 B', 'smallCpu', microseconds],
-  ['CPU time to produce a message of 1 KB', 'largeCpu', microseconds],
-] as const) {
-  const ratios = [...baselines.values()].map((baseline) =>
-    (medianOf(replicated, figure) / medianOf(baseline, figure)).toFixed(2),
-  );
-  printRow(label, ...clusters.map((cluster) => format(medianOf(cluster, figure))), ...ratios);
-}
+const ratios = [
+  { name: 'replicas/1 broker', measured: replicated, baseline: single },
+  { name: 'disk/memory', measured: onDisk, baseline: replicated },
+];
+if (kfake !== undefined) ratios.unshift({ name: 'replicas/kfake', measured: replicated, baseline: kfake });
+printHeading('Kafka’s producer tool, acks=all', ...columns.keys(), ...ratios.map(({ name }) => name));
+for (const { label } of payloads) printFigure(`messages of ${label} produced`, `rate ${label}`, perSecond);
+for (const { label } of payloads)
+  printFigure(`CPU time to produce a message of ${label}`, `cpu ${label}`, microseconds);
 for (const cluster of clusters) await cluster.end();
 tools.end();
+
+function printFigure(label: string, figure: string, format: (value: number) => string): void {
+  const values = clusters.map((cluster) => format(medianOf(cluster, figure)));
+  const quotients = ratios.map(({ measured, baseline }) =>
+    (medianOf(measured, figure) / medianOf(baseline, figure)).toFixed(2),
+  );
+  printRow(label, ...values, ...quotients);
+}
 
 /** Returns the messages per second, and the cluster's CPU seconds per message. */
 function produce(cluster: ServerProcess, bytes: number, messages: number) {

@@ -10,6 +10,13 @@ import { resolveJars } from '../interop/mavenJars.ts';
 const pom = join(import.meta.dirname, '..', 'interop', 'java-tools', 'pom.xml');
 const source = join(import.meta.dirname, 'PerformanceTools.java');
 
+/** The message sizes that the comparisons use, each with the number of messages in one run. */
+export const payloads = [
+  { label: '100 B', bytes: 100, messages: 1_000_000 },
+  { label: '1 KB', bytes: 1_000, messages: 200_000 },
+  { label: '10 KB', bytes: 10_000, messages: 20_000 },
+];
+
 export interface ProduceMeasurement {
   readonly messagesPerSecond: number;
   /** The milliseconds from send to acknowledgement, after the warm-up. NaN if the run had no warm-up. */

@@ -4,7 +4,8 @@
  */
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readdirSync, readFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 
@@ -75,6 +76,19 @@ export function startEddy(
   env = process.env,
 ) {
   return startServer(process.execPath, [...nodeFlags, cli, 'broker', '--port', '0', ...options], env);
+}
+
+/** Starts three brokers with a new data directory, which `end` deletes. */
+export async function startEddyOnDisk(): Promise<ServerProcess> {
+  const directory = mkdtempSync(join(tmpdir(), 'eddy-bench-'));
+  const eddy = await startEddy(['--data-dir', directory]);
+  return {
+    ...eddy,
+    end: async () => {
+      await eddy.end();
+      rmSync(directory, { recursive: true, force: true });
+    },
+  };
 }
 
 /** Returns the total CPU time of the processes in seconds, in steps of 10 ms. Linux only. */
