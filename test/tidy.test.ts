@@ -7,6 +7,7 @@ import { basename, dirname, join } from 'node:path';
 import {
   findDirectEditors,
   findDirectPrompts,
+  findFileCycles,
   findFolderCycles,
   findForbiddenImports,
   findImpureCode,
@@ -60,6 +61,15 @@ describe('project code rules', () => {
   it('finds no import cycles between sibling folders', () => {
     const paths = sources.filter((path) => /^(src|webview)\//.test(path));
     assert.deepEqual(findFolderCycles(new Map(paths.map((path) => [path, read(path)]))), []);
+  });
+
+  it('finds no import cycle through a file of analysis/scan/code', () => {
+    const paths = sources.filter((path) => path.startsWith('src/analysis/scan/'));
+    const cycles = findFileCycles(new Map(paths.map((path) => [path, read(path)])));
+    assert.deepEqual(
+      cycles.filter((cycle) => cycle.includes('src/analysis/scan/code/')),
+      [],
+    );
   });
 });
 
@@ -187,6 +197,14 @@ describe('violations of the code rules', () => {
       ['webview/c/two.ts', "import '../a/two.ts';"],
     ]);
     assert.deepEqual(findFolderCycles(files), ['webview/a > webview/b > webview/c > webview/a']);
+  });
+
+  it('reports a cycle of files that a type import closes', () => {
+    const files = new Map([
+      ['src/a.ts', "import { b } from './b.ts';"],
+      ['src/b.ts', "import type { A } from './a.ts';"],
+    ]);
+    assert.deepEqual(findFileCycles(files), ['src/a.ts > src/b.ts > src/a.ts']);
   });
 
   it('reports a cycle of nested folders', () => {

@@ -369,14 +369,25 @@ export function findFolderCycles(files: ReadonlyMap<string, string>): string[] {
       dependencies.set(from, (dependencies.get(from) ?? new Set<string>()).add(to));
     }
   }
+  return findCycles(dependencies);
+}
+
+/** Finds import cycles of any length between the given files. Type imports count too. */
+export function findFileCycles(files: ReadonlyMap<string, string>): string[] {
+  const listTargets = (path: string, text: string): string[] =>
+    findLocalImports(path, text).map(({ target }) => target);
+  return findCycles(new Map([...files].map(([path, text]) => [path, listTargets(path, text)])));
+}
+
+function findCycles(dependencies: ReadonlyMap<string, Iterable<string>>): string[] {
   const visited = new Set<string>();
-  const visit = (folder: string, trail: readonly string[]): string[] => {
-    if (trail.includes(folder)) return [[...trail.slice(trail.indexOf(folder)), folder].join(' > ')];
-    if (visited.has(folder)) return [];
-    visited.add(folder);
-    return [...(dependencies.get(folder) ?? [])].flatMap((next) => visit(next, [...trail, folder]));
+  const visit = (path: string, trail: readonly string[]): string[] => {
+    if (trail.includes(path)) return [[...trail.slice(trail.indexOf(path)), path].join(' > ')];
+    if (visited.has(path)) return [];
+    visited.add(path);
+    return [...(dependencies.get(path) ?? [])].flatMap((next) => visit(next, [...trail, path]));
   };
-  return [...dependencies.keys()].flatMap((folder) => visit(folder, []));
+  return [...dependencies.keys()].flatMap((path) => visit(path, []));
 }
 
 /**

@@ -26,3 +26,17 @@ export interface NodeKind {
  */
 export const nodeColumn = { kind: 0, field: 1, start: 2, end: 3, after: 4 } as const;
 export const nodeRowLength = 5;
+
+/** The grammars of the tree-sitter parsers that `workspace/analysis/grammars.ts` can load. */
+export type GrammarName =
+  | 'c-sharp'
+  | 'go'
+  | 'java'
+  | 'kotlin'
+  | 'php'
+  | 'python'
+  | 'ruby'
+  | 'rust'
+  | 'scala'
+  | 'tsx'
+  | 'typescript';

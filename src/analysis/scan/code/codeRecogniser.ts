@@ -1,36 +1,18 @@
 /** Builds a recogniser from the syntax of a language and the rules of its libraries. */
 import { lazy } from '../../../base/lazy.ts';
-import type { GrammarName, Recogniser } from '../recogniser.ts';
-import { createExcerpt, type Excerpt, wordPatterns } from './excerpt.ts';
+import type { Recogniser } from '../recogniser.ts';
+import { createExcerpt, wordPatterns } from './excerpt.ts';
 import { type FileContext, findNames } from './findNames.ts';
 import { mayDeclareFactory } from './ids/factoryBeans.ts';
 import { idPrefilter } from './ids/idSites.ts';
+import type { Language, LanguageDefinition } from './language.ts';
 import { declaresOutbox } from './outboxes.ts';
 import { toPropertyKey } from './resolve/accessPath.ts';
 import { RulePrefilter, wordPattern } from './rulePrefilter.ts';
-import { type LanguageRules, topicComparisonRule } from './rules.ts';
+import { topicComparisonRule } from './rules.ts';
 import type { Sink } from './sinks.ts';
-import { type LanguageSyntax, readProgram } from './syntax/readProgram.ts';
+import { readProgram } from './syntax/readProgram.ts';
 import { hasSqlStatement, sqlStatementPattern } from './syntax/sqlStatements.ts';
-
-export interface LanguageDefinition extends LanguageRules {
-  readonly paths: RegExp;
-  /**
-   * A quick text test. It matches every file that contains a topic name, unless only other files use that
-   * name as a topic.
-   */
-  readonly prefilter: RegExp;
-  readonly grammar: GrammarName;
-  readonly syntax: LanguageSyntax;
-}
-
-export interface Language extends LanguageDefinition {
-  /**
-   * Returns the part of a long text that must be parsed, or undefined to parse all of it.
-   * @param context undefined if the file is parsed only for the values that it declares
-   */
-  readonly excerpt: (text: string, context: FileContext | undefined) => Excerpt | undefined;
-}
 
 /** Only files of at least this length are shortened to an excerpt. Shorter files are parsed in full. */
 export const minExcerptedLength = 8_000;

@@ -2,7 +2,7 @@
 import { ExactEvaluator } from './exact/exactEvaluator.ts';
 import { toText } from './exact/exactValue.ts';
 import type { Expression } from './program.ts';
-import type { ValueResolver } from './resolve/valueResolver.ts';
+import type { ValueLookup } from './resolve/openFile.ts';
 
 /** The possible texts of a value. A setting is a placeholder, with its default in code: `${key:default}`. */
 export type CodeValue =
@@ -10,7 +10,7 @@ export type CodeValue =
   | { readonly kind: 'unknown' };
 
 /** The result is unknown if any alternative is. */
-export function readCodeValue(expression: Expression, values: ValueResolver): CodeValue {
+export function readCodeValue(expression: Expression, values: ValueLookup): CodeValue {
   const evaluator = new ExactEvaluator(values);
   const value = toCodeValue(
     evaluator.enumerate(() => toText(evaluator.evaluate(expression, { file: values }))) ?? [undefined],

@@ -1,13 +1,13 @@
 /** Describes a topic whose name is only partly known, such as `record.topic() + ".DLT"`. */
 import { hasDeadLetterWord, type NameHint } from '../../../formats/naming/nameHint.ts';
 import { type Expression, simpleName } from './program.ts';
-import type { ValueResolver } from './resolve/valueResolver.ts';
+import type { ValueLookup } from './resolve/openFile.ts';
 
 const maxDepth = 6;
 /** Matches from the first placeholder to the last, because placeholders can be nested. */
 const placeholders = /\\?[$#]\{.*\}|\\?[$#]\{.*/s;
 
-export function findNameHint(topic: Expression, values: ValueResolver): NameHint | undefined {
+export function findNameHint(topic: Expression, values: ValueLookup): NameHint | undefined {
   const origins = traceOrigins(topic, values);
   const origin = origins.at(-1) ?? topic;
   if (isReceivedTopic(origin, values)) return { kind: 'received' };
@@ -24,7 +24,7 @@ export function findNameHint(topic: Expression, values: ValueResolver): NameHint
 }
 
 /** Follows variables and functions that have only one value. The result begins with the expression. */
-export function traceOrigins(expression: Expression, values: ValueResolver): readonly Expression[] {
+export function traceOrigins(expression: Expression, values: ValueLookup): readonly Expression[] {
   const origins = [expression];
   for (const origin of origins) {
     const sources = listSources(origin, values);
@@ -33,7 +33,7 @@ export function traceOrigins(expression: Expression, values: ValueResolver): rea
   return origins;
 }
 
-function listSources(expression: Expression, { scopes }: ValueResolver): readonly Expression[] {
+function listSources(expression: Expression, { scopes }: ValueLookup): readonly Expression[] {
   if (expression.kind === 'choice') return expression.options;
   if (expression.kind === 'call')
     return scopes.getFunctions(expression.callee).flatMap(({ value }) => value ?? []);
@@ -44,7 +44,7 @@ function listSources(expression: Expression, { scopes }: ValueResolver): readonl
 }
 
 /** Returns true for the `topic()` of a `ConsumerRecord`, which may be an element of a batch. */
-function isReceivedTopic(expression: Expression, values: ValueResolver): boolean {
+function isReceivedTopic(expression: Expression, values: ValueLookup): boolean {
   if (expression.kind !== 'call' || expression.callee.kind !== 'member') return false;
   const { name, object } = expression.callee;
   const isRecord = (value: Expression): boolean =>
@@ -54,7 +54,7 @@ function isReceivedTopic(expression: Expression, values: ValueResolver): boolean
   return name === 'topic' && values.resolve(object).some(isRecord);
 }
 
-function mentionsDeadLetters(expression: Expression, values: ValueResolver): boolean {
+function mentionsDeadLetters(expression: Expression, values: ValueLookup): boolean {
   const texts = values.resolveStrings(expression).map(({ value }) => value);
   if (texts.length > 0 && texts.every(hasDeadLetterWord)) return true;
   if (expression.kind !== 'call') return hasDeadLetterWord(simpleName(expression) ?? '');

@@ -5,7 +5,7 @@
  * other files.
  */
 
-import type { NameOccurrence, RecogniserResult, TentativeReason } from '../recogniser.ts';
+import type { NameOccurrence, RecogniserResult, TentativeReason } from '../recogniserResult.ts';
 import { messageWord } from './callPatterns.ts';
 import { findTopicDeclarations, type TopicDeclaration } from './declared/findTopicDeclarations.ts';
 import { type ExternalLiteral, FindingsCollector, type TopicUse } from './findingsCollector.ts';
@@ -23,13 +23,10 @@ import {
 } from './program.ts';
 import { resolveFieldTypes, takesPayloadFirst } from './projectClasses.ts';
 import { formatAccessPath } from './resolve/accessPath.ts';
-import {
-  anchorAtTopLevel,
-  CrossFileResolver,
-  type OpenFile,
-  type Project,
-} from './resolve/crossFileResolver.ts';
+import { anchorAtTopLevel, CrossFileResolver } from './resolve/crossFileResolver.ts';
 import type { ImportContext } from './resolve/imports.ts';
+import type { OpenFile, ValueLookup } from './resolve/openFile.ts';
+import type { Project } from './resolve/project.ts';
 import { splitLiteral } from './resolve/stringLiterals.ts';
 import { SymbolTable } from './resolve/symbolTable.ts';
 import { TypeResolver } from './resolve/typeResolver.ts';
@@ -79,7 +76,7 @@ export interface ProgramFindings extends RecogniserResult, FileExports {
   readonly uses: readonly TopicUse[];
   readonly ids?: ProgramIds | undefined;
   readonly declarations: readonly TopicDeclaration[];
-  /** See `ExternalSymbols.dependencies`. */
+  /** See `ExternalLookup.dependencies`. */
   readonly dependencies: readonly string[];
 }
 
@@ -181,7 +178,7 @@ function findContradictedSinks(
 }
 
 /** Call this site by site. Finding all hints first could use up the budget before any name is collected. */
-function withNameHint(site: TopicSite, values: ValueResolver): TopicSite {
+function withNameHint(site: TopicSite, values: ValueLookup): TopicSite {
   const { use, value } = site;
   if (use?.role === undefined || use.isChannel || use.certainty !== undefined) return site;
   const nameHint = findNameHint(value, values);

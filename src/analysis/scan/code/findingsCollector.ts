@@ -1,13 +1,13 @@
 /** Collects the topic names, topic uses and setting keys that are found in one program. */
 
-import type { NameOccurrence, RecogniserResult, TentativeReason } from '../recogniser.ts';
+import type { NameOccurrence, RecogniserResult, TentativeReason } from '../recogniserResult.ts';
 import { destinationKey } from '../text/streamBindings.ts';
 import { findNameHint, traceOrigins } from './findNameHint.ts';
 import { type Expression, type LiteralOrigin, type StringLiteral, simpleName } from './program.ts';
 import { findChainRoot } from './resolve/externalSymbols.ts';
+import type { ValueLookup } from './resolve/openFile.ts';
 import { unknownPrefix } from './resolve/sections.ts';
 import { hasFormatPlaceholder } from './resolve/stringLiterals.ts';
-import type { ValueResolver } from './resolve/valueResolver.ts';
 import type { TopicCallSite, TopicSite } from './rules.ts';
 import { readTemplate } from './springPlaceholder.ts';
 
@@ -101,7 +101,7 @@ export class FindingsCollector {
     use: TopicCallSite,
     suppliedBy: readonly string[],
     topic: Expression,
-    values: ValueResolver,
+    values: ValueLookup,
   ): void {
     if (use.certainty !== undefined || !isMessagingCall(use)) return;
     const listCalls = (expression: Expression): readonly number[] =>
@@ -118,7 +118,7 @@ export class FindingsCollector {
   }
 
   /** Records the items of a list such as `{ORDERS, "${app.topic}"}` that may stay unknown. */
-  addListItems({ value, use }: TopicSite, values: ValueResolver): void {
+  addListItems({ value, use }: TopicSite, values: ValueLookup): void {
     if (value.kind !== 'sequence' || value.items.length < 2 || use?.role === undefined) return;
     for (const item of value.items) {
       const [first, ...others] = values.resolve(item);
@@ -128,7 +128,7 @@ export class FindingsCollector {
   }
 
   /** Records the branches of `isUrgent ? ALERTS : findTopic()` that may stay unknown. */
-  addBranches({ value, use }: TopicSite, suppliedBy: readonly string[], values: ValueResolver): void {
+  addBranches({ value, use }: TopicSite, suppliedBy: readonly string[], values: ValueLookup): void {
     if (use?.role === undefined || use.certainty !== undefined) return;
     const branches = new Set(listBranches(value, values));
     for (const branch of branches) {
@@ -204,7 +204,7 @@ export class FindingsCollector {
 }
 
 /** Omits the branches that have no topic, such as `null`, `throw` or an empty list. */
-function listBranches(topic: Expression, values: ValueResolver): readonly Expression[] {
+function listBranches(topic: Expression, values: ValueLookup): readonly Expression[] {
   const origin = traceOrigins(topic, values).at(-1);
   if (origin?.kind !== 'choice' || !origin.isConditional) return [];
   return origin.options

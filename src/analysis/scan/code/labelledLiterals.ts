@@ -3,7 +3,7 @@
  * parsing. Other messaging systems have topics too, so such a literal counts only if the same name is a Kafka
  * topic elsewhere in the project.
  */
-import type { NameOccurrence } from '../recogniser.ts';
+import type { NameOccurrence } from '../recogniserResult.ts';
 import { mentionsKafka, mentionsOtherBroker, usesOtherBroker } from '../text/brokerKeywords.ts';
 
 const label = String.raw`topic(?:_?name|_[A-Z_]{1,60})?["']?\]?`;

@@ -4,7 +4,7 @@
  * file uses the same topic. See `UsePurpose.tentative`.
  */
 import { toPropertyKey } from './resolve/accessPath.ts';
-import type { OpenFile } from './resolve/crossFileResolver.ts';
+import type { OpenFile } from './resolve/openFile.ts';
 import type { PropertySink } from './sinks.ts';
 
 /** The columns from which an outbox relay takes the topic name. Debezium's default is `aggregatetype`. */

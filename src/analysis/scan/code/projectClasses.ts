@@ -2,7 +2,8 @@
 
 import { type Expression, expressionText, type Instance, simpleTypeName, unknownValue } from './program.ts';
 import { toPropertyKey } from './resolve/accessPath.ts';
-import { anchorAtTopLevel, type OpenFile } from './resolve/crossFileResolver.ts';
+import { anchorAtTopLevel } from './resolve/crossFileResolver.ts';
+import type { OpenFile } from './resolve/openFile.ts';
 
 /** Limits the chain of files through which an object is imported, even if the imports have a cycle. */
 const maxImportDepth = 3;

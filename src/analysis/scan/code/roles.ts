@@ -1,6 +1,6 @@
 /** Infers from the name of a call whether it writes to a topic, reads from it or manages it. */
 import { startsWithAny } from '../patterns.ts';
-import type { TopicRole } from '../recogniser.ts';
+import type { TopicRole } from '../recogniserResult.ts';
 import { type Call, type Mapping, type Program, simpleName, simpleTypeName } from './program.ts';
 
 const writeCall = startsWithAny({

@@ -8,7 +8,7 @@ import { addTo } from '../../../base/multimap.ts';
 import type { NameHint } from '../../../formats/naming/nameHint.ts';
 import { validateTopicName } from '../../../formats/naming/validity.ts';
 import { equalsAny } from '../patterns.ts';
-import type { NameOccurrence, RecogniserResult, TentativeReason, TopicRole } from '../recogniser.ts';
+import type { NameOccurrence, RecogniserResult, TentativeReason, TopicRole } from '../recogniserResult.ts';
 import type { IdKind } from './ids/idSites.ts';
 import {
   type Argument,
@@ -23,8 +23,8 @@ import {
   simpleTypeName,
   unknownValue,
 } from './program.ts';
+import type { ValueLookup } from './resolve/openFile.ts';
 import type { TypeResolver } from './resolve/typeResolver.ts';
-import type { ValueResolver } from './resolve/valueResolver.ts';
 import { getRole, isAdministrative } from './roles.ts';
 import type { TopicExtractor } from './topicExtractors.ts';
 
@@ -199,7 +199,7 @@ export const topicComparisonRule: LibraryRule = {
 export function findTopicSites(
   { imports, structs, calls, declarations }: Program,
   { rules, libraries, neutralModules = localModule, hasNoOptionObjects = false }: LanguageRules,
-  values: ValueResolver,
+  values: ValueLookup,
   types: TypeResolver,
 ): readonly TopicSite[] {
   const modules = imports.map(({ module }) => module);
@@ -258,14 +258,14 @@ function isIllegalName(value: Expression): boolean {
 }
 
 class RuleMatcher {
-  readonly #values: ValueResolver;
+  readonly #values: ValueLookup;
   readonly #types: TypeResolver;
   readonly #allowedModules: readonly RegExp[];
   readonly #hasNoOptionObjects: boolean;
   readonly #otherLibraryCache = new Map<Expression, boolean>();
 
   constructor(
-    values: ValueResolver,
+    values: ValueLookup,
     types: TypeResolver,
     allowedModules: readonly RegExp[],
     hasNoOptionObjects: boolean,

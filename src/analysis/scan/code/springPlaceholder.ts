@@ -3,7 +3,7 @@
  * and the key of a topic setting.
  */
 import { parsePlaceholder } from '../../../base/parsePlaceholder.ts';
-import type { NameOccurrence, RecogniserResult } from '../recogniser.ts';
+import type { NameOccurrence, RecogniserResult } from '../recogniserResult.ts';
 import { type StringLiteral, toPropertyName } from './program.ts';
 import { unknownPrefix } from './resolve/sections.ts';
 

@@ -4,9 +4,9 @@
  */
 import { isTuningKey } from '../text/topicKeys.ts';
 import { type Expression, expressionText, type StringLiteral } from './program.ts';
-import type { ValueResolver } from './resolve/valueResolver.ts';
+import type { ValueLookup } from './resolve/openFile.ts';
 
-export type TopicExtractor = (args: readonly Expression[], values: ValueResolver) => readonly Expression[];
+export type TopicExtractor = (args: readonly Expression[], values: ValueLookup) => readonly Expression[];
 
 /**
  * Extracts the topics from Camel's `"kafka:orders?brokers=…"` or `"kafka:" + ORDERS + "?brokers=" + brokers`.
@@ -111,11 +111,7 @@ function flattenParts(expression: Expression): readonly Expression[] {
  * Returns the matches of a pattern in the string values of an expression. Searches only strings that are a
  * single literal in this file, because the source position of a match in any other string is unknown.
  */
-function findMatches(
-  expression: Expression,
-  pattern: RegExp,
-  values: ValueResolver,
-): readonly StringLiteral[] {
+function findMatches(expression: Expression, pattern: RegExp, values: ValueLookup): readonly StringLiteral[] {
   return values
     .resolveStrings(expression)
     .filter(({ value, start, end, origin }) => origin === undefined && end - start === value.length)

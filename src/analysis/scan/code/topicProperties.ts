@@ -13,8 +13,8 @@ import {
 } from './program.ts';
 import { resolveClasses } from './projectClasses.ts';
 import { applyAccessPath, toPropertyKey, toSetterKey } from './resolve/accessPath.ts';
-import type { OpenFile } from './resolve/crossFileResolver.ts';
 import { findChainRoot } from './resolve/externalSymbols.ts';
+import type { OpenFile } from './resolve/openFile.ts';
 import type { TopicSite } from './rules.ts';
 import { type PropertySink, sinkId } from './sinks.ts';
 

@@ -2,7 +2,7 @@
  * Finds the topics that a script passes to programs other than Kafka's command-line tools. Such commands do
  * not mention Kafka, so the caller must first check that the script is related to Kafka.
  */
-import type { NameOccurrence } from '../recogniser.ts';
+import type { NameOccurrence } from '../recogniserResult.ts';
 import { mentionsOtherBroker } from './brokerKeywords.ts';
 import { findNamesInVariable, isCommandOrFile } from './environment.ts';
 import { findNamesInWord, findOptionValues, isMessageFunction } from './kafkaCommands.ts';

@@ -2,7 +2,7 @@
  * Finds topics in AsyncAPI 2 and 3 documents. A channel is a topic if it has Kafka bindings or the document
  * has a Kafka server.
  */
-import type { NameOccurrence } from '../recogniser.ts';
+import type { NameOccurrence } from '../recogniserResult.ts';
 import { type ConfigNode, getEntry, getText } from './configTree.ts';
 import { toOccurrence } from './names.ts';
 

@@ -1,5 +1,5 @@
 /** Finds topics in Apache Camel routes in YAML, XML and properties files: `uri: kafka:orders?brokers=…`. */
-import type { NameOccurrence } from '../recogniser.ts';
+import type { NameOccurrence } from '../recogniserResult.ts';
 import type { ConfigSetting } from './configTree.ts';
 import { parseNames } from './names.ts';
 import { mapToSource } from './scalars.ts';

@@ -1,7 +1,8 @@
 /**
  * Finds the topic names in `.eddy/cluster.json`: the keys of `topics`, and the topics of ACLs without `*`.
  */
-import type { RecogniserInput, RecogniserResult } from '../recogniser.ts';
+import type { RecogniserInput } from '../recogniserInput.ts';
+import type { RecogniserResult } from '../recogniserResult.ts';
 import { getEntry, getText } from './configTree.ts';
 import { parseJsonTree } from './jsonTree.ts';
 import { toOccurrence } from './names.ts';

@@ -2,7 +2,8 @@
  * The entry points for configuration files such as YAML, JSON, properties and `.env`. The rules are in the
  * other files of this folder.
  */
-import type { NameOccurrence, RecogniserInput, RecogniserResult } from '../recogniser.ts';
+import type { RecogniserInput } from '../recogniserInput.ts';
+import type { NameOccurrence, RecogniserResult } from '../recogniserResult.ts';
 import { findChannelTopics, isAsyncApi } from './asyncApi.ts';
 import { parseBlocks } from './blockTree.ts';
 import { hasBrokerAddress, isAboutKafka, mentionsKafka } from './brokerKeywords.ts';

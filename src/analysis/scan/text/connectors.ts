@@ -3,7 +3,7 @@
  * is not mentioned. Topics of the external system are skipped. Their keys contain the name of that system, as
  * in `mqtt.topics`.
  */
-import type { NameOccurrence } from '../recogniser.ts';
+import type { NameOccurrence } from '../recogniserResult.ts';
 import { mentionsOtherBroker } from './brokerKeywords.ts';
 import {
   type ConfigEntry,

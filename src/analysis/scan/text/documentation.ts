@@ -2,7 +2,8 @@
  * Finds topic names in the code blocks and inline commands of Markdown and similar files. Prose is ignored.
  * The names are marked with `NameOccurrence.mention`.
  */
-import type { CodeExample, NameOccurrence, RecogniserInput, RecogniserResult } from '../recogniser.ts';
+import type { RecogniserInput } from '../recogniserInput.ts';
+import type { CodeExample, NameOccurrence, RecogniserResult } from '../recogniserResult.ts';
 import {
   findInBlocks,
   findInEnvironment,

@@ -2,7 +2,7 @@
  * Finds topic names in configuration values that contain scripts or commands. The offsets of the names are
  * mapped back to the source file.
  */
-import type { NameOccurrence } from '../recogniser.ts';
+import type { NameOccurrence } from '../recogniserResult.ts';
 import { findApplicationTopics, findOptionTopics } from './applicationCommands.ts';
 import { type ConfigNode, isProseKey } from './configTree.ts';
 import { findInlineConnectorTopics } from './connectors.ts';

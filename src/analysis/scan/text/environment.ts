@@ -2,7 +2,7 @@
  * Finds topics in environment variables such as `KAFKA_TOPIC`, `ORDERS_TOPIC` and `KAFKA_CREATE_TOPICS`,
  * wherever they are set.
  */
-import type { NameOccurrence } from '../recogniser.ts';
+import type { NameOccurrence } from '../recogniserResult.ts';
 import { hasBrokerAddress, mentionsKafka, mentionsOtherBroker, usesOtherBroker } from './brokerKeywords.ts';
 import { type ConfigNode, type ConfigSetting, type ConfigText, getText } from './configTree.ts';
 import { parseNames, splitSpan, type TextSpan } from './names.ts';

@@ -2,7 +2,8 @@
  * Finds topics in the request files of the VS Code and IntelliJ HTTP clients, which may define connectors or
  * call the REST proxy.
  */
-import type { NameOccurrence, RecogniserInput, RecogniserResult } from '../recogniser.ts';
+import type { RecogniserInput } from '../recogniserInput.ts';
+import type { NameOccurrence, RecogniserResult } from '../recogniserResult.ts';
 import { findNamesInEmbeddedFile } from './configuration.ts';
 import { deduplicateNames, shiftOccurrence, toOccurrence } from './names.ts';
 

@@ -1,6 +1,6 @@
 /** Finds the topic arguments of Kafka's own scripts, kcat, rpk, kaf, kafkactl and the Confluent CLI. */
 import { equalsAny } from '../patterns.ts';
-import type { NameOccurrence } from '../recogniser.ts';
+import type { NameOccurrence } from '../recogniserResult.ts';
 import { parseNames } from './names.ts';
 import { findFunctionTopicArguments, parseCommandSubstitutions } from './shellFunctions.ts';
 import {

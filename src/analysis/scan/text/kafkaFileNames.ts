@@ -3,7 +3,8 @@
  * time.
  */
 import { parseKafkaFile } from '../../../formats/kafkaFile/parse.ts';
-import type { RecogniserInput, RecogniserResult } from '../recogniser.ts';
+import type { RecogniserInput } from '../recogniserInput.ts';
+import type { RecogniserResult } from '../recogniserResult.ts';
 
 export function findInKafkaFile({ text }: RecogniserInput): RecogniserResult {
   return {

@@ -1,5 +1,5 @@
 /** Finds topics in the Kubernetes resources of the Strimzi, Confluent, Redpanda and Aiven operators. */
-import type { NameOccurrence } from '../recogniser.ts';
+import type { NameOccurrence } from '../recogniserResult.ts';
 import { mentionsKafka } from './brokerKeywords.ts';
 import { type ConfigNode, getEntry, getText } from './configTree.ts';
 import { toOccurrence } from './names.ts';

@@ -2,7 +2,7 @@
  * Extracts topic names from a configuration value. For a placeholder such as `${TOPIC:orders}`, the default
  * value is the name. A list contains several names.
  */
-import type { NameOccurrence } from '../recogniser.ts';
+import type { NameOccurrence } from '../recogniserResult.ts';
 
 /** A string and its source offset. Offsets within it are exact only if the source has no escape sequences. */
 export interface TextSpan {

@@ -3,7 +3,8 @@
  * names in documentation.
  */
 import { findNodeAtLocation, parseTree } from 'jsonc-parser';
-import type { RecogniserInput, RecogniserResult } from '../recogniser.ts';
+import type { RecogniserInput } from '../recogniserInput.ts';
+import type { RecogniserResult } from '../recogniserResult.ts';
 
 export function findInNotebook({ text }: RecogniserInput): RecogniserResult {
   const root = parseTree(text);

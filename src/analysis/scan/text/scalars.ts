@@ -3,7 +3,7 @@
  * back to the source.
  */
 import { partitionPoint } from '../../../base/partitionPoint.ts';
-import type { NameOccurrence } from '../recogniser.ts';
+import type { NameOccurrence } from '../recogniserResult.ts';
 import type { ConfigText, OffsetMapping } from './configTree.ts';
 import { parseNames } from './names.ts';
 

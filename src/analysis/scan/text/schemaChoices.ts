@@ -2,7 +2,8 @@
  * Finds the topic names in `.eddy/schemas.json`, which assigns schemas and subjects to topics. Topic patterns
  * are skipped.
  */
-import type { RecogniserInput, RecogniserResult } from '../recogniser.ts';
+import type { RecogniserInput } from '../recogniserInput.ts';
+import type { RecogniserResult } from '../recogniserResult.ts';
 import { getEntry, getText } from './configTree.ts';
 import { parseJsonTree } from './jsonTree.ts';
 import { toOccurrence } from './names.ts';

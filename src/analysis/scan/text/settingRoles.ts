@@ -1,5 +1,5 @@
 /** Settings that make a framework read or write a topic without any call in the program. */
-import type { NameOccurrence, TopicRole } from '../recogniser.ts';
+import type { NameOccurrence, TopicRole } from '../recogniserResult.ts';
 
 const rolesByKey: readonly (readonly [path: RegExp, role: TopicRole])[] = [
   [/^mp\.messaging\.incoming\.[^.]+\.topics?$/, 'reads'],

@@ -4,7 +4,7 @@
  * file, if the file uses no other messaging system. A value never counts only because it looks like a topic
  * name.
  */
-import type { NameOccurrence } from '../recogniser.ts';
+import type { NameOccurrence } from '../recogniserResult.ts';
 import { hasBrokerAddress, mentionsKafka, mentionsOtherBroker, usesOtherBroker } from './brokerKeywords.ts';
 import { findCamelRouteTopics } from './camel.ts';
 import {

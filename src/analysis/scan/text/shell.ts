@@ -1,5 +1,6 @@
 /** Finds topics in the commands and variables of scripts, Dockerfiles and Makefiles. */
-import type { NameOccurrence, RecogniserInput, RecogniserResult } from '../recogniser.ts';
+import type { RecogniserInput } from '../recogniserInput.ts';
+import type { NameOccurrence, RecogniserResult } from '../recogniserResult.ts';
 import { findApplicationTopics } from './applicationCommands.ts';
 import { isAboutKafka } from './brokerKeywords.ts';
 import { findNamesInEmbeddedFile } from './configuration.ts';

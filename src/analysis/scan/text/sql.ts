@@ -1,5 +1,6 @@
 /** Finds topics in streaming SQL: ksqlDB, Flink, RisingWave, Materialize and ClickHouse. */
-import type { NameOccurrence, RecogniserInput, RecogniserResult } from '../recogniser.ts';
+import type { RecogniserInput } from '../recogniserInput.ts';
+import type { NameOccurrence, RecogniserResult } from '../recogniserResult.ts';
 import { findInlineConnectorTopics } from './connectors.ts';
 import { deduplicateNames, parseNames, shiftOccurrence } from './names.ts';
 

@@ -1,5 +1,5 @@
 /** Determines the binder and the direction of each Spring Cloud Stream binding in a configuration file. */
-import type { TopicRole } from '../recogniser.ts';
+import type { TopicRole } from '../recogniserResult.ts';
 import { mentionsKafka, mentionsOtherBroker } from './brokerKeywords.ts';
 import type { ConfigSetting } from './configTree.ts';
 import { splitKeyWords } from './topicKeys.ts';

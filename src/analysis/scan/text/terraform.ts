@@ -4,7 +4,8 @@
  * unterminated string is not scanned to the end of the file.
  */
 import { equalsAny } from '../patterns.ts';
-import type { NameOccurrence, RecogniserInput, RecogniserResult } from '../recogniser.ts';
+import type { RecogniserInput } from '../recogniserInput.ts';
+import type { NameOccurrence, RecogniserResult } from '../recogniserResult.ts';
 import { isAboutKafka, mentionsKafka } from './brokerKeywords.ts';
 import type { ConfigEntry, ConfigNode } from './configTree.ts';
 import { findInlineConnectorTopics } from './connectors.ts';

@@ -2,7 +2,8 @@
  * Reads text files that list the topics for a script to create. Each line has one topic, such as `orders` or
  * `payments:3:1`.
  */
-import type { RecogniserInput, RecogniserResult } from '../recogniser.ts';
+import type { RecogniserInput } from '../recogniserInput.ts';
+import type { RecogniserResult } from '../recogniserResult.ts';
 import { toOccurrence } from './names.ts';
 
 export function findInTopicList({ text }: RecogniserInput): RecogniserResult {

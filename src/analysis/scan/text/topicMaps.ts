@@ -2,7 +2,7 @@
  * Finds topics that can be identified only from several keys together: in ACLs, in lists with partition
  * counts, and as the keys of a map.
  */
-import type { NameOccurrence } from '../recogniser.ts';
+import type { NameOccurrence } from '../recogniserResult.ts';
 import { mentionsKafka } from './brokerKeywords.ts';
 import { type ConfigMap, type ConfigNode, getEntry, getText } from './configTree.ts';
 import { parseNames, toOccurrence } from './names.ts';

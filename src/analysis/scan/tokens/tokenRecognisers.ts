@@ -9,7 +9,8 @@ import { jvmLibraries, jvmNeutralModules } from '../code/languages/jvm/jvmModule
 import { jvmRules } from '../code/languages/jvm/jvmRules.ts';
 import type { LanguageRules } from '../code/rules.ts';
 import { expandPlaceholders } from '../code/springPlaceholder.ts';
-import type { NameOccurrence, Recogniser } from '../recogniser.ts';
+import type { Recogniser } from '../recogniser.ts';
+import type { NameOccurrence } from '../recogniserResult.ts';
 import { toOccurrence } from '../text/names.ts';
 import { cRules } from './cRules.ts';
 import { erlangRules } from './erlangRules.ts';

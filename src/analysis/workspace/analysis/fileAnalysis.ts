@@ -4,7 +4,7 @@ import { LineIndex } from '../../../base/lineIndex.ts';
 import type { TopicDeclaration } from '../../scan/code/declared/findTopicDeclarations.ts';
 import type { TopicUse } from '../../scan/code/findingsCollector.ts';
 import { type FileContext, type FileExports, findNames } from '../../scan/code/findNames.ts';
-import type { ParsedFile, Project } from '../../scan/code/resolve/crossFileResolver.ts';
+import type { ParsedFile, Project } from '../../scan/code/resolve/project.ts';
 import type { LanguageRules } from '../../scan/code/rules.ts';
 import { WorkBudget } from '../../scan/code/workBudget.ts';
 import type { SourceLine } from '../model/fact.ts';

@@ -4,13 +4,9 @@
  */
 import type { ProgramFindings } from '../../scan/code/findNames.ts';
 import { isGenerated } from '../../scan/generated.ts';
-import type {
-  CodeExample,
-  NameOccurrence,
-  Recogniser,
-  RecogniserInput,
-  RecogniserResult,
-} from '../../scan/recogniser.ts';
+import type { Recogniser } from '../../scan/recogniser.ts';
+import type { RecogniserInput } from '../../scan/recogniserInput.ts';
+import type { CodeExample, NameOccurrence, RecogniserResult } from '../../scan/recogniserResult.ts';
 import { findRecogniser } from '../../scan/recognisers.ts';
 import { shiftOccurrence } from '../../scan/text/names.ts';
 import type { Parser } from './grammars.ts';

@@ -2,7 +2,7 @@
 
 import { LineIndex } from '../../../base/lineIndex.ts';
 import { isTestPath } from '../../../base/projectPaths.ts';
-import type { NameOccurrence } from '../../scan/recogniser.ts';
+import type { NameOccurrence } from '../../scan/recogniserResult.ts';
 import { parseBlocks } from '../../scan/text/blockTree.ts';
 import { type ConfigNode, listSettings } from '../../scan/text/configTree.ts';
 import { parseJsonTree } from '../../scan/text/jsonTree.ts';

@@ -4,12 +4,12 @@
  */
 
 import { addTo } from '../../../base/multimap.ts';
-import type { Language } from '../../scan/code/codeRecogniser.ts';
 import type { Excerpt } from '../../scan/code/excerpt.ts';
-import type { ParsedFile, Project, Resolution } from '../../scan/code/resolve/crossFileResolver.ts';
+import type { Language } from '../../scan/code/language.ts';
 import { aliasKeyPrefix, fileKeyPrefix, wholeProjectKey } from '../../scan/code/resolve/dependencies.ts';
 import type { OutlineIndex } from '../../scan/code/resolve/imports.ts';
 import { getLanguageFamily, type LanguageFamily, type Outline } from '../../scan/code/resolve/outline.ts';
+import type { ParsedFile, Project, Resolution } from '../../scan/code/resolve/project.ts';
 import { SymbolTable } from '../../scan/code/resolve/symbolTable.ts';
 import { readProgram } from '../../scan/code/syntax/readProgram.ts';
 import { isGenerated } from '../../scan/generated.ts';

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
 import type TreeSitter from '@vscode/tree-sitter-wasm';
 import { setV8Flags } from '../../../base/setV8Flags.ts';
-import type { GrammarName } from '../../scan/recogniser.ts';
+import type { GrammarName } from '../../scan/syntaxTree.ts';
 import { type NodeKind, nodeColumn, nodeRowLength, type SyntaxTree } from '../../scan/syntaxTree.ts';
 
 /**

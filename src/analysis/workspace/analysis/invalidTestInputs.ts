@@ -1,7 +1,7 @@
 /** Removes the names that a test makes invalid on purpose, so that they do not fail the build. */
 import { isTestPath } from '../../../base/projectPaths.ts';
 import { validateTopicName } from '../../../formats/naming/validity.ts';
-import type { NameOccurrence } from '../../scan/recogniser.ts';
+import type { NameOccurrence } from '../../scan/recogniserResult.ts';
 import type { FileFindings } from './findNamesInFile.ts';
 
 /** Assertions and exceptions that show that a test expects a rejection. */

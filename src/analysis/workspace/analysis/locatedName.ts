@@ -5,7 +5,7 @@
 
 import { LineIndex } from '../../../base/lineIndex.ts';
 import type { NameHint } from '../../../formats/naming/nameHint.ts';
-import type { NameOccurrence, TentativeReason, TopicRole } from '../../scan/recogniser.ts';
+import type { NameOccurrence, TentativeReason, TopicRole } from '../../scan/recogniserResult.ts';
 import type { UseIds } from '../model/ids.ts';
 
 export interface LocatedName {

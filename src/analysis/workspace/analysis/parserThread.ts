@@ -3,8 +3,7 @@
  * parent.
  */
 import { Worker } from 'node:worker_threads';
-import type { GrammarName } from '../../scan/recogniser.ts';
-import type { SyntaxTree } from '../../scan/syntaxTree.ts';
+import type { GrammarName, SyntaxTree } from '../../scan/syntaxTree.ts';
 import type { Parser } from './grammars.ts';
 
 export interface ParseRequest {

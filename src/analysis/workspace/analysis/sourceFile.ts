@@ -11,8 +11,8 @@ import {
   decodeTextOrEmpty,
   type TextEncoding,
 } from '../../../base/decodeText.ts';
-import type { Language } from '../../scan/code/codeRecogniser.ts';
 import { findLabelledLiterals } from '../../scan/code/labelledLiterals.ts';
+import type { Language } from '../../scan/code/language.ts';
 import {
   createOutline,
   getLanguageFamily,

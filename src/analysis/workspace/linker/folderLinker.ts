@@ -7,7 +7,7 @@ import { addTo } from '../../../base/multimap.ts';
 import { isExampleEnvPath, isTestPath } from '../../../base/projectPaths.ts';
 import type { ConnectorRule } from '../../../formats/naming/derivedNames.ts';
 import { declaredTopic, unknownPrefix } from '../../scan/code/resolve/sections.ts';
-import type { TopicRole } from '../../scan/recogniser.ts';
+import type { TopicRole } from '../../scan/recogniserResult.ts';
 import { isCompound } from '../../scan/text/names.ts';
 import { destinationKey } from '../../scan/text/streamBindings.ts';
 import type { FileAnalysis, UnresolvedUse } from '../analysis/fileAnalysis.ts';

@@ -1,5 +1,5 @@
 /** The user's statement that a result of the analysis is false. */
-import type { TopicRole } from '../../scan/recogniser.ts';
+import type { TopicRole } from '../../scan/recogniserResult.ts';
 
 /** `folder` is the folder of a service, relative to the scanned folder. */
 export type Denial =

@@ -1,6 +1,6 @@
 /** The content of `.eddy/services.json`: the user's assignments, services and denials. */
 
-import type { TopicRole } from '../../scan/recogniser.ts';
+import type { TopicRole } from '../../scan/recogniserResult.ts';
 import type { AssignmentTarget } from './assignment.ts';
 import type { Denial } from './denial.ts';
 

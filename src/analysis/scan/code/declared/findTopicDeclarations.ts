@@ -1,7 +1,7 @@
 /** Finds the topics that a program creates, directly or through a helper function in another file. */
 import { ExactEvaluator } from '../exact/exactEvaluator.ts';
 import { type Call, expressionText, type Mapping, type Program, simpleName } from '../program.ts';
-import type { ValueResolver } from '../resolve/valueResolver.ts';
+import type { ValueLookup } from '../resolve/openFile.ts';
 import type { LanguageRules, TopicSite } from '../rules.ts';
 import { creationRules } from './creationRules.ts';
 import { findRetryableTopics } from './findRetryableTopics.ts';
@@ -24,7 +24,7 @@ export function findTopicDeclarations(
   program: Program,
   language: LanguageRules,
   sites: readonly TopicSite[],
-  values: ValueResolver,
+  values: ValueLookup,
 ): readonly TopicDeclaration[] {
   const creations = [...findCreations(program, language, values, sites), ...findRetryableTopics(program)];
   const own = creations.flatMap((creation, index) => {
@@ -60,7 +60,7 @@ function isBeanCondition({ form, callee, arguments: args }: Call): boolean {
 function findCreations(
   { text, imports, calls, structs }: Program,
   { libraries }: LanguageRules,
-  { scopes }: ValueResolver,
+  { scopes }: ValueLookup,
   sites: readonly TopicSite[] = [],
 ): readonly Creation[] {
   const isImported = (library: RegExp) => imports.some(({ module }) => library.test(module));
@@ -92,7 +92,7 @@ function findCreations(
 function readHelperCall(
   call: Call,
   language: LanguageRules,
-  values: ValueResolver,
+  values: ValueLookup,
 ): readonly TopicDeclaration[] {
   const { frame } = new ExactEvaluator(values).enter(call, { file: values });
   const path = frame.file.externalSymbols?.path;
@@ -113,6 +113,6 @@ function readHelperCall(
   );
 }
 
-function getId({ site }: Creation, { externalSymbols }: ValueResolver): string {
+function getId({ site }: Creation, { externalSymbols }: ValueLookup): string {
   return `${externalSymbols?.path ?? ''}:${site.offset}`;
 }

@@ -10,8 +10,8 @@ import {
   simpleName,
   spreadKey,
 } from '../program.ts';
+import type { ValueLookup } from '../resolve/openFile.ts';
 import type { SymbolTable } from '../resolve/symbolTable.ts';
-import type { ValueResolver } from '../resolve/valueResolver.ts';
 import { type CreationRule, fieldSetters, type TopicField } from './creationRules.ts';
 
 /** Texts may contain placeholders. `null` is unknown, and an absent field is not set. */
@@ -38,7 +38,7 @@ const maxAliasDepth = 4;
 /** Returns one template for each caller, loop element and branch. `root` is the file under analysis. */
 export function readCreation(
   { site, rule }: Creation,
-  root: ValueResolver,
+  root: ValueLookup,
   frame: Frame,
 ): readonly TopicTemplate[] {
   const evaluator = new ExactEvaluator(root);

@@ -22,10 +22,10 @@ import {
   updatedValue,
 } from '../program.ts';
 import { toPropertyKey } from '../resolve/accessPath.ts';
+import type { ValueLookup } from '../resolve/openFile.ts';
 import { getSettingKey } from '../resolve/settingLookups.ts';
 import { maxValues } from '../resolve/stringLiterals.ts';
 import { findArgument } from '../resolve/symbolTable.ts';
-import type { ValueResolver } from '../resolve/valueResolver.ts';
 import { WorkBudget } from '../workBudget.ts';
 import { applyChanges } from './applyChanges.ts';
 import { evaluateLibraryCall, filterCall, readCollectionView } from './evaluateLibraryCall.ts';
@@ -64,13 +64,13 @@ export class ExactEvaluator {
   hasReadUpdate = false;
   /** True during `mayBeChangedByCall`, which must not recurse: a call's receiver can read its argument. */
   #isCheckingCalls = false;
-  readonly #root: ValueResolver;
+  readonly #root: ValueLookup;
   readonly #budget = new WorkBudget(maxSteps);
   readonly #openedPaths = new Set<string>();
   /** The selections of the current run, in the order in which it made them. */
   readonly #selections: { readonly key: unknown; readonly count: number; index: number }[] = [];
 
-  constructor(root: ValueResolver) {
+  constructor(root: ValueLookup) {
     this.#root = root;
   }
 
@@ -197,7 +197,7 @@ export class ExactEvaluator {
       .reduce<ExactValue>((object, part) => this.readMember(object, part), module);
   }
 
-  #open(path: string): ValueResolver | undefined {
+  #open(path: string): ValueLookup | undefined {
     const { externalSymbols } = this.#root;
     if (path === externalSymbols?.path) return this.#root;
     this.#openedPaths.add(path);

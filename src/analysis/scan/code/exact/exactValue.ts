@@ -1,6 +1,6 @@
 /** The values of `ExactEvaluator`. An unknown value is `undefined`. */
 import type { Call } from '../program.ts';
-import type { ValueResolver } from '../resolve/valueResolver.ts';
+import type { ValueLookup } from '../resolve/openFile.ts';
 
 export type ExactValue =
   /** The text may contain placeholders: `${key:default}`. */
@@ -47,7 +47,7 @@ export interface ExactObject {
 
 /** The context in which an expression is evaluated. */
 export interface Frame {
-  readonly file: ValueResolver;
+  readonly file: ValueLookup;
   /** The calls that led here, innermost first. They supply the values of parameters. */
   readonly calls?: readonly { readonly name: string; readonly call: Call; readonly caller: Frame }[];
   /** The class of the current object, if it is an instance and not the class itself. */

@@ -5,7 +5,7 @@ import { type CodeValue, toCodeValue } from '../codeValue.ts';
 import { ExactEvaluator } from '../exact/exactEvaluator.ts';
 import { type Frame, toText } from '../exact/exactValue.ts';
 import { type Call, type Declaration, simpleName } from '../program.ts';
-import type { OpenFile } from '../resolve/crossFileResolver.ts';
+import type { OpenFile } from '../resolve/openFile.ts';
 import type { IdSite } from './idSites.ts';
 
 export interface FactoryBean {

@@ -8,7 +8,7 @@ import { partitionPoint } from '../../../../base/partitionPoint.ts';
 import { isTestPath } from '../../../../base/projectPaths.ts';
 import { type CodeValue, readCodeValue } from '../codeValue.ts';
 import { type Call, type Expression, expressionText, simpleName } from '../program.ts';
-import type { OpenFile } from '../resolve/crossFileResolver.ts';
+import type { OpenFile } from '../resolve/openFile.ts';
 import type { TopicSite } from '../rules.ts';
 import { type Sink, type SinkCollector, sinkId } from '../sinks.ts';
 import { createWrapperSink } from '../wrappers.ts';

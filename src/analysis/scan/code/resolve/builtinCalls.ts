@@ -33,11 +33,11 @@ import {
   createPairFromArguments,
   getConstants,
 } from './mappings.ts';
+import type { ValueLookup } from './openFile.ts';
 import { readLiteralMember } from './readLiteralMember.ts';
 import type { ResolvedValues } from './resolvedValues.ts';
 import { markVariableDefaults, resolveDefault, resolveSettingLookup } from './settingLookups.ts';
 import { fillTemplate, splitLiteral } from './stringLiterals.ts';
-import type { ValueResolver } from './valueResolver.ts';
 
 const regexSyntax = /[\\[*+]/;
 const otherSeparator = /[\s|;]/;
@@ -49,7 +49,7 @@ const otherSeparator = /[\s|;]/;
 export function resolveBuiltinCall(
   call: Call,
   receivers: ResolvedValues,
-  values: ValueResolver,
+  values: ValueLookup,
 ): ResolvedValues {
   const { arguments: args } = call;
   const name = simpleName(call.callee) ?? '';
@@ -113,7 +113,7 @@ export function resolveBuiltinCall(
  * Resolves `config.getString(KEY)` to the value from `config.put(KEY, "orders")`, if the key contains
  * "topic".
  */
-function resolveStoredValue(call: Call, values: ValueResolver): ResolvedValues {
+function resolveStoredValue(call: Call, values: ValueLookup): ResolvedValues {
   const isConstantKey = /(?:^|\.)[A-Z][A-Z\d_]*$|[tT]opic/.test(
     expressionText(call.arguments[0]?.value ?? unknownValue),
   );
@@ -140,7 +140,7 @@ function isLiteral(value: Expression): boolean {
 }
 
 /** Resolves a map lookup such as `topics.get("orders", fallback)`. */
-function resolveLookup(call: Call, values: ValueResolver): ResolvedValues {
+function resolveLookup(call: Call, values: ValueLookup): ResolvedValues {
   const { callee, offset } = call;
   if (callee.kind !== 'member') return [];
   const key = values.resolveArgument(call, 0).find((value) => value.kind === 'text');
@@ -154,7 +154,7 @@ function resolveLookup(call: Call, values: ValueResolver): ResolvedValues {
 }
 
 /** Resolves `"orders.{}".format(x)` and `sprintf("orders.%s", x)`. All arguments must have a known value. */
-function resolveFormat(call: Call, values: ValueResolver): ResolvedValues {
+function resolveFormat(call: Call, values: ValueLookup): ResolvedValues {
   const { callee, arguments: args } = call;
   const receivers = callee.kind === 'member' ? values.resolve(callee.object) : [];
   const isReceiverTemplate = receivers.some(({ kind }) => kind === 'text');
@@ -170,7 +170,7 @@ function resolveFormat(call: Call, values: ValueResolver): ResolvedValues {
  */
 function resolveCollection(
   { callee, arguments: args }: Call,
-  values: ValueResolver,
+  values: ValueLookup,
 ): readonly (Mapping | Sequence)[] {
   const content = args[0]?.value ?? (callee.kind === 'member' ? callee.object : undefined);
   if (content === undefined) return [];
@@ -183,7 +183,7 @@ function resolveCollection(
 function resolveSplit(
   value: Expression,
   call: Call,
-  values: ValueResolver,
+  values: ValueLookup,
   separatorIndex = 0,
 ): ResolvedValues {
   if (value.kind !== 'text' || !/^split/i.test(simpleName(call.callee) ?? '')) return [value];

@@ -4,51 +4,14 @@
  * of the other file.
  */
 
-import {
-  anyElement,
-  type Expression,
-  type Program,
-  type StringLiteral,
-  simpleName,
-  unknownValue,
-} from '../program.ts';
+import { anyElement, type Expression, type StringLiteral, simpleName, unknownValue } from '../program.ts';
 import type { WorkBudget } from '../workBudget.ts';
 import { ExternalSymbols } from './externalSymbols.ts';
-import type { ImportContext, OutlineIndex } from './imports.ts';
 import { getConstants } from './mappings.ts';
+import type { OpenFile } from './openFile.ts';
+import type { ParsedFile, Project, Resolution } from './project.ts';
 import type { SymbolTable } from './symbolTable.ts';
 import { ValueResolver } from './valueResolver.ts';
-
-export interface ParsedFile {
-  readonly importContext: ImportContext;
-  readonly program: Program;
-  readonly scopes: SymbolTable;
-  /** The length of the parsed text. For a long file, this is the length of the excerpt. */
-  readonly parsedLength: number;
-}
-
-/** The other files of the scanned folder. */
-export interface Project {
-  readonly outlines: OutlineIndex;
-  /** Returns undefined for a file that cannot be read or parsed. */
-  read(path: string): ParsedFile | undefined;
-  /** The cache of resolved expressions, shared by all analyses of one scan. */
-  readonly resolutions: Map<string, Resolution>;
-}
-
-export interface Resolution {
-  readonly values: readonly Expression[];
-  /** See `ExternalSymbols.dependencies`. */
-  readonly dependencies: ReadonlySet<string>;
-  /** True if some values are missing because the analysis reached a limit. */
-  readonly isPartial: boolean;
-}
-
-/** A parsed file, together with the resolvers that the current analysis created for it. */
-export interface OpenFile extends ParsedFile {
-  readonly values: ValueResolver;
-  readonly externalSymbols: ExternalSymbols;
-}
 
 const charactersPerStep = 8;
 /**

@@ -13,12 +13,17 @@ import {
   simpleName,
   unknownValue,
 } from '../program.ts';
-import type { CrossFileResolver, OpenFile, ParsedFile } from './crossFileResolver.ts';
 import { Dependencies } from './dependencies.ts';
 import { findStaticImports, type OutlineIndex, resolveSymbol, type SymbolLocation } from './imports.ts';
+import type { ExternalLookup, OpenFile, ResolveStrings } from './openFile.ts';
+import type { ParsedFile, Project, Resolution } from './project.ts';
 
-/** Resolves an argument to string literals, so that it can be passed to another file. */
-type ResolveStrings = (argument: Expression) => readonly StringLiteral[];
+/** The part of `CrossFileResolver` that reaches the other files. */
+interface OtherFiles {
+  readonly project: Project;
+  open(path: string): OpenFile | undefined;
+  resolve(path: string, expression: Expression): Resolution | undefined;
+}
 
 /**
  * The maximum number of class names to resolve in a type such as `Map<String, Outbox>`. Later type arguments
@@ -26,15 +31,15 @@ type ResolveStrings = (argument: Expression) => readonly StringLiteral[];
  */
 const maxNamesPerType = 6;
 
-export class ExternalSymbols {
+export class ExternalSymbols implements ExternalLookup {
   readonly #file: ParsedFile;
-  readonly #resolver: CrossFileResolver;
+  readonly #resolver: OtherFiles;
   readonly #outlines: OutlineIndex;
   readonly #symbolCache = new Map<string, readonly SymbolLocation[]>();
   readonly #dependencies = new Dependencies();
   #importedNames: ReadonlySet<string | undefined> | undefined;
 
-  constructor(file: ParsedFile, resolver: CrossFileResolver) {
+  constructor(file: ParsedFile, resolver: OtherFiles) {
     this.#file = file;
     this.#resolver = resolver;
     this.#outlines = this.#dependencies.withRecording(resolver.project.outlines);
@@ -44,15 +49,10 @@ export class ExternalSymbols {
     return this.#file.importContext.path;
   }
 
-  /**
-   * The dependency keys of all direct and indirect lookups through this object. A result is valid until a
-   * file or lookup behind one of these keys changes.
-   */
   get dependencies(): ReadonlySet<string> {
     return this.#dependencies.keys;
   }
 
-  /** Resolves a chain of members and calls whose first name is declared in another file. */
   resolve(expression: Expression, resolveStrings: ResolveStrings): readonly Expression[] {
     const root = findChainRoot(expression);
     if (root === undefined || selfReference.test(root.name) || !this.#isExternal(root)) return [];
@@ -66,7 +66,6 @@ export class ExternalSymbols {
     });
   }
 
-  /** Resolves an expression in the top-level scope of the file at `path`. */
   resolveIn(path: string, expression: Expression): readonly Expression[] {
     this.#dependencies.addFile(path);
     const resolution = this.#resolver.resolve(path, expression);
@@ -75,7 +74,6 @@ export class ExternalSymbols {
     return resolution.values.map((value) => this.#importValue(value));
   }
 
-  /** Runs `read` on another file, and adds the dependencies of that file to those of this file. */
   inspect<T>(path: string, read: (file: OpenFile) => T): T | undefined {
     this.#dependencies.addFile(path);
     const file = this.#resolver.open(path);
@@ -85,10 +83,6 @@ export class ExternalSymbols {
     return result;
   }
 
-  /**
-   * Replaces each argument with its possible literals, because this file's symbols are not visible in the
-   * other file.
-   */
   exportArguments(
     path: string,
     { callee, arguments: args }: Call,
@@ -108,10 +102,6 @@ export class ExternalSymbols {
     }));
   }
 
-  /**
-   * Returns the other files that declare a name. In `Topics.ORDERS`, `name` is `Topics` and `memberName` is
-   * `ORDERS`.
-   */
   locateSymbol(name: string, memberName?: string): readonly SymbolLocation[] {
     const key = `${name}.${memberName ?? ''}`;
     const locations =
@@ -120,10 +110,6 @@ export class ExternalSymbols {
     return locations;
   }
 
-  /**
-   * Returns an instance for each project class in a type: `Outbox` in `List<Outbox>`, `Config` in
-   * `*config.Config`.
-   */
   resolveType(type: string): readonly Instance[] {
     const names = type.match(/[\w$]+(?:\.[\w$]+)*/g) ?? [];
     return names.slice(0, maxNamesPerType).flatMap((name) => {

@@ -26,12 +26,10 @@ import {
   unknownValue,
 } from '../program.ts';
 import { extendAccessPath, toPropertyKey } from './accessPath.ts';
-import type { OpenFile } from './crossFileResolver.ts';
-import type { ExternalSymbols } from './externalSymbols.ts';
+import type { ExternalLookup, OpenFile, ValueLookup } from './openFile.ts';
 import type { ClassHeader } from './outline.ts';
 import type { ResolvedValues } from './resolvedValues.ts';
 import { declaredTopic, unknownPrefix } from './sections.ts';
-import type { ValueResolver } from './valueResolver.ts';
 
 /** A member access, with the call if the member is invoked. */
 export interface MemberRead {
@@ -45,10 +43,10 @@ const maxSupertypeDepth = 3;
 const maxSettingDepth = 8;
 
 export class MemberResolver {
-  readonly #values: ValueResolver;
-  readonly #externalSymbols: ExternalSymbols | undefined;
+  readonly #values: ValueLookup;
+  readonly #externalSymbols: ExternalLookup | undefined;
 
-  constructor(values: ValueResolver, externalSymbols: ExternalSymbols | undefined) {
+  constructor(values: ValueLookup, externalSymbols: ExternalLookup | undefined) {
     this.#values = values;
     this.#externalSymbols = externalSymbols;
   }

@@ -86,12 +86,3 @@ export function bindToSettings(
   const defaultOf = toKnownText(section)?.setting;
   return [...values.map((value) => (value.kind === 'text' ? { ...value, defaultOf } : value)), section];
 }
-
-/** Returns the prefixes that Spring, Micronaut and Quarkus annotations declare, by class name. */
-export function findSettingsPrefixes(text: string): ReadonlyMap<string, string> {
-  const annotatedClassPattern =
-    /@(?:ConfigurationProperties|ConfigMapping)\b(?:\([^"()]{0,80}"([^"]*)")?[^{;]{0,600}?\b(?:class|record|interface)\s+(\w+)/g;
-  return new Map(
-    Array.from(text.matchAll(annotatedClassPattern), ([, prefix = '', name = '']) => [name, prefix]),
-  );
-}

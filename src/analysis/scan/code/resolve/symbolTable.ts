@@ -18,9 +18,9 @@ import {
 } from '../program.ts';
 import { toPropertyKey } from './accessPath.ts';
 import { findOwnMembers } from './findOwnMembers.ts';
+import { findSettingsPrefixes } from './findSettingsPrefixes.ts';
 import { type ClassHeader, findClassHeaders, findExportedNames } from './outline.ts';
 import { ScopeTree } from './scopeTree.ts';
-import { findSettingsPrefixes } from './sections.ts';
 import { SymbolDeclarations } from './symbolDeclarations.ts';
 
 const noDeclarations: readonly Declaration[] = [];

@@ -22,7 +22,6 @@ import {
 import type { WorkBudget } from '../workBudget.ts';
 import { resolveBuiltinCall } from './builtinCalls.ts';
 import { findPropertyArgument } from './constructions.ts';
-import type { ExternalSymbols } from './externalSymbols.ts';
 import { isUpdatedScalar } from './isUpdatedScalar.ts';
 import {
   createMapFromPairs,
@@ -31,6 +30,7 @@ import {
   getMappingValues,
 } from './mappings.ts';
 import { type MemberRead, MemberResolver, toMemberRead } from './memberResolver.ts';
+import type { ExternalLookup, ValueLookup } from './openFile.ts';
 import { readLiteralMember } from './readLiteralMember.ts';
 import { deduplicateAndLimit, isConcrete, isSupplied, type ResolvedValues } from './resolvedValues.ts';
 import { resolveExtendedName } from './resolveExtendedName.ts';
@@ -47,10 +47,10 @@ import { findArgument, type SymbolTable } from './symbolTable.ts';
 const maxInlinedCalls = 1_000;
 
 /** Resolves each expression and each declaration of a file once. */
-export class ValueResolver {
+export class ValueResolver implements ValueLookup {
   readonly scopes: SymbolTable;
   readonly #budget: WorkBudget;
-  readonly externalSymbols: ExternalSymbols | undefined;
+  readonly externalSymbols: ExternalLookup | undefined;
   readonly #members: MemberResolver;
   readonly #byExpression = new Map<Expression, ResolvedValues>();
   /** Keyed by array identity, because thousands of references may resolve to the same declarations. */
@@ -61,34 +61,25 @@ export class ValueResolver {
   #inlinedCalls = 0;
   #storedValues: Map<string, Expression[]> | undefined;
 
-  constructor(scopes: SymbolTable, budget: WorkBudget, externalSymbols?: ExternalSymbols) {
+  constructor(scopes: SymbolTable, budget: WorkBudget, externalSymbols?: ExternalLookup) {
     this.scopes = scopes;
     this.#budget = budget;
     this.externalSymbols = externalSymbols;
     this.#members = new MemberResolver(this, externalSymbols);
   }
 
-  /**
-   * Returns the possible values of an expression. It follows references until it reaches a literal, list,
-   * mapping, object, or a call whose result is unknown.
-   */
   readonly resolve = (expression: Expression): ResolvedValues => {
     const { kind } = expression;
     if (kind === 'text' || kind === 'sequence' || kind === 'mapping') return [expression];
     return this.#memoise(this.#byExpression, expression, () => this.#resolve(expression));
   };
 
-  /**
-   * Returns the possible strings, including those in lists. A concatenated string has the range of its last
-   * inline literal.
-   */
   readonly resolveStrings = (expression: Expression): readonly StringLiteral[] =>
     this.resolveElements(expression).flatMap((value) => {
       if (value.kind === 'section') return sectionToSetting(value) ?? [];
       return value.kind === 'text' ? [value] : [];
     });
 
-  /** Like `resolve`, but flattens lists into their elements. */
   resolveElements(expression: Expression): ResolvedValues {
     const elements: Expression[] = [];
     // `topics = topics + [more]` is a list that contains itself.
@@ -111,7 +102,6 @@ export class ValueResolver {
     return argument === undefined ? [] : this.resolve(argument.value);
   }
 
-  /** Returns one string for each combination of the parts' values. */
   join(parts: readonly Expression[]): ResolvedValues {
     const texts = parts.map((part) => this.resolve(part).flatMap((value) => toKnownText(value) ?? []));
     const isLiteralPart = parts.map(({ kind }) => kind === 'text');
@@ -127,7 +117,6 @@ export class ValueResolver {
     return [...concatenateAll(texts, isLiteralPart, this.#budget), ...suppliedValues];
   }
 
-  /** Returns the values that the file puts into any map or configuration under a key. */
   resolveStored(key: string): ResolvedValues {
     if (this.#storedValues === undefined) {
       this.#storedValues = new Map();

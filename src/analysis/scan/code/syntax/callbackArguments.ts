@@ -5,7 +5,7 @@
 import { equalsAny } from '../../patterns.ts';
 import { type Call, createMethodCall, type Expression } from '../program.ts';
 import { createCall, createElementAccess, createMember } from './expressionReaders.ts';
-import type { ReadExpression } from './readProgram.ts';
+import type { ReadExpression } from './languageSyntax.ts';
 import type { SyntaxNode } from './syntaxNode.ts';
 
 /** Calls that pass each element of their receiver to the callback. */

@@ -12,8 +12,8 @@ import {
   createReference,
   type DeclarationReader,
 } from './expressionReaders.ts';
+import type { ReadExpression } from './languageSyntax.ts';
 import { type ChildSelector, childAt, field, textAt } from './nodes.ts';
-import type { ReadExpression } from './readProgram.ts';
 import type { ScopeFinder } from './scopeFinder.ts';
 import type { SyntaxNode } from './syntaxNode.ts';
 

@@ -20,6 +20,7 @@ import {
   spreadKey,
   unknownValue,
 } from '../program.ts';
+import type { LanguageSyntax, ReadExpression } from './languageSyntax.ts';
 import {
   type ChildSelector,
   childAt,
@@ -31,7 +32,6 @@ import {
   splitNodeTypes,
   textAt,
 } from './nodes.ts';
-import type { LanguageSyntax, ReadExpression } from './readProgram.ts';
 import type { SyntaxNode } from './syntaxNode.ts';
 
 /** A table whose keys are node types. One key may list several types, separated by spaces. */

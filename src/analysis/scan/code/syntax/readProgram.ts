@@ -10,7 +10,6 @@ import {
   type Expression,
   type Import,
   type Mapping,
-  type MemberAccess,
   type Program,
   simpleName,
   unknownValue,
@@ -18,31 +17,10 @@ import {
 } from '../program.ts';
 import { expandFunctionReference } from './callbackArguments.ts';
 import { findAppendFlow } from './findAppendFlow.ts';
+import type { DeclarationCollector, LanguageSyntax, ReadExpression } from './languageSyntax.ts';
 import { findAncestor } from './nodes.ts';
 import { findSqlTopicNames } from './sqlStatements.ts';
 import { pushReversed, SyntaxNode } from './syntaxNode.ts';
-
-/**
- * The functions that convert the syntax nodes of one language. Both are called for every named node, and
- * ignore most node types.
- */
-export interface LanguageSyntax {
-  /** Converts a node to an expression, or returns undefined if it is not one. `read` converts child nodes. */
-  readonly expression: (node: SyntaxNode, read: ReadExpression) => Expression | undefined;
-  /** Reports the declarations and imports of a node to the collector. */
-  readonly declarations: (node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression) => void;
-}
-
-export type ReadExpression = (node: SyntaxNode | undefined) => Expression;
-
-export interface DeclarationCollector {
-  readonly declare: (declaration: Declaration) => void;
-  readonly import: (imported: Import) => void;
-  /** Records `object.name = value` as a call of the method `name=`. */
-  readonly assignMember: (target: MemberAccess, value: Expression) => void;
-  /** Sets the package or namespace of the file. Only the first call has an effect. */
-  readonly package: (name: string) => void;
-}
 
 /**
  * Expressions that are nested more deeply than this occur only in generated code. They are skipped to prevent

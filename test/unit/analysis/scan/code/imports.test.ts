@@ -11,11 +11,9 @@ import { rubySyntax } from '../../../../../src/analysis/scan/code/languages/ruby
 import { rustSyntax } from '../../../../../src/analysis/scan/code/languages/rust/rustSyntax.ts';
 import { typescriptSyntax } from '../../../../../src/analysis/scan/code/languages/typescript/typescriptSyntax.ts';
 import type { Program } from '../../../../../src/analysis/scan/code/program.ts';
-import {
-  type LanguageSyntax,
-  readProgram,
-} from '../../../../../src/analysis/scan/code/syntax/readProgram.ts';
-import type { GrammarName } from '../../../../../src/analysis/scan/recogniser.ts';
+import type { LanguageSyntax } from '../../../../../src/analysis/scan/code/syntax/languageSyntax.ts';
+import { readProgram } from '../../../../../src/analysis/scan/code/syntax/readProgram.ts';
+import type { GrammarName } from '../../../../../src/analysis/scan/syntaxTree.ts';
 import { installedGrammars } from '../../workspace/analysis/installedGrammars.ts';
 
 const syntaxes = {

@@ -1,5 +1,5 @@
 /** Finds the topic names in a file whose format needs no syntax tree. */
-import type { NameOccurrence } from '../../../../../src/analysis/scan/recogniser.ts';
+import type { NameOccurrence } from '../../../../../src/analysis/scan/recogniserResult.ts';
 import { findRecogniser } from '../../../../../src/analysis/scan/recognisers.ts';
 
 export function namesInText(path: string, text: string): readonly NameOccurrence[] {

@@ -13,8 +13,8 @@ import {
   type DeclarationReader,
   type NodeTable,
 } from '../../syntax/expressionReaders.ts';
+import type { DeclarationCollector, ReadExpression } from '../../syntax/languageSyntax.ts';
 import { field, findAncestor, findChild, namedChildren, textAt } from '../../syntax/nodes.ts';
-import type { DeclarationCollector, ReadExpression } from '../../syntax/readProgram.ts';
 import { fileScope, toScopeRange } from '../../syntax/scopeFinder.ts';
 import type { SyntaxNode } from '../../syntax/syntaxNode.ts';
 import {

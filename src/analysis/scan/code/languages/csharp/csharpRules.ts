@@ -1,7 +1,7 @@
 /**
  * Rules for C# libraries: Confluent's client, Streamiz, KafkaFlow, MassTransit, Azure Functions and others.
  */
-import type { RecogniserResult } from '../../../recogniser.ts';
+import type { RecogniserResult } from '../../../recogniserResult.ts';
 import type { StringLiteral } from '../../program.ts';
 import type { LibraryRule } from '../../rules.ts';
 import { containerRules } from '../containerRules.ts';

@@ -26,8 +26,8 @@ import {
   readIndexKey,
   toTrimmedLiteral,
 } from '../../syntax/expressionReaders.ts';
+import type { ReadExpression } from '../../syntax/languageSyntax.ts';
 import { childAt, field, findAncestor, findChild, namedChildren, textAt } from '../../syntax/nodes.ts';
-import type { ReadExpression } from '../../syntax/readProgram.ts';
 import type { SyntaxNode } from '../../syntax/syntaxNode.ts';
 import { csharpDeclarations } from './csharpDeclarations.ts';
 import { findReturnedNodes, getAttributeClassName, isInitializer, readName } from './csharpNodes.ts';

@@ -18,6 +18,7 @@ import {
   switchCase,
   toEntry,
 } from '../../syntax/expressionReaders.ts';
+import type { DeclarationCollector, ReadExpression } from '../../syntax/languageSyntax.ts';
 import {
   childAt,
   field,
@@ -27,7 +28,6 @@ import {
   namedChildren,
   textAt,
 } from '../../syntax/nodes.ts';
-import type { DeclarationCollector, ReadExpression } from '../../syntax/readProgram.ts';
 import { fileScope, ScopeFinder, toScopeRange } from '../../syntax/scopeFinder.ts';
 import type { SyntaxNode } from '../../syntax/syntaxNode.ts';
 

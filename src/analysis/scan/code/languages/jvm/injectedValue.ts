@@ -4,8 +4,8 @@
  */
 
 import { type Argument, type Expression, expressionText, simpleName, unknownValue } from '../../program.ts';
+import type { ReadExpression } from '../../syntax/languageSyntax.ts';
 import { findChild, namedChildren } from '../../syntax/nodes.ts';
-import type { ReadExpression } from '../../syntax/readProgram.ts';
 import type { SyntaxNode } from '../../syntax/syntaxNode.ts';
 
 /** Looks for such an annotation among the node's modifiers, which have the same form in Java and Kotlin. */

@@ -33,6 +33,7 @@ import {
   namedArgument,
   switchCase,
 } from '../../syntax/expressionReaders.ts';
+import type { DeclarationCollector, ReadExpression } from '../../syntax/languageSyntax.ts';
 import {
   childAt,
   field,
@@ -42,7 +43,6 @@ import {
   namedChildren,
   textAt,
 } from '../../syntax/nodes.ts';
-import type { DeclarationCollector, ReadExpression } from '../../syntax/readProgram.ts';
 import { ScopeFinder, toScopeRange } from '../../syntax/scopeFinder.ts';
 import type { SyntaxNode } from '../../syntax/syntaxNode.ts';
 import { readInjectedValue } from './injectedValue.ts';

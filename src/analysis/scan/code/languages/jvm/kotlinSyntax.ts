@@ -35,6 +35,7 @@ import {
   list,
   member,
 } from '../../syntax/expressionReaders.ts';
+import type { DeclarationCollector, ReadExpression } from '../../syntax/languageSyntax.ts';
 import {
   childAt,
   field,
@@ -44,7 +45,6 @@ import {
   namedChildren,
   textAt,
 } from '../../syntax/nodes.ts';
-import type { DeclarationCollector, ReadExpression } from '../../syntax/readProgram.ts';
 import { ScopeFinder, toScopeRange } from '../../syntax/scopeFinder.ts';
 import type { SyntaxNode } from '../../syntax/syntaxNode.ts';
 import { readInjectedValue } from './injectedValue.ts';

@@ -2,8 +2,8 @@
 
 import type { Expression, StringLiteral } from '../../program.ts';
 import { createReference } from '../../syntax/expressionReaders.ts';
+import type { ReadExpression } from '../../syntax/languageSyntax.ts';
 import { childAt, namedChildren } from '../../syntax/nodes.ts';
-import type { ReadExpression } from '../../syntax/readProgram.ts';
 import type { SyntaxNode } from '../../syntax/syntaxNode.ts';
 
 /** `\$` starts a Spring placeholder and is left unchanged. */

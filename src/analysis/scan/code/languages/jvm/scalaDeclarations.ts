@@ -10,6 +10,7 @@ import {
   type DeclarationReader,
   type NodeTable,
 } from '../../syntax/expressionReaders.ts';
+import type { DeclarationCollector, ReadExpression } from '../../syntax/languageSyntax.ts';
 import {
   childAt,
   field,
@@ -19,7 +20,6 @@ import {
   namedChildren,
   textAt,
 } from '../../syntax/nodes.ts';
-import type { DeclarationCollector, ReadExpression } from '../../syntax/readProgram.ts';
 import { ScopeFinder, type ScopeRange, toScopeRange } from '../../syntax/scopeFinder.ts';
 import type { SyntaxNode } from '../../syntax/syntaxNode.ts';
 

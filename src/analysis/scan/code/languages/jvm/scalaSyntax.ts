@@ -29,8 +29,8 @@ import {
   readIndexKey,
   toTrimmedLiteral,
 } from '../../syntax/expressionReaders.ts';
+import type { ReadExpression } from '../../syntax/languageSyntax.ts';
 import { childAt, field, findChild, memoisePerFile, namedChildren, textAt } from '../../syntax/nodes.ts';
-import type { ReadExpression } from '../../syntax/readProgram.ts';
 import type { SyntaxNode } from '../../syntax/syntaxNode.ts';
 import { scalaDeclarations } from './scalaDeclarations.ts';
 

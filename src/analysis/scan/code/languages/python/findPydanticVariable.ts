@@ -1,8 +1,8 @@
 /** Finds the environment variable that overrides a field of a pydantic settings class. */
 
 import { expressionText } from '../../program.ts';
+import type { ReadExpression } from '../../syntax/languageSyntax.ts';
 import { childAt, field, findAncestor, textAt } from '../../syntax/nodes.ts';
-import type { ReadExpression } from '../../syntax/readProgram.ts';
 import type { SyntaxNode } from '../../syntax/syntaxNode.ts';
 
 const definitions = new Set(['class_definition', 'function_definition']);

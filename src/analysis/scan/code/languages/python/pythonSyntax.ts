@@ -34,6 +34,7 @@ import {
   rightOperator,
   spread,
 } from '../../syntax/expressionReaders.ts';
+import type { DeclarationCollector, ReadExpression } from '../../syntax/languageSyntax.ts';
 import {
   childAt,
   field,
@@ -43,7 +44,6 @@ import {
   namedChildren,
   textAt,
 } from '../../syntax/nodes.ts';
-import type { DeclarationCollector, ReadExpression } from '../../syntax/readProgram.ts';
 import { fileScope, ScopeFinder, toScopeRange } from '../../syntax/scopeFinder.ts';
 import type { SyntaxNode } from '../../syntax/syntaxNode.ts';
 import { findPydanticVariable } from './findPydanticVariable.ts';

@@ -15,8 +15,8 @@ import {
   type DeclarationReader,
   type NodeTable,
 } from '../../syntax/expressionReaders.ts';
+import type { DeclarationCollector, ReadExpression } from '../../syntax/languageSyntax.ts';
 import { childAt, field, findAncestor, findChild, namedChildren, textAt } from '../../syntax/nodes.ts';
-import type { DeclarationCollector, ReadExpression } from '../../syntax/readProgram.ts';
 import { fileScope, ScopeFinder, toScopeRange } from '../../syntax/scopeFinder.ts';
 import type { SyntaxNode } from '../../syntax/syntaxNode.ts';
 import { readExpressionEndingAt } from './rustTokens.ts';

@@ -1,6 +1,6 @@
 /** Rules for Rust libraries: rdkafka, kafka, rskafka, samsa and related crates. */
 import { startsWithNone } from '../../../patterns.ts';
-import type { RecogniserResult } from '../../../recogniser.ts';
+import type { RecogniserResult } from '../../../recogniserResult.ts';
 import type { StringLiteral } from '../../program.ts';
 import type { LibraryRule } from '../../rules.ts';
 

@@ -24,8 +24,8 @@ import {
   literal,
   member,
 } from '../../syntax/expressionReaders.ts';
+import type { ReadExpression } from '../../syntax/languageSyntax.ts';
 import { childAt, field, textAt } from '../../syntax/nodes.ts';
-import type { ReadExpression } from '../../syntax/readProgram.ts';
 import type { SyntaxNode } from '../../syntax/syntaxNode.ts';
 import { findSelfType, findTailExpression, rustDeclarations } from './rustDeclarations.ts';
 import { readMacro, readTokenTree } from './rustTokens.ts';

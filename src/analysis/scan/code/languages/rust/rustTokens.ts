@@ -6,8 +6,8 @@
 
 import { type Argument, type Expression, type StringLiteral, unknownValue } from '../../program.ts';
 import { createCall, createMember, createReference } from '../../syntax/expressionReaders.ts';
+import type { ReadExpression } from '../../syntax/languageSyntax.ts';
 import { findChild, textAt } from '../../syntax/nodes.ts';
-import type { ReadExpression } from '../../syntax/readProgram.ts';
 import type { SyntaxNode } from '../../syntax/syntaxNode.ts';
 
 /** Reads `name!(…)` as a call of `name`. `concat!` and `format!` build strings. */
