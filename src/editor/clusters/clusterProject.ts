@@ -4,20 +4,22 @@
  */
 
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
-import { dirname } from 'node:path';
 import * as vscode from 'vscode';
 import { errorMessage } from '../../base/errors.ts';
-import { listMemoryFiles } from '../../base/memoryFilePaths.ts';
 import type { ServerOptions } from '../../cluster/server/control.ts';
 import type { ClusterStatus } from '../../services/clusters/embedded/clusterStatus.ts';
 import type { ClusterDataPaths } from '../../services/clusters/embedded/dataPaths.ts';
 import type { EmbeddedSecurity } from '../../services/clusters/embedded/embeddedSecurity.ts';
-import { isLockedByOtherProcess } from '../../services/clusters/embedded/handOver.ts';
 import type { PlanRequest } from '../../services/clusters/embedded/lifecycleHost.ts';
 import type { PendingChanges } from '../../services/clusters/embedded/pendingChanges.ts';
 import { planPortMoves } from '../../services/clusters/embedded/planPortMoves.ts';
-import { type DataPlace, getPlaceDirectory } from '../../services/clusters/embedded/savedDataStore.ts';
+import {
+  executePreparation,
+  planPreparation,
+  type StoredStart,
+} from '../../services/clusters/embedded/preparation.ts';
+import { getPlaceDirectory } from '../../services/clusters/embedded/savedDataStore.ts';
+import { type FileSelection, selectStartFile } from '../../services/clusters/embedded/selectStartFile.ts';
 import { avoidDeniedRegistryPort } from '../../services/clusters/embedded/serverOptions.ts';
 import {
   findRestartReason,
@@ -28,15 +30,16 @@ import {
   type StartSources,
   usesDefaultRegistryPort,
 } from '../../services/clusters/embedded/startPlan.ts';
-import { type AppliedFile, readAppliedFile, writeAppliedFile } from '../../services/project/appliedFile.ts';
+import { readStoredAppliedFile } from '../../services/clusters/embedded/storedData.ts';
+import { writeAppliedFile } from '../../services/project/appliedFile.ts';
 import type { LoadedClusterFile } from '../../services/project/loadClusterFile.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { showNotice } from '../common/showNotice.ts';
 import type { ClusterConnection } from './clusterAccess.ts';
 import { notifyRegistryMoved, notifySeedInterrupted, notifyStartFailed } from './clusterNotifications.ts';
+import { confirmFileChanges } from './lifecyclePrompts.ts';
 import { resolveDeniedRegistryPort } from './portConflict.ts';
 import { findProjectFile, listWorkspaceRoots, loadProjectFile, notifyFileError } from './projectFile.ts';
-import { type FileSelection, selectStartFile } from './selectStartFile.ts';
 import { listExplicitSettings, readClusterSettings } from './settings.ts';
 
 const registryMovedKey = 'eddy.cluster.registryMoved';
@@ -61,8 +64,7 @@ export class ClusterProject {
   #file: LoadedClusterFile | undefined;
   /** The sources of the last start. */
   #sources: StartSources | undefined;
-  /** The applied file that the last start found with the data, and the topics that it did not create. */
-  #stored: { readonly applied: AppliedFile; readonly topics: ServerOptions['topics'] } | undefined;
+  #stored: StoredStart | undefined;
   /** The directory of the cluster's data, which also has the copy of the applied file. */
   #directory = '';
   #confirmed: FileSelection | undefined;
@@ -128,11 +130,20 @@ export class ClusterProject {
       const settings = { ...configured, persistence, brokers: brokerCount ?? configured.brokers } as const;
       const explicitSettings = new Set(listExplicitSettings());
       if (brokerCount !== undefined) explicitSettings.add('brokers');
-      const applied = await this.#readApplied(place);
+      this.#directory = getPlaceDirectory(storagePaths, place);
+      const applied = vscode.workspace.isTrusted
+        ? await readStoredAppliedFile(storagePaths, place)
+        : undefined;
       const base = { settings, explicitSettings, security, dataDirectory: storagePaths.dataDirectory };
       const selection =
         this.#confirmed ??
-        (await selectFile(path, applied && { ...base, file: toLoadedFile(applied) }, previous !== undefined));
+        (await selectStartFile(base, {
+          applied,
+          continuesRun: previous !== undefined,
+          l10n: vscode.l10n,
+          loadFile: () => loadOptionalFile(path),
+          confirmChanges: confirmFileChanges,
+        }));
       if (selection === undefined) return undefined;
       const sources = { ...base, ...selection };
       const plan = planStart(sources, previous);
@@ -157,7 +168,7 @@ export class ClusterProject {
     const configured = { settings: readClusterSettings(), explicitSettings: listExplicitSettings() };
     const path = findProjectFile(this.#dependencies.log);
     try {
-      const selection = this.#confirmed ?? (await selectFile(path, undefined, false));
+      const selection = this.#confirmed ?? { file: await loadOptionalFile(path) };
       return planStart({ ...this.#sources, ...configured, ...selection }).options.ports.length;
     } catch {
       // The start reports the invalid configuration.
@@ -176,7 +187,6 @@ export class ClusterProject {
   /**
    * Resolves when the file's topics, schemas, ACLs and seed messages are there, or after `cancel`. After a
    * failure, the user is notified and the cluster keeps running, so that it can be inspected.
-   * A cluster that has data gets no changes. They are pending until the user applies them.
    * @param isRestored whether an in-memory cluster has its saved data
    */
   async prepare(
@@ -188,23 +198,13 @@ export class ClusterProject {
     const { file } = this;
     const { log } = this.#dependencies;
     const { signal } = this.#preparation;
-    const applied = isRestored || options.storage !== undefined ? this.#stored?.applied : undefined;
-    await this.markApplied(file && applied ? withTopics(file, applied) : file);
-    if (file === undefined) return;
-    const { bootstrapServers, security = {}, schemaRegistry } = connection.service.profile;
-    const cluster = {
-      options: { ...options, topics: this.#stored?.topics ?? options.topics },
-      security,
-      bootstrapServers,
-      registryUrl: schemaRegistry?.url,
-      signal,
-      log: (message: string) => log.warn(message),
-    };
-    const content = isRestored ? { ...file.content, seed: [] } : file.content;
+    if (file === undefined) return await this.markApplied(undefined);
+    const plan = planPreparation(file, options, this.#stored, isRestored);
+    await this.markApplied(plan.fileToStore);
     if (
       options.schemaRegistryPort !== undefined &&
-      schemaRegistry === undefined &&
-      content.schemas !== undefined
+      connection.service.profile.schemaRegistry === undefined &&
+      file.content.schemas !== undefined
     ) {
       const message = vscode.l10n.t(
         'The schemas of the cluster file were not registered, because port {0} is not available. Set another port for the schema registry.',
@@ -213,19 +213,8 @@ export class ClusterProject {
       void showNotice('warning', message);
     }
     const run = async (): Promise<void> => {
-      signal.throwIfAborted();
-      if (applied !== undefined) {
-        const { planForRunningCluster } = await import(
-          '../../services/clusters/embedded/planForRunningCluster.ts'
-        );
-        const plan = await planForRunningCluster(file, connection, applied.content, options.ports.length);
-        // The seed files of a cluster on disk wait too, because they need the topics and schemas.
-        if (plan.changes.length > 0) return log.info(`${file.path} has pending changes`);
-      }
-      const { prepareCluster } = await import('../../services/project/prepareCluster.ts');
-      const onSkipped = (change: string): void =>
-        log.warn(`pending, because it can delete messages: ${change}`);
-      await prepareCluster({ ...file, content }, cluster, { allowsDeletion: false, onSkipped });
+      const result = await executePreparation(plan, connection, signal, (warning) => log.warn(warning));
+      if (result === 'pending') log.info(`${file.path} has pending changes`);
     };
     const preparation = run().catch((error: unknown) => {
       if (signal.aborted) return;
@@ -236,9 +225,7 @@ export class ClusterProject {
     await Promise.race([preparation, once(signal, 'abort')]);
     // The side bar has read the ACLs and schemas before they were created.
     if (!signal.aborted) void runCommand('eddy.refresh');
-    // Only a cluster on disk runs unfinished seed files again.
-    if (signal.reason === 'save' && options.storage === undefined && content.seed?.length)
-      notifySeedInterrupted();
+    if (signal.reason === 'save' && plan.canLoseSeed) notifySeedInterrupted();
   }
 
   /**
@@ -247,18 +234,6 @@ export class ClusterProject {
    */
   cancel(reason?: 'save'): void {
     this.#preparation.abort(reason);
-  }
-
-  /** Returns undefined if the cluster has no data, or if its applied file is unknown. */
-  async #readApplied(place: DataPlace): Promise<AppliedFile | undefined> {
-    const { storagePaths } = this.#dependencies;
-    this.#directory = getPlaceDirectory(storagePaths, place);
-    const hasData =
-      place === 'disk' ||
-      // The lock is checked first, because its holder saves the file before it releases the lock.
-      (await isLockedByOtherProcess(this.#directory)) ||
-      listMemoryFiles(storagePaths.memoryFile).some((path) => existsSync(path));
-    return hasData && vscode.workspace.isTrusted ? await readAppliedFile(this.#directory) : undefined;
   }
 
   /** @param continuesRun true if the brokers must keep the ports of the previous run */
@@ -290,22 +265,6 @@ export class ClusterProject {
   }
 }
 
-/** @param continuesRun true for Reload Window and for restarts with data, which ignore the file on disk */
-async function selectFile(
-  path: string | undefined,
-  applied: StartSources | undefined,
-  continuesRun: boolean,
-): Promise<FileSelection | undefined> {
-  if (applied !== undefined && continuesRun) return { file: applied.file };
-  const file = path === undefined ? undefined : await loadProjectFile(path);
-  return applied === undefined ? { file } : await selectStartFile(applied, file);
-}
-
-function toLoadedFile({ path, content }: AppliedFile): LoadedClusterFile | undefined {
-  return path === undefined ? undefined : { path, root: dirname(dirname(path)), content };
-}
-
-/** A start applies no topics, so the configs that were removed from them must remain known. */
-function withTopics(file: LoadedClusterFile, { content: { topics = {} } }: AppliedFile): LoadedClusterFile {
-  return { ...file, content: { ...file.content, topics } };
+async function loadOptionalFile(path: string | undefined): Promise<LoadedClusterFile | undefined> {
+  return path === undefined ? undefined : await loadProjectFile(path);
 }

@@ -1,7 +1,13 @@
 /** The dialogs of a start or a stop that cannot simply keep the data. Their default buttons lose nothing. */
 import * as vscode from 'vscode';
 import type { LifecycleHost } from '../../services/clusters/embedded/lifecycleHost.ts';
+import {
+  formatPendingChanges,
+  hasDeletingChange,
+  type PendingChange,
+} from '../../services/clusters/embedded/pendingChanges.ts';
 import type { SavedData } from '../../services/clusters/embedded/savedDataStore.ts';
+import { clusterFilePath } from '../../services/project/clusterFile.ts';
 import { describeSavedData } from '../../views/sidebar/stoppedClusterRows.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 
@@ -55,3 +61,18 @@ export const lifecyclePrompts = {
     return choice === stop;
   },
 } satisfies Partial<LifecycleHost>;
+
+/** Prompts before a cluster that has data starts with a changed cluster file. */
+export async function confirmFileChanges(
+  changes: readonly PendingChange[],
+): Promise<'apply' | 'skip' | undefined> {
+  const [apply, skip] = [vscode.l10n.t('Apply and Start'), vscode.l10n.t('Start Without Changes')];
+  const choice = await vscode.window.showWarningMessage(
+    vscode.l10n.t('{0} has changed since the cluster last ran.', clusterFilePath),
+    { modal: true, detail: formatPendingChanges({ changes, notes: [] }, vscode.l10n) },
+    // The first button is the default.
+    ...(hasDeletingChange({ changes }) ? [skip, apply] : [apply, skip]),
+  );
+  if (choice === undefined) return undefined;
+  return choice === apply ? 'apply' : 'skip';
+}

@@ -3,12 +3,8 @@
  * the cluster is stopped.
  */
 
-import { existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
 import * as vscode from 'vscode';
-import { lockFileName } from '../../base/lockHolder.ts';
-import { listMemoryFiles } from '../../base/memoryFilePaths.ts';
-import { isLockedByOtherProcess } from '../../services/clusters/embedded/handOver.ts';
+import { hasStoredData, isStoredDataInUse } from '../../services/clusters/embedded/storedData.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { showNotice } from '../common/showNotice.ts';
 import type { WindowClusters } from './windowClusters.ts';
@@ -20,8 +16,7 @@ export async function deleteStoredData(clusters: WindowClusters): Promise<void> 
     void showNotice('warning', runningMessage);
     return;
   }
-  const { dataDirectory, memoryFile } = storagePaths;
-  if (![dataDirectory, ...listMemoryFiles(memoryFile)].some((path) => existsSync(path))) {
+  if (!hasStoredData(storagePaths)) {
     const noDataMessage = vscode.l10n.t('There is no stored data for this workspace.');
     void showNotice('info', noDataMessage);
     return;
@@ -31,8 +26,7 @@ export async function deleteStoredData(clusters: WindowClusters): Promise<void> 
       'All topics, messages, consumer groups, offsets, and schemas of this workspace are deleted permanently.',
     ),
   ];
-  // All windows without an open folder share one data directory.
-  if (existsSync(join(dataDirectory, lockFileName)) || (await isLockedByOtherProcess(dirname(memoryFile))))
+  if (await isStoredDataInUse(storagePaths))
     paragraphs.push(vscode.l10n.t('A cluster is using the stored data, possibly in another window.'));
   const question = vscode.l10n.t('Delete all stored cluster data?');
   if (await confirmDeletion(question, paragraphs.join('\n\n'), vscode.l10n.t('Delete')))

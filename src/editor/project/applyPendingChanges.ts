@@ -1,14 +1,16 @@
 /** The Apply Cluster File command. It lists the pending changes, and applies them after confirmation. */
 import * as vscode from 'vscode';
+import { applyComparison } from '../../services/clusters/embedded/applyComparison.ts';
+import {
+  compareClusterFile,
+  type FileComparison,
+} from '../../services/clusters/embedded/compareClusterFile.ts';
 import { formatPendingChanges, hasDeletingChange } from '../../services/clusters/embedded/pendingChanges.ts';
 import { clusterFilePath } from '../../services/project/clusterFile.ts';
-import { type ClusterPlan, canDeleteMessages, formatChange } from '../../services/project/clusterPlan.ts';
-import type { LoadedClusterFile } from '../../services/project/loadClusterFile.ts';
 import type { LocalCluster } from '../clusters/localCluster.ts';
 import { findProjectFile, loadProjectFile, notifyFileError } from '../clusters/projectFile.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { withViewProgress } from '../common/progress.ts';
-import { compareClusterFile, type FileComparison } from './compareClusterFile.ts';
 
 const statusMessageMs = 5_000;
 
@@ -19,11 +21,11 @@ export async function applyPendingChanges(local: LocalCluster, log: vscode.LogOu
   try {
     // The file is read once, so a write during the prompt is not applied.
     const file = path === undefined ? undefined : await loadProjectFile(path);
-    const comparison = await compareClusterFile(local, file);
+    const comparison = await compareClusterFile(local, file, vscode.l10n);
     if (comparison === undefined)
       throw new Error(vscode.l10n.t('The embedded cluster is not running in this window. Start it first.'));
     if (!(await confirmChanges(comparison, local.isPersistent))) return;
-    if (!(await withViewProgress(() => apply(local, file, comparison)))) return;
+    if (!(await withViewProgress(() => applyComparison(local, file, comparison, vscode.l10n)))) return;
     for (const { text } of comparison.changes) log.info(`applied ${clusterFilePath}: ${text}`);
     const message = vscode.l10n.t('Applied {0} (changes: {1})', clusterFilePath, comparison.changes.length);
     vscode.window.setStatusBarMessage(message, statusMessageMs);
@@ -60,40 +62,4 @@ async function confirmChanges(comparison: FileComparison, isPersistent: boolean)
     return await confirmDeletion(question, detail, vscode.l10n.t('Apply Anyway'));
   const apply = vscode.l10n.t('Apply');
   return (await vscode.window.showInformationMessage(question, { modal: true, detail }, apply)) === apply;
-}
-
-/** Returns false if the cluster is not running. A failed start notifies the user itself. */
-async function apply(
-  local: LocalCluster,
-  file: LoadedClusterFile | undefined,
-  { plan, restart }: FileComparison,
-): Promise<boolean> {
-  let remaining = plan;
-  if (restart !== undefined) {
-    const { connection: previousConnection } = local;
-    await local.project.startWith(file, () => {
-      if (restart === 'brokers') return local.discardAndRestart();
-      return restart === 'ports' ? local.restart() : local.restartOnSamePorts();
-    });
-    // The data could not be saved, and the user has cancelled the restart.
-    if (local.connection === previousConnection) return false;
-    // The restart can add the registry or the authorizer, and so allow more changes.
-    remaining = omitUnconfirmed((await compareClusterFile(local, file))?.plan ?? plan, plan);
-  }
-  const { connection, embedded } = local;
-  if (connection === undefined || embedded === undefined) return false;
-  const { applyPlan, validatePlan } = await import('../../services/project/applyClusterFile.ts');
-  await validatePlan(remaining, connection);
-  await applyPlan(remaining, connection);
-  await local.project.markApplied(file);
-  return true;
-}
-
-/** Removes the changes that can delete messages and that the user has not seen as such. They stay pending. */
-function omitUnconfirmed({ changes, notes }: ClusterPlan, confirmed: ClusterPlan): ClusterPlan {
-  const seen = new Set(confirmed.changes.filter(canDeleteMessages).map(formatChange));
-  return {
-    changes: changes.filter((change) => !canDeleteMessages(change) || seen.has(formatChange(change))),
-    notes,
-  };
 }

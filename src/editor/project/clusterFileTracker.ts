@@ -4,12 +4,15 @@
  */
 import * as vscode from 'vscode';
 import { errorMessage } from '../../base/errors.ts';
+import {
+  compareClusterFile,
+  type FileComparison,
+} from '../../services/clusters/embedded/compareClusterFile.ts';
 import { formatPendingChanges, hasDeletingChange } from '../../services/clusters/embedded/pendingChanges.ts';
 import { clusterFilePath } from '../../services/project/clusterFile.ts';
 import type { CommandId } from '../../views/commands/table.ts';
 import type { LocalCluster } from '../clusters/localCluster.ts';
 import { findProjectFile, loadProjectFile } from '../clusters/projectFile.ts';
-import { compareClusterFile, type FileComparison } from './compareClusterFile.ts';
 
 const debounceMs = 200;
 const filePattern = `**/${clusterFilePath}`;
@@ -80,7 +83,7 @@ export class ClusterFileTracker implements vscode.Disposable {
     let command: vscode.Command;
     try {
       const file = path === undefined ? undefined : await loadProjectFile(path);
-      comparison = await compareClusterFile(this.#local, file);
+      comparison = await compareClusterFile(this.#local, file, vscode.l10n);
       command = describeComparison(comparison);
     } catch (error) {
       // With Auto Save, the file is often invalid during an edit, so there is no notification.

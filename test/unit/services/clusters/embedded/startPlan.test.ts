@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict';
 import { noSecurity } from '../../../../../src/services/clusters/embedded/embeddedSecurity.ts';
 import {
-  type ClusterSettings,
   isContainerPort,
   toServerOptions,
   withFallbackPorts,
@@ -11,36 +10,14 @@ import {
   findRestartReason,
   listMovableBrokerPorts,
   planStart,
-  type StartSources,
   usesDefaultRegistryPort,
 } from '../../../../../src/services/clusters/embedded/startPlan.ts';
 import { addFileListeners } from '../../../../../src/services/project/addFileListeners.ts';
 import type { ClusterFile } from '../../../../../src/services/project/clusterFile.ts';
 import { mergeServerOptions } from '../../../../../src/services/project/mergeServerOptions.ts';
+import { defaults, createStartSources as sources } from './createStartSources.ts';
 
-const defaults: ClusterSettings = {
-  brokers: 3,
-  port: 9092,
-  schemaRegistryPort: 8081,
-  autoCreateTopics: true,
-  fastRejoin: true,
-  defaultPartitions: 3,
-  defaultReplicationFactor: 3,
-  memoryLimit: 1024,
-  persistence: 'memory',
-  flush: 'os',
-};
 const containers = { host: 'kafka', port: 29_092 };
-
-function sources(content: ClusterFile | undefined, explicit: Partial<ClusterSettings> = {}): StartSources {
-  return {
-    file: content && { path: '/shop/.eddy/cluster.json', root: '/shop', content },
-    settings: { ...defaults, ...explicit },
-    explicitSettings: new Set(Object.keys(explicit) as (keyof ClusterSettings)[]),
-    security: noSecurity,
-    dataDirectory: '/data',
-  };
-}
 
 describe('listMovableBrokerPorts', () => {
   it('excludes the first port, and the ports that the user or the file has set', () => {

@@ -1,0 +1,58 @@
+/** Compares a cluster file with the running embedded cluster. It changes nothing. */
+import type { Localizer } from '../../../base/localizer.ts';
+import {
+  type ClusterPlan,
+  canDeleteMessages,
+  localizeChange,
+  type TargetCluster,
+} from '../../project/clusterPlan.ts';
+import type { LoadedClusterFile } from '../../project/loadClusterFile.ts';
+import { listSettingChanges, type PendingChanges } from './pendingChanges.ts';
+import type { RestartReason } from './startPlan.ts';
+
+/** The part of the window's local cluster that a comparison reads. */
+export interface ComparedCluster {
+  readonly connection: TargetCluster | undefined;
+  /** Undefined unless the cluster runs in this window. */
+  readonly embedded: { readonly nodes: readonly unknown[] } | undefined;
+  readonly project: {
+    /** The cluster file as it was last applied. */
+    readonly file: LoadedClusterFile | undefined;
+    findRestartReason(file: LoadedClusterFile | undefined): RestartReason | undefined;
+  };
+}
+
+export interface FileComparison extends PendingChanges {
+  readonly plan: ClusterPlan;
+  readonly restart: RestartReason | undefined;
+}
+
+/**
+ * Returns undefined unless the cluster runs in this window.
+ * @param file undefined if the workspace has no cluster file
+ */
+export async function compareClusterFile(
+  { connection, embedded, project }: ComparedCluster,
+  file: LoadedClusterFile | undefined,
+  l10n: Localizer,
+): Promise<FileComparison | undefined> {
+  if (connection === undefined || embedded === undefined) return undefined;
+  const restart = project.findRestartReason(file);
+  const applied = project.file?.content ?? {};
+  let plan: ClusterPlan = { changes: [], notes: [] };
+  // A cluster with another number of brokers starts empty, and gets the whole file.
+  if (file !== undefined && restart !== 'brokers') {
+    const { planForRunningCluster } = await import('./planForRunningCluster.ts');
+    const target = { service: connection.service, registry: connection.registry, l10n };
+    plan = await planForRunningCluster(file, target, applied, embedded.nodes.length);
+  }
+  const changes = [
+    ...listSettingChanges(applied, file?.content ?? {}, restart, l10n),
+    ...plan.changes.map((change) => ({
+      text: localizeChange(change, l10n),
+      canDeleteMessages: canDeleteMessages(change),
+    })),
+  ];
+  // The restart can add the registry or the authorizer whose absence the notes report.
+  return { changes, notes: restart === undefined ? plan.notes : [], plan, restart };
+}

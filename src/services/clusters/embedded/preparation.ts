@@ -1,0 +1,71 @@
+/**
+ * Decides which parts of the cluster file the embedded cluster gets after a start. A cluster that has data gets
+ * no changes. They are pending until the user applies them.
+ */
+import type { ServerOptions } from '../../../cluster/server/control.ts';
+import type { AppliedFile } from '../../project/appliedFile.ts';
+import type { ClusterFile } from '../../project/clusterFile.ts';
+import type { TargetCluster } from '../../project/clusterPlan.ts';
+import type { LoadedClusterFile } from '../../project/loadClusterFile.ts';
+
+/** The applied file that a start has found with the data, and the topics that the start did not create. */
+export interface StoredStart {
+  readonly applied: AppliedFile;
+  readonly topics: ServerOptions['topics'];
+}
+
+export interface Preparation {
+  /** The file to give to the cluster. */
+  readonly file: LoadedClusterFile;
+  /** The file to store for the next start. */
+  readonly fileToStore: LoadedClusterFile;
+  /** The content that the cluster's data has last applied. Undefined for an empty cluster. */
+  readonly previous: ClusterFile | undefined;
+  /** The options of the start, with all topics of the file. */
+  readonly options: ServerOptions;
+  /** True if a save during the preparation loses seed messages. Only a cluster on disk seeds again. */
+  readonly canLoseSeed: boolean;
+}
+
+/** @param isRestored whether an in-memory cluster has its saved data */
+export function planPreparation(
+  file: LoadedClusterFile,
+  options: ServerOptions,
+  stored: StoredStart | undefined,
+  isRestored: boolean,
+): Preparation {
+  const isOnDisk = options.storage !== undefined;
+  const previous = isRestored || isOnDisk ? stored?.applied.content : undefined;
+  const content = isRestored ? { ...file.content, seed: [] } : file.content;
+  // A start applies no topics, so the configs that were removed from them must remain known.
+  const contentToStore = previous ? { ...file.content, topics: previous.topics ?? {} } : file.content;
+  return {
+    file: { ...file, content },
+    fileToStore: { ...file, content: contentToStore },
+    previous,
+    options: { ...options, topics: stored?.topics ?? options.topics },
+    canLoseSeed: !isOnDisk && (content.seed ?? []).length > 0,
+  };
+}
+
+/** Resolves when the file's topics, schemas, ACLs and seed messages are there, or when they are pending. */
+export async function executePreparation(
+  { file, previous, options }: Preparation,
+  target: TargetCluster,
+  signal: AbortSignal,
+  log: (warning: string) => void,
+): Promise<'prepared' | 'pending'> {
+  signal.throwIfAborted();
+  if (previous !== undefined) {
+    const { planForRunningCluster } = await import('./planForRunningCluster.ts');
+    const plan = await planForRunningCluster(file, target, previous, options.ports.length);
+    // The seed files of a cluster on disk wait too, because they need the topics and schemas.
+    if (plan.changes.length > 0) return 'pending';
+  }
+  const { prepareCluster } = await import('../../project/prepareCluster.ts');
+  const { bootstrapServers, security = {}, schemaRegistry } = target.service.profile;
+  const cluster = { options, security, bootstrapServers, registryUrl: schemaRegistry?.url, signal, log };
+  const onSkipped = (change: string): void => log(`pending, because it can delete messages: ${change}`);
+  await prepareCluster(file, cluster, { allowsDeletion: false, onSkipped });
+  return 'prepared';
+}

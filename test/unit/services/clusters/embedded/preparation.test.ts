@@ -1,0 +1,49 @@
+/** Tests which parts of the cluster file a started cluster gets, and what is stored for the next start. */
+import assert from 'node:assert/strict';
+import { planPreparation } from '../../../../../src/services/clusters/embedded/preparation.ts';
+import { planStart } from '../../../../../src/services/clusters/embedded/startPlan.ts';
+import { createStartSources } from './createStartSources.ts';
+
+const content = { topics: { orders: {} }, seed: ['seed.kafka'] };
+const file = { path: '/shop/.eddy/cluster.json', root: '/shop', content };
+const previous = { topics: { orders: { configs: { 'retention.ms': -1 } } } };
+const inMemory = planStart(createStartSources(content)).options;
+const onDisk = planStart(createStartSources(content, { persistence: 'workspace' })).options;
+const stored = { applied: { content: previous }, topics: inMemory.topics };
+
+describe('planPreparation', () => {
+  it('gives a new cluster the whole file', () => {
+    assert.deepEqual(planPreparation(file, inMemory, undefined, false), {
+      file,
+      fileToStore: file,
+      previous: undefined,
+      options: inMemory,
+      canLoseSeed: true,
+    });
+  });
+
+  it('does not seed a restored cluster again, but stores the names of its seed files', () => {
+    const plan = planPreparation(file, inMemory, stored, true);
+    assert.deepEqual(plan.file.content.seed, []);
+    assert.deepEqual(plan.fileToStore.content.seed, content.seed);
+    assert.equal(plan.canLoseSeed, false);
+    assert.equal(plan.previous, previous);
+  });
+
+  it('stores the previous topics of a cluster on disk, so that a removed config stays pending', () => {
+    const plan = planPreparation(file, onDisk, stored, false);
+    assert.deepEqual(plan.fileToStore.content, { ...content, topics: previous.topics });
+    assert.deepEqual(plan.file, file);
+    assert.equal(plan.canLoseSeed, false);
+  });
+
+  it('treats a cluster whose save was not restored as new, and creates the topics that its start omitted', () => {
+    const plan = planPreparation(file, { ...inMemory, topics: [] }, stored, false);
+    assert.equal(plan.previous, undefined);
+    assert.deepEqual(plan.fileToStore, file);
+    assert.deepEqual(
+      plan.options.topics.map(({ name }) => name),
+      ['orders'],
+    );
+  });
+});
