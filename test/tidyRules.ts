@@ -197,7 +197,14 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'formats/naming',
     'formats/schema',
   ],
-  'extension.ts': ['editor', 'views/dashboard', 'services/clusters', 'services/run', 'services/threads'],
+  'extension.ts': [
+    'editor',
+    'views/dashboard',
+    'services/clusters',
+    'services/run',
+    'services/savedClusters',
+    'services/threads',
+  ],
   'extensionLauncher.ts': ['extension.ts'],
 };
 

@@ -4,7 +4,7 @@ import * as vscode from 'vscode';
 import { getServiceStatus } from '../../services/clusters/embedded/clusterStatus.ts';
 import { hasAnyFault } from '../../services/clusters/embedded/hasFault.ts';
 import type { Activities } from '../../services/clusters/live/activities.ts';
-import type { RemoteClusters } from './remoteClusters.ts';
+import type { RemoteClusters } from '../../services/savedClusters/remoteClusters.ts';
 import type { WindowClusters } from './windowClusters.ts';
 
 export function trackContextKeys(

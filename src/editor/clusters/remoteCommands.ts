@@ -5,6 +5,7 @@ import * as vscode from 'vscode';
 import { type ClusterDraft, isComplete } from '../../services/savedClusters/clusterDraft.ts';
 import { formatFinding } from '../../services/savedClusters/formatFinding.ts';
 import { toRegistryDraft } from '../../services/savedClusters/registryDraft.ts';
+import type { RemoteClusters } from '../../services/savedClusters/remoteClusters.ts';
 import type { SavedCluster, SecretField } from '../../services/savedClusters/savedCluster.ts';
 import { formatSavedElsewhere } from '../../services/savedClusters/savedLocation.ts';
 import { createProbe, testCluster } from '../../services/savedClusters/testCluster.ts';
@@ -15,7 +16,6 @@ import { showQuickPick } from '../common/prompts.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { promptForCluster, promptForNameAndAccess, promptForRegistry } from './clusterWizard.ts';
 import { importFromFile } from './import/importCluster.ts';
-import type { RemoteClusters } from './remoteClusters.ts';
 import type { WindowClusters } from './windowClusters.ts';
 
 export function remoteCommands(

@@ -9,13 +9,13 @@ import { errorMessage } from '../../base/errors.ts';
 import { AsyncSelection } from '../../services/clusters/asyncSelection.ts';
 import type { ClusterControl } from '../../services/clusters/embedded/clusterControl.ts';
 import type { EmbeddedClusterControl } from '../../services/clusters/embedded/embeddedClusterControl.ts';
+import type { RemoteClusters } from '../../services/savedClusters/remoteClusters.ts';
 import type { SavedCluster } from '../../services/savedClusters/savedCluster.ts';
 import { formatSavedElsewhere } from '../../services/savedClusters/savedLocation.ts';
 import { showNotice } from '../common/showNotice.ts';
 import type { BorrowedService, ClusterAccess, ClusterConnection } from './clusterAccess.ts';
 import { createConnection } from './createConnection.ts';
 import type { LocalCluster } from './localCluster.ts';
-import type { RemoteClusters } from './remoteClusters.ts';
 import { readClusterSettings } from './settings.ts';
 
 const selectedKey = 'eddy.cluster.selected';

@@ -16,6 +16,7 @@ import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
 import type { LiveFindings } from '../../services/clusters/live/liveFindings.ts';
 import { RegistryWatcher, schemasTopic } from '../../services/clusters/live/registryWatcher.ts';
 import type { ProgramNames } from '../../services/flow/programNames.ts';
+import type { RemoteClusters } from '../../services/savedClusters/remoteClusters.ts';
 import { editFocus } from '../../views/dashboard/host/editFocus.ts';
 import type { AclsState } from '../../views/sidebar/aclItems.ts';
 import { expandedBrokersId } from '../../views/sidebar/brokerItems.ts';
@@ -35,7 +36,6 @@ import {
   topicPageSize,
 } from '../../views/sidebar/viewOptions.ts';
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
-import type { RemoteClusters } from '../clusters/remoteClusters.ts';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
 import { timeZoneOptions } from '../common/timeZone.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';

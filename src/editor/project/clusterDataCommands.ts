@@ -1,5 +1,6 @@
 /** The commands that reset the embedded cluster, and save and restore its snapshots. */
 import * as vscode from 'vscode';
+import { findSnapshot, type SnapshotStore } from '../../services/clusters/embedded/snapshotStore.ts';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
@@ -8,7 +9,6 @@ import { withViewProgress } from '../common/progress.ts';
 import { showInputBox } from '../common/prompts.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { pickSnapshot } from './pickSnapshot.ts';
-import { findSnapshot, type SnapshotStore } from './snapshotStore.ts';
 
 const statusMessageMs = 5_000;
 

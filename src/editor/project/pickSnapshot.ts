@@ -1,8 +1,12 @@
 /** The list of snapshots in Restore Snapshot. Each item has a button that deletes its snapshot. */
 import * as vscode from 'vscode';
+import {
+  formatSize,
+  type SnapshotStore,
+  type StoredSnapshot,
+} from '../../services/clusters/embedded/snapshotStore.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { createQuickPick } from '../common/prompts.ts';
-import { formatSize, type SnapshotStore, type StoredSnapshot } from './snapshotStore.ts';
 
 interface SnapshotItem extends vscode.QuickPickItem {
   readonly snapshot: StoredSnapshot;

@@ -3,6 +3,7 @@
  * and snapshots.
  */
 import * as vscode from 'vscode';
+import { SnapshotStore } from '../../services/clusters/embedded/snapshotStore.ts';
 import type { VisibleView } from '../clusters/startOnOpen.ts';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
 import type { Handlers } from '../commands/register.ts';
@@ -17,7 +18,6 @@ import { importFromCompose } from './importFromCompose.ts';
 import { copyMcpConfiguration, offerMcpConfiguration } from './mcpConfiguration.ts';
 import { registerMcpServer } from './registerMcpServer.ts';
 import { saveClusterAsFile } from './saveClusterAsFile.ts';
-import { SnapshotStore } from './snapshotStore.ts';
 import { provideTerminalVariables } from './terminalVariables.ts';
 import { trackProjectSource } from './trackProjectSource.ts';
 

@@ -9,6 +9,7 @@ import {
   type EmbeddedSecurity,
   hasUsers,
 } from '../../services/clusters/embedded/embeddedSecurity.ts';
+import type { KeyStore } from '../../services/clusters/embedded/keyStore.ts';
 import {
   generateClientSetup,
   type SetupFormat,
@@ -18,7 +19,6 @@ import { usesSasl } from '../../services/savedClusters/savedCluster.ts';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
 import { showTextDocument } from '../common/openEditor.ts';
 import { mapStepResult, promptChoice, runWizard, type WizardStep } from '../common/wizard.ts';
-import type { KeyStore } from './keyStore.ts';
 
 const scheme = 'eddy-client';
 

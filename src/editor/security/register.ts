@@ -11,6 +11,7 @@ import {
   type SecuritySettings,
   sanitizeSecuritySettings,
 } from '../../services/clusters/embedded/embeddedSecurity.ts';
+import type { KeyStore } from '../../services/clusters/embedded/keyStore.ts';
 import { usesSasl } from '../../services/savedClusters/savedCluster.ts';
 import { clusterSection } from '../clusters/settings.ts';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
@@ -18,7 +19,6 @@ import type { Handlers } from '../commands/register.ts';
 import { showTextDocument } from '../common/openEditor.ts';
 import { showInputBox, showQuickPick } from '../common/prompts.ts';
 import { ClientSetups } from './clientSetups.ts';
-import type { KeyStore } from './keyStore.ts';
 
 /**
  * Builds the security configuration from the current settings.

@@ -9,12 +9,12 @@ import { join } from 'node:path';
 import type { Kafka } from 'kafkajs';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import { startCluster } from '../../../src/cluster/server/startCluster.ts';
-import { KeyStore } from '../../../src/editor/security/keyStore.ts';
 import {
   createClientAccess,
   createEmbeddedSecurity,
   sanitizeSecuritySettings,
 } from '../../../src/services/clusters/embedded/embeddedSecurity.ts';
+import { KeyStore } from '../../../src/services/clusters/embedded/keyStore.ts';
 import { toServerOptions } from '../../../src/services/clusters/embedded/serverOptions.ts';
 import {
   generateClientSetup,

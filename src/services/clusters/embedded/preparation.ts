@@ -1,6 +1,6 @@
 /**
- * Decides which parts of the cluster file the embedded cluster gets after a start. A cluster that has data gets
- * no changes. They are pending until the user applies them.
+ * Decides which parts of the cluster file the embedded cluster gets after a start. A cluster that has data
+ * gets no changes. They are pending until the user applies them.
  */
 import type { ServerOptions } from '../../../cluster/server/control.ts';
 import type { AppliedFile } from '../../project/appliedFile.ts';

@@ -12,6 +12,7 @@ import { basename, dirname, join } from 'node:path';
 import { lockFileName } from '../../../base/lockHolder.ts';
 import { listMemoryFiles, pinPath } from '../../../base/memoryFilePaths.ts';
 import { readSaveSummary } from '../../../base/saveSummary.ts';
+import type { StateStorage } from '../../../base/stateStorage.ts';
 import type { ServerOptions } from '../../../cluster/server/control.ts';
 import type { ClusterDataPaths } from './dataPaths.ts';
 import { isLockedByOtherProcess } from './handOver.ts';
@@ -27,12 +28,6 @@ const maxFileAgeMs = 7 * 24 * 60 * 60_000;
 const storageKey = 'eddy.cluster.inMemory';
 const configuredPortsKey = 'eddy.cluster.configuredPorts';
 
-/** The subset of `vscode.Memento` that is used. */
-interface WorkspaceState {
-  get<Value>(key: string): Value | undefined;
-  update(key: string, value: unknown): PromiseLike<void>;
-}
-
 type PreviousCluster =
   /** The window closed recently, or the previous extension host is still running the cluster. */
   | { readonly kind: 'fresh'; readonly options: ServerOptions }
@@ -42,9 +37,9 @@ type PreviousCluster =
 
 export class RunTracker {
   readonly #paths: ClusterDataPaths;
-  readonly #workspaceState: WorkspaceState;
+  readonly #workspaceState: StateStorage;
 
-  constructor(paths: ClusterDataPaths, workspaceState: WorkspaceState) {
+  constructor(paths: ClusterDataPaths, workspaceState: StateStorage) {
     this.#paths = paths;
     this.#workspaceState = workspaceState;
   }

@@ -4,22 +4,17 @@
  */
 
 import type { Disposable } from '../../../base/disposable.ts';
+import type { StateStorage } from '../../../base/stateStorage.ts';
 import type { Activities, Activity } from './activities.ts';
 
 const storageKey = 'eddy.activities';
-
-/** The subset of `vscode.Memento` that is used. */
-interface WorkspaceState {
-  get<Value>(storageKey: string): Value | undefined;
-  update(storageKey: string, value: unknown): PromiseLike<void>;
-}
 
 export class StoppedActivities {
   /** The activities that were running in the previous window. */
   readonly stopped: readonly Activity[];
   readonly #subscription: Disposable;
 
-  constructor(activities: Activities, workspaceState: WorkspaceState) {
+  constructor(activities: Activities, workspaceState: StateStorage) {
     this.stopped = workspaceState.get<readonly Activity[]>(storageKey) ?? [];
     let savedJson = JSON.stringify(this.stopped);
     const save = (): void => {

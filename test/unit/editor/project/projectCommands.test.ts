@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { mock } from 'node:test';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
-import { SnapshotStore } from '../../../../src/editor/project/snapshotStore.ts';
+import { SnapshotStore } from '../../../../src/services/clusters/embedded/snapshotStore.ts';
 import { commands, resetUser, stub, user, workspace } from '../fakeVscode.ts';
 
 const { clusterDataCommands } = await import('../../../../src/editor/project/clusterDataCommands.ts');

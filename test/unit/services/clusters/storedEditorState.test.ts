@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import type { Memento, SecretStorage } from 'vscode';
-import { RemoteClusters } from '../../../../src/editor/clusters/remoteClusters.ts';
 import { resolveDataPaths } from '../../../../src/services/clusters/embedded/dataPaths.ts';
 import { RunTracker } from '../../../../src/services/clusters/embedded/runTracker.ts';
 import { Activities } from '../../../../src/services/clusters/live/activities.ts';
 import { StoppedActivities } from '../../../../src/services/clusters/live/stoppedActivities.ts';
+import { RemoteClusters } from '../../../../src/services/savedClusters/remoteClusters.ts';
 import { SavedFilters } from '../../../../src/views/dashboard/messages/savedFilters.ts';
 import { parseSavedState } from '../../../../webview/messages/savedState.ts';
 import { globalStates, secrets, workspaceState } from '../../../storedData/editorState.ts';

@@ -5,11 +5,11 @@ import { type AddressInfo, createServer } from 'node:net';
 import { isEddyCluster } from '../../../../../src/client/connection/metadata.ts';
 import type { KafkaServer } from '../../../../../src/cluster/server/server.ts';
 import { startCluster } from '../../../../../src/cluster/server/startCluster.ts';
-import { KeyStore } from '../../../../../src/editor/security/keyStore.ts';
 import {
   createEmbeddedSecurity,
   sanitizeSecuritySettings,
 } from '../../../../../src/services/clusters/embedded/embeddedSecurity.ts';
+import { KeyStore } from '../../../../../src/services/clusters/embedded/keyStore.ts';
 import { isThisMachine, probeCluster } from '../../../../../src/services/clusters/embedded/probe.ts';
 import { temporaryDirectory } from '../../../../unit/cluster/server/temporaryDirectory.ts';
 

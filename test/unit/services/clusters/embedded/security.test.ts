@@ -6,12 +6,12 @@ import assert from 'node:assert/strict';
 import { mkdtemp, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { KeyStore } from '../../../../../src/editor/security/keyStore.ts';
 import {
   createEmbeddedSecurity,
   noSecurity,
   sanitizeSecuritySettings,
 } from '../../../../../src/services/clusters/embedded/embeddedSecurity.ts';
+import { KeyStore } from '../../../../../src/services/clusters/embedded/keyStore.ts';
 
 describe('embedded cluster security', () => {
   let directory = '';

@@ -1,24 +1,24 @@
 /**
  * Stores the embedded cluster's credentials across restarts: passwords in VS Code's secret storage, and
  * certificates in files that applications can read. All workspaces share them, and missing ones are
- * generated. This file imports only types from VS Code.
+ * generated.
  */
 
 import { createHash, randomBytes, X509Certificate } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type * as vscode from 'vscode';
-import { isReservedFileName } from '../../base/portableFileName.ts';
-import { replaceFile } from '../../base/replaceFile.ts';
-import { mkdir, readFile } from '../../base/retryingFs.ts';
+import { isReservedFileName } from '../../../base/portableFileName.ts';
+import { replaceFile } from '../../../base/replaceFile.ts';
+import { mkdir, readFile } from '../../../base/retryingFs.ts';
+import type { SecretStorage } from '../../../base/stateStorage.ts';
+import type { CertificatePair } from '../../savedClusters/certificate.ts';
+import { usesSasl, usesTls } from '../../savedClusters/savedCluster.ts';
 import {
   internalUser,
   requiresClientCertificates,
   type SecurityKeys,
   type SecuritySettings,
-} from '../../services/clusters/embedded/embeddedSecurity.ts';
-import type { CertificatePair } from '../../services/savedClusters/certificate.ts';
-import { usesSasl, usesTls } from '../../services/savedClusters/savedCluster.ts';
+} from './embeddedSecurity.ts';
 
 const secretKey = 'eddy.embedded.passwords';
 const hosts = ['localhost', '127.0.0.1'];
@@ -28,11 +28,11 @@ const certificateLifetimeMs = 3_650 * dayMs;
 const minRemainingValidityMs = 30 * dayMs;
 
 export class KeyStore {
-  readonly #secrets: Pick<vscode.SecretStorage, 'get' | 'store'>;
+  readonly #secrets: Pick<SecretStorage, 'get' | 'store'>;
   readonly #directory: string;
 
   /** @param directory The directory for the certificate files. */
-  constructor(secrets: Pick<vscode.SecretStorage, 'get' | 'store'>, directory: string) {
+  constructor(secrets: Pick<SecretStorage, 'get' | 'store'>, directory: string) {
     this.#secrets = secrets;
     this.#directory = directory;
   }
@@ -105,7 +105,7 @@ async function loadOrCreateCertificate(
 ): Promise<CertificatePair> {
   const existing = parseValidCertificate(await readFile(file, 'utf8').catch(() => ''));
   if (existing !== undefined) return existing;
-  const { createCertificate } = await import('../../services/savedClusters/certificate.ts');
+  const { createCertificate } = await import('../../savedClusters/certificate.ts');
   const now = Date.now();
   const certificate = createCertificate({
     name,

@@ -1,13 +1,12 @@
 /**
  * Stores the clusters that the user has added. Settings go into `globalState`, and secrets only into the
- * secret storage. This file imports only types from VS Code, so that unit tests can check what is stored
- * where.
+ * secret storage.
  */
 
 import { hostname } from 'node:os';
-import type * as vscode from 'vscode';
 import { Emitter } from '../../base/emitter.ts';
 import type { Localizer } from '../../base/localizer.ts';
+import type { SecretStorage, StateStorage } from '../../base/stateStorage.ts';
 import type { ClusterProfile } from '../../client/model.ts';
 import {
   buildClusterProfile,
@@ -16,15 +15,15 @@ import {
   type SavedCluster,
   type SecretChanges,
   type SecretField,
-} from '../../services/savedClusters/savedCluster.ts';
-import { windowLocation } from '../../services/savedClusters/savedLocation.ts';
+} from './savedCluster.ts';
+import { windowLocation } from './savedLocation.ts';
 
 const clustersKey = 'eddy.clusters';
 const secretKey = (id: string): string => `eddy.cluster.${id}`;
 
 export class RemoteClusters {
-  readonly #globalState: vscode.Memento;
-  readonly #secrets: vscode.SecretStorage;
+  readonly #globalState: StateStorage;
+  readonly #secrets: SecretStorage;
   readonly #changed = new Emitter();
   readonly onDidChange = this.#changed.event;
   /** Where this window runs: on the local machine or on a remote host. */
@@ -32,7 +31,7 @@ export class RemoteClusters {
 
   /** @param remoteName The value of `vscode.env.remoteName`. */
   constructor(
-    { globalState, secrets }: Pick<vscode.ExtensionContext, 'globalState' | 'secrets'>,
+    { globalState, secrets }: { readonly globalState: StateStorage; readonly secrets: SecretStorage },
     remoteName: string | undefined,
   ) {
     this.currentLocation = windowLocation(remoteName, hostname());
@@ -42,7 +41,7 @@ export class RemoteClusters {
 
   /** The saved clusters, in the order in which they were added. */
   get list(): readonly SavedCluster[] {
-    return this.#globalState.get<readonly SavedCluster[]>(clustersKey, []);
+    return this.#globalState.get<readonly SavedCluster[]>(clustersKey) ?? [];
   }
 
   get(id: string): SavedCluster | undefined {

@@ -4,8 +4,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Memento, SecretStorage } from 'vscode';
-import { RemoteClusters } from '../../../../src/editor/clusters/remoteClusters.ts';
 import { importCluster } from '../../../../src/services/savedClusters/import/clientProperties.ts';
+import { RemoteClusters } from '../../../../src/services/savedClusters/remoteClusters.ts';
 import type { SavedCluster, SecretChanges } from '../../../../src/services/savedClusters/savedCluster.ts';
 
 function setup() {

@@ -3,10 +3,10 @@ import assert from 'node:assert/strict';
 import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { KeyStore } from '../../../../src/editor/security/keyStore.ts';
-import { sanitizeSecuritySettings } from '../../../../src/services/clusters/embedded/embeddedSecurity.ts';
-import { temporaryDirectory } from '../../cluster/server/temporaryDirectory.ts';
-import { useFileSystemDoubles } from '../../fileSystemDoubles.ts';
+import { sanitizeSecuritySettings } from '../../../../../src/services/clusters/embedded/embeddedSecurity.ts';
+import { KeyStore } from '../../../../../src/services/clusters/embedded/keyStore.ts';
+import { temporaryDirectory } from '../../../cluster/server/temporaryDirectory.ts';
+import { useFileSystemDoubles } from '../../../fileSystemDoubles.ts';
 
 describe('KeyStore', () => {
   const fileSystem = useFileSystemDoubles();

@@ -1,11 +1,11 @@
 /** The named snapshots of a workspace's embedded cluster. Each snapshot is one file in a folder. */
 
 import { join } from 'node:path';
-import { errorCode } from '../../base/errors.ts';
-import type { Localizer } from '../../base/localizer.ts';
-import { removeAbandonedFiles, replaceFileWith } from '../../base/replaceFile.ts';
-import { mkdir, readdir, rm, stat } from '../../base/retryingFs.ts';
-import { toSnapshotPath } from '../../services/clusters/embedded/dataPaths.ts';
+import { errorCode } from '../../../base/errors.ts';
+import type { Localizer } from '../../../base/localizer.ts';
+import { removeAbandonedFiles, replaceFileWith } from '../../../base/replaceFile.ts';
+import { mkdir, readdir, rm, stat } from '../../../base/retryingFs.ts';
+import { toSnapshotPath } from './dataPaths.ts';
 
 export interface StoredSnapshot {
   readonly name: string;
