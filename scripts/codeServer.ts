@@ -3,16 +3,31 @@
  * folder outside the checkout, because it takes 600 MB and is not shipped with Eddy. It is installed on first
  * use and whenever the pinned version changes.
  */
-import { type ChildProcess, type ExecFileSyncOptions, execFileSync, spawn } from 'node:child_process';
-import { existsSync, mkdirSync, openSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
+import {
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { createServer } from 'node:net';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
+import { runQuietly } from './runQuietly.ts';
 import { shellCommand } from './shellCommand.ts';
 
 /** `engines` in `package.json` also allows VS Code 1.101 and 1.102, but CI's registry has neither. */
 const versions = { newest: '4.139.1', oldest: '4.103.2' };
-const cache = join(process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache'), 'eddy-workbench');
+export const codeServerCache = join(
+  process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache'),
+  'eddy-workbench',
+);
+const progressIntervalMs = 3_000;
 
 export interface CodeServer {
   readonly url: string;
@@ -42,50 +57,74 @@ export function usesOldestWorkbench(): boolean {
   return process.env.EDDY_WORKBENCH === 'oldest';
 }
 
-/** Installs code-server unless it is cached, which takes about 30 seconds, and returns its folder. */
-export function installCodeServer(log: (line: string) => void = () => {}): string {
-  const version = usesOldestWorkbench() ? versions.oldest : versions.newest;
-  const home = join(cache, `code-server-${version}`);
-  const ready = join(home, 'ready');
-  const folder = join(home, 'node_modules', 'code-server');
-  if (existsSync(ready)) return folder;
-  log(`Installing the VS Code workbench (code-server ${version}) into ${home}; this happens once.`);
+const getVersion = (): string => (usesOldestWorkbench() ? versions.oldest : versions.newest);
+const getHome = (): string => join(codeServerCache, `code-server-${getVersion()}`);
+
+export function hasCodeServer(): boolean {
+  return existsSync(join(getHome(), 'ready'));
+}
+
+/** Returns the folder of the package, which exists after `installCodeServer`. */
+export function getCodeServerFolder(): string {
+  return join(getHome(), 'node_modules', 'code-server');
+}
+
+/**
+ * Installs code-server unless it is cached, which takes about 30 seconds.
+ * @param onProgress Receives the number of bytes that are unpacked so far.
+ */
+export async function installCodeServer(onProgress?: (sizeBytes: number) => void): Promise<void> {
+  if (hasCodeServer()) return;
+  const home = getHome();
   const partial = `${home}.${process.pid}`;
-  if (existsSync(home)) rmSync(home, { recursive: true, force: true });
+  rmSync(home, { recursive: true, force: true });
   mkdirSync(partial, { recursive: true });
-  // Earlier versions of argon2 have no binary unless their install script runs.
-  const overrides = usesOldestWorkbench() ? { argon2: '0.44.0' } : {};
-  writeFileSync(join(partial, 'package.json'), JSON.stringify({ private: true, overrides }));
-  // Skip install scripts. The native modules that they compile (a keychain and a log writer) are not used
-  // here.
-  const install = (cwd: string, ...extraArgs: string[]): void => {
-    const args = ['install', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error', ...extraArgs];
-    const options: ExecFileSyncOptions = {
-      cwd,
-      stdio: ['ignore', 'ignore', 'inherit'],
-      env: npmEnvironment(),
-    };
-    execFileSync(...shellCommand('npm', args, options));
-  };
-  install(partial, '--save-exact', `code-server@${version}`);
-  const code = join(partial, 'node_modules', 'code-server', 'lib', 'vscode');
-  install(code, '--omit=dev');
-  install(join(code, 'extensions'), '--omit=dev');
-  writeFileSync(join(partial, 'ready'), `${version}\n`);
+  const timer = onProgress && setInterval(() => onProgress(measureFolder(partial)), progressIntervalMs);
   try {
+    await downloadCodeServer(partial);
     renameSync(partial, home);
   } catch (error) {
     // Another run may have completed the installation in the meantime.
-    if (!existsSync(ready)) throw error;
+    if (!hasCodeServer()) throw error;
+  } finally {
+    clearInterval(timer);
     rmSync(partial, { recursive: true, force: true });
   }
-  return folder;
 }
 
-/** Installs a VSIX into `extensions` below `root`, where `startCodeServer` looks for it. */
-export function installExtension(root: string, vsix: string): void {
-  const args = [...prepareArguments(root), '--install-extension', vsix];
-  execFileSync(process.execPath, args, { cwd: installCodeServer(), stdio: 'pipe' });
+async function downloadCodeServer(folder: string): Promise<void> {
+  // Earlier versions of argon2 have no binary unless their install script runs.
+  const overrides = usesOldestWorkbench() ? { argon2: '0.44.0' } : {};
+  writeFileSync(join(folder, 'package.json'), JSON.stringify({ private: true, overrides }));
+  // Skip install scripts. The native modules that they compile (a keychain and a log writer) are not used
+  // here.
+  const install = (cwd: string, ...extraArgs: string[]): Promise<void> => {
+    const args = ['install', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error', ...extraArgs];
+    return runQuietly(...shellCommand('npm', args, { cwd, env: npmEnvironment() }));
+  };
+  await install(folder, '--save-exact', `code-server@${getVersion()}`);
+  const code = join(folder, 'node_modules', 'code-server', 'lib', 'vscode');
+  await install(code, '--omit=dev');
+  await install(join(code, 'extensions'), '--omit=dev');
+  writeFileSync(join(folder, 'ready'), `${getVersion()}\n`);
+}
+
+/** Returns the size of a file or folder in bytes. A path that npm removes during the walk counts as 0. */
+function measureFolder(path: string): number {
+  try {
+    const stats = lstatSync(path);
+    if (!stats.isDirectory()) return stats.size;
+    return readdirSync(path).reduce((sum, name) => sum + measureFolder(join(path, name)), 0);
+  } catch {
+    return 0;
+  }
+}
+
+/** Installs VSIX files into `extensions` below `root`, where `startCodeServer` looks for them. */
+export async function installExtension(root: string, ...vsixFiles: string[]): Promise<void> {
+  await installCodeServer();
+  const args = [...prepareArguments(root), ...vsixFiles.flatMap((vsix) => ['--install-extension', vsix])];
+  await runQuietly(process.execPath, args, { cwd: getCodeServerFolder() });
 }
 
 /** Creates code-server's files below `root`, and returns the Node.js arguments that use them. */
@@ -94,7 +133,7 @@ function prepareArguments(root: string): string[] {
   const extensions = join(root, 'extensions');
   mkdirSync(extensions, { recursive: true });
   writeFileSync(config, 'auth: none\n');
-  const entry = join(installCodeServer(), 'out', 'node', 'entry.js');
+  const entry = join(getCodeServerFolder(), 'out', 'node', 'entry.js');
   return [
     entry,
     '--config',
@@ -109,7 +148,7 @@ function prepareArguments(root: string): string[] {
 /** Starts the workbench, and resolves when it serves requests. */
 export async function startCodeServer(options: CodeServerOptions): Promise<CodeServer> {
   const { root, builtinExtensions, trustWorkspace } = options;
-  const folder = installCodeServer();
+  await installCodeServer();
   const userData = join(root, 'user-data');
   mkdirSync(join(userData, 'User'), { recursive: true });
   let settings: Readonly<Record<string, unknown>> = {};
@@ -128,7 +167,7 @@ export async function startCodeServer(options: CodeServerOptions): Promise<CodeS
   if (trustWorkspace) flags.push('--disable-workspace-trust');
   if (builtinExtensions !== undefined) flags.push('--builtin-extensions-dir', builtinExtensions);
   const child = spawn(process.execPath, [...prepareArguments(root), ...flags], {
-    cwd: folder,
+    cwd: getCodeServerFolder(),
     // Use a separate process group. The extension host outlives its parent, so `stop` signals the whole
     // group.
     detached: true,
@@ -198,6 +237,7 @@ async function waitUntilHealthy(url: string, child: ChildProcess, log: () => str
     if (healthy) return;
     await new Promise((resolve) => setTimeout(resolve, 50));
   }
+  await stop(child);
   throw new Error(`the workbench did not start:\n${log()}`);
 }
 

@@ -1,69 +1,97 @@
 /**
- * `npm start`: packages the extension and opens it on a sample workspace, whose cluster and services run. It
- * uses desktop VS Code if the `code` command exists, and otherwise installs the browser workbench.
+ * `npm start`: builds and packages the extension, and opens it on a sample workspace, whose cluster and
+ * services run. It uses desktop VS Code if the `code` command exists, and otherwise the browser workbench.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { type CodeServer, installCodeServer, installExtension, startCodeServer } from './codeServer.ts';
-import { packageExtension } from './package.ts';
+import {
+  codeServerCache,
+  hasCodeServer,
+  installCodeServer,
+  installExtension,
+  startCodeServer,
+} from './codeServer.ts';
+import { packagedVsix } from './package.ts';
 import { createWorkspace, packageLauncher } from './runningSample/prepare.ts';
+import { runQuietly } from './runQuietly.ts';
+import { runStep } from './runStep.ts';
 import { shellCommand } from './shellCommand.ts';
 
 const log = (line: string): void => void process.stdout.write(`${line}\n`);
 
-const vsix = await packageExtension();
 const root = mkdtempSync(join(tmpdir(), 'eddy-'));
 const workspace = join(root, 'shop');
-const port = await createWorkspace(workspace);
-const extensions = [vsix, await packageLauncher(root)];
-const clusterNote = `The cluster listens on 127.0.0.1:${port}. It and the sample's services stop when you close the window.`;
-log(`Packaged ${vsix}`);
 
-if (hasDesktopCode() && !process.argv.includes('--browser')) openDesktop();
-else await openInBrowser();
+try {
+  await runStep('Building Eddy', () => runScript('build.mjs', '--production'));
+  const extensions = await runStep('Packaging the extension', async () => {
+    await runScript('package.ts');
+    return [packagedVsix, await packageLauncher(root)];
+  });
+  const port = await runStep('Creating the sample', () => createWorkspace(workspace));
+  if (hasDesktopCode() && !process.argv.includes('--browser')) await openDesktop(extensions);
+  else await openInBrowser(extensions);
+  log(
+    `The cluster and the sample's services run while the window is open. Kafka's address is 127.0.0.1:${port}.`,
+  );
+} catch (error) {
+  process.stderr.write(`\n${error instanceof Error ? error.message : error}\n`);
+  rmSync(root, { recursive: true, force: true });
+  process.exitCode = 1;
+}
+
+function runScript(name: string, ...args: string[]): Promise<void> {
+  const cwd = join(import.meta.dirname, '..');
+  return runQuietly(process.execPath, [join('scripts', name), ...args], { cwd });
+}
 
 function hasDesktopCode(): boolean {
   return spawnSync(...shellCommand('code', ['--version'], { stdio: 'ignore' })).status === 0;
 }
 
 /** Uses a separate profile and extensions folder, so that the user's own VS Code is not affected. */
-function openDesktop(): void {
+async function openDesktop(extensions: readonly string[]): Promise<void> {
   const profileArgs = [
     '--user-data-dir',
     join(root, 'user-data'),
     '--extensions-dir',
     join(root, 'extensions'),
   ];
-  const code = (...args: string[]): void => {
-    execFileSync(...shellCommand('code', [...profileArgs, ...args], { stdio: 'inherit' }));
-  };
-  for (const extension of extensions) code('--install-extension', extension, '--force');
-  code('--disable-workspace-trust', '--new-window', workspace);
-  log(`VS Code is open on a sample workspace.\n${clusterNote}`);
+  const code = (...args: string[]): Promise<void> =>
+    runQuietly(...shellCommand('code', [...profileArgs, ...args], {}));
+  await runStep('Installing the extension', async () => {
+    for (const extension of extensions) await code('--install-extension', extension, '--force');
+  });
+  await runStep('Starting VS Code', async () => {
+    // The window can inherit the output streams and keep them open, so they must not be pipes.
+    const args = [...profileArgs, '--disable-workspace-trust', '--new-window', workspace];
+    execFileSync(...shellCommand('code', args, { stdio: 'inherit' }));
+  });
+  log('\nVS Code is open on the sample.');
 }
 
-async function openInBrowser(): Promise<void> {
-  installCodeServer(log);
-  for (const extension of extensions) installExtension(root, extension);
-  const host = await startCodeServer({ root, settings: {}, trustWorkspace: true, port: requestedPort() });
+async function openInBrowser(extensions: readonly string[]): Promise<void> {
+  if (!hasCodeServer()) {
+    log(`The first start stores VS Code for the browser (about 600 MB) in ${codeServerCache}.`);
+    await runStep('Downloading VS Code', (showProgress) =>
+      installCodeServer((sizeBytes) => showProgress(`${Math.round(sizeBytes / 1e6)} MB`)),
+    );
+  }
+  await runStep('Installing the extension', () => installExtension(root, ...extensions));
+  const port = Number(process.env.PORT ?? 0);
+  const host = await runStep('Starting VS Code', () =>
+    startCodeServer({ root, settings: {}, trustWorkspace: true, port }),
+  );
+  const shutDown = async (): Promise<void> => {
+    await host.stop();
+    rmSync(root, { recursive: true, force: true });
+    process.exit(0);
+  };
+  for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, shutDown);
   // The path of a file URL is encoded, and has forward slashes on Windows too.
   const folder = pathToFileURL(workspace).pathname;
-  const page = `${host.url}/?folder=${folder}`;
-  log(`\nVS Code runs in your browser. Open this page:\n\n  ${page}\n`);
-  log(clusterNote);
-  log('Press Ctrl+C to stop.');
-  for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => void shutDown(host, root));
-}
-
-async function shutDown(host: CodeServer, folder: string): Promise<void> {
-  await host.stop();
-  rmSync(folder, { recursive: true, force: true });
-  process.exit(0);
-}
-
-function requestedPort(): number {
-  return Number(process.env.PORT ?? 0);
+  log(`\nOpen this page in your browser. Press Ctrl+C here to stop.\n\n  ${host.url}/?folder=${folder}\n`);
 }

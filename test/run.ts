@@ -77,10 +77,11 @@ async function runInBrowser(selected: readonly Job[]): Promise<void> {
 }
 
 async function prepareWorkbench(extensions: string): Promise<void> {
-  const { installCodeServer } = await import('../scripts/codeServer.ts');
+  const { codeServerCache, hasCodeServer } = await import('../scripts/codeServer.ts');
   const { packagedVsix } = await import('../scripts/package.ts');
   const { prepareExtensions } = await import('./e2e/extensions.ts');
-  installCodeServer((line) => run.print(line));
-  prepareExtensions(extensions, packagedVsix);
+  if (!hasCodeServer())
+    run.print(`Installing the VS Code workbench into ${codeServerCache}; this happens once.`);
+  await prepareExtensions(extensions, packagedVsix);
   process.env.EDDY_TEST_EXTENSIONS = extensions;
 }

@@ -1,22 +1,35 @@
 /** Creates the workspace that `npm start` opens, and the extension that launches its services. */
-import { cpSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
-import { createVSIX } from '@vscode/vsce';
 import { findFreePortRange, isFree } from '../codeServer.ts';
+import { runQuietly } from '../runQuietly.ts';
 
 const defaultPorts = [9092, 9093, 9094] as const;
+const require = createRequire(import.meta.url);
 
-/** Copies the sample, and adds the services that run. Returns the port of the first broker. */
+const windowSettings = {
+  'workbench.startupEditor': 'none',
+  'workbench.secondarySideBar.defaultVisibility': 'hidden',
+  // The code shares a laptop's screen with the side bar and the dashboard.
+  'editor.minimap.enabled': false,
+  'editor.fontSize': 13,
+  // Otherwise, a notification for each port of the cluster covers the dashboard.
+  'remote.autoForwardPorts': false,
+  // The JavaScript support would download type definitions from npm.
+  'typescript.disableAutomaticTypeAcquisition': true,
+};
+
+/** Copies the sample and its Kafka client. Returns the port of the first broker. */
 export async function createWorkspace(workspace: string): Promise<number> {
-  for (const source of ['../sample', 'workspace'])
-    cpSync(join(import.meta.dirname, source), workspace, { recursive: true });
-  const kafkaJs = dirname(createRequire(import.meta.url).resolve('kafkajs'));
+  cpSync(join(import.meta.dirname, 'workspace'), workspace, { recursive: true });
+  const kafkaJs = dirname(require.resolve('kafkajs'));
   cpSync(kafkaJs, join(workspace, 'node_modules', 'kafkajs'), { recursive: true });
   // The services must never publish to another Kafka that holds the default port.
   const areFree = await Promise.all(defaultPorts.map(isFree));
   const port = areFree.every(Boolean) ? defaultPorts[0] : await findFreePortRange(defaultPorts.length);
-  const settings = { 'eddy.cluster.port': port, 'workbench.startupEditor': 'none' };
+  const settings = { 'eddy.cluster.port': port, ...windowSettings };
+  mkdirSync(join(workspace, '.vscode'));
   writeFileSync(join(workspace, '.vscode', 'settings.json'), `${JSON.stringify(settings, null, 2)}\n`);
   return port;
 }
@@ -25,12 +38,7 @@ export async function createWorkspace(workspace: string): Promise<number> {
 export async function packageLauncher(directory: string): Promise<string> {
   const packagePath = join(directory, 'launcher.vsix');
   const cwd = join(import.meta.dirname, 'launcher');
-  await createVSIX({
-    cwd,
-    packagePath,
-    dependencies: false,
-    allowMissingRepository: true,
-    skipLicense: true,
-  });
+  const flags = ['--no-dependencies', '--allow-missing-repository', '--skip-license', '--out', packagePath];
+  await runQuietly(process.execPath, [require.resolve('@vscode/vsce/vsce'), 'package', ...flags], { cwd });
   return packagePath;
 }

@@ -47,7 +47,7 @@ async function measureCheckout(checkout: string): Promise<void> {
   const extensions = mkdtempSync(join(tmpdir(), 'eddy-bench-'));
   process.once('exit', () => rmSync(extensions, { recursive: true, force: true }));
   const { packageExtension } = await import(join(checkout, 'scripts', 'package.ts'));
-  prepareExtensions(extensions, await packageExtension(extensions));
+  await prepareExtensions(extensions, await packageExtension(extensions));
   process.env.EDDY_TEST_EXTENSIONS = extensions;
   const port = await findFreePortRange(3);
   const { page, close } = await openWorkbench({ 'eddy.cluster.port': port }, 'orders.kafka');

@@ -113,8 +113,7 @@ export class TestBed {
     this.#root = mkdtempSync(join(tmpdir(), 'eddy-browser-'));
     this.folder = join(this.#root, 'ecommerce');
     mkdirSync(this.folder);
-    if (hasSample)
-      cpSync(join(import.meta.dirname, '../../scripts/sample'), this.folder, { recursive: true });
+    if (hasSample) cpSync(join(import.meta.dirname, '../sampleWorkspace'), this.folder, { recursive: true });
     for (const [name, text] of Object.entries(files)) writeFileSync(join(this.folder, name), text);
     this.#browser = await openBrowser();
   }

@@ -1,7 +1,7 @@
 /** The extensions of a test workbench. `test/run.ts` prepares them once for all workbenches. */
 import { cpSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { installCodeServer, installExtension, usesOldestWorkbench } from '../../scripts/codeServer.ts';
+import { getCodeServerFolder, installExtension, usesOldestWorkbench } from '../../scripts/codeServer.ts';
 
 /**
  * The built-in extensions that the tests need: themes, the languages of the sample, and the Markdown preview.
@@ -23,8 +23,8 @@ const requiredBuiltins: ReadonlySet<string> = new Set([
 const taskContributions = { problemMatchers: [], problemPatterns: [], taskDefinitions: [] };
 
 /** Creates the folders `extensions`, with Eddy, and `builtin` in `folder`. */
-export function prepareExtensions(folder: string, vsix: string): void {
-  installExtension(folder, vsix);
+export async function prepareExtensions(folder: string, vsix: string): Promise<void> {
+  await installExtension(folder, vsix);
   const builtins = findBuiltins();
   for (const manifest of globSync('*/package.json', { cwd: builtins })) {
     const id = dirname(manifest);
@@ -55,5 +55,5 @@ export function copyWithDebugger(builtins: string, folder: string): string {
 }
 
 function findBuiltins(): string {
-  return join(installCodeServer(), 'lib', 'vscode', 'extensions');
+  return join(getCodeServerFolder(), 'lib', 'vscode', 'extensions');
 }

@@ -51,7 +51,7 @@ export async function openWorkbench(
   const root = mkdtempSync(join(tmpdir(), 'eddy-e2e-'));
   mkdirSync(screenshotDir, { recursive: true });
   const workspace = join(root, 'ecommerce');
-  cpSync(join(import.meta.dirname, '../../scripts/sample'), workspace, { recursive: true });
+  cpSync(join(import.meta.dirname, '../sampleWorkspace'), workspace, { recursive: true });
   rmSync(join(workspace, '.vscode'), { recursive: true });
   for (const [name, text] of Object.entries(files)) {
     mkdirSync(dirname(join(workspace, name)), { recursive: true });
@@ -59,7 +59,7 @@ export async function openWorkbench(
   }
   const defaultSettings = { 'workbench.colorTheme': 'Dark Modern', 'eddy.cluster.schemaRegistry.port': 0 };
   const prepared = process.env.EDDY_TEST_EXTENSIONS;
-  if (prepared === undefined) prepareExtensions(root, await packageExtension(root));
+  if (prepared === undefined) await prepareExtensions(root, await packageExtension(root));
   else cpSync(join(prepared, 'extensions'), join(root, 'extensions'), { recursive: true });
   const builtins = join(prepared ?? root, 'builtin');
   const host = await startCodeServer({

@@ -1,6 +1,6 @@
 /**
  * The extension that `npm start` installs next to Eddy, because VS Code's command line cannot open a view. It
- * opens the side bar and Flow, and runs the sample's services while the window is open.
+ * opens the side bar, a consumer's code and Flow, and runs the sample's services while the window is open.
  */
 const { spawn } = require('node:child_process');
 const { join } = require('node:path');
@@ -13,13 +13,15 @@ const exitWithParent = 'data:text/javascript,process.stdin.on("close",()=>proces
 
 exports.activate = async ({ subscriptions }) => {
   await vscode.commands.executeCommand('workbench.view.extension.eddy');
+  const code = vscode.Uri.joinPath(vscode.workspace.workspaceFolders[0].uri, 'billing', 'main.js');
+  await vscode.window.showTextDocument(code, { viewColumn: vscode.ViewColumn.One, preview: false });
   await vscode.commands.executeCommand('eddy.cluster.start');
   const log = vscode.window.createOutputChannel('Eddy Sample');
   subscriptions.push(log, ...services.map((service) => runService(service, log)));
   await vscode.commands.executeCommand('eddy.panel.open', { view: 'flow' });
 };
 
-/** Restarts the service whenever it exits, as it does while the cluster is stopped. */
+/** Restarts the service when its code is saved, and when it exits, as it does while the cluster is stopped. */
 function runService(service, log) {
   const cwd = join(vscode.workspace.workspaceFolders[0].uri.fsPath, service);
   const env = {
@@ -39,9 +41,15 @@ function runService(service, log) {
       timer = setTimeout(start, restartDelayMs);
     });
   };
-  start();
-  return new vscode.Disposable(() => {
+  const stop = () => {
     clearTimeout(timer);
     child.removeAllListeners('exit').kill();
+  };
+  const watcher = vscode.workspace.createFileSystemWatcher(new vscode.RelativePattern(cwd, 'main.js'));
+  watcher.onDidChange(() => {
+    stop();
+    start();
   });
+  start();
+  return vscode.Disposable.from(watcher, { dispose: stop });
 }

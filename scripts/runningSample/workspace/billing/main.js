@@ -1,18 +1,37 @@
 // Issues an invoice for each order.
 import { Kafka } from 'kafkajs';
 
-const kafka = new Kafka({ clientId: 'billing', brokers: process.env.KAFKA_BOOTSTRAP_SERVERS.split(',') });
+const servers = process.env.KAFKA_BOOTSTRAP_SERVERS;
+const kafka = new Kafka({
+  clientId: 'billing',
+  brokers: servers.split(','),
+});
 const producer = kafka.producer();
-const consumer = kafka.consumer({ groupId: 'billing' });
+const consumer = kafka.consumer({
+  groupId: 'billing',
+  sessionTimeout: 10_000,
+});
 
 await producer.connect();
-await consumer.subscribe({ topic: 'ecommerce.order.event.created.v1', fromBeginning: true });
+await consumer.subscribe({
+  topic: 'shop.order.event.placed.v1',
+  fromBeginning: true,
+});
 await consumer.run({
   eachMessage: async ({ message }) => {
-    const { orderId, amount } = JSON.parse(message.value);
+    const order = JSON.parse(message.value);
+    const invoice = { total: order.amount };
+    const value = JSON.stringify(invoice);
     await producer.send({
-      topic: 'ecommerce.invoice.event.issued.v1',
-      messages: [{ key: orderId, value: JSON.stringify({ orderId, total: amount }) }],
+      // A misnamed topic. Try its quick fix.
+      topic: 'invoice-issued',
+      messages: [{ key: message.key, value }],
     });
   },
+});
+
+// Leave the group, so a restart is quick.
+process.once('SIGTERM', async () => {
+  await consumer.disconnect();
+  process.exit();
 });

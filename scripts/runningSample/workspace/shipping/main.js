@@ -3,7 +3,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Kafka } from 'kafkajs';
 
 const kafka = new Kafka({ clientId: 'shipping', brokers: process.env.KAFKA_BOOTSTRAP_SERVERS.split(',') });
-const consumer = kafka.consumer({ groupId: 'shipping' });
+const consumer = kafka.consumer({ groupId: 'shipping', sessionTimeout: 10_000 });
 
-await consumer.subscribe({ topic: 'ecommerce.order.event.created.v1', fromBeginning: true });
-await consumer.run({ autoCommitThreshold: 1, eachMessage: () => sleep(230) });
+await consumer.subscribe({ topic: 'shop.order.event.placed.v1', fromBeginning: true });
+await consumer.run({ autoCommitThreshold: 1, eachMessage: () => sleep(220) });
+
+// Leave the group, so a restart is quick.
+process.once('SIGTERM', async () => {
+  await consumer.disconnect();
+  process.exit();
+});
