@@ -19,5 +19,9 @@ export async function offerNewTopic(topics: KnownTopics, oldName: string, newNam
     },
     vscode.l10n.t('Create Topic…'),
   );
-  if (choice !== undefined) await runCommand('eddy.topic.create', newName, oldTopic.partitions.length);
+  if (choice === undefined) return;
+  // A service that restarts with the new name can auto-create the topic while the dialog is open.
+  await topics.refresh(true);
+  if (topics.topic(newName) !== undefined) return;
+  await runCommand('eddy.topic.create', newName, oldTopic.partitions.length);
 }
