@@ -84,11 +84,12 @@ describe('first-run experience', function () {
     const row = page.getByRole('treeitem', { name: topic, selected: true });
     // `runCommand` presses Escape, which would clear the selection.
     const topics = page.getByRole('treeitem', { name: /^Topics/ });
-    await topics.hover();
-    await topics.getByRole('button', { name: 'View as List' }).click();
     await row.getByText(topic, { exact: true }).waitFor();
+    await topics.hover();
     await topics.getByRole('button', { name: 'View as Tree' }).click();
     await row.getByText('created.v1', { exact: true }).waitFor();
+    await topics.getByRole('button', { name: 'View as List' }).click();
+    await row.getByText(topic, { exact: true }).waitFor();
   });
 
   it('starts the cluster automatically only when the window uses Eddy', async () => {

@@ -27,7 +27,8 @@ import { problemsText } from '../../views/sidebar/findingItems.ts';
 import { groupsTree } from '../../views/sidebar/groupsTree.ts';
 import { schemasNodeId } from '../../views/sidebar/schemaItems.ts';
 import { findStreamsTopics, type StreamsTopics } from '../../views/sidebar/streamsTopics.ts';
-import type { Target } from '../../views/sidebar/tree.ts';
+import { getShownLayout } from '../../views/sidebar/topicFolders.ts';
+import type { Target, TreeNode } from '../../views/sidebar/tree.ts';
 import { getTreeDemand } from '../../views/sidebar/treeDemand.ts';
 import {
   defaultViewOptions,
@@ -81,6 +82,7 @@ export class Explorer implements vscode.Disposable {
   #polling: Disposable | undefined;
   #showInternal: boolean;
   #viewOptions: TreeViewOptions;
+  #shownLayout: TopicLayout | undefined;
   #streamsTopics: StreamsTopics = new Map();
   /** The loaded configs, by the ID of their Configs row. */
   readonly #configs = new Map<string, ConfigsResult>();
@@ -140,7 +142,6 @@ export class Explorer implements vscode.Disposable {
     );
     void vscode.commands.executeCommand('setContext', showInternalKey, this.#showInternal);
     void vscode.commands.executeCommand('setContext', sortKey, this.#viewOptions.sort);
-    void vscode.commands.executeCommand('setContext', layoutKey, this.layout);
     this.#render();
     this.#updatePolling();
   }
@@ -229,7 +230,6 @@ export class Explorer implements vscode.Disposable {
   async setLayout(layout: TopicLayout): Promise<void> {
     const [selected, ...others] = this.#clusterPane.view.selection;
     await this.#globalState.update(layoutKey, layout);
-    await vscode.commands.executeCommand('setContext', layoutKey, layout);
     this.#viewOptions = { ...this.#viewOptions, layout };
     this.#render();
     this.#layoutChanged.fire();
@@ -351,6 +351,14 @@ export class Explorer implements vscode.Disposable {
     void this.#updateViewOptions({ revealed: new Set(this.#viewOptions.revealed).add(topic) });
   }
 
+  #updateLayoutKey(roots: readonly TreeNode[]): void {
+    const topics = roots.flatMap(({ children }) => children).find(({ id }) => id === 'topics');
+    const layout = getShownLayout(this.layout, topics?.children ?? []);
+    if (layout === this.#shownLayout) return;
+    this.#shownLayout = layout;
+    void vscode.commands.executeCommand('setContext', layoutKey, layout);
+  }
+
   #render(): void {
     const { snapshot } = this.#live;
     if (snapshot !== undefined)
@@ -384,7 +392,9 @@ export class Explorer implements vscode.Disposable {
       usesConvention: (allTopics) => this.#naming.usesConvention(allTopics),
       getNamingWarning: (topic, allTopics) => this.#naming.getWarning(topic, allTopics),
     };
-    this.#clusterPane.show(clusterTree(state, this.#l10n));
+    const roots = clusterTree(state, this.#l10n);
+    this.#clusterPane.show(roots);
+    this.#updateLayoutKey(roots);
     const { rows, description } = groupsTree(state, this.#l10n);
     this.#groupPane.show(rows);
     // Each assignment redraws the view's header.

@@ -8,10 +8,12 @@ import { addTo } from '../../base/multimap.ts';
 import { isHiddenTopic, removeFailureSuffix } from '../../formats/naming/derivedTopics.ts';
 import { joinLabels } from './labels.ts';
 import type { ItemView, TreeNode } from './tree.ts';
-import type { TreeViewOptions } from './viewOptions.ts';
+import type { TopicLayout, TreeViewOptions } from './viewOptions.ts';
 
 /** A longer label hides the message count at the side bar's default width. */
 const maxLabelLength = 20;
+/** The `auto` layout shows full names up to this number of rows, which fit a laptop's side bar. */
+const maxFlatRows = 10;
 /** With more topics, the folders start collapsed. */
 const maxExpandedTopics = 50;
 
@@ -41,6 +43,7 @@ export function groupTopicRows(
   l10n: FormattingLocalizer,
 ): readonly TreeNode[] {
   if (layout === 'list') return rows;
+  if (layout === 'auto' && rows.length <= maxFlatRows) return rows;
   const pinnedEndings = countByEnding(
     rows.flatMap(({ target }) => target.topic ?? []).filter((topic) => pinned.has(topic)),
   );
@@ -52,6 +55,12 @@ export function groupTopicRows(
   });
   const isExpanded = rows.length <= maxExpandedTopics;
   return buildLevel(entries, [], { filter, isExpanded, omittedCounts: countByPrefix(omittedTopics), l10n });
+}
+
+/** Returns the layout that the result of `groupTopicRows` has, so that a view can offer the other one. */
+export function getShownLayout(layout: TopicLayout, rows: readonly TreeNode[]): Exclude<TopicLayout, 'auto'> {
+  if (layout !== 'auto') return layout;
+  return rows.some(({ view }) => view.context === 'folder') ? 'tree' : 'list';
 }
 
 /**

@@ -6,8 +6,8 @@ import { type FocusSelection, remotePageSize } from '../../services/clusters/liv
 
 export type PagedList = 'topics' | 'groups';
 
-/** `tree` groups long topic names in folders. */
-export type TopicLayout = 'tree' | 'list';
+/** `tree` groups long topic names in folders. `auto` does so only in a long list. */
+export type TopicLayout = 'auto' | 'tree' | 'list';
 
 export interface TreeViewOptions {
   readonly layout: TopicLayout;
@@ -29,7 +29,7 @@ export interface TreeViewOptions {
 export const topicPageSize = 1_000;
 
 export const defaultViewOptions: TreeViewOptions = {
-  layout: 'tree',
+  layout: 'auto',
   filter: '',
   sort: 'name',
   pinned: new Set(),

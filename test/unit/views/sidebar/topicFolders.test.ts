@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import type { TopicInfo } from '../../../../src/client/model.ts';
 import type { DisplayedFinding } from '../../../../src/services/clusters/live/displayedFinding.ts';
 import { noFindings } from '../../../../src/services/clusters/live/liveFindings.ts';
+import { getShownLayout } from '../../../../src/views/sidebar/topicFolders.ts';
 import { diffTrees, indexTree, type TreeNode } from '../../../../src/views/sidebar/tree.ts';
 import { defaultViewOptions, type TreeViewOptions } from '../../../../src/views/sidebar/viewOptions.ts';
 import { buildTree } from './buildTree.ts';
@@ -20,7 +21,7 @@ function build(
   const topics = items.map((item) => (typeof item === 'string' ? topic(item, [partition(0)]) : item));
   const roots = buildTree({
     snapshot: createSnapshot({ cluster: { ...createSnapshot().cluster, topics } }),
-    viewOptions: { ...defaultViewOptions, ...options },
+    viewOptions: { ...defaultViewOptions, layout: 'tree', ...options },
     diagnosis: { ...noFindings, findings },
   });
   return indexTree(roots).get('topics')?.children ?? [];
@@ -65,6 +66,22 @@ describe('topic folders', () => {
 
   it('lists a topic whose name is also a folder', () => {
     assert.equal(outline(build(['shop', 'shop.order', created])), 'shop shop(order order.event(created.v1))');
+  });
+
+  it('groups names by default only if the list has more than 10 rows', () => {
+    const { layout } = defaultViewOptions;
+    const names = [...'abcdefghijk'].map((letter) => `shop.order.event.${letter}-sent.v1`);
+    const short = build(names.slice(0, 10), { layout });
+    assert.equal(outline(short), names.slice(0, 10).join(' '));
+    assert.equal(getShownLayout(layout, short), 'list');
+    const long = build(names, { layout });
+    assert.match(outline(long), /^shop\.order\.event\(a-sent\.v1 /);
+    assert.equal(getShownLayout(layout, long), 'tree');
+    assert.equal(outline(build(names, { layout, filter: 'k-sent' })), 'shop.order.event.k-sent.v1');
+  });
+
+  it('reports a selected tree layout even if no name needs a folder', () => {
+    assert.equal(getShownLayout('tree', build(['audit'])), 'tree');
   });
 
   it('shows full names in the list layout', () => {
