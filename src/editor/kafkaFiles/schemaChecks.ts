@@ -10,9 +10,10 @@ import { DisposableStore } from '../../base/disposable.ts';
 import type { EncoderFailure, RegistrationHint, TopicEncoder } from '../../client/schemas/encoder.ts';
 import { RecentEncoders } from '../../client/schemas/recentEncoders.ts';
 import { callsFunctions } from '../../formats/kafkaFile/findProblems.ts';
-import { schemaExampleText } from '../../formats/kafkaFile/schemaExample.ts';
+import { planExampleEdits } from '../../formats/kafkaFile/planExampleEdits.ts';
 import {
   findSchemaUses,
+  isSchemaOptional,
   type SchemaUse,
   tryEncoding,
   usesSchemas,
@@ -218,20 +219,12 @@ export class SchemaChecks
     };
   }
 
-  /**
-   * Returns false if the block can run even though its schema failed to load. For example, a consumer does
-   * not need the subject if it can decode with a local file or with the schema ID in each message. A missing
-   * registry is reported only while the block's cluster is connected.
-   */
+  /** A missing registry is reported only while the block's cluster is connected. */
   #shouldReportFailure(
     document: vscode.TextDocument,
     { positionedBlock, schemaUse, failure, encoder }: LoadedSchemaUse,
   ): boolean {
-    const { origin } = schemaUse.format;
-    const usesSchemaIdOfMessage = origin.type === 'subject' && origin.subject === undefined;
-    // If the topic name contains variables, its subject is known only when the block runs.
-    const isSubjectOptional = positionedBlock.block.kind === 'consumer' || schemaUse.topic.includes('{{');
-    if (isSubjectOptional && (usesSchemaIdOfMessage || encoder !== undefined)) return false;
+    if (isSchemaOptional(positionedBlock.block, schemaUse, encoder !== undefined)) return false;
     return failure?.cause !== 'noRegistry' || this.#getConnection(document, positionedBlock) !== undefined;
   }
 
@@ -287,34 +280,22 @@ function createRegisterSchemaActions({ failure }: LoadedSchemaUse): readonly vsc
   return [action];
 }
 
-/**
- * Returns quick fixes that insert an example key or value. They are offered if the cursor is in the existing
- * key or value. If the block has no key or value yet, they are offered anywhere in the block.
- */
 function createExampleActions(
   document: vscode.TextDocument,
   { positionedBlock, schemaUse, encoder }: LoadedSchemaUse,
   offset: number,
 ): readonly vscode.CodeAction[] {
+  if (encoder === undefined) return [];
   const { side } = schemaUse;
-  const text = schemaUse.text && shiftSpan(schemaUse.text, positionedBlock.start);
-  if (encoder === undefined || positionedBlock.block.kind === 'consumer') return [];
-  if (text !== undefined && (offset < text.start || offset > text.end || !isVerbatim(text))) return [];
-  const insertOffset =
-    side === 'key'
-      ? schemaUse.span.end
-      : document.getText(spanToRange(document, positionedBlock)).trimEnd().length;
-  const span = text ?? shiftSpan({ start: insertOffset, end: insertOffset }, positionedBlock.start);
-  const prefix = text !== undefined ? '' : side === 'key' ? '\nkey: ' : '\n';
+  const edits = planExampleEdits(parseDocument(document), positionedBlock, schemaUse, encoder, offset);
   const titles =
     side === 'key'
       ? [vscode.l10n.t('Use an example key'), vscode.l10n.t('Use an example key with random data')]
       : [vscode.l10n.t('Use an example value'), vscode.l10n.t('Use an example value with random data')];
-  const examples = new Set([schemaExampleText(encoder, side, false), schemaExampleText(encoder, side, true)]);
-  return [...examples].map((example, index) => {
+  return edits.map((edit, index) => {
     const action = new vscode.CodeAction(titles[index] ?? '', vscode.CodeActionKind.QuickFix);
     action.edit = new vscode.WorkspaceEdit();
-    action.edit.replace(document.uri, spanToRange(document, span), prefix + example);
+    action.edit.replace(document.uri, spanToRange(document, edit), edit.newText);
     return action;
   });
 }

@@ -57,6 +57,21 @@ export function findSchemaUses(block: KafkaFileBlock): readonly SchemaUse[] {
   });
 }
 
+/**
+ * Returns true if the block may run even though its schema failed to load. For example, a consumer does not
+ * need the subject if it can decode with a local file or with the schema ID in each message.
+ */
+export function isSchemaOptional(
+  block: KafkaFileBlock,
+  { format: { origin }, topic }: SchemaUse,
+  hasLocalSchema: boolean,
+): boolean {
+  const usesSchemaIdOfMessage = origin.type === 'subject' && origin.subject === undefined;
+  // If the topic name contains variables, its subject is known only when the block runs.
+  const isSubjectOptional = block.kind === 'consumer' || topic.includes('{{');
+  return isSubjectOptional && (usesSchemaIdOfMessage || hasLocalSchema);
+}
+
 /** Returns undefined if the format is not a schema format, or if either text is invalid. */
 export function parseSchemaFormat(format: string, schema = ''): SchemaFormat | undefined {
   const baseFormat = readFormat(format, false);

@@ -12,6 +12,7 @@ import { schemaExampleText } from '../../../../src/formats/kafkaFile/schemaExamp
 import { writeSchemaFormat } from '../../../../src/formats/kafkaFile/schemaFormat.ts';
 import {
   findSchemaUses,
+  isSchemaOptional,
   parseSchemaFormat,
   tryEncoding,
 } from '../../../../src/formats/kafkaFile/schemaUses.ts';
@@ -142,4 +143,21 @@ describe('schemaExampleText', () => {
       assert.ok('bytes' in (tryEncoding(text, schema, 0, createTemplateFunctions(faker)) ?? {}), text);
     }
   });
+});
+
+describe('isSchemaOptional', () => {
+  for (const [kind, topic, schema, hasLocalSchema, expected] of [
+    ['PRODUCER', 'a', '', true, false],
+    ['PRODUCER', '{{topic}}', '', false, true],
+    ['CONSUMER', 'a', '', false, true],
+    ['CONSUMER', 'a', 'orders-value', false, false],
+    ['CONSUMER', 'a', 'order.avsc', true, true],
+  ] as const) {
+    it(`returns ${expected} for a ${kind} of ${topic} with the schema "${schema}"`, () => {
+      const text = `${kind}\ntopic: ${topic}\nvalue-format: avro\nvalue-schema: ${schema}\n`;
+      const parsed = parseKafkaFile(text).blocks[0]?.block ?? assert.fail('no block');
+      const use = findSchemaUses(parsed)[0] ?? assert.fail('no schema');
+      assert.equal(isSchemaOptional(parsed, use, hasLocalSchema), expected);
+    });
+  }
 });
