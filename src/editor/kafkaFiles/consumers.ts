@@ -4,7 +4,6 @@
  */
 import * as vscode from 'vscode';
 import type { Consumption } from '../../client/clusterService.ts';
-import { awaitTopic } from '../../client/consume/awaitTopic.ts';
 import { type KafkaError, toKafkaError } from '../../client/errors.ts';
 import { explainDeniedTopics } from '../../client/explainDeniedTopics.ts';
 import type { RecordDecoder } from '../../client/formats/recordDecoder.ts';
@@ -14,6 +13,7 @@ import { type ConsumerPlan, planConsumer } from '../../formats/kafkaFile/plan.ts
 import type { ConsumerBlock } from '../../formats/kafkaFile/syntax.ts';
 import type { RunVariables, VariableScope } from '../../formats/kafkaFile/variables/scope.ts';
 import type { Activities } from '../../services/clusters/live/activities.ts';
+import { awaitConsumerTopic } from '../../services/run/awaitConsumerTopic.ts';
 import {
   describeConsumer,
   toConsumeOptions,
@@ -199,6 +199,7 @@ export class Consumers implements vscode.Disposable {
    */
   async #awaitTopic(starting: RunningConsumer, plan: ConsumerPlan): Promise<ConsumerPlan | undefined> {
     const { reference, connection, output, topic: name } = starting;
+    const isKnownMissing = this.#topics.isLoaded;
     // After a connection error, the consumer waits for the cluster to recover.
     const denial = await explainDeniedTopics(connection.service, [name], vscode.l10n).catch(() => undefined);
     if (this.#running.get(blockId(reference)) !== starting) return undefined;
@@ -215,17 +216,19 @@ export class Consumers implements vscode.Disposable {
     output.appendLine(message);
     void this.#failures.offerToCreateTopic(message, name);
     const isStillWaiting = (): boolean => this.#running.get(blockId(reference)) === waiting;
-    const topic = await awaitTopic(connection.service, name, isStillWaiting);
-    if (topic === undefined) return undefined;
-    const partitionError = checkPartitionsExist(plan.partitions, topic, vscode.l10n);
-    if (partitionError !== undefined) {
-      this.#finish(waiting, partitionError);
+    const result = await awaitConsumerTopic(connection.service, plan, {
+      isKnownMissing,
+      shouldWait: isStillWaiting,
+      l10n: vscode.l10n,
+    });
+    if (result === undefined) return undefined;
+    if ('failure' in result) {
+      this.#finish(waiting, result.failure);
       return undefined;
     }
-    output.appendLine(vscode.l10n.t('The topic "{0}" has been created.', name));
+    if (result.isNew) output.appendLine(vscode.l10n.t('The topic "{0}" has been created.', name));
     this.#track(starting);
-    // The topic is new, so all of its messages were written after the consumer started.
-    return { ...plan, from: 'earliest' };
+    return result.plan;
   }
 
   #onError(reference: BlockReference, error: KafkaError): void {
