@@ -3,11 +3,10 @@
 import { nanoid } from 'nanoid';
 import * as vscode from 'vscode';
 import { type ClusterDraft, isComplete } from '../../services/savedClusters/clusterDraft.ts';
-import { formatFinding } from '../../services/savedClusters/formatFinding.ts';
 import { toRegistryDraft } from '../../services/savedClusters/registryDraft.ts';
 import type { RemoteClusters } from '../../services/savedClusters/remoteClusters.ts';
 import type { SavedCluster, SecretField } from '../../services/savedClusters/savedCluster.ts';
-import { formatSavedElsewhere } from '../../services/savedClusters/savedLocation.ts';
+import { summarizeTest, type TestSummary } from '../../services/savedClusters/summarizeTest.ts';
 import { createProbe, testCluster } from '../../services/savedClusters/testCluster.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
@@ -44,13 +43,7 @@ export function remoteCommands(
   } satisfies Handlers;
 }
 
-/** The part that failed, if any, and the text to show to the user. */
-interface ConnectionTestResult {
-  readonly failed: 'brokers' | 'registry' | undefined;
-  readonly text: string;
-}
-
-type RunConnectionTest = (saved: SavedCluster, draft?: ClusterDraft) => Promise<ConnectionTestResult>;
+type RunConnectionTest = (saved: SavedCluster, draft?: ClusterDraft) => Promise<TestSummary>;
 
 async function pickAddMethod(): Promise<'manual' | 'file' | undefined> {
   const items = [
@@ -227,25 +220,16 @@ async function testConnection(
   saved: SavedCluster,
   draft: ClusterDraft | undefined,
   log: vscode.LogOutputChannel,
-): Promise<ConnectionTestResult> {
+): Promise<TestSummary> {
   const title = vscode.l10n.t('Connecting to {0}…', saved.name);
   const options = { location: vscode.ProgressLocation.Notification, title };
   const probe = createProbe(clusters.current?.service.profile);
   const findings = await vscode.window.withProgress(options, () =>
     testCluster(() => remotes.loadProfile(saved, draft?.secrets, vscode.l10n), probe),
   );
-  const isHealthy = findings.some(({ kind }) => kind === 'connected');
-  const locationHint = isHealthy
-    ? undefined
-    : formatSavedElsewhere(saved, remotes.currentLocation, vscode.l10n);
-  const lines = [
-    ...findings.map((finding) => formatFinding(finding, vscode.l10n)),
-    locationHint ?? [],
-  ].flat();
-  for (const line of lines) log.info(`${saved.name}: ${line}`);
-  const registryFailure = findings.find((finding) => finding.kind === 'registryFailed');
-  if (isHealthy && registryFailure !== undefined) return { failed: 'registry', text: registryFailure.reason };
-  return { failed: isHealthy ? undefined : 'brokers', text: lines.join('\n') };
+  const summary = summarizeTest(findings, saved, remotes.currentLocation, vscode.l10n);
+  for (const line of summary.lines) log.info(`${saved.name}: ${line}`);
+  return summary;
 }
 
 /**

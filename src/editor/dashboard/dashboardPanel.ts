@@ -7,15 +7,15 @@ import { nanoid } from 'nanoid';
 import * as vscode from 'vscode';
 import { pollUntil } from '../../base/retry.ts';
 import { DashboardPoller } from '../../views/dashboard/dashboardPoller.ts';
-import type {
-  DashboardUpdate,
-  DashboardViewId,
-  MessagesStart,
-} from '../../views/dashboard/dashboardProtocol.ts';
+import type { DashboardUpdate, DashboardViewId } from '../../views/dashboard/dashboardProtocol.ts';
 import type { DashboardSession } from '../../views/dashboard/dashboardSession.ts';
-import { dashboardViewId, pageStateKey } from '../../views/dashboard/frameRequests.ts';
+import { pageStateKey } from '../../views/dashboard/frameRequests.ts';
+import {
+  getRequestedView,
+  type OpenDashboardOptions,
+  readOpenOptions,
+} from '../../views/dashboard/openOptions.ts';
 import { createLargeValueStore } from '../../views/dashboard/publish/largeValueStore.ts';
-import { type ListenerLocation, listenerLocation } from '../../views/dashboard/publish/publishRequests.ts';
 import { UpdateBatcher } from '../../views/dashboard/updateBatcher.ts';
 import type { Target } from '../../views/sidebar/tree.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
@@ -27,17 +27,6 @@ import type { DashboardDependencies } from './createSession.ts';
 import { renderWebviewHtml } from './html.ts';
 import { MessageDiffDocuments } from './messageDiffDocuments.ts';
 import { createVsCodeHost } from './vsCodeHost.ts';
-
-/** The argument of `eddy.panel.open`. Tree rows and code lenses pass it. */
-interface OpenDashboardOptions {
-  readonly view?: DashboardViewId;
-  readonly topic?: string;
-  /** The candidates for `topic`. */
-  readonly topics?: readonly string[] | undefined;
-  readonly group?: string;
-  readonly start?: MessagesStart;
-  readonly listener?: ListenerLocation;
-}
 
 /** The time for which Open Dashboard waits for the first scan, to choose its view. */
 const maxScanWaitMs = 1_500;
@@ -74,7 +63,7 @@ export function registerDashboard(
     loadPage(panel, context.extensionUri, workspaceState.get(pageStateKey));
   };
   const show = async (argument: unknown): Promise<void> => {
-    const options = await selectTopic(readOptions(argument));
+    const options = await selectTopic(readOpenOptions(argument));
     if (options === undefined) return;
     // A selected tree row keeps the focus.
     const preserveFocus = Object(argument).preserveFocus === true;
@@ -190,12 +179,6 @@ class DashboardPanel {
   }
 }
 
-function getRequestedView({ view, topic, group }: OpenDashboardOptions): DashboardViewId | undefined {
-  if (view !== undefined) return view;
-  if (group !== undefined) return 'groups';
-  return topic === undefined ? undefined : 'publish';
-}
-
 /** Returns true if the cluster or the code has a topic, or if a slow scan may still find one. */
 async function hasFlow({ names, live }: DashboardDependencies): Promise<boolean> {
   // Internal topics start with an underscore, including the registry's `_schemas`.
@@ -229,27 +212,6 @@ async function selectTopic({
   const placeHolder = vscode.l10n.t('Select the topic for this message type');
   const topic = topics.length === 1 ? topics[0] : await showQuickPick(topics, { placeHolder });
   return topic === undefined ? undefined : { ...options, topic };
-}
-
-/** Returns the valid fields of the command's argument. Any extension can call the command. */
-function readOptions(value: unknown): OpenDashboardOptions {
-  if (typeof value !== 'object' || value === null) {
-    return {};
-  }
-  const { view, topic, topics, group, partition, offset, time, listener } = value as Readonly<
-    Record<string, unknown>
-  >;
-  const parsedView = dashboardViewId.safeParse(view).data;
-  const parsedListener = listenerLocation.safeParse(listener).data;
-  return {
-    topics: Array.isArray(topics) ? topics.map(String) : undefined,
-    ...(parsedView && { view: parsedView }),
-    ...(parsedListener && { listener: parsedListener }),
-    ...(typeof topic === 'string' ? { topic } : {}),
-    ...(typeof group === 'string' ? { group } : {}),
-    ...(typeof time === 'number' ? { start: { time } } : {}),
-    ...(typeof partition === 'number' && typeof offset === 'number' ? { start: { partition, offset } } : {}),
-  };
 }
 
 /** Starts the first scan if necessary. Returns false if it is still running after the timeout. */

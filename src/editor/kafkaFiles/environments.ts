@@ -1,6 +1,6 @@
 /**
  * Provides the variables of the selected cluster to the editor. The user is prompted for a secret when a
- * block first needs it. A secret is stored separately for each environments file and cluster.
+ * block first needs it.
  */
 
 import * as vscode from 'vscode';
@@ -16,15 +16,15 @@ import {
   type RunVariables,
   type VariableScope,
 } from '../../formats/kafkaFile/variables/scope.ts';
-import { referencedSecrets } from '../../formats/kafkaFile/variables/secrets.ts';
 import {
-  type Environment,
   type Environments,
   environmentsPath,
   readEnvironments,
   selectEnvironment,
 } from '../../services/run/environments.ts';
+import type { ClusterRef } from '../../services/run/findBlockCluster.ts';
 import { checkClusterGuard } from '../../services/run/preconditions.ts';
+import { type ClusterEnvironment, loadSecrets, saveSecret } from '../../services/run/storedSecrets.ts';
 import { createRunVariables } from '../../services/run/variables.ts';
 import { parseDocument } from '../common/blocks.ts';
 import type { OpenBlock } from '../common/openBlock.ts';
@@ -33,12 +33,6 @@ import { showInputBox } from '../common/prompts.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { getFileAccess } from '../schemas/encoders.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
-
-export type ClusterRef = Pick<ClusterProfile, 'id' | 'name'>;
-
-export interface ClusterEnvironment extends Environment, Environments {
-  readonly cluster: ClusterRef;
-}
 
 export class WorkspaceEnvironments implements vscode.Disposable {
   readonly #secrets: vscode.SecretStorage;
@@ -94,21 +88,12 @@ export class WorkspaceEnvironments implements vscode.Disposable {
       void showEnvironmentsError(environment);
       return undefined;
     }
-    const variablesWithoutSecrets = createRunVariables({ environment });
-    const requiredSecrets = (block === undefined ? file.blocks : [block]).flatMap((entry) =>
-      referencedSecrets(
-        file.text.slice(entry.start, entry.end),
-        createBlockScope(file, entry, variablesWithoutSecrets),
-      ),
-    );
-    const storedSecrets = new Map<string, string>();
-    for (const name of environment.secrets) {
-      const isNeeded = requiredSecrets.includes(name);
-      const stored = await this.#secrets.get(secretKey(environment, name));
-      const value = stored ?? (isNeeded ? await this.promptForSecret(environment, name) : undefined);
-      if (value !== undefined) storedSecrets.set(name, value);
-      else if (isNeeded) return undefined;
-    }
+    const storedSecrets = await loadSecrets(this.#secrets, environment, {
+      file,
+      blocks: block === undefined ? file.blocks : [block],
+      prompt: (name) => this.promptForSecret(environment, name),
+    });
+    if (storedSecrets === undefined) return undefined;
     return createRunVariables({
       environment,
       storedSecrets,
@@ -142,8 +127,7 @@ export class WorkspaceEnvironments implements vscode.Disposable {
       prompt: vscode.l10n.t('Saved in the secret storage of VS Code. An empty value removes it.'),
       password: true,
     });
-    if (value === '') await this.#secrets.delete(secretKey(environment, name));
-    else if (value !== undefined) await this.#secrets.store(secretKey(environment, name), value);
+    if (value !== undefined) await saveSecret(this.#secrets, environment, name, value);
     return value || undefined;
   }
 
@@ -165,10 +149,6 @@ export class WorkspaceEnvironments implements vscode.Disposable {
     this.#results.set(document.toString(), results);
     return results;
   }
-}
-
-function secretKey({ path, cluster }: ClusterEnvironment, name: string): string {
-  return `eddy.variable ${JSON.stringify([path, cluster.id, name])}`;
 }
 
 async function showEnvironmentsError({ path = '', problems: [first = ''] }: Environments): Promise<void> {

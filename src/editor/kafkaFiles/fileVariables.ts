@@ -8,7 +8,7 @@ import { definitionsAt } from '../../formats/kafkaFile/variables/definitions.ts'
 import { mayHaveVariables } from '../../formats/kafkaFile/variables/reference.ts';
 import { secretMask } from '../../formats/kafkaFile/variables/scope.ts';
 import { type Environment, environmentsPath } from '../../services/run/environments.ts';
-import type { ClusterEnvironment } from './environments.ts';
+import type { ClusterEnvironment } from '../../services/run/storedSecrets.ts';
 import type { Lens } from './lenses.ts';
 
 export interface VariableListItem {

@@ -12,19 +12,17 @@ export function checkClusterGuard(
   profile: ClusterProfile,
   l10n: Localizer,
 ): string | undefined {
-  const required = cluster?.toLowerCase();
-  const matches =
-    required === undefined ||
-    required === '' ||
-    required === profile.id.toLowerCase() ||
-    required === profile.name.toLowerCase();
-  return matches
-    ? undefined
-    : l10n.t(
-        'This block is for cluster "{0}", but "{1}" is selected. Switch to "{0}" to run it.',
-        cluster ?? '',
-        profile.name,
-      );
+  if (!cluster || matchesCluster(cluster, profile)) return undefined;
+  return l10n.t(
+    'This block is for cluster "{0}", but "{1}" is selected. Switch to "{0}" to run it.',
+    cluster,
+    profile.name,
+  );
+}
+
+/** Returns true if the text is the cluster's ID or name, in any case. */
+export function matchesCluster(text: string, { id, name }: Pick<ClusterProfile, 'id' | 'name'>): boolean {
+  return [id.toLowerCase(), name.toLowerCase()].includes(text.toLowerCase());
 }
 
 /**

@@ -7,31 +7,13 @@
 import { basename, dirname } from 'node:path';
 import * as vscode from 'vscode';
 import { errorMessage } from '../../../base/errors.ts';
-import type { Localizer } from '../../../base/localizer.ts';
 import { generatedOrIdeFolders, toFolderGlob } from '../../../base/skippedFolders.ts';
 import type { ClusterDraft } from '../../../services/savedClusters/clusterDraft.ts';
-import {
-  type ImportedCluster,
-  type ImportNote,
-  importCluster,
-  isConnectionKey,
-} from '../../../services/savedClusters/import/clientProperties.ts';
 import type { ImportCandidate } from '../../../services/savedClusters/import/configFile.ts';
-import { readProviderValues } from '../../../services/savedClusters/import/configProviders.ts';
 import { formatImportNote } from '../../../services/savedClusters/import/formatImportNote.ts';
-import {
-  importRegistry,
-  isRegistryKey,
-  withRegistry,
-} from '../../../services/savedClusters/import/importRegistry.ts';
-import { type FileSearchPaths, locateFiles } from '../../../services/savedClusters/import/locateFiles.ts';
-import { findEncodingOddity } from '../../../services/savedClusters/import/oddValues.ts';
-import {
-  lookUpPlaceholder,
-  resolvePlaceholders,
-} from '../../../services/savedClusters/import/placeholders.ts';
-import type { ClientSettings, ConfigFile } from '../../../services/savedClusters/import/settings.ts';
-import { hasSpringKafkaSettings } from '../../../services/savedClusters/import/springConfig.ts';
+import { importCandidate, locateNote } from '../../../services/savedClusters/import/importCandidate.ts';
+import type { FileSearchPaths } from '../../../services/savedClusters/import/locateFiles.ts';
+import type { MissingPlaceholder } from '../../../services/savedClusters/import/placeholders.ts';
 import { YamlSyntaxError } from '../../../services/savedClusters/import/yamlFile.ts';
 import type { SavedCluster } from '../../../services/savedClusters/savedCluster.ts';
 import { showInputBox, showQuickPick } from '../../common/prompts.ts';
@@ -63,18 +45,17 @@ export async function importFromFile(
   if (config === undefined) return undefined;
   const candidate = await pickCandidate(config.candidates, file);
   if (candidate === undefined) return undefined;
-  const settings = await fillPlaceholders(candidate, searchPaths, l10n);
-  if (settings === undefined) return undefined;
-  const name = [candidate.profile, candidate.role].filter((part) => part !== undefined).join(' ');
-  const getFileKind = (path: string) => statKind(uriWithPath(uri, path));
-  const cluster = await locateFiles(importCluster(settings), searchPaths, getFileKind);
-  const imported = withRegistry(
-    cluster,
-    await locateFiles(importRegistry(settings, cluster), searchPaths, getFileKind),
-  );
+  const imported = await importCandidate(candidate, config.file, {
+    searchPaths,
+    environment: vscode.workspace.isTrusted ? process.env : undefined,
+    getFileKind: (path) => statKind(uriWithPath(uri, path)),
+    prompt: promptForPlaceholder,
+  });
+  if (imported === undefined) return undefined;
   const { connection, secrets } = imported;
-  const notes = [...config.notes, ...imported.notes, ...encodingNotes(imported, config.file, settings)];
-  const messages = notes.map((note) => formatImportNote(note, l10n, noteLocation(note, candidate)));
+  const name = [candidate.profile, candidate.role].filter((part) => part !== undefined).join(' ');
+  const notes = [...config.notes, ...imported.notes];
+  const messages = notes.map((note) => formatImportNote(note, l10n, locateNote(note, candidate)));
   for (const sentence of messages) log.info(`${file}: ${sentence}`);
   const isFullyImported = notes.every(({ kind }) => kind === 'notConnection');
   if (isFullyImported) for (const sentence of messages) void showNotice('info', sentence);
@@ -95,9 +76,7 @@ async function openOrNotify(
       'No Kafka cluster found in {0}. The file must contain bootstrap.servers or spring.kafka.bootstrap-servers.',
       file,
     );
-    const importMessages = config.notes.map((note) =>
-      formatImportNote(note, vscode.l10n, noteLocation(note)),
-    );
+    const importMessages = config.notes.map((note) => formatImportNote(note, vscode.l10n, locateNote(note)));
     void showFileMessage('warning', [notFoundMessage, ...importMessages].join(' '), { uri });
   } catch (error) {
     const reason = error instanceof YamlSyntaxError ? error.describe(vscode.l10n) : errorMessage(error);
@@ -108,29 +87,6 @@ async function openOrNotify(
     else void showNotice('error', message);
   }
   return undefined;
-}
-
-/** Returns the file and line that a note refers to, if they are known. */
-function noteLocation(note: ImportNote, candidate?: ImportCandidate): string | undefined {
-  if ('where' in note) return note.where;
-  const settings = [...(candidate?.settings.values() ?? [])];
-  if (note.kind === 'missingFile') return settings.find(({ text }) => text === note.file)?.where;
-  if (note.kind === 'authorities') return settings.find(({ text }) => text === note.text)?.where;
-  return 'key' in note ? candidate?.settings.get(note.key)?.where : undefined;
-}
-
-function encodingNotes(
-  { connection, secrets }: ImportedCluster,
-  file: ConfigFile,
-  settings: ClientSettings,
-): readonly ImportNote[] {
-  const { username } = connection;
-  const { password } = secrets;
-  return Object.entries({ username, password }).flatMap(([field, value]): ImportNote[] => {
-    const key = settings.has('sasl.jaas.config') ? 'sasl.jaas.config' : `sasl.${field}`;
-    const issue = typeof value === 'string' ? findEncodingOddity(file, value) : undefined;
-    return issue === undefined ? [] : [{ kind: 'odd', field, oddity: issue, key }];
-  });
 }
 
 async function pickFile(): Promise<vscode.Uri | undefined> {
@@ -177,45 +133,16 @@ function candidateLabel({ profile, role }: ImportCandidate): string {
   return role === undefined ? profileLabel : `${profileLabel} · ${role}`;
 }
 
-/** Input is masked for placeholders whose name or setting matches this pattern. */
-const secretSettingPattern = /password|secret|jaas|\.key$|\.pem$|token|user\.info/i;
-
-async function fillPlaceholders(
-  { settings, file }: ImportCandidate,
-  searchPaths: FileSearchPaths,
-  l10n: Localizer,
-): Promise<ClientSettings | undefined> {
-  // An untrusted file could send environment variables or other files to an attacker's server.
-  const { isTrusted } = vscode.workspace;
-  const environment = isTrusted ? process.env : {};
-  const enteredValues = new Map(
-    isTrusted ? await readProviderValues(settings, searchPaths, environment) : [],
-  );
-  for (;;) {
-    const resolveName = (name: string) =>
-      lookUpPlaceholder(name, { typed: enteredValues, environment, file });
-    const resolved = resolvePlaceholders(
-      settings,
-      resolveName,
-      hasSpringKafkaSettings([file]) ? 'spring' : 'kafka',
-    );
-    const missingPlaceholder = resolved.missing.find(({ key }) => isConnectionKey(key) || isRegistryKey(key));
-    if (missingPlaceholder === undefined) return resolved.settings;
-    const value = await showInputBox({
-      title: l10n.t('Import Cluster'),
-      prompt: l10n.t(
-        '{1} uses {0}, which is not defined in the file or the environment.',
-        missingPlaceholder.name,
-        missingPlaceholder.key,
-      ),
-      placeHolder: missingPlaceholder.name,
-      password:
-        secretSettingPattern.test(missingPlaceholder.key) ||
-        secretSettingPattern.test(missingPlaceholder.name),
-    });
-    if (value === undefined) return undefined;
-    enteredValues.set(missingPlaceholder.name, value);
-  }
+async function promptForPlaceholder(
+  { name, key }: MissingPlaceholder,
+  isSecret: boolean,
+): Promise<string | undefined> {
+  return await showInputBox({
+    title: vscode.l10n.t('Import Cluster'),
+    prompt: vscode.l10n.t('{1} uses {0}, which is not defined in the file or the environment.', name, key),
+    placeHolder: name,
+    password: isSecret,
+  });
 }
 
 async function confirmNotes(file: string, messages: readonly string[]): Promise<boolean> {

@@ -22,21 +22,19 @@ import { clusterAt } from '../../../formats/kafkaFile/variables/definitions.ts';
 import { findRowFile } from '../../../formats/kafkaFile/variables/rows.ts';
 import { createBlockScope } from '../../../formats/kafkaFile/variables/scope.ts';
 import { substituteText } from '../../../formats/kafkaFile/variables/substitute.ts';
+import { type BlockCluster, findBlockCluster } from '../../../services/run/findBlockCluster.ts';
 import { readRowFile } from '../../../services/run/rowFile.ts';
 import { createRunVariables } from '../../../services/run/variables.ts';
 import { readWorkspaceSchemaChoices } from '../../common/schemaChoices.ts';
 import { timeZoneOptions } from '../../common/timeZone.ts';
 import { getFileAccess, loadWorkspaceEncoder } from '../../schemas/encoders.ts';
 import type { KafkaFileDependencies } from '../dependencies.ts';
-import type { ClusterRef, WorkspaceEnvironments } from '../environments.ts';
+import type { WorkspaceEnvironments } from '../environments.ts';
 import { describePolledUsage, describeTopicUsage, listTopics, readLatestMessages } from './clusterQueries.ts';
 
-interface LookupRequest {
+interface LookupRequest extends BlockCluster {
   readonly uri: vscode.Uri;
   readonly context: CursorContext;
-  /** The cluster that the block names, or else the selected cluster. */
-  readonly cluster: ClusterRef;
-  readonly isSelected: boolean;
   readonly registry: RegistryService | undefined;
 }
 
@@ -119,14 +117,13 @@ export class LanguageDataLoader implements vscode.Disposable {
   #createRequest(uri: vscode.Uri, context: CursorContext): LookupRequest {
     const { choices, current } = this.#dependencies.clusters;
     const clusterName = clusterAt(context.file, context.file.blocks[context.index]) ?? choices.selected;
-    const matches = (text: string): boolean => text.toLowerCase() === clusterName.toLowerCase();
-    const candidates = [...(current ? [current.service.profile] : []), ...choices.all];
-    const cluster = candidates.find(({ id, name }) => matches(id) || matches(name)) ?? {
-      id: clusterName,
-      name: clusterName,
-    };
-    const isSelected = cluster === current?.service.profile || cluster.id === choices.selected;
-    return { uri, context, cluster, isSelected, registry: isSelected ? current?.registry : undefined };
+    const target = findBlockCluster(
+      clusterName,
+      choices,
+      current?.service.profile,
+      vscode.workspace.isTrusted,
+    );
+    return { ...target, uri, context, registry: target.isSelected ? current?.registry : undefined };
   }
 
   #isSelectedRemote({ isSelected }: LookupRequest): boolean {
@@ -216,17 +213,14 @@ export class LanguageDataLoader implements vscode.Disposable {
     return 'value' in result ? result.value : undefined;
   }
 
-  /** In Restricted Mode, a file cannot make Eddy connect to a cluster that is not selected. */
   #queryCluster<T>(
-    { cluster, isSelected }: LookupRequest,
+    { cluster, isSelected, mayConnect }: LookupRequest,
     cacheKey: string,
     query: (service: ClusterService) => Promise<T>,
   ): Promise<T | undefined> {
     const { clusters } = this.#dependencies;
     return this.#cached([cluster.id, cacheKey], async () => {
       if (isSelected) return clusters.current && (await query(clusters.current.service));
-      const mayConnect =
-        vscode.workspace.isTrusted && clusters.choices.all.some(({ id }) => id === cluster.id);
       const borrowed = mayConnect ? await clusters.borrow(cluster.id) : undefined;
       return borrowed && (await query(borrowed.service).finally(() => borrowed.close()));
     });
