@@ -8,12 +8,13 @@ import * as vscode from 'vscode';
 import { monotonicNow } from '../../base/clock.ts';
 import { DisposableStore } from '../../base/disposable.ts';
 import { RecentEncoders } from '../../client/schemas/recentEncoders.ts';
-import { type BlockEdit, editProducer, insertLine } from '../../formats/kafkaFile/editProducer.ts';
+import { type BlockEdit, insertLine } from '../../formats/kafkaFile/editProducer.ts';
 import { callsFunctions } from '../../formats/kafkaFile/findProblems.ts';
 import { type PositionedBlock, type ProducerBlock, shiftSpan } from '../../formats/kafkaFile/syntax.ts';
 import { createBlockScope } from '../../formats/kafkaFile/variables/scope.ts';
 import type { ShapeFix, ShapeWarning } from '../../formats/messages/shape/compareShape.ts';
 import type { DeclaredPayload } from '../../formats/messages/shape/declaredPayload.ts';
+import { planShapeFixes } from '../../formats/messages/shape/planShapeFixes.ts';
 import type { TopicShape } from '../../formats/messages/shape/topicShape.ts';
 import {
   allowMismatchPragma,
@@ -238,11 +239,10 @@ function createActions(
       edit.replace(document.uri, spanToRange(document, shiftSpan(blockEdit, start)), blockEdit.newText);
     return { title, kind: vscode.CodeActionKind.QuickFix, edit };
   };
-  const fixes = warnings.flatMap(({ fix }) => (fix && editProducer(block, fix.apply).length > 0 ? fix : []));
-  const allEdits = editProducer(block, (text) => fixes.reduce((fixed, fix) => fix.apply(fixed), text));
+  const { fixes, allEdits } = planShapeFixes(block, warnings);
   return [
     ...(fixes.length > 1 ? [createAction(vscode.l10n.t('Apply all fixes to the message'), allEdits)] : []),
-    ...fixes.map((fix) => createAction(localize(fix), editProducer(block, fix.apply))),
+    ...fixes.map(({ fix, edits }) => createAction(localize(fix), edits)),
     createAction(vscode.l10n.t('Allow this message to differ'), [
       insertLine(block, `-- @${allowMismatchPragma}`),
     ]),
