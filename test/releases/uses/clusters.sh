@@ -81,3 +81,7 @@ cd compose; eddy init > /dev/null
 find . -type f | sort
 eddy init > /dev/null
 start && eddy topics --bootstrap-servers 127.0.0.1:19092
+
+## start a broker for development (since 0.6.0)
+start --dev --no-file --brokers 1
+stop

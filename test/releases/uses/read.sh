@@ -68,3 +68,15 @@ on_terminal eddy read loans --where 'value.payload.day != 19000' | grep -o 'loan
 start_empty && eddy publish loans connect.jsonl
 on_terminal eddy read loans --where 'value.payload.day == "2022-01-08"' | grep -o 'loan-[0-9]'
 on_terminal eddy read loans --where 'value.payload.day != "2022-01-08"' | grep -o 'loan-[0-9]'
+
+## search a displayed line, and compare a number with text (since 0.6.0)
+start_empty
+printf '{"id":1001,"status":"PAID"}\n{"id": 1002, "status" : "PAID"}\n{"id":1003,"status":"OPEN"}\n' | eddy publish loans
+eddy read loans --search '"status": "PAID"' --format json | jq .offset
+eddy read loans --where 'value.id == "1001"'
+eddy read loans --where 'string(value.id) == "1001"' --format json | jq .offset
+
+## read from a local time (since 0.6.0)
+start_filled
+TZ=Asia/Seoul eddy read loans --from '2020-09-13 21:27'
+TZ=Asia/Seoul eddy read loans --where 'timestamp > timestamp("2020-09-13T21:27:00")'

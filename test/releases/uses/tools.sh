@@ -48,3 +48,6 @@ eddy rename Overdue_Fees library.fee.event.charged.v1
 eddy rename Overdue_Fees library.fee.event.charged.v1 --yes
 cat *.py .env
 eddy rename --all
+
+## suggest names for a service word (since 0.6.0)
+eddy lint app --service campus --format json | jq -c '[.names[].suggestion]'
