@@ -59,6 +59,7 @@ function restore(views: readonly ViewModel[], saved: unknown): void {
  */
 function persistState(views: readonly ViewModel[]): void {
   const page = computed(() => ({
+    savedAtMs: Date.now(),
     view: state.view.value,
     clusterId: state.clusterId.value,
     topic: state.selectedTopic.value,

@@ -9,6 +9,7 @@ import type {
   UpdateBatch,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { pageLifetime } from './lifetime.ts';
+import { selectLatestState } from './saved.ts';
 
 /** The transport and the storage of the page. VS Code provides them, or `browser/browserChannel.ts`. */
 export interface HostChannel {
@@ -65,11 +66,12 @@ export function post(message: DashboardRequest): void {
 }
 
 /**
- * Returns the saved state. If the page was only hidden, the state comes from VS Code. If the dashboard was
- * closed and reopened, the extension embeds the state in the page's HTML.
+ * Returns the later of the two saved states: VS Code's own, and the copy that the extension embeds in the
+ * page's HTML.
  */
 export function readState(): unknown {
-  return getChannel().getState() ?? JSON.parse(document.getElementById('panel')?.dataset.kept ?? 'null');
+  const hostCopy: unknown = JSON.parse(document.getElementById('panel')?.dataset.kept ?? 'null');
+  return selectLatestState(getChannel().getState(), hostCopy);
 }
 
 export function writeState(state: Readonly<Record<string, unknown>>): void {

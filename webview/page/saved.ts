@@ -2,6 +2,16 @@
 
 export type Fields = Readonly<Record<string, unknown>>;
 
+/**
+ * Returns the state that was saved last. The host's copy is older if the page was only hidden. The page's own
+ * state is older if the window closed abruptly, because VS Code rarely writes it to disk. For that reason,
+ * the host's copy wins if an older version has saved both without a time.
+ */
+export function selectLatestState(own: unknown, hostCopy: unknown): unknown {
+  if (getSavedAtMs(own) > getSavedAtMs(hostCopy)) return own;
+  return hostCopy ?? own;
+}
+
 export function asFields(value: unknown): Fields {
   return typeof value === 'object' && value !== null ? (value as Fields) : {};
 }
@@ -12,4 +22,9 @@ export function stringOr(value: unknown, fallback: string): string {
 
 export function isCount(value: unknown, minimum: number): value is number {
   return typeof value === 'number' && Number.isInteger(value) && value >= minimum;
+}
+
+function getSavedAtMs(state: unknown): number {
+  const { savedAtMs } = asFields(state);
+  return isCount(savedAtMs, 0) ? savedAtMs : 0;
 }

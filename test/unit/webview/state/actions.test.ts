@@ -61,6 +61,7 @@ class FakePage {
           this.saved = saved;
         },
       }),
+      document: { getElementById: () => null },
       window: {
         addEventListener: (type: string, listener: (event: { readonly data: unknown }) => void) =>
           type === 'message'
@@ -110,6 +111,7 @@ describe('dashboard actions', () => {
   after(() => {
     Reflect.deleteProperty(globalThis, 'acquireVsCodeApi');
     Reflect.deleteProperty(globalThis, 'window');
+    Reflect.deleteProperty(globalThis, 'document');
   });
 
   beforeEach(() => {
