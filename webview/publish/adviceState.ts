@@ -60,11 +60,11 @@ export function suggestForListener(topic: string, location: ListenerLocation): v
 }
 
 export function selectType(name: string): void {
-  if (name === getSelectedType()) {
-    if (showsCopiedMessage()) acceptSuggestion();
-    return;
-  }
+  const isSelected = name === getSelectedType();
   batch(() => {
+    // A copied message has no type, so it must not be stored as an edit of the selected one.
+    if (showsCopiedMessage()) acceptSuggestion();
+    if (isSelected) return;
     pickedType.value = { topic: state.draft.value.topic, name };
     state.suggestedTopic.value = '';
   });
@@ -110,12 +110,12 @@ export function hasEarlierEdits(): boolean {
   return state.hadEdits.value && differsFromSuggestion();
 }
 
-/** Replaces the key, the value and the headers, including the user's input, and resets the count. */
+/** Replaces the key, the value and the headers, even if edited. Resets the count and the tombstone option. */
 export function acceptSuggestion(): void {
   rememberInput();
   state.editedFields.value = new Set();
   state.sendsIdentical.value = false;
-  state.draft.value = { ...state.draft.value, copies: 1 };
+  state.draft.value = { ...state.draft.value, copies: 1, tombstone: false };
   applySuggestion();
 }
 

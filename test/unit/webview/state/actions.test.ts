@@ -24,6 +24,7 @@ import {
   getWarnings,
   hasEarlierEdits,
   isFixCurrent,
+  selectType,
 } from '../../../../webview/publish/adviceState.ts';
 import * as publishing from '../../../../webview/publish/publishActions.ts';
 import {
@@ -542,6 +543,33 @@ describe('dashboard actions', () => {
       publishing.changeTopic('orders');
       suggest('14');
       assert.equal(draft.value.value, 'typed');
+    });
+
+    it('clears the tombstone option when the user resets the form', () => {
+      suggest('14');
+      publishing.changeDraft({ key: '13', tombstone: true });
+      acceptSuggestion();
+      assert.deepEqual([draft.value.key, draft.value.tombstone], ['14', false]);
+      undoReplacement();
+      assert.deepEqual([draft.value.key, draft.value.tombstone], ['13', true]);
+    });
+
+    it('does not store a copied message as an edit of the default type', () => {
+      const suggestType = (typeName: string): string => {
+        const types = ['Small', 'Large'].map((name) => ({ name, label: name }));
+        const suggestion = { ...label, types, typeName, fields: { value: typeName } };
+        page.receive({ type: 'suggestion', topic: 'orders', suggestion });
+        return draft.value.value;
+      };
+      publishing.editCopy({ ...initialDraft, topic: 'orders', value: 'copy' });
+      suggestType('Small');
+      publishing.changeDraft({ value: 'edited copy' });
+      for (const name of ['Large', 'Small']) {
+        selectType(name);
+        assert.equal(suggestType(name), name);
+      }
+      undoReplacement();
+      assert.equal(draft.value.value, 'edited copy');
     });
 
     it('restores replaced text, also after a reload', () => {
