@@ -10,6 +10,7 @@ const producer = kafka.producer();
 const consumer = kafka.consumer({
   groupId: 'billing',
   sessionTimeout: 10_000,
+  retry: { maxRetryTime: 500 },
 });
 
 await producer.connect();

@@ -3,7 +3,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Kafka } from 'kafkajs';
 
 const kafka = new Kafka({ clientId: 'shipping', brokers: process.env.KAFKA_BOOTSTRAP_SERVERS.split(',') });
-const consumer = kafka.consumer({ groupId: 'shipping', sessionTimeout: 10_000 });
+const consumer = kafka.consumer({
+  groupId: 'shipping',
+  sessionTimeout: 10_000,
+  retry: { maxRetryTime: 500 },
+});
 
 await consumer.subscribe({ topic: 'shop.order.event.placed.v1', fromBeginning: true });
 await consumer.run({ autoCommitThreshold: 1, eachMessage: () => sleep(220) });
