@@ -45,10 +45,19 @@ export interface SettingsSources {
   readonly hasShellDefaults?: boolean;
 }
 
+/** The number of placeholders that one value may still expand. */
+interface Budget {
+  remaining: number;
+}
+
 /** The limits for one value. They also end circular references. */
 const maxPlaceholders = 200;
 const maxValueLength = 20_000;
 const variableName = /^[A-Z][A-Z\d_]*$/;
+/** The keys whose values differ between runs or machines. */
+const runtimeKey = /^random\.|^HOSTNAME$|^user\.name$/;
+/** Matches `key` in `${key:default}`. */
+const keyWithDefault = /(?<=\$\{)[^{}:]+(?=:)/g;
 const developmentProfile = /^(?:dev|development|local)$/;
 
 export class ServiceSettings {
@@ -97,18 +106,12 @@ export class ServiceSettings {
 
   /** Replaces the placeholders in a text, such as `${a:${b:c}}-x`. */
   expand(text: string, source: SourceLine): Fact<string> {
-    const fact = this.#combine((settings) => settings.#expandOwn(text, source)) ?? {
-      kind: 'unknown',
-      source,
-    };
-    if (fact.kind !== 'known' || this.#hasProfile()) return fact;
-    const defaultedKeys = text.match(/(?<=\$\{)[^{}:]+(?=:)/g)?.filter((key) => !this.find(key)) ?? [];
-    if (defaultedKeys.length === 0) return fact;
-    // Developers select such a profile in their IDE, so its value is more likely than the default.
-    const overrides = this.variants.filter(
-      (other) => other.#hasProfile(developmentProfile) && defaultedKeys.some((key) => other.find(key)),
-    );
-    return agree(overrides.map((other) => other.#expandOwn(text, source))) ?? fact;
+    const read = (settings: ServiceSettings): Fact<string> => settings.#expandOwn(text, source);
+    const fact = this.#combine(read) ?? { kind: 'unknown', source };
+    // The value may come from a default, which a development profile overrides unless another is selected.
+    const mayBeOverridden = fact.kind === 'known' && !this.#hasProfile();
+    if (!mayBeOverridden) return fact;
+    return inferFromVariants(this.#listDevelopmentOverrides(text).map(read)) ?? fact;
   }
 
   /** Returns the settings below a prefix, by the rest of their keys as written. '' selects all settings. */
@@ -141,6 +144,7 @@ export class ServiceSettings {
     return this.list().filter((setting) => {
       if (setting.source.path !== path || this.#isInReplacedList(setting.key)) return false;
       const winner = this.find(setting.key);
+      // The text of a secret or of an unreadable file is unknown, so it does not count as an override.
       return winner === setting || winner?.text === undefined;
     });
   }
@@ -174,14 +178,36 @@ export class ServiceSettings {
     return profiles !== 'unknown' && profiles.some((name) => pattern.test(name));
   }
 
+  /**
+   * Lists the development profiles that set a key for which the text uses its default. Developers select such
+   * a profile in their IDE, so its value is more likely than the default.
+   */
+  #listDevelopmentOverrides(text: string): readonly ServiceSettings[] {
+    const defaultedKeys = text.match(keyWithDefault)?.filter((key) => !this.find(key)) ?? [];
+    // Avoid building the variants.
+    if (defaultedKeys.length === 0) return [];
+    return this.variants.filter(
+      (other) => other.#hasProfile(developmentProfile) && defaultedKeys.some((key) => other.find(key)),
+    );
+  }
+
+  /** Reads a value from these settings, and from the variants if these settings do not decide it. */
   #combine(read: (settings: ServiceSettings) => Fact<string> | undefined): Fact<string> | undefined {
     const own = read(this);
-    if (own === undefined && this.#hasProfile()) return undefined;
-    if (own?.kind === 'known' && this.#sources.profiles !== 'unknown') return own;
-    const others = this.variants.flatMap((variant) => read(variant) ?? []);
-    if (own?.kind === 'unknown') return agree(others.filter(({ kind }) => kind !== 'unknown')) ?? own;
-    if (own && others.every((other) => getValue(other) === own.value)) return own;
-    return agree(others);
+    const readVariants = (): readonly Fact<string>[] =>
+      this.variants.flatMap((variant) => read(variant) ?? []);
+    if (own === undefined) {
+      // The files select a profile, so the service is not expected to start with another one.
+      return this.#hasProfile() ? undefined : inferFromVariants(readVariants());
+    }
+    if (own.kind === 'unknown') {
+      // A variant may define the placeholder that is missing here.
+      return inferFromVariants(readVariants().filter(({ kind }) => kind !== 'unknown')) ?? own;
+    }
+    if (this.#sources.profiles !== 'unknown') return own;
+    // Any profile may be active, so the value is certain only if no variant changes it.
+    const others = readVariants();
+    return others.every((other) => getValue(other) === own.value) ? own : inferFromVariants(others);
   }
 
   #getOwn(key: string): Fact<string> | undefined {
@@ -195,7 +221,8 @@ export class ServiceSettings {
     return value === undefined ? { kind: 'unknown', source } : { kind: 'known', value, source };
   }
 
-  #substitute(text: string | undefined, budget: { remaining: number }): string | undefined {
+  /** Replaces all placeholders. Returns undefined if one of them is unknown, or if a limit is reached. */
+  #substitute(text: string | undefined, budget: Budget): string | undefined {
     if (text === undefined || text.length > maxValueLength) return undefined;
     const match = /\$\{|@([\w.-]+)@/.exec(text);
     if (match === null) return text;
@@ -211,18 +238,26 @@ export class ServiceSettings {
     return parts.includes(undefined) ? undefined : text.slice(0, index) + parts.join('');
   }
 
-  #lookUpPlaceholder(placeholder: Placeholder, budget: { remaining: number }): string | undefined {
+  /** Returns the unexpanded text that replaces a placeholder, or undefined if it is unknown. */
+  #lookUpPlaceholder(placeholder: Placeholder, budget: Budget): string | undefined {
     const key = this.#substitute(placeholder.key, budget);
-    if (key === undefined || /^random\.|^HOSTNAME$|^user\.name$/.test(key)) return undefined;
+    if (key === undefined || runtimeKey.test(key)) return undefined;
     const setting = this.find(key);
     if (setting !== undefined) return setting.text;
     const { fallback } = placeholder;
     if (fallback === undefined) return this.#findExample(key)?.text;
-    if (!(this.isComplete || variableName.test(key))) return undefined;
-    if (!this.#sources.hasShellDefaults) return fallback;
-    // `:?` is followed by an error message, and `:+` by the text for a variable that is set.
+    // An unreadable source may set a key and so replace its default. It is assumed to set no variable.
+    if (!this.isComplete && !variableName.test(key)) return undefined;
+    return this.#sources.hasShellDefaults ? this.#readShellDefault(key, fallback) : fallback;
+  }
+
+  /** Evaluates the text after the colon as a shell does, for a variable that no file sets. */
+  #readShellDefault(key: string, fallback: string): string | undefined {
+    // `${NAME:?message}` has no default.
     if (fallback.startsWith('?')) return this.#findExample(key)?.text;
-    return fallback.startsWith('+') ? undefined : fallback.replace(/^-/, '');
+    // `${NAME:+text}` has its text only if the variable is set at run time.
+    if (fallback.startsWith('+')) return undefined;
+    return fallback.replace(/^-/, '');
   }
 }
 
@@ -246,7 +281,8 @@ function findInDocument(document: SettingsDocument, key: string): Setting | unde
   return source === undefined ? document.get(key) : { key, text: undefined, source };
 }
 
-function agree(facts: readonly Fact<string>[]): Fact<string> | undefined {
+/** Returns the value on which all variants agree, or an unknown fact. Returns undefined without any fact. */
+function inferFromVariants(facts: readonly Fact<string>[]): Fact<string> | undefined {
   if (facts.length === 0) return undefined;
   const [value, ...others] = new Set(facts.map(getValue));
   if (value !== undefined && others.length === 0)
