@@ -69,14 +69,21 @@ interface WritesEntry {
   transactionalId: string | undefined;
 }
 
+/** Tracks whether a consumer without a group has skipped the existing messages. */
+type StartState =
+  /** The client has not fetched after offset 0. */
+  | { readonly kind: 'undecided' }
+  | { readonly kind: 'late'; readonly position: LateStart }
+  /** The client has used a group or received a message. This state lasts until it disconnects. */
+  | { readonly kind: 'normal' };
+
 interface ClientEntry {
   readonly key: string;
   readonly identity: Pick<ClientSummary, 'clientId' | 'family' | 'library' | 'version'>;
   readonly connections: Map<ObservedClient, ClientConnection>;
   readonly writes: BoundedMap<string, WritesEntry>;
   disconnectedAt: number;
-  /** Null once the client has used a group or received a message. */
-  lateStart?: LateStart | null | undefined;
+  start: StartState;
   lastError?: ClientError;
   /** This error is routine before a topic is created, so it counts only while the topic does not exist. */
   unknownTopicError?: ClientError;
@@ -109,6 +116,7 @@ export class ClientRegistry {
         connections: new Map(),
         writes: new BoundedMap(maxTopicsPerClient),
         disconnectedAt: 0,
+        start: { kind: 'undecided' },
       };
     entry.connections.set(client, connection);
     this.#disconnected.delete(key);
@@ -203,13 +211,15 @@ export class ClientRegistry {
 
   #trackStart(activity: Extract<ClientActivity, { client: ObservedClient }>): void {
     const entry = this.#byConnection.get(activity.client);
-    if (entry === undefined || entry.lateStart === null) return;
+    if (entry === undefined || entry.start.kind === 'normal') return;
     if (activity.type === 'fetched') {
       const { topic, partition, offset } = activity;
-      if (offset > 0) entry.lateStart ??= { topic: truncate(topic), partition, offset };
-    } else if (activity.type !== 'fetchCompleted' || activity.delivered.length > 0) {
-      entry.lateStart = null;
+      if (offset > 0 && entry.start.kind === 'undecided')
+        entry.start = { kind: 'late', position: { topic: truncate(topic), partition, offset } };
+      return;
     }
+    const isEmptyResponse = activity.type === 'fetchCompleted' && activity.delivered.length === 0;
+    if (!isEmptyResponse) entry.start = { kind: 'normal' };
   }
 
   #addError({ client, at, api, error, topic, groupId }: Rejected): void {
@@ -234,7 +244,7 @@ export class ClientRegistry {
     if (entry === undefined || entry.connections.size > 0) return;
     this.#connected.delete(entry.key);
     entry.disconnectedAt = at;
-    entry.lateStart = undefined;
+    entry.start = { kind: 'undecided' };
     if (entry.writes.size > 0 || (entry.lastError ?? entry.unknownTopicError) !== undefined)
       this.#disconnected.set(entry.key, entry);
   }
@@ -249,7 +259,7 @@ export class ClientRegistry {
   }
 
   #summarize(entry: ClientEntry, topicNames: ReadonlySet<string>, now: number): ClientSummary {
-    const { identity, connections, writes, lastError, unknownTopicError } = entry;
+    const { identity, connections, writes, start, lastError, unknownTopicError } = entry;
     const reads = [...connections.values()].flatMap((connection) =>
       this.#sources.listFetchedTopics(connection),
     );
@@ -270,7 +280,7 @@ export class ClientRegistry {
         .filter((topic) => topicNames.has(topic))
         .sort()
         .slice(0, maxListedTopics),
-      lateStart: entry.lateStart ?? undefined,
+      lateStart: start.kind === 'late' ? start.position : undefined,
       lastError: isTopicMissing ? unknownTopicError : lastError,
     };
   }
