@@ -15,15 +15,11 @@ import type { ClusterInfo, GroupDetail } from '../../../client/model.ts';
 import type { NodeStatus } from '../../../cluster/server/control.ts';
 import { hasMajority, withoutDeadBrokers } from '../embedded/majority.ts';
 import { ClusterFocus, type FocusSources } from './clusterFocus.ts';
-import {
-  addProgress,
-  type ClusterDetails,
-  type ClusterSnapshot,
-  type ReadableCluster,
-  readClusterDetails,
-} from './clusterSnapshot.ts';
-import { type DemandSelector, type MergedDemand, mergeDemands } from './demand.ts';
+import type { ClusterDetails, ClusterSnapshot, ReadableCluster } from './clusterSnapshot.ts';
+import { type Demand, type DemandSelector, type MergedDemand, mergeDemands } from './demand.ts';
 import { DeniedTopics } from './deniedTopics.ts';
+import { FullReader } from './fullReader.ts';
+import type { PollHost, PollSource } from './pollSource.ts';
 import { type ScheduledCluster, Scheduler } from './scheduler/scheduler.ts';
 import { TopicDetailsCache } from './topicDetails.ts';
 import { withSlowWarning } from './withSlowWarning.ts';
@@ -68,8 +64,8 @@ export class LiveCluster {
   #details: ClusterDetails | undefined;
   /** A reader retains the history of one connection. */
   readonly #progressReaders = new WeakMap<ReadableCluster, ProgressReader>();
-  /** Set for a remote cluster that Eddy does not run. Of any other cluster, each poll reads everything. */
-  #scheduler: Scheduler | undefined;
+  /** Undefined until the first topic list shows which kind of cluster is selected. */
+  #source: PollSource | undefined;
   #topicDetails = new TopicDetailsCache();
   #demand = mergeDemands([]);
   #failure: KafkaErrorFields | undefined;
@@ -117,7 +113,7 @@ export class LiveCluster {
 
   /** Runs an automatic read outside the polls, and charges it to the traffic budget of a shared cluster. */
   charge<Result>(read: () => Promise<Result>): Promise<Result> {
-    return this.#scheduler?.charge(read) ?? read();
+    return this.#source?.charge?.(read) ?? read();
   }
 
   /** Returns true if the user has opened the topic or has it in focus, so that its messages may be read. */
@@ -151,7 +147,7 @@ export class LiveCluster {
    * metadata. Errors are reported in `failure`.
    */
   async refresh(): Promise<void> {
-    this.#scheduler?.requestReload();
+    this.#source?.requestReload?.();
     this.#topicDetails.expire();
     await this.#poller.pollNow();
   }
@@ -163,7 +159,7 @@ export class LiveCluster {
    */
   async refreshTopics(maxAgeMs: number): Promise<void> {
     if (this.#metadata !== undefined && monotonicNow() - this.#metadata.at < maxAgeMs) return;
-    if (maxAgeMs > 0 && this.#scheduler?.isTopicListDue === false) return;
+    if (maxAgeMs > 0 && this.#source?.isTopicListDue === false) return;
     // A maximum age of 0 requires a new request, because one that is already in flight could return stale
     // data.
     const request = (maxAgeMs > 0 && this.#topicRefresh) || inBackground(() => this.#refreshTopics());
@@ -189,7 +185,7 @@ export class LiveCluster {
       .catch(() => []);
     const groups = this.#details?.groups ?? [];
     if (this.#details !== undefined && this.#clusters.current?.service === service) {
-      this.#scheduler?.storeGroup(group, at);
+      this.#source?.storeGroup?.(group, at);
       this.#details = {
         ...this.#details,
         groups: groups.map((other) => (other.groupId === groupId ? { ...group, at: toWallTime(at) } : other)),
@@ -236,28 +232,32 @@ export class LiveCluster {
   }
 
   #getPollIntervalMs(): number {
-    if (this.#clusters.remote === undefined) return defaultPollIntervalMs;
-    if (this.#scheduler === undefined || this.#failure !== undefined) return remotePollIntervalMs;
-    return Math.max(this.#scheduler.nextRoundAt - monotonicNow(), defaultPollIntervalMs);
+    if (this.#source === undefined || this.#failure !== undefined) return this.#baseIntervalMs;
+    return this.#source.pollDelayMs;
+  }
+
+  get #baseIntervalMs(): number {
+    return this.#clusters.remote === undefined ? defaultPollIntervalMs : remotePollIntervalMs;
   }
 
   async #read(service: ReadableCluster): Promise<void> {
     this.#connectEarly(service);
-    const isScheduled = this.#scheduler !== undefined && this.#watchers.size > 0;
-    if (!isScheduled && !(await this.#readTopicList(service))) return;
-    if (this.#metadata === undefined || this.#watchers.size === 0) return;
+    const sourceReadsTopicList = this.#source?.hasBudget === true && this.#watchers.size > 0;
+    if (!sourceReadsTopicList && !(await this.#readTopicList(service))) return;
+    const source = this.#source;
+    if (source === undefined || this.#watchers.size === 0) return;
     // An unresponsive broker delays its offsets and groups, but the metadata can already be shown.
     const earlyUpdateTimer = setTimeout(() => this.#fireChange(), detailsGraceMs);
     try {
-      const details = await (this.#scheduler?.poll() ?? this.#readAll(service, this.#metadata.cluster));
-      if (this.#clusters.current?.service !== service || this.#metadata === undefined) return;
+      const details = await source.poll(this.#details);
+      const isCurrent = this.#clusters.current?.service === service && this.#source === source;
+      if (!isCurrent || this.#metadata === undefined) return;
       this.#details = details;
       const { cluster } = this.#metadata;
-      if (this.#scheduler !== undefined) this.#storeMetadata(service, cluster);
       const maxAgeMs = topicDetailsMaxAgeMs[this.#clusters.remote === undefined ? 'local' : 'remote'];
       const { detailedTopics } = this.#demand;
-      // The sizes must not delay the offsets and groups.
-      if (this.#scheduler !== undefined && detailedTopics.size > 0) this.#fireChange();
+      // The sizes of a shared cluster must not delay its offsets and groups.
+      if (source.hasBudget && detailedTopics.size > 0) this.#fireChange();
       await this.#topicDetails.update(service.admin, cluster, detailedTopics, maxAgeMs);
     } finally {
       clearTimeout(earlyUpdateTimer);
@@ -271,37 +271,37 @@ export class LiveCluster {
     void Promise.allSettled([service.polling.connect(), service.eddy()]);
   }
 
-  async #readAll(service: ReadableCluster, cluster: ClusterInfo): Promise<ClusterDetails> {
-    const { groups = [], transactions } = this.#details ?? {};
-    const { topics } = this.#collectDemand(cluster, groups);
-    const polled = await readClusterDetails(service, cluster, [...topics], groups, transactions);
-    const details = await addProgress(this.#getProgressReader(service), polled);
-    // The requests above contacted every broker. Read the metadata again, because an unreachable broker may
-    // now be reachable.
-    if (cluster.brokers.some(({ unreachable }) => unreachable)) await this.#readTopicList(service);
-    return details;
-  }
-
   /** Returns false if another cluster has been selected. */
   async #readTopicList(service: ReadableCluster): Promise<boolean> {
     const cluster = await service.metadata();
     if (!this.#storeMetadata(service, cluster)) return false;
-    this.#scheduler?.setTopicList(cluster);
-    if (this.#clusters.remote === undefined || isEddyCluster(cluster) || !canSchedule(service)) return true;
-    this.#scheduler ??= new Scheduler(service, cluster, {
-      progressReader: this.#getProgressReader(service),
-      getDemand: (latest, groups) => this.#collectDemand(latest, groups),
-      onMetadata: (latest) => this.#storeMetadata(service, latest),
-    });
+    this.#source?.setTopicList(cluster);
+    this.#source = this.#selectSource(service, cluster);
     return true;
   }
 
-  #collectDemand({ topics }: ClusterInfo, groups: readonly GroupDetail[]): MergedDemand {
-    const demands = [...this.#watchers].map(({ select }) => select(topics, groups));
-    // The next complete topic list can be minutes away.
-    if (this.#scheduler !== undefined) demands.push({ topics: this.deniedTopics.listMissing() });
-    this.#demand = mergeDemands(demands);
-    return this.#demand;
+  /** A remote cluster that Eddy does not run is shared, and keeps its budget until the connection changes. */
+  #selectSource(service: ReadableCluster, cluster: ClusterInfo): PollSource {
+    if (this.#source?.hasBudget) return this.#source;
+    const isShared = this.#clusters.remote !== undefined && !isEddyCluster(cluster);
+    if (isShared && canSchedule(service)) {
+      // The next complete topic list can be minutes away, so each round looks for the missing topics.
+      const host = this.#createHost(service, () => ({ topics: this.deniedTopics.listMissing() }));
+      return new Scheduler(service, cluster, host);
+    }
+    return this.#source ?? new FullReader(service, cluster, this.#createHost(service), this.#baseIntervalMs);
+  }
+
+  #createHost(service: ReadableCluster, getExtraDemand: () => Demand = () => ({})): PollHost {
+    return {
+      progressReader: this.#getProgressReader(service),
+      getDemand: ({ topics }, groups): MergedDemand => {
+        const demands = [...this.#watchers].map(({ select }) => select(topics, groups));
+        this.#demand = mergeDemands([...demands, getExtraDemand()]);
+        return this.#demand;
+      },
+      onMetadata: (cluster) => this.#storeMetadata(service, cluster),
+    };
   }
 
   #getProgressReader(service: ReadableCluster): ProgressReader {
@@ -324,7 +324,7 @@ export class LiveCluster {
   #reset(): void {
     this.#metadata = undefined;
     this.#details = undefined;
-    this.#scheduler = undefined;
+    this.#source = undefined;
     this.#topicRefresh = undefined;
     this.#topicDetails = new TopicDetailsCache();
     this.#demand = mergeDemands([]);

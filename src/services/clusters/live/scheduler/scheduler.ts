@@ -1,9 +1,9 @@
 /** Polls a shared cluster for the data that views declare, within a budget of requests and bytes. */
 import { monotonicNow, toWallTime } from '../../../../base/clock.ts';
+import { defaultPollIntervalMs } from '../../../../base/poller.ts';
 import type { ClusterService } from '../../../../client/clusterService.ts';
 import { findPartitionInfo, findTopicInfo } from '../../../../client/connection/metadata.ts';
 import { getNetworkUsage, type NetworkUsage } from '../../../../client/connection/networkUsage.ts';
-import type { ProgressReader } from '../../../../client/diagnosis/progressReader.ts';
 import { type GroupState, listGroupPartitions, withLag } from '../../../../client/groups/groups.ts';
 import type { ClusterInfo, GroupDetail } from '../../../../client/model.ts';
 import {
@@ -12,8 +12,9 @@ import {
   type ReadableCluster,
   readReassignments,
 } from '../clusterSnapshot.ts';
-import { type MergedDemand, mergeDemands } from '../demand.ts';
+import { mergeDemands } from '../demand.ts';
 import { readTransactions } from '../openTransactions.ts';
+import type { PollHost, PollSource } from '../pollSource.ts';
 import { GroupCache } from './groupCache.ts';
 import { OffsetCache } from './offsetCache.ts';
 import {
@@ -27,12 +28,6 @@ import { TrafficBudget } from './trafficBudget.ts';
 
 export type ScheduledCluster = ReadableCluster & Pick<ClusterService, 'polling'>;
 
-interface SchedulerHost {
-  readonly progressReader: ProgressReader;
-  getDemand(cluster: ClusterInfo, groups: readonly GroupDetail[]): MergedDemand;
-  onMetadata(cluster: ClusterInfo): void;
-}
-
 /** Limits the under-replicated topics that no view shows, but whose recovery is followed. */
 const maxLaggingTopics = 100;
 /** Limits the declared topics that are looked up because the topic list does not contain them. */
@@ -43,9 +38,10 @@ const timerToleranceMs = 50;
 const maxMetadataAgeMs = 1_000;
 const never = Number.NEGATIVE_INFINITY;
 
-export class Scheduler {
+export class Scheduler implements PollSource {
+  readonly hasBudget = true;
   readonly #service: ScheduledCluster;
-  readonly #host: SchedulerHost;
+  readonly #host: PollHost;
   readonly #budget = new TrafficBudget();
   readonly #groups: GroupCache;
   readonly #offsets: OffsetCache;
@@ -63,7 +59,7 @@ export class Scheduler {
   #chargedUsage: NetworkUsage;
 
   /** @param cluster the complete metadata, which the caller has just read */
-  constructor(service: ScheduledCluster, cluster: ClusterInfo, host: SchedulerHost) {
+  constructor(service: ScheduledCluster, cluster: ClusterInfo, host: PollHost) {
     this.#service = service;
     this.#cluster = cluster;
     this.#host = host;
@@ -73,8 +69,12 @@ export class Scheduler {
   }
 
   /** A time from `monotonicNow`, like all times of the scheduler except those that `poll` returns. */
-  get nextRoundAt(): number {
+  get #nextRoundAt(): number {
     return Math.max(this.#roundAt + getRoundIntervalMs(this.#cluster), this.#budget.availableAt);
+  }
+
+  get pollDelayMs(): number {
+    return Math.max(this.#nextRoundAt - monotonicNow(), defaultPollIntervalMs);
   }
 
   get isTopicListDue(): boolean {
@@ -83,22 +83,16 @@ export class Scheduler {
     );
   }
 
-  /** Makes the next poll a full round with complete lists, regardless of the budget. */
   requestReload(): void {
     this.#isReloadRequested = true;
   }
 
-  /** @param cluster the complete metadata, which the caller has just read */
   setTopicList(cluster: ClusterInfo): void {
     this.#topicsAt = monotonicNow();
     this.#absentTopics.clear();
     this.#setCluster(cluster);
   }
 
-  /**
-   * Reads what is due, which may be nothing. Calls must not overlap.
-   * @throws {KafkaError} if no broker responds
-   */
   async poll(): Promise<ClusterDetails> {
     const isReload = this.#isReloadRequested;
     try {
@@ -114,6 +108,8 @@ export class Scheduler {
     const messageCounts = await this.#host.progressReader
       .countMessages(offsets, { readsMessages: false })
       .catch(() => []);
+    // The time of the snapshot must advance, even if this poll has read no metadata.
+    this.#host.onMetadata(this.#cluster);
     const { groups } = this.#groups;
     return {
       ...this.#operations,
@@ -125,7 +121,6 @@ export class Scheduler {
     };
   }
 
-  /** Runs an automatic read. If it succeeds, its traffic is charged to the budget. */
   async charge<Result>(read: () => Promise<Result>): Promise<Result> {
     const usage = getNetworkUsage(this.#service.profile);
     if (this.#chargedReadCount === 0) this.#chargedUsage = { ...usage };
@@ -140,7 +135,6 @@ export class Scheduler {
     return result;
   }
 
-  /** Stores a group that was described outside a round. */
   storeGroup(group: GroupDetail, at: number): void {
     this.#groups.store(group, at);
   }
@@ -161,7 +155,7 @@ export class Scheduler {
 
   #selectKind(now: number): RoundKind {
     if (this.#isReloadRequested || this.#fullRoundAt === never) return 'full';
-    if (now + timerToleranceMs < this.nextRoundAt) return 'missing';
+    if (now + timerToleranceMs < this.#nextRoundAt) return 'missing';
     const fullRoundDueAt = this.#fullRoundAt + getFullRoundIntervalMs(this.#cluster);
     return fullRoundDueAt - now < getRoundIntervalMs(this.#cluster) / 2 ? 'full' : 'offsets';
   }
