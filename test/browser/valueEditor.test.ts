@@ -27,7 +27,7 @@ describe('the value editor', () => {
   }
 
   before('start the cluster', async () => {
-    cluster = await bed.startCluster('--topic', `${parcelTopic}:1`, '--topic', 'notes:1');
+    cluster = await bed.startCluster('--topic', `${parcelTopic}:1`, '--topic', 'notes:1', '--topic', 'fees:1');
     ({ page } = cluster);
   });
 
@@ -107,5 +107,18 @@ describe('the value editor', () => {
     await button(page, 'Remove value').click();
     await valueEditor(page).press('ControlOrMeta+z');
     assert.equal(await readValue(page), 'small');
+  });
+
+  it('completes the fields of the first message that the form has published to a topic', async () => {
+    await selectTopic(page, 'fees');
+    await page.getByText('The fields are unknown').waitFor();
+    await page.getByText('partitions: 1, replication factor: 3').waitFor();
+    await fillValue(page, '{"amount":3}');
+    await pressKeys('ControlOrMeta+Enter');
+    await page.getByRole('listitem').filter({ hasText: 'fees' }).waitFor();
+    await fillValue(page, '');
+    await pressKeys('{');
+    await complete('"am', '"amount"');
+    assert.match(await readValue(page), /^\{"amount": /);
   });
 });

@@ -94,6 +94,7 @@ export class DraftAdvisor {
         differences: readonly string[];
       })
     | undefined;
+  #lastPublished: Draft | undefined;
   /** Identifies the latest `suggest` call. Results of earlier calls are discarded. */
   #suggestCount = 0;
   #codeSubscription: Disposable | undefined;
@@ -209,12 +210,19 @@ export class DraftAdvisor {
     return (text) => withKeyFromField(variation?.apply(text) ?? text, templateField);
   }
 
-  /** Returns the types and the messages that `suggest` has read. */
+  /** Adds a published draft to the known values, because `suggest` may have read an empty topic. */
+  recordPublished(draft: Draft): void {
+    this.#lastPublished = draft;
+  }
+
+  /** Returns the types and the messages that `suggest` has read, and the last published draft. */
   getKnownValues(topic: string): Pick<CompletionSources, 'types' | 'samples'> {
     const suggested = this.#suggested?.topic === topic ? this.#suggested : undefined;
     const topicShape = this.#getShape(topic);
+    const published = this.#lastPublished?.topic === topic ? this.#lastPublished : undefined;
     const messages = [
       suggested?.fields,
+      published,
       topicShape?.example,
       ...(topicShape?.types ?? []).map(({ shape }) => shape.example),
       ...(suggested?.saved ?? []).map(({ text }) => text),
