@@ -27,7 +27,14 @@ describe('the value editor', () => {
   }
 
   before('start the cluster', async () => {
-    cluster = await bed.startCluster('--topic', `${parcelTopic}:1`, '--topic', 'notes:1', '--topic', 'fees:1');
+    cluster = await bed.startCluster(
+      '--topic',
+      `${parcelTopic}:1`,
+      '--topic',
+      'notes:1',
+      '--topic',
+      'fees:1',
+    );
     ({ page } = cluster);
   });
 

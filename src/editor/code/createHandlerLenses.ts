@@ -34,7 +34,7 @@ export async function createHandlerLenses(
     .map(
       ({ line, topics }) =>
         new vscode.CodeLens(new vscode.Range(line, 0, line, 0), {
-          title: vscode.l10n.t('Publish test message'),
+          title: vscode.l10n.t('Publish test message…'),
           tooltip: vscode.l10n.t('Open the Publish form with a message for {0}', topics.join(', ')),
           command: 'eddy.panel.open',
           arguments: [{ view: 'publish', topics, listener: { ...file, line } }],

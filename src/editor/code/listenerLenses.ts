@@ -66,7 +66,7 @@ export class ListenerLenses implements vscode.CodeLensProvider, vscode.Disposabl
           new vscode.CodeLens(new vscode.Range(start, start), {
             title:
               topics.size === 1
-                ? vscode.l10n.t('Publish test message')
+                ? vscode.l10n.t('Publish test message…')
                 : vscode.l10n.t('Publish to {0}', topic),
             tooltip: vscode.l10n.t('Open the Publish form with a message for {0}', topic),
             command: 'eddy.panel.open',
