@@ -12,6 +12,7 @@ import * as groups from '../../../../webview/groups/groupsActions.ts';
 import * as records from '../../../../webview/messages/messagesActions.ts';
 import * as list from '../../../../webview/messages/messagesState.ts';
 import { openMessage } from '../../../../webview/messages/openMessage.ts';
+import { readState } from '../../../../webview/page/host.ts';
 import {
   getPracticeCount,
   getPracticeTarget,
@@ -50,6 +51,8 @@ import { sampleGroupTopicSnapshot, sampleHostMessages, topicName } from '../fixt
 class FakePage {
   posted: DashboardRequest[] = [];
   saved: unknown;
+  /** The state that the extension has embedded in the HTML. */
+  hostCopy: unknown = null;
   #listeners: ((event: { readonly data: unknown }) => void)[] = [];
   #unloadListeners: (() => void)[] = [];
 
@@ -62,7 +65,7 @@ class FakePage {
           this.saved = saved;
         },
       }),
-      document: { getElementById: () => null },
+      document: { getElementById: () => ({ dataset: { kept: JSON.stringify(this.hostCopy) } }) },
       window: {
         addEventListener: (type: string, listener: (event: { readonly data: unknown }) => void) =>
           type === 'message'
@@ -117,6 +120,7 @@ describe('dashboard actions', () => {
 
   beforeEach(() => {
     page.posted = [];
+    page.hostCopy = null;
     sending.value = null;
     pendingRequest.value = null;
     watch.value = { group: 'billing', topic: '' };
@@ -198,6 +202,14 @@ describe('dashboard actions', () => {
     assert.equal(page.last('savePageState'), undefined);
     page.unload();
     assert.deepEqual(page.last('savePageState'), { type: 'savePageState', page: page.savedState });
+  });
+
+  it("reads the host's copy of the state only if it was saved later", () => {
+    const savedAtMs = Number(page.savedState.savedAtMs);
+    page.hostCopy = { savedAtMs: savedAtMs - 1 };
+    assert.equal(readState(), page.saved);
+    page.hostCopy = { savedAtMs: savedAtMs + 1 };
+    assert.deepEqual(readState(), page.hostCopy);
   });
 
   it('saves the latest input when the page unloads', () => {

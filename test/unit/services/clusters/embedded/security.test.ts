@@ -59,6 +59,15 @@ describe('embedded cluster security', () => {
     assert.equal((await readdir(directory)).includes('clients'), false);
   });
 
+  it('stores the password of a user that is added later', async () => {
+    const settings = { protocol: 'SASL_PLAINTEXT', mechanisms: ['PLAIN'], users: ['app', 'other'] };
+    await loadSecurity({ ...settings, users: ['app'] });
+    const first = await loadSecurity(settings);
+    const second = await loadSecurity(settings);
+    assert.equal(first.listener.sasl?.users.length, 3);
+    assert.deepEqual(second.listener.sasl?.users, first.listener.sasl?.users);
+  });
+
   it('makes Eddy a super user with SASL or client certificates', async () => {
     const aclSettings = { authorizer: true, superUsers: ['anna', 'User:x'] };
     const withSasl = await loadSecurity({
