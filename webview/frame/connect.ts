@@ -3,7 +3,7 @@
 import { computed, effect } from '@preact/signals-core';
 import * as example from '../example/exampleState.ts';
 import { listen, onPageHide, post, readState, writeState } from '../page/host.ts';
-import { stringOr } from '../page/saved.ts';
+import { getSavedAtMs, stringOr } from '../page/saved.ts';
 import * as progress from '../progress/progressState.ts';
 import * as state from '../state/state.ts';
 import type { ViewModel } from '../state/view.ts';
@@ -13,7 +13,8 @@ const saveDebounceMs = 120;
 
 /** Restores the saved state, subscribes to the host's messages, and sends `ready`. */
 export function connect(views: readonly ViewModel[]): void {
-  restore(views, readState());
+  const saved = readState();
+  restore(views, saved);
   listen((message) => {
     state.receive(message);
     example.receive(message);
@@ -31,7 +32,7 @@ export function connect(views: readonly ViewModel[]): void {
     if (view.topic !== undefined) shareTopic(view.id, view.topic);
   }
   post({ type: 'ready', view: state.view.value });
-  persistState(views);
+  persistState(views, getSavedAtMs(saved));
 }
 
 /** Selects the topic for all views. The open view follows now, and the others follow when they open. */
@@ -57,9 +58,10 @@ function restore(views: readonly ViewModel[], saved: unknown): void {
  * Saves every change immediately, because VS Code destroys the page without warning when its tab is hidden.
  * The host stores a copy for a closed dashboard. Typed text is sent to it after a debounce, or on unload.
  */
-function persistState(views: readonly ViewModel[]): void {
+function persistState(views: readonly ViewModel[], restoredSavedAtMs: number): void {
   const page = computed(() => ({
-    savedAtMs: Date.now(),
+    // New input must be later than the restored state, even if the clock was set back.
+    savedAtMs: Math.max(Date.now(), restoredSavedAtMs + 1),
     view: state.view.value,
     clusterId: state.clusterId.value,
     topic: state.selectedTopic.value,

@@ -24,7 +24,8 @@ export function isCount(value: unknown, minimum: number): value is number {
   return typeof value === 'number' && Number.isInteger(value) && value >= minimum;
 }
 
-function getSavedAtMs(state: unknown): number {
+/** Returns 0 for a state without a time. */
+export function getSavedAtMs(state: unknown): number {
   const { savedAtMs } = asFields(state);
   return isCount(savedAtMs, 0) ? savedAtMs : 0;
 }

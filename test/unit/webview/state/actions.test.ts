@@ -13,6 +13,7 @@ import * as records from '../../../../webview/messages/messagesActions.ts';
 import * as list from '../../../../webview/messages/messagesState.ts';
 import { openMessage } from '../../../../webview/messages/openMessage.ts';
 import { readState } from '../../../../webview/page/host.ts';
+import { selectLatestState } from '../../../../webview/page/saved.ts';
 import {
   getPracticeCount,
   getPracticeTarget,
@@ -100,6 +101,7 @@ class FakePage {
 describe('dashboard actions', () => {
   const page = new FakePage();
   const practice = { group: 'billing', topic: topicName };
+  const tomorrowMs = Date.now() + 86_400_000;
 
   function setTopics(...names: readonly string[]): void {
     const topics = names.map((name) => ({ name, partitions: 3 }));
@@ -107,7 +109,7 @@ describe('dashboard actions', () => {
   }
 
   before(() => {
-    page.saved = { view: 'groups', groups: { group: 'billing', topic: '' } };
+    page.saved = { savedAtMs: tomorrowMs, view: 'groups', groups: { group: 'billing', topic: '' } };
     page.install();
     connect([publishing.publishModel, groups.groupsModel, records.messagesModel]);
   });
@@ -148,6 +150,10 @@ describe('dashboard actions', () => {
   it('restores the previous view and group', () => {
     assert.equal(view.value, 'groups');
     assert.equal(watch.value.group, 'billing');
+  });
+
+  it('prefers new input to the restored state, even if the clock was set back', () => {
+    assert.equal(selectLatestState(page.saved, { savedAtMs: tomorrowMs }), page.saved);
   });
 
   it("follows the tree's group without switching the view", () => {
