@@ -10,7 +10,8 @@ import {
   vsCodeOption,
   vsCodeTextField,
 } from '@vscode/webview-ui-toolkit';
-import { html, nothing, type TemplateResult } from 'lit-html';
+import { html, noChange, nothing, type TemplateResult } from 'lit-html';
+import { Directive, directive, type PropertyPart } from 'lit-html/directive.js';
 import { live } from 'lit-html/directives/live.js';
 import { type IconName, icon, startIcon } from './icons.ts';
 
@@ -102,12 +103,26 @@ export interface DropdownOptions {
   readonly disabled?: boolean;
 }
 
+/** The arrow keys change the value of an open dropdown without an event, so a render must not reset it. */
+class LiveUnlessOpen extends Directive {
+  render(value: string): unknown {
+    return live(value);
+  }
+
+  override update({ element }: PropertyPart, [value]: [string]): unknown {
+    if (Reflect.get(element, 'open') === true) return noChange;
+    return this.render(value);
+  }
+}
+
+const liveUnlessOpen = directive(LiveUnlessOpen);
+
 export function dropdown(options: DropdownOptions): TemplateResult {
   return html`<vscode-dropdown
     aria-label=${options.label}
     title=${options.label}
     ?disabled=${options.disabled ?? false}
-    .value=${live(options.value)}
+    .value=${liveUnlessOpen(options.value)}
     @change=${(event: Event) => options.onChoose(getTargetValue(event))}
   >
     ${options.options.map((option) => html`<vscode-option value=${option.value} ?disabled=${option.disabled ?? false}>${option.label}</vscode-option>`)}
