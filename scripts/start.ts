@@ -12,6 +12,7 @@ import {
   hasCodeServer,
   installCodeServer,
   installExtension,
+  isFree,
   startCodeServer,
 } from './codeServer.ts';
 import { packagedVsix } from './package.ts';
@@ -82,6 +83,8 @@ async function openInBrowser(extensions: readonly string[]): Promise<void> {
   }
   await runStep('Installing the extension', () => installExtension(root, ...extensions));
   const port = Number(process.env.PORT ?? 0);
+  if (port !== 0 && !(await isFree(port)))
+    throw new Error(`Port ${port} is in use. Set PORT to a free port, or remove the variable.`);
   const host = await runStep('Starting VS Code', () =>
     startCodeServer({ root, settings: {}, trustWorkspace: true, port }),
   );
