@@ -17,7 +17,7 @@ import { UnsyncedFiles } from './unsyncedFiles.ts';
 /** The number of files that stay open between appends. */
 const maxOpenFiles = 200;
 /** The number of files that are opened or flushed concurrently. */
-const maxConcurrentWrites = 4;
+const maxConcurrentFiles = 4;
 /** The suffix of the temporary file that atomically replaces another. */
 export const temporarySuffix = '.tmp';
 
@@ -82,7 +82,7 @@ export class FileStorage {
   }
 
   async #performStep(step: StorageStep): Promise<void> {
-    await forEachConcurrently(maxConcurrentWrites, step, async (sequence) => {
+    await forEachConcurrently(maxConcurrentFiles, step, async (sequence) => {
       for (const operation of sequence) await this.#performOperation(operation);
       if (this.#handles.size > maxOpenFiles) for (const { path } of sequence) await this.#close(path);
     });
@@ -175,12 +175,10 @@ export class FileStorage {
 
   /** Flushes all changes to disk, so that they survive a power failure. */
   async #sync(): Promise<void> {
-    await forEachConcurrently(maxConcurrentWrites, this.#unsynced.files, (path) =>
-      this.#syncPath(path, 'r+'),
-    );
+    await forEachConcurrently(maxConcurrentFiles, this.#unsynced.files, (path) => this.#syncPath(path, 'r+'));
     // Windows cannot flush a directory.
     const directories = process.platform === 'win32' ? [] : this.#unsynced.directories;
-    await forEachConcurrently(maxConcurrentWrites, directories, (path) => this.#syncPath(path, 'r'));
+    await forEachConcurrently(maxConcurrentFiles, directories, (path) => this.#syncPath(path, 'r'));
     this.#unsynced.clear();
   }
 
