@@ -6,19 +6,8 @@ import {
   toServerOptions,
   withFallbackPorts,
 } from '../../../../../src/services/clusters/embedded/serverOptions.ts';
+import { defaults } from './createStartSources.ts';
 
-const defaults = {
-  brokers: 3,
-  port: 9092,
-  schemaRegistryPort: 8081,
-  autoCreateTopics: true,
-  fastRejoin: true,
-  defaultPartitions: 3,
-  defaultReplicationFactor: 3,
-  memoryLimit: 1024,
-  persistence: 'memory',
-  flush: 'os',
-} as const;
 const directory = '/workspace/cluster';
 
 describe('server options', () => {
