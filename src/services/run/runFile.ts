@@ -50,7 +50,7 @@ const maxTextLength = 4_000;
 
 /**
  * Returns a result for each action, or for each problem that prevented the run. Secrets are masked in the
- * results.
+ * results and in the warnings.
  */
 export async function runFile(
   file: KafkaFile,
@@ -69,7 +69,11 @@ export async function runFile(
   for (const { line, text } of findRunBlockers(file, actions, context))
     await report(notRunResult(l10n.t('Line {0}', line + 1), text, line));
   if (results.length > 0) return results;
-  const run: RunState = { file, context, faults: brokers && new RunFaults(brokers, service) };
+  const run: RunState = {
+    file,
+    context: withSanitizedWarnings(context),
+    faults: brokers && new RunFaults(brokers, service),
+  };
   let hasErrored = false;
   try {
     for (const action of actions.filter(({ line }) => line <= lastLine)) {
@@ -182,11 +186,19 @@ function createOutcome(state: ActionOutcome['state'], text: string): ActionOutco
   return { state, text, messages: [] };
 }
 
-function sanitizeResult(result: ActionResult, { variables }: RunContext): ActionResult {
-  const sanitize = (original: string): string => {
-    const text = maskSecrets(original, variables);
-    return text.length > maxTextLength ? `${text.slice(0, maxTextLength)}…` : text;
-  };
+function sanitizeText(original: string, { variables }: RunContext): string {
+  const text = maskSecrets(original, variables);
+  return text.length > maxTextLength ? `${text.slice(0, maxTextLength)}…` : text;
+}
+
+function withSanitizedWarnings(context: RunContext): RunContext {
+  const { onWarning } = context;
+  if (onWarning === undefined) return context;
+  return { ...context, onWarning: (text) => onWarning(sanitizeText(text, context)) };
+}
+
+function sanitizeResult(result: ActionResult, context: RunContext): ActionResult {
+  const sanitize = (text: string): string => sanitizeText(text, context);
   return {
     ...result,
     text: sanitize(result.text),
