@@ -45,6 +45,12 @@ interface RunningConsumer {
   readonly consumption: Consumption | undefined;
 }
 
+interface TopicLookup {
+  readonly exists: boolean;
+  /** False if the cluster did not respond, so that `exists` comes from older metadata, or from none. */
+  readonly isCurrent: boolean;
+}
+
 export class Consumers implements vscode.Disposable {
   readonly #clusters: ClusterAccess;
   readonly #topics: KnownTopics;
@@ -90,14 +96,20 @@ export class Consumers implements vscode.Disposable {
     if (plan === undefined || connection === undefined || this.#running.has(blockId(reference))) {
       return;
     }
-    await this.#topics.refresh(true);
+    const isCurrent = await this.#topics.refresh(true);
     const topic = this.#topics.topic(plan.topic.text);
     const partitionError = checkPartitionsExist(plan.partitions, topic, vscode.l10n);
     if (partitionError !== undefined) {
       void showNotice('error', partitionError);
       return;
     }
-    await this.#run(reference, plan, connection, topic !== undefined, scope?.variables);
+    await this.#run(
+      reference,
+      plan,
+      connection,
+      { exists: topic !== undefined, isCurrent },
+      scope?.variables,
+    );
   }
 
   /** Stops the block's consumer. A group member leaves its group. */
@@ -140,7 +152,7 @@ export class Consumers implements vscode.Disposable {
     reference: BlockReference,
     plan: ConsumerPlan,
     connection: ClusterConnection,
-    topicExists: boolean,
+    lookup: TopicLookup,
     variables: RunVariables | undefined,
   ): Promise<void> {
     const { service } = connection;
@@ -169,7 +181,7 @@ export class Consumers implements vscode.Disposable {
     );
     for (const problem of workspaceChoices.problems) output.appendLine(problem);
     await output.show();
-    const effectivePlan = topicExists ? plan : await this.#awaitTopic(starting, plan);
+    const effectivePlan = lookup.exists ? plan : await this.#awaitTopic(starting, plan, lookup.isCurrent);
     if (effectivePlan === undefined) return;
     try {
       const offsets = usesManualAssignment(effectivePlan) ? await service.offsets([topic]) : [];
@@ -193,32 +205,22 @@ export class Consumers implements vscode.Disposable {
     }
   }
 
-  /**
-   * Reports that the topic does not exist, and waits until it is created. Returns undefined if the consumer
-   * stops in the meantime.
-   */
-  async #awaitTopic(starting: RunningConsumer, plan: ConsumerPlan): Promise<ConsumerPlan | undefined> {
+  /** Waits until the cluster has the topic. Returns undefined if the consumer stops in the meantime. */
+  async #awaitTopic(
+    starting: RunningConsumer,
+    plan: ConsumerPlan,
+    isKnownMissing: boolean,
+  ): Promise<ConsumerPlan | undefined> {
     const { reference, connection, output, topic: name } = starting;
-    const isKnownMissing = this.#topics.isLoaded;
-    // After a connection error, the consumer waits for the cluster to recover.
-    const denial = await explainDeniedTopics(connection.service, [name], vscode.l10n).catch(() => undefined);
     if (this.#running.get(blockId(reference)) !== starting) return undefined;
-    if (denial !== undefined) {
-      this.#finish(starting, denial);
-      return undefined;
-    }
     const waiting: RunningConsumer = { ...starting, state: 'running' };
     this.#track(waiting);
-    const message = vscode.l10n.t(
-      'The topic "{0}" does not exist. The consumer starts as soon as it is created.',
-      name,
-    );
-    output.appendLine(message);
-    void this.#failures.offerToCreateTopic(message, name);
     const isStillWaiting = (): boolean => this.#running.get(blockId(reference)) === waiting;
     const result = await awaitConsumerTopic(connection.service, plan, {
       isKnownMissing,
       shouldWait: isStillWaiting,
+      onMissing: () => this.#reportMissingTopic(waiting),
+      onError: (error) => output.appendLine(describeRetry(toKafkaError(error))),
       l10n: vscode.l10n,
     });
     if (result === undefined) return undefined;
@@ -231,14 +233,31 @@ export class Consumers implements vscode.Disposable {
     return result.plan;
   }
 
+  /** Stops the consumer if the topic is only hidden, because a permission is missing. */
+  async #reportMissingTopic(waiting: RunningConsumer): Promise<void> {
+    const { reference, connection, output, topic: name } = waiting;
+    // After a connection error, the consumer waits for the cluster to recover.
+    const denial = await explainDeniedTopics(connection.service, [name], vscode.l10n).catch(() => undefined);
+    if (this.#running.get(blockId(reference)) !== waiting) return;
+    if (denial !== undefined) {
+      this.#finish(waiting, denial);
+      return;
+    }
+    const message = vscode.l10n.t(
+      'The topic "{0}" does not exist. The consumer starts as soon as it is created.',
+      name,
+    );
+    output.appendLine(message);
+    void this.#failures.offerToCreateTopic(message, name);
+  }
+
   #onError(reference: BlockReference, error: KafkaError): void {
     const running = this.#running.get(blockId(reference));
     if (running === undefined) {
       return;
     }
     if (error.retriable || error.name === 'OFFSET_OUT_OF_RANGE') {
-      const reason = error.message.replace(/\.$/, '');
-      running.output.appendLine(vscode.l10n.t('{0}: {1}. Retrying…', error.name, reason));
+      running.output.appendLine(describeRetry(error));
       return;
     }
     const failure = describeKafkaError(error, running.topic, vscode.l10n);
@@ -292,6 +311,10 @@ export class Consumers implements vscode.Disposable {
       this.#changed.fire();
     }
   }
+}
+
+function describeRetry({ name, message }: KafkaError): string {
+  return vscode.l10n.t('{0}: {1}. Retrying…', name, message.replace(/\.$/, ''));
 }
 
 function activityId(reference: BlockReference): string {

@@ -280,14 +280,16 @@ export class Producers implements vscode.Disposable {
    */
   async #checkTopic(plan: ProducerPlan, retry: () => void): Promise<boolean> {
     const name = plan.topic.text;
-    await this.#topics.refresh(!this.#topics.current.includes(name));
+    const isCurrent = await this.#topics.refresh(!this.#topics.current.includes(name));
+    // Publishing reports a cluster that does not respond.
+    if (!isCurrent) return true;
     const topic = this.#topics.topic(name);
     const partitionError = checkPartitionsExist(plan.partition, topic, vscode.l10n);
     if (partitionError !== undefined) {
       void showNotice('error', partitionError);
       return false;
     }
-    if (topic === undefined && this.#topics.isLoaded && this.#autoCreatesTopics() === false) {
+    if (topic === undefined && this.#autoCreatesTopics() === false) {
       void this.#failures.show(unknownTopicFailure(name, vscode.l10n), name, retry);
       return false;
     }

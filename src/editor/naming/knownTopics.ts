@@ -52,10 +52,14 @@ export class KnownTopics implements vscode.Disposable {
   /**
    * Fetches the names unless they are newer than `maxAgeMs`. `force` always sends a new request, because one
    * that is already in flight may return the state before a change.
+   * @returns false if the request has failed, so that the names may be outdated
    */
-  async refresh(force = false): Promise<void> {
+  async refresh(force = false): Promise<boolean> {
     // On failure, keep the previous names. The Kafka view reports connection errors.
-    await this.#live.refreshTopics(force ? 0 : maxAgeMs).catch(() => undefined);
+    return await this.#live.refreshTopics(force ? 0 : maxAgeMs).then(
+      () => this.isLoaded,
+      () => false,
+    );
   }
 
   dispose(): void {

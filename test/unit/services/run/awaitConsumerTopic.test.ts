@@ -17,7 +17,12 @@ function createPlan(lines: string): ConsumerPlan {
 }
 
 /** Returns the start position or the failure. The consumer stops if the last response lacks the topic. */
-async function wait(responses: readonly Response[], isKnownMissing: boolean, lines = ''): Promise<unknown> {
+async function wait(
+  responses: readonly Response[],
+  isKnownMissing: boolean,
+  lines = '',
+  reports: string[] = [],
+): Promise<unknown> {
   const remaining = [...responses];
   async function metadata(): Promise<ClusterInfo> {
     const response = remaining.shift();
@@ -30,6 +35,8 @@ async function wait(responses: readonly Response[], isKnownMissing: boolean, lin
     l10n: englishLocalizer,
     shouldWait: () => remaining.length > 0 || responses.at(-1) === 'exists',
     pollIntervalMs: 0,
+    onMissing: async () => void reports.push('missing'),
+    onError: () => reports.push('error'),
   });
   return result !== undefined && 'plan' in result ? result.plan.from : result?.failure;
 }
@@ -46,6 +53,17 @@ describe('awaitConsumerTopic', () => {
 
   it('reports a partition that the new topic lacks', async () => {
     assert.match(String(await wait(['exists'], true, 'partitions: 3\n')), /has no partition 3/);
+  });
+
+  it('reports a missing topic and each outage once', async () => {
+    const reports: string[] = [];
+    await wait(
+      ['unreachable', 'unreachable', 'missing', 'missing', 'unreachable', 'exists'],
+      false,
+      '',
+      reports,
+    );
+    assert.deepEqual(reports, ['error', 'missing', 'error']);
   });
 
   it('returns nothing if the consumer stops', async () => {

@@ -1,0 +1,101 @@
+/** Tests that a block reports a missing topic only after the cluster has responded. */
+import assert from 'node:assert/strict';
+import { localError } from '../../../../src/client/errors.ts';
+import { createRunVariables } from '../../../../src/services/run/variables.ts';
+import { EventEmitter, resetUser, stub, Uri, user, withStubs, workspace } from '../fakeVscode.ts';
+
+const { Consumers } = await import('../../../../src/editor/kafkaFiles/consumers.ts');
+const { FailureNotifier } = await import('../../../../src/editor/kafkaFiles/failureNotifier.ts');
+const { Producers } = await import('../../../../src/editor/kafkaFiles/producers.ts');
+const { KnownTopics } = await import('../../../../src/editor/naming/knownTopics.ts');
+
+const text = 'CONSUMER billing\ntopic: orders\nfrom: latest\n###\nPRODUCER order\ntopic: orders\nhello\n';
+const uri = { scheme: 'untitled', fsPath: 'orders.kafka' };
+const emptyCluster = { topics: [] };
+const missingText = 'The topic "orders" does not exist. The consumer starts as soon as it is created.';
+const fail = () => Promise.reject(localError('NETWORK', 'Connection refused.'));
+
+/** Each request fails unless the scenario replaces it. */
+interface Scenario {
+  readonly cached?: object | undefined;
+  readonly refreshTopics?: () => Promise<void>;
+  readonly metadata?: () => Promise<object>;
+  readonly listDeniedTopics?: () => Promise<readonly string[]>;
+}
+
+function createArguments(scenario: Scenario, onLine: (line: string) => void) {
+  const { cached, refreshTopics = fail, metadata = fail, listDeniedTopics = fail } = scenario;
+  const changed = new EventEmitter<void>();
+  const live = withStubs({ cluster: cached, refreshTopics, onDidChange: changed.event });
+  const topics = new KnownTopics(live as never);
+  changed.fire();
+  const consume = async () => onLine('consuming');
+  const service = { profile: { name: 'local' }, metadata, admin: { listDeniedTopics }, consume };
+  const clusters = withStubs({ ensureConnection: async () => ({ service }) });
+  const scope = { variables: createRunVariables(), definitions: [], producers: new Map() };
+  return [
+    withStubs({ clusters, topics, autoCreatesTopics: () => false }) as never,
+    { createScope: async () => scope } as never,
+    new FailureNotifier(stub, topics, stub),
+    { getOrCreate: () => withStubs({ appendLine: onLine }) } as never,
+  ] as const;
+}
+
+async function readFirstLine(scenario: Scenario): Promise<string> {
+  const lines = new EventEmitter<string>();
+  const consumers = new Consumers(...createArguments(scenario, (line) => lines.fire(line)));
+  const firstLine = await new Promise<string>((resolve, reject) => {
+    lines.event(resolve);
+    consumers.start({ uri: 'orders.kafka', key: 'consumer billing 1' }).catch(reject);
+  });
+  await consumers.stopAll();
+  return firstLine;
+}
+
+async function passesProducerChecks(scenario: Scenario): Promise<boolean> {
+  let hasPassed = false;
+  const producers = new Producers(...createArguments(scenario, stub));
+  await producers.produce({ uri: 'orders.kafka', key: 'producer order 1' }, async () => {
+    hasPassed = true;
+    return undefined;
+  });
+  return hasPassed;
+}
+
+describe('a block whose topic is not in the cached metadata', () => {
+  const { openTextDocument } = workspace;
+
+  beforeEach(() => {
+    resetUser();
+    workspace.openTextDocument = async () => ({ version: 1, getText: () => text, uri });
+    Object.assign(Uri, { parse: () => uri });
+  });
+  after(() => {
+    Object.assign(workspace, { openTextDocument });
+    Object.assign(Uri, { parse: stub });
+  });
+
+  it('reports the connection error in the output of a consumer', async () => {
+    for (const cached of [undefined, emptyCluster])
+      assert.equal(await readFirstLine({ cached }), 'NETWORK: Connection refused. Retrying…');
+    assert.deepEqual(user.messages, []);
+  });
+
+  it('does not treat the topic as new if the recovered cluster has it', async () => {
+    const metadata = async () => ({ topics: [{ name: 'orders', partitions: [{ leader: 1 }] }] });
+    assert.equal(await readFirstLine({ cached: emptyCluster, metadata }), 'consuming');
+  });
+
+  it('reports a missing or denied topic when the cluster has recovered', async () => {
+    const metadata = async () => emptyCluster;
+    assert.equal(await readFirstLine({ metadata, listDeniedTopics: async () => [] }), missingText);
+    assert.match(await readFirstLine({ metadata, listDeniedTopics: async () => ['orders'] }), /^No Describe/);
+    assert.deepEqual(user.messages, [`information: ${missingText}`]);
+  });
+
+  it('rejects a producer only if the metadata is current', async () => {
+    assert.equal(await passesProducerChecks({ cached: emptyCluster }), true);
+    assert.equal(await passesProducerChecks({ cached: emptyCluster, refreshTopics: async () => {} }), false);
+    assert.deepEqual(user.messages, ['error: Topic "orders" does not exist.']);
+  });
+});
