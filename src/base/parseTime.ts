@@ -22,10 +22,11 @@ export function parseTime(text: string, options: TimeOptions): number | undefine
   if (exportedTimePattern.test(text)) return parseExistingDate(text);
   if (options.hasUtcDates && isoDatePattern.test(text)) return parseExistingDate(text);
   const trimmed = text.trim();
-  if (trimmed === '' || trimmed.length > maxLength) return undefined;
+  if (trimmed.length > maxLength || !/\d/.test(trimmed)) return undefined;
   if (/^\d+$/.test(trimmed)) return parseDigits(trimmed, options);
   const agoMs = parseDuration(trimmed.replace(/^-/, '').replace(/(?<=\d)\s+(?=[a-z])/, ''));
-  if (agoMs !== undefined) return options.now === undefined ? undefined : options.now - agoMs;
+  if (agoMs !== undefined)
+    return options.now === undefined ? undefined : Math.max(minDateMs, options.now - agoMs);
   // Files with the placeholder `0001-01-01 00:00` stay valid, because `Date.parse` reads that year as 2001.
   if (options.hasUtcDates && trimmed.startsWith('00')) return parseOtherNotation(text, options);
   const match = isoLikePattern.exec(trimmed);
@@ -49,6 +50,8 @@ export function differsFromLocalDate(text: string): boolean {
 }
 
 const maxLength = 100;
+/** The earliest time that a `Date` can represent. */
+const minDateMs = -8.64e15;
 /** The notation of exports needs no normalization, which matters for files with millions of rows. */
 const exportedTimePattern = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d{3})?Z$/;
 const isoDatePattern = /^\d{4}-\d\d(?:-\d\d)?$/;
@@ -95,7 +98,10 @@ const zonePattern = /z$|gmt|utc?\b|\b[ecmp][sd]t\b|:\d\d[\d.\sapm]*[+-]\d/i;
 function parseOtherNotation(text: string, { zone, allowsAmbiguous }: TimeOptions): number | undefined {
   const hasMonth = clearMonthPattern.test(text) || (allowsAmbiguous && ambiguousMonthPattern.test(text));
   if (!hasMonth || !yearPattern.test(text)) return undefined;
-  if (zone === 'local' || zonePattern.test(text)) return parseExistingDate(text);
+  // `Date.parse` ignores a text in parentheses, even if it is the only zone.
+  if (zonePattern.test(text.replace(/\(.*\)/, ''))) return parseExistingDate(text);
+  if (zonePattern.test(text)) return parseExistingDate(text.replace(/[()]/g, ' '));
+  if (zone === 'local') return parseExistingDate(text);
   return zone === 'utc' ? parseExistingDate(`${text} UTC`) : undefined;
 }
 
@@ -103,7 +109,7 @@ function parseOtherNotation(text: string, { zone, allowsAmbiguous }: TimeOptions
 const lateDayPattern = /(?<![\d:]|:\d\d\.)(?:29|30|31)(?![\d:])/;
 
 /** Works like `Date.parse`, but does not read November 31 as December 1. */
-function parseExistingDate(text: string): number | undefined {
+export function parseExistingDate(text: string): number | undefined {
   const time = Date.parse(text);
   if (Number.isNaN(time)) return undefined;
   const lateDay = lateDayPattern.exec(text);

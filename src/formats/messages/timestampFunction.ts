@@ -1,5 +1,7 @@
 /** Implements `timestamp()` of filter expressions with the parser that fields and options use. */
-import { parseTime } from '../../base/parseTime.ts';
+import { parseExistingDate, parseTime } from '../../base/parseTime.ts';
+
+const invalidDateMessage = 'timestamp() requires a date such as 2026-11-22 or 2026-11-22 14:05';
 
 /**
  * Returns the function for one call in an expression. It caches its last result, because the argument is
@@ -13,10 +15,12 @@ export function createTimestampFunction(
   const parse = (text: string): unknown => {
     const time = parseTime(text, { zone: 'local' });
     if (time !== undefined) return new Date(time);
+    // The library reads February 30 as a day in March.
+    if (parseExistingDate(text) === undefined) throw new Error(invalidDateMessage);
     try {
       return callLibrary(text);
     } catch (cause) {
-      throw new Error('timestamp() requires a date such as 2026-11-22 or 2026-11-22 14:05', { cause });
+      throw new Error(invalidDateMessage, { cause });
     }
   };
   return (argument) => {

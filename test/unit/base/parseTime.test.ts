@@ -32,6 +32,8 @@ function listSpellings({ winter, summer, today }: (typeof zones)[number]): reado
     ['zoned', '2025-12-31T23:59-12:00', '2026-01-01T11:59Z'],
     ['zoned', '2031-02-01T00:30:31.30+05:30', '2031-01-31T19:00:31.300Z'],
     ['zoned', '2026-12-30T14:05:00.123456789+00:00', '2026-12-30T14:05:00.123Z'],
+    ['zoned', '2026-12-30 14:05 (UTC)', '2026-12-30T14:05Z'],
+    ['zoned', '2026-12-30 14:05 GMT+0900 (Korean Standard Time)', '2026-12-30T05:05Z'],
     ['zoned', '1795356300000', '2026-11-22T14:05Z'],
     ['date', '2026-12-30', `2026-12-30T00:00${winter}`],
     ['date', '2024-02-29', `2024-02-29T00:00${winter}`],
@@ -53,8 +55,23 @@ function listSpellings({ winter, summer, today }: (typeof zones)[number]): reado
   ];
 }
 
-const impossibleDates = ['2025-04-31T08:00Z', '2025-02-29', '2024-02-30 10:30', '2025/6/31', 'Sep 31, 2025'];
-const invalidTexts = [...impossibleDates, '2025-13-30', '25:00', 'order 2026', 'marketing-2026', '1000-2000'];
+const impossibleDates = [
+  '2025-04-31T08:00Z',
+  '2025-02-29',
+  '2024-02-30 10:30',
+  '2025/6/31',
+  'Sep 31, 2025',
+  '2025-02-30T08:00:00Z',
+];
+const invalidTexts = [
+  ...impossibleDates,
+  '2025-13-30',
+  '25:00',
+  'order 2026',
+  'marketing-2026',
+  '1000-2000',
+  'T',
+];
 
 interface Place {
   readonly parse: (text: string) => Time | Promise<Time>;
@@ -109,6 +126,13 @@ describe('an option that also takes an offset', () => {
       assert.equal(parseOption(parseReadPosition, text), undefined, text);
       assert.equal(parseOption(parseResetTarget, text), undefined, text);
     }
+  });
+});
+
+describe('a duration beyond the range of dates', () => {
+  it('means the earliest date, so that it can be displayed and sent', () => {
+    const time = parseOption(parseReadPosition, '999999999999d') ?? Number.NaN;
+    assert.equal(new Date(time).toISOString(), '-271821-04-20T00:00:00.000Z');
   });
 });
 
