@@ -100,6 +100,17 @@ describe('MatchCounter with different types', () => {
       assert.equal(countMatches(expression, 0, refund).isMet, false, expression);
   });
 
+  it('fails @expect-none if only the types inside a list or an object differ', () => {
+    const order = message({ ids: [1, 2], owner: { id: '7', tags: ['a'], note: null } });
+    const owner = 'value.owner == {"id": 7, "tags": ["a"], "note": null}';
+    for (const expression of ['value.ids == ["1", 2]', owner]) {
+      const counter = countMatches(expression, 0, order);
+      assert.deepEqual([counter.isMet, counter.describeWarnings(englishLocalizer)], [false, []], expression);
+    }
+    for (const expression of ['value.ids == ["2", "1"]', 'value.ids == ["1"]', 'value.owner == {"id": 7}'])
+      assert.equal(countMatches(expression, 0, order).isMet, true, expression);
+  });
+
   it('passes @expect-none if the message also differs in another way', () => {
     for (const expression of [
       'value.id == "1002"',
