@@ -91,7 +91,7 @@ function createTextTest(text: string): TextTest {
 function createContainsTest(text: string): TextTest {
   const fragment = parseJsonFragment(text);
   if (fragment === undefined) return (field) => field.includes(text);
-  return (field) => fragment.pattern.test(field);
+  return fragment.isIn;
 }
 
 function alsoUnescaped(test: TextTest): TextTest {

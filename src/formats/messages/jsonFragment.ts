@@ -4,13 +4,15 @@
  */
 
 export interface JsonFragment {
-  readonly pattern: RegExp;
+  readonly isIn: (field: string) => boolean;
   /** The names and values, which every matching text contains. */
   readonly literals: readonly string[];
 }
 
-/** Limits the size of the pattern. A longer text is searched as it is. */
-const maxLength = 10_000;
+/** A longer text is searched as it is. */
+const maxLength = 1_000_000;
+/** With more tokens, a comparison at each occurrence of the first one is too slow for repetitive data. */
+const maxDirectTokens = 16;
 const endOfName = String.raw`^[\p{L}\p{M}\d_.-]+"(?=:)`;
 /** The last string can be incomplete. */
 const quoted = String.raw`"(?:[^"\\]|\\.)*"?`;
@@ -25,16 +27,70 @@ export function parseJsonFragment(text: string): JsonFragment | undefined {
   const tokens = parts.filter((part) => part.trim() !== '');
   const isFormatted = text.startsWith('  ') || tokens.join('') !== text.trim();
   if (parts.join('') !== text || !isFormatted) return undefined;
-  const patterns = tokens.map((token) => token.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'));
   // The stored field can be the last one: Messages displays the payload of an envelope before its schema.
-  if (tokens.at(-1) === ',') patterns[patterns.length - 1] = String.raw`[,\]}]`;
-  let source = patterns.join(String.raw`\s*`);
+  const hasComma = tokens.at(-1) === ',';
+  const exactTokens = hasComma ? tokens.slice(0, -1) : tokens;
+  if (exactTokens.length === 0) return undefined;
   // A space beside a number marks its start or end, so an indented 42 does not find 142.
-  const [indentation] = /^\s+(?=[\w-])/.exec(text) ?? [];
-  if (indentation !== undefined) source = String.raw`(?:[[,:]\s*|${indentation})${source}`;
-  if (/^[\w-]/.test(tokens.at(-1) ?? '') && text !== text.trimEnd()) source += String.raw`[\s,\]}]`;
+  const [indentation = ''] = /^\s+(?=[\w-])/.exec(text) ?? [];
+  const hasEndMark = /^[\w-]/.test(tokens.at(-1) ?? '') && text !== text.trimEnd();
+  const matchesAt: PositionTest = (field, start) => {
+    const end = skipTokens(field, start, exactTokens);
+    if (end === undefined) return false;
+    if (!field.endsWith(indentation, start) && !followsSeparator(field, start)) return false;
+    if (hasComma) return /[,\]}]/.test(field.charAt(skipWhitespace(field, end)));
+    return !hasEndMark || /[\s,\]}]/.test(field.charAt(end));
+  };
+  const createSearch = exactTokens.length > maxDirectTokens ? createCompactSearch : createDirectSearch;
   return {
-    pattern: new RegExp(source),
+    isIn: createSearch(exactTokens, matchesAt),
     literals: tokens.filter((token) => !/^[{}[\],:]$/.test(token)),
   };
+}
+
+type PositionTest = (field: string, start: number) => boolean;
+
+/** Tests each occurrence of the first token. */
+function createDirectSearch([first = '']: readonly string[], matchesAt: PositionTest): JsonFragment['isIn'] {
+  return (field) => {
+    for (let start = field.indexOf(first); start >= 0; start = field.indexOf(first, start + 1))
+      if (matchesAt(field, start)) return true;
+    return false;
+  };
+}
+
+/** Tests only the positions at which both texts are equal without any whitespace. */
+function createCompactSearch(tokens: readonly string[], matchesAt: PositionTest): JsonFragment['isIn'] {
+  const searched = tokens.join('').replace(/\s+/g, '');
+  return (field) => {
+    const compact = field.replace(/\s+/g, '');
+    let start = skipWhitespace(field, 0);
+    let compactStart = 0;
+    for (let found = compact.indexOf(searched); found >= 0; found = compact.indexOf(searched, found + 1)) {
+      for (; compactStart < found; compactStart++) start = skipWhitespace(field, start + 1);
+      if (matchesAt(field, start)) return true;
+    }
+    return false;
+  };
+}
+
+/** Returns the position after the last token, or undefined if the field has other tokens. */
+function skipTokens(field: string, start: number, tokens: readonly string[]): number | undefined {
+  let position = start;
+  for (const token of tokens) {
+    position = skipWhitespace(field, position);
+    if (!field.startsWith(token, position)) return undefined;
+    position += token.length;
+  }
+  return position;
+}
+
+function skipWhitespace(field: string, start: number): number {
+  let position = start;
+  while (/\s/.test(field.charAt(position))) position++;
+  return position;
+}
+
+function followsSeparator(field: string, start: number): boolean {
+  return /[[,:]/.test(field.slice(0, start).trimEnd().slice(-1));
 }

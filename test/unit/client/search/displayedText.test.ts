@@ -133,6 +133,20 @@ describe('Search and Trace, with and without their prefilters', () => {
       assert.deepEqual(select(`--search=${text}`).select([message]), [], text);
   });
 
+  it('find a long line, and a text with thousands of tokens', () => {
+    const note = 'x'.repeat(20_000);
+    assertRead(createMessage({ value: `{"note":"${note}"}` }), `--search=  "note": "${note}",`);
+    const brackets = '['.repeat(9_990);
+    assertRead(createMessage({ value: `한[${brackets}` }), `--search=[ ${brackets}`);
+  });
+
+  it('find the end of a long list of equal numbers', () => {
+    const message = createMessage({ value: `[${'0, '.repeat(200_000)}1,"a b"]` });
+    const search = `--search=${'0, '.repeat(200)}1, `;
+    assertRead(message, `${search}"a b"]`);
+    assert.deepEqual(select(`${search}"ab"]`).select([message]), []);
+  });
+
   it('do not ignore the spaces around a bracket or a part of a number', () => {
     const message = createMessage({ value: '{"id":123,"parts":[142,7]}' });
     for (const text of ['  142,', '  7', '"id": 123 ']) assertRead(message, `--search=${text}`);
