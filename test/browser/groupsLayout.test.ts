@@ -9,6 +9,7 @@ import { assertInView, checkLayouts } from './layout.ts';
 import { type RunningCluster, TestBed } from './testBed.ts';
 
 const topic = 'ecommerce.order.event.created.v1';
+const maxMarginPx = 16;
 const addressOf = (group: string): string => `#/groups?group=${group}&topic=${topic}`;
 
 async function assertLagInView(page: Page): Promise<void> {
@@ -16,6 +17,15 @@ async function assertLagInView(page: Page): Promise<void> {
   await assertInView(page.locator('.group-headline'));
   await assertInView(page.locator('.prow .lag'), 3);
   await assertInView(page.locator('.prow .owner'), 3);
+}
+
+/** In a short window, a finding moves the chart below the tables. Its space must not stay reserved. */
+async function assertNoGapBelowOverview(page: Page): Promise<void> {
+  const gapPx = await page.locator('.group-overview').evaluate((overview) => {
+    const bottoms = [...overview.children].map((child) => child.getBoundingClientRect().bottom);
+    return overview.getBoundingClientRect().bottom - Math.max(...bottoms);
+  });
+  assert.ok(gapPx <= maxMarginPx, `the overview ends with a gap of ${gapPx} px`);
 }
 
 describe('the layout of the Groups view', () => {
@@ -116,6 +126,7 @@ describe('the layout of the Groups view', () => {
         await page.locator('.group-status').waitFor({ state: 'detached' });
         await page.locator('.group-headline').getByText('steady').waitFor({ state: 'detached' });
         assert.equal(await page.locator('.plots').count(), 1);
+        await assertNoGapBelowOverview(page);
       },
     });
   });
