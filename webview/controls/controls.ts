@@ -117,12 +117,25 @@ class LiveUnlessOpen extends Directive {
 
 const liveUnlessOpen = directive(LiveUnlessOpen);
 
+/**
+ * After a key, a closed dropdown fires `change` only if its option differs from `indexWhenOpened`. The
+ * toolkit does not update that index after a mouse selection or a render.
+ */
+const recordSelectedIndex = {
+  capture: true,
+  handleEvent({ currentTarget }: Event): void {
+    if (currentTarget === null || Reflect.get(currentTarget, 'open') === true) return;
+    Reflect.set(currentTarget, 'indexWhenOpened', Reflect.get(currentTarget, 'selectedIndex'));
+  },
+};
+
 export function dropdown(options: DropdownOptions): TemplateResult {
   return html`<vscode-dropdown
     aria-label=${options.label}
     title=${options.label}
     ?disabled=${options.disabled ?? false}
     .value=${liveUnlessOpen(options.value)}
+    @keydown=${recordSelectedIndex}
     @change=${(event: Event) => options.onChoose(getTargetValue(event))}
   >
     ${options.options.map((option) => html`<vscode-option value=${option.value} ?disabled=${option.disabled ?? false}>${option.label}</vscode-option>`)}
