@@ -57,6 +57,15 @@ describe('the value editor', () => {
     assert.equal(await readValue(page), '{\n  "size": "SMALL",\n  "weight": {{number.int}}\n}');
   });
 
+  it('completes fields and enum values without an opening quote', async () => {
+    await fillValue(page, '');
+    await pressKeys('{');
+    await complete('si', '"size"');
+    await complete('SM', '"SMALL"');
+    await complete(',\nw', '"weight"');
+    assert.match(await readValue(page), /^\{"size": "SMALL",\s+"weight": \}$/);
+  });
+
   it('folds, searches, and underlines an error after a template', async () => {
     await fillValue(page, '{\n  "a": {{number.int({"min":1})}},\n  "b": wrong\n}');
     await page.locator('.cm-lintRange', { hasText: 'wrong' }).waitFor();
