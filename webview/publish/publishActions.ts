@@ -160,12 +160,9 @@ export function publish(): void {
   if (state.sending.value !== null || !canPublish()) {
     return;
   }
-  // The other views open on this topic, even if another topic was selected while the form had a draft.
-  frame.selectedTopic.value = draft.topic;
   const id = nanoid();
   state.sending.value = { id, sent: 0, total: draft.copies };
-  state.result.value = null;
-  state.problems.value = [];
+  prepareSend();
   const { varies } = getCopyPlan();
   post({
     type: 'publish',
@@ -175,6 +172,13 @@ export function publish(): void {
     keyField: getFollowedField(),
     ...(getSetUpStep() && { setsUp: true }),
   });
+}
+
+function prepareSend(): void {
+  // The other views open on this topic, even if another topic was selected while the form had a draft.
+  frame.selectedTopic.value = state.draft.value.topic;
+  state.result.value = null;
+  state.problems.value = [];
 }
 
 export function cancelPublish(): void {
@@ -190,8 +194,7 @@ export function runPrimaryAction(): void {
   if (state.schedule.value !== null) post({ type: 'stopSchedule' });
   else if (state.draft.value.every === '') publish();
   else if (canPublish()) {
-    state.problems.value = [];
-    state.result.value = null;
+    prepareSend();
     post({
       type: 'schedule',
       id: nanoid(),
