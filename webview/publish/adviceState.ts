@@ -112,7 +112,7 @@ export function hasEarlierEdits(): boolean {
 
 /** Replaces the key, the value and the headers, even if edited. Resets the count and the tombstone option. */
 export function acceptSuggestion(): void {
-  rememberInput();
+  rememberInput(getSuggestedFields());
   state.editedFields.value = new Set();
   state.sendsIdentical.value = false;
   state.draft.value = { ...state.draft.value, copies: 1, tombstone: false };

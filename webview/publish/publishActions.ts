@@ -299,7 +299,7 @@ export function focusValue(): void {
 }
 
 function fillForm(draft: Draft, edited: readonly TrackedField[]): void {
-  rememberInput();
+  rememberInput(draft);
   smallValue.value = '';
   state.fill(draft, edited);
 }

@@ -1,6 +1,6 @@
 /** Stores the input that an action has replaced, so that the user can undo the action. */
 import { batch } from '@preact/signals-core';
-import type { Draft } from '../../src/views/dashboard/dashboardProtocol.ts';
+import type { Draft, MessageFields } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { pageLifetime } from '../page/lifetime.ts';
 import { selectDraftsToSave } from './largeValue.ts';
 import { findDifferences, trackedFields } from './mergeSuggestion.ts';
@@ -12,8 +12,9 @@ const maxDrafts = 10;
 /** Oldest first. */
 const replaced = pageLifetime.signal<readonly Draft[]>([]);
 
-/** Call it before an action replaces the form's content. */
-export function rememberInput(): void {
+/** Call it before an action replaces the form's content. An equal `replacement` leaves nothing to restore. */
+export function rememberInput(replacement?: MessageFields): void {
+  if (replacement !== undefined && findDifferences(state.draft.value, replacement).length === 0) return;
   replaced.value = [...replaced.value, ...listInput()].slice(-maxDrafts);
 }
 

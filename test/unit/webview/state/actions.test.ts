@@ -38,7 +38,11 @@ import {
   sending,
   sends,
 } from '../../../../webview/publish/publishState.ts';
-import { restoreReplacedDrafts, undoReplacement } from '../../../../webview/publish/replacedDrafts.ts';
+import {
+  canUndo,
+  restoreReplacedDrafts,
+  undoReplacement,
+} from '../../../../webview/publish/replacedDrafts.ts';
 import { restoreTypeEdits } from '../../../../webview/publish/typeEdits.ts';
 import { openView } from '../../../../webview/state/actions.ts';
 import { cluster, view } from '../../../../webview/state/state.ts';
@@ -266,6 +270,13 @@ describe('dashboard actions', () => {
     assert.equal(page.savedState.topic, 'payments');
     publishing.publish();
     assert.equal(page.savedState.topic, draft.value.topic);
+  });
+
+  it('selects the topic of a started schedule for the other views', () => {
+    publishing.changeDraft({ value: 'typed', every: '1s' });
+    page.receive({ type: 'treeSelection', row: { topic: 'payments' } });
+    publishing.runPrimaryAction();
+    assert.equal(page.savedState.topic, topicName);
   });
 
   it('publishes once when Publish is clicked repeatedly', () => {
@@ -588,6 +599,16 @@ describe('dashboard actions', () => {
       }
       undoReplacement();
       assert.equal(draft.value.value, 'edited copy');
+    });
+
+    it('has nothing to restore after an action that left the message as it was', () => {
+      suggest('14');
+      for (const action of [acceptSuggestion, () => publishing.editCopy(draft.value)]) {
+        for (const key of ['1', '14']) publishing.changeDraft({ key });
+        action();
+        publishing.changeDraft({ key: '15' });
+        assert.equal(canUndo(), false);
+      }
     });
 
     it('restores replaced text, also after a reload', () => {
