@@ -35,7 +35,7 @@ export interface SourcedSuggestion extends Omit<DraftSuggestion, 'canOpen'> {
 }
 
 /** The form cannot edit a longer text. */
-const maxTextLength = 64 * 1024;
+const maxTextLengths = { key: 64 * 1024, value: 256 * 1024 };
 
 export function describeType({ name, origin }: MessageType, l10n: Localizer): string {
   if (origin === 'user') return l10n.t('{0} · saved', name);
@@ -62,7 +62,8 @@ export function suggestFromMessages(
   l10n: Localizer,
 ): SourcedSuggestion {
   const { keyFormat, valueFormat, headers } = example;
-  const getText = (side: RecordSide): string => (example[side].length > maxTextLength ? '' : example[side]);
+  const getText = (side: RecordSide): string =>
+    example[side].length > maxTextLengths[side] ? '' : example[side];
   // The latest version is not pinned, so that the form uses a new version as soon as it is registered.
   const getSchema = (side: RecordSide): string | undefined => {
     const latest = encoders[side]?.registered;
