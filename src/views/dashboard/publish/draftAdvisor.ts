@@ -174,15 +174,19 @@ export class DraftAdvisor {
     return this.#suggested?.topic === topic ? this.#suggested.saved : [];
   }
 
-  /** @param isOutdated If true, the suggestion is replaced even if the blocks cannot be read. */
-  async refreshSaved(isOutdated = false): Promise<void> {
-    if (this.#suggested === undefined) return;
+  /**
+   * Returns the current blocks. `listSaved` can still have older ones, if another suggestion is loading.
+   * @param isOutdated If true, the suggestion is replaced even if the blocks cannot be read.
+   */
+  async refreshSaved(isOutdated = false): Promise<TopicPayloads['saved']> {
+    if (this.#suggested === undefined) return undefined;
     const { topic, listener, typeName, saved = [], count } = this.#suggested;
     this.#isReadingSaved = true;
     const found = await this.#deps.findPayloads(topic, listener);
     this.#isReadingSaved = false;
-    if ((found === undefined && !isOutdated) || count !== this.#suggestCount) return;
+    if ((found === undefined && !isOutdated) || count !== this.#suggestCount) return found?.saved;
     if (!isDeepStrictEqual(found?.saved ?? [], saved)) await this.suggest(topic, listener, typeName);
+    return found?.saved;
   }
 
   /** Shows the messages, the schema or the class from which the last suggestion came. */

@@ -8,14 +8,16 @@ import type { DraftAdvisor } from './draftAdvisor.ts';
 import type { PublishDependencies } from './publishDependencies.ts';
 import type { PublishRequest } from './publishRequests.ts';
 
+type Frame = Pick<DashboardFrame, 'post'>;
+type Dependencies = Pick<PublishDependencies, 'testMessages' | 'formSchemas'>;
 type TestMessageRequest = Extract<PublishRequest, { readonly type: 'keepDraft' | `${string}TestMessage` }>;
 
 export class FormTestMessages {
-  readonly #frame: DashboardFrame;
-  readonly #deps: PublishDependencies;
+  readonly #frame: Frame;
+  readonly #deps: Dependencies;
   readonly #advisor: DraftAdvisor;
 
-  constructor(frame: DashboardFrame, dependencies: PublishDependencies, advisor: DraftAdvisor) {
+  constructor(frame: Frame, dependencies: Dependencies, advisor: DraftAdvisor) {
     this.#frame = frame;
     this.#deps = dependencies;
     this.#advisor = advisor;
@@ -37,14 +39,14 @@ export class FormTestMessages {
   async #keep(draft: Draft): Promise<void> {
     // A notification with buttons would cover Publish. The form has the same actions.
     const name = await this.#deps.testMessages.keep(draft, { offersNextSteps: false });
-    await this.#advisor.refreshSaved();
-    if (name !== undefined) this.#postSaved(name, draft);
+    const blocks = await this.#advisor.refreshSaved();
+    if (name !== undefined) this.#postSaved(name, draft, blocks);
   }
 
   async #update(name: string, draft: Draft): Promise<void> {
     const isSaved = await this.#deps.testMessages.update(this.#getSaved(draft.topic, name), draft);
-    await this.#advisor.refreshSaved();
-    if (isSaved) this.#postSaved(name, draft);
+    const blocks = await this.#advisor.refreshSaved();
+    if (isSaved) this.#postSaved(name, draft, blocks);
   }
 
   async #rename(topic: string, previousName: string): Promise<void> {
@@ -62,20 +64,15 @@ export class FormTestMessages {
    * The form replaces its input with the test message only if both are equal. They differ if the block stores
    * the value as base64, for example because of a final line break.
    */
-  #postSaved(name: string, draft: Draft): void {
-    const saved = this.#findSaved(draft.topic, name);
-    if (saved === undefined) return;
+  #postSaved(name: string, draft: Draft, blocks: readonly SavedMessage[] | undefined): void {
+    const saved = findSaved(blocks, name);
+    if (saved?.text.topic !== draft.topic) return;
     this.#frame.post({ type: 'testMessageSaved', name, draft: { ...draft, value: saved.text.value } });
-  }
-
-  #findSaved(topic: string, name: string): SavedMessage | undefined {
-    const types = listMessageTypes({ payloads: [], saved: this.#advisor.listSaved(topic) }, undefined);
-    return types.find((type) => type.name === name)?.saved;
   }
 
   /** Returns the version that the form has received, so that an action never discards a newer one. */
   #getSaved(topic: string, name: string): SavedMessage {
-    const saved = this.#findSaved(topic, name);
+    const saved = findSaved(this.#advisor.listSaved(topic), name);
     if (saved !== undefined) return saved;
     const { l10n } = this.#deps.formSchemas;
     throw new Error(
@@ -85,4 +82,8 @@ export class FormTestMessages {
       ),
     );
   }
+}
+
+function findSaved(saved: readonly SavedMessage[] | undefined, name: string): SavedMessage | undefined {
+  return listMessageTypes({ payloads: [], saved }, undefined).find((type) => type.name === name)?.saved;
 }
