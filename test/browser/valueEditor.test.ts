@@ -132,6 +132,7 @@ describe('the value editor', () => {
     await fillValue(page, '{"amount":3}');
     await pressKeys('ControlOrMeta+Enter');
     await page.getByRole('listitem').filter({ hasText: 'fees' }).waitFor();
+    await page.getByText('The editor suggests the fields of your last message').waitFor();
     await fillValue(page, '');
     await pressKeys('{');
     await complete('"am', '"amount"');

@@ -5,6 +5,7 @@
 
 import { setTimeout } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
+import { BoundedMap } from '../../../base/boundedMap.ts';
 import type { Disposable } from '../../../base/disposable.ts';
 import { loadTopicShape } from '../../../client/formats/loadTopicShape.ts';
 import type { RecordDecoder } from '../../../client/formats/recordDecoder.ts';
@@ -13,6 +14,7 @@ import { RecentEncoders } from '../../../client/schemas/recentEncoders.ts';
 import type { ProducerPlan } from '../../../formats/kafkaFile/plan.ts';
 import { emptyText, isTemplate, planProducerText } from '../../../formats/kafkaFile/producerText.ts';
 import { renderRecord } from '../../../formats/kafkaFile/render.ts';
+import { inferFields } from '../../../formats/kafkaFile/service/looseJson.ts';
 import type { TemplateFunctions } from '../../../formats/kafkaFile/template.ts';
 import { checkMessage } from '../../../formats/messages/shape/checkMessage.ts';
 import { withoutGeneratedKey } from '../../../formats/messages/shape/compareShape.ts';
@@ -37,6 +39,7 @@ import type { DraftWarning } from './publishProtocol.ts';
 import type { Draft, PlacedId, SendRequest } from './publishRequests.ts';
 import {
   describeType,
+  maxTextLengths,
   type SourcedSuggestion,
   suggestFromMessages,
   suggestFromSaved,
@@ -74,6 +77,7 @@ interface SuggestionRequest {
 
 /** After this time, recent messages fill the form until the code has been read. */
 const maxCodeWaitMs = 500;
+const maxPublishedTopics = 20;
 
 export class DraftAdvisor {
   readonly #frame: Frame;
@@ -94,7 +98,8 @@ export class DraftAdvisor {
         differences: readonly string[];
       })
     | undefined;
-  #lastPublished: Draft | undefined;
+  /** The value that the form has published last, by topic. */
+  readonly #publishedValues = new BoundedMap<string, string>(maxPublishedTopics);
   /** Identifies the latest `suggest` call. Results of earlier calls are discarded. */
   #suggestCount = 0;
   #codeSubscription: Disposable | undefined;
@@ -147,6 +152,8 @@ export class DraftAdvisor {
         topic,
         suggestion: {
           ...suggestion,
+          source:
+            origin === undefined ? this.#describeMissingSource(topic, suggestion.source) : suggestion.source,
           notes: [...suggestion.notes, ...savedNotes],
           fields,
           ids,
@@ -215,18 +222,17 @@ export class DraftAdvisor {
   }
 
   /** Adds a published draft to the known values, because `suggest` may have read an empty topic. */
-  recordPublished(draft: Draft): void {
-    this.#lastPublished = draft;
+  recordPublished({ topic, value, tombstone }: Draft): void {
+    if (!tombstone && value.length <= maxTextLengths.value) this.#publishedValues.set(topic, value);
   }
 
   /** Returns the types and the messages that `suggest` has read, and the last published draft. */
   getKnownValues(topic: string): Pick<CompletionSources, 'types' | 'samples'> {
     const suggested = this.#suggested?.topic === topic ? this.#suggested : undefined;
     const topicShape = this.#getShape(topic);
-    const published = this.#lastPublished?.topic === topic ? this.#lastPublished : undefined;
     const messages = [
       suggested?.fields,
-      published,
+      { value: this.#publishedValues.get(topic) },
       topicShape?.example,
       ...(topicShape?.types ?? []).map(({ shape }) => shape.example),
       ...(suggested?.saved ?? []).map(({ text }) => text),
@@ -292,6 +298,13 @@ export class DraftAdvisor {
         headers.flatMap((header) => (header.key ? [header.key, header.value] : [])),
       ]);
     return printContent(draft) === printContent(this.#suggested?.fields ?? {});
+  }
+
+  /** A published message never becomes the suggestion, but its fields are no longer unknown. */
+  #describeMissingSource(topic: string, reason: string): string {
+    const { l10n } = this.#deps.formSchemas;
+    const fields = inferFields([this.#publishedValues.get(topic) ?? ''], []);
+    return fields.length === 0 ? reason : l10n.t('The editor suggests the fields of your last message');
   }
 
   #hasModel(topic: string): boolean {

@@ -35,7 +35,7 @@ export interface SourcedSuggestion extends Omit<DraftSuggestion, 'canOpen'> {
 }
 
 /** The form cannot edit a longer text. */
-const maxTextLengths = { key: 64 * 1024, value: 256 * 1024 };
+export const maxTextLengths = { key: 64 * 1024, value: 256 * 1024 };
 
 export function describeType({ name, origin }: MessageType, l10n: Localizer): string {
   if (origin === 'user') return l10n.t('{0} · saved', name);

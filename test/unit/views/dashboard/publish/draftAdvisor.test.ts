@@ -6,6 +6,7 @@ import { noChoices } from '../../../../../src/client/schemas/topicChoices.ts';
 import type { ConfiguredSerializers } from '../../../../../src/formats/messages/shape/declaredPayload.ts';
 import type { DashboardUpdate, Draft } from '../../../../../src/views/dashboard/dashboardProtocol.ts';
 import { DraftAdvisor } from '../../../../../src/views/dashboard/publish/draftAdvisor.ts';
+import { FormTestMessages } from '../../../../../src/views/dashboard/publish/formTestMessages.ts';
 import { initialDraft } from '../../../../../webview/publish/publishState.ts';
 import { countingFunctions } from '../../../formats/kafkaFile/countingFunctions.ts';
 import { noPayloads, parcelPayloads } from '../../../formats/messages/shape/parcelPayload.ts';
@@ -13,6 +14,7 @@ import { listener, object } from '../../../formats/messages/shape/payloadFixture
 import { FakeCluster } from '../fakeCluster.ts';
 import { record } from '../messages/recordFixtures.ts';
 import { formSchemas } from './formSchemas.ts';
+import { noTestMessages } from './noTestMessages.ts';
 
 const typeHeader = { key: '__TypeId__', value: 'shop.Order' };
 const serializers = {
@@ -79,6 +81,20 @@ describe('DraftAdvisor', () => {
     dependencies.findPayloads = async () => ({ ...noPayloads, saved });
     await advisor.refreshSaved();
     assert.equal(posted.findLast((update) => update.type === 'suggestion')?.suggestion.fields.value, 'mine');
+  });
+
+  it('selects a message that is kept while another suggestion loads', async () => {
+    const { advisor, frame, dependencies, posted, suggest } = setup();
+    await suggest('logs');
+    dependencies.findPayloads = () => new Promise(() => {});
+    void advisor.suggest('logs');
+    const text = { ...initialDraft, topic: 'logs', value: 'mine' };
+    const saved = [{ label: 'kept-logs', kind: 'kept', site: { path: 'a.kafka', line: 0 }, text }] as const;
+    dependencies.findPayloads = async () => ({ ...noPayloads, saved });
+    const testMessages = { ...noTestMessages, keep: async () => 'kept-logs' };
+    const form = new FormTestMessages(frame, { ...dependencies, testMessages }, advisor);
+    await form.handle({ type: 'keepDraft', draft: text });
+    assert.deepEqual(posted.at(-1), { type: 'testMessageSaved', name: 'kept-logs', draft: text });
   });
 
   it('suggests a message like the recent ones, which causes no warning', async () => {
@@ -153,6 +169,28 @@ describe('DraftAdvisor', () => {
       notes: ['Formats and headers are from application.yml.'],
       fields: { key: '', keyFormat: 'long', value: '{}', valueFormat: '', headers: [typeHeader] },
     });
+  });
+
+  it('reports unknown fields only until the form has published some', async () => {
+    const { advisor, suggest } = setup();
+    advisor.recordPublished({ ...initialDraft, topic: 'logs', value: 'plain text' });
+    assert.match((await suggest('logs'))?.source ?? '', /fields are unknown/);
+    advisor.recordPublished({ ...initialDraft, topic: 'logs', value: '{"level":1}' });
+    assert.equal((await suggest('logs'))?.source, 'The editor suggests the fields of your last message');
+  });
+
+  it('retains the published fields of a topic after a tombstone, and after a publish to another topic', () => {
+    const { advisor } = setup();
+    advisor.recordPublished({ ...initialDraft, topic: 'logs', value: '{"level":1}' });
+    advisor.recordPublished({ ...initialDraft, topic: 'logs', tombstone: true });
+    advisor.recordPublished({ ...initialDraft, topic: 'payments' });
+    assert.deepEqual(advisor.getKnownValues('logs').samples, ['{"level":1}']);
+  });
+
+  it('suggests every value that the form can edit', async () => {
+    const { cluster, suggest } = setup();
+    await cluster.add([record(0, { topic: 'logs', key: null, value: 'x'.repeat(200_000) })]);
+    assert.equal((await suggest('logs'))?.fields.value?.length, 200_000);
   });
 
   it("suggests and opens the listener's type without a cluster", async () => {
