@@ -4,7 +4,6 @@
  */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { keyed } from 'lit-html/directives/keyed.js';
 import type {
   BrokerAction,
   ClusterView,
@@ -12,7 +11,7 @@ import type {
   Comparison,
   FaultComparison,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { dropdown } from '../controls/controls.ts';
+import { dropdown, keyedDropdown } from '../controls/controls.ts';
 import { renderEmptyState } from '../controls/emptyState.ts';
 import { formatClock } from '../format/format.ts';
 import * as frame from '../state/state.ts';
@@ -56,7 +55,8 @@ export function renderFaultPicker(): TemplateResult {
   const { faults = [], scenario = null } = state.comparison.value ?? {};
   const [latest, ...earlier] = faults;
   const newest = { value: 'latest', label: latest ? formatFaultOption(latest) : l10n.t('No fault yet') };
-  const picker = dropdown({
+  // Recreate the dropdown, because the Webview UI Toolkit keeps showing an option's old label.
+  return keyedDropdown(latest?.at, {
     label: l10n.t('Fault'),
     value: getSelectedValue(faults, scenario),
     options: [
@@ -67,8 +67,6 @@ export function renderFaultPicker(): TemplateResult {
     onChoose: (value) =>
       state.changeSelection({ fault: value === 'latest' || value === 'zookeeper' ? value : Number(value) }),
   });
-  // Recreate the dropdown, because the Webview UI Toolkit keeps showing an option's old label.
-  return html`${keyed(latest?.at, picker)}`;
 }
 
 function getSelectedValue(faults: Comparison['faults'], scenario: Comparison['scenario']): string {

@@ -12,6 +12,7 @@ import {
 } from '@vscode/webview-ui-toolkit';
 import { html, noChange, nothing, type TemplateResult } from 'lit-html';
 import { Directive, directive, type PropertyPart } from 'lit-html/directive.js';
+import { keyed } from 'lit-html/directives/keyed.js';
 import { live } from 'lit-html/directives/live.js';
 import { type IconName, icon, startIcon } from './icons.ts';
 
@@ -140,6 +141,17 @@ export function dropdown(options: DropdownOptions): TemplateResult {
   >
     ${options.options.map((option) => html`<vscode-option value=${option.value} ?disabled=${option.disabled ?? false}>${option.label}</vscode-option>`)}
   </vscode-dropdown>`;
+}
+
+/** Renders a new dropdown whenever the key changes. It takes over the focus from the previous one. */
+export function keyedDropdown(key: unknown, options: DropdownOptions): TemplateResult {
+  const selector = `vscode-dropdown[aria-label="${CSS.escape(options.label)}"]`;
+  const focused = document.activeElement?.closest(selector);
+  if (focused)
+    queueMicrotask(() => {
+      if (!focused.isConnected) document.querySelector<HTMLElement>(selector)?.focus();
+    });
+  return html`${keyed(key, dropdown(options))}`;
 }
 
 export interface RadioGroupOptions<Value extends string> {

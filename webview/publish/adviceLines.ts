@@ -2,9 +2,8 @@
 
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { keyed } from 'lit-html/directives/keyed.js';
 import type { DraftWarning } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { button, dropdown } from '../controls/controls.ts';
+import { button, keyedDropdown } from '../controls/controls.ts';
 import { icon } from '../controls/icons.ts';
 import { hostCan } from '../state/state.ts';
 import {
@@ -36,7 +35,8 @@ export function renderTypePicker(topic: string): TemplateResult | typeof nothing
   const isCopy = showsCopiedMessage() && !isAwaitingSuggestion();
   const copyOption = { value: '', label: l10n.t('Copied message') };
   if (isCopy) options.unshift(copyOption);
-  const picker = dropdown({
+  // The dropdown tracks its selection by position, so another list needs a new element.
+  const picker = keyedDropdown(JSON.stringify([types, isCopy]), {
     label: l10n.t('Message type'),
     value: isCopy ? copyOption.value : (getSelectedType() ?? ''),
     options,
@@ -44,8 +44,7 @@ export function renderTypePicker(topic: string): TemplateResult | typeof nothing
       if (name !== copyOption.value) selectType(name);
     },
   });
-  // The dropdown tracks its selection by position, so another list needs a new element.
-  return html`<div class="type-picker">${keyed(JSON.stringify([types, isCopy]), picker)}</div>`;
+  return html`<div class="type-picker">${picker}</div>`;
 }
 
 export function renderSuggestionSource(): TemplateResult | typeof nothing {
