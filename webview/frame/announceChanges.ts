@@ -12,7 +12,7 @@ import { result as messagesResult } from '../messages/messagesState.ts';
 import { describeActionResult } from '../messages/statusLine.ts';
 import { live } from '../practice/watchedGroup.ts';
 import { describePublishResult } from '../publish/describeResult.ts';
-import { result } from '../publish/publishState.ts';
+import { keepConfirmation, result } from '../publish/publishState.ts';
 import * as state from '../state/state.ts';
 import type { Announcer } from './announcer.ts';
 
@@ -42,6 +42,7 @@ export function announceChanges(announcer: Announcer): void {
     const send = result.value;
     return send === null ? undefined : describePublishResult(send, state.numbers.value);
   });
+  announceOnChange(announcer, true, () => keepConfirmation.value);
   announceOnChange(announcer, true, () => {
     const actionResult = messagesResult.value;
     return actionResult === null ||

@@ -120,6 +120,7 @@ const requiredFields: Readonly<Record<DashboardUpdate['type'], readonly [field: 
   draft: ['draft', 'object'],
   largeValue: ['value', 'string'],
   suggestion: ['topic', 'string'],
+  keepConfirmation: ['text', 'string'],
   testMessageSaved: ['draft', 'object'],
   testMessageRenamed: ['name', 'string'],
   draftWarnings: ['warnings', 'object'],

@@ -114,6 +114,7 @@ export function changeDraft(change: Partial<Draft>): void {
     state.editedFields.value = new Set([...state.editedFields.value, ...edited]);
     state.draft.value = changed.key === state.draft.value.key ? changed : withTypedKey(changed);
     followField(keyField);
+    state.keepConfirmation.value = undefined;
   });
   if (change.topic !== undefined) {
     state.result.value = null;
@@ -225,10 +226,12 @@ export function updateTestMessage(typeName: string): void {
 }
 
 export function renameTestMessage(typeName: string): void {
+  state.keepConfirmation.value = undefined;
   post({ type: 'renameTestMessage', typeName, topic: state.draft.value.topic });
 }
 
 export function removeTestMessage(typeName: string): void {
+  state.keepConfirmation.value = undefined;
   post({ type: 'removeTestMessage', typeName, topic: state.draft.value.topic });
 }
 

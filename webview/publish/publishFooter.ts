@@ -13,6 +13,7 @@ import { describePublishResult, getResultStyle } from './describeResult.ts';
 import { renderFieldProblems } from './draftProblems.ts';
 import { cancelPublish, canPublish, getSetUpStep, runPrimaryAction } from './publishActions.ts';
 import type { FormInput } from './publishForm.ts';
+import { keepConfirmation } from './publishState.ts';
 
 export function renderFooter(input: FormInput): TemplateResult {
   const { sending, schedule, publishKey, problems } = input;
@@ -83,6 +84,9 @@ function getDisabledReason(input: FormInput): string | undefined {
 
 function renderFooterStatus(input: FormInput): TemplateResult | string | typeof nothing {
   const { numbers, sending, result, isReadOnly } = input;
+  const confirmation = keepConfirmation.value;
+  if (confirmation !== undefined)
+    return html`<span class="fact" title=${confirmation}>${icon('pin')}<span>${confirmation}</span></span>`;
   const reason = getDisabledReason(input);
   if (reason !== undefined)
     return html`<span class="fact" title=${reason}>${icon(isReadOnly ? 'lock' : 'warning')}<span>${reason}</span></span>`;

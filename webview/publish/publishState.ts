@@ -89,6 +89,10 @@ export const result = topicLifetime.signal<PublishResult | null>(null);
 export const problems = editLifetime.signal<readonly DraftProblem[]>([]);
 /** The running schedule, or null. The host stops it when another cluster is selected. */
 export const schedule = clusterLifetime.signal<ScheduleStatus | null>(null);
+/** Ends when a publish or a schedule starts or finishes. */
+const statusLifetime = createActionLifetime(topicLifetime, () => sending.value?.id ?? schedule.value?.id);
+/** The result of Keep as test message. It is shown in place of the last publish, until the next edit. */
+export const keepConfirmation = statusLifetime.signal<string | undefined>(undefined);
 /** If true, the history shows only the form's topic. */
 export const onlyThisTopic = pageLifetime.signal(false);
 /** The topic names that the user chose to keep although they violate the naming convention. */
@@ -104,6 +108,7 @@ export function fill(content: Draft, edited: readonly TrackedField[]): void {
   isKeyCopied.value = true;
   draft.value = content;
   result.value = null;
+  keepConfirmation.value = undefined;
   problems.value = [];
 }
 
@@ -112,6 +117,9 @@ export function receive(message: DashboardUpdate): void {
   switch (message.type) {
     case 'draftInfo':
       draftInfo.value = message.info;
+      break;
+    case 'keepConfirmation':
+      keepConfirmation.value = message.text;
       break;
     case 'progress':
       if (sending.value?.id === message.id) {

@@ -37,8 +37,10 @@ export class FormTestMessages {
   }
 
   async #keep(draft: Draft): Promise<void> {
-    // A notification with buttons would cover Publish. The form has the same actions.
-    const name = await this.#deps.testMessages.keep(draft, { offersNextSteps: false });
+    // Beside an editor, a notification of VS Code would cover Publish.
+    const name = await this.#deps.testMessages.keep(draft, (text) =>
+      this.#frame.post({ type: 'keepConfirmation', text }),
+    );
     const blocks = await this.#advisor.refreshSaved();
     if (name !== undefined) this.#postSaved(name, draft, blocks);
   }

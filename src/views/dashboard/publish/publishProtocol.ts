@@ -31,6 +31,7 @@ export type PublishUpdate =
     }
   | { readonly type: 'schemaExample'; readonly side: RecordSide; readonly text: string }
   | { readonly type: 'suggestion'; readonly topic: string; readonly suggestion: DraftSuggestion }
+  | { readonly type: 'keepConfirmation'; readonly text: string }
   | { readonly type: 'testMessageSaved'; readonly name: string; readonly draft: Draft }
   | {
       readonly type: 'testMessageRenamed';

@@ -28,12 +28,9 @@ export class TestMessageActions {
 
   /**
    * Returns the name of the saved message.
-   * @param options.offersNextSteps If false, the notification has no buttons.
+   * @param showConfirmation Replaces the notification about a saved message.
    */
-  async keep(
-    message: ProducerText,
-    { offersNextSteps = true }: { readonly offersNextSteps?: boolean } = {},
-  ): Promise<string | undefined> {
+  async keep(message: ProducerText, showConfirmation?: (text: string) => void): Promise<string | undefined> {
     const { l10n } = this.#host;
     const reportError = (error: unknown): void => void this.#host.notify('error', errorMessage(error));
     try {
@@ -41,8 +38,8 @@ export class TestMessageActions {
       const notice = isNew
         ? l10n.t('Saved the test message "{0}" in {1}.', saved.label, keptMessagesPath)
         : l10n.t('This message is already saved as "{0}" in {1}.', saved.label, keptMessagesPath);
-      if (offersNextSteps) this.#offerNextSteps(notice, saved).catch(reportError);
-      else void this.#host.notify('info', notice);
+      if (showConfirmation === undefined) this.#offerNextSteps(notice, saved).catch(reportError);
+      else showConfirmation(notice);
       return saved.label;
     } catch (error) {
       this.#offerSeparateFile(message, errorMessage(error)).catch(reportError);
