@@ -5,7 +5,6 @@
 
 import { setTimeout } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import { BoundedMap } from '../../../base/boundedMap.ts';
 import type { Disposable } from '../../../base/disposable.ts';
 import { loadTopicShape } from '../../../client/formats/loadTopicShape.ts';
 import type { RecordDecoder } from '../../../client/formats/recordDecoder.ts';
@@ -14,7 +13,6 @@ import { RecentEncoders } from '../../../client/schemas/recentEncoders.ts';
 import type { ProducerPlan } from '../../../formats/kafkaFile/plan.ts';
 import { emptyText, isTemplate, planProducerText } from '../../../formats/kafkaFile/producerText.ts';
 import { renderRecord } from '../../../formats/kafkaFile/render.ts';
-import { inferFields } from '../../../formats/kafkaFile/service/looseJson.ts';
 import type { TemplateFunctions } from '../../../formats/kafkaFile/template.ts';
 import { checkMessage } from '../../../formats/messages/shape/checkMessage.ts';
 import { withoutGeneratedKey } from '../../../formats/messages/shape/compareShape.ts';
@@ -35,11 +33,11 @@ import { CopyVariation, listSuggestedIds, type Variation, withKeyFromField } fro
 import { describeCopiedIds } from './describeCopiedIds.ts';
 import type { FormSchemas } from './draftSchemas.ts';
 import { localizeWarning } from './localizeWarning.ts';
+import { PublishedValues } from './publishedValues.ts';
 import type { DraftWarning } from './publishProtocol.ts';
 import type { Draft, PlacedId, SendRequest } from './publishRequests.ts';
 import {
   describeType,
-  maxTextLengths,
   type SourcedSuggestion,
   suggestFromMessages,
   suggestFromSaved,
@@ -77,7 +75,6 @@ interface SuggestionRequest {
 
 /** After this time, recent messages fill the form until the code has been read. */
 const maxCodeWaitMs = 500;
-const maxPublishedTopics = 20;
 
 export class DraftAdvisor {
   readonly #frame: Frame;
@@ -98,8 +95,7 @@ export class DraftAdvisor {
         differences: readonly string[];
       })
     | undefined;
-  /** The value that the form has published last, by topic. */
-  readonly #publishedValues = new BoundedMap<string, string>(maxPublishedTopics);
+  readonly #publishedValues = new PublishedValues();
   /** Identifies the latest `suggest` call. Results of earlier calls are discarded. */
   #suggestCount = 0;
   #codeSubscription: Disposable | undefined;
@@ -152,8 +148,6 @@ export class DraftAdvisor {
         topic,
         suggestion: {
           ...suggestion,
-          source:
-            origin === undefined ? this.#describeMissingSource(topic, suggestion.source) : suggestion.source,
           notes: [...suggestion.notes, ...savedNotes],
           fields,
           ids,
@@ -222,8 +216,8 @@ export class DraftAdvisor {
   }
 
   /** Adds a published draft to the known values, because `suggest` may have read an empty topic. */
-  recordPublished({ topic, value, tombstone }: Draft): void {
-    if (!tombstone && value.length <= maxTextLengths.value) this.#publishedValues.set(topic, value);
+  recordPublished(draft: Draft): void {
+    this.#publishedValues.add(draft);
   }
 
   /** Returns the types and the messages that `suggest` has read, and the last published draft. */
@@ -300,13 +294,6 @@ export class DraftAdvisor {
     return printContent(draft) === printContent(this.#suggested?.fields ?? {});
   }
 
-  /** A published message never becomes the suggestion, but its fields are no longer unknown. */
-  #describeMissingSource(topic: string, reason: string): string {
-    const { l10n } = this.#deps.formSchemas;
-    const fields = inferFields([this.#publishedValues.get(topic) ?? ''], []);
-    return fields.length === 0 ? reason : l10n.t('The editor suggests the fields of your last message');
-  }
-
   #hasModel(topic: string): boolean {
     return this.#getShape(topic) !== undefined || this.#getPayloads(topic).length > 0;
   }
@@ -370,13 +357,12 @@ export class DraftAdvisor {
       return loaded.failure ? undefined : loaded.encoder;
     };
     const [key, value] = await Promise.all([loadDefault('key'), loadDefault('value')]);
-    if (selected.origin === 'code')
-      return {
-        ...suggestWithoutMessages({ key, value }, selected.sample, found?.serializers, l10n),
-        ...choices,
-        // A schema replaces the sample's value and its notes.
-        noted: value === undefined ? selected.noted : [],
-      };
+    if (selected.origin === 'code') {
+      const suggestion = suggestWithoutMessages({ key, value }, selected.sample, found?.serializers, l10n);
+      // A schema replaces the sample's value and its notes.
+      const noted = value === undefined ? selected.noted : [];
+      return { ...this.#publishedValues.updateLabel(topic, suggestion, l10n), ...choices, noted };
+    }
     const notes = [...selected.notes, ...describeCopiedIds(selected.shape)];
     const copyNotes = notes.map(({ template, values }) => l10n.t(template, ...values));
     return { ...suggestFromMessages(selected.shape, { key, value }, l10n), copyNotes, ...choices };
