@@ -1,6 +1,6 @@
 /** Checks a webview or a page with axe-core, ignoring minor violations. */
 import assert from 'node:assert/strict';
-import axe, { type AxeResults } from 'axe-core';
+import axe from 'axe-core';
 import type { FrameLocator, Page } from 'playwright-core';
 
 const reportedImpacts: ReadonlySet<string | null | undefined> = new Set(['moderate', 'serious', 'critical']);
@@ -16,8 +16,9 @@ export async function assertAccessible(webview: FrameLocator | Page, name: strin
   // The page's content security policy blocks foreign scripts, so axe is evaluated through the DevTools
   // protocol.
   await frame.evaluate(axe.source);
+  // axe throws if it generates the selector of an element that has moved during the check.
   const { violations } = await frame.evaluate(() =>
-    (globalThis as unknown as { readonly axe: { run(): Promise<AxeResults> } }).axe.run(),
+    (globalThis as unknown as { readonly axe: typeof axe }).axe.run({ selectors: false }),
   );
   // A view is dimmed on purpose while the cluster does not respond, which can begin during the check.
   const isDimmed = (await frame.locator('.old > :is(.flow-view, .groups, .cluster-view)').count()) > 0;
