@@ -101,6 +101,11 @@ export async function openPage(browser: Browser): Promise<Page> {
     sheet.replaceSync('*, ::before, ::after { animation: none !important; }');
     document.adoptedStyleSheets = [sheet];
   });
+  // VS Code registers welcome views in idle callbacks, which takes over a minute if the browser grants no
+  // idle time. Without this function, VS Code uses ordinary tasks.
+  await page.addInitScript(() => {
+    if (window === window.top) Reflect.deleteProperty(window, 'requestIdleCallback');
+  });
   return page;
 }
 
