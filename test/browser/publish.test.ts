@@ -159,6 +159,25 @@ describe('the Publish view', function () {
     await button(page, 'Reset to suggestion').click();
   });
 
+  it('publishes once while Ctrl+Enter is held down', async () => {
+    await field('Key').fill('held');
+    await page.locator('.foot vscode-button:not([disabled])').first().waitFor();
+    await page.keyboard.down('Control');
+    await page.keyboard.down('Enter');
+    await page.locator('.result').getByText('Published to partition').waitFor();
+    // A second key-down event without a release is a repeat.
+    await page.keyboard.down('Enter');
+    await page.keyboard.up('Enter');
+    await page.keyboard.up('Control');
+    await field('Key').fill('released');
+    await field('Count').fill('2');
+    await button(page, 'Publish 2').click();
+    await page.locator('.result').getByText('Published 2 messages').waitFor();
+    const keys = (await sampleTopic(client, 'loans')).map(({ key }) => Buffer.from(key ?? []).toString());
+    assert.equal(keys.filter((key) => key === 'held').length, 1);
+    await button(page, 'Reset to suggestion').click();
+  });
+
   it('warns about a message that does not fit the class, and publishes it anyway', async () => {
     await selectTopic(page, parcelTopic);
     await page.getByText(parcelLabel).waitFor();

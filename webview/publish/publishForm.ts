@@ -71,7 +71,7 @@ export function renderPublishForm({ draft, ...others }: FormInput): TemplateResu
     @keydown=${(event: KeyboardEvent) => {
       if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) {
         event.preventDefault();
-        runPrimaryAction();
+        if (!event.repeat) runPrimaryAction();
       }
     }}
   >
