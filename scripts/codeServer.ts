@@ -18,6 +18,7 @@ import {
 import { createServer } from 'node:net';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
+import { isOwnProcess } from '../src/cluster/server/processes/isOwnProcess.ts';
 import { runQuietly } from './runQuietly.ts';
 import { shellCommand } from './shellCommand.ts';
 
@@ -79,6 +80,7 @@ export async function installCodeServer(onProgress?: (sizeBytes: number) => void
   const partial = `${home}.${process.pid}`;
   rmSync(home, { recursive: true, force: true });
   mkdirSync(partial, { recursive: true });
+  removeInterruptedDownloads(codeServerCache);
   const timer = onProgress && setInterval(() => onProgress(measureFolder(partial)), progressIntervalMs);
   try {
     await downloadCodeServer(partial);
@@ -89,6 +91,15 @@ export async function installCodeServer(onProgress?: (sizeBytes: number) => void
   } finally {
     clearInterval(timer);
     rmSync(partial, { recursive: true, force: true });
+  }
+}
+
+/** Ctrl+C during a download leaves up to 600 MB in a folder whose name ends with the process ID. */
+export function removeInterruptedDownloads(cache: string): void {
+  for (const name of readdirSync(cache)) {
+    const pid = /^code-server-\d+\.\d+\.\d+\.(\d+)$/.exec(name)?.[1];
+    if (pid === undefined || isOwnProcess(Number(pid))) continue;
+    rmSync(join(cache, name), { recursive: true, force: true });
   }
 }
 
