@@ -6,6 +6,11 @@ export interface StateStorage {
   update(key: string, value: unknown): PromiseLike<void>;
 }
 
+/** A `StateStorage` whose callers validate the values that they read. */
+export interface UntypedStorage extends Pick<StateStorage, 'update'> {
+  get(key: string): unknown;
+}
+
 export interface SecretStorage {
   get(key: string): PromiseLike<string | undefined>;
   store(key: string, value: string): PromiseLike<void>;

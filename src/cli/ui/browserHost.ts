@@ -1,6 +1,7 @@
 /** Implements `DashboardHost` for one browser tab. The other end is in `webview/browser/`. */
 import { createFormattingLocalizer, type FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { Localizer } from '../../base/localizer.ts';
+import type { UntypedStorage } from '../../base/stateStorage.ts';
 import type { DashboardUpdate, Translations } from '../../views/dashboard/dashboardProtocol.ts';
 import {
   type BrowserUpdate,
@@ -23,7 +24,6 @@ import type {
   PromptOptions,
   Severity,
 } from '../../views/dashboard/host/dashboardHost.ts';
-import type { WorkspaceState } from '../../views/dashboard/messages/savedFilters.ts';
 import { inputInPage, pickInPage } from './browserPrompts.ts';
 import { PageCalls } from './pageCalls.ts';
 
@@ -43,7 +43,7 @@ export class BrowserHost implements DashboardHost {
   readonly language: string;
   readonly translations: Translations;
   readonly l10n: FormattingLocalizer;
-  readonly state: WorkspaceState = {
+  readonly state: UntypedStorage = {
     get: (key) => this.#values.get(key),
     update: async (key, value) => {
       this.#values.set(key, value);

@@ -5,12 +5,12 @@ import { errorMessage } from '../../base/errors.ts';
 import { makeDirectory } from '../../base/makeDirectory.ts';
 import { readSmallFileSync } from '../../base/readSmallFile.ts';
 import { replaceFile } from '../../base/replaceFile.ts';
+import type { UntypedStorage } from '../../base/stateStorage.ts';
 import { TaskQueue } from '../../base/taskQueue.ts';
-import type { FocusStore } from '../../services/clusters/live/clusterFocus.ts';
 
 const maxFileBytes = 1_000_000;
 
-export function openFocusStore(folder: string, warn: (message: string) => void): FocusStore {
+export function openFocusStore(folder: string, warn: (message: string) => void): UntypedStorage {
   const values = new Map<string, unknown>();
   const toPath = (key: string): string =>
     join(folder, `focus-${createHash('sha256').update(key).digest('hex').slice(0, 16)}.json`);

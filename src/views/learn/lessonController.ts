@@ -7,11 +7,11 @@ import type { Disposable } from '../../base/disposable.ts';
 import { Emitter } from '../../base/emitter.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import { isPracticeClientId } from '../../base/practiceClientId.ts';
+import type { UntypedStorage } from '../../base/stateStorage.ts';
 import { TaskQueue } from '../../base/taskQueue.ts';
 import { toKafkaError } from '../../client/errors.ts';
 import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
 import type { DashboardViewState } from '../dashboard/dashboardViewState.ts';
-import type { WorkspaceState } from '../dashboard/messages/savedFilters.ts';
 import type { LearnRequest } from './learnProtocol.ts';
 import { type Lesson, type LessonAction, type LessonSnapshot, learnGroup, learnTopic } from './lesson.ts';
 import { LessonRun } from './lessonRun.ts';
@@ -23,9 +23,9 @@ export interface LessonControllerDependencies extends LessonToolDependencies {
   readonly live: Pick<LiveCluster, 'cluster' | 'snapshot' | 'refresh' | 'watch' | 'onDidChange'>;
   readonly lessons: readonly Lesson[];
   /** Stores the lessons that the user has completed. */
-  readonly globalState: WorkspaceState;
+  readonly globalState: UntypedStorage;
   /** Stores the topics that lessons have created on this workspace's cluster. */
-  readonly workspaceState: WorkspaceState;
+  readonly workspaceState: UntypedStorage;
   readonly l10n: Localizer;
   readonly shown: Readonly<DashboardViewState>;
   now(): number;
@@ -253,7 +253,7 @@ export class LessonController {
     this.#fireChange();
   }
 
-  #addToStoredList(storage: WorkspaceState, key: string, item: string): void {
+  #addToStoredList(storage: UntypedStorage, key: string, item: string): void {
     void storage.update(key, [...new Set([...readStoredList(storage, key), item])]);
   }
 
@@ -267,7 +267,7 @@ function isOwnClient(id: string): boolean {
   return id === 'eddy' || id.startsWith('eddy-') || isPracticeClientId(id);
 }
 
-function readStoredList(storage: WorkspaceState, key: string): readonly string[] {
+function readStoredList(storage: UntypedStorage, key: string): readonly string[] {
   const stored = storage.get(key);
   return Array.isArray(stored) ? stored.filter((item) => typeof item === 'string') : [];
 }

@@ -12,6 +12,7 @@ import { readdir, rm, stat, utimes } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { errorCode } from '../../../base/errors.ts';
 import { rmSync } from '../../../base/retryingFs.ts';
+import type { StateStorage } from '../../../base/stateStorage.ts';
 import { type CopyOutcome, copyWindowFiles, type WindowFiles } from './copyWindowFiles.ts';
 import { listCandidateDirectories } from './dataPaths.ts';
 
@@ -20,11 +21,7 @@ export interface WindowContext {
   readonly workspaceDirectory: string | undefined;
   readonly globalDirectory: string;
   readonly isBrowser: boolean;
-  readonly workspaceState: {
-    keys(): readonly string[];
-    get<Value>(key: string): Value | undefined;
-    update(key: string, value: unknown): PromiseLike<void>;
-  };
+  readonly workspaceState: StateStorage & { keys(): readonly string[] };
   /** The URI of the first folder at activation. */
   readonly firstFolder: string | undefined;
   /** Returns true if the window has a workspace file now, which may be untitled. */

@@ -5,6 +5,7 @@ import { emptyModel, type WorkspaceModel } from '../../../analysis/workspace/mod
 import type { Disposable } from '../../../base/disposable.ts';
 import { Emitter } from '../../../base/emitter.ts';
 import { isObject } from '../../../base/isObject.ts';
+import type { UntypedStorage } from '../../../base/stateStorage.ts';
 import type { GroupDetail, TopicInfo } from '../../../client/model.ts';
 import type { Demand } from './demand.ts';
 import {
@@ -15,14 +16,8 @@ import {
   type WorkspaceFocus,
 } from './selectFocus.ts';
 
-/** The subset of VS Code's `Memento` that stores the focus. */
-export interface FocusStore {
-  get(key: string): unknown;
-  update(key: string, value: unknown): PromiseLike<void>;
-}
-
 export interface FocusSources {
-  readonly store: FocusStore;
+  readonly store: UntypedStorage;
   readonly index: { readonly model: WorkspaceModel; onDidChange(listener: () => void): Disposable };
   /** Starts a scan if the index needs one. */
   startScan(): void;

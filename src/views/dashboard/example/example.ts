@@ -6,6 +6,7 @@
 
 import { Emitter } from '../../../base/emitter.ts';
 import { englishLocalizer } from '../../../base/localizer.ts';
+import type { UntypedStorage } from '../../../base/stateStorage.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { deletePracticeGroup } from '../../../client/groups/deleteGroup.ts';
 import { PublishSchedule } from '../../../client/produce/publishSchedule.ts';
@@ -15,7 +16,6 @@ import { deletePracticeTopics } from '../../../services/admin/topicDeletion.ts';
 import type { Activities } from '../../../services/clusters/live/activities.ts';
 import type { TemplateFunctionLoader } from '../../../services/run/templates.ts';
 import { exampleGroup, type PracticePool } from '../groups/practicePool.ts';
-import type { WorkspaceState } from '../messages/savedFilters.ts';
 import { publish } from '../publish/publishing.ts';
 import type { SessionConnection } from '../viewSession.ts';
 import type { ExampleView } from './exampleProtocol.ts';
@@ -37,7 +37,7 @@ export interface ExampleDependencies {
   readonly practice: PracticePool;
   readonly activities: Activities;
   /** Stores the ID of the example's topic, because the topic can still exist after VS Code restarts. */
-  readonly workspaceState: WorkspaceState;
+  readonly workspaceState: UntypedStorage;
   readonly templates: Pick<TemplateFunctionLoader, 'load'>;
   every(intervalMs: number, tick: () => void): () => void;
   topicsChanged(): Promise<unknown>;

@@ -4,6 +4,7 @@
  * closes.
  */
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
+import type { UntypedStorage } from '../../../base/stateStorage.ts';
 import type { CodeLocation } from '../../../formats/messages/shape/declaredPayload.ts';
 import type { Translations } from '../dashboardProtocol.ts';
 
@@ -43,7 +44,7 @@ export interface DashboardHost extends HostDialogs {
   /** VS Code shows the texts in its diff editor, and a browser lists the fields. */
   showDiff(diff: MessageDiff): Promise<void>;
   /** Stores JSON values across restarts, such as saved filters and columns. */
-  readonly state: { get(key: string): unknown; update(key: string, value: unknown): PromiseLike<void> };
+  readonly state: UntypedStorage;
 
   // The page hides the controls that need a member which is absent. See `HostCapability`.
   readClipboard?(): Promise<string>;

@@ -1,12 +1,14 @@
 /** The host side of saved and recent filters. Stores them per topic and prompts the user to pick one. */
+
+import type { UntypedStorage } from '../../../base/stateStorage.ts';
 import { compileFilter } from '../../../formats/messages/filter.ts';
 import type { DashboardFrame, ViewSession } from '../viewSession.ts';
 import { type FiltersRequest, filtersRequest } from './filtersProtocol.ts';
 import type { MessageFilter } from './messagesProtocol.ts';
-import { SavedFilters, type WorkspaceState } from './savedFilters.ts';
+import { SavedFilters } from './savedFilters.ts';
 
 export interface FiltersDependencies {
-  readonly workspaceState: WorkspaceState;
+  readonly workspaceState: UntypedStorage;
   /** Prompts for one of the topic's filters. Returns undefined if the user cancels. */
   pickFilter(
     topic: string,

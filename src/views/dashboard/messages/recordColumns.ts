@@ -1,12 +1,13 @@
 /** The custom columns that the user added for a topic, and their cell values. */
+
+import type { UntypedStorage } from '../../../base/stateStorage.ts';
 import { compileSelector } from '../../../formats/messages/expression.ts';
 import { collectFieldPaths, formatFieldPath } from '../../../formats/messages/fieldPath.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 import { type ColumnsRequest, columnPath } from './messagesRequests.ts';
-import type { WorkspaceState } from './savedFilters.ts';
 
 export interface ColumnsDependencies {
-  readonly workspaceState: WorkspaceState;
+  readonly workspaceState: UntypedStorage;
   /** Prompts for one of these paths or for any expression. Returns undefined if the user cancels. */
   pickColumn(paths: readonly string[]): Promise<string | undefined>;
 }

@@ -3,15 +3,10 @@
  * Unnamed filters are limited to the few most recent ones.
  */
 import * as z from 'zod/mini';
+import type { UntypedStorage } from '../../../base/stateStorage.ts';
 import { type Infer, text } from '../requestSchema.ts';
 import type { MessageFilter } from './messagesProtocol.ts';
 import { messagesFilter } from './messagesRequests.ts';
-
-/** The part of VS Code's `Memento` that the dashboard uses. */
-export interface WorkspaceState {
-  get(key: string): unknown;
-  update(key: string, value: unknown): PromiseLike<void>;
-}
 
 const maxNamedFilters = 100;
 const maxRecentFilters = 10;
@@ -25,10 +20,10 @@ const savedFilter = z.object({
 });
 
 export class SavedFilters {
-  readonly #workspaceState: WorkspaceState;
+  readonly #workspaceState: UntypedStorage;
   readonly #key: string;
 
-  constructor(workspaceState: WorkspaceState, topic: string) {
+  constructor(workspaceState: UntypedStorage, topic: string) {
     this.#workspaceState = workspaceState;
     this.#key = `eddy.messages.filters.${topic}`;
   }

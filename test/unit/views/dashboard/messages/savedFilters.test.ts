@@ -1,15 +1,13 @@
 import assert from 'node:assert/strict';
+import type { UntypedStorage } from '../../../../../src/base/stateStorage.ts';
 import type { MessageFilter } from '../../../../../src/views/dashboard/messages/messagesProtocol.ts';
-import {
-  SavedFilters,
-  type WorkspaceState,
-} from '../../../../../src/views/dashboard/messages/savedFilters.ts';
+import { SavedFilters } from '../../../../../src/views/dashboard/messages/savedFilters.ts';
 
 const filter = (text: string): MessageFilter => ({ text, mode: 'expression', matchCase: false });
 
 describe('SavedFilters', () => {
   let stored: Map<string, unknown>;
-  let workspaceState: WorkspaceState;
+  let workspaceState: UntypedStorage;
   let filters: SavedFilters;
 
   beforeEach(() => {
