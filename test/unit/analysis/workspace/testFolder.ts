@@ -20,7 +20,9 @@ export class TestFolder {
   }
 
   create(): void {
-    this.#root = mkdtempSync(join(tmpdir(), 'eddy-lint-'));
+    // A folder name of up to three words can become the service of a suggested name. The prefix has four,
+    // so that no suggestion depends on the random suffix.
+    this.#root = mkdtempSync(join(tmpdir(), 'eddy-lint-scratch-folder-'));
   }
 
   remove(): void {
