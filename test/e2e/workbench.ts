@@ -101,12 +101,24 @@ export async function openPage(browser: Browser): Promise<Page> {
     sheet.replaceSync('*, ::before, ::after { animation: none !important; }');
     document.adoptedStyleSheets = [sheet];
   });
-  // VS Code registers welcome views in idle callbacks, which takes over a minute if the browser grants no
-  // idle time. Without this function, VS Code uses ordinary tasks.
-  await page.addInitScript(() => {
-    if (window === window.top) Reflect.deleteProperty(window, 'requestIdleCallback');
-  });
+  await page.addInitScript(extendOverdueIdleCallbacks);
   return page;
+}
+
+/**
+ * Runs in the page. VS Code creates its parts, such as welcome views, in idle callbacks. If the browser grants
+ * no idle time, each timeout creates only one part, and the start takes over a minute.
+ */
+function extendOverdueIdleCallbacks(): void {
+  if (window !== window.top) return;
+  const sliceMs = 15;
+  const request = window.requestIdleCallback.bind(window);
+  window.requestIdleCallback = (callback, options) =>
+    request((deadline) => {
+      const endMs = performance.now() + sliceMs;
+      const extended = { didTimeout: true, timeRemaining: () => Math.max(0, endMs - performance.now()) };
+      callback(deadline.didTimeout ? extended : deadline);
+    }, options);
 }
 
 /** Takes a screenshot at the end of a test. If the test failed, also prints the end of the server log. */
