@@ -3,16 +3,15 @@
  * logs in memory if the system supports that. Its responses are the reference for the conformance tests. As a
  * script, it accepts the same control commands on standard input as `eddy broker`.
  */
-import { once } from 'node:events';
 import { rmSync } from 'node:fs';
 import { access, mkdtemp, rm } from 'node:fs/promises';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import kafkajs from 'kafkajs';
 import { nanoid } from 'nanoid';
+import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { type KafkaRelease, planNodes } from './kafkaNodes.ts';
 import { KafkaProcess } from './kafkaProcess.ts';
 import { resolveJars } from './mavenJars.ts';
@@ -165,16 +164,10 @@ async function waitUntilReady(nodes: readonly KafkaProcess[], bootstrapServers: 
   }
 }
 
-/** Holds all ports open before releasing any, so that they are distinct. */
+/** A JVM binds its ports only after seconds. Until then, any other test could receive an ephemeral port. */
 export async function findFreePorts(count: number): Promise<readonly number[]> {
-  const servers = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'));
-  await Promise.all(servers.map((server) => once(server, 'listening')));
-  const ports = servers.map((server) => {
-    const address = server.address();
-    return typeof address === 'object' && address !== null ? address.port : 0;
-  });
-  await Promise.all(servers.map((server) => once(server.close(), 'close')));
-  return ports;
+  const first = await findFreePortRange(count);
+  return Array.from({ length: count }, (_, index) => first + index);
 }
 
 async function findMemoryFolder(): Promise<string> {
