@@ -18,12 +18,12 @@ export async function scanWithProgress(
   return isScanned ?? false;
 }
 
-/** Scans all folders and the unsaved documents. Returns false if the user cancels. */
+/** Scans all folders and the open documents. Returns false if the user cancels. */
 export async function scanWorkspace(names: WorkspaceNames): Promise<boolean> {
   for (const folder of vscode.workspace.workspaceFolders ?? []) {
     if (!(await scanWithProgress(names, folder))) return false;
   }
-  await names.checkUnscannedDocuments();
+  await names.checkOpenDocuments();
   return true;
 }
 

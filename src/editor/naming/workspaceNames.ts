@@ -182,12 +182,12 @@ export class WorkspaceNames implements vscode.Disposable {
     return this.index.scan(folder.uri.fsPath, { signal, progress: ({ finished }) => progress(finished) });
   }
 
-  /** Analyzes the open documents whose text a scan may not have read: unsaved ones and excluded ones. */
-  async checkUnscannedDocuments(): Promise<void> {
-    const documents = vscode.workspace.textDocuments.filter(
-      ({ isDirty, uri }) => isDirty || this.namesIn(uri).length === 0,
-    );
-    await Promise.all(documents.map((document) => this.#checkDocument(document)));
+  /**
+   * Analyzes the open documents, because a scan may not have read their text. A document can be unsaved or
+   * excluded, and VS Code can save it during the scan, as it does after a rename.
+   */
+  async checkOpenDocuments(): Promise<void> {
+    await Promise.all(vscode.workspace.textDocuments.map((document) => this.#checkDocument(document)));
   }
 
   dispose(): void {
