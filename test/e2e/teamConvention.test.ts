@@ -74,6 +74,15 @@ describe("a team's own convention in the workbench", function () {
     await page.locator('.quick-input-list .monaco-list-row', { hasText: file }).first().waitFor();
   }
 
+  /** VS Code shows at most three toasts in 800 ms, and the progress of a fast rename can take all of them. */
+  async function waitForNotification(text: string): Promise<void> {
+    const { page } = workbench;
+    const bell = page.locator('[id="status.notifications"]');
+    await bell.click();
+    await page.locator('.notifications-center .notification-list-item', { hasText: text }).waitFor();
+    await bell.click();
+  }
+
   it('renames all new violations in one step, and leaves a doubtful place unchanged', async () => {
     const { page, workspace } = workbench;
     const read = (file: string): Buffer => readFileSync(join(workspace, file));
@@ -84,7 +93,7 @@ describe("a team's own convention in the workbench", function () {
     await previewAdoption('notes.txt:1');
     await page.screenshot({ path: join(screenshotDir, 'adopt-preview.png') });
     await page.keyboard.press('Enter');
-    await page.locator('.notification-toast', { hasText: 'Baseline updated. Added: 0.' }).waitFor();
+    await waitForNotification('Baseline updated. Added: 0.');
     const isSaved = () => read('crates.js').includes('crate-') && read('returns.js').includes('return-');
     await eventually('the new names in both files', () => isSaved() || undefined, 30_000);
     assert.equal(String(read('crates.js')), producerSource('crate-opened', 'crate-opened.DLT'));
@@ -102,7 +111,7 @@ describe("a team's own convention in the workbench", function () {
     await page.locator('.view-line', { hasText: 'claimFiled' }).waitFor();
     await previewAdoption('claims.js:3');
     await page.keyboard.press('Enter');
-    await page.locator('.notification-toast', { hasText: 'saving claims.js would damage' }).waitFor();
+    await waitForNotification('saving claims.js would damage');
     assert.deepEqual(readFileSync(path), toKoreanSource('claimFiled'));
   });
 });
