@@ -21,6 +21,7 @@ import { join } from 'node:path';
 import { isOwnProcess } from '../src/cluster/server/processes/isOwnProcess.ts';
 import { runQuietly } from './runQuietly.ts';
 import { shellCommand } from './shellCommand.ts';
+import { offlineSettings } from './workbenchSettings.ts';
 
 /** `engines` in `package.json` also allows VS Code 1.101 and 1.102, but CI's registry has neither. */
 const versions = { newest: '4.139.1', oldest: '4.103.2' };
@@ -44,6 +45,7 @@ export interface CodeServerOptions {
   readonly root: string;
   /** Defaults to the extensions that come with code-server. */
   readonly builtinExtensions?: string;
+  /** The user settings, in addition to `offlineSettings`. */
   readonly settings: Readonly<Record<string, unknown>>;
   /** 0 selects a free port. */
   readonly port?: number;
@@ -167,7 +169,7 @@ export async function startCodeServer(options: CodeServerOptions): Promise<CodeS
     settings = { ...settings, ...changes };
     writeFileSync(join(userData, 'User', 'settings.json'), JSON.stringify(settings));
   };
-  changeSettings({ ...defaultSettings, ...options.settings });
+  changeSettings({ ...offlineSettings, ...options.settings });
   const port = options.port === undefined || options.port === 0 ? await findFreePort() : options.port;
   const logFile = join(root, 'workbench.log');
   const output = openSync(logFile, 'w');
@@ -223,20 +225,6 @@ function listenOnce(port: number): Promise<number> {
     });
   });
 }
-
-const defaultSettings = {
-  'workbench.startupEditor': 'none',
-  'telemetry.telemetryLevel': 'off',
-  'extensions.autoUpdate': 'off',
-  'extensions.autoCheckUpdates': false,
-  'extensions.ignoreRecommendations': true,
-  'update.mode': 'none',
-  'workbench.enableExperiments': false,
-  'chat.disableAIFeatures': true,
-  'workbench.secondarySideBar.defaultVisibility': 'hidden',
-  'files.hotExit': 'off',
-  'git.enabled': false,
-};
 
 async function waitUntilHealthy(url: string, child: ChildProcess, log: () => string): Promise<void> {
   const deadline = Date.now() + 60_000;

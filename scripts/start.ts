@@ -20,6 +20,7 @@ import { createWorkspace, packageLauncher } from './runningSample/prepare.ts';
 import { runQuietly } from './runQuietly.ts';
 import { runStep } from './runStep.ts';
 import { shellCommand } from './shellCommand.ts';
+import { quietSettings } from './workbenchSettings.ts';
 
 const log = (line: string): void => void process.stdout.write(`${line}\n`);
 
@@ -86,7 +87,7 @@ async function openInBrowser(extensions: readonly string[]): Promise<void> {
   if (port !== 0 && !(await isFree(port)))
     throw new Error(`Port ${port} is in use. Set PORT to a free port, or remove the variable.`);
   const host = await runStep('Starting VS Code', () =>
-    startCodeServer({ root, settings: {}, trustWorkspace: true, port }),
+    startCodeServer({ root, settings: quietSettings, trustWorkspace: true, port }),
   );
   const shutDown = async (): Promise<void> => {
     await host.stop();

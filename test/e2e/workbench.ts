@@ -9,6 +9,7 @@ import { dirname, join } from 'node:path';
 import { type Browser, errors, type FrameLocator, type Locator, type Page } from 'playwright-core';
 import { type CodeServer, type CodeServerOptions, startCodeServer } from '../../scripts/codeServer.ts';
 import { packageExtension } from '../../scripts/package.ts';
+import { quietSettings } from '../../scripts/workbenchSettings.ts';
 import { openBrowser } from './browser.ts';
 import { copyWithDebugger, prepareExtensions } from './extensions.ts';
 
@@ -16,6 +17,7 @@ export const screenshotDir = join(import.meta.dirname, '..', '..', 'test-results
 
 /** Settings that switch off rendering and background work that no test needs. */
 const lightweightSettings = {
+  ...quietSettings,
   'workbench.reduceMotion': 'on',
   'workbench.shadows': false,
   'editor.cursorBlinking': 'solid',
