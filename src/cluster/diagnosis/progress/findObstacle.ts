@@ -23,7 +23,8 @@ export function checkAssignment(group: GroupState): string | undefined {
 
 /**
  * Returns the facts of the partitions in which the group has not caught up, if there are any. The offsets of
- * a former subscription do not count.
+ * a former subscription do not count. On a remote cluster, a partition with messages but no commit has not
+ * caught up, because a consumer that started at the end looks like one that fails on its first message.
  */
 export function checkCaughtUp(
   group: GroupState,

@@ -1,7 +1,8 @@
 /**
  * Resolves `${NAME:default}` placeholders from known values or their defaults. The remaining names are
  * returned, so that the caller can prompt for them. Kafka's own files have no such placeholders, so an
- * unknown name in a password stays literal text there.
+ * unknown name in a password stays literal text there. Known names are still replaced in these files, because
+ * many teams fill them in during deployment.
  */
 
 import { type Placeholder, parsePlaceholder } from '../../../base/parsePlaceholder.ts';
