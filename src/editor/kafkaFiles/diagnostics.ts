@@ -25,6 +25,7 @@ import { checkClusterGuard } from '../../services/run/preconditions.ts';
 import type { TemplateFunctionLoader } from '../../services/run/templates.ts';
 import { isKafkaFile, parseDocument } from '../common/blocks.ts';
 import { DocumentWatch } from '../common/documentWatch.ts';
+import { FileDiagnostics } from '../common/fileDiagnostics.ts';
 import { spanToRange } from '../common/openBlock.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import type { LensOwner } from './lensOwner.ts';
@@ -42,7 +43,7 @@ export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.D
   readonly #dependencies: KafkaFileDependencies;
   readonly #templates: TemplateFunctionLoader;
   readonly #lensOwner: LensOwner;
-  readonly #collection = vscode.languages.createDiagnosticCollection('eddy.kafkaFile');
+  readonly #collection = new FileDiagnostics('eddy.kafkaFile');
   readonly #watch: DocumentWatch;
   readonly #disposables = new DisposableStore();
 

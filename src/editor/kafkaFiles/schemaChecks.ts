@@ -27,6 +27,7 @@ import type { ClusterConnection } from '../clusters/clusterAccess.ts';
 import type { Handlers } from '../commands/register.ts';
 import { isKafkaFile, languageId, parseDocument } from '../common/blocks.ts';
 import { DocumentWatch } from '../common/documentWatch.ts';
+import { FileDiagnostics } from '../common/fileDiagnostics.ts';
 import { spanToRange } from '../common/openBlock.ts';
 import { showNotice } from '../common/showNotice.ts';
 import {
@@ -60,7 +61,7 @@ export class SchemaChecks
 {
   readonly #dependencies: KafkaFileDependencies;
   readonly #lensOwner: LensOwner;
-  readonly #collection = vscode.languages.createDiagnosticCollection('eddy.kafkaFile.schemas');
+  readonly #collection = new FileDiagnostics('eddy.kafkaFile.schemas');
   readonly #encoderCache = new RecentEncoders();
   /**
    * A token for the latest check of each document. An earlier check can finish later, and its result is then
@@ -101,7 +102,7 @@ export class SchemaChecks
         (editor) => editor && isKafkaFile(editor.document) && recheckAll(),
       ),
       vscode.window.onDidChangeTextEditorSelection(({ kind, textEditor: { document } }) => {
-        const hasProblems = Boolean(this.#collection.get(document.uri)?.length);
+        const hasProblems = this.#collection.has(document.uri);
         if (hasProblems && kind === vscode.TextEditorSelectionChangeKind.Mouse) void this.#check(document);
       }),
       vscode.languages.registerDocumentLinkProvider(language, this),

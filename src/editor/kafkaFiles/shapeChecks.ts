@@ -27,6 +27,7 @@ import { readTopicShape } from '../../views/dashboard/publish/readTopicShape.ts'
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
 import { isKafkaFile, languageId, parseDocument } from '../common/blocks.ts';
 import { DocumentWatch } from '../common/documentWatch.ts';
+import { FileDiagnostics } from '../common/fileDiagnostics.ts';
 import { spanToRange } from '../common/openBlock.ts';
 import { createWorkspaceScope, loadWorkspaceEncoder } from '../schemas/encoders.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
@@ -62,7 +63,7 @@ export class ShapeChecks implements vscode.CodeActionProvider, vscode.Disposable
   readonly #dependencies: KafkaFileDependencies;
   readonly #environments: WorkspaceEnvironments;
   readonly #lensOwner: LensOwner;
-  readonly #collection = vscode.languages.createDiagnosticCollection('eddy.kafkaFile.shapes');
+  readonly #collection = new FileDiagnostics('eddy.kafkaFile.shapes');
   readonly #encoders = new RecentEncoders();
   readonly #shapes = new Map<string, CachedShape>();
   readonly #payloads = new Map<string, CachedPayloads>();

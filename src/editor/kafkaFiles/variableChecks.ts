@@ -2,6 +2,7 @@
  * Reports the problems in `.kafka` files that depend on other files: undefined variables, and `-- @messages:`
  * data files that cannot be read.
  */
+
 import * as vscode from 'vscode';
 import {
   createProblem,
@@ -18,6 +19,7 @@ import { findRowFile } from '../../formats/kafkaFile/variables/rows.ts';
 import { localizeProblem } from '../../services/run/formatRecord.ts';
 import { isKafkaFile, languageId, parseDocument } from '../common/blocks.ts';
 import { DocumentWatch } from '../common/documentWatch.ts';
+import { FileDiagnostics } from '../common/fileDiagnostics.ts';
 import { spanToRange } from '../common/openBlock.ts';
 import type { WorkspaceEnvironments } from './environments.ts';
 import type { LensOwner } from './lensOwner.ts';
@@ -32,7 +34,7 @@ export interface ExternalFiles {
 const maxDiagnostics = 1000;
 
 export function registerVariableChecks(files: ExternalFiles, lensOwner: LensOwner): vscode.Disposable {
-  const collection = vscode.languages.createDiagnosticCollection('eddy.kafkaFile.variables');
+  const collection = new FileDiagnostics('eddy.kafkaFile.variables');
   const findProblems = async (document: vscode.TextDocument): Promise<readonly KafkaFileProblem[]> =>
     lensOwner.isEddy ? await findExternalProblems(parseDocument(document), document.uri, files) : [];
   const check = async (document: vscode.TextDocument): Promise<void> => {

@@ -22,6 +22,7 @@ import {
   type TeamConfig,
   teamConfigPath,
 } from '../../formats/naming/teamConfig.ts';
+import { FileDiagnostics } from '../common/fileDiagnostics.ts';
 import { hasConventionSettings, isEnforced, namingSection, readConvention, readService } from './settings.ts';
 import { readWorkspaceText } from './workspaceText.ts';
 
@@ -41,7 +42,7 @@ export class Conventions implements vscode.Disposable {
   readonly #folders = new Map<string, FolderConfig>();
   /** The convention from the settings, by folder. The same object is returned until the settings change. */
   readonly #settingsCache = new Map<string, NamingConvention>();
-  readonly #diagnostics = vscode.languages.createDiagnosticCollection('eddy.naming.config');
+  readonly #diagnostics = new FileDiagnostics('eddy.naming.config');
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #disposables = new DisposableStore();
   /**

@@ -6,6 +6,7 @@ import type { FindingSeverity } from '../../formats/naming/convention.ts';
 import { type MergedFinding, mergeFindings } from '../../formats/naming/mergeFindings.ts';
 import { isKafkaFile } from '../common/blocks.ts';
 import { DocumentWatch } from '../common/documentWatch.ts';
+import { FileDiagnostics } from '../common/fileDiagnostics.ts';
 import { manualLink } from '../common/manual.ts';
 import { findingText } from './settings.ts';
 import {
@@ -19,7 +20,7 @@ export const diagnosticSource = 'Eddy naming';
 
 export class NamingDiagnostics implements vscode.Disposable {
   readonly #sources: NameSources;
-  readonly #collection = vscode.languages.createDiagnosticCollection('eddy.naming');
+  readonly #collection = new FileDiagnostics('eddy.naming');
   readonly #watch: DocumentWatch;
   readonly #disposables = new DisposableStore();
 

@@ -3,16 +3,18 @@
  * syntax errors, because `media/cluster.editor.schema.json` gives it completion and hovers without
  * validation.
  */
+
 import * as vscode from 'vscode';
 import { clusterFilePath } from '../../services/project/clusterFile.ts';
 import { DocumentWatch } from '../common/documentWatch.ts';
+import { FileDiagnostics } from '../common/fileDiagnostics.ts';
 import { spanToRange } from '../common/openBlock.ts';
 
 /** VS Code shows at most this many diagnostics for one file. */
 const maxDiagnostics = 1000;
 
 export function registerClusterFileDiagnostics(): vscode.Disposable {
-  const collection = vscode.languages.createDiagnosticCollection('eddy.clusterFile');
+  const collection = new FileDiagnostics('eddy.clusterFile');
   const check = async (document: vscode.TextDocument): Promise<void> => {
     const { version, uri } = document;
     const diagnostics = await findDiagnostics(document);

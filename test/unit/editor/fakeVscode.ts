@@ -136,6 +136,7 @@ export const env = withStubs({ language: 'en', remoteName: undefined, clipboard 
 export const debug = withStubs({
   registerDebugConfigurationProvider: (_type: string, _provider: object): Disposable => stub,
 });
+export const languages = withStubs({});
 export const tests = withStubs({ createTestController: (): object => stub });
 export const extensions = withStubs({ getExtension: () => undefined });
 
@@ -159,6 +160,16 @@ export class TreeItem {
   constructor(label: string, collapsibleState?: number) {
     this.collapsibleState = collapsibleState;
     this.label = label;
+  }
+}
+
+export class CodeLens {
+  readonly range: object;
+  readonly command: { readonly title: string } | undefined;
+
+  constructor(range: object, command?: { readonly title: string }) {
+    this.range = range;
+    this.command = command;
   }
 }
 
@@ -194,7 +205,6 @@ export class EventEmitter<Value> {
 export {
   stub as CodeActionKind,
   stub as InputBoxValidationSeverity,
-  stub as languages,
   stub as lm,
   stub as ProgressLocation,
   stub as QuickInputButtons,
