@@ -18,6 +18,7 @@ import { startOnOpen } from './editor/clusters/startOnOpen.ts';
 import { WindowClusters } from './editor/clusters/windowClusters.ts';
 import { registerTopicsInCode } from './editor/code/register.ts';
 import { registerCommands } from './editor/commands/register.ts';
+import { LensPacer } from './editor/common/lensPacer.ts';
 import { openManual } from './editor/common/manual.ts';
 import { registerDashboard } from './editor/dashboard/dashboardPanel.ts';
 import { exampleCommands } from './editor/dashboard/exampleCommands.ts';
@@ -29,6 +30,7 @@ import { groupActions } from './editor/explorer/groupActions.ts';
 import { topicActions } from './editor/explorer/topicActions.ts';
 import { topicCommands } from './editor/explorer/topicCommands.ts';
 import { TopicRecreationNotice } from './editor/explorer/topicRecreationNotice.ts';
+import { TreePanes } from './editor/explorer/treePane.ts';
 import { registerFindings } from './editor/findings/register.ts';
 import type { KafkaFileDependencies } from './editor/kafkaFiles/dependencies.ts';
 import { WorkspaceEnvironments } from './editor/kafkaFiles/environments.ts';
@@ -131,14 +133,18 @@ function createServices(context: vscode.ExtensionContext, files: WindowFiles, lo
   const payloads = new WorkspacePayloads(names.index, log);
   const naming = new TopicNaming(conventions, names);
   const activities = new Activities();
-  const sources = { live, findings, programs: liveFlow.programs };
+  const lensPacer = new LensPacer();
+  const treePanes = new TreePanes();
+  const sources = { live, findings, programs: liveFlow.programs, treePanes };
   const explorer = new Explorer(sources, clusters, remotes, naming, activities, context.globalState);
   const practice = new PracticePool(activities, live);
   const disposables = { log, local, clusters, live, findings, topics, conventions, names, naming, explorer };
-  context.subscriptions.push(liveFlow, ...Object.values(disposables));
+  context.subscriptions.push(lensPacer, liveFlow, ...Object.values(disposables));
   return {
     ...disposables,
     files,
+    lensPacer,
+    treePanes,
     liveFlow,
     remotes,
     keys,
@@ -175,7 +181,7 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
   const onClusterChanged = () => void topicsChanged();
   return {
     ...registerClusterCommands(context, clusters, log),
-    ...registerProject(context, { clusters, names }, explorer, log),
+    ...registerProject(context, services, explorer, log),
     ...remoteCommands(clusters, remotes, log),
     ...registerActivities(context, activities),
     ...registerSecurity(context, clusters, keys),
@@ -183,6 +189,7 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
     ...registerSchemaFiles(context, {
       clusters,
       live,
+      lensPacer: services.lensPacer,
       watch: explorer.registry,
       topics,
       conventions,
@@ -210,6 +217,7 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
       ...sources,
       clusters,
       live,
+      lensPacer: services.lensPacer,
       ...publishing,
       activities,
       autoCreatesTopics: () => clusters.autoCreatesTopics,

@@ -7,11 +7,6 @@ import { toCodeLocation, type WorkspacePayloads } from '../naming/workspacePaylo
 
 const maxTopics = 20;
 
-/** Avoids reading types for other listeners. The parser decides which methods are handlers. */
-export function mayHaveHandlers(document: vscode.TextDocument): boolean {
-  return document.getText().includes('KafkaHandler');
-}
-
 export async function createHandlerLenses(
   document: vscode.TextDocument,
   listeners: readonly LocatedUse[],
@@ -21,7 +16,9 @@ export async function createHandlerLenses(
   const names = new Set(listeners.map(({ name }) => name));
   if (file === undefined || names.size === 0 || names.size > maxTopics) return [];
   // Types are read from the saved file. After an edit, their lines could belong to another handler.
-  if (document.isDirty || !mayHaveHandlers(document)) return [];
+  if (document.isDirty) return [];
+  // Avoids reading types for other listeners. The parser decides which methods are handlers.
+  if (!document.getText().includes('KafkaHandler')) return [];
   const payloadsByTopic = new Map<string, readonly DeclaredPayload[]>();
   for (const topic of names) {
     const found = await payloads.find(topic, file);

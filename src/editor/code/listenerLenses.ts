@@ -2,15 +2,17 @@
  * The Publish test message lens above each listener. It needs no cluster, and the listener's type is read
  * only after a click, unless it has handlers.
  */
+
 import * as vscode from 'vscode';
 import type { LocatedUse } from '../../analysis/workspace/control.ts';
 import { DisposableStore } from '../../base/disposable.ts';
 import { isTestPath } from '../../base/projectPaths.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { isKafkaFile } from '../common/blocks.ts';
+import type { LensSource } from '../common/lensPacer.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
 import { toCodeLocation, type WorkspacePayloads } from '../naming/workspacePayloads.ts';
-import { createHandlerLenses, mayHaveHandlers } from './createHandlerLenses.ts';
+import { createHandlerLenses } from './createHandlerLenses.ts';
 
 const section = 'eddy.code';
 const maxListeners = 200;
@@ -18,33 +20,30 @@ const maxTopicsPerLine = 3;
 /** The maximum distance from the start of an annotation or a call to its topic name. */
 const maxNameDistance = 3;
 
-export class ListenerLenses implements vscode.CodeLensProvider, vscode.Disposable {
+export class ListenerLenses implements LensSource, vscode.Disposable {
   readonly #names: WorkspaceNames;
   readonly #clusters: ClusterAccess;
   readonly #payloads: WorkspacePayloads;
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #disposables = new DisposableStore();
-  /** The serialized listeners of the visible editors, used to skip refreshes that would change nothing. */
-  #renderedKey = '';
 
-  readonly onDidChangeCodeLenses = this.#changed.event;
+  readonly onDidChange = this.#changed.event;
 
   constructor(names: WorkspaceNames, clusters: ClusterAccess, payloads: WorkspacePayloads) {
     this.#names = names;
     this.#clusters = clusters;
     this.#payloads = payloads;
-    const update = () => this.#update();
+    const update = () => this.#changed.fire();
     this.#disposables.addAll(
       this.#changed,
       names.onDidChange(update),
-      names.index.onDidChange(() => this.#updateHandlers()),
-      vscode.workspace.onDidSaveTextDocument(() => this.#updateHandlers()),
+      // A handler's topic depends on the publishers in other files.
+      names.index.onDidChange(update),
+      vscode.workspace.onDidSaveTextDocument(update),
       clusters.onDidChange(update),
-      vscode.window.onDidChangeVisibleTextEditors(update),
       vscode.workspace.onDidChangeConfiguration((event) => {
         if (event.affectsConfiguration(section)) update();
       }),
-      vscode.languages.registerCodeLensProvider({ pattern: '**' }, this),
     );
   }
 
@@ -92,20 +91,6 @@ export class ListenerLenses implements vscode.CodeLensProvider, vscode.Disposabl
         ({ name, line, mention }) =>
           !mention && topics.has(name) && line >= useLine && line <= useLine + maxNameDistance,
       )?.line;
-  }
-
-  /** A handler's topic depends on the publishers in other files. */
-  #updateHandlers(): void {
-    if (vscode.window.visibleTextEditors.some(({ document }) => mayHaveHandlers(document)))
-      this.#changed.fire();
-  }
-
-  #update(): void {
-    const listeners = vscode.window.visibleTextEditors.flatMap(({ document }) => this.#listenersIn(document));
-    const renderedKey = JSON.stringify(listeners);
-    if (renderedKey === this.#renderedKey) return;
-    this.#renderedKey = renderedKey;
-    this.#changed.fire();
   }
 
   #listenersIn(document: vscode.TextDocument): readonly LocatedUse[] {

@@ -8,6 +8,8 @@ import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
 import type { LiveFlow } from '../../views/dashboard/flow/liveFlow.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import type { Handlers } from '../commands/register.ts';
+import type { LensPacer } from '../common/lensPacer.ts';
+import type { TreePanes } from '../explorer/treePane.ts';
 import type { NameSources } from '../naming/topicOccurrences.ts';
 import type { WorkspacePayloads } from '../naming/workspacePayloads.ts';
 import { findInCode, goToCode } from './findInCode.ts';
@@ -24,24 +26,28 @@ interface CodeDependencies {
   readonly clusters: ClusterAccess;
   readonly explorer: KafkaView;
   readonly payloads: WorkspacePayloads;
+  readonly lensPacer: LensPacer;
+  readonly treePanes: TreePanes;
 }
 
 export function registerTopicsInCode(
   context: vscode.ExtensionContext,
-  { live, liveFlow, clusters, explorer, payloads }: CodeDependencies,
+  { live, liveFlow, clusters, explorer, payloads, lensPacer, treePanes }: CodeDependencies,
   sources: NameSources,
 ) {
   const watch = new TopicWatch(live, clusters);
   const listeners = new ListenerStates(sources.names, liveFlow);
   const lenses = new TopicLenses(sources.names, watch, listeners);
-  const view = new WorkspaceTopics(sources, explorer, liveFlow);
+  const listenerLenses = new ListenerLenses(sources.names, clusters, payloads);
+  lensPacer.register({ pattern: '**' }, lenses);
+  // VS Code shows the lenses of the latest provider first, and a narrow editor cuts off the last ones.
+  lensPacer.register({ pattern: '**' }, listenerLenses);
+  const view = new WorkspaceTopics(sources, explorer, liveFlow, treePanes);
   context.subscriptions.push(
     watch,
     lenses,
     view,
-    vscode.languages.registerCodeLensProvider({ pattern: '**' }, lenses),
-    // VS Code shows the lenses of the latest provider first, and a narrow editor cuts off the last ones.
-    new ListenerLenses(sources.names, clusters, payloads),
+    listenerLenses,
     vscode.languages.registerHoverProvider({ pattern: '**' }, new TopicHover(sources, watch, listeners)),
   );
   return {

@@ -22,6 +22,7 @@ import {
   type TopicSummary,
 } from '../../views/sidebar/topicSummary.ts';
 import { isKafkaFile } from '../common/blocks.ts';
+import type { LensSource } from '../common/lensPacer.ts';
 import { timeZoneOptions } from '../common/timeZone.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
 import { findNearestUse, type ListenerStates } from './listenerStates.ts';
@@ -42,17 +43,15 @@ interface TopicGroups {
   readonly absentGroupId: string | undefined;
 }
 
-export class TopicLenses implements vscode.CodeLensProvider, vscode.Disposable {
+export class TopicLenses implements LensSource, vscode.Disposable {
   readonly #names: WorkspaceNames;
   readonly #watch: TopicWatch;
   readonly #listeners: ListenerStates;
   readonly #l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language, timeZoneOptions);
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #disposables = new DisposableStore();
-  /** The serialized lenses of the visible editors, used to skip refreshes that would change nothing. */
-  #renderedKey = '';
 
-  readonly onDidChangeCodeLenses = this.#changed.event;
+  readonly onDidChange = this.#changed.event;
 
   constructor(names: WorkspaceNames, watch: TopicWatch, listeners: ListenerStates) {
     this.#names = names;
@@ -86,11 +85,6 @@ export class TopicLenses implements vscode.CodeLensProvider, vscode.Disposable {
     const documents = vscode.window.visibleTextEditors.map(({ document }) => document);
     const references = documents.flatMap((document) => this.#referencesIn(document));
     this.#watch.setTopics(new Set(references.map(({ name }) => name)));
-    const renderedKey = JSON.stringify(
-      documents.map((document) => [document.uri.toString(), this.#lensesIn(document)]),
-    );
-    if (renderedKey === this.#renderedKey) return;
-    this.#renderedKey = renderedKey;
     this.#changed.fire();
   }
 

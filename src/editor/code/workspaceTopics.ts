@@ -16,7 +16,7 @@ import { type TopicReference, workspaceTopicsTree } from '../../views/sidebar/wo
 import type { Handlers } from '../commands/register.ts';
 import { showTextDocument } from '../common/openEditor.ts';
 import { showNotice } from '../common/showNotice.ts';
-import { TreePane } from '../explorer/treePane.ts';
+import type { TreePane, TreePanes } from '../explorer/treePane.ts';
 import { scanWithProgress } from '../naming/scanWithProgress.ts';
 import type { NameSources } from '../naming/topicOccurrences.ts';
 
@@ -34,7 +34,7 @@ export class WorkspaceTopics implements vscode.Disposable {
   readonly #sources: NameSources;
   readonly #explorer: KafkaView;
   readonly #flow: LiveFlow;
-  readonly #pane = new TreePane(viewId);
+  readonly #pane: TreePane;
   readonly #l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language);
   readonly #disposables = new DisposableStore();
 
@@ -51,7 +51,8 @@ export class WorkspaceTopics implements vscode.Disposable {
       ),
   } satisfies Handlers;
 
-  constructor(sources: NameSources, explorer: KafkaView, flow: LiveFlow) {
+  constructor(sources: NameSources, explorer: KafkaView, flow: LiveFlow, treePanes: TreePanes) {
+    this.#pane = treePanes.create(viewId);
     this.#sources = sources;
     this.#explorer = explorer;
     this.#flow = flow;
@@ -128,7 +129,7 @@ export class WorkspaceTopics implements vscode.Disposable {
       getShownLayout(layout, groupedRows),
     );
     const count = rows.filter(({ target }) => target.topic !== undefined).length;
-    this.#pane.view.description = count === 0 ? '' : this.#l10n.count(count);
+    this.#pane.setDescription(count === 0 ? '' : this.#l10n.count(count));
   }
 }
 

@@ -2,6 +2,7 @@
  * Registers every command in `commandTable`. A shared wrapper rejects writes to a read-only cluster, resolves
  * the command's target, shows errors and refreshes the tree.
  */
+
 import * as vscode from 'vscode';
 import { errorStack } from '../../base/errors.ts';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
@@ -12,11 +13,11 @@ import type { CommandEntry, ConnectedTarget, TargetType } from '../../views/comm
 import { type CommandId, commandTable } from '../../views/commands/table.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { checkWritable } from './checkWritable.ts';
+import { type DisplayedRow, hasLostRow, restoreLostRows } from './restoreLostRows.ts';
 import {
   argumentResolvers,
   type Connection,
   connectedResolvers,
-  hasLostRow,
   NoRegistryError,
   readRow,
   type TargetOf,
@@ -39,6 +40,7 @@ export interface CommandHost {
   };
   readonly remotes: { readonly list: readonly SavedCluster[] };
   readonly explorer: { refresh(): Promise<unknown>; readonly registry: { refresh(): Promise<unknown> } };
+  readonly treePanes: { listRows(): readonly DisplayedRow[] };
   readonly log: Pick<vscode.LogOutputChannel, 'error'>;
 }
 
@@ -53,10 +55,15 @@ export function registerCommands(host: CommandHost, handlers: Required<Handlers>
   });
 }
 
-async function invoke(host: CommandHost, entry: CommandEntry, handler: Handler, args: readonly unknown[]) {
+async function invoke(
+  host: CommandHost,
+  entry: CommandEntry,
+  handler: Handler,
+  args: readonly unknown[],
+): Promise<unknown> {
   if (hasLostRow(entry, args)) {
-    const warning = vscode.l10n.t('The tree was being updated, so the command did not run. Select it again.');
-    return void showNotice('warning', warning);
+    const restored = await restoreLostRows(entry, args, host.treePanes.listRows());
+    return restored && (await invoke(host, entry, handler, restored));
   }
   const { target: type, writes, refreshes = writes } = entry;
   const connection = needsConnection(type) ? await host.clusters.ensureConnection() : host.clusters.current;

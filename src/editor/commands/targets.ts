@@ -8,7 +8,7 @@ import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
 import type { SavedCluster } from '../../services/savedClusters/savedCluster.ts';
-import type { CommandEntry, ConnectedTarget, TargetType } from '../../views/commands/entry.ts';
+import type { ConnectedTarget, TargetType } from '../../views/commands/entry.ts';
 import type { Target } from '../../views/sidebar/tree.ts';
 import { toBlockReference } from '../common/blocks.ts';
 import { blockAtCursor } from '../common/openBlock.ts';
@@ -89,19 +89,6 @@ export function readRow(argument: unknown): Row {
   const fields = Object(argument);
   const validFields = Object.entries(rowFields).filter(([name, isValid]) => isValid(fields[name]));
   return Object.fromEntries(validFields.map(([name]) => [name, fields[name]]));
-}
-
-/**
- * Returns true if a row's menu called the command, but a row is missing. A menu passes the clicked row and
- * the selection. While VS Code redraws a parent row, it passes undefined instead of each row below it. The
- * command must not fall back to a default then, such as the dashboard's previous topic or all brokers.
- */
-export function hasLostRow({ target, menus = [] }: CommandEntry, args: readonly unknown[]): boolean {
-  // A title bar passes the same arguments if no row has the focus. Its commands need no row.
-  const isRowCommand = menus.length > 0 && !menus.some(({ menu }) => menu === 'view/title');
-  const [row, selection = []] = args;
-  if (target === undefined || !isRowCommand || args.length !== 2 || !Array.isArray(selection)) return false;
-  return [row, ...selection].includes(undefined);
 }
 
 /** Returns the saved cluster with this ID. Without an ID, prompts the user to select a cluster. */

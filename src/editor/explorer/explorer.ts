@@ -41,7 +41,7 @@ import type { WindowClusters } from '../clusters/windowClusters.ts';
 import { timeZoneOptions } from '../common/timeZone.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { TopicNaming } from '../naming/topicNaming.ts';
-import { type RowHandle, TreePane } from './treePane.ts';
+import type { RowHandle, TreePane, TreePanes } from './treePane.ts';
 
 const noAclsLoaded = { connection: undefined, result: undefined };
 const viewId = 'eddy.explorer';
@@ -51,10 +51,11 @@ const isFilteredKey = 'eddy.explorer.isFiltered';
 const layoutKey = 'eddy.explorer.layout';
 const sortKey = 'eddy.explorer.sort';
 
-interface ClusterSources {
+interface ExplorerDependencies {
   readonly live: LiveCluster;
   readonly findings: LiveFindings;
   readonly programs: ProgramNames;
+  readonly treePanes: TreePanes;
 }
 
 export class Explorer implements vscode.Disposable {
@@ -73,8 +74,8 @@ export class Explorer implements vscode.Disposable {
     vscode.env.language,
     timeZoneOptions,
   );
-  readonly #clusterPane = new TreePane(viewId);
-  readonly #groupPane = new TreePane(groupsViewId);
+  readonly #clusterPane: TreePane;
+  readonly #groupPane: TreePane;
   readonly #layoutChanged = new vscode.EventEmitter<void>();
   readonly #abortController = new AbortController();
   readonly #disposables = new DisposableStore();
@@ -89,13 +90,15 @@ export class Explorer implements vscode.Disposable {
   #acls: { readonly connection: ClusterConnection | undefined; readonly result: AclsState } = noAclsLoaded;
 
   constructor(
-    { live, findings, programs }: ClusterSources,
+    { live, findings, programs, treePanes }: ExplorerDependencies,
     clusters: WindowClusters,
     remotes: RemoteClusters,
     naming: TopicNaming,
     activities: Activities,
     globalState: vscode.Memento,
   ) {
+    this.#clusterPane = treePanes.create(viewId);
+    this.#groupPane = treePanes.create(groupsViewId);
     this.#live = live;
     this.#programs = programs;
     this.#findings = findings;
@@ -397,8 +400,7 @@ export class Explorer implements vscode.Disposable {
     this.#updateLayoutKey(roots);
     const { rows, description } = groupsTree(state, this.#l10n);
     this.#groupPane.show(rows);
-    // Each assignment redraws the view's header.
-    if (this.#groupPane.view.description !== description) this.#groupPane.view.description = description;
+    this.#groupPane.setDescription(description);
     const { length: value } = state.diagnosis.findings;
     this.#clusterPane.view.badge =
       value === 0 ? undefined : { value, tooltip: problemsText(value, this.#l10n) };

@@ -1,9 +1,11 @@
 /**
  * A tree view that renders plain `TreeNode` data. On each update, it refreshes only the rows that changed.
  */
+
 import * as vscode from 'vscode';
 import { PendingRefreshes } from '../../views/sidebar/pendingRefreshes.ts';
 import { diffTrees, indexTree, type Target, type TreeNode } from '../../views/sidebar/tree.ts';
+import type { DisplayedRow } from '../commands/restoreLostRows.ts';
 import { RowCommands } from './rowCommands.ts';
 
 /**
@@ -12,6 +14,21 @@ import { RowCommands } from './rowCommands.ts';
  */
 export interface RowHandle extends Target {
   readonly id: string;
+}
+
+/** Creates the tree views, and lists their rows for a command that has lost its own. */
+export class TreePanes {
+  readonly #panes: TreePane[] = [];
+
+  create(viewId: string): TreePane {
+    const pane = new TreePane(viewId);
+    this.#panes.push(pane);
+    return pane;
+  }
+
+  listRows(): DisplayedRow[] {
+    return this.#panes.flatMap((pane) => pane.listRows());
+  }
 }
 
 export class TreePane implements vscode.TreeDataProvider<RowHandle>, vscode.Disposable {
@@ -61,6 +78,17 @@ export class TreePane implements vscode.TreeDataProvider<RowHandle>, vscode.Disp
   /** The rows that have been passed to VS Code. */
   get handles(): readonly RowHandle[] {
     return [...this.#handles.values()];
+  }
+
+  listRows(): DisplayedRow[] {
+    return [...this.#nodes.values()]
+      .filter(({ id }) => this.#handles.has(id))
+      .map((node) => ({ node, parent: this.#nodes.get(this.#parents.get(node.id) ?? '') }));
+  }
+
+  /** Skips an equal text, because each assignment redraws the view's header. */
+  setDescription(description: string): void {
+    if (this.view.description !== description) this.view.description = description;
   }
 
   has(id: string): boolean {

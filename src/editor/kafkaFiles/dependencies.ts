@@ -5,6 +5,7 @@ import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
 import type { TemplateFunctionLoader } from '../../services/run/templates.ts';
 import type { PublishedFiles } from '../../views/dashboard/publish/publishedFiles.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
+import type { LensPacer } from '../common/lensPacer.ts';
 import type { Conventions } from '../naming/conventions.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
@@ -13,6 +14,7 @@ import type { WorkspacePayloads } from '../naming/workspacePayloads.ts';
 export interface KafkaFileDependencies {
   readonly clusters: ClusterAccess;
   readonly live: LiveCluster;
+  readonly lensPacer: LensPacer;
   /** Shared with `registerNaming`. */
   readonly topics: KnownTopics;
   readonly conventions: Conventions;

@@ -43,6 +43,7 @@ export function registerKafkaFiles(
   const producers = new Producers(dependencies, environments, failures, outputs);
   const consumers = new Consumers(dependencies, environments, failures, outputs);
   const lenses = new LensProvider(clusters, producers, consumers, lensOwner, files);
+  dependencies.lensPacer.register({ language: languageId }, lenses);
   const diagnostics = new KafkaFileDiagnostics(dependencies, templates, lensOwner);
   const schemaChecks = new SchemaChecks(dependencies, lensOwner);
   context.subscriptions.push(
@@ -57,7 +58,6 @@ export function registerKafkaFiles(
     schemaChecks,
     new ShapeChecks(dependencies, environments, lensOwner),
     registerLanguage(dependencies, environments, lensOwner),
-    vscode.languages.registerCodeLensProvider({ language: languageId }, lenses),
     vscode.languages.registerCodeActionsProvider({ language: languageId }, diagnostics, {
       providedCodeActionKinds: [vscode.CodeActionKind.QuickFix],
     }),

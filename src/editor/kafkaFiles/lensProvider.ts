@@ -8,6 +8,7 @@ import { findRowFile } from '../../formats/kafkaFile/variables/rows.ts';
 import { checkClusterGuard } from '../../services/run/preconditions.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { isKafkaFile, type KeyedBlock, keyedBlocks, parseDocument } from '../common/blocks.ts';
+import type { LensSource } from '../common/lensPacer.ts';
 import { spanToRange } from '../common/openBlock.ts';
 import type { Consumers } from './consumers.ts';
 import { variablesLens } from './fileVariables.ts';
@@ -17,25 +18,16 @@ import { blocksAround, maxBlocksWithLenses } from './lensWindow.ts';
 import type { Producers } from './producers.ts';
 import type { ExternalFiles } from './variableChecks.ts';
 
-/**
- * A file that was open before activation shows no lenses until a refresh, so one is fired shortly after
- * registration.
- */
-const initialRefreshDelayMs = 500;
-const scrollDebounceMs = 150;
-
-export class LensProvider implements vscode.CodeLensProvider, vscode.Disposable {
+export class LensProvider implements LensSource, vscode.Disposable {
   readonly #clusters: ClusterAccess;
   readonly #producers: Producers;
   readonly #consumers: Consumers;
   readonly #lensOwner: LensOwner;
   readonly #files: ExternalFiles;
   readonly #changed = new vscode.EventEmitter<void>();
-  readonly #initialRefreshTimer: NodeJS.Timeout;
   readonly #disposables = new DisposableStore();
-  #scrollTimer: NodeJS.Timeout | undefined;
 
-  readonly onDidChangeCodeLenses = this.#changed.event;
+  readonly onDidChange = this.#changed.event;
 
   constructor(
     clusters: ClusterAccess,
@@ -50,7 +42,6 @@ export class LensProvider implements vscode.CodeLensProvider, vscode.Disposable 
     this.#consumers = consumers;
     this.#lensOwner = lensOwner;
     const fire = () => this.#changed.fire();
-    this.#initialRefreshTimer = setTimeout(fire, initialRefreshDelayMs);
     this.#disposables.addAll(
       clusters.onDidChange(fire),
       producers.onDidChange(fire),
@@ -61,9 +52,6 @@ export class LensProvider implements vscode.CodeLensProvider, vscode.Disposable 
       vscode.window.onDidChangeTextEditorVisibleRanges(({ textEditor }) =>
         this.#onScroll(textEditor.document),
       ),
-      vscode.window.onDidChangeVisibleTextEditors((editors) => {
-        for (const { document } of editors) this.#onScroll(document);
-      }),
       this.#changed,
     );
   }
@@ -120,13 +108,10 @@ export class LensProvider implements vscode.CodeLensProvider, vscode.Disposable 
   /** Refreshes the lenses of a large file, where scrolling changes which blocks have them. */
   #onScroll(document: vscode.TextDocument): void {
     if (!isKafkaFile(document) || keyedBlocks(parseDocument(document)).length <= maxBlocksWithLenses) return;
-    clearTimeout(this.#scrollTimer);
-    this.#scrollTimer = setTimeout(() => this.#changed.fire(), scrollDebounceMs);
+    this.#changed.fire();
   }
 
   dispose(): void {
-    clearTimeout(this.#scrollTimer);
-    clearTimeout(this.#initialRefreshTimer);
     this.#disposables.dispose();
   }
 }

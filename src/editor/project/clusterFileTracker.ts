@@ -2,6 +2,7 @@
  * Compares the cluster file with the running embedded cluster, and shows the differences as a lens in the
  * file. It changes nothing, because Auto Save and checkouts also write the file.
  */
+
 import * as vscode from 'vscode';
 import { errorMessage } from '../../base/errors.ts';
 import {
@@ -13,6 +14,7 @@ import { clusterFilePath } from '../../services/project/clusterFile.ts';
 import type { CommandId } from '../../views/commands/table.ts';
 import type { LocalCluster } from '../clusters/localCluster.ts';
 import { findProjectFile, loadProjectFile } from '../clusters/projectFile.ts';
+import type { LensPacer } from '../common/lensPacer.ts';
 
 const debounceMs = 200;
 const filePattern = `**/${clusterFilePath}`;
@@ -26,7 +28,7 @@ export class ClusterFileTracker implements vscode.Disposable {
   #latestUpdate = 0;
   #lens: { readonly path: string; readonly command: vscode.Command } | undefined;
 
-  constructor(local: LocalCluster, log: vscode.LogOutputChannel) {
+  constructor(local: LocalCluster, lensPacer: LensPacer, log: vscode.LogOutputChannel) {
     this.#local = local;
     this.#log = log;
     // The deletion of a folder is reported only for the folder itself.
@@ -53,13 +55,10 @@ export class ClusterFileTracker implements vscode.Disposable {
       vscode.window.onDidChangeActiveTextEditor(
         (editor) => editor?.document.uri.path.endsWith(clusterFilePath) && schedule(),
       ),
-      vscode.languages.registerCodeLensProvider(
-        { scheme: 'file', pattern: filePattern },
-        {
-          onDidChangeCodeLenses: this.#lensChanged.event,
-          provideCodeLenses: ({ uri }) => this.#getLenses(uri),
-        },
-      ),
+    );
+    lensPacer.register(
+      { scheme: 'file', pattern: filePattern },
+      { onDidChange: this.#lensChanged.event, provideCodeLenses: ({ uri }) => this.#getLenses(uri) },
     );
   }
 

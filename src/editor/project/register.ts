@@ -2,11 +2,13 @@
  * Registers the MCP server, the `eddy` command, and the commands for a project: import, save, apply, reset
  * and snapshots.
  */
+
 import * as vscode from 'vscode';
 import { SnapshotStore } from '../../services/clusters/embedded/snapshotStore.ts';
 import type { VisibleView } from '../clusters/startOnOpen.ts';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
 import type { Handlers } from '../commands/register.ts';
+import type { LensPacer } from '../common/lensPacer.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
 import { getWindowId } from '../terminal/editorIds.ts';
 import { registerTerminalCommand } from '../terminal/register.ts';
@@ -21,13 +23,19 @@ import { saveClusterAsFile } from './saveClusterAsFile.ts';
 import { provideTerminalVariables } from './terminalVariables.ts';
 import { trackProjectSource } from './trackProjectSource.ts';
 
+interface ProjectDependencies {
+  readonly clusters: WindowClusters;
+  readonly names: WorkspaceNames;
+  readonly lensPacer: LensPacer;
+}
+
 export function registerProject(
   context: vscode.ExtensionContext,
-  { clusters, names }: { readonly clusters: WindowClusters; readonly names: WorkspaceNames },
+  { clusters, names, lensPacer }: ProjectDependencies,
   view: VisibleView,
   log: vscode.LogOutputChannel,
 ) {
-  const tracker = new ClusterFileTracker(clusters.local, log);
+  const tracker = new ClusterFileTracker(clusters.local, lensPacer, log);
   context.subscriptions.push(
     tracker,
     provideTerminalVariables(clusters.local, context.environmentVariableCollection),

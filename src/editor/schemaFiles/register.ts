@@ -11,6 +11,8 @@ import type { RegistryWatcher } from '../../services/clusters/live/registryWatch
 import type { WindowClusters } from '../clusters/windowClusters.ts';
 import type { Handlers } from '../commands/register.ts';
 import { DocumentWatch } from '../common/documentWatch.ts';
+import { FileDiagnostics } from '../common/fileDiagnostics.ts';
+import type { LensPacer } from '../common/lensPacer.ts';
 import type { Conventions } from '../naming/conventions.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
 import { findingText } from '../naming/settings.ts';
@@ -22,6 +24,7 @@ import { SchemaFiles, schemaFilesSetting } from './schemaFiles.ts';
 export interface SchemaFileSources {
   readonly clusters: WindowClusters;
   readonly live: LiveCluster;
+  readonly lensPacer: LensPacer;
   readonly watch: RegistryWatcher;
   readonly topics: KnownTopics;
   readonly conventions: Conventions;
@@ -30,7 +33,7 @@ export interface SchemaFileSources {
 
 export function registerSchemaFiles({ subscriptions }: vscode.ExtensionContext, sources: SchemaFileSources) {
   const { clusters, topics, workspaceState } = sources;
-  const diagnostics = vscode.languages.createDiagnosticCollection('eddy.schemaFiles');
+  const diagnostics = new FileDiagnostics('eddy.schemaFiles');
   const changed = new vscode.EventEmitter<void>();
   const checkTopicName = (subject: string) => topicNameWarning(subject, sources);
   const files: SchemaFiles = new SchemaFiles(clusters, workspaceState, (document) => {
@@ -57,10 +60,10 @@ export function registerSchemaFiles({ subscriptions }: vscode.ExtensionContext, 
       },
       onClose: ({ uri }) => diagnostics.delete(uri),
     }),
-    vscode.languages.registerCodeLensProvider(
-      { scheme: 'file', pattern: schemaPattern },
-      { provideCodeLenses, onDidChangeCodeLenses: changed.event },
-    ),
+  );
+  sources.lensPacer.register(
+    { scheme: 'file', pattern: schemaPattern },
+    { provideCodeLenses, onDidChange: changed.event },
   );
   const dependencies = { clusters, files, topics, checkTopicName };
   return {

@@ -30,6 +30,8 @@ type RowTarget = 'row' | 'topics' | 'broker' | 'user' | 'clusterId' | 'savedClus
 export interface MenuItem {
   readonly menu: BuiltInMenuId | SubmenuId;
   readonly when?: string;
+  /** The context values of the rows that have this item. `when` contains the same condition. */
+  readonly rowContext?: string | RegExp;
   readonly groups: readonly string[];
 }
 
@@ -58,22 +60,25 @@ export function toolbarItem(view: string, group: string, when?: string): MenuIte
 
 /** A menu item for the rows of the Kafka view whose context value matches `context`. */
 export function rowItem(context: string | RegExp, ...groups: readonly string[]): MenuItem {
-  return menu('view/item/context', `view == eddy.explorer && ${viewItemClause(context)}`, ...groups);
+  return viewRowItem('view == eddy.explorer', context, groups);
 }
 
 /** Like `rowItem`, but the item also appears in the Consumer Groups view. */
 export function groupRowItem(context: RegExp, ...groups: readonly string[]): MenuItem {
-  return menu(
-    'view/item/context',
-    `view =~ /^eddy\\.(explorer|groups)$/ && ${viewItemClause(context)}`,
-    ...groups,
-  );
+  return viewRowItem('view =~ /^eddy\\.(explorer|groups)$/', context, groups);
+}
+
+/** Like `rowItem`, for the view Topics in This Workspace. */
+export function workspaceRowItem(context: string | RegExp, ...groups: readonly string[]): MenuItem {
+  return viewRowItem('view == eddy.workspaceTopics', context, groups);
 }
 
 export function onlyIf(condition: string, item: MenuItem): MenuItem {
   return { ...item, when: item.when === undefined ? condition : `${item.when} && ${condition}` };
 }
 
-function viewItemClause(context: string | RegExp): string {
-  return `viewItem ${typeof context === 'string' ? '==' : '=~'} ${context}`;
+function viewRowItem(viewClause: string, rowContext: string | RegExp, groups: readonly string[]): MenuItem {
+  const operator = typeof rowContext === 'string' ? '==' : '=~';
+  const when = `${viewClause} && viewItem ${operator} ${rowContext}`;
+  return { menu: 'view/item/context', when, rowContext, groups };
 }

@@ -11,6 +11,7 @@ import {
   type SubmenuTable,
   submenuItem,
   toolbarItem,
+  workspaceRowItem,
 } from './entry.ts';
 import { connected, kafkaEditor, state } from './palette.ts';
 
@@ -231,7 +232,7 @@ export const commandTable = {
     palette: connected, menus: [rowItem(userTopic, '9_topic@2')] },
   'eddy.topic.copyName': { title: 'Copy Topic Name', icon: 'copy', target: 'topics', palette: false,
     menus: [rowItem(anyTopic, '2_copy@1'),
-      menu('view/item/context', 'view == eddy.workspaceTopics && viewItem == workspaceTopic', '2_copy@1')] },
+      workspaceRowItem('workspaceTopic', '2_copy@1')] },
   'eddy.topic.findInCode': { title: 'Find in Code', icon: 'references', target: 'row', palette: false,
     menus: [onlyIf('!virtualWorkspace', rowItem(anyTopic, '1_topic@4'))] },
   'eddy.topic.renameInCode': { title: 'Rename in Code…', target: 'row', palette: false,
@@ -360,8 +361,7 @@ export const commandTable = {
   'eddy.workspaceTopics.exportMermaid': { title: 'Export Topics as Mermaid Diagram', enablement: hasFolder,
     palette: false, menus: [toolbarItem('workspaceTopics', '1_export@2')] },
   'eddy.workspaceTopics.markAsFalse': { title: 'Hide as Incorrect…', target: 'row', palette: false,
-    menus: [menu('view/item/context',
-      'view == eddy.workspaceTopics && viewItem =~ /^workspaceTopic(Service)?$/', '3_correct@1')] },
+    menus: [workspaceRowItem(/^workspaceTopic(Service)?$/, '3_correct@1')] },
   'eddy.workspaceTopics.restore': { title: 'Restore Items Hidden as Incorrect…', enablement: hasFolder,
     palette: false, menus: [toolbarItem('workspaceTopics', '2_correct@1')] },
   'eddy.naming.audit': { title: 'Audit Topic Names', icon: 'checklist', target: 'cluster',

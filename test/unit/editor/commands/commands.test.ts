@@ -10,6 +10,7 @@ import { commandTable } from '../../../../src/views/commands/table.ts';
 import {
   commands,
   type Disposable,
+  env,
   registeredCommands,
   resetUser,
   stub,
@@ -22,9 +23,9 @@ const { activate, deactivate } = await import('../../../../src/extension.ts');
 const { WindowClusters } = await import('../../../../src/editor/clusters/windowClusters.ts');
 
 const { Explorer } = await import('../../../../src/editor/explorer/explorer.ts');
+const { TreePanes } = await import('../../../../src/editor/explorer/treePane.ts');
 
 const readOnlyWarning = 'warning: staging is read-only. To allow changes, edit the cluster.';
-const lostRowWarning = 'warning: The tree was being updated, so the command did not run. Select it again.';
 const moves = [0, 1, 2].map((partition) => ({ topic: 'orders', partition, from: [1], to: [2] }));
 
 /** Selects a cluster with the topic `orders`, whose partitions are being moved. */
@@ -103,14 +104,29 @@ describe('commands of the extension', () => {
     ['eddy.broker.kill', undefined, undefined],
     ['eddy.topic.delete', { topic: 'orders' }, [{ topic: 'orders' }, undefined]],
   ] as const) {
-    it(`does not run ${id} if the tree has lost a row of its context menu`, async () => {
+    it(`does not run ${id} if the row of its context menu was deleted`, async () => {
       selectCluster();
       const execute = mock.method(commands, 'executeCommand');
       await commands.executeCommand(id, ...args);
-      assert.deepEqual(user.messages, [lostRowWarning]);
+      assert.deepEqual(user.messages, ['information: This row no longer exists.']);
       assert.deepEqual([execute.mock.callCount(), user.quickPicks], [1, []]);
     });
   }
+
+  it('offers the rows that have the command if VS Code has lost the clicked one', async () => {
+    const row = (topic: string, context: string) => ({
+      node: { target: { topic }, view: { label: topic, context } },
+    });
+    const rows = [row('orders', 'topic.user'), row('_schemas', 'topic.internal'), row('P0', 'partition')];
+    mock.method(TreePanes.prototype, 'listRows', () => [...rows, row('orders', 'workspaceTopic')]);
+    selectCluster();
+    await commands.executeCommand('eddy.topic.copyAsCommand', undefined, undefined);
+    user.selects = '_schemas';
+    await commands.executeCommand('eddy.topic.copyName', undefined, undefined);
+    const offered = user.quickPicks.map((items) => items.map(({ label }) => label));
+    assert.deepEqual(offered, [['orders'], ['orders', '_schemas']]);
+    assert.equal(await env.clipboard.readText(), '_schemas');
+  });
 
   it("runs a command of the view's title bar without a row", async () => {
     selectCluster({ metadata: () => Promise.reject(localError('NETWORK', 'No broker is reachable.')) });

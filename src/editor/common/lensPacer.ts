@@ -1,0 +1,190 @@
+/**
+ * Registers all code lens providers, and paces their change events. An event makes every extension compute
+ * its lenses again, so it is fired only if a visible lens is outdated, and only when `LensTimer` allows it.
+ */
+import * as vscode from 'vscode';
+import { DisposableStore } from '../../base/disposable.ts';
+import { LensTimer } from './lensTimer.ts';
+
+export interface LensSource {
+  /** Fires when the lenses may have changed, at any rate. */
+  readonly onDidChange: vscode.Event<unknown>;
+  provideCodeLenses(document: vscode.TextDocument): vscode.CodeLens[] | Promise<vscode.CodeLens[]>;
+}
+
+interface Registration {
+  readonly selector: vscode.DocumentSelector;
+  readonly source: LensSource;
+  readonly changed: vscode.EventEmitter<void>;
+  /** The lenses of the last response. */
+  readonly responses: WeakMap<vscode.TextDocument, readonly vscode.CodeLens[]>;
+}
+
+interface DocumentState {
+  readonly timer: LensTimer;
+  /** The providers that VS Code has called in its last request. A repeated call starts the next request. */
+  readonly called: Set<Registration>;
+}
+
+const checkIntervalMs = 100;
+/** The minimum time from the last event or key press to an event for a changed number. */
+const numberIntervalMs = 2_000;
+
+export class LensPacer implements vscode.Disposable {
+  readonly #registrations = new Set<Registration>();
+  /** The providers whose visible lenses may be outdated. */
+  readonly #pending = new Set<Registration>();
+  readonly #documents = new WeakMap<vscode.TextDocument, DocumentState>();
+  readonly #resolvers = new WeakMap<vscode.CodeLens, () => vscode.CodeLens>();
+  readonly #disposables = new DisposableStore();
+  #numbersDueAt = 0;
+  #timeout: NodeJS.Timeout | undefined;
+
+  constructor() {
+    this.#disposables.addAll(
+      vscode.window.onDidChangeVisibleTextEditors(() => this.#schedule(...this.#registrations)),
+      vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
+        // A log or an output changes without becoming dirty.
+        if (contentChanges.length === 0 || !document.isDirty) return;
+        if (document !== vscode.window.activeTextEditor?.document) return;
+        this.#documents.get(document)?.timer.recordEdit(performance.now());
+        this.#numbersDueAt = performance.now() + numberIntervalMs;
+        this.#schedule(...this.#registrations);
+      }),
+    );
+  }
+
+  /** The provider stays registered until the pacer is disposed. */
+  register(selector: vscode.DocumentSelector, source: LensSource): void {
+    const changed = new vscode.EventEmitter<void>();
+    const registration: Registration = { selector, source, changed, responses: new WeakMap() };
+    this.#registrations.add(registration);
+    this.#disposables.addAll(
+      changed,
+      source.onDidChange(() => this.#schedule(registration)),
+      vscode.languages.registerCodeLensProvider(selector, {
+        onDidChangeCodeLenses: changed.event,
+        provideCodeLenses: (document) => this.#provide(registration, document),
+        resolveCodeLens: (lens) => this.#resolvers.get(lens)?.(),
+      }),
+    );
+    this.#schedule(registration);
+  }
+
+  dispose(): void {
+    this.#registrations.clear();
+    clearTimeout(this.#timeout);
+    this.#disposables.dispose();
+  }
+
+  async #provide(registration: Registration, document: vscode.TextDocument): Promise<vscode.CodeLens[]> {
+    // Output channels have editors too. They change constantly, and must not delay the events.
+    if (document.uri.scheme === 'file' || this.#documents.has(document))
+      this.#recordCall(registration, document);
+    const lenses = await registration.source.provideCodeLenses(document);
+    registration.responses.set(document, lenses);
+    // The state can change while the source computes its lenses.
+    this.#schedule(registration);
+    // A lens appears later if it must be resolved. At the end of its line, it then moves no other lens.
+    const lastByLine = new Map(lenses.map((lens) => [lens.range.start.line, lens]));
+    const deferred = new Set(lastByLine.values());
+    return lenses.map((lens) => (deferred.has(lens) && hasNumber(lens) ? this.#defer(lens, document) : lens));
+  }
+
+  #recordCall(registration: Registration, document: vscode.TextDocument): void {
+    const { timer, called } = this.#getState(document);
+    if (called.has(registration)) called.clear();
+    if (called.size === 0) timer.recordRequest(performance.now());
+    called.add(registration);
+  }
+
+  /** Returns the lens without its command. The request for that command shows that the lens is displayed. */
+  #defer(lens: vscode.CodeLens, document: vscode.TextDocument): vscode.CodeLens {
+    const { timer } = this.#getState(document);
+    if (isInViewport(lens, document)) timer.expectDisplay();
+    const unresolved = new vscode.CodeLens(lens.range);
+    this.#resolvers.set(unresolved, () => {
+      timer.recordDisplay();
+      return lens;
+    });
+    return unresolved;
+  }
+
+  #schedule(...registrations: readonly Registration[]): void {
+    if (this.#registrations.size === 0) return;
+    for (const registration of registrations) this.#pending.add(registration);
+    this.#timeout ??= setTimeout(() => {
+      this.#timeout = undefined;
+      const pending = [...this.#pending];
+      this.#pending.clear();
+      // VS Code logs a source's error when it requests the lenses itself.
+      for (const registration of pending) this.#refresh(registration).catch(() => undefined);
+    }, checkIntervalMs);
+  }
+
+  /** Repeats itself until VS Code has requested the current lenses, because an event can be lost. */
+  async #refresh(registration: Registration): Promise<void> {
+    const documents = listVisibleDocuments(registration.selector);
+    if (!this.#isReady(documents, false)) return this.#schedule(registration);
+    const change = await this.#findChange(registration, documents);
+    if (change === undefined) return;
+    this.#schedule(registration);
+    if (!this.#isReady(documents, change === 'numbers')) return;
+    const now = performance.now();
+    for (const document of documents) this.#documents.get(document)?.timer.recordEvent(now);
+    this.#numbersDueAt = now + numberIntervalMs;
+    registration.changed.fire();
+  }
+
+  #isReady(documents: readonly vscode.TextDocument[], canWait: boolean): boolean {
+    const now = performance.now();
+    if (canWait && now < this.#numbersDueAt) return false;
+    return documents.every((document) => this.#documents.get(document)?.timer.isReady(now, canWait) ?? true);
+  }
+
+  async #findChange(
+    { source, responses }: Registration,
+    documents: readonly vscode.TextDocument[],
+  ): Promise<'numbers' | 'text' | undefined> {
+    let change: 'numbers' | 'text' | undefined;
+    for (const document of documents) {
+      const current = await source.provideCodeLenses(document);
+      const previous = responses.get(document) ?? [];
+      if (JSON.stringify(current) === JSON.stringify(previous)) continue;
+      if (this.#getState(document).timer.isIgnored) continue;
+      if (maskNumbers(current) === maskNumbers(previous)) change ??= 'numbers';
+      else change = 'text';
+    }
+    return change;
+  }
+
+  #getState(document: vscode.TextDocument): DocumentState {
+    const state = this.#documents.get(document) ?? { timer: new LensTimer(), called: new Set() };
+    this.#documents.set(document, state);
+    return state;
+  }
+}
+
+function listVisibleDocuments(selector: vscode.DocumentSelector): vscode.TextDocument[] {
+  const documents = new Set(vscode.window.visibleTextEditors.map(({ document }) => document));
+  return [...documents].filter((document) => vscode.languages.match(selector, document) > 0);
+}
+
+/** The lens of the first visible line is above the viewport, except at the top of the file. */
+function isInViewport({ range }: vscode.CodeLens, document: vscode.TextDocument): boolean {
+  const { line } = range.start;
+  return vscode.window.visibleTextEditors
+    .filter((editor) => editor.document === document)
+    .flatMap(({ visibleRanges }) => visibleRanges)
+    .some(({ start, end }) => (line > start.line || start.line === 0) && line <= end.line);
+}
+
+function hasNumber({ command }: vscode.CodeLens): boolean {
+  return /\d/.test(command?.title ?? '');
+}
+
+function maskNumbers(lenses: readonly vscode.CodeLens[]): string {
+  return lenses
+    .map(({ range, command }) => `${range.start.line} ${command?.title.replace(/\d[\d.,]*/g, '0')}`)
+    .join('\n');
+}

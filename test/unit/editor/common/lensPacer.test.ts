@@ -1,0 +1,231 @@
+/** Runs `LensPacer` against a model of VS Code's lens timer, beside another extension's provider. */
+import assert from 'node:assert/strict';
+import { mock } from 'node:test';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { useFakeClock } from '../../fakeClock.ts';
+import { CodeLens, EventEmitter, languages, window, workspace } from '../fakeVscode.ts';
+
+const { LensPacer } = await import('../../../../src/editor/common/lensPacer.ts');
+
+interface Provider {
+  onDidChangeCodeLenses(listener: () => void): void;
+  provideCodeLenses(document: object): Promise<CodeLens[]>;
+  resolveCodeLens(lens: CodeLens): CodeLens;
+}
+
+const minDelayMs = 250;
+
+class ModelEditor {
+  readonly document = { uri: { scheme: 'file' }, isDirty: true };
+  readonly visibleRanges = [{ start: { line: 0 }, end: { line: 30 } }];
+  readonly displayTimes: number[] = [];
+  readonly #providers: readonly Provider[];
+  readonly #responseTimes: number[] = [];
+  #requestTimer: NodeJS.Timeout | undefined;
+  #responseTimer: NodeJS.Timeout | undefined;
+  neighbourMs = 0;
+  isEnabled = true;
+  events = 0;
+  text = '';
+
+  constructor(providers: readonly Provider[]) {
+    this.#providers = providers;
+    for (const provider of providers)
+      provider.onDidChangeCodeLenses(() => {
+        this.events++;
+        this.restartTimer();
+      });
+    this.restartTimer();
+  }
+
+  restartTimer(): void {
+    this.blur();
+    const recent = this.#responseTimes.slice(-6);
+    const averageMs = recent.reduce((sum, ms) => sum + ms / recent.length, 0);
+    this.#requestTimer = setTimeout(() => void this.#request(), Math.max(minDelayMs, averageMs));
+  }
+
+  blur(): void {
+    clearTimeout(this.#requestTimer);
+  }
+
+  /** Returns the longest time without new lenses since `since`. */
+  getLongestGapMs(since: number): number {
+    const times = [...this.displayTimes.filter((time) => time > since), Date.now()];
+    return Math.max(...times.map((time, index) => time - (times[index - 1] ?? since)));
+  }
+
+  async #request(): Promise<void> {
+    if (!this.isEnabled) return;
+    clearTimeout(this.#responseTimer);
+    const responses = await Promise.all(
+      this.#providers.map((provider) => provider.provideCodeLenses(this.document)),
+    );
+    this.#responseTimer = setTimeout(() => {
+      this.#responseTimes.push(this.neighbourMs);
+      setTimeout(() => this.#display(responses), minDelayMs);
+    }, this.neighbourMs);
+  }
+
+  #display(responses: readonly CodeLens[][]): void {
+    this.displayTimes.push(Date.now());
+    const lenses = this.#providers.flatMap((provider, index) =>
+      (responses[index] ?? []).map((lens) => (lens.command ? lens : provider.resolveCodeLens(lens))),
+    );
+    this.text = lenses.map(({ command }) => command?.title).join();
+  }
+}
+
+async function advance(durationMs: number): Promise<void> {
+  for (let elapsedMs = 0; elapsedMs < durationMs; elapsedMs += 50) {
+    mock.timers.tick(50);
+    await nextTurn();
+  }
+}
+
+describe('LensPacer', () => {
+  useFakeClock();
+  const changed = new EventEmitter<void>();
+  const edited = new EventEmitter<object>();
+  let pacer: InstanceType<typeof LensPacer>;
+  let providers: Provider[];
+  let editor: ModelEditor;
+  let title: string;
+
+  beforeEach(() => {
+    providers = [];
+    title = 'lag 0';
+    Object.assign(workspace, { onDidChangeTextDocument: edited.event });
+    Object.assign(languages, {
+      match: () => 1,
+      registerCodeLensProvider(_selector: unknown, provider: Provider) {
+        providers.push(provider);
+        return { dispose() {} };
+      },
+    });
+    pacer = new LensPacer();
+    const createLens = () => new CodeLens({ start: { line: 5 } }, { title }) as never;
+    pacer.register('*', {
+      onDidChange: changed.event,
+      provideCodeLenses: (document: object) => (document === editor.document ? [createLens()] : []),
+    });
+    pacer.register('*', { onDidChange: changed.event, provideCodeLenses: () => [] });
+    editor = new ModelEditor(providers);
+    Object.assign(window, { activeTextEditor: editor, visibleTextEditors: [editor] });
+  });
+
+  afterEach(() => {
+    pacer.dispose();
+    Object.assign(window, { activeTextEditor: undefined, visibleTextEditors: [] });
+    Reflect.deleteProperty(workspace, 'onDidChangeTextDocument');
+    for (const key of Object.keys(languages)) Reflect.deleteProperty(languages, key);
+  });
+
+  function show(text: string): void {
+    title = text;
+    changed.fire();
+  }
+
+  async function moveLag(seconds: number, eachSecond?: (lag: number) => void): Promise<void> {
+    for (let lag = 1; lag <= seconds; lag++) {
+      show(`lag ${lag}`);
+      eachSecond?.(lag);
+      await advance(1_000);
+    }
+  }
+
+  async function settle(): Promise<void> {
+    await advance(10_000);
+    editor.events = 0;
+  }
+
+  it('refreshes a number every two seconds, and is at most three seconds behind', async () => {
+    await settle();
+    await moveLag(20, (lag) =>
+      assert.ok(lag - Number(editor.text.slice(4)) <= 3, `${editor.text} at ${lag}`),
+    );
+    assert.equal(editor.events, 10);
+    await advance(2_000);
+    assert.equal(editor.text, 'lag 20');
+  });
+
+  it('shows another text without waiting for the interval of numbers', async () => {
+    await settle();
+    await moveLag(1);
+    show('stuck');
+    await advance(700);
+    assert.equal(editor.text, 'stuck');
+  });
+
+  it('fires no event for equal lenses', async () => {
+    await settle();
+    show(title);
+    await advance(5_000);
+    assert.equal(editor.events, 0);
+  });
+
+  for (const [neighbourMs, maxGapMs] of [
+    [2_500, 10_000],
+    [10_000, 35_000],
+  ] as const) {
+    it(`lets a provider finish that starts to need ${neighbourMs} ms`, async () => {
+      await settle();
+      const start = Date.now();
+      editor.neighbourMs = neighbourMs;
+      await moveLag(120);
+      assert.ok(editor.getLongestGapMs(start) <= maxGapMs, `${editor.getLongestGapMs(start)} ms`);
+      await advance(2 * maxGapMs);
+      assert.equal(editor.text, 'lag 120');
+    });
+  }
+
+  it('lets a slow provider finish in another editor, which has no lens of Eddy', async () => {
+    await settle();
+    const start = Date.now();
+    const other = new ModelEditor(providers);
+    other.neighbourMs = 2_500;
+    Object.assign(window, { visibleTextEditors: [editor, other] });
+    await moveLag(60);
+    for (const model of [editor, other]) assert.ok(model.getLongestGapMs(start) <= 10_000);
+  });
+
+  it('keeps refreshing while another editor requests its lenses constantly', async () => {
+    const start = Date.now();
+    const other = new ModelEditor(providers);
+    Object.assign(window, { visibleTextEditors: [editor, other] });
+    await moveLag(60, () => other.restartTimer());
+    assert.ok(editor.getLongestGapMs(start) <= 10_000);
+  });
+
+  it('repeats an event that the editor lost with its focus', async () => {
+    await settle();
+    show('lag 27');
+    await advance(200);
+    editor.blur();
+    await advance(3_000);
+    assert.deepEqual([editor.text, editor.events], ['lag 27', 2]);
+  });
+
+  it('fires no event for a number while the user types', async () => {
+    await settle();
+    await moveLag(10, (lag) => {
+      edited.fire({ document: editor.document, contentChanges: [{}] });
+      editor.restartTimer();
+      setTimeout(() => show(`lag ${lag}00`), 600);
+    });
+    assert.equal(editor.events, 0);
+    await advance(2_000);
+    assert.equal(editor.text, 'lag 1000');
+  });
+
+  it('stops firing while lenses are turned off, and continues after a request', async () => {
+    editor.isEnabled = false;
+    await moveLag(120);
+    assert.equal(editor.events, 5);
+    editor.isEnabled = true;
+    editor.restartTimer();
+    await moveLag(5);
+    await advance(2_000);
+    assert.equal(editor.text, 'lag 5');
+  });
+});
