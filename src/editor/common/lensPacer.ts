@@ -32,8 +32,8 @@ const numberIntervalMs = 2_000;
 
 export class LensPacer implements vscode.Disposable {
   readonly #registrations = new Set<Registration>();
-  /** The providers whose visible lenses may be outdated. */
-  readonly #pending = new Set<Registration>();
+  /** The providers whose visible lenses may be outdated. True means that only numbers have changed. */
+  readonly #pending = new Map<Registration, boolean>();
   readonly #documents = new WeakMap<vscode.TextDocument, DocumentState>();
   readonly #resolvers = new WeakMap<vscode.CodeLens, () => vscode.CodeLens>();
   readonly #disposables = new DisposableStore();
@@ -101,34 +101,44 @@ export class LensPacer implements vscode.Disposable {
   /** Returns the lens without its command. The request for that command shows that the lens is displayed. */
   #defer(lens: vscode.CodeLens, document: vscode.TextDocument): vscode.CodeLens {
     const { timer } = this.#getState(document);
-    if (isInViewport(lens, document)) timer.expectDisplay();
+    if (isInViewport(lens, document)) timer.expectDisplay(performance.now());
     const unresolved = new vscode.CodeLens(lens.range);
     this.#resolvers.set(unresolved, () => {
-      timer.recordDisplay();
+      timer.recordDisplay(performance.now());
       return lens;
     });
     return unresolved;
   }
 
   #schedule(...registrations: readonly Registration[]): void {
+    for (const registration of registrations) this.#pending.set(registration, false);
+    this.#startTimeout();
+  }
+
+  #checkAgain(registration: Registration, canWait: boolean): void {
+    if (!this.#pending.has(registration)) this.#pending.set(registration, canWait);
+    this.#startTimeout();
+  }
+
+  #startTimeout(): void {
     if (this.#registrations.size === 0) return;
-    for (const registration of registrations) this.#pending.add(registration);
     this.#timeout ??= setTimeout(() => {
       this.#timeout = undefined;
       const pending = [...this.#pending];
       this.#pending.clear();
       // VS Code logs a source's error when it requests the lenses itself.
-      for (const registration of pending) this.#refresh(registration).catch(() => undefined);
+      for (const [registration, canWait] of pending)
+        this.#refresh(registration, canWait).catch(() => undefined);
     }, checkIntervalMs);
   }
 
   /** Repeats itself until VS Code has requested the current lenses, because an event can be lost. */
-  async #refresh(registration: Registration): Promise<void> {
+  async #refresh(registration: Registration, canWait: boolean): Promise<void> {
     const documents = listVisibleDocuments(registration.selector);
-    if (!this.#isReady(documents, false)) return this.#schedule(registration);
+    if (!this.#isReady(documents, canWait)) return this.#checkAgain(registration, canWait);
     const change = await this.#findChange(registration, documents);
     if (change === undefined) return;
-    this.#schedule(registration);
+    this.#checkAgain(registration, change === 'numbers');
     if (!this.#isReady(documents, change === 'numbers')) return;
     const now = performance.now();
     for (const document of documents) this.#documents.get(document)?.timer.recordEvent(now);

@@ -12,7 +12,7 @@ const initialTimeoutMs = 1_500;
 const maxDisplayTimeoutMs = 30_000;
 /** After this many events without a request, the editor has lenses turned off, as a diff editor does. */
 const maxIgnoredEvents = 4;
-/** The time for other providers if their speed is unknown, and the display cannot be observed. */
+/** The time for other providers if their speed is unknown, and the change is not urgent. */
 const unobservedResponseMs = 5_000;
 
 export class LensTimer {
@@ -25,6 +25,9 @@ export class LensTimer {
   #hasUnexpectedRequest = false;
   #display: 'unobservable' | 'expected' | 'done' = 'done';
   #missedDisplays = 0;
+  #respondedAt = 0;
+  /** The last time from a response to its display. VS Code's next delay can be that long. */
+  #displayMs = 0;
 
   get isIgnored(): boolean {
     return this.#ignoredEvents >= maxIgnoredEvents;
@@ -56,12 +59,15 @@ export class LensTimer {
   }
 
   /** Records that the response has an unresolved lens in the viewport. */
-  expectDisplay(): void {
+  expectDisplay(now: number): void {
+    this.#respondedAt = now;
     this.#display = 'expected';
   }
 
   /** Records that VS Code has resolved a lens, which it does only after all providers have responded. */
-  recordDisplay(): void {
+  recordDisplay(now: number): void {
+    if (this.#display === 'expected')
+      this.#displayMs = Math.min(now - this.#respondedAt, unobservedResponseMs);
     this.#display = 'done';
     this.#missedDisplays = 0;
   }
@@ -70,7 +76,8 @@ export class LensTimer {
   isReady(now: number, canWait: boolean): boolean {
     if (this.isIgnored) return true;
     if (this.#startedAt === undefined) return now - this.#requestedAt >= this.#getResponseTimeMs(canWait);
-    const timeoutMs = Math.max(initialTimeoutMs, 2 * this.#delayMs) * 2 ** this.#ignoredEvents;
+    const timeoutMs =
+      Math.max(initialTimeoutMs, 2 * this.#delayMs, 2 * this.#displayMs) * 2 ** this.#ignoredEvents;
     return now - this.#startedAt >= timeoutMs;
   }
 
@@ -78,7 +85,7 @@ export class LensTimer {
     if (this.#display === 'done') return 0;
     if (this.#display === 'expected') {
       const timeoutMs = Math.min(initialTimeoutMs * 2 ** this.#missedDisplays, maxDisplayTimeoutMs);
-      return Math.max(this.#delayMs, timeoutMs);
+      return Math.max(this.#delayMs, timeoutMs, canWait ? unobservedResponseMs : 0);
     }
     if (canWait && this.#hasUnexpectedRequest) return Math.max(this.#delayMs, unobservedResponseMs);
     return this.#delayMs;

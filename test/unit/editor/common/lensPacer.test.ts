@@ -91,6 +91,7 @@ describe('LensPacer', () => {
   let providers: Provider[];
   let editor: ModelEditor;
   let title: string;
+  let computations = 0;
 
   beforeEach(() => {
     providers = [];
@@ -104,7 +105,10 @@ describe('LensPacer', () => {
       },
     });
     pacer = new LensPacer();
-    const createLens = () => new CodeLens({ start: { line: 5 } }, { title }) as never;
+    const createLens = () => {
+      computations++;
+      return new CodeLens({ start: { line: 5 } }, { title }) as never;
+    };
     pacer.register('*', {
       onDidChange: changed.event,
       provideCodeLenses: (document: object) => (document === editor.document ? [createLens()] : []),
@@ -178,6 +182,49 @@ describe('LensPacer', () => {
       assert.equal(editor.text, 'lag 120');
     });
   }
+
+  for (const neighbourMs of [2_500, 3_500, 4_500]) {
+    it(`updates every ten seconds beside a provider that needs ${neighbourMs} ms from the start`, async () => {
+      const start = Date.now();
+      editor.neighbourMs = neighbourMs;
+      await moveLag(40);
+      assert.ok(editor.getLongestGapMs(start) <= 10_000, `${editor.getLongestGapMs(start)} ms`);
+    });
+  }
+
+  it('does not compute the lenses again while a number waits', async () => {
+    await settle();
+    await moveLag(1);
+    computations = 0;
+    show('lag 2');
+    await advance(900);
+    assert.equal(computations, 1);
+  });
+
+  it('keeps the interval of numbers for a lens outside the viewport', async () => {
+    editor.visibleRanges.length = 0;
+    await settle();
+    await moveLag(20);
+    assert.equal(editor.events, 10);
+  });
+
+  it('shows another text soon if a response is never displayed', async () => {
+    editor.neighbourMs = 60_000;
+    await advance(500);
+    editor.neighbourMs = 0;
+    show('stuck');
+    await advance(2_500);
+    assert.equal(editor.text, 'stuck');
+  });
+
+  it('leaves the request after an edit to the editor', async () => {
+    await settle();
+    edited.fire({ document: editor.document, contentChanges: [{}] });
+    editor.restartTimer();
+    show('stuck');
+    await advance(1_000);
+    assert.deepEqual([editor.text, editor.events], ['stuck', 0]);
+  });
 
   it('lets a slow provider finish in another editor, which has no lens of Eddy', async () => {
     await settle();
