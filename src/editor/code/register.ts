@@ -39,9 +39,9 @@ export function registerTopicsInCode(
   const listeners = new ListenerStates(sources.names, liveFlow);
   const lenses = new TopicLenses(sources.names, watch, listeners);
   const listenerLenses = new ListenerLenses(sources.names, clusters, payloads);
-  lensPacer.register({ pattern: '**' }, lenses);
+  lensPacer.add({ pattern: '**' }, lenses);
   // VS Code shows the lenses of the latest provider first, and a narrow editor cuts off the last ones.
-  lensPacer.register({ pattern: '**' }, listenerLenses);
+  lensPacer.add({ pattern: '**' }, listenerLenses);
   const view = new WorkspaceTopics(sources, explorer, liveFlow, treePanes);
   context.subscriptions.push(
     watch,

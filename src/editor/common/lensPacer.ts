@@ -55,7 +55,7 @@ export class LensPacer implements vscode.Disposable {
   }
 
   /** The provider stays registered until the pacer is disposed. */
-  register(selector: vscode.DocumentSelector, source: LensSource): void {
+  add(selector: vscode.DocumentSelector, source: LensSource): void {
     const changed = new vscode.EventEmitter<void>();
     const registration: Registration = { selector, source, changed, responses: new WeakMap() };
     this.#registrations.add(registration);

@@ -43,7 +43,7 @@ export function registerKafkaFiles(
   const producers = new Producers(dependencies, environments, failures, outputs);
   const consumers = new Consumers(dependencies, environments, failures, outputs);
   const lenses = new LensProvider(clusters, producers, consumers, lensOwner, files);
-  dependencies.lensPacer.register({ language: languageId }, lenses);
+  dependencies.lensPacer.add({ language: languageId }, lenses);
   const diagnostics = new KafkaFileDiagnostics(dependencies, templates, lensOwner);
   const schemaChecks = new SchemaChecks(dependencies, lensOwner);
   context.subscriptions.push(

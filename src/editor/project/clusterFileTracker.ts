@@ -56,7 +56,7 @@ export class ClusterFileTracker implements vscode.Disposable {
         (editor) => editor?.document.uri.path.endsWith(clusterFilePath) && schedule(),
       ),
     );
-    lensPacer.register(
+    lensPacer.add(
       { scheme: 'file', pattern: filePattern },
       { onDidChange: this.#lensChanged.event, provideCodeLenses: ({ uri }) => this.#getLenses(uri) },
     );

@@ -61,7 +61,7 @@ export function registerSchemaFiles({ subscriptions }: vscode.ExtensionContext, 
       onClose: ({ uri }) => diagnostics.delete(uri),
     }),
   );
-  sources.lensPacer.register(
+  sources.lensPacer.add(
     { scheme: 'file', pattern: schemaPattern },
     { provideCodeLenses, onDidChange: changed.event },
   );

@@ -109,11 +109,11 @@ describe('LensPacer', () => {
       computations++;
       return new CodeLens({ start: { line: 5 } }, { title }) as never;
     };
-    pacer.register('*', {
+    pacer.add('*', {
       onDidChange: changed.event,
       provideCodeLenses: (document: object) => (document === editor.document ? [createLens()] : []),
     });
-    pacer.register('*', { onDidChange: changed.event, provideCodeLenses: () => [] });
+    pacer.add('*', { onDidChange: changed.event, provideCodeLenses: () => [] });
     editor = new ModelEditor(providers);
     Object.assign(window, { activeTextEditor: editor, visibleTextEditors: [editor] });
   });
