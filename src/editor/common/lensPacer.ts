@@ -18,6 +18,8 @@ interface Registration {
   readonly changed: vscode.EventEmitter<void>;
   /** The lenses of the last response. */
   readonly responses: WeakMap<vscode.TextDocument, readonly vscode.CodeLens[]>;
+  /** Counts the source's events, to detect a change while it computes a response. */
+  version: number;
 }
 
 interface DocumentState {
@@ -57,11 +59,14 @@ export class LensPacer implements vscode.Disposable {
   /** The provider stays registered until the pacer is disposed. */
   add(selector: vscode.DocumentSelector, source: LensSource): void {
     const changed = new vscode.EventEmitter<void>();
-    const registration: Registration = { selector, source, changed, responses: new WeakMap() };
+    const registration: Registration = { selector, source, changed, responses: new WeakMap(), version: 0 };
     this.#registrations.add(registration);
     this.#disposables.addAll(
       changed,
-      source.onDidChange(() => this.#schedule(registration)),
+      source.onDidChange(() => {
+        registration.version++;
+        this.#schedule(registration);
+      }),
       vscode.languages.registerCodeLensProvider(selector, {
         onDidChangeCodeLenses: changed.event,
         provideCodeLenses: (document) => this.#provide(registration, document),
@@ -81,10 +86,10 @@ export class LensPacer implements vscode.Disposable {
     // Output channels have editors too. They change constantly, and must not delay the events.
     if (document.uri.scheme === 'file' || this.#documents.has(document))
       this.#recordCall(registration, document);
+    const { version } = registration;
     const lenses = await registration.source.provideCodeLenses(document);
     registration.responses.set(document, lenses);
-    // The state can change while the source computes its lenses.
-    this.#schedule(registration);
+    if (registration.version !== version) this.#schedule(registration);
     // A lens appears later if it must be resolved. At the end of its line, it then moves no other lens.
     const lastByLine = new Map(lenses.map((lens) => [lens.range.start.line, lens]));
     const deferred = new Set(lastByLine.values());
