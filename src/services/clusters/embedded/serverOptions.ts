@@ -93,7 +93,7 @@ export function readAutoCreateTopics(options: ServerOptions | undefined): boolea
 
 /** Fallback ports are far apart, because Hyper-V reserves adjacent ranges of 100 ports. */
 export const fallbackPortDistance = 10_000;
-const fallbackFirstPorts = [1, 2, 3].map((step) => 9_092 + step * fallbackPortDistance);
+export const fallbackFirstPorts = [1, 2, 3].map((step) => 9_092 + step * fallbackPortDistance);
 
 function clamp(value: number, min: number, max: number): number {
   const integer = Number.isFinite(value) ? Math.trunc(value) : min;
