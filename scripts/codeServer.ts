@@ -47,8 +47,8 @@ export interface CodeServerOptions {
   readonly builtinExtensions?: string;
   /** The user settings, in addition to `offlineSettings`. */
   readonly settings: Readonly<Record<string, unknown>>;
-  /** 0 selects a free port. */
-  readonly port?: number;
+  /** The required value of the session cookie. Without it, every local user can open the workbench. */
+  readonly sessionKey?: string;
   readonly trustWorkspace: boolean;
   /** How long an extension host keeps running after it loses its connection. Defaults to 2. */
   readonly graceSeconds?: number;
@@ -137,15 +137,18 @@ function measureFolder(path: string): number {
 export async function installExtension(root: string, ...vsixFiles: string[]): Promise<void> {
   await installCodeServer();
   const args = [...prepareArguments(root), ...vsixFiles.flatMap((vsix) => ['--install-extension', vsix])];
-  await runQuietly(process.execPath, args, { cwd: getCodeServerFolder() });
+  await runQuietly(process.execPath, args, { cwd: getCodeServerFolder(), env: codeServerEnvironment() });
 }
 
 /** Creates code-server's files below `root`, and returns the Node.js arguments that use them. */
-function prepareArguments(root: string): string[] {
+function prepareArguments(root: string, sessionKey?: string): string[] {
   const config = join(root, 'config.yaml');
   const extensions = join(root, 'extensions');
   mkdirSync(extensions, { recursive: true });
-  writeFileSync(config, 'auth: none\n');
+  // code-server's session cookie is the hash of its password. A random hash has no known password.
+  const auth =
+    sessionKey === undefined ? { auth: 'none' } : { auth: 'password', 'hashed-password': sessionKey };
+  writeFileSync(config, JSON.stringify(auth), { mode: 0o600 });
   const entry = join(getCodeServerFolder(), 'out', 'node', 'entry.js');
   return [
     entry,
@@ -170,22 +173,22 @@ export async function startCodeServer(options: CodeServerOptions): Promise<CodeS
     writeFileSync(join(userData, 'User', 'settings.json'), JSON.stringify(settings));
   };
   changeSettings({ ...offlineSettings, ...options.settings });
-  const port = options.port === undefined || options.port === 0 ? await findFreePort() : options.port;
+  const port = await findFreePort();
   const logFile = join(root, 'workbench.log');
   const output = openSync(logFile, 'w');
-  const flags = ['--auth', 'none', '--bind-addr', `127.0.0.1:${port}`, '--disable-telemetry'];
+  const flags = ['--bind-addr', `127.0.0.1:${port}`, '--disable-telemetry'];
   flags.push('--disable-update-check', '--disable-getting-started-override');
   // The oldest version rejects this option.
   if (!usesOldestWorkbench()) flags.push('--reconnection-grace-time', String(options.graceSeconds ?? 2));
   if (trustWorkspace) flags.push('--disable-workspace-trust');
   if (builtinExtensions !== undefined) flags.push('--builtin-extensions-dir', builtinExtensions);
-  const child = spawn(process.execPath, [...prepareArguments(root), ...flags], {
+  const child = spawn(process.execPath, [...prepareArguments(root, options.sessionKey), ...flags], {
     cwd: getCodeServerFolder(),
     // Use a separate process group. The extension host outlives its parent, so `stop` signals the whole
     // group.
     detached: true,
     stdio: ['ignore', output, output],
-    env: { ...process.env, EXTENSIONS_GALLERY: '{}', ...options.environment },
+    env: { ...codeServerEnvironment(), EXTENSIONS_GALLERY: '{}', ...options.environment },
   });
   const log = (): string => readFileSync(logFile, 'utf8');
   const url = `http://127.0.0.1:${port}`;
@@ -257,6 +260,17 @@ function signalGroup(child: ChildProcess, signal: NodeJS.Signals): void {
   } catch {
     // All processes in the group have already exited.
   }
+}
+
+/**
+ * Removes the variables that override code-server's address and login, and those of the editor whose terminal
+ * runs this script. With `VSCODE_IPC_HOOK_CLI`, code-server would pass its arguments to that editor and exit.
+ */
+function codeServerEnvironment(): NodeJS.ProcessEnv {
+  const entries = Object.entries(process.env).filter(
+    ([name]) => !/^(PORT|(HASHED_)?PASSWORD|(CODE_SERVER|VSCODE)_.*)$/.test(name),
+  );
+  return Object.fromEntries(entries);
 }
 
 /** Removes the variables set by the parent `npm run`, which would otherwise affect the child npm. */

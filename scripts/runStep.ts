@@ -1,6 +1,6 @@
 /** Prints one line for a step of `npm start`. */
 
-interface StepOutput {
+export interface StepOutput {
   readonly isTTY?: boolean;
   write(text: string): unknown;
 }

@@ -14,10 +14,8 @@ const windowSettings = {
   // The code shares a laptop's screen with the side bar and the dashboard.
   'editor.minimap.enabled': false,
   'editor.fontSize': 13,
-  // Otherwise, a notification for each port of the cluster covers the dashboard.
+  // Otherwise, a notification for the registry's port, or for a substitute port, covers the dashboard.
   'remote.autoForwardPorts': false,
-  // The JavaScript support would download type definitions from npm.
-  'typescript.disableAutomaticTypeAcquisition': true,
 };
 
 /** Copies the sample and its Kafka client. Returns the port of the first broker. */
