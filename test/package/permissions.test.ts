@@ -76,6 +76,15 @@ describe('a user with few permissions', () => {
     });
   }
 
+  for (const kind of ['topics', 'groups']) {
+    it(`${kind} reports on standard error that the list is filtered`, async () => {
+      const { code, stdout, stderr } = await runEddy(kind);
+      assert.match(stderr, new RegExp(`The cluster hides ${kind}`));
+      assert.doesNotMatch(stdout, /hides/);
+      assert.equal(code, 0);
+    });
+  }
+
   it('read names the topic of a pattern that the user may not read', async () => {
     const { code, stderr } = await runEddy('read audit.*');
     assert.match(stderr, /No Read permission on topic "audit\.logins"/);
@@ -103,9 +112,16 @@ describe('a user with few permissions', () => {
     try {
       for (const tool of ['describe', 'read', 'wait_for'])
         assert.match(await mcp.fail(tool, { cluster: 'team', topic: 'salaries' }), denied);
-      const { configs, partitions } = await mcp.call('describe', { cluster: 'team', topic: 'shop.orders' });
+      const { configs, partitions, groupsNote } = await mcp.call('describe', {
+        cluster: 'team',
+        topic: 'shop.orders',
+      });
       assert.match(configs, /No DescribeConfigs permission/);
       assert.equal(partitions.length, 2);
+      assert.match(groupsNote, /hides groups/);
+      assert.match((await mcp.call('describe', { cluster: 'team' })).topicsNote, /hides topics/);
+      assert.equal((await mcp.call('describe', { cluster: 'team', checkName: 'salaries' })).exists, null);
+      assert.equal((await mcp.call('describe', { cluster: 'team', checkName: 'shop.new' })).exists, false);
     } finally {
       await mcp.close();
     }

@@ -3,6 +3,7 @@
  * healthy: a service that does nothing causes no lag either.
  */
 import * as l10n from '@vscode/l10n';
+import { explainIncompleteList } from '../../src/base/completeness.ts';
 import type {
   ClusterSummary,
   FlowGraph,
@@ -20,7 +21,7 @@ export interface Headline {
   readonly details: readonly string[];
 }
 
-export interface FlowCluster extends Pick<ClusterSummary, 'status' | 'staleGroups'> {
+export interface FlowCluster extends Pick<ClusterSummary, 'status' | 'staleGroups' | 'completeness'> {
   readonly isResponding: boolean;
   /** True if the graph contains only the focus. */
   readonly isNarrowed?: boolean | undefined;
@@ -84,10 +85,17 @@ export function describeForAnnouncement(graph: FlowGraph): string {
   return stopped.size === 0 ? attention : `${attention} ${l10n.t('Stopped: {0}.', listNames(stopped))}`;
 }
 
-function describeGroups(graph: FlowGraph, { isNarrowed }: FlowCluster, numbers: NumberFormatter): Headline {
+function describeGroups(
+  graph: FlowGraph,
+  { isNarrowed, completeness }: FlowCluster,
+  numbers: NumberFormatter,
+): Headline {
   const { readings } = graph;
   const total = toGroupIds(readings).size;
   const readers = graph.edges.flatMap((edge) => edge.readers ?? []);
+  const gap = explainIncompleteList('groups', completeness.groups, l10n);
+  if (total === 0 && gap !== undefined && !isNarrowed)
+    return { isWarning: false, lead: l10n.t('No visible consumer group is reading.'), details: [gap] };
   if (total === 0 && readers.some(({ status }) => status === 'fetching'))
     return { isWarning: false, lead: l10n.t('Only consumers without a group are reading.'), details: [] };
   if (total === 0 && isNarrowed)
@@ -118,14 +126,12 @@ function describeGroups(graph: FlowGraph, { isNarrowed }: FlowCluster, numbers: 
   }
   const slowest = active.reduce((a, b) => ((b.waiting ?? 0) > (a.waiting ?? 0) ? b : a));
   const { groupId, waiting = 0 } = slowest;
+  const noLag = gap === undefined ? l10n.t('No group has lag.') : l10n.t('No visible group has lag.');
   if (waiting === 0 && listTopics(graph).every(({ rate }) => rate === 0)) {
-    const details = [l10n.t('No group has lag.')];
+    const details = [noLag];
     return { isWarning: false, lead: l10n.t('No messages are being published.'), details };
   }
-  const lag =
-    waiting === 0
-      ? l10n.t('No group has lag.')
-      : l10n.t('Highest lag: {0} ({1}).', numbers.count(waiting), groupId);
+  const lag = waiting === 0 ? noLag : l10n.t('Highest lag: {0} ({1}).', numbers.count(waiting), groupId);
   return {
     isWarning: false,
     lead: l10n.t('Groups that are reading: {0} of {1}.', ...count(active)),

@@ -27,6 +27,7 @@ import { watchGroup } from '../practice/watchedGroup.ts';
 import { inlineStyle } from '../rendering/inlineStyle.ts';
 import { isShortWindow } from '../rendering/windowSize.ts';
 import { openView } from '../state/actions.ts';
+import { describeEmptyList } from '../texts/describeEmptyList.ts';
 import { renderConsumerList } from './consumerList.ts';
 import { renderFindings } from './findingList.ts';
 import { renderGroupControls } from './groupControls.ts';
@@ -120,18 +121,21 @@ function renderMissingGroup(input: GroupsInput): TemplateResult | typeof nothing
       icon: 'send' as const,
       onPress: () => openView('publish'),
     };
-    return renderEmptyState({
+    const text = describeEmptyList('topics', cluster.completeness, {
       message: l10n.t('No topics yet.'),
       detail: l10n.t('Create a topic first. Consumer groups read topics.'),
-      action,
     });
+    return renderEmptyState({ ...text, action });
   }
-  return renderEmptyState({
+  const text = describeEmptyList('groups', cluster.completeness, {
     message: l10n.t('No consumer groups yet.'),
     detail: l10n.t(
       'A group appears when its first consumer joins. Add a practice consumer to read {0}.',
       input.firstTopic,
     ),
+  });
+  return renderEmptyState({
+    ...text,
     action: {
       label: l10n.t('Add practice consumer'),
       icon: 'add',

@@ -17,7 +17,7 @@ import type {
 } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { icon } from '../controls/icons.ts';
 import { formatClock } from '../format/format.ts';
-import { numbers } from '../state/state.ts';
+import { cluster, numbers } from '../state/state.ts';
 import { describeProcessState } from '../texts/describeProcessState.ts';
 import { deliveries, findRowHistory, selectedHistory } from './messagesState.ts';
 import { listReaderLines, renderReader, renderReaderSummary } from './readerDeliveries.ts';
@@ -73,8 +73,11 @@ export function renderStepDeliveries(position: RecordPosition): TemplateResult |
   if (row === undefined) return nothing;
   const [first] = row.history.deliveries;
   const isExceptional = describeException(row.history) !== undefined;
-  if (first === undefined && !isExceptional)
-    return renderReaderSummary(row.history) ?? html`<span class="muted">${l10n.t('no group')}</span>`;
+  if (first === undefined && !isExceptional) {
+    const isComplete = cluster.value.completeness.groups === 'complete';
+    const text = isComplete ? l10n.t('no group') : l10n.t('no known consumer group');
+    return renderReaderSummary(row.history) ?? html`<span class="muted">${text}</span>`;
+  }
   const state = isExceptional ? renderExceptionMark(position) : first && describeState(first);
   const [copy] = row.history.deadLetters ?? [];
   // Only its headers prove which group has published a dead letter.

@@ -17,8 +17,22 @@ import { describeUnevaluated, describeWarnings, showUnevaluated } from './uneval
 
 export function renderEmptyList(records: MessagesState, numbers: NumberFormatter): TemplateResult {
   return renderEmptyState(
-    explainFilter(records, numbers) ?? explainQuery(records) ?? explainEmptyTopic(records),
+    explainUnread(records) ??
+      explainFilter(records, numbers) ??
+      explainQuery(records) ??
+      explainEmptyTopic(records),
   );
+}
+
+/** Explains the case in which the topic may have messages. The banner or the status line has the error. */
+function explainUnread({ read, search, phase, problems }: MessagesState): EmptyStateOptions | undefined {
+  if (read > 0) return undefined;
+  if (problems.some(({ name }) => name === 'TOPIC_AUTHORIZATION_FAILED'))
+    return { message: l10n.t('You have no permission to read these messages.') };
+  if (search !== null) return undefined;
+  // A problem with an offset only reports another start position.
+  const hasError = phase === 'failed' || problems.some(({ offset }) => offset === null);
+  return hasError || phase === 'cancelled' ? { message: l10n.t('No messages were loaded.') } : undefined;
 }
 
 /** Explains the case in which messages were read but the filter hides them all. */

@@ -1,6 +1,7 @@
 /** Lays out the Messages view: toolbar, histogram, table and details. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { explainIncompleteList } from '../../src/base/completeness.ts';
 import { isTopicList } from '../../src/base/topicList.ts';
 import type {
   ClusterSummary,
@@ -17,6 +18,7 @@ import type { NumberFormatter } from '../format/format.ts';
 import { island } from '../rendering/island.ts';
 import { openView } from '../state/actions.ts';
 import * as frame from '../state/state.ts';
+import { describeEmptyList } from '../texts/describeEmptyList.ts';
 import { renderEmptyList } from './emptyList.ts';
 import { renderHistogram } from './histogram.ts';
 import type { ValueFormat } from './messagesState.ts';
@@ -82,7 +84,10 @@ function renderList(input: MessagesInput, loading: boolean): TemplateResult | ty
       icon: 'send' as const,
       onPress: () => openView('publish'),
     };
-    return renderEmptyState({ message: l10n.t('No topics yet.'), action });
+    const text = describeEmptyList('topics', input.cluster.completeness, {
+      message: l10n.t('No topics yet.'),
+    });
+    return renderEmptyState({ ...text, action });
   }
   if (query.topic === '') {
     return renderEmptyState({
@@ -99,11 +104,15 @@ function renderList(input: MessagesInput, loading: boolean): TemplateResult | ty
           denied,
         ),
       });
+    // The permission for a single name has been checked, but a pattern can match hidden topics.
+    const gap = isTopicList(query.topic)
+      ? explainIncompleteList('topics', input.cluster.completeness.topics, l10n)
+      : undefined;
     return renderEmptyState({
       message: isTopicList(query.topic)
         ? l10n.t('Waiting for a topic that matches {0}', query.topic)
         : l10n.t('Waiting for the topic {0}', query.topic),
-      detail: l10n.t('Its messages appear here as soon as it is created.'),
+      detail: gap ?? l10n.t('Its messages appear here as soon as it is created.'),
     });
   }
   if (records === null || records.phase === 'idle' || (total === 0 && loading)) {

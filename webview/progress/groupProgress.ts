@@ -1,6 +1,7 @@
 /** Renders each consumer group's progress below an entry of the publish history, with its Skip button. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { describeNoReaders } from '../../src/base/completeness.ts';
 import type {
   MessageProgress,
   PublishResult,
@@ -9,7 +10,7 @@ import type {
 import { type IconName, icon } from '../controls/icons.ts';
 import type { NumberFormatter } from '../format/format.ts';
 import { post } from '../page/host.ts';
-import { isReadOnly } from '../state/state.ts';
+import { cluster, isReadOnly } from '../state/state.ts';
 import { describeProgress, describeSkip } from './describeProgress.ts';
 import { progress } from './progressState.ts';
 
@@ -37,8 +38,12 @@ export function renderGroupProgress(
   const isPending = groups.some(({ state }) =>
     ['waiting', 'stopped', 'interrupted', 'stuck', 'stuckEarlier'].includes(state),
   );
+  const completeness = cluster.value.completeness.groups;
   const notes = [
-    ...(groups.length === 0 && isFollowed ? [l10n.t('No consumer group reads this topic.')] : []),
+    ...(groups.length === 0 && isFollowed ? [describeNoReaders(completeness, l10n)] : []),
+    ...(groups.length > 0 && completeness === 'filtered'
+      ? [l10n.t('Other groups may also read this topic.')]
+      : []),
     ...(omittedGroups > 0 ? [l10n.t('Groups not shown: {0}', numbers.count(omittedGroups))] : []),
     ...(isPending && !isFollowed ? [l10n.t('No longer updated.')] : []),
   ];

@@ -33,6 +33,7 @@ export const cluster = clusterLifetime.signal<ClusterSummary>({
   topics: [],
   groups: [],
   staleGroups: [],
+  completeness: { topics: 'unavailable', groups: 'unavailable' },
 });
 export const clusters = pageLifetime.signal<ClusterChoices>({ selected: 'embedded', all: [] });
 /** The cluster to which the page's state belongs. It is saved with that state, and is empty while unknown. */

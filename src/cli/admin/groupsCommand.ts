@@ -1,6 +1,7 @@
 /** The `groups` command: prints the progress of each consumer group, one row per partition. */
 
 import { UsageError } from '../../base/errors.ts';
+import { assessLists } from '../../client/assessLists.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { ProgressReader } from '../../client/diagnosis/progressReader.ts';
 import { toKafkaError } from '../../client/errors.ts';
@@ -19,6 +20,7 @@ import {
   toPipedGroup,
   toProgressFields,
 } from './groupRows.ts';
+import { printListNote } from './printListNote.ts';
 import { printTables } from './subcommands.ts';
 
 export async function groupsCommand(args: readonly string[]): Promise<number> {
@@ -31,6 +33,8 @@ export async function groupsCommand(args: readonly string[]): Promise<number> {
     if (!exists) throw new UsageError(await explainUnlistedGroup(service, name));
     const described =
       name === undefined ? await service.describeGroups() : [await service.describeGroup(name)];
+    if (name === undefined)
+      printListNote('groups', assessLists(await service.metadata([]), described), described.length);
     const sorted = described.toSorted((a, b) => (a.groupId < b.groupId ? -1 : 1));
     const terminal = getTerminal();
     const isPipedText = format === 'text' && terminal === undefined;

@@ -1,6 +1,7 @@
 /** The `topics` command: lists all non-internal topics with their message counts. */
 
 import { UsageError } from '../../base/errors.ts';
+import { assessLists } from '../../client/assessLists.ts';
 import { groupByTopic } from '../../client/connection/metadata.ts';
 import { ProgressReader } from '../../client/diagnosis/progressReader.ts';
 import type { TopicInfo } from '../../client/model.ts';
@@ -9,6 +10,7 @@ import { parseClusterArguments, withCluster } from '../common/clusterCommand.ts'
 import { parseFormat } from '../common/formats.ts';
 import { getTerminal, type TerminalInfo, writeStyled } from '../common/output.ts';
 import { formatCount, formatTable } from '../common/table.ts';
+import { printListNote } from './printListNote.ts';
 import { printTables } from './subcommands.ts';
 
 interface TopicRow {
@@ -29,11 +31,12 @@ export async function topicsCommand(args: readonly string[]): Promise<number> {
     throw new UsageError(`topics takes no arguments; unexpected: ${positionals[0]}`);
   const format = parseFormat(values.format, ['text', 'json']);
   return await withCluster(values, async (service) => {
-    const { topics } = await service.metadata();
-    const userTopics = topics
+    const cluster = await service.metadata();
+    const userTopics = cluster.topics
       .filter(({ internal }) => !internal)
       .toSorted((a, b) => (a.name < b.name ? -1 : 1));
     const offsets = await service.offsets(userTopics.map(({ name }) => name));
+    printListNote('topics', assessLists(cluster), userTopics.length);
     const terminal = getTerminal();
     if (format === 'text' && terminal !== undefined) {
       const counts = await new ProgressReader(service).countMessages(offsets, { readsMessages: false });

@@ -8,7 +8,7 @@ import type { FindingsReport } from './findingsReader.ts';
  * @param healAction the caller's instruction for clearing all faults
  */
 export function describeGaps(
-  { unavailableRules, omittedTopicCount, isPaused, connectGaps = [] }: FindingsReport,
+  { unavailableRules, omittedTopicCount, completeness, isPaused, connectGaps = [] }: FindingsReport,
   healAction: string,
 ): readonly string[] {
   return [
@@ -16,6 +16,8 @@ export function describeGaps(
       `these rules did not run, because they require an Eddy cluster and the Describe permission on it: ${unavailableRules.join(', ')}`,
     omittedTopicCount > 0 &&
       `the cluster is large, so topics with consumers were checked first. Topics not checked: ${omittedTopicCount}`,
+    completeness?.groups === 'filtered' &&
+      'topics and groups for which you have no Describe permission were not checked',
     ...connectGaps.map((gap) => `connectors not checked: ${describeConnectGap(gap, englishLocalizer)}`),
     isPaused &&
       `the diagnosis is paused, because a fault is active or a broker has just failed. ${healAction}, and try again after 5 s`,

@@ -4,6 +4,7 @@
  */
 
 import { hasElapsed } from '../../base/clock.ts';
+import type { ListCompleteness } from '../../base/completeness.ts';
 import { Diagnoser } from '../../cluster/diagnosis/diagnoser.ts';
 import type { GroupProgress } from '../../cluster/diagnosis/progress/groupProgress.ts';
 import type { DiagnosisReport } from '../../cluster/diagnosis/report.ts';
@@ -29,6 +30,8 @@ export interface FindingsReport extends DiagnosisReport, ConnectReport {
   readonly isPolled: boolean;
   /** The number of topics that were not checked, because of the cluster's size or the focus. */
   readonly omittedTopicCount: number;
+  /** Set if the reader has listed the topics and groups itself. */
+  readonly completeness?: ListCompleteness | undefined;
 }
 
 interface Polling {
@@ -108,7 +111,7 @@ export class FindingsReader {
     const unavailableRules = rules.filter(({ needsActivity }) => needsActivity).map(({ id }) => id);
     const report = { findings: [], unavailableRules, isPaused: false, isPolled: true, omittedTopicCount: 0 };
     if (runnable.length === 0) return report;
-    const { omittedTopicCount, details, allTopics, ...loaded } = known
+    const { omittedTopicCount, completeness, details, allTopics, ...loaded } = known
       ? toRemoteState(known)
       : await loadRemoteState(this.#service);
     const now = this.#options.now();
@@ -122,7 +125,14 @@ export class FindingsReader {
     const state = { ...loaded, now, connect, maySample, readMessages: sampling.readMessages };
     let findings = diagnoser.evaluate(state, consumers);
     if (await sampling.fetchRequested()) findings = diagnoser.evaluate(state, consumers);
-    return { ...report, ...connectReport, findings, stalls: diagnoser.stalls, omittedTopicCount };
+    return {
+      ...report,
+      ...connectReport,
+      findings,
+      stalls: diagnoser.stalls,
+      omittedTopicCount,
+      completeness,
+    };
   }
 
   #selectSampledTopics(known: KnownState | undefined, now: number): (topic: string) => boolean {

@@ -1,4 +1,6 @@
 /** Loads the state that diagnosis rules read, with Kafka's own requests. */
+
+import type { ListCompleteness } from '../../base/completeness.ts';
 import { getClientFamily } from '../../cluster/diagnosis/clientFamily.ts';
 import {
   type ClusterState,
@@ -11,12 +13,15 @@ import {
   type TransactionState,
 } from '../../cluster/diagnosis/clusterState.ts';
 import type { AdminService, OpenTransaction } from '../adminService.ts';
+import { assessLists } from '../assessLists.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { unlessForbidden } from '../errors.ts';
 import type { GroupDetail, PartitionOffsets, TopicInfo } from '../model.ts';
 
 export interface RemoteState extends Omit<ClusterState, 'now' | 'readMessages'> {
   readonly omittedTopicCount: number;
+  /** Omitted for the data of a view, which reports its own lists. */
+  readonly completeness?: ListCompleteness;
   /** Includes the omitted topics, but not Kafka's internal ones. */
   readonly allTopics: readonly TopicInfo[];
   /** The groups that could be described. */
@@ -43,6 +48,7 @@ export async function loadRemoteState(service: ClusterService): Promise<RemoteSt
   const ranges = await loadRanges(service, await service.offsets([...names]));
   return {
     details,
+    completeness: assessLists(cluster, allDetails),
     allTopics: userTopics,
     groups,
     topics: topics.map(toTopicState),

@@ -5,6 +5,7 @@
  */
 
 import * as vscode from 'vscode';
+import { describeNoReaders } from '../../base/completeness.ts';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { explainUnsubscribed } from '../../cluster/diagnosis/progress/describeProgress.ts';
 import { joinLabels } from '../../views/sidebar/labels.ts';
@@ -71,11 +72,7 @@ export class TopicHover implements vscode.HoverProvider {
     text.appendText(topicSizeText(summary, this.#l10n));
     text.appendMarkdown('\n\n');
     if (summary.groups.length === 0)
-      text.appendText(
-        summary.mayHaveMoreGroups
-          ? this.#l10n.t('no known consumer group')
-          : this.#l10n.t('No consumer group reads this topic.'),
-      );
+      text.appendText(describeNoReaders(summary.groupCompleteness, this.#l10n));
     for (const topicGroup of summary.groups) {
       text.appendMarkdown('\n- ');
       text.appendText(
@@ -84,6 +81,8 @@ export class TopicHover implements vscode.HoverProvider {
       for (const line of progressTooltipLines(topicGroup.progress, topicGroup.partitions, this.#l10n))
         text.appendMarkdown('  \n  ').appendText(line);
     }
+    if (summary.groups.length > 0 && summary.groupCompleteness !== 'complete')
+      text.appendMarkdown('\n\n').appendText(this.#l10n.t('Other groups may also read this topic.'));
     return text;
   }
 }

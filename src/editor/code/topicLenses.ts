@@ -140,8 +140,7 @@ export class TopicLenses implements LensSource, vscode.Disposable {
       return { summary: orderGroups(summary, undefined), isPublisher: true, absentGroupId: undefined };
     const groupIds = summary.groups.map(({ group }) => group.groupId);
     const declaredId = use?.groupId?.kind === 'known' ? use.groupId.value : undefined;
-    const isAbsent =
-      ownGroupId === undefined && !summary.mayHaveMoreGroups && !groupIds.includes(declaredId ?? '');
+    const isAbsent = ownGroupId === undefined && !groupIds.includes(declaredId ?? '');
     return {
       summary: orderGroups(summary, ownGroupId),
       isPublisher: false,

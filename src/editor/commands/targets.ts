@@ -4,7 +4,9 @@
  * resolver returns undefined if the command must not run.
  */
 import * as vscode from 'vscode';
+import { explainIncompleteList } from '../../base/completeness.ts';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { assessLists } from '../../client/assessLists.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
 import type { SavedCluster } from '../../services/savedClusters/savedCluster.ts';
@@ -123,14 +125,23 @@ function requireBlockAtCursor(): ReturnType<typeof blockAtCursor> {
 }
 
 export async function pickTopic(service: ClusterService): Promise<string | undefined> {
-  const names = (await service.metadata()).topics.filter(({ internal }) => !internal).map(({ name }) => name);
-  const hint = vscode.l10n.t('Eddy found no topics in this cluster. Create a topic first.');
+  const cluster = await service.metadata();
+  const names = cluster.topics.filter(({ internal }) => !internal).map(({ name }) => name);
+  const gap = explainIncompleteList('topics', assessLists(cluster).topics, vscode.l10n);
+  const hint =
+    gap === undefined
+      ? vscode.l10n.t('Eddy found no topics in this cluster. Create a topic first.')
+      : `${vscode.l10n.t('No visible topics.')} ${gap}`;
   return await pickName(names, vscode.l10n.t('Select a topic'), hint);
 }
 
 async function pickGroup(service: ClusterService): Promise<string | undefined> {
   const names = (await service.groups()).map(({ groupId }) => groupId);
-  const hint = vscode.l10n.t('Eddy found no consumer groups in this cluster. Start a consumer first.');
+  const gap = explainIncompleteList('groups', assessLists(await service.metadata([])).groups, vscode.l10n);
+  const hint =
+    gap === undefined
+      ? vscode.l10n.t('Eddy found no consumer groups in this cluster. Start a consumer first.')
+      : `${vscode.l10n.t('No visible consumer groups.')} ${gap}`;
   return await pickName(names, vscode.l10n.t('Select a consumer group'), hint);
 }
 

@@ -1,11 +1,13 @@
 /** The `describe` tool: the cluster, one topic, one group or one subject, or the check of a topic name. */
 import { z } from 'zod';
+import { explainIncompleteList, type ListCompleteness } from '../../base/completeness.ts';
 import { errorMessage } from '../../base/errors.ts';
 import { englishFormatter } from '../../base/formattingLocalizer.ts';
+import { assessLists } from '../../client/assessLists.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { explainDeniedTopics } from '../../client/explainDeniedTopics.ts';
 import { groupsByTopic, listUnsubscribedTopics } from '../../client/groups/groupsOfTopic.ts';
-import type { GroupDetail } from '../../client/model.ts';
+import type { ClusterInfo, GroupDetail } from '../../client/model.ts';
 import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
 import { findTopicChoice } from '../../client/schemas/topicChoices.ts';
 import { isSamePartition } from '../../cluster/diagnosis/clusterState.ts';
@@ -56,14 +58,13 @@ export const describeTool = defineTool({
 
 async function describeCluster(cluster: ClusterHandle) {
   const { service, registry, findings } = cluster;
-  const topics = (await service.metadata()).topics.filter(
-    ({ name, internal }) => !internal && name !== '_schemas',
-  );
-  const [counts, groups, clients, subjects] = await Promise.all([
+  const metadata = await service.metadata();
+  const topics = metadata.topics.filter(({ name, internal }) => !internal && name !== '_schemas');
+  const [counts, { groups, completeness }, clients, subjects] = await Promise.all([
     service
       .offsets(topics.slice(0, maxCountedTopics).map(({ name }) => name))
       .then((offsets) => findings.progress.countMessages(offsets, { readsMessages: false })),
-    listGroups(cluster).catch(describeFailure),
+    readGroupList(cluster, metadata),
     listClients(service).catch(describeFailure),
     registry?.subjects().catch(describeFailure),
   ]);
@@ -77,7 +78,14 @@ async function describeCluster(cluster: ClusterHandle) {
       isApproximate: counted.some(({ isApproximate }) => isApproximate) || undefined,
     };
   });
-  return { topics: summaries, groups, clients, subjects };
+  return {
+    topicsNote: explainIncompleteList('topics', completeness.topics, englishFormatter),
+    groupsNote: explainIncompleteList('groups', completeness.groups, englishFormatter),
+    topics: summaries,
+    groups,
+    clients,
+    subjects,
+  };
 }
 
 async function describeTopic(
@@ -87,7 +95,7 @@ async function describeTopic(
   typeName: string | undefined,
 ) {
   const { service } = cluster;
-  const [{ topics }, { references, problem }] = await Promise.all([
+  const [metadata, { references, problem }] = await Promise.all([
     service.metadata(),
     getFolderIndex(root).read(),
   ]);
@@ -100,7 +108,7 @@ async function describeTopic(
       isServiceInferred,
       at: `${path}:${line + 1}`,
     }));
-  const topic = topics.find((candidate) => candidate.name === name);
+  const topic = metadata.topics.find((candidate) => candidate.name === name);
   const denial = topic === undefined ? await explainDeniedTopics(service, [name]) : undefined;
   if (denial !== undefined && code.length === 0) throw new Error(denial);
   if (denial !== undefined) return { partitions: describeFailure(denial), code };
@@ -117,7 +125,7 @@ async function describeTopic(
     const { file, format, subject = `${name}-${side}` } = findTopicChoice(choices, name, side) ?? {};
     return { file, format, registered: await describeSubject(cluster, subject).catch(describeFailure) };
   };
-  const [offsets, configs, groups, publishers, key, value] = await Promise.all([
+  const [offsets, configs, { groups, completeness }, publishers, key, value] = await Promise.all([
     service.offsets([name]),
     service.admin.describeTopicConfigs([name]).then(({ values, errors }) => {
       if (errors.has(name)) return describeFailure(errors.get(name));
@@ -126,7 +134,7 @@ async function describeTopic(
         ?.filter((entry) => !entry.isDefault || entry.name === 'cleanup.policy');
       return entries && Object.fromEntries(entries.map((entry) => [entry.name, entry.value]));
     }, describeFailure),
-    listGroups(cluster, name).catch(describeFailure),
+    readGroupList(cluster, metadata, name),
     listClients(service, name).catch(describeFailure),
     describeSide('key'),
     describeSide('value'),
@@ -135,7 +143,17 @@ async function describeTopic(
     const { low, high } = offsets.find((candidate) => candidate.partition === partition) ?? {};
     return { partition, leader, replicas, isr, start: low, end: high };
   });
-  return { configs, publishers, groups, schemas: { key, value }, code, sample: await sampling, partitions };
+  const groupsNote = explainIncompleteList('groups', completeness.groups, englishFormatter);
+  return {
+    configs,
+    publishers,
+    groups,
+    groupsNote,
+    schemas: { key, value },
+    code,
+    sample: await sampling,
+    partitions,
+  };
 }
 
 async function describeGroup({ service, findings }: ClusterHandle, groupId: string) {
@@ -174,9 +192,12 @@ async function checkName({ service }: ClusterHandle, name: string, root: string)
   // The name itself is not added, so that a new name does not take the suggestion of an existing one.
   for (const known of [...topics, ...references]) linter.add({ ...place, name: known.name });
   const { verdict, findings } = linter.evaluate({ ...place, name });
+  const isListed = topics.some((topic) => topic.name === name);
+  const denial = isListed ? undefined : await explainDeniedTopics(service, [name]);
   return {
     verdict: verdict === 'convention' ? 'violates the convention' : verdict,
-    exists: topics.some((topic) => topic.name === name),
+    exists: denial === undefined ? isListed : null,
+    existsNote: denial,
     problems: findings.map(({ message, suggestion, existingName }) => ({
       message,
       suggestion,
@@ -186,9 +207,21 @@ async function checkName({ service }: ClusterHandle, name: string, root: string)
   };
 }
 
+async function readGroupList(cluster: ClusterHandle, metadata: ClusterInfo, topic?: string) {
+  try {
+    const described = await cluster.service.describeGroups();
+    return {
+      groups: await listGroups(cluster, described, topic),
+      completeness: assessLists(metadata, described),
+    };
+  } catch (error) {
+    const completeness: ListCompleteness = { ...assessLists(metadata), groups: 'unavailable' };
+    return { groups: describeFailure(error), completeness };
+  }
+}
+
 /** With a topic, returns only its groups, and their progress in it. */
-export async function listGroups({ service, findings }: ClusterHandle, topic?: string) {
-  const described = await service.describeGroups();
+async function listGroups({ findings }: ClusterHandle, described: readonly GroupDetail[], topic?: string) {
   if (topic === undefined)
     return (await findings.progress.addProgress(described, { readsMessages: 'stalls' })).map(summarizeGroup);
   // A consumer that has left without a commit appears only in the progress.

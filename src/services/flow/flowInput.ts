@@ -4,6 +4,7 @@ import type { Assignment } from '../../analysis/workspace/model/assignment.ts';
 import type { WorkspaceDenial } from '../../analysis/workspace/model/denial.ts';
 import type { ServiceLocation } from '../../analysis/workspace/model/topicMap.ts';
 import type { WorkspaceService } from '../../analysis/workspace/model/workspaceModel.ts';
+import type { Completeness } from '../../base/completeness.ts';
 import type { ConnectState } from '../../cluster/diagnosis/connect/connectState.ts';
 import type { MemberProcess, ObservedProcess } from '../../cluster/diagnosis/connections/clientProcess.ts';
 import type { TopicReaderState } from '../../cluster/diagnosis/history/standaloneReader.ts';
@@ -54,6 +55,8 @@ export interface FlowCluster {
   /** Returns true if `topics` omits the name for lack of permission, and undefined until that is known. */
   isDenied?(topic: string): boolean | undefined;
   readonly groups: readonly FlowGroup[];
+  /** Omitted if the source has all groups. */
+  readonly groupCompleteness?: Completeness;
   /** Undefined if the cluster does not report publishers. */
   readonly publishers: readonly FlowPublisher[] | undefined;
   /** The consumers without a group. Only an Eddy cluster reports them. */

@@ -156,8 +156,9 @@ export class ServiceNodes {
     const isReader = service.topics.reads.size > 0 || service.unresolved.has('reads');
     // Many producers connect only for their first message, and close a connection that is idle.
     if (!isReader) return 'unknown';
+    const { isDenied = () => false, groupCompleteness = 'complete' } = this.#cluster;
+    if (groupCompleteness !== 'complete') return 'unknown';
     // The group of a denied topic is probably hidden too.
-    const { isDenied = () => false } = this.#cluster;
     if ([...service.topics.reads].some((topic) => isDenied(topic) !== false)) return 'unknown';
     if ((service.ids?.groupIds.length ?? 0) > 0 || clients.size > 0) return 'notRunning';
     // The service may read without a group. Only an Eddy cluster shows that no such client is connected.

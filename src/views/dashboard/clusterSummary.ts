@@ -3,6 +3,7 @@
  * the part of the page that all views share.
  */
 
+import { assessLists } from '../../client/assessLists.ts';
 import type { ClusterInfo, TopicInfo } from '../../client/model.ts';
 import { isElectionGroup } from '../../cluster/diagnosis/isElectionGroup.ts';
 import type { PolledGroup } from '../../services/clusters/live/clusterSnapshot.ts';
@@ -27,6 +28,7 @@ const stoppedSummary: ClusterSummary = {
   topics: [],
   groups: [],
   staleGroups: [],
+  completeness: { topics: 'unavailable', groups: 'unavailable' },
 };
 
 export function summarizeConnecting({ selected, all }: ClusterChoices): ClusterSummary {
@@ -58,6 +60,7 @@ export function summarizeCluster(input: SummaryInput | undefined): ClusterSummar
       .filter((group) => !isElectionGroup(group))
       .map((group) => group.groupId)
       .sort(),
+    completeness: assessLists(cluster, groups),
     staleGroups: groups
       .filter(({ isPending }) => isPending !== true)
       .filter(({ lastKnown, coordinator }) => lastKnown === true || !reachableBrokerIds.includes(coordinator))

@@ -4,6 +4,7 @@
  * not contain the request schemas.
  */
 
+import type { ListCompleteness } from '../../base/completeness.ts';
 import type { ClusterUpdate } from './cluster/clusterProtocol.ts';
 import type { ClusterRequest } from './cluster/clusterRequests.ts';
 import type { ComparisonRequest, ComparisonUpdate } from './comparison/comparisonProtocol.ts';
@@ -135,6 +136,7 @@ export interface ClusterSummary {
   /** A topic that is deleted and created again has another ID. */
   readonly topics: readonly { readonly name: string; readonly id?: string; readonly partitions: number }[];
   readonly groups: readonly string[];
+  readonly completeness: ListCompleteness;
   /** The topics of each group. Omitted on a shared cluster, where Groups does not follow the topic. */
   readonly readers?: readonly WatchTarget[];
   /** The groups whose coordinator is not responding. Their data is the last known state. */

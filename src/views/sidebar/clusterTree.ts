@@ -33,7 +33,7 @@ import { asOfText, joinLabels } from './labels.ts';
 import { markFolderProblems } from './markFolderProblems.ts';
 import { addMessageCounts } from './messageCounts.ts';
 import { nextStepNodes } from './nextSteps.ts';
-import { dimNode, noMajorityRow, noticeNode } from './notices.ts';
+import { dimNode, emptyListNodes, noMajorityRow, noticeNode } from './notices.ts';
 import { pendingChangeNodes } from './pendingChangeItems.ts';
 import { type PublisherNames, topicPublisherNodes } from './publisherItems.ts';
 import { schemasNode, topicSubjectNodes, unavailablePortNode } from './schemaItems.ts';
@@ -271,6 +271,7 @@ function clusterChildren(
       },
       l10n,
     ),
+    ...(cluster.topics.length === 0 ? emptyListNodes('topics', snapshot, l10n) : []),
     ...deniedTopicNodes(state.deniedTopics ?? [], l10n),
     expandOnProblem(brokers, state.hadBrokerProblem === true),
     ...aclsNodes(state.acls, l10n),

@@ -10,7 +10,7 @@ import type { ExplorerState } from './clusterTree.ts';
 import { markFindings } from './findingItems.ts';
 import { groupNode } from './groupItems.ts';
 import { asOfText, joinLabels } from './labels.ts';
-import { dimNode, markGroupAge, noticeNode } from './notices.ts';
+import { dimNode, emptyListNodes, markGroupAge, noticeNode } from './notices.ts';
 import { moreNodes, rowCountText } from './pagingItems.ts';
 import type { TreeNode } from './tree.ts';
 import { arrangeGroups } from './viewOptions.ts';
@@ -24,7 +24,7 @@ export interface GroupsTree {
   readonly description: string;
 }
 
-/** Returns no rows if there are no groups, so that VS Code shows the welcome view. */
+/** Returns no rows if the cluster is known to have no groups, so that VS Code shows the welcome view. */
 export function groupsTree(
   {
     snapshot,
@@ -45,6 +45,7 @@ export function groupsTree(
     markGroupAge(groupNode(group, l10n), snapshot, group, l10n),
   );
   const rows = [...markFindings(groupRows, diagnosis.findings, l10n), ...moreNodes('groups', arranged, l10n)];
+  if (groups.length === 0) rows.push(...emptyListNodes('groups', snapshot, l10n));
   const { totalCount } = arranged;
   const totalText = totalCount === 1 ? l10n.t('1 group') : l10n.t('{0} groups', l10n.count(totalCount));
   const countText = rowCountText(arranged, l10n, totalText);

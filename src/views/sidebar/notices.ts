@@ -1,6 +1,8 @@
 /** Helpers for status rows, such as loading and error messages, and for rows with outdated data. */
 
+import { explainIncompleteList, type ListKind } from '../../base/completeness.ts';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { assessLists } from '../../client/assessLists.ts';
 import type { NodeStatus } from '../../cluster/server/control.ts';
 import {
   type ClusterSnapshot,
@@ -18,6 +20,21 @@ export function noticeNode(id: string, view: Pick<ItemView, 'label' | 'icon'> & 
     view: { context: 'notice', collapsible: 'none', accessibilityLabel, ...view },
     children: [],
   };
+}
+
+/** Returns the row that replaces an empty list, unless the list is complete. */
+export function emptyListNodes(
+  kind: ListKind,
+  { cluster, groups }: ClusterSnapshot,
+  l10n: FormattingLocalizer,
+): readonly TreeNode[] {
+  const completeness = assessLists(cluster, groups)[kind];
+  const tooltip = explainIncompleteList(kind, completeness, l10n);
+  if (tooltip === undefined) return [];
+  const label = kind === 'topics' ? l10n.t('No visible topics') : l10n.t('No visible consumer groups');
+  return [
+    noticeNode(`empty ${kind}`, { label, tooltip, icon: completeness === 'filtered' ? 'lock' : 'info' }),
+  ];
 }
 
 /** Adds the time `at` to a row whose data is not fresh. A warning keeps its color. */

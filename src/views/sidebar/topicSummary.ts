@@ -1,6 +1,8 @@
 /** Summarizes a topic's size and consumer groups in one line, for topics that appear in source files. */
 
+import type { Completeness } from '../../base/completeness.ts';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { assessLists, isDeniedGroup } from '../../client/assessLists.ts';
 import { type GroupOfTopic, groupsByTopic } from '../../client/groups/groupsOfTopic.ts';
 import type { TopicInfo } from '../../client/model.ts';
 import type { MessageCount } from '../../cluster/diagnosis/clusterState.ts';
@@ -24,8 +26,10 @@ export interface TopicSummary {
   readonly messages: MessageCount | undefined;
   /** The groups that consume the topic, sorted by ID. */
   readonly groups: readonly GroupOfTopic[];
-  /** True if some groups could not be described. They may consume the topic too. */
-  readonly mayHaveMoreGroups: boolean;
+  /** Unless it is `complete`, other groups may consume the topic too. */
+  readonly groupCompleteness: Completeness;
+  /** All groups that the cluster lists, including those of other topics. */
+  readonly listedGroups: readonly PolledGroup[];
 }
 
 interface LensAction {
@@ -46,7 +50,7 @@ export function summarizeTopics({
 }: ClusterSnapshot): ReadonlyMap<string, TopicSummary> {
   const topicGroups = groupsByTopic(groups.map(withLastWarning));
   const messages = messagesByTopic(addMessageCounts(offsets, messageCounts));
-  const mayHaveMoreGroups = groups.some(({ failure }) => failure !== undefined);
+  const groupCompleteness = assessLists(cluster, groups).groups;
   return new Map(
     cluster.topics.map(({ name, partitions }) => [
       name,
@@ -54,7 +58,8 @@ export function summarizeTopics({
         partitions: partitions.length,
         messages: messages.get(name),
         groups: topicGroups.get(name) ?? [],
-        mayHaveMoreGroups,
+        groupCompleteness,
+        listedGroups: groups,
       },
     ]),
   );
@@ -113,16 +118,38 @@ export function consumerGroupsText(
   });
 }
 
-/** Returns the title of the lens of a listener whose own group does not read the topic. */
+/** Returns the title of the lens of a listener whose own group is not among the topic's groups. */
 export function absentGroupText(
   groupId: string,
   summary: TopicSummary,
   l10n: FormattingLocalizer,
   isOutdated = false,
 ): string {
-  const text = l10n.t('{0}: not reading', groupId);
+  const text = describeAbsentGroup(groupId, summary, l10n);
   if (summary.groups.length === 0) return text;
   return joinLabels([text, consumerGroupsText(summary, l10n, isOutdated)]);
+}
+
+function describeAbsentGroup(
+  groupId: string,
+  { listedGroups, groupCompleteness }: TopicSummary,
+  l10n: FormattingLocalizer,
+): string {
+  const listed = listedGroups.find((group) => group.groupId === groupId);
+  if (listed !== undefined) {
+    if (isDeniedGroup(listed)) return l10n.t('{0}: {1}', groupId, l10n.t('no Describe permission'));
+    if (listed.failure !== undefined) return l10n.t('{0}: status unknown', groupId);
+    return l10n.t('{0}: not reading', groupId);
+  }
+  switch (groupCompleteness) {
+    case 'complete':
+      return l10n.t('{0}: not reading', groupId);
+    case 'filtered':
+      // A request for the group would distinguish these cases, but the broker would log its denial.
+      return l10n.t('{0}: no Describe permission, or not started', groupId);
+    case 'unavailable':
+      return l10n.t('{0}: status unknown', groupId);
+  }
 }
 
 /**
@@ -171,13 +198,11 @@ function groupStatusText({ group, progress }: GroupOfTopic, l10n: FormattingLoca
 }
 
 function listGroups(
-  { groups, mayHaveMoreGroups }: TopicSummary,
+  { groups, groupCompleteness }: TopicSummary,
   l10n: FormattingLocalizer,
   formatGroup: (topicGroup: GroupOfTopic) => string,
 ): string {
-  if (groups.length === 0) {
-    return mayHaveMoreGroups ? l10n.t('no known consumer group') : l10n.t('no consumer group');
-  }
+  if (groups.length === 0) return noGroupText(groupCompleteness, l10n);
   const omittedCount = groups.length - maxListedGroups;
   return joinLabels([
     ...groups.slice(0, maxListedGroups).map(formatGroup),
@@ -187,6 +212,17 @@ function listGroups(
         ? l10n.t('1 more group')
         : l10n.t('{0} more groups', l10n.count(omittedCount)),
   ]);
+}
+
+function noGroupText(completeness: Completeness, l10n: FormattingLocalizer): string {
+  switch (completeness) {
+    case 'complete':
+      return l10n.t('no consumer group');
+    case 'filtered':
+      return l10n.t('no visible consumer group');
+    case 'unavailable':
+      return l10n.t('no known consumer group');
+  }
 }
 
 /** A lens collapses ordinary spaces next to an icon. */

@@ -2,7 +2,9 @@
  * The cluster queries for completion and hover. They are read-only, and never create a topic or join a group.
  */
 
+import type { Completeness } from '../../../base/completeness.ts';
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
+import { assessLists } from '../../../client/assessLists.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { ProgressReader } from '../../../client/diagnosis/progressReader.ts';
 import { sampleTopic } from '../../../client/formats/loadTopicShape.ts';
@@ -42,18 +44,21 @@ export async function describeTopicUsage(
   topic: string,
   l10n: FormattingLocalizer,
 ): Promise<readonly string[]> {
-  const [offsets, groups] = await Promise.all([
+  const [offsets, groups, cluster] = await Promise.all([
     service.offsets([topic]).catch(() => []),
-    service.describeGroups().catch(() => []),
+    service.describeGroups().catch(() => undefined),
+    service.metadata([topic]).catch(() => undefined),
   ]);
   const reader = new ProgressReader(service);
-  const consumers = (groupsByTopic(groups).get(topic) ?? []).map(({ group }) => group);
+  const consumers = (groupsByTopic(groups ?? []).get(topic) ?? []).map(({ group }) => group);
   const [counts, measured] = await Promise.all([
     reader.countMessages(offsets, { readsMessages: false }).catch(() => []),
     reader.addProgress(consumers, { readsMessages: false }).catch(() => consumers),
   ]);
   const messages = messagesByTopic(addMessageCounts(offsets, counts)).get(topic);
-  return formatUsage({ messages, groups: groupsByTopic(measured).get(topic) ?? [] }, l10n);
+  const lines = formatUsage({ messages, groups: groupsByTopic(measured).get(topic) ?? [] }, l10n);
+  if (cluster === undefined || groups === undefined) return lines;
+  return [...lines, ...noteOtherGroups(assessLists(cluster, groups).groups, l10n)];
 }
 
 /** Like `describeTopicUsage`, but within the request budget of the selected cluster. */
@@ -73,8 +78,11 @@ export async function describePolledUsage(
   const lines = [...formatUsage(summary, l10n)];
   const staleAt = findStaleTime(snapshot, topic, summary);
   if (staleAt !== undefined) lines.push(asOfText(staleAt, l10n));
-  if (summary.mayHaveMoreGroups) lines.push(l10n.t('Other groups may also read this topic.'));
-  return lines;
+  return [...lines, ...noteOtherGroups(summary.groupCompleteness, l10n)];
+}
+
+function noteOtherGroups(completeness: Completeness, l10n: FormattingLocalizer): readonly string[] {
+  return completeness === 'complete' ? [] : [l10n.t('Other groups may also read this topic.')];
 }
 
 function formatUsage(

@@ -1,6 +1,7 @@
 /** Converts the polled state of a cluster into the input of the flow graph. */
 
 import { addTo } from '../../../base/multimap.ts';
+import { assessLists, isDeniedGroup } from '../../../client/assessLists.ts';
 import { findOutage } from '../../../client/findOutage.ts';
 import type { MemberProcess } from '../../../cluster/diagnosis/connections/clientProcess.ts';
 import {
@@ -66,14 +67,15 @@ export function toFlowCluster(
       unreadReason: findUnreadReason(group),
       staleAt: ifStale(group.at),
     })),
+    groupCompleteness: assessLists(cluster).groups,
     findings,
     publishers: publishers?.map((publisher) => ({ ...publisher, rate: roundRate(publisher.rate) })),
   };
 }
 
-function findUnreadReason({ isPending, failure }: PolledGroup): FlowGroup['unreadReason'] {
-  if (isPending) return 'pending';
-  return failure?.name === 'GROUP_AUTHORIZATION_FAILED' ? 'denied' : undefined;
+function findUnreadReason(group: PolledGroup): FlowGroup['unreadReason'] {
+  if (group.isPending) return 'pending';
+  return isDeniedGroup(group) ? 'denied' : undefined;
 }
 
 /** Drops the digits that no view shows, so that they cause no update. */

@@ -1,6 +1,7 @@
 /** The Reset Offsets dialog. It prompts for the new position, shows a preview and applies it. */
 import { type ActionResult, describeActionResult } from '../../../client/actionResult.ts';
 import { findTopicInfo } from '../../../client/connection/metadata.ts';
+import { explainDeniedTopics } from '../../../client/explainDeniedTopics.ts';
 import type { ResetRow, ResetTarget } from '../../../client/groups/offsetReset.ts';
 import { executeOffsetReset, planOffsetReset, type ResetPlan } from '../../../client/groups/resetOffsets.ts';
 import type { HostDialogs, PromptOptions } from '../host/dashboardHost.ts';
@@ -36,7 +37,10 @@ async function previewAndReset(
 ): Promise<ActionResult['status'] | undefined> {
   const { l10n } = host;
   const info = findTopicInfo(await service.metadata([topic]), topic);
-  if (info === undefined) throw new Error(l10n.t('Topic "{0}" does not exist.', topic));
+  if (info === undefined) {
+    const denial = await explainDeniedTopics(service, [topic], l10n);
+    throw new Error(denial ?? l10n.t('Topic "{0}" does not exist.', topic));
+  }
   const plan = await planOffsetReset(service, await service.describeGroup(group), { topic: info, target });
   const omissions = describeOmissions(host, plan);
   if (plan.rows.length === 0) {

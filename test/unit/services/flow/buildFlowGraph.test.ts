@@ -115,6 +115,13 @@ describe('buildFlowGraph: groups', () => {
     }
   });
 
+  it('reports a service without a group as not running only if all groups are listed', () => {
+    const states = (['complete', 'filtered', 'unavailable'] as const).map(
+      (groupCompleteness) => findService(build({ billing }, { topics, groupCompleteness }), 'billing')?.state,
+    );
+    assert.deepEqual(states, ['notRunning', 'unknown', 'unknown']);
+  });
+
   it('shows a practice group under its own name', () => {
     const groups = [createGroup('x', ['orders'], { clientId: 'practice-1' })];
     assert.equal(

@@ -15,7 +15,7 @@ export type SampleService = Partial<
   Omit<ServiceIds, 'service'> & Record<'reads' | 'writes' | 'unknown' | 'named', readonly string[]>
 >;
 
-export interface SampleCluster extends Pick<FlowCluster, 'connect'> {
+export interface SampleCluster extends Pick<FlowCluster, 'connect' | 'groupCompleteness'> {
   /** The message counts by topic. */
   readonly topics: Readonly<Record<string, number>>;
   readonly isDenied?: (topic: string) => boolean | undefined;

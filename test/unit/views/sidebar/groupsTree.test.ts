@@ -30,6 +30,14 @@ function node(id: string, change: Partial<ClusterSnapshot> = {}): TreeNode {
 }
 
 describe('groups tree', () => {
+  it('replaces the welcome view if permissions may hide all groups', () => {
+    const cluster = { ...createSnapshot().cluster, isControllerAccessDenied: true };
+    assert.match(
+      node('notice empty groups', { cluster, groups: [] }).view.tooltip ?? '',
+      /Describe permission/,
+    );
+  });
+
   it('lists the groups that match the filter and counts them in the description', () => {
     const ids = (filter: string) => {
       const { rows, description } = buildTree({ viewOptions: { ...defaultViewOptions, filter } });

@@ -87,6 +87,19 @@ describe('topic summary', () => {
     assert.equal(summarizeTopics(createSnapshot({ groups })).get(orders)?.groups[0]?.progress?.waiting, 3);
   });
 
+  for (const [groupCompleteness, readers, ownGroup] of [
+    ['complete', 'no consumer group', 'audit: not reading'],
+    ['filtered', 'no visible consumer group', 'audit: no Describe permission, or not started'],
+    ['unavailable', 'no known consumer group', 'audit: status unknown'],
+  ] as const) {
+    it(`describes an unlisted group if the list is ${groupCompleteness}`, () => {
+      const summary = { ...readBy(), groupCompleteness };
+      assert.equal(readersText(summary, l10n), readers);
+      assert.equal(absentGroupText('audit', summary, l10n), ownGroup);
+      assert.equal(absentGroupText('billing', summary, l10n), 'billing: not reading');
+    });
+  }
+
   it('reports that there is no consumer group', () => {
     assert.equal(lensText({ ...ordersSummary(), groups: [] }, l10n), 'no consumer group');
   });

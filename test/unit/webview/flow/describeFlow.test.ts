@@ -9,7 +9,13 @@ import { NumberFormatter } from '../../../../webview/format/format.ts';
 import { graphOf, groupReading, serviceNode, stuck, topicNode } from '../fixtures/flowGraphs.ts';
 
 function headline(graph: FlowGraph, change: Partial<FlowCluster> = {}): string {
-  const cluster = { status: 'running', staleGroups: [], isResponding: true, ...change } as const;
+  const cluster = {
+    status: 'running',
+    staleGroups: [],
+    completeness: { topics: 'complete', groups: 'complete' },
+    isResponding: true,
+    ...change,
+  } as const;
   const { isWarning, lead, details } = describeFlow(graph, cluster, new NumberFormatter('en'));
   return [...(isWarning ? ['!'] : []), lead, ...details].join(' ');
 }

@@ -26,7 +26,12 @@ function show(...groups: readonly FlowGroup[]) {
   const topics = cluster.topics.map((topic) => ({ ...topic, facts: { partitionCount: 1 } }));
   const graph = buildFlowGraph({ ...input, cluster: { ...cluster, topics } });
   const focused = narrowToFocus(graph, focus);
-  const state = { status: 'running', staleGroups: [], isResponding: true } as const;
+  const state = {
+    status: 'running',
+    staleGroups: [],
+    completeness: { topics: 'complete', groups: 'complete' },
+    isResponding: true,
+  } as const;
   return {
     names: focused.nodes.map(({ name }) => name).sort(),
     headline: describeFlow(focused, state, new NumberFormatter('en')),

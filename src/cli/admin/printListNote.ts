@@ -1,0 +1,11 @@
+/** Reports on standard error that a printed list may lack entries. */
+import { explainIncompleteList, type ListCompleteness, type ListKind } from '../../base/completeness.ts';
+import { englishLocalizer } from '../../base/localizer.ts';
+import { printError } from '../common/output.ts';
+
+export function printListNote(kind: ListKind, completeness: ListCompleteness, count: number): void {
+  // Some clusters never reveal the permissions. Without evidence, only an empty list needs a note.
+  if (completeness[kind] === 'unavailable' && count > 0) return;
+  const note = explainIncompleteList(kind, completeness[kind], englishLocalizer);
+  if (note !== undefined) printError(note);
+}
