@@ -13,6 +13,8 @@ import type { ClusterService } from '../clusterService.ts';
 import { toKafkaError } from '../errors.ts';
 import { listDeadLetterTopics, maxDeadLetterTopics, readLatestDeadLetter } from './latestDeadLetter.ts';
 import { ProgressReader } from './progressReader.ts';
+import { assessLists } from '../assessLists.ts';
+import { findTopicInfo } from '../connection/metadata.ts';
 
 interface CodeReference {
   readonly name: string;
@@ -38,7 +40,8 @@ export async function describeDeadLetters(
   readCode: () => Promise<{ readonly references: readonly CodeReference[] }>,
 ): Promise<readonly string[]> {
   try {
-    const { topics } = await service.metadata();
+    const cluster = await service.metadata();
+const { topics } = cluster;
     const names = listDeadLetterTopics(topics, groups);
     if (names.length === 0) return [];
     const known = await service.offsets(names, { isolation: 'read_committed' });
@@ -59,11 +62,12 @@ export async function describeDeadLetters(
       ...listCodeListeners((await readCode()).references),
     ];
     const read = new Set(listeners.map(({ topic }) => topic));
+    const mayBeHidden = (name: string): boolean => findTopicInfo(cluster, name) === undefined && assessLists(cluster).topics !== 'complete';
     const pairs = pairDeadLetterTopics([...used, ...read], {
       isRead: (name) => read.has(name),
       hasListener: (name) => listeners.some(({ topic, isAutomatic }) => topic === name && !isAutomatic),
       hasMessages: (name) => used.includes(name),
-      isEmpty: (name) => !used.includes(name) && !incomplete.includes(name),
+      isEmpty: (name) => !used.includes(name) && !incomplete.includes(name) && !mayBeHidden(name),
     });
     const describe = async (name: string): Promise<readonly string[]> => {
       const own = counts.filter(({ topic }) => topic === name);

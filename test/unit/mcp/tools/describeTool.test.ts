@@ -5,8 +5,8 @@ import { OtherKafka } from '../../client/diagnosis/otherKafka.ts';
 describe('the groups of the describe tool, on another Kafka', () => {
   async function readLags(topic?: string) {
     const kafka = new OtherKafka();
-    const service = { describeGroups: async () => [await kafka.describeGroup()] };
-    const groups = await listGroups({ service, findings: { progress: kafka.reader } } as never, topic);
+    const described = [await kafka.describeGroup()];
+    const groups = await listGroups({ findings: { progress: kafka.reader } } as never, described, topic);
     const lags = groups.map(({ lag, isApproximate }) => `${isApproximate ? '~' : ''}${lag}`);
     return { lags, readCount: kafka.readCount };
   }

@@ -109,7 +109,7 @@ describe('topic summary', () => {
     assert.match(absentGroupText('billing', readBy('audit'), l10n), /^billing: not reading · .*audit/);
   });
 
-  it('reports "no known consumer group" if a group cannot be described', () => {
+  it('reports "no visible consumer group" if a group is denied', () => {
     const failure = { name: 'GROUP_AUTHORIZATION_FAILED', message: '', retriable: false };
     const groups = createSnapshot().groups.map((group) => ({
       ...group,
@@ -118,7 +118,7 @@ describe('topic summary', () => {
       failure,
     }));
     const hidden = summarizeTopics(createSnapshot({ groups })).get(orders);
-    assert.equal(hidden && lensText(hidden, l10n), 'no known consumer group');
+    assert.equal(hidden && lensText(hidden, l10n), 'no visible consumer group');
   });
 
   it('truncates a long list of groups', () => {
