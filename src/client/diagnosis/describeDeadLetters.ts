@@ -9,12 +9,12 @@ import {
   isAutomaticDeadLetterGroup,
   pairDeadLetterTopics,
 } from '../../formats/naming/pairDeadLetterTopics.ts';
+import { assessLists } from '../assessLists.ts';
 import type { ClusterService } from '../clusterService.ts';
+import { findTopicInfo } from '../connection/metadata.ts';
 import { toKafkaError } from '../errors.ts';
 import { listDeadLetterTopics, maxDeadLetterTopics, readLatestDeadLetter } from './latestDeadLetter.ts';
 import { ProgressReader } from './progressReader.ts';
-import { assessLists } from '../assessLists.ts';
-import { findTopicInfo } from '../connection/metadata.ts';
 
 interface CodeReference {
   readonly name: string;
@@ -41,7 +41,7 @@ export async function describeDeadLetters(
 ): Promise<readonly string[]> {
   try {
     const cluster = await service.metadata();
-const { topics } = cluster;
+    const { topics } = cluster;
     const names = listDeadLetterTopics(topics, groups);
     if (names.length === 0) return [];
     const known = await service.offsets(names, { isolation: 'read_committed' });
@@ -62,7 +62,8 @@ const { topics } = cluster;
       ...listCodeListeners((await readCode()).references),
     ];
     const read = new Set(listeners.map(({ topic }) => topic));
-    const mayBeHidden = (name: string): boolean => findTopicInfo(cluster, name) === undefined && assessLists(cluster).topics !== 'complete';
+    const mayBeHidden = (name: string): boolean =>
+      findTopicInfo(cluster, name) === undefined && assessLists(cluster).topics !== 'complete';
     const pairs = pairDeadLetterTopics([...used, ...read], {
       isRead: (name) => read.has(name),
       hasListener: (name) => listeners.some(({ topic, isAutomatic }) => topic === name && !isAutomatic),

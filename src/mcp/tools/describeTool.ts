@@ -221,7 +221,11 @@ async function readGroupList(cluster: ClusterHandle, metadata: ClusterInfo, topi
 }
 
 /** With a topic, returns only its groups, and their progress in it. */
-export async function listGroups({ findings }: ClusterHandle, described: readonly GroupDetail[], topic?: string) {
+export async function listGroups(
+  { findings }: ClusterHandle,
+  described: readonly GroupDetail[],
+  topic?: string,
+) {
   if (topic === undefined)
     return (await findings.progress.addProgress(described, { readsMessages: 'stalls' })).map(summarizeGroup);
   // A consumer that has left without a commit appears only in the progress.
