@@ -13,6 +13,7 @@ import { LintThread } from '../../../src/services/threads/lintThread.ts';
 import { TreeItemCollapsibleState, treeProviders, user, withStubs } from '../../unit/editor/fakeVscode.ts';
 
 const { Explorer } = await import('../../../src/editor/explorer/explorer.ts');
+const { TreePanes } = await import('../../../src/editor/explorer/treePane.ts');
 const profile = await resolveUiProfile({ config: process.argv[2] });
 process.once('disconnect', () => process.exit());
 process.on('message', () => process.send?.(listRows()));
@@ -41,7 +42,7 @@ const clusters = withStubs({
 });
 user.hasSideBarOpen = true;
 new Explorer(
-  { live, findings, programs: liveFlow.programs } as never,
+  { live, findings, programs: liveFlow.programs, treePanes: new TreePanes() } as never,
   clusters as never,
   withStubs({ list: [remote] }) as never,
   withStubs({ getWarning: () => undefined }) as never,
