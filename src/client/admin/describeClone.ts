@@ -31,12 +31,17 @@ export function describeClonePlan(plan: ClonePlan, l10n: FormattingLocalizer): r
     paragraphs.push(
       l10n.t('Eddy checked only the first messages. If later ones need other schemas, it registers them.'),
     );
-  const configs = Object.entries(plan.changedConfigs).map(([name, value]) => `${name}=${value}`);
-  if (configs.length > 0)
-    paragraphs.push(
-      l10n.t('The copy gets {0}. Otherwise, it could delete or reject copied messages.', formatList(configs)),
-    );
-  return paragraphs;
+  return [...paragraphs, ...describeConfigs(plan, l10n)];
+}
+
+function* describeConfigs(plan: ClonePlan, l10n: FormattingLocalizer): Generator<string> {
+  if (!plan.hasSourceConfigs)
+    yield l10n.t('Eddy cannot copy the configs without the DescribeConfigs permission on the source topic.');
+  const omitted = formatConfigs(plan.omittedConfigs);
+  if (omitted !== '') yield l10n.t('The target rejects these configs, so the copy omits them: {0}.', omitted);
+  const changed = formatConfigs(plan.changedConfigs);
+  if (changed !== '')
+    yield l10n.t('The copy gets {0}. Otherwise, it could delete or reject copied messages.', changed);
 }
 
 export function describeCloneResult(
@@ -72,6 +77,10 @@ function describeKeptIds(reason: NonNullable<ClonePlan['keptIds']>, l10n: Format
     case 'unknownSchema':
       return l10n.t("Some messages seem to use a schema that Eddy cannot load from the source's registry.");
   }
+}
+
+function formatConfigs(configs: Readonly<Record<string, string>>): string {
+  return formatList(Object.entries(configs).map(([name, value]) => `${name}=${value}`));
 }
 
 function formatList(items: readonly (string | number)[]): string {

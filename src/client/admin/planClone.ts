@@ -3,6 +3,7 @@ import type { Localizer } from '../../base/localizer.ts';
 import type { ConfigEntry, PartitionFailure } from '../adminService.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { BoundedRange } from '../consume/readRanges.ts';
+import { unlessForbidden } from '../errors.ts';
 import type { NewTopic } from '../model.ts';
 import type { CompressionChoice } from '../produce/batchCompression.ts';
 import { fetchTopicLimits } from '../produce/topicLimits.ts';
@@ -25,10 +26,12 @@ export interface CloneOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-export interface ClonePlan extends Pick<CloneConfigs, 'changedConfigs'> {
+export interface ClonePlan extends Pick<CloneConfigs, 'changedConfigs' | 'omittedConfigs'> {
   /** The name of the target cluster. */
   readonly clusterName: string;
   readonly newTopic: NewTopic;
+  /** False if the user lacks the DescribeConfigs permission on the source. */
+  readonly hasSourceConfigs: boolean;
   readonly sourceTopicId: string | undefined;
   /** Later messages are not copied, so the copy finishes even if producers keep writing. */
   readonly ranges: readonly BoundedRange[];
@@ -45,6 +48,7 @@ export interface ClonePlan extends Pick<CloneConfigs, 'changedConfigs'> {
 
 interface Sample {
   oldestAgeMs: number;
+  largestBytes: number;
   largestZstdBytes: number;
   isComplete: boolean;
 }
@@ -59,25 +63,34 @@ const maxSampleMessages = 100_000;
  */
 export async function planClone(options: CloneOptions): Promise<ClonePlan> {
   const { source, target, l10n } = options;
-  const sourceConfigs = await fetchConfigs(source);
   const info = (await source.service.metadata()).topics.find(({ name }) => name === source.topic);
+  // For an unlisted topic, the error of this request shows whether it is missing or denied.
+  const describing = fetchConfigs(source);
+  const sourceConfigs = await (info === undefined ? describing : unlessForbidden(describing));
   const partitions = info?.partitions ?? [];
   const { items, failures } = await fetchCommittedRanges(source.service, source.topic, partitions.length);
   const schemas = new CloneSchemas(source, target, l10n);
-  const { oldestAgeMs, largestZstdBytes, isComplete } = await readSample(options, items, schemas);
+  const { oldestAgeMs, largestBytes, largestZstdBytes, isComplete } = await readSample(
+    options,
+    items,
+    schemas,
+  );
   const { brokers } = await target.service.metadata();
   const replicationFactor = Math.min(partitions[0]?.replicas.length ?? 1, brokers.length);
   const targetDefaults = await fetchTopicLimits(target.service, target.topic);
-  const facts = { sourceConfigs, targetDefaults, replicationFactor, oldestAgeMs };
-  const { configs, changedConfigs } = chooseCloneConfigs(facts);
-  const newTopic = { name: target.topic, partitions: partitions.length, replicationFactor, configs };
-  await target.service.createTopic(newTopic, { validateOnly: true });
+  const facts = { sourceConfigs, targetDefaults, replicationFactor, oldestAgeMs, largestBytes };
+  const newTopic = { name: target.topic, partitions: partitions.length, replicationFactor };
+  const { configs, changedConfigs, omittedConfigs } = await chooseCloneConfigs(facts, (overrides) =>
+    target.service.createTopic({ ...newTopic, configs: overrides }, { validateOnly: true }),
+  );
   const maxMessageBytes = Number(configs['max.message.bytes'] ?? targetDefaults.maxMessageBytes);
   const hasRegistries = source.registry !== undefined && target.registry !== undefined;
   return {
     clusterName: target.service.profile.name,
-    newTopic,
+    newTopic: { ...newTopic, configs },
     changedConfigs,
+    omittedConfigs,
+    hasSourceConfigs: sourceConfigs !== undefined,
     sourceTopicId: info?.id,
     ranges: items,
     unavailable: failures,
@@ -101,7 +114,7 @@ async function readSample(
   ranges: readonly BoundedRange[],
   schemas: CloneSchemas,
 ): Promise<Sample> {
-  const sample: Sample = { oldestAgeMs: 0, largestZstdBytes: 0, isComplete: false };
+  const sample: Sample = { oldestAgeMs: 0, largestBytes: 0, largestZstdBytes: 0, isComplete: false };
   const nowMs = Date.now();
   let sizeBytes = 0;
   let messageCount = 0;
@@ -110,6 +123,7 @@ async function readSample(
     for (const record of records) {
       const { timestamp, size, batch } = record;
       if (timestamp >= 0) sample.oldestAgeMs = Math.max(sample.oldestAgeMs, nowMs - timestamp);
+      sample.largestBytes = Math.max(sample.largestBytes, size);
       if (batch.compression === 'zstd') sample.largestZstdBytes = Math.max(sample.largestZstdBytes, size);
       if (schemas.isNeeded) await schemas.inspect(record);
       sizeBytes += size;

@@ -1,17 +1,20 @@
 /** Tests cloning a topic between two clusters that have different registries and defaults. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
+import { mock } from 'node:test';
 import { englishFormatter as l10n } from '../../../src/base/formattingLocalizer.ts';
 import { CloneReader, fetchCommittedRanges } from '../../../src/client/admin/cloneReader.ts';
 import { cloneTopic } from '../../../src/client/admin/cloneTopic.ts';
 import { describeClonePlan, describeCloneResult } from '../../../src/client/admin/describeClone.ts';
 import { type CloneOptions, planClone } from '../../../src/client/admin/planClone.ts';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
+import { brokerError } from '../../../src/client/errors.ts';
 import { RegistryClient } from '../../../src/client/schemas/registryClient.ts';
 import type { NewSchema } from '../../../src/client/schemas/registryService.ts';
 import { SchemaDecoder } from '../../../src/client/schemas/schemaDecoder.ts';
 import { startCluster } from '../../../src/cluster/server/startCluster.ts';
 import type { MessageToSend, StoredRecord } from '../../../src/formats/messages/message.ts';
+import { errorCodes } from '../../../src/formats/protocol/errors.ts';
 import { confluentFrame } from '../../../src/formats/schema/wire.ts';
 import { eventually, unique } from '../../conformance/support.ts';
 
@@ -58,6 +61,8 @@ describe('cloneTopic', () => {
     options = { source: { ...source, topic }, target: { ...target, topic }, l10n };
     await source.service.createTopic({ name: topic, partitions: 3, replicationFactor: 1 });
   });
+
+  afterEach(() => mock.restoreAll());
 
   async function publish(...messages: readonly MessageToSend[]): Promise<void> {
     await source.service.produce(messages.map((message) => ({ topic, partition: 0, ...message })));
@@ -213,6 +218,70 @@ describe('cloneTopic', () => {
     assert.equal(text, 'Messages copied to copy: 2.');
   });
 
+  it('omits and lists the configs that the target rejects, and keeps the others', async () => {
+    const overrides = {
+      'message.format.version': '3.0-IV1',
+      'segment.bytes': '1000',
+      'segment.ms': '60000',
+      'message.timestamp.difference.max.ms': '1000',
+    };
+    const entries = Object.entries(overrides).map(([name, value]) => ({
+      name,
+      value,
+      source: 'dynamic-topic',
+    }));
+    const described = { values: new Map([[topic, entries]]), errors: new Map() };
+    mock.method(source.service.admin, 'describeTopicConfigs', async () => described);
+    await publish({ value, timestamp: Date.now() - dayMs });
+    const { plan, confirmation, text } = await clone();
+    assert.deepEqual([plan.newTopic.configs, plan.changedConfigs], [{ 'segment.ms': '60000' }, {}]);
+    assert.match(confirmation, /omits them: message\.format\.version=3\.0-IV1, segment\.bytes=1000, message/);
+    assert.equal(text, 'Messages copied to copy: 1.');
+  });
+
+  describe('without the DescribeConfigs permission', () => {
+    beforeEach(() => {
+      mock.method(source.service.admin, 'describeTopicConfigs', async (names: readonly string[]) => ({
+        values: new Map(),
+        errors: new Map(names.map((name) => [name, brokerError(errorCodes.TOPIC_AUTHORIZATION_FAILED)])),
+      }));
+    });
+
+    it('copies the messages, and reports that the configs are unknown', async () => {
+      await publish({ value });
+      const { plan, confirmation, text } = await clone();
+      assert.match(confirmation, /without the DescribeConfigs permission/);
+      assert.deepEqual([plan.newTopic.configs, text], [{}, 'Messages copied to copy: 1.']);
+    });
+
+    it('raises the limits that the messages exceed', async () => {
+      await source.service.admin.alterTopicConfigs(topic, { set: { 'max.message.bytes': '2000000' } });
+      await publish({ value: randomBytes(1_200_000), timestamp: Date.now() - 30 * dayMs });
+      const { plan, text } = await clone();
+      assert.deepEqual(plan.changedConfigs, { 'max.message.bytes': '2400000', 'retention.ms': '-1' });
+      assert.equal(text, 'Messages copied to copy: 1.');
+    });
+
+    it('copies a message without a key to a target that compacts by default', async () => {
+      const compacting = await start([0], { 'log.cleanup.policy': 'compact' });
+      try {
+        options = { ...options, target: { ...compacting, topic } };
+        await publish({ value, timestamp: Date.now() - 30 * dayMs });
+        const { plan, text } = await clone();
+        assert.deepEqual(plan.changedConfigs, { 'cleanup.policy': 'delete', 'retention.ms': '-1' });
+        assert.equal(text, 'Messages copied to copy: 1.');
+      } finally {
+        await compacting.service.close();
+        await compacting.server.close();
+      }
+    });
+
+    it('rejects a source that the user cannot see', async () => {
+      const planning = planClone({ ...options, source: { ...source, topic: 'hidden' } });
+      await assert.rejects(planning, { name: 'TOPIC_AUTHORIZATION_FAILED' });
+    });
+  });
+
   it('names the partition whose message the target rejects', async () => {
     await publish({ partition: 1, value: randomBytes(5_000) });
     await source.service.admin.alterTopicConfigs(topic, { set: { 'max.message.bytes': '1000' } });
@@ -228,18 +297,24 @@ describe('cloneTopic', () => {
     assert.equal((await readCopy()).length, result.copied);
   });
 
-  it('names a partition whose leader is down, and rejects an earlier plan', async () => {
-    await publish(...Array.from({ length: 30 }, (_, index) => ({ value, partition: index % 3 })));
-    const earlierPlan = await planClone(options);
-    const findLeader = async () =>
-      (await source.service.metadata()).topics.find(({ name }) => name === topic)?.partitions[1]?.leader;
-    const leader = await findLeader();
-    await source.server.stopNode(leader ?? -1);
-    await eventually('no leader', async () => (await findLeader()) !== leader || undefined);
-    assert.equal((await cloneTopic(earlierPlan, options)).kind, 'notCreated');
-    const { confirmation, severity, text } = await clone();
-    assert.match(confirmation, /^Partitions that cannot be copied: 1\. .*leader/);
-    assert.equal(severity, 'warning');
-    assert.match(text, /^The copy is incomplete\. Messages copied to copy: 20\. Incomplete partitions: 1\./);
+  // This suite is last, because the broker stays down.
+  describe('during an outage', () => {
+    it('names a partition whose leader is down, and rejects an earlier plan', async () => {
+      await publish(...Array.from({ length: 30 }, (_, index) => ({ value, partition: index % 3 })));
+      const earlierPlan = await planClone(options);
+      const findLeader = async () =>
+        (await source.service.metadata()).topics.find(({ name }) => name === topic)?.partitions[1]?.leader;
+      const leader = await findLeader();
+      await source.server.stopNode(leader ?? -1);
+      await eventually('no leader', async () => (await findLeader()) !== leader || undefined);
+      assert.equal((await cloneTopic(earlierPlan, options)).kind, 'notCreated');
+      const { confirmation, severity, text } = await clone();
+      assert.match(confirmation, /^Partitions that cannot be copied: 1\. .*leader/);
+      assert.equal(severity, 'warning');
+      assert.match(
+        text,
+        /^The copy is incomplete\. Messages copied to copy: 20\. Incomplete partitions: 1\./,
+      );
+    });
   });
 });
