@@ -84,7 +84,10 @@ function addRevealed(rows: ArrangedRows<TopicInfo>, revealed: ReadonlySet<string
   };
 }
 
-/** A group that needs attention is listed even outside the focus. */
+/**
+ * A group that needs attention or does not commit is listed even outside the focus. The warning of a stalled
+ * group can be minutes away, because a slow batch looks the same at first.
+ */
 export function arrangeGroups(
   groups: readonly PolledGroup[],
   options: TreeViewOptions,
@@ -95,14 +98,19 @@ export function arrangeGroups(
   const isPaged = focus !== undefined && (focus.isNarrowed || groups.length > remotePageSize);
   if (!isPaged) return takeRows(matching, matching.length, groups.length);
   const hasWarning = (group: PolledGroup): boolean => needsAttention(group.progress ?? group.lastWarning);
+  const isNotable = (group: PolledGroup): boolean =>
+    hasWarning(group) || group.progress?.status === 'not-committing';
   const isInFocus = (group: PolledGroup): boolean => focus.groups.has(group.groupId);
   matching.sort(
-    (a, b) => Number(isInFocus(b)) - Number(isInFocus(a)) || Number(hasWarning(b)) - Number(hasWarning(a)),
+    (a, b) =>
+      Number(isInFocus(b)) - Number(isInFocus(a)) ||
+      Number(hasWarning(b)) - Number(hasWarning(a)) ||
+      Number(isNotable(b)) - Number(isNotable(a)),
   );
   return takeRemoteRows(
     'groups',
     matching,
-    (group) => isInFocus(group) || hasWarning(group),
+    (group) => isInFocus(group) || isNotable(group),
     groups.length,
     options,
   );
