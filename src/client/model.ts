@@ -16,6 +16,8 @@ export interface ClusterProfile {
   /** `host:port` of at least one broker. */
   readonly bootstrapServers: readonly string[];
   readonly security?: ClusterSecurity;
+  /** True if other people may use the cluster. The views then name it wherever they write to it. */
+  readonly isRemote?: boolean;
   /** If true, all writes and changes are rejected. */
   readonly readOnly?: boolean;
   /** The error message for a rejected change. It explains how to allow changes. */

@@ -40,7 +40,12 @@ export async function startSwitchableDashboard(
   const previousEnv = process.env;
   process.env = { ...previousEnv, EDDY_STATE_DIR: mkdtempSync(join(folder, '..', 'state-')) };
   const cluster = new SelectedCluster(
-    Object.entries(addresses).map(([id, address]) => ({ id, name: id, bootstrapServers: [address] })),
+    Object.entries(addresses).map(([id, address]) => ({
+      id,
+      name: id,
+      isRemote: id !== 'embedded',
+      bootstrapServers: [address],
+    })),
   );
   const services = await openFolderServices({
     cluster,

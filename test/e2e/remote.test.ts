@@ -3,7 +3,7 @@
  * attaching to a cluster. The tests depend on each other.
  */
 import assert from 'node:assert/strict';
-import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
+import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -14,6 +14,7 @@ import { eventually } from '../conformance/support.ts';
 import { fixture } from '../unit/services/savedClusters/keyStore/support.ts';
 import {
   captureTestEnd,
+  dashboardFrame,
   fillInputBox,
   openEddy,
   openWorkbench,
@@ -31,6 +32,8 @@ const cli = join(import.meta.dirname, '..', '..', 'dist', 'cli.cjs');
 const topic = 'ecommerce.payment.event.settled.v1';
 /** A unique string, so that a search of the files finds only real leaks. */
 const password = 'Zebra-umbrella-4711';
+const misspeltTopic = topic.replace('settled', 'setlted');
+const blocks = `PRODUCER\ntopic: ${misspeltTopic}\n{}\n\n###\n\nCONSUMER billing\ntopic: ${topic}\n`;
 
 describe('remote cluster', function () {
   this.timeout(60_000);
@@ -50,7 +53,11 @@ describe('remote cluster', function () {
     const sasl = ['--sasl', 'scram-sha-256', '--user', `me:${password}`];
     server = await startBroker('0', ...tls, ...sasl);
     port = await findFreePortRange(3);
-    workbench = await openWorkbench({ 'eddy.cluster.port': port, 'eddy.cluster.brokers': 1 }, 'orders.kafka');
+    workbench = await openWorkbench(
+      { 'eddy.cluster.port': port, 'eddy.cluster.brokers': 1 },
+      'remote.kafka',
+      { files: { 'remote.kafka': blocks } },
+    );
     page = workbench.page;
     await openEddy(page);
     await startEmptyButton(page).waitFor({ timeout: 60_000 });
@@ -90,6 +97,48 @@ describe('remote cluster', function () {
     await runCommand(page, 'Eddy: Edit Focus');
     await fillInputBox(page, 'Add topics and groups', 'ecommerce.payment.*');
     await page.getByRole('treeitem', { name: /^Topics · 1 of 1 in focus/ }).waitFor();
+  });
+
+  it('warns a script that creates a topic or moves a group, and continues', () => {
+    const [config, file] = [join(certificates, 'client.properties'), join(certificates, 'script.kafka')];
+    writeFileSync(
+      config,
+      clientProperties(server, join(certificates, 'broker.pem')).replace(/\$\{\w+\}/, password),
+    );
+    const step = [
+      `PRODUCER\ntopic: ${topic}\n{}`,
+      `CONSUMER\ntopic: ${topic}\n-- @group: billing\n-- @expect: offset >= 0`,
+    ];
+    writeFileSync(file, [...step, ...step, 'PRODUCER\ntopic: audit\n{}'].join('\n\n###\n\n'));
+    const { status, stdout, stderr } = spawnSync(process.execPath, [cli, 'run', file, '--config', config], {
+      encoding: 'utf8',
+      timeout: 50_000,
+    });
+    assert.equal(status, 0, stdout + stderr);
+    assert.equal(stderr.match(/The group "billing" already has offsets/g)?.length, 1, stderr);
+    assert.match(stderr, /The topic "audit" does not exist/);
+  });
+
+  it('prompts before a block creates a topic or joins an existing group', async () => {
+    await page.setViewportSize({ width: 1366, height: 768 });
+    for (const [lens, question, detail] of [
+      ['Publish to staging', `Create topic ${misspeltTopic} on staging?`, `Did you mean "${topic}"?`],
+      ['Start consumer on staging', 'Read as group billing on staging?', 'already has offsets'],
+    ] as const) {
+      await page.locator('.codelens-decoration a', { hasText: lens }).click();
+      const prompt = page.getByRole('dialog', { name: question });
+      await prompt.getByText(detail).waitFor();
+      await page.screenshot({ path: join(screenshotDir, `${lens}.png`) });
+      await prompt.getByRole('button', { name: 'Cancel' }).click();
+    }
+  });
+
+  it('names the cluster on the Publish button and in the result', async () => {
+    await runContextMenuItem(page, topic, 'Publish to Topic');
+    const dashboard = dashboardFrame(page);
+    await dashboard.getByRole('button', { name: 'Publish to staging' }).click();
+    await dashboard.locator('.result').getByText('staging: Published').waitFor();
+    await dashboard.getByRole('list', { name: 'Publish history' }).waitFor();
   });
 
   it('marks a read-only cluster and rejects changes to it', async () => {
@@ -179,11 +228,12 @@ describe('remote cluster', function () {
   it('attaches to a cluster on the configured port and reports when it stops', async () => {
     await startBroker(String(port));
     const owner = children.at(-1);
-    await runCommand(page, 'Eddy: Switch Cluster');
-    await pickItem(page, 'Select a cluster', 'Embedded cluster');
+    // A remote cluster is still selected.
     await runCommand(page, 'Eddy: Start Cluster');
     await page.getByRole('treeitem', { name: /^Attached cluster/ }).waitFor();
     await page.getByRole('treeitem', { name: topic }).waitFor();
+    await dashboardFrame(page).getByRole('button', { name: 'Publish', exact: true }).waitFor();
+    assert.equal(await dashboardFrame(page).getByRole('list', { name: 'Publish history' }).count(), 0);
     owner?.kill('SIGKILL');
     const stoppedRow = page.getByRole('treeitem', { name: /The attached cluster stopped/ });
     await stoppedRow.waitFor();

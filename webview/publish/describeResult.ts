@@ -4,6 +4,7 @@ import type { PublishResult } from '../../src/views/dashboard/dashboardProtocol.
 import type { IconName } from '../controls/icons.ts';
 import type { NumberFormatter } from '../format/format.ts';
 import { hasDeadLetter, listGroups } from '../progress/progressState.ts';
+import { remoteName } from '../state/state.ts';
 
 /**
  * Returns the colour and icon. A send with retries, warnings, or a stuck or retrying group is a warning, and
@@ -24,6 +25,11 @@ export function getResultStyle(result: PublishResult): {
 
 /** Returns the line below the form. */
 export function describePublishResult(result: PublishResult, numbers: NumberFormatter): string {
+  const text = describeSend(result, numbers);
+  return remoteName.value === undefined ? text : `${remoteName.value}: ${text}`;
+}
+
+function describeSend(result: PublishResult, numbers: NumberFormatter): string {
   const sent = countSent(result);
   if (result.error !== null) {
     const shortage = describeIsrShortage(result);

@@ -7,6 +7,7 @@ import { button } from '../controls/controls.ts';
 import { icon } from '../controls/icons.ts';
 import type { NumberFormatter } from '../format/format.ts';
 import { getStartAction } from '../state/actions.ts';
+import { remoteName } from '../state/state.ts';
 import { describeReadOnly } from '../texts/describeReadOnly.ts';
 import { renderCopyChoice, renderCountField } from './copyChoice.ts';
 import { describePublishResult, getResultStyle } from './describeResult.ts';
@@ -53,14 +54,23 @@ function renderStartButton(): TemplateResult | typeof nothing {
   return start === undefined ? nothing : button(start);
 }
 
-function getPublishLabel({ numbers, draft, schedule }: FormInput): string {
+function getPublishLabel(input: FormInput): string {
+  const { numbers, draft, schedule } = input;
   if (schedule?.isStopping) return l10n.t('Stopping…');
   if (schedule !== null) return l10n.t('Stop ({0} sent)', numbers.count(schedule.sent));
+  if (remoteName.value !== undefined) return getRemotePublishLabel(input, remoteName.value);
   if (draft.every !== '') return l10n.t('Start (every {0})', draft.every);
   const step = getSetUpStep();
   if (step === 'startCluster') return l10n.t('Start cluster and publish');
   if (step === 'createTopic') return l10n.t('Create topic and publish');
   return draft.copies === 1 ? l10n.t('Publish') : l10n.t('Publish {0}', numbers.count(draft.copies));
+}
+
+function getRemotePublishLabel({ numbers, draft }: FormInput, cluster: string): string {
+  if (draft.every !== '') return l10n.t('Publish to {0} every {1}', cluster, draft.every);
+  if (getSetUpStep() === 'createTopic') return l10n.t('Create topic and publish to {0}', cluster);
+  if (draft.copies === 1) return l10n.t('Publish to {0}', cluster);
+  return l10n.t('Publish {0} to {1}', numbers.count(draft.copies), cluster);
 }
 
 /** Omits a missing topic, which the topic field reports. */

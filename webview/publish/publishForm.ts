@@ -18,6 +18,7 @@ import { button, textField } from '../controls/controls.ts';
 import { icon } from '../controls/icons.ts';
 import { sectionToggle } from '../controls/sectionToggle.ts';
 import type { NumberFormatter } from '../format/format.ts';
+import { remoteName } from '../state/state.ts';
 import {
   renderEarlierInput,
   renderSuggestionNotes,
@@ -152,7 +153,10 @@ function renderMissingTopic(info: DraftInfo): TemplateResult {
   if (getSetUpStep() !== undefined) return html`<span>${l10n.t('This topic does not exist yet.')}</span>`;
   return html`<span class="fact warn">${icon('warning')}<span>${l10n.t('This topic does not exist yet.')}</span></span>
     ${button({
-      label: l10n.t('Create topic (partitions: {0})', info.partitions),
+      label:
+        remoteName.value === undefined
+          ? l10n.t('Create topic (partitions: {0})', info.partitions)
+          : l10n.t('Create topic on {0} (partitions: {1})', remoteName.value, info.partitions),
       icon: 'add',
       onPress: () => createTopic(info.topic),
     })}`;

@@ -43,6 +43,11 @@ const hasReceivedClusters = pageLifetime.variable(false);
 export const isReadOnly = computed(() =>
   clusters.value.all.some(({ id, readOnly }) => readOnly && id === clusters.value.selected),
 );
+/** The name of the selected cluster, unless it is the local one. Controls that write to it show the name. */
+export const remoteName = computed(() => {
+  const { selected, all } = clusters.value;
+  return selected === 'embedded' ? undefined : all.find(({ id }) => id === selected)?.name;
+});
 /** The topic that was selected last, in any view. It may not exist. */
 export const selectedTopic = pageLifetime.signal('');
 export const error = clusterLifetime.signal<DashboardError | null>(null);

@@ -10,6 +10,7 @@ import { englishLocalizer } from '../../base/localizer.ts';
 import { escapeUnprintable } from '../../base/textWidth.ts';
 import type { PartitionOffset } from '../../client/model.ts';
 import { createSendSettings, type SendChoices } from '../../client/produce/sendSettings.ts';
+import { maskSecrets } from '../../formats/kafkaFile/variables/scope.ts';
 import { serversVariable } from '../../services/project/clusterVariables.ts';
 import type { BrokerControl } from '../../services/run/faults.ts';
 import { type FileResults, formatJunitXml } from '../../services/run/junit.ts';
@@ -18,6 +19,7 @@ import { checkClusterGuard } from '../../services/run/preconditions.ts';
 import type { RunInput } from '../../services/run/readRunInput.ts';
 import { connectBrokerControl } from '../../services/run/remoteBrokers.ts';
 import { notRunResult, runFile } from '../../services/run/runFile.ts';
+import { describeSideEffect, type SideEffect } from '../../services/run/sideEffect.ts';
 import { type ClusterArguments, parseClusterArguments, withCluster } from '../common/clusterCommand.ts';
 import {
   getTerminal,
@@ -117,6 +119,7 @@ async function runAll(
       await writeStdout(`${escapeUnprintable(path)}\n`);
       const brokers = embedded ?? (await connectBrokerControl(service));
       const variables = { ...input.variables, now: Date.now() };
+      const onWarning = (text: string) => printError(`warning: ${path}: ${text}`);
       const context = {
         ...input,
         variables,
@@ -126,7 +129,14 @@ async function runAll(
         sendSettings,
         l10n: englishLocalizer,
         signal: stop.signal,
-        onWarning: (text: string) => printError(`warning: ${path}: ${text}`),
+        onWarning,
+        // A script cannot respond to a prompt, so it continues after a warning.
+        async approveSideEffect(effect: SideEffect) {
+          if (service.profile.id === 'embedded' || service.profile.readOnly) return true;
+          const warning = await describeSideEffect(service, effect, englishLocalizer);
+          if (warning !== undefined) onWarning(maskSecrets(warning, variables));
+          return true;
+        },
         onCommit: embedded === undefined ? printCommit : undefined,
       };
       files.push({

@@ -146,6 +146,7 @@ export class ConnectedCluster implements WatchedCluster {
         ...(schemaRegistry && { schemaRegistry }),
         id: this.#getId(isLocalEddy),
         name: this.#name,
+        isRemote: !isLocalEddy,
         readOnly: profile.readOnly === true || (!isLocalEddy && !allowsWrites),
         requiresEddy: isLocalEddy && !allowsWrites,
       },

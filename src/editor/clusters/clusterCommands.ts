@@ -33,7 +33,7 @@ export function registerClusterCommands(
     ...brokerCommands(clusters),
     'eddy.transaction.abort': ({ service, transactionalId }) =>
       abortTransaction(vsCodeDialogs, service, transactionalId),
-    'eddy.cluster.start': () => withViewProgress(() => clusters.local.start()),
+    'eddy.cluster.start': () => withViewProgress(() => clusters.selectAndStartLocal()),
     'eddy.cluster.saveAndStop': () => withViewProgress(() => clusters.local.stop()),
     'eddy.cluster.saveAndRestart': () => withViewProgress(() => clusters.local.restart()),
     'eddy.cluster.stop': () => discardAndStop(clusters),
@@ -41,7 +41,7 @@ export function registerClusterCommands(
     'eddy.cluster.detach': () => clusters.local.stop(),
     'eddy.cluster.attach': () => clusters.local.attachToPortOwner(),
     'eddy.cluster.useOtherPorts': () =>
-      withViewProgress(() => clusters.local.start({ usesOtherPorts: true })),
+      withViewProgress(() => clusters.selectAndStartLocal({ usesOtherPorts: true })),
     'eddy.cluster.keepOnDisk': () => keepOnDisk(clusters),
     'eddy.cluster.openPortSetting': () =>
       vscode.commands.executeCommand('workbench.action.openSettings', `${clusterSection}.port`),

@@ -132,6 +132,14 @@ export class WindowClusters implements ClusterAccess, vscode.Disposable {
     if (await done) await this.#workspaceState.update(selectedKey, this.selected);
   }
 
+  /**
+   * Starts the local cluster at the user's request. It is selected immediately, so that no message goes to a
+   * remote cluster during the start, or after a failed one. An automatic start uses `local.start`.
+   */
+  async selectAndStartLocal(...options: Parameters<LocalCluster['start']>): Promise<void> {
+    await Promise.all([this.select(embeddedId), this.local.start(...options)]);
+  }
+
   /** Reconnects after a saved cluster was edited, if that cluster is selected. */
   async reconnect(id: string): Promise<void> {
     if (id === this.selected) await this.#connectTo(id);
@@ -179,7 +187,8 @@ export class WindowClusters implements ClusterAccess, vscode.Disposable {
   }
 
   async #open(saved: SavedCluster): Promise<RemoteConnection> {
-    const connection = createConnection(await this.#remotes.loadProfile(saved, {}, vscode.l10n));
+    const profile = await this.#remotes.loadProfile(saved, {}, vscode.l10n);
+    const connection = createConnection({ ...profile, isRemote: true });
     return { saved, connection, close: () => connection.service.close() };
   }
 

@@ -11,6 +11,7 @@ export async function createHandlerLenses(
   document: vscode.TextDocument,
   listeners: readonly LocatedUse[],
   payloads: WorkspacePayloads,
+  title: string,
 ): Promise<vscode.CodeLens[]> {
   const file = toCodeLocation(document.uri, 0);
   const names = new Set(listeners.map(({ name }) => name));
@@ -31,7 +32,7 @@ export async function createHandlerLenses(
     .map(
       ({ line, topics }) =>
         new vscode.CodeLens(new vscode.Range(line, 0, line, 0), {
-          title: vscode.l10n.t('Publish test message…'),
+          title,
           tooltip: vscode.l10n.t('Open the Publish form with a message for {0}', topics.join(', ')),
           command: 'eddy.panel.open',
           arguments: [{ view: 'publish', topics, listener: { ...file, line } }],

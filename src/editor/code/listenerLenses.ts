@@ -7,6 +7,7 @@ import * as vscode from 'vscode';
 import type { LocatedUse } from '../../analysis/workspace/control.ts';
 import { DisposableStore } from '../../base/disposable.ts';
 import { isTestPath } from '../../base/projectPaths.ts';
+import { appendRemoteName } from '../../client/remoteName.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { isKafkaFile } from '../common/blocks.ts';
 import type { LensSource } from '../common/lensPacer.ts';
@@ -48,7 +49,12 @@ export class ListenerLenses implements LensSource, vscode.Disposable {
   }
 
   async provideCodeLenses(document: vscode.TextDocument): Promise<vscode.CodeLens[]> {
-    const handlerLenses = await createHandlerLenses(document, this.#listenersIn(document), this.#payloads);
+    const handlerLenses = await createHandlerLenses(
+      document,
+      this.#listenersIn(document),
+      this.#payloads,
+      this.#getTitle(),
+    );
     return [...this.#createListenerLenses(document), ...handlerLenses];
   }
 
@@ -63,10 +69,7 @@ export class ListenerLenses implements LensSource, vscode.Disposable {
       return [...topics].slice(0, maxTopicsPerLine).map(
         (topic) =>
           new vscode.CodeLens(new vscode.Range(start, start), {
-            title:
-              topics.size === 1
-                ? vscode.l10n.t('Publish test message…')
-                : vscode.l10n.t('Publish to {0}', topic),
+            title: this.#getTitle(topics.size === 1 ? undefined : topic),
             tooltip: vscode.l10n.t('Open the Publish form with a message for {0}', topic),
             command: 'eddy.panel.open',
             arguments: [{ view: 'publish', topic, listener }],
@@ -77,6 +80,15 @@ export class ListenerLenses implements LensSource, vscode.Disposable {
 
   dispose(): void {
     this.#disposables.dispose();
+  }
+
+  /** @param topic set if the line has several lenses */
+  #getTitle(topic?: string): string {
+    const { l10n } = vscode;
+    const profile = this.#clusters.current?.service.profile;
+    if (topic !== undefined) return l10n.t('Publish to {0}', appendRemoteName(topic, profile, l10n));
+    if (profile?.isRemote) return l10n.t('Publish test message to {0}…', profile.name);
+    return l10n.t('Publish test message…');
   }
 
   /** The status of the groups is above the topic name. A listener gets only one line of lenses. */

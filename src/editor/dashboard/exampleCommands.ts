@@ -21,7 +21,7 @@ export function exampleCommands(example: Example, clusters: WindowClusters) {
 }
 
 async function start(example: Example, clusters: WindowClusters): Promise<void> {
-  await clusters.local.start();
+  await clusters.selectAndStartLocal();
   clusters.local.continueAfterConflict(() => runCommand('eddy.example.start'));
   // If the cluster failed to start, the user has already seen the error.
   if (clusters.embedded === undefined && clusters.current === undefined) return;

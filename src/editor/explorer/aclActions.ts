@@ -1,7 +1,7 @@
 /** The Create ACL and Delete ACL commands, for any cluster that has an authorizer. */
 
 import * as vscode from 'vscode';
-import { describeActionResult } from '../../client/actionResult.ts';
+import { describeClusterResult, prefixRemoteName } from '../../client/remoteName.ts';
 import {
   type AclDeletionPlan,
   executeAclDeletion,
@@ -14,20 +14,23 @@ import { promptForAcl } from './aclWizard.ts';
 
 export function aclActions(clusters: WindowClusters) {
   return {
-    async 'eddy.acl.create'({ service: { admin } }) {
+    async 'eddy.acl.create'({ service: { admin, profile } }) {
       const isEmbedded = clusters.remote === undefined;
       if ((await admin.describeAcls()) === undefined) return void notifyAclsDisabled(isEmbedded);
       const [user = ''] = isEmbedded ? clusters.local.security.settings.users : [];
-      const acl = await promptForAcl(user);
+      const acl = await promptForAcl(user, profile);
       if (acl === undefined) return;
       await admin.createAcls(acl, acl.operations);
-      void showNotice('info', vscode.l10n.t('Created the ACL of {0}.', acl.principal));
+      void showNotice(
+        'info',
+        prefixRemoteName(vscode.l10n.t('Created the ACL of {0}.', acl.principal), profile),
+      );
     },
     async 'eddy.acl.delete'({ service: { admin, profile }, acl, l10n }) {
       if (acl === undefined) return;
       const plan = await planAclDeletion(admin, acl);
       if (!(await confirmDelete(plan, profile.name))) return;
-      void showNotice(...describeActionResult(await executeAclDeletion(admin, plan), l10n));
+      void showNotice(...describeClusterResult(await executeAclDeletion(admin, plan), profile, l10n));
     },
   } satisfies Handlers;
 }

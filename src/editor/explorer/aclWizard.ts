@@ -1,6 +1,8 @@
 /** The Create ACL wizard. It prompts for the principal, the resource, the permission and the operations. */
 import * as vscode from 'vscode';
 import type { AclTarget } from '../../client/adminService.ts';
+import type { ClusterProfile } from '../../client/model.ts';
+import { appendRemoteName } from '../../client/remoteName.ts';
 import { createQuickPick } from '../common/prompts.ts';
 import {
   configureInput,
@@ -40,7 +42,7 @@ const operationsByType: Partial<Readonly<Record<ResourceType, readonly string[]>
 const clusterResourceName = 'kafka-cluster';
 
 /** @param user The initial value of the user name. */
-export async function promptForAcl(user: string): Promise<NewAcl | undefined> {
+export async function promptForAcl(user: string, profile: ClusterProfile): Promise<NewAcl | undefined> {
   const initialAcl: NewAcl = {
     principal: user,
     isDenied: false,
@@ -51,7 +53,7 @@ export async function promptForAcl(user: string): Promise<NewAcl | undefined> {
     operations: [],
   };
   return await runWizard(
-    vscode.l10n.t('Create ACL'),
+    appendRemoteName(vscode.l10n.t('Create ACL'), profile, vscode.l10n),
     [userStep, ...resourceSteps, permissionStep, operationStep],
     initialAcl,
   );

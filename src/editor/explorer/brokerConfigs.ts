@@ -19,7 +19,7 @@ export async function editBrokerConfigs({ service, broker, l10n }: TargetOf<'clu
       ? await pickBroker((await service.metadata()).brokers, l10n)
       : brokerItem(broker, l10n);
   if (selected === undefined) return;
-  await editConfigs(service.admin, selected.owner, l10n.t('Configs of {0}', selected.label), l10n);
+  await editConfigs(service, selected.owner, l10n.t('Configs of {0}', selected.label), l10n);
 }
 
 async function pickBroker(

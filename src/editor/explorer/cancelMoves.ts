@@ -1,8 +1,8 @@
 /** Lists the partitions that are being moved to other brokers, and cancels the selected moves. */
 
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import { describeActionResult } from '../../client/actionResult.ts';
 import type { PartitionReassignmentInfo } from '../../client/adminService.ts';
+import { appendRemoteName, describeClusterResult } from '../../client/remoteName.ts';
 import { executeMoveCancellation } from '../../services/admin/moveCancellation.ts';
 import { commaList } from '../../views/sidebar/labels.ts';
 import { readOnlyReason } from '../commands/checkWritable.ts';
@@ -15,7 +15,7 @@ export async function cancelMoves(target: TargetOf<'cluster'>): Promise<void> {
   const selected = await pickMoves(await admin.listReassignments(), target);
   if (selected.length === 0) return;
   const result = await executeMoveCancellation(admin, selected);
-  void showNotice(...describeActionResult(result, target.l10n));
+  void showNotice(...describeClusterResult(result, target.service.profile, target.l10n));
 }
 
 /**
@@ -37,7 +37,7 @@ async function pickMoves(
     move,
   }));
   items.sort((a, b) => Number(b.picked) - Number(a.picked));
-  const title = l10n.t('Partition Reassignments');
+  const title = appendRemoteName(l10n.t('Partition Reassignments'), service.profile, l10n);
   const { readOnly, name } = service.profile;
   if (readOnly === true) {
     await showQuickPick(items, { title, placeHolder: readOnlyReason(name) });

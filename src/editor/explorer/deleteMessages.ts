@@ -2,7 +2,8 @@
 import * as vscode from 'vscode';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { parseOffset } from '../../base/parseOffset.ts';
-import { describeActionResult, formatNameList } from '../../client/actionResult.ts';
+import { formatNameList } from '../../client/actionResult.ts';
+import { describeClusterResult } from '../../client/remoteName.ts';
 import { formatPartition } from '../../cluster/diagnosis/clusterState.ts';
 import { executePurge, limitPurge, type PurgePlan, planPurge } from '../../services/admin/purge.ts';
 import { offsetRangeText } from '../../views/sidebar/labels.ts';
@@ -27,7 +28,7 @@ export async function deleteMessages(target: TopicTarget): Promise<void> {
   const plan = await promptForPlan(wholeTopic, target);
   if (plan === undefined) return;
   const result = await withViewProgress(() => executePurge(service, plan));
-  void showNotice(...describeActionResult(result, l10n));
+  void showNotice(...describeClusterResult(result, service.profile, l10n));
 }
 
 /** Returns undefined if the user cancels. A plan without ranges deletes nothing, and needs no prompt. */

@@ -4,9 +4,10 @@
  */
 import * as vscode from 'vscode';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import { describeActionResult } from '../../client/actionResult.ts';
 import type { AdminService, ConfigChange, ConfigEntry } from '../../client/adminService.ts';
+import type { ClusterService } from '../../client/clusterService.ts';
 import { toKafkaError } from '../../client/errors.ts';
+import { appendRemoteName, describeClusterResult } from '../../client/remoteName.ts';
 import {
   executeConfigChange,
   planConfigChange,
@@ -21,22 +22,27 @@ type ConfigItem = vscode.QuickPickItem & { readonly entry: ConfigEntry };
 
 /** Repeats until the user closes the list. */
 export async function editConfigs(
-  admin: AdminService,
+  { admin, profile }: ClusterService,
   owner: ConfigOwner,
   title: string,
   l10n: FormattingLocalizer,
 ): Promise<void> {
+  const fullTitle = appendRemoteName(title, profile, l10n);
   for (let lastName: string | undefined; ; ) {
     const entries = await owner.read(admin, { documentation: true });
-    const selected = await pickConfig(entries, owner, { title, last: lastName }, l10n);
+    const selected = await pickConfig(entries, owner, { title: fullTitle, last: lastName }, l10n);
     if (selected === undefined) return;
     lastName = selected.name;
     const change = await promptForChange(admin, owner, selected, l10n);
     if (change === undefined) continue;
     const plan = planConfigChange(owner.resource, entries, change);
-    if (plan.canDeleteMessages && !(await confirmDeletion(selected.name, l10n))) continue;
+    if (
+      plan.canDeleteMessages &&
+      !(await confirmDeletion(appendRemoteName(selected.name, profile, l10n), l10n))
+    )
+      continue;
     await runAndShowError(async () => {
-      void showNotice(...describeActionResult(await executeConfigChange(admin, plan), l10n));
+      void showNotice(...describeClusterResult(await executeConfigChange(admin, plan), profile, l10n));
     });
   }
 }

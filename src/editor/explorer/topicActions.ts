@@ -5,7 +5,6 @@
 
 import * as vscode from 'vscode';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import { describeActionResult } from '../../client/actionResult.ts';
 import {
   clientProperties,
   kafkaTopicsCommand,
@@ -14,6 +13,7 @@ import {
   terraformTopic,
 } from '../../client/admin/topicAsCode.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
+import { appendRemoteName, describeClusterResult, prefixRemoteName } from '../../client/remoteName.ts';
 import { identifyTopic } from '../../services/admin/plannedTopics.ts';
 import { executeTopicChange } from '../../services/admin/topicChange.ts';
 import type { PublishedFiles } from '../../views/dashboard/publish/publishedFiles.ts';
@@ -45,7 +45,7 @@ export function topicActions(
 ) {
   return {
     'eddy.topic.editConfigs': ({ service, topic, l10n }) =>
-      editConfigs(service.admin, topicConfigOwner(topic), l10n.t('Configs of {0}', topic), l10n),
+      editConfigs(service, topicConfigOwner(topic), l10n.t('Configs of {0}', topic), l10n),
     'eddy.topic.addPartitions': addPartitions,
     'eddy.topic.deleteRecords': deleteMessages,
     'eddy.topic.publishFile': (target) =>
@@ -79,8 +79,7 @@ export function topicActions(
 async function electLeaders({ service, topic, l10n }: TargetOf<'cluster'>): Promise<void> {
   const results = await withViewProgress(() => service.admin.electPreferredLeaders(topic));
   const { text, isWarning } = electionSummary(results, l10n);
-  if (isWarning) void showNotice('warning', text);
-  else void showNotice('info', text);
+  void showNotice(isWarning ? 'warning' : 'info', prefixRemoteName(text, service.profile));
 }
 
 async function addPartitions({ service, topic, l10n }: TopicTarget): Promise<void> {
@@ -98,12 +97,16 @@ async function addPartitions({ service, topic, l10n }: TopicTarget): Promise<voi
           ? undefined
           : l10n.t('Enter a whole number above {0}.', count),
     },
-    { title: l10n.t('Add Partitions to {0}', topic), step: 1, total: 1 },
+    {
+      title: appendRemoteName(l10n.t('Add Partitions to {0}', topic), service.profile, l10n),
+      step: 1,
+      total: 1,
+    },
   );
   if (input.kind !== 'next') return;
   const plan = { topic: planned, partitionCount: Number(input.value) };
   const result = await withViewProgress(() => executeTopicChange(service, plan));
-  void showNotice(...describeActionResult(result, l10n));
+  void showNotice(...describeClusterResult(result, service.profile, l10n));
 }
 
 async function readDefinition({ service, topic }: TopicTarget): Promise<TopicDefinition> {

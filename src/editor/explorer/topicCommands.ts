@@ -5,7 +5,7 @@
 
 import * as vscode from 'vscode';
 import { createFormattingLocalizer, type FormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import { describeActionResult } from '../../client/actionResult.ts';
+import { describeClusterResult, prefixRemoteName } from '../../client/remoteName.ts';
 import { executeTopicDeletion, planTopicDeletion } from '../../services/admin/topicDeletion.ts';
 import { promptForTopic } from '../../views/dashboard/topics/promptForTopic.ts';
 import type { NameRules } from '../../views/sidebar/nameChoices.ts';
@@ -128,11 +128,15 @@ async function deleteTopics(
   const isConfirmed =
     clusters.choices.selected === 'embedded'
       ? (await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) === action
-      : await confirmByTyping(question, others.length === 0 ? first : String(names.length), l10n);
+      : await confirmByTyping(
+          prefixRemoteName(question, connection.service.profile),
+          others.length === 0 ? first : String(names.length),
+          l10n,
+        );
   if (!isConfirmed) return;
   recreationNotice.trackDeletion(names);
   const result = await withViewProgress(() => executeTopicDeletion(connection.service, plan));
-  void showNotice(...describeActionResult(result, l10n));
+  void showNotice(...describeClusterResult(result, connection.service.profile, l10n));
 }
 
 /**

@@ -16,6 +16,7 @@ import type { Activities } from '../../services/clusters/live/activities.ts';
 import { awaitConsumerTopic } from '../../services/run/awaitConsumerTopic.ts';
 import {
   describeConsumer,
+  joinsGroup,
   toConsumeOptions,
   usesManualAssignment,
 } from '../../services/run/consumeOptions.ts';
@@ -28,8 +29,10 @@ import { type OpenBlock, openBlock } from '../common/openBlock.ts';
 import { readWorkspaceSchemaChoices } from '../common/schemaChoices.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { showsUtc } from '../common/timeZone.ts';
+import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
 import { getFileAccess } from '../schemas/encoders.ts';
+import { confirmSideEffect } from './confirmSideEffect.ts';
 import type { ConsumerOutput, ConsumerOutputs } from './consumerOutput.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import type { WorkspaceEnvironments } from './environments.ts';
@@ -103,6 +106,8 @@ export class Consumers implements vscode.Disposable {
       void showNotice('error', partitionError);
       return;
     }
+    if (!(await confirmJoin(plan, connection))) return;
+    if (this.#clusters.current !== connection || this.#running.has(blockId(reference))) return;
     await this.#run(
       reference,
       plan,
@@ -311,6 +316,12 @@ export class Consumers implements vscode.Disposable {
       this.#changed.fire();
     }
   }
+}
+
+async function confirmJoin(plan: ConsumerPlan, { service }: ClusterConnection): Promise<boolean> {
+  const { group, topic } = plan;
+  if (group === undefined || !joinsGroup(plan)) return true;
+  return await confirmSideEffect(vsCodeDialogs, service, { kind: 'useGroup', topic: topic.text, group });
 }
 
 function describeRetry({ name, message }: KafkaError): string {

@@ -7,6 +7,7 @@ import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
 import { forEachInSlices } from '../../base/slices.ts';
 import { formatDeniedTopic } from '../../client/explainDeniedTopics.ts';
+import { appendRemoteName } from '../../client/remoteName.ts';
 import { callsFunctions, findBlockProblems, findFileProblems } from '../../formats/kafkaFile/findProblems.ts';
 import { getQuickFixes } from '../../formats/kafkaFile/service/fixes.ts';
 import {
@@ -70,7 +71,7 @@ export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.D
       .filter((diagnostic) => diagnostic.source === source)
       .flatMap((diagnostic) =>
         diagnostic.code === unknownTopicCode
-          ? [createTopicAction(document, diagnostic)]
+          ? [createTopicAction(document, diagnostic, this.#dependencies)]
           : fixActions(document, diagnostic, problems, this.#templates.loaded),
       );
   }
@@ -229,9 +230,14 @@ function fixAction(
   return action;
 }
 
-function createTopicAction(document: vscode.TextDocument, diagnostic: vscode.Diagnostic): vscode.CodeAction {
+function createTopicAction(
+  document: vscode.TextDocument,
+  diagnostic: vscode.Diagnostic,
+  { clusters }: KafkaFileDependencies,
+): vscode.CodeAction {
   const topic = document.getText(diagnostic.range);
-  const title = vscode.l10n.t('Create topic {0}', topic);
+  const profile = clusters.current?.service.profile;
+  const title = appendRemoteName(vscode.l10n.t('Create topic {0}', topic), profile, vscode.l10n);
   const action = new vscode.CodeAction(title, vscode.CodeActionKind.QuickFix);
   action.diagnostics = [diagnostic];
   action.command = { title, command: 'eddy.kafkaFile.createTopic', arguments: [topic] };

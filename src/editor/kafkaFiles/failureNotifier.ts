@@ -5,6 +5,7 @@
 
 import * as vscode from 'vscode';
 import { type KafkaError, toKafkaError } from '../../client/errors.ts';
+import { appendRemoteName, getRemoteName } from '../../client/remoteName.ts';
 import type { EncoderFailure } from '../../client/schemas/encoder.ts';
 import type { KafkaFileBlock, KafkaFileProblem } from '../../formats/kafkaFile/syntax.ts';
 import { localizeProblem } from '../../services/run/formatRecord.ts';
@@ -41,22 +42,25 @@ export class FailureNotifier {
         }
         return;
       }
-      case 'createTopic': {
-        const create = vscode.l10n.t('Create Topic');
-        const choice = await showNotice('error', failure.message, create);
-        if (choice === create && (await this.createTopic(topic))) {
-          retry();
-        }
-      }
+      case 'createTopic':
+        if (await this.#offerCreation('error', failure.message, topic)) retry();
     }
   }
 
   /** Offers to create a topic that a consumer is waiting for. This is not an error. */
   async offerToCreateTopic(message: string, topic: string): Promise<void> {
-    const create = vscode.l10n.t('Create Topic');
-    if ((await vscode.window.showInformationMessage(message, create)) === create) {
-      await this.createTopic(topic);
-    }
+    await this.#offerCreation('info', message, topic);
+  }
+
+  /** Returns true if the topic was created. The notification can outlast the selection of its cluster. */
+  async #offerCreation(severity: 'info' | 'error', message: string, topic: string): Promise<boolean> {
+    const profile = this.#clusters.current?.service.profile;
+    const create = appendRemoteName(vscode.l10n.t('Create Topic'), profile, vscode.l10n);
+    if ((await showNotice(severity, message, create)) !== create) return false;
+    const selected = this.#clusters.current?.service.profile;
+    if (getRemoteName(selected) === getRemoteName(profile)) return await this.createTopic(topic);
+    void showNotice('warning', vscode.l10n.t('The topic was not created, because you switched the cluster.'));
+    return false;
   }
 
   /** @param outcomes reports which messages are stored, so that the user can decide whether to retry */

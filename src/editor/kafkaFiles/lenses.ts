@@ -35,6 +35,8 @@ export interface BlockState {
   readonly consumer: ConsumerState;
   /** The name of the connected cluster. Undefined if there is none. */
   readonly cluster: string | undefined;
+  /** Set if that cluster is remote. The lenses that write then name it. */
+  readonly remoteName?: string | undefined;
   /** The cluster that the block requires, if it differs from the connected one. */
   readonly otherCluster?: string | undefined;
   /** The number of rows in the data file of the `-- @messages:` directive. */
@@ -65,7 +67,7 @@ export function createBlockLenses(
 function producerLenses(
   block: KafkaFileBlock,
   reference: BlockReference,
-  { producer, cluster, rowsInFile }: BlockState,
+  { producer, cluster, remoteName, rowsInFile }: BlockState,
   l10n: Localizer,
 ): readonly Lens[] {
   if (producer.sending) {
@@ -76,10 +78,10 @@ function producerLenses(
   const publishLens = (icon: string, title: string, count: number) =>
     lens(`$(${icon}) ${title}`, l10n.t('Publish to {0}', target), 'eddy.kafkaFile.produce', reference, count);
   const publishLenses = [
-    publishLens('run', l10n.t('Publish message'), 1),
-    publishLens('run-all', l10n.t('Publish 10 messages'), 10),
+    publishLens('run', publishTitle(1, remoteName, l10n), 1),
+    publishLens('run-all', publishTitle(10, remoteName, l10n), 10),
     lens(
-      l10n.t('Publish messages…'),
+      `${publishTitle(undefined, remoteName, l10n)}…`,
       l10n.t('Select how many messages to publish to {0}', target),
       'eddy.kafkaFile.produceMany',
       reference,
@@ -89,8 +91,8 @@ function producerLenses(
     ...strayTextLens(block, reference, l10n),
     ...(findPragma(block, 'messages') === undefined
       ? publishLenses
-      : [publishLens('run-all', rowsTitle(rowsInFile ?? inlineRows(block)?.length, l10n), 1)]),
-    ...scheduleLens(block, reference, producer, l10n),
+      : [publishLens('run-all', publishTitle(rowsInFile ?? inlineRows(block)?.length, remoteName, l10n), 1)]),
+    ...scheduleLens(block, reference, { producer, remoteName }, l10n),
     ...resultLens(producer, l10n),
   ];
 }
@@ -103,8 +105,13 @@ function strayTextLens(block: KafkaFileBlock, reference: BlockReference, l10n: L
   return [lens(title, l10n.t('Go to the line'), 'eddy.kafkaFile.showMistake', reference)];
 }
 
-/** Omits the count if the rows cannot be read. Clicking the lens then shows the error. */
-function rowsTitle(count: number | undefined, l10n: Localizer): string {
+/** @param count undefined if the lens prompts for it, or if the rows cannot be read */
+function publishTitle(count: number | undefined, remoteName: string | undefined, l10n: Localizer): string {
+  if (remoteName !== undefined) {
+    if (!count) return l10n.t('Publish messages to {0}', remoteName);
+    if (count === 1) return l10n.t('Publish to {0}', remoteName);
+    return l10n.t('Publish {0} to {1}', count.toLocaleString('en'), remoteName);
+  }
   if (!count) return l10n.t('Publish messages');
   return count === 1 ? l10n.t('Publish message') : l10n.t('Publish {0} messages', count.toLocaleString('en'));
 }
@@ -130,7 +137,7 @@ function resultLens({ lastResult, messagesLocation }: ProducerState, l10n: Local
 function scheduleLens(
   block: KafkaFileBlock,
   reference: BlockReference,
-  { scheduledCount }: ProducerState,
+  { producer: { scheduledCount }, remoteName }: Pick<BlockState, 'producer' | 'remoteName'>,
   l10n: Localizer,
 ): readonly Lens[] {
   const intervalText = findProperty(block, 'every')?.value.text;
@@ -145,10 +152,14 @@ function scheduleLens(
   if (intervalText === undefined) {
     return [];
   }
+  const startTitle =
+    remoteName === undefined
+      ? l10n.t('Start scheduled producer (every {0})', intervalText)
+      : l10n.t('Publish to {0} every {1}', remoteName, intervalText);
   const title =
     'problem' in readInterval(intervalText)
       ? `$(warning) ${l10n.t('Start scheduled producer (every {0}?)', intervalText)}`
-      : `$(watch) ${l10n.t('Start scheduled producer (every {0})', intervalText)}`;
+      : `$(watch) ${startTitle}`;
   return [
     lens(
       title,
@@ -162,7 +173,7 @@ function scheduleLens(
 function consumerLenses(
   block: KafkaFileBlock,
   reference: BlockReference,
-  { consumer, cluster }: BlockState,
+  { consumer, cluster, remoteName }: BlockState,
   l10n: Localizer,
 ): readonly Lens[] {
   switch (consumer) {
@@ -179,8 +190,9 @@ function consumerLenses(
       const topic = topicLabel(block, l10n);
       const target = cluster === undefined ? topic : l10n.t('{0} on {1}', topic, cluster);
       const tooltip = l10n.t('Show messages from {0} in an editor to the side', target);
-      const title = `$(debug-start) ${l10n.t('Start consumer')}`;
-      return [lens(title, tooltip, 'eddy.kafkaFile.startConsumer', reference)];
+      const title =
+        remoteName === undefined ? l10n.t('Start consumer') : l10n.t('Start consumer on {0}', remoteName);
+      return [lens(`$(debug-start) ${title}`, tooltip, 'eddy.kafkaFile.startConsumer', reference)];
     }
   }
 }

@@ -6,6 +6,7 @@ import * as vscode from 'vscode';
 import { every } from '../../base/every.ts';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { PublishSchedule, type ScheduledSend } from '../../client/produce/publishSchedule.ts';
+import { appendRemoteName, prefixRemoteName } from '../../client/remoteName.ts';
 import { findAccidentalContent } from '../../formats/kafkaFile/findProblems.ts';
 import { plainText } from '../../formats/kafkaFile/formats.ts';
 import { type ProducerPlan, planProducer } from '../../formats/kafkaFile/plan.ts';
@@ -36,6 +37,7 @@ import { showsUtc, timeZoneOptions } from '../common/timeZone.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
 import { createProducingContext } from '../schemas/encoders.ts';
+import { confirmSideEffect } from './confirmSideEffect.ts';
 import type { ConsumerOutput, ConsumerOutputs } from './consumerOutput.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import type { WorkspaceEnvironments } from './environments.ts';
@@ -123,7 +125,7 @@ export class Producers implements vscode.Disposable {
     try {
       const { failure } = await withDelayedProgress(
         vsCodeDialogs,
-        vscode.l10n.t('Publishing to {0}', topic),
+        vscode.l10n.t('Publishing to {0}', describeTarget(prepared)),
         (signal, progress) => {
           const total = count * (prepared.rows?.length ?? 1);
           const onProgress = createCountReporter(
@@ -269,9 +271,12 @@ export class Producers implements vscode.Disposable {
       void this.#showFailure(prepared.failure, openedBlock, planResult.plan.topic.text, retry);
       return undefined;
     }
-    return (await this.#checkTopic(prepared.plan, retry))
-      ? { ...prepared, openedBlock, connection }
-      : undefined;
+    if (!(await this.#checkTopic(prepared.plan, retry))) return undefined;
+    const topic = prepared.plan.topic.text;
+    const isApproved =
+      this.#topics.current.includes(topic) ||
+      (await confirmSideEffect(vsCodeDialogs, connection.service, { kind: 'createTopic', topic }));
+    return isApproved ? { ...prepared, openedBlock, connection } : undefined;
   }
 
   /**
@@ -321,7 +326,9 @@ export class Producers implements vscode.Disposable {
   ): Promise<BlockPublishResult> {
     const topic = prepared.plan.topic.text;
     const time = prepared.plan.timestamp ?? Date.now();
-    const topicNames = this.#topics.current;
+    const { profile } = prepared.connection.service;
+    // For a remote cluster, the prompt has already suggested a similar name.
+    const topicNames = profile.isRemote ? [] : this.#topics.current;
     const result = await publishPrepared(prepared, options);
     const { sent, failure } = result;
     for (const warning of result.warnings) this.#appendLog(vscode.l10n.t('Warning: {0}', warning));
@@ -329,18 +336,13 @@ export class Producers implements vscode.Disposable {
       const lastResult = summarizeSent(sent, vscode.l10n);
       if (prepared.connection === this.#clusters.current)
         this.#updateState(reference, {
-          lastResult,
+          lastResult: prefixRemoteName(lastResult, profile),
           messagesLocation: { topic, ...messagesStartFor(sent, time) },
         });
-      const heading = vscode.l10n.t(
-        '{0} on {1}: {2}',
-        topic,
-        prepared.connection.service.profile.name,
-        lastResult,
-      );
+      const heading = vscode.l10n.t('{0} on {1}: {2}', topic, profile.name, lastResult);
       this.#appendLog(`${heading}\n${formatPublishedMessages(result, showsUtc(), vscode.l10n)}`);
       vscode.window.setStatusBarMessage(
-        `$(check) ${vscode.l10n.t('Published to {0}: {1}', topic, lastResult)}`,
+        `$(check) ${vscode.l10n.t('Published to {0}: {1}', describeTarget(prepared), lastResult)}`,
         5000,
       );
       const warning = describeMisspeltTopic(topic, topicNames, vscode.l10n) ?? result.warnings[0];
@@ -387,6 +389,10 @@ export class Producers implements vscode.Disposable {
 
 function activityId(reference: BlockReference): string {
   return `producer ${blockId(reference)}`;
+}
+
+function describeTarget({ connection, plan }: PreparedBlock): string {
+  return appendRemoteName(plan.topic.text, connection.service.profile, vscode.l10n);
 }
 
 function confirmBlock({ connection, plan, rows }: PreparedBlock, times: number): Promise<boolean> {

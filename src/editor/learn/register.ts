@@ -37,7 +37,7 @@ export function registerLearning(context: vscode.ExtensionContext, dependencies:
     workspaceState: context.workspaceState,
     connection: () => (clusters.embedded === undefined ? undefined : clusters.current),
     embeddedCluster: () => clusters.embedded,
-    startCluster: () => clusters.local.start(),
+    startCluster: () => clusters.selectAndStartLocal(),
     shown: dashboardState,
     show: async (target) => await runCommand('eddy.panel.open', target),
     runCommand: async (command, argument) => await vscode.commands.executeCommand(command, argument),

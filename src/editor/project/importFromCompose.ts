@@ -2,7 +2,6 @@
 import { relative } from 'node:path';
 import * as vscode from 'vscode';
 import type { ImportReport } from '../../services/project/compose/describeImport.ts';
-import type { WindowClusters } from '../clusters/windowClusters.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { withViewProgress } from '../common/progress.ts';
@@ -33,11 +32,7 @@ export async function listComposeFiles(): Promise<readonly ComposeFile[]> {
 }
 
 /** @param resource the file that was clicked in the Explorer */
-export async function importFromCompose(
-  clusters: WindowClusters,
-  names: WorkspaceNames,
-  resource: unknown,
-): Promise<void> {
+export async function importFromCompose(names: WorkspaceNames, resource: unknown): Promise<void> {
   requireProjectFolders();
   const source = toComposeFile(resource) ?? (await pickComposeFile());
   if (source === undefined) return;
@@ -52,7 +47,7 @@ export async function importFromCompose(
   const report = project.describeImport(root, result, vscode.l10n);
   void notifyImported(report);
   void notifyWarnings(report);
-  await startCluster(clusters, source.folder);
+  await startCluster(source.folder);
 }
 
 function toComposeFile(resource: unknown): ComposeFile | undefined {
@@ -119,7 +114,7 @@ async function notifyWarnings({ warnings }: ImportReport): Promise<void> {
     await vscode.window.showWarningMessage(title, { modal: true, detail: warnings.join('\n\n') });
 }
 
-async function startCluster(clusters: WindowClusters, folder: vscode.WorkspaceFolder): Promise<void> {
+async function startCluster(folder: vscode.WorkspaceFolder): Promise<void> {
   const usedFolder = findClusterFileFolder() ?? folder;
   if (usedFolder.index !== folder.index) {
     const message = vscode.l10n.t(
@@ -129,7 +124,6 @@ async function startCluster(clusters: WindowClusters, folder: vscode.WorkspaceFo
     );
     return void showNotice('warning', message);
   }
-  await clusters.select('embedded');
   // A cluster that already has data shows the imported file as pending changes.
   await runCommand('eddy.cluster.start');
 }

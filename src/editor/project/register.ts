@@ -47,7 +47,7 @@ export function registerProject(
   const terminal = registerTerminalCommand(context, log);
   const snapshots = new SnapshotStore(clusters.local.storagePaths.snapshotDirectory, vscode.l10n);
   return {
-    'eddy.project.importCompose': (resource) => importFromCompose(clusters, names, resource),
+    'eddy.project.importCompose': (resource) => importFromCompose(names, resource),
     'eddy.project.saveCluster': saveClusterAsFile,
     'eddy.project.apply': () => applyPendingChanges(clusters.local, log).finally(() => tracker.schedule()),
     ...clusterDataCommands(clusters, snapshots),

@@ -18,6 +18,8 @@ import { filesToRun, planFile } from '../../services/run/testPlan.ts';
 import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
 import { parseDocument } from '../common/blocks.ts';
 import { readWorkspaceSchemaChoices } from '../common/schemaChoices.ts';
+import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
+import { confirmSideEffect } from '../kafkaFiles/confirmSideEffect.ts';
 import type { WorkspaceEnvironments } from '../kafkaFiles/environments.ts';
 import { getFileAccess } from '../schemas/encoders.ts';
 import type { Debugging } from './debugging.ts';
@@ -157,6 +159,11 @@ export class TestRuns {
         choices,
         sendSettings: followTopic(service),
         signal: abortController.signal,
+        async approveSideEffect(effect) {
+          const isApproved = await confirmSideEffect(vsCodeDialogs, service, effect);
+          if (!isApproved) abortController.abort();
+          return isApproved;
+        },
       }
     );
   }

@@ -3,6 +3,7 @@ import type { PartitionOffset } from '../../client/model.ts';
 import type { RunVariables } from '../../formats/kafkaFile/variables/scope.ts';
 import type { BrokerControl } from './faults.ts';
 import type { PublishContext } from './publishBlock.ts';
+import type { SideEffect } from './sideEffect.ts';
 
 export interface RunContext extends PublishContext {
   /** Only defined for an Eddy cluster. */
@@ -11,6 +12,8 @@ export interface RunContext extends PublishContext {
   readonly signal: AbortSignal;
   /** If set, it receives the warnings about publishing, `from` and types, and the results omit them. */
   onWarning?(text: string): void;
+  /** Called before a block may create a topic or commit offsets. If it returns false, the run ends. */
+  approveSideEffect?(effect: SideEffect): Promise<boolean>;
   /** Called after an expectation with `-- @group:` has committed offsets. */
   readonly onCommit?: ((groupId: string, offsets: readonly PartitionOffset[]) => void) | undefined;
 }

@@ -167,6 +167,9 @@ async function produce(block: ProducerBlock, scope: VariableScope, run: RunState
     const cluster = await service.metadata().catch(() => undefined);
     run.topicNames = cluster?.topics.map(({ name }) => name) ?? [];
   }
+  const isMissing = !run.topicNames.includes(topic);
+  if (isMissing && (await run.context.approveSideEffect?.({ kind: 'createTopic', topic })) === false)
+    return createOutcome('errored', l10n.t('The run was cancelled.'));
   const { sent, messages, failure, warnings } = await publishPrepared(prepared, { signal });
   const warning = sent.count > 0 ? describeMisspeltTopic(topic, run.topicNames, l10n) : undefined;
   const countSummary =

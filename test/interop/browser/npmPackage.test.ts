@@ -122,7 +122,7 @@ describe('the dashboard of the npm package', function () {
     await page.getByRole('article', { name: /^Broker/ }).waitFor();
     await openView(page, 'Publish');
     await fillValue(page, 'from the browser');
-    assert.ok(await button(page, 'Publish').isDisabled());
+    assert.ok(await page.getByRole('button', { name: /^Publish to / }).isDisabled());
     assert.equal(await getEndOffset(), 1);
     const traffic = await readTraffic();
     assert.match(traffic, /stored in Kafka/);
@@ -136,7 +136,7 @@ describe('the dashboard of the npm package', function () {
     await openKafka(page, topic, '--allow-writes');
     await openView(page, 'Publish');
     await fillValue(page, 'from the browser');
-    await button(page, 'Publish').click();
+    await page.getByRole('button', { name: /^Publish to / }).click();
     await page.getByRole('tabpanel').getByText('Published to partition').waitFor();
     assert.equal(await getEndOffset(), 2);
   });

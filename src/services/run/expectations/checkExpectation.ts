@@ -74,6 +74,8 @@ export async function checkExpectation(
       ...(await resolveStartOffsets(plan, startOffsets, context)),
       ...(await fetchCommittedOffsets(group, context)),
     ].filter((start) => start.topic === topic && partitions?.includes(start.partition) !== false);
+    if (group && (await context.approveSideEffect?.({ kind: 'useGroup', topic, group })) === false)
+      throw new RunError(l10n.t('The run was cancelled.'));
     const watch = new TopicWatch({
       service,
       topic,

@@ -3,9 +3,9 @@
  * confirmation.
  */
 
-import { describeActionResult } from '../../../client/actionResult.ts';
 import type { OpenTransaction } from '../../../client/adminService.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
+import { describeClusterResult, prefixRemoteName } from '../../../client/remoteName.ts';
 import { executeTransactionAbort } from '../../../services/admin/transactionAbort.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';
 
@@ -24,13 +24,18 @@ export async function abortTransaction(
   }
   const { transactionalId } = selected;
   const action = host.l10n.t('Abort');
-  const question = host.l10n.t('Abort the transaction of {0}?', transactionalId);
+  const question = prefixRemoteName(
+    host.l10n.t('Abort the transaction of {0}?', transactionalId),
+    service.profile,
+  );
   const detail = host.l10n.t(
     'Consumers with read_committed skip the messages of this transaction and continue. The producer is fenced, so the application must create a new producer to publish again.',
   );
   if ((await host.confirm({ severity: 'warning', message: question, detail, actions: [action] })) !== action)
     return;
-  void host.notify(...describeActionResult(await executeTransactionAbort(service, selected), host.l10n));
+  void host.notify(
+    ...describeClusterResult(await executeTransactionAbort(service, selected), service.profile, host.l10n),
+  );
 }
 
 function notifyAlreadyEnded(host: HostDialogs, transactionalId: string): void {

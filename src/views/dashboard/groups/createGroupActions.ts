@@ -2,6 +2,7 @@
 
 import { type HoldChange, holdConsumers } from '../../../client/groups/holdConsumers.ts';
 import type { SkipPlan } from '../../../client/groups/skipMessage.ts';
+import { appendRemoteName } from '../../../client/remoteName.ts';
 import type { FindingAction } from '../../../services/clusters/live/displayedFinding.ts';
 import { type ActionInputs, runDirectWrite, runWrite } from '../actionInputs.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';
@@ -31,7 +32,12 @@ export function createGroupActions(inputs: ActionInputs) {
       runDirectWrite(inputs, ({ service }) => holdConsumers(service, change)),
     findingAction: (action: FindingAction, id: string) => runFindingAction(inputs, action, id),
     confirmSkip: (plan: SkipPlan) => confirmSkip(host, plan),
-    confirmJoinGroup: (group: string, totalLag: number) => confirmJoinGroup(host, group, totalLag),
+    confirmJoinGroup: (group: string, totalLag: number) =>
+      confirmJoinGroup(
+        host,
+        appendRemoteName(group, inputs.cluster.access.current?.service.profile, host.l10n),
+        totalLag,
+      ),
   };
 }
 

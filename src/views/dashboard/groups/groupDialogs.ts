@@ -1,6 +1,5 @@
 /** The Delete Offsets, Remove Member and Delete Group dialogs. */
 
-import { describeActionResult } from '../../../client/actionResult.ts';
 import { toKafkaError } from '../../../client/errors.ts';
 import { executeGroupDeletion, planGroupDeletion } from '../../../client/groups/deleteGroup.ts';
 import { executeOffsetDeletion, planOffsetDeletion } from '../../../client/groups/deleteOffsets.ts';
@@ -8,6 +7,7 @@ import { createGroupPlan } from '../../../client/groups/groupPlan.ts';
 import { getMemberName, isRemovable } from '../../../client/groups/members.ts';
 import { executeMemberRemoval } from '../../../client/groups/removeMembers.ts';
 import type { GroupPartition } from '../../../client/model.ts';
+import { describeClusterResult } from '../../../client/remoteName.ts';
 import type { ProgramNames } from '../../../services/flow/programNames.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';
 import { confirmGroupPlan } from './confirmGroupPlan.ts';
@@ -47,7 +47,7 @@ export async function deleteOffsets(
     if (name !== 'NON_EMPTY_GROUP' && name !== 'GROUP_SUBSCRIBED_TO_TOPIC') throw error;
     return executeWhenEmpty(host, { service, group }, () => executeOffsetDeletion(service, plan));
   });
-  if (result !== undefined) void host.notify(...describeActionResult(result, l10n));
+  if (result !== undefined) void host.notify(...describeClusterResult(result, service.profile, l10n));
 }
 
 export async function removeMember(
@@ -81,7 +81,9 @@ export async function removeMember(
   );
   const plan = { ...createGroupPlan(service, group), member: selected };
   if (!(await confirmGroupPlan(host, plan, { question, consequence, action }))) return;
-  void host.notify(...describeActionResult(await executeMemberRemoval(service, plan), l10n));
+  void host.notify(
+    ...describeClusterResult(await executeMemberRemoval(service, plan), service.profile, l10n),
+  );
 }
 
 export async function deleteGroup(host: HostDialogs, { service, group }: GroupTarget): Promise<void> {
@@ -100,7 +102,7 @@ export async function deleteGroup(host: HostDialogs, { service, group }: GroupTa
         );
   if (!(await confirmGroupPlan(host, plan, { question, consequence, action }))) return;
   const result = await executeWhenEmpty(host, { service, group }, () => executeGroupDeletion(service, plan));
-  if (result !== undefined) void host.notify(...describeActionResult(result, l10n));
+  if (result !== undefined) void host.notify(...describeClusterResult(result, service.profile, l10n));
 }
 
 /** Returns the committed offset, or the start offset for a share group. */

@@ -1,9 +1,10 @@
 /** The Reset Offsets dialog. It prompts for the new position, shows a preview and applies it. */
-import { type ActionResult, describeActionResult } from '../../../client/actionResult.ts';
+import type { ActionResult } from '../../../client/actionResult.ts';
 import { findTopicInfo } from '../../../client/connection/metadata.ts';
 import { explainDeniedTopics } from '../../../client/explainDeniedTopics.ts';
 import type { ResetRow, ResetTarget } from '../../../client/groups/offsetReset.ts';
 import { executeOffsetReset, planOffsetReset, type ResetPlan } from '../../../client/groups/resetOffsets.ts';
+import { describeClusterResult } from '../../../client/remoteName.ts';
 import type { HostDialogs, PromptOptions } from '../host/dashboardHost.ts';
 import { type GroupTarget, pickGroupTopic } from './groupTarget.ts';
 import { promptForResetTarget } from './promptForResetTarget.ts';
@@ -60,7 +61,7 @@ async function previewAndReset(
     executeOffsetReset(service, { ...plan, rows }),
   );
   if (result === undefined || result.status === 'outdated') return result?.status;
-  const [severity, text] = describeActionResult(result, l10n);
+  const [severity, text] = describeClusterResult(result, service.profile, l10n);
   // The result already names the partitions without a leader.
   void host.notify(severity, [text, ...describeOmissions(host, { ...plan, leaderless: [] })].join(' '));
   return result.status;

@@ -2,6 +2,7 @@
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { createGroupPlan } from '../../../client/groups/groupPlan.ts';
 import { type SkipPlan, skipMessage } from '../../../client/groups/skipMessage.ts';
+import { prefixRemoteName } from '../../../client/remoteName.ts';
 import type { Subject } from '../../../cluster/diagnosis/rule.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';
 import { confirmGroupPlan } from './confirmGroupPlan.ts';
@@ -34,7 +35,7 @@ export async function skipFindingMessage(
   const outcome = await withGroupWait(host, groupId, (options) => skipMessage(service, plan, options));
   if (outcome === 'skipped') {
     const text = l10n.t('The message was skipped. Start the consumers of {0} again.', groupId);
-    void host.notify('info', text);
+    void host.notify('info', prefixRemoteName(text, service.profile));
   } else if (outcome === 'behind') {
     void host.notify(
       'warning',

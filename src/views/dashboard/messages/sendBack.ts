@@ -61,7 +61,7 @@ export interface SendBackDialogs {
     count: number,
     work: (signal: AbortSignal, onProgress: (sent: number) => void) => Promise<Result>,
   ): Promise<Result>;
-  showResults(results: readonly SendBackResult[]): void;
+  showResults(results: readonly SendBackResult[], profile?: Service['profile']): void;
 }
 
 export interface DeadLetterSelection {
@@ -117,7 +117,7 @@ export async function sendBack(
     const exists = target.partition < (partitionCounts.get(target.topic) ?? 0);
     return exists ? { ...message, partition: target.partition } : message;
   };
-  dialogs.showResults(await sendAll(existingRoutes, toMessage, selection, service, dialogs));
+  dialogs.showResults(await sendAll(existingRoutes, toMessage, selection, service, dialogs), service.profile);
 }
 
 interface RouteRecords {

@@ -1,33 +1,40 @@
-/** The publish history of one dashboard: the sends of its form, and all published files. */
+/** The publish history of one dashboard, by cluster: the sends of its form, and all published files. */
 import type { Disposable } from '../../../base/disposable.ts';
-import { maxHistoryEntries, type PublishedFiles } from './publishedFiles.ts';
+import type { ClusterProfile } from '../../../client/model.ts';
+import { getChoiceId, maxHistoryEntries, type PublishedFiles } from './publishedFiles.ts';
 import type { PublishResult } from './publishProtocol.ts';
 
 export class PublishHistory implements Disposable {
   readonly #files: PublishedFiles;
   readonly #subscription: Disposable;
-  /** The newest result is first. */
-  sends: readonly PublishResult[];
+  readonly #sendsByCluster = new Map<string, readonly PublishResult[]>();
 
   constructor(files: PublishedFiles, onFile: (id: string) => void) {
     this.#files = files;
-    this.sends = files.results;
-    this.#subscription = files.onDidAdd((result) => {
-      this.add(result);
+    this.#subscription = files.onDidAdd(({ profile, result }) => {
+      this.add(profile, result);
       onFile(result.id);
     });
   }
 
-  /** Adds a result, or replaces the entry with the same ID. */
-  add(send: PublishResult): void {
-    this.sends = this.sends.some(({ id }) => id === send.id)
-      ? this.sends.map((entry) => (entry.id === send.id ? send : entry))
-      : [send, ...this.sends].slice(0, maxHistoryEntries);
+  /** The newest result is first. */
+  list(clusterId: string): readonly PublishResult[] {
+    return this.#sendsByCluster.get(clusterId) ?? this.#files.list(clusterId);
   }
 
-  clear(): void {
-    this.sends = [];
-    this.#files.clear();
+  /** Adds a result, or replaces the entry with the same ID. */
+  add(profile: ClusterProfile, send: PublishResult): void {
+    const clusterId = getChoiceId(profile);
+    const sends = this.list(clusterId);
+    const updated = sends.some(({ id }) => id === send.id)
+      ? sends.map((entry) => (entry.id === send.id ? send : entry))
+      : [send, ...sends].slice(0, maxHistoryEntries);
+    this.#sendsByCluster.set(clusterId, updated);
+  }
+
+  clear(clusterId: string): void {
+    this.#sendsByCluster.delete(clusterId);
+    this.#files.clear(clusterId);
   }
 
   dispose(): void {

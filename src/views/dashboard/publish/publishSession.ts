@@ -88,7 +88,9 @@ export class PublishSession implements ViewSession {
   reconnect(): void {
     this.#schedule?.runner.stop();
     this.#endSchedule();
-    if (!this.#isClosed) void this.#schemas.recheck();
+    if (this.#isClosed) return;
+    this.#postHistory(null);
+    void this.#schemas.recheck();
   }
 
   async close(): Promise<void> {
@@ -143,7 +145,7 @@ export class PublishSession implements ViewSession {
       case 'publishFile':
         return await this.#deps.publishFile(this.#canSend(request) ? request.topic : undefined);
       case 'clearSends':
-        this.#history.clear();
+        this.#history.clear(this.#deps.clusters().selected);
         return this.#postHistory(null);
       case 'createTopic':
         return await this.#createTopic(request.topic);
@@ -210,7 +212,8 @@ export class PublishSession implements ViewSession {
       return this.#postProblems(id, [{ field: null, message: result.problem }]);
     }
     if (result !== undefined && prepared !== undefined) {
-      this.#history.add(await withIsrShortage(prepared.connection.service, result.send));
+      const { service } = prepared.connection;
+      this.#history.add(service.profile, await withIsrShortage(service, result.send));
     }
     this.#inspector.expirePartitioner();
     if (prepared !== undefined || !this.#canSend(draft)) this.#postHistory(id);
@@ -315,7 +318,7 @@ export class PublishSession implements ViewSession {
         }
         const send = await withIsrShortage(prepared.connection.service, result.send);
         total = total === undefined ? send : mergePublishResults(total, send);
-        this.#history.add(total);
+        this.#history.add(prepared.connection.service.profile, total);
         this.#postHistory(null);
         const sent = total.partitions.reduce((sum, { count }) => sum + count, 0);
         if (this.#schedule?.runner === runner) {
@@ -394,6 +397,6 @@ export class PublishSession implements ViewSession {
   }
 
   #postHistory(finished: string | null): void {
-    this.#frame.post({ type: 'sends', sends: this.#history.sends, finished });
+    this.#frame.post({ type: 'sends', sends: this.#history.list(this.#deps.clusters().selected), finished });
   }
 }

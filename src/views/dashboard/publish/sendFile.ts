@@ -11,6 +11,7 @@ import { countInDoubt } from '../../../client/produce/sendError.ts';
 import { followTopic } from '../../../client/produce/sendSettings.ts';
 import { SentOffsets } from '../../../client/produce/sentOffsets.ts';
 import { chooseBatchMessages } from '../../../client/produce/streamPublisher.ts';
+import { appendRemoteName } from '../../../client/remoteName.ts';
 import { LineError } from '../../../formats/messages/lineError.ts';
 import { createCountReporter } from '../host/progress.ts';
 import { type FileInput, type FileTarget, toPipelineOptions } from './checkFile.ts';
@@ -24,7 +25,9 @@ export async function sendFile(target: FileTarget, input: FileInput, messageCoun
   const startMs = monotonicNow();
   const offsets = new SentOffsets();
   const retries: string[] = [];
-  const result = await host.withProgress(l10n.t('Publishing to {0}', topic), (signal, progress) =>
+  const { profile } = target.service;
+  const title = l10n.t('Publishing to {0}', appendRemoteName(topic, profile, l10n));
+  const result = await host.withProgress(title, (signal, progress) =>
     new PublishPipeline({
       ...toPipelineOptions(target, input),
       produceOptions: {
@@ -40,7 +43,7 @@ export async function sendFile(target: FileTarget, input: FileInput, messageCoun
     }).send(() => readValidated(input)),
   );
   const tombstoneCount = result.sentTombstones;
-  publishedFiles.add({
+  publishedFiles.add(profile, {
     id: randomUUID(),
     at: startMs,
     topic,
@@ -84,8 +87,9 @@ function notifyResult(
   tombstoneCount: number,
   target: FileTarget,
 ): void {
-  const { host, topic } = target;
+  const { host, service } = target;
   const { l10n } = host;
+  const topic = appendRemoteName(target.topic, service.profile, l10n);
   const [sentText, totalText] = [l10n.count(sent), l10n.count(messageCount)];
   const describeFailure = (reason: string): string =>
     l10n.t(

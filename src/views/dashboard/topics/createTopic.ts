@@ -1,5 +1,6 @@
 /** Creates a topic from the dashboard, without a tree that would show the result. */
 import type { ClusterService } from '../../../client/clusterService.ts';
+import { prefixRemoteName } from '../../../client/remoteName.ts';
 import type { ActionInputs } from '../actionInputs.ts';
 import { promptForTopic } from './promptForTopic.ts';
 
@@ -13,6 +14,6 @@ export async function createTopic(
   const topic = await promptForTopic(host, { service, rules: project.nameRules.rules(), defaults, name });
   if (topic === undefined) return false;
   await service.createTopic(topic);
-  void host.notify('info', host.l10n.t('Created topic {0}.', topic.name));
+  void host.notify('info', prefixRemoteName(host.l10n.t('Created topic {0}.', topic.name), service.profile));
   return true;
 }

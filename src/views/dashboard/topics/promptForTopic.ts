@@ -7,6 +7,7 @@ import { formatConfigs, parseConfigs } from '../../../client/admin/configText.ts
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { toKafkaError } from '../../../client/errors.ts';
 import type { NewTopic } from '../../../client/model.ts';
+import { appendRemoteName } from '../../../client/remoteName.ts';
 import { findPlaceholder } from '../../../formats/naming/validity.ts';
 import { type NameChoice, type NameRules, nameChoices } from '../../sidebar/nameChoices.ts';
 import type { HostDialogs, PickItem } from '../host/dashboardHost.ts';
@@ -22,7 +23,7 @@ import {
 import { completeName } from './completeName.ts';
 
 export interface CreateTopicOptions {
-  readonly service: Pick<ClusterService, 'metadata' | 'createTopic'>;
+  readonly service: Pick<ClusterService, 'profile' | 'metadata' | 'createTopic'>;
   readonly rules: Omit<NameRules, 'existing'>;
   readonly defaults: Pick<NewTopic, 'partitions' | 'replicationFactor'>;
   /** The initial value of the name field. */
@@ -49,7 +50,8 @@ export async function promptForTopic(
     replicasStep(host, brokers.length),
     configsStep(host, service),
   ];
-  const draft = await runWizard<TopicDraft>(host.l10n.t('Create Topic'), steps, {
+  const title = appendRemoteName(host.l10n.t('Create Topic'), service.profile, host.l10n);
+  const draft = await runWizard<TopicDraft>(title, steps, {
     name,
     partitions,
     replicationFactor,

@@ -34,7 +34,7 @@ async function edit(entry: object, source: string, value: string): Promise<numbe
     alterBrokerConfigs: alter,
   };
   const owner = source === 'dynamic-topic' ? topicConfigOwner('orders') : brokerConfigOwner(1);
-  await editConfigs(admin as never, owner, 'Configs', englishLocalizer as never);
+  await editConfigs({ admin } as never, owner, 'Configs', englishLocalizer as never);
   return alter.mock.calls.filter(({ arguments: [, , options] }) => !options.validateOnly).length;
 }
 

@@ -31,12 +31,13 @@ function createArguments(scenario: Scenario, onLine: (line: string) => void) {
   changed.fire();
   const consume = async () => onLine('consuming');
   const service = { profile: { name: 'local' }, metadata, admin: { listDeniedTopics }, consume };
-  const clusters = withStubs({ ensureConnection: async () => ({ service }) });
+  const current = { service };
+  const clusters = withStubs({ current, ensureConnection: async () => current });
   const scope = { variables: createRunVariables(), definitions: [], producers: new Map() };
   return [
     withStubs({ clusters, topics, autoCreatesTopics: () => false }) as never,
     { createScope: async () => scope } as never,
-    new FailureNotifier(stub, topics, stub),
+    new FailureNotifier(clusters as never, topics, stub),
     { getOrCreate: () => withStubs({ appendLine: onLine }) } as never,
   ] as const;
 }

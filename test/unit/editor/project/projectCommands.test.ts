@@ -44,7 +44,7 @@ describe('the project commands', () => {
           model: { references: topicReferences, declaredTopics: [] },
         },
       };
-      return importFromCompose({ select: async () => {} } as never, names as never, undefined);
+      return importFromCompose(names as never, undefined);
     };
     beforeEach(() => writeFileSync(join(root, 'compose.yaml'), kafkaService));
 

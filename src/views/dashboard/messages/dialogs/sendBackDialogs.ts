@@ -1,5 +1,7 @@
 /** The dialogs of Send Back to Original Topic: topic selection, confirmation, progress and result. */
 import type { FormattingLocalizer } from '../../../../base/formattingLocalizer.ts';
+import type { ClusterProfile } from '../../../../client/model.ts';
+import { prefixRemoteName } from '../../../../client/remoteName.ts';
 import type { HostDialogs, PickItem } from '../../host/dashboardHost.ts';
 import { createCountReporter } from '../../host/progress.ts';
 import { ensurePeriod } from '../../publish/topicEncoding.ts';
@@ -19,7 +21,7 @@ export function createSendBackDialogs(
       host.withProgress(l10n.t('Sending back'), (signal, progress) =>
         work(signal, createCountReporter(progress, count, l10n)),
       ),
-    showResults: (results) => showResults(host, results),
+    showResults: (results, profile) => showResults(host, results, profile),
   };
 }
 
@@ -92,7 +94,7 @@ function routeText({ topic, count }: SendBackRoute, l10n: FormattingLocalizer): 
   return l10n.t('{0} to {1}', l10n.count(count), topic);
 }
 
-function showResults(host: HostDialogs, results: readonly SendBackResult[]): void {
+function showResults(host: HostDialogs, results: readonly SendBackResult[], profile?: ClusterProfile): void {
   const { l10n } = host;
   const sent = results.filter((result) => result.sent > 0);
   const routes = sent
@@ -102,7 +104,11 @@ function showResults(host: HostDialogs, results: readonly SendBackResult[]): voi
     sent.length === 0 ? l10n.t('Nothing was sent.') : l10n.t('Messages sent back: {0}.', routes);
   const failures = results.flatMap(({ failure }) => failure ?? []);
   const warnings = results.flatMap((result) => result.warnings);
-  const text = [summary, ...results.flatMap((result) => describeUnsent(result, l10n)), ...warnings].join(' ');
+  const text = [
+    prefixRemoteName(summary, profile),
+    ...results.flatMap((result) => describeUnsent(result, l10n)),
+    ...warnings,
+  ].join(' ');
   if (failures.some(({ name }) => name !== 'CANCELLED')) void host.notify('error', text);
   else if (failures.length > 0) void host.notify('info', `${l10n.t('Cancelled.')} ${text}`);
   else void host.notify(warnings.length > 0 ? 'warning' : 'info', text);
