@@ -32,7 +32,7 @@ const moves = [0, 1, 2].map((partition) => ({ topic: 'orders', partition, from: 
 function selectCluster(overrides: object = {}, readOnly = false): void {
   const service = {
     profile: { id: 'staging', name: 'staging', readOnly },
-    metadata: async () => ({ topics: [{ name: 'orders', internal: false, partitions: [] }] }),
+    metadata: async () => ({ brokers: [], topics: [{ name: 'orders', internal: false, partitions: [] }] }),
     admin: { listReassignments: async () => moves },
     ...overrides,
   };
@@ -87,7 +87,7 @@ describe('commands of the extension', () => {
 
     it(`shows a hint instead of an empty list for ${id}`, async () => {
       mock.method(Explorer.prototype, 'refresh', async () => {});
-      selectCluster({ metadata: async () => ({ topics: [] }), groups: async () => [] });
+      selectCluster({ metadata: async () => ({ brokers: [], topics: [] }), groups: async () => [] });
       await commands.executeCommand(id);
       assert.deepEqual(user.quickPicks, []);
       assert.match(user.messages.join(), /^information: Eddy found no (topics|consumer groups)/);
