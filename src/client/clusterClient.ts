@@ -48,20 +48,15 @@ import type {
   PartitionOffsets,
   SentRecord,
 } from './model.ts';
-import { OpenCluster } from './openCluster.ts';
+import { OpenCluster, type OpenClusterOptions } from './openCluster.ts';
 import { createPollingService, type PollingService } from './pollingService.ts';
 import { PackedMessages } from './produce/packedMessages.ts';
 import { SentRanges } from './produce/sentRanges.ts';
 
-interface ClusterClientOptions {
+interface ClusterClientOptions extends OpenClusterOptions {
   readonly profile: ClusterProfile;
   /** The client ID that brokers log. Defaults to `eddy`. */
   readonly clientId?: string;
-  /**
-   * Returns false if the caller knows that the controller quorum has lost its majority. A send then fails
-   * early with `NO_MAJORITY`.
-   */
-  readonly hasMajority?: () => boolean;
 }
 
 export class ClusterClient implements ClusterService {
@@ -69,7 +64,7 @@ export class ClusterClient implements ClusterService {
   readonly admin: AdminService = createAdminService(() => this.#open());
   readonly polling: PollingService = createPollingService(() => this.#open());
   readonly #clientId: string;
-  readonly #hasMajority: (() => boolean) | undefined;
+  readonly #options: OpenClusterOptions;
   readonly #consumptions = new Set<Consumption>();
   readonly #ownTopics = new Set<string>();
   readonly #sentRanges = new SentRanges();
@@ -81,7 +76,7 @@ export class ClusterClient implements ClusterService {
   constructor(options: ClusterClientOptions) {
     this.profile = options.profile;
     this.#clientId = options.clientId ?? 'eddy';
-    this.#hasMajority = options.hasMajority;
+    this.#options = options;
   }
 
   async metadata(topics?: readonly string[]): Promise<ClusterInfo> {
@@ -240,7 +235,7 @@ export class ClusterClient implements ClusterService {
   /** @throws {KafkaError} `CLOSED` */
   #open(): OpenCluster {
     if (this.#closed) throw closedError();
-    this.#opened ??= new OpenCluster(this.profile, this.#clientId, this.#hasMajority);
+    this.#opened ??= new OpenCluster(this.profile, this.#clientId, this.#options);
     return this.#opened;
   }
 }

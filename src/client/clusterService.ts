@@ -43,7 +43,7 @@ export interface ClusterService {
 
   /**
    * Returns the brokers, the controller and all topics, including internal ones. Never creates a topic.
-   * @param topics if set, only these topics must be current. The others may be from an earlier call.
+   * @param topics if set, only these topics must be current. The others may be outdated or missing.
    */
   metadata(topics?: readonly string[]): Promise<ClusterInfo>;
 

@@ -91,6 +91,11 @@ function describeMissingPermission(
   return resource && `No ${operation} permission on ${resource}. Ask an administrator of the cluster for it.`;
 }
 
+/** Returns true if the credentials or the mechanism were rejected, or the credentials cannot be loaded. */
+export function isLoginFailure({ name }: Pick<KafkaErrorFields, 'name'>): boolean {
+  return name === 'AUTHENTICATION' || name.includes('SASL');
+}
+
 /** Converts any thrown value to a `KafkaError`. */
 export function toKafkaError(error: unknown): KafkaError {
   if (error instanceof KafkaError) {

@@ -149,11 +149,6 @@ export interface ClusterInfo {
   readonly controllerId: number;
   /** True if the controller is unknown because the user lacks the Describe permission on the cluster. */
   readonly isControllerAccessDenied?: boolean;
-  /**
-   * True if brokers respond but none has reported a controller for several seconds, which means that the
-   * quorum majority is lost.
-   */
-  readonly isQuorumSilent?: boolean;
   /** False before Kafka 3.3 and on ZooKeeper clusters, where the quorum cannot be described. */
   readonly hasQuorum?: false;
   readonly brokers: readonly BrokerInfo[];

@@ -1,11 +1,12 @@
 /** Holds the connections to a cluster and a short-lived metadata cache, which all client calls share. */
 import { monotonicNow } from '../base/clock.ts';
 import { pollUntil, retry } from '../base/retry.ts';
+import { describeQuorumApi } from '../formats/protocol/messages/describeQuorum.ts';
+import { eddyControlApi } from '../formats/protocol/messages/eddyControl.ts';
 import { metadataApi } from '../formats/protocol/messages/metadata.ts';
 import type { BrokerAddress } from './connection/brokerConnection.ts';
 import { ConnectionPool } from './connection/connectionPool.ts';
 import { ControllerWatch } from './connection/controllerWatch.ts';
-import { describeAllTopics } from './connection/describeAllTopics.ts';
 import { MajorityWatch } from './connection/majorityWatch.ts';
 import { describeCluster, isEddyCluster } from './connection/metadata.ts';
 import { KafkaError, toKafkaError } from './errors.ts';
@@ -14,11 +15,24 @@ import { RecordSender } from './produce/recordSender.ts';
 
 /** Lets consecutive calls from a view share one metadata snapshot. */
 const metadataMaxAgeMs = 500;
-/** More topics are read with the complete list, which has pages. */
+/** More topics are read with the complete list. */
 const maxNamedTopics = 1_000;
 /** A refresh of single topics reuses the controller, which costs one request per bootstrap server. */
 const controllerMaxAgeMs = 90_000;
 const propagationTimeoutMs = 5_000;
+
+export interface OpenClusterOptions {
+  /**
+   * Returns false if the caller knows that the controller quorum has lost its majority. A send then fails
+   * early with `NO_MAJORITY`. By default, `MajorityWatch` detects that.
+   */
+  readonly hasMajority?: () => boolean;
+  /**
+   * True if the client serves one command. Except on an Eddy cluster, a call that names its topics then
+   * neither lists the others nor queries the KRaft controller, which requires a permission on the cluster.
+   */
+  readonly isSingleCommand?: boolean;
+}
 
 export class OpenCluster {
   readonly pool: ConnectionPool;
@@ -27,15 +41,17 @@ export class OpenCluster {
   readonly sender: RecordSender;
   readonly #producePool: ConnectionPool;
   readonly #controllerWatch: ControllerWatch;
-  /** `at` is the time of the last complete metadata. */
-  #cached: { readonly at: number; readonly cluster: ClusterInfo } | undefined;
+  readonly #isSingleCommand: boolean;
+  /** `at` is the time of the last complete metadata, if any. */
+  #cached: { readonly at: number | undefined; readonly cluster: ClusterInfo } | undefined;
 
-  /**
-   * Connections are opened on first use.
-   * @param hasMajority reports whether the controller quorum has a majority. By default, `MajorityWatch`
-   * detects that.
-   */
-  constructor(profile: ClusterProfile, clientId: string, hasMajority?: () => boolean) {
+  /** Connections are opened on first use. */
+  constructor(
+    profile: ClusterProfile,
+    clientId: string,
+    { hasMajority, isSingleCommand = false }: OpenClusterOptions = {},
+  ) {
+    this.#isSingleCommand = isSingleCommand;
     this.pool = new ConnectionPool(profile, { clientId });
     this.#producePool = new ConnectionPool(profile, { clientId, requestTimeoutMs: 20_000 });
     this.quorumPool = new ConnectionPool(profile, { clientId });
@@ -46,10 +62,15 @@ export class OpenCluster {
 
   /** @param topics if set, the other topics may be from the cache */
   async metadata(topics?: readonly string[]): Promise<ClusterInfo> {
+    const isMinimal = this.#isSingleCommand && !(await this.pool.supports(eddyControlApi));
     const maxAgeMs = this.#isPartial(topics) ? controllerMaxAgeMs : 0;
     // The first request has no preferred broker, so its connection can open during the quorum query.
     const connecting = this.#cached === undefined ? this.pool.supports(metadataApi) : undefined;
-    const querying = this.#controllerWatch.leader(this.pool.brokers, maxAgeMs);
+    const namesTopics = topics !== undefined && topics.length > 0;
+    const querying =
+      isMinimal && namesTopics
+        ? this.#skipQuorumQuery()
+        : this.#controllerWatch.leader(this.pool.brokers, maxAgeMs);
     const [quorumLeader] = await Promise.all([querying, connecting]);
     const leader = quorumLeader === 'denied' ? undefined : quorumLeader;
     // Requests go to the controller first, because it has the newest metadata. A broker in a network
@@ -57,22 +78,16 @@ export class OpenCluster {
     const address = this.#cached?.cluster.brokers.find(({ id }) => id === leader);
     this.pool.preferred = address;
     this.#producePool.preferred = address;
-    const described = await this.#describe(topics).catch((error: unknown) => {
-      // The preferred broker went down, so another broker is tried.
-      if (this.#cached === undefined || toKafkaError(error).name !== 'NETWORK') throw error;
-      this.pool.preferred = undefined;
-      return this.#describe(topics);
-    });
+    const isPartial = this.#isPartial(topics, isMinimal);
+    const described = await this.#describeAtAnyBroker(isPartial ? topics : undefined);
     const brokers = described.brokers.map((broker) =>
       this.pool.isUnreachable(broker) ? { ...broker, unreachable: true } : broker,
     );
     const controller =
       quorumLeader === undefined ? { hasQuorum: false as const } : toControllerFields(quorumLeader);
-    const silentQuorumFields = this.#controllerWatch.isSilent
-      ? { controllerId: -1, isQuorumSilent: true }
-      : {};
+    const silentQuorumFields = this.#controllerWatch.isSilent ? { controllerId: -1 } : {};
     const cluster = { ...described, brokers, ...controller, ...silentQuorumFields };
-    this.#store(cluster, topics);
+    this.#store(cluster, isPartial);
     return cluster;
   }
 
@@ -82,13 +97,13 @@ export class OpenCluster {
    */
   async cachedMetadata(topics?: readonly string[]): Promise<ClusterInfo> {
     const cached = this.#cached;
-    if (cached === undefined) return await this.metadata();
-    if (monotonicNow() - cached.at < metadataMaxAgeMs) return cached.cluster;
+    if (cached === undefined) return await this.metadata(topics);
+    if (cached.at !== undefined && monotonicNow() - cached.at < metadataMaxAgeMs) return cached.cluster;
     if (!this.#isPartial(topics)) return await this.metadata();
     try {
       const { clusterId, brokers, topics: merged } = await this.#describe(topics);
       const cluster = { ...(this.#cached ?? cached).cluster, clusterId, brokers, topics: merged };
-      this.#store(cluster, topics);
+      this.#store(cluster, true);
       return cluster;
     } catch (error) {
       if (toKafkaError(error).name !== 'NETWORK') throw error;
@@ -99,7 +114,7 @@ export class OpenCluster {
 
   /** Returns the cached metadata, regardless of its age. */
   async lastMetadata(): Promise<ClusterInfo> {
-    return this.#cached?.cluster ?? (await this.metadata());
+    return this.#cached?.at === undefined ? await this.metadata() : this.#cached.cluster;
   }
 
   /**
@@ -146,25 +161,42 @@ export class OpenCluster {
     await Promise.all([this.pool, this.#producePool, this.quorumPool].map((pool) => pool.close()));
   }
 
+  /** Returns -1 for the unknown leader, or undefined if the Metadata response names the real controller. */
+  async #skipQuorumQuery(): Promise<number | undefined> {
+    return (await this.pool.supports(describeQuorumApi)) ? -1 : undefined;
+  }
+
+  async #describeAtAnyBroker(topics: readonly string[] | undefined): Promise<ClusterInfo> {
+    try {
+      return await this.#describe(topics);
+    } catch (error) {
+      this.#controllerWatch.resetSilence();
+      // The preferred broker went down, so another broker is tried.
+      if (this.#cached === undefined || toKafkaError(error).name !== 'NETWORK') throw error;
+      this.pool.preferred = undefined;
+      return await this.#describe(topics);
+    }
+  }
+
   async #describe(topics: readonly string[] | undefined): Promise<ClusterInfo> {
-    if (!this.#isPartial(topics)) return await describeAllTopics(this.pool);
+    if (topics === undefined) return (await describeCluster(this.pool, null)).cluster;
     const requested = new Set(topics);
     const { cluster } = await describeCluster(this.pool, [...requested]);
+    if (this.#cached === undefined) return cluster;
     // Another cluster now has this address.
-    if (cluster.clusterId !== this.#cached?.cluster.clusterId) return await describeAllTopics(this.pool);
+    if (cluster.clusterId !== this.#cached.cluster.clusterId) return await this.#describe(undefined);
     const others = this.#cached.cluster.topics.filter(({ name }) => !requested.has(name));
     return { ...cluster, topics: [...others, ...cluster.topics].sort((a, b) => (a.name < b.name ? -1 : 1)) };
   }
 
   /** An Eddy cluster is always read completely, because its faults require the controller's current view. */
-  #isPartial(topics: readonly string[] | undefined): boolean {
-    if (topics === undefined || this.#cached === undefined) return false;
-    return new Set(topics).size <= maxNamedTopics && !isEddyCluster(this.#cached.cluster);
+  #isPartial(topics: readonly string[] | undefined, isMinimal = false): boolean {
+    if (topics === undefined || new Set(topics).size > maxNamedTopics) return false;
+    return this.#cached === undefined ? isMinimal : !isEddyCluster(this.#cached.cluster);
   }
 
-  #store(cluster: ClusterInfo, topics: readonly string[] | undefined): void {
-    const completeAt = this.#isPartial(topics) ? this.#cached?.at : undefined;
-    this.#cached = { at: completeAt ?? monotonicNow(), cluster };
+  #store(cluster: ClusterInfo, isPartial: boolean): void {
+    this.#cached = { at: isPartial ? this.#cached?.at : monotonicNow(), cluster };
   }
 }
 

@@ -18,7 +18,7 @@ import {
   readProbeFrame,
   saslHandshakeRequest,
 } from './connection/probeFrames.ts';
-import { KafkaError, toKafkaError } from './errors.ts';
+import { isLoginFailure, KafkaError, toKafkaError } from './errors.ts';
 import type { ClusterInfo, ClusterProfile } from './model.ts';
 
 export type ConnectionFinding =
@@ -115,7 +115,7 @@ export async function probeConnection(
     const server = profile.bootstrapServers.join(',');
     const sasl = profile.security?.sasl;
     const kind = sasl !== undefined && 'password' in sasl ? 'passwordRejected' : 'loginFailed';
-    return name === 'AUTHENTICATION' || name.includes('SASL')
+    return isLoginFailure({ name })
       ? [...problems, { kind, server, reason: message }]
       : [...problems, { kind: 'kafka', name, message }];
   } finally {

@@ -57,6 +57,8 @@ export interface ApacheKafka {
   readonly startedInMs: number;
   /** The process IDs of the running nodes. */
   readonly processIds: readonly number[];
+  /** Returns the log lines of all nodes: warnings, errors, denials and failed logins. */
+  readLog(): Promise<readonly string[]>;
   /** Kills every node and deletes its data. */
   stop(): Promise<void>;
   /** Simulates a crash with SIGKILL. */
@@ -117,6 +119,7 @@ export async function startApacheKafka(options: ApacheKafkaOptions = {}): Promis
     get processIds() {
       return nodes.flatMap((node) => node.processId ?? []);
     },
+    readLog: async () => (await Promise.all(nodes.map((node) => node.readOutput()))).join('\n').split('\n'),
     stop,
     killBroker: (nodeId) => findNode(nodeId).end('SIGKILL'),
     stopBroker: (nodeId) => findNode(nodeId).end('SIGTERM'),

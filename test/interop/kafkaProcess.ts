@@ -86,9 +86,13 @@ export class KafkaProcess {
     this.#child?.kill('SIGKILL');
   }
 
+  readOutput(): Promise<string> {
+    return readFile(join(this.#folder, 'output.log'), 'utf8');
+  }
+
   /** Returns the last lines of the node's output. */
   async lastOutput(): Promise<string> {
-    const text = await readFile(join(this.#folder, 'output.log'), 'utf8').catch(() => '');
+    const text = await this.readOutput().catch(() => '');
     return `node ${this.plan.id}:\n${text.split('\n').slice(-25).join('\n')}`;
   }
 }

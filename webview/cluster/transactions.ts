@@ -12,7 +12,7 @@ export function renderTransactions(): TemplateResult | typeof nothing {
   if (unavailableReason !== null) {
     const messages = {
       unsupported: l10n.t('This cluster cannot list open transactions. Kafka 3.0 or later can.'),
-      forbidden: l10n.t('You do not have permission to list open transactions.'),
+      forbidden: l10n.t('To list open transactions, Eddy needs the Describe permission on the cluster.'),
     };
     return html`<p class="transactions muted">${messages[unavailableReason]}</p>`;
   }

@@ -23,6 +23,7 @@ export interface Headline {
 
 export interface FlowCluster extends Pick<ClusterSummary, 'status' | 'staleGroups' | 'completeness'> {
   readonly isResponding: boolean;
+  readonly hasLoginFailed?: boolean | undefined;
   /** True if the graph contains only the focus. */
   readonly isNarrowed?: boolean | undefined;
 }
@@ -41,6 +42,7 @@ export function describeFlow(graph: FlowGraph, cluster: FlowCluster, numbers: Nu
   }
   if (!cluster.isResponding) {
     const details = [l10n.t('This is the last known state.')];
+    if (cluster.hasLoginFailed) return { isWarning: true, lead: l10n.t('The login failed.'), details };
     return { isWarning: true, lead: l10n.t('The cluster is not responding.'), details };
   }
   const groups = describeGroups(graph, cluster, numbers);

@@ -31,6 +31,7 @@ export function renderFlowToolbar(snapshot: state.FlowSnapshot): TemplateResult 
   const cluster = {
     ...frame.cluster.value,
     isResponding: !state.isStale.value,
+    hasLoginFailed: frame.error.value?.isLoginFailure,
     isNarrowed: snapshot.focus?.isNarrowed,
   };
   const graph = state.focusedGraph.value ?? snapshot.graph;

@@ -39,10 +39,12 @@ export async function topicCommand(args: readonly string[]): Promise<number> {
 
 /** @throws {UsageError} if the topic does not exist, or the user may not describe it */
 export async function requireTopic(service: ClusterService, name: string): Promise<PlannedTopic> {
-  const cluster = await service.metadata();
+  const cluster = await service.metadata([name]);
   if (findTopicInfo(cluster, name) !== undefined) return identifyTopic(cluster, name);
   const denial = await explainDeniedTopics(service, [name]);
-  throw new UsageError(denial ?? `topic not found: ${name}${suggest(name, cluster.topics)}`);
+  throw new UsageError(
+    denial ?? `topic not found: ${name}${suggest(name, (await service.metadata()).topics)}`,
+  );
 }
 
 async function createTopic(service: ClusterService, request: TopicArguments): Promise<number> {
@@ -54,7 +56,7 @@ async function createTopic(service: ClusterService, request: TopicArguments): Pr
     configs,
   });
   // The topic may be missing from the metadata of a broker that lags behind. The counts are then omitted.
-  const created = findTopicInfo(await service.metadata(), topic);
+  const created = findTopicInfo(await service.metadata([topic]), topic);
   const partitions = created?.partitions.length ?? request.partitions ?? null;
   const replicas = created?.partitions[0]?.replicas.length ?? request.replicationFactor ?? null;
   const size =

@@ -71,7 +71,7 @@ class TerminalClient extends ClusterClient {
   #addressNote: string | undefined;
 
   constructor(profile: ClusterProfile, addressNote: string | undefined) {
-    super({ profile });
+    super({ profile, isSingleCommand: true });
     this.#addressNote = addressNote;
   }
 

@@ -10,6 +10,7 @@ import { UsageError } from '../../base/errors.ts';
 import { findSimilarName } from '../../base/findSimilarName.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
 import { escapeUnprintable } from '../../base/textWidth.ts';
+import type { ClusterService } from '../../client/clusterService.ts';
 import { describeOutcomeLines, describeOutcomes } from '../../client/produce/describeOutcomes.ts';
 import {
   type LineMessage,
@@ -111,10 +112,7 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
       l10n: englishLocalizer,
       onWarning: (text) => printError(`warning: ${text}`),
     };
-    const topicNames = service.metadata().then(
-      ({ topics }) => topics.map(({ name }) => name),
-      () => undefined,
-    );
+    const topicNames = listTopicNames(service, topic).catch(() => undefined);
     const interrupt = new AbortController();
     const pipeline = new PublishPipeline({
       service,
@@ -134,6 +132,13 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
     });
     return await validateAndPublish({ ...query, reading, pipeline, interrupt, topicNames });
   });
+}
+
+/** Lists the other topics only if this one is missing, to suggest a name. */
+async function listTopicNames(service: ClusterService, topic: string): Promise<readonly string[]> {
+  const { topics } = await service.metadata([topic]);
+  if (topics.some(({ name }) => name === topic)) return [topic];
+  return (await service.metadata()).topics.map(({ name }) => name);
 }
 
 function printWarning({ kind, line, text }: PublishWarning): void {

@@ -48,7 +48,7 @@ export async function sampleCommand(args: readonly string[]): Promise<number> {
     return await printSample(topic, values, { registry: undefined, choices, folder, l10n });
   return await withCluster(values, async (service, registry) => {
     // Unlike loadTopicShape, this request fails if the cluster is unreachable.
-    await service.metadata();
+    await service.metadata([topic]);
     const decoder = createTopicDecoder(topic, { registry, teamChoices: choices, detects: true, l10n });
     const shape = await loadTopicShape(service, topic, decoder, { avoidsFailed: true });
     if (shape === undefined)

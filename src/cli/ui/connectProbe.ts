@@ -43,10 +43,7 @@ export class ClusterProbe {
   /** Never rejects. */
   async probe(): Promise<ProbeResult> {
     try {
-      // This sends no request while the connection is open.
-      if (!(await this.#control.isSupported())) return await this.#identifyOther();
-      this.#other = undefined;
-      return await this.#identify(await inBackground(() => this.#client.metadata()));
+      return await inBackground(() => this.#identifyAny());
     } catch {
       this.#other = undefined;
       const closedPorts = await Promise.all(this.#servers.map(isPortClosed));
@@ -56,6 +53,13 @@ export class ClusterProbe {
 
   async close(): Promise<void> {
     await Promise.all([this.#client.close(), this.#control.close()]);
+  }
+
+  async #identifyAny(): Promise<ProbeResult> {
+    // This sends no request while the connection is open.
+    if (!(await this.#control.isSupported())) return await this.#identifyOther();
+    this.#other = undefined;
+    return await this.#identify(await this.#client.metadata());
   }
 
   /** Requests no topics, because the cluster may be a large one behind a tunnel. */

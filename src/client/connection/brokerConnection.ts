@@ -19,6 +19,7 @@ import { logIn } from '../auth/login.ts';
 import { toNodeTlsOptions } from '../auth/tlsOptions.ts';
 import { brokerError, type KafkaError, localError, toKafkaError } from '../errors.ts';
 import type { ClusterSecurity, SaslOptions } from '../model.ts';
+import { decodeMetadata } from './decodeMetadata.ts';
 import { isInBackground } from './inBackground.ts';
 import { carriesMessages, countRequest, type NetworkUsage } from './networkUsage.ts';
 import type { ResponseBuffers } from './responseBuffers.ts';
@@ -187,12 +188,13 @@ export class BrokerConnection {
     if (usage !== undefined && carriesMessages(api)) usage.messageBytes += frame.length;
     const reader = new Reader(frame);
     decodeResponseHeader(reader, api, version);
-    const response = api.response.read(version, reader) as Decoded<A['response']>;
+    const response =
+      api.name === 'Metadata' ? await decodeMetadata(version, reader) : api.response.read(version, reader);
     this.#throttledUntilMs = Math.max(
       this.#throttledUntilMs,
       performance.now() + readThrottleTimeMs(response),
     );
-    return response;
+    return response as Decoded<A['response']>;
   }
 
   /** Closes the connection and rejects all pending requests. */

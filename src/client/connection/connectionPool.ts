@@ -4,11 +4,15 @@
  */
 import { setMaxListeners } from 'node:events';
 import { retry } from '../../base/retry.ts';
+import { eddyControlApi } from '../../formats/protocol/messages/eddyControl.ts';
 import type { Api, Decoded, Encodable } from '../../formats/protocol/schema.ts';
 import { withSystemAuthorities } from '../auth/systemAuthorities.ts';
 import { brokerError, type KafkaError, localError, type Permission, toKafkaError } from '../errors.ts';
 import type { ClusterProfile } from '../model.ts';
 import { type BrokerAddress, BrokerConnection } from './brokerConnection.ts';
+import { sendGuarded } from './denialGuard.ts';
+import { getDenialMemory } from './denialMemory.ts';
+import { isInBackground } from './inBackground.ts';
 import { getNetworkUsage } from './networkUsage.ts';
 import { requireEddyBroker } from './requireEddyBroker.ts';
 import { ResponseBuffers } from './responseBuffers.ts';
@@ -85,11 +89,16 @@ export class ConnectionPool {
     destination: BrokerAddress | 'any',
     body: Encodable<A['request']>,
   ): Promise<Decoded<A['response']>> {
+    const isBackground = isInBackground();
+    const memory = getDenialMemory(this.#profile);
     try {
       const connection = await this.#connectionFor(api, destination, body);
-      const response = await connection.request(api, negotiateVersion(connection, api), body);
+      const version = negotiateVersion(connection, api);
+      const response = remembersDenials(connection)
+        ? await sendGuarded({ memory, connection, api, version, body: body as object, isBackground })
+        : await connection.request(api, version, body);
       provenAddresses.get(this.#profile)?.add(addressKey(connection.address));
-      return response;
+      return response as Decoded<A['response']>;
     } catch (error) {
       throw toKafkaError(error);
     }
@@ -238,7 +247,17 @@ export class ConnectionPool {
     const verify = requiresEddy ? () => requireEddyBroker(address, security?.tls) : undefined;
     const usage = getNetworkUsage(this.#profile);
     const { buffers } = this;
-    return new BrokerConnection(address, { clientId, security, requestTimeoutMs, verify, usage, buffers });
+    const memory = getDenialMemory(this.#profile);
+    if (memory.loginRejection !== undefined && isInBackground()) throw memory.loginRejection;
+    const options = { clientId, security, requestTimeoutMs, verify, usage, buffers };
+    const connection = new BrokerConnection(address, options);
+    connection.opened.then(
+      () => memory.resumeLogins(),
+      (error: unknown) => {
+        if (remembersDenials(connection)) memory.recordLoginFailure(toKafkaError(error));
+      },
+    );
+    return connection;
   }
 }
 
@@ -253,6 +272,14 @@ function createSharedController(): AbortController {
   const controller = new AbortController();
   setMaxListeners(0, controller.signal);
   return controller;
+}
+
+/**
+ * An Eddy cluster is exempt. It locks no account, a denial can be an injected fault, and its views must
+ * follow a changed ACL immediately.
+ */
+function remembersDenials(connection: BrokerConnection): boolean {
+  return connection.version(eddyControlApi) === undefined;
 }
 
 function addressKey({ host, port }: BrokerAddress): string {

@@ -10,6 +10,7 @@ import { describeQuorumApi } from '../../formats/protocol/messages/describeQuoru
 import { toKafkaError } from '../errors.ts';
 import type { BrokerAddress } from './brokerConnection.ts';
 import { type ConnectionPool, parseBrokerAddress } from './connectionPool.ts';
+import { inBackground } from './inBackground.ts';
 
 /**
  * How long a caller waits for a response. The first wait is longer, because there is no controller to show
@@ -17,12 +18,7 @@ import { type ConnectionPool, parseBrokerAddress } from './connectionPool.ts';
  */
 const waitMs = 300;
 const firstWaitMs = 2_000;
-/** How long to wait after an authorization failure before trying again. Permissions rarely change. */
-const deniedRetryMs = 30_000;
-/**
- * The maximum duration of an election. If no leader is reported for longer, the quorum is assumed to have
- * none.
- */
+/** The maximum duration of an election. If no leader is reported for longer, the last one is outdated. */
 const maxElectionMs = 5_000;
 const metadataTopic = '__cluster_metadata';
 
@@ -40,7 +36,7 @@ export class ControllerWatch {
   readonly #unreachable = new Set<string>();
   #firstQueryAtMs: number | undefined;
   #queriedAtMs = Number.NEGATIVE_INFINITY;
-  #deniedAtMs = Number.NEGATIVE_INFINITY;
+  #isDenied = false;
   /** The time of the first query after the last response that named a leader. */
   #noLeaderSinceMs: number | undefined;
 
@@ -63,7 +59,7 @@ export class ControllerWatch {
    */
   async leader(brokers: readonly BrokerAddress[], maxAgeMs = 0): Promise<number | 'denied' | undefined> {
     const isRecent = this.#noLeaderSinceMs === undefined && monotonicNow() - this.#queriedAtMs < maxAgeMs;
-    if (!this.#isDenied && !isRecent) {
+    if (!isRecent) {
       this.#queriedAtMs = monotonicNow();
       const initialServers = this.#serversToQuery(brokers);
       await this.#awaitFirstResponse(initialServers);
@@ -77,16 +73,15 @@ export class ControllerWatch {
     return newest?.leader ?? (this.#isDenied ? 'denied' : -1);
   }
 
-  /**
-   * True if no leader was reported for longer than an election takes. A majority of the quorum's voters is
-   * then probably down.
-   */
+  /** True if no leader was reported for longer than an election takes. The network can be the cause. */
   get isSilent(): boolean {
     return this.#noLeaderSinceMs !== undefined && monotonicNow() - this.#noLeaderSinceMs > maxElectionMs;
   }
 
-  get #isDenied(): boolean {
-    return monotonicNow() - this.#deniedAtMs < deniedRetryMs;
+  /** Call it when no broker responds. The next query then waits as long as the first one. */
+  resetSilence(): void {
+    this.#firstQueryAtMs = undefined;
+    this.#noLeaderSinceMs = undefined;
   }
 
   /** Returns the bootstrap servers, plus all brokers if none of those servers is reachable. */
@@ -113,7 +108,7 @@ export class ControllerWatch {
   #queryOnce(server: string): Promise<void> {
     const pending =
       this.#pendingQueries.get(server) ??
-      this.#query(server).finally(() => {
+      inBackground(() => this.#query(server)).finally(() => {
         this.#pendingQueries.delete(server);
       });
     this.#pendingQueries.set(server, pending);
@@ -129,6 +124,7 @@ export class ControllerWatch {
       this.#unreachable.delete(server);
       const partition = response.topics[0]?.partitions[0];
       this.#pool.check(response.errorCode || (partition?.errorCode ?? -1));
+      this.#isDenied = false;
       if (partition !== undefined) {
         this.#leaderByServer.set(server, { leader: partition.leaderId, epoch: partition.leaderEpoch });
         if (partition.leaderId >= 0) this.#noLeaderSinceMs = undefined;
@@ -137,7 +133,7 @@ export class ControllerWatch {
       // Most errors do not delete the last known leader, because elections are short.
       const { name } = toKafkaError(error);
       const isDenied = name === 'CLUSTER_AUTHORIZATION_FAILED';
-      if (isDenied) this.#deniedAtMs = monotonicNow();
+      if (isDenied) this.#isDenied = true;
       if (isDenied || name === 'UNSUPPORTED') this.#noLeaderSinceMs = undefined;
       if (isDenied || name === 'NETWORK') this.#leaderByServer.delete(server);
       if (name === 'NETWORK') this.#unreachable.add(server);

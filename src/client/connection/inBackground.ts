@@ -6,7 +6,8 @@ let activeCount = 0;
 
 /**
  * Runs a poll or a sample. Injected faults do not affect its requests, so it cannot use up a fault that is
- * meant for an application. The scope ends when `read` settles, also for work that it has left running.
+ * meant for an application. It repeats no denied request and no rejected login.
+ * The scope ends when `read` settles, also for work that it has left running.
  */
 export async function inBackground<Result>(read: () => Promise<Result>): Promise<Result> {
   const scope = { isActive: true };

@@ -2,14 +2,16 @@
  * Converts Metadata responses to the client's model. A topic that cannot be described is reported as a
  * per-topic error and does not fail the call.
  */
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { zeroUuid } from '../../formats/protocol/bytes.ts';
 import { metadataApi } from '../../formats/protocol/messages/metadata.ts';
-import type { Decoded } from '../../formats/protocol/schema.ts';
 import { brokerError, type KafkaError, type Operation } from '../errors.ts';
 import type { BrokerInfo, ClusterInfo, PartitionInfo, TopicInfo } from '../model.ts';
 import type { ConnectionPool } from './connectionPool.ts';
+import type { MetadataResponse } from './decodeMetadata.ts';
 
-type MetadataResponse = Decoded<typeof metadataApi.response>;
+/** The event loop runs after this many topics are converted. */
+const topicsPerSlice = 500;
 
 export interface ClusterDescription {
   readonly cluster: ClusterInfo;
@@ -18,7 +20,8 @@ export interface ClusterDescription {
 }
 
 /**
- * Queries any broker. If `topics` is null, all topics are described.
+ * Queries any broker. If `topics` is null, all topics are described. DescribeTopicPartitions has pages, but
+ * Kafka logs a denial for each topic that it omits from them.
  * @throws {KafkaError} if no broker responds
  */
 export async function describeCluster(
@@ -33,7 +36,8 @@ export async function describeCluster(
   pool.brokers = response.brokers;
   const errors = new Map<string, KafkaError>();
   const described: TopicInfo[] = [];
-  for (const topic of response.topics) {
+  for (const [index, topic] of response.topics.entries()) {
+    if (index > 0 && index % topicsPerSlice === 0) await nextTurn();
     const error = pool.error(topic.errorCode, undefined, { operation: 'Describe', topic: topic.name });
     if (topic.name === null) {
       continue;
@@ -58,7 +62,7 @@ export function topicError(error: KafkaError, topic: string, operation: Operatio
 }
 
 /** @param topics sorted by name */
-export function toClusterInfo(response: MetadataResponse, topics: readonly TopicInfo[]): ClusterInfo {
+function toClusterInfo(response: MetadataResponse, topics: readonly TopicInfo[]): ClusterInfo {
   return {
     clusterId: response.clusterId ?? '',
     controllerId: response.controllerId,
@@ -143,22 +147,11 @@ function toBrokerInfo(broker: MetadataResponse['brokers'][number]): BrokerInfo {
   return { id: broker.nodeId, host: broker.host, port: broker.port, rack: broker.rack ?? undefined };
 }
 
-/** The topic fields that Metadata and DescribeTopicPartitions have in common. */
-interface DescribedTopic {
-  readonly topicId: string;
-  readonly isInternal: boolean;
-  readonly partitions: readonly {
-    readonly errorCode: number;
-    readonly partitionIndex: number;
-    readonly leaderId: number;
-    readonly leaderEpoch: number;
-    readonly replicaNodes: readonly number[];
-    readonly isrNodes: readonly number[];
-    readonly offlineReplicas: readonly number[];
-  }[];
-}
-
-export function toTopicInfo(pool: ConnectionPool, name: string, topic: DescribedTopic): TopicInfo {
+function toTopicInfo(
+  pool: ConnectionPool,
+  name: string,
+  topic: MetadataResponse['topics'][number],
+): TopicInfo {
   const partitions = topic.partitions.map((partition) => ({
     partition: partition.partitionIndex,
     leader: partition.leaderId,

@@ -15,7 +15,6 @@ const readApis: ReadonlySet<string> = new Set([
   'DescribeProducers',
   'DescribeQuorum',
   'DescribeShareGroupOffsets',
-  'DescribeTopicPartitions',
   'DescribeTransactions',
   'Fetch',
   'FindCoordinator',

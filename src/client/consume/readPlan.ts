@@ -2,6 +2,7 @@
 
 import { UsageError } from '../../base/errors.ts';
 import { type TopicPartition, toPartitionKey } from '../../base/topicPartition.ts';
+import { isPattern } from '../../base/wildcard.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { explainDeniedPatterns, explainDeniedTopics } from '../explainDeniedTopics.ts';
 import type { PartitionOffsets, TopicInfo } from '../model.ts';
@@ -44,7 +45,8 @@ const maxListedPartitions = 8;
  */
 export async function planRead(service: ReadService, query: ReadScope): Promise<ReadPlan> {
   const { from, to } = query;
-  const { selected, skipped, unmatched } = selectTopics((await service.metadata()).topics, query.topics);
+  const cluster = await service.metadata(query.topics.some(isPattern) ? undefined : query.topics);
+  const { selected, skipped, unmatched } = selectTopics(cluster.topics, query.topics);
   if (unmatched.length > 0) {
     const denial =
       (await explainDeniedTopics(service, unmatched)) ?? (await explainDeniedPatterns(service, unmatched));

@@ -7,6 +7,7 @@ import * as vscode from 'vscode';
 import { type Disposable, DisposableStore } from '../../base/disposable.ts';
 import { createFormattingLocalizer, type FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { pollUntil } from '../../base/retry.ts';
+import { inBackground } from '../../client/connection/inBackground.ts';
 import { KafkaError, toKafkaError } from '../../client/errors.ts';
 import type { GroupDetail, TopicInfo } from '../../client/model.ts';
 import { ClientWatcher } from '../../services/clusters/embedded/clientWatcher.ts';
@@ -130,8 +131,7 @@ export class Explorer implements vscode.Disposable {
       live.onDidChange(() => {
         this.#pollRegistry();
         this.#render();
-        void this.#readAcls();
-        void this.#readClients();
+        void inBackground(() => Promise.all([this.#readAcls(), this.#readClients()]));
       }),
       findings.onDidChange(() => this.#render()),
       clusters.local.project.onDidChangePending(() => this.#render()),

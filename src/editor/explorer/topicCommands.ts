@@ -5,6 +5,7 @@
 
 import * as vscode from 'vscode';
 import { createFormattingLocalizer, type FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { forgetDenials } from '../../client/connection/denialMemory.ts';
 import { describeClusterResult, prefixRemoteName } from '../../client/remoteName.ts';
 import { executeTopicDeletion, planTopicDeletion } from '../../services/admin/topicDeletion.ts';
 import { promptForTopic } from '../../views/dashboard/topics/promptForTopic.ts';
@@ -34,7 +35,11 @@ export function topicCommands(dependencies: TopicCommandDependencies) {
   const { explorer } = dependencies;
   const l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language);
   return {
-    'eddy.refresh': () => explorer.refresh(),
+    'eddy.refresh'() {
+      const profile = dependencies.clusters.current?.service.profile;
+      if (profile !== undefined) forgetDenials(profile);
+      return explorer.refresh();
+    },
     'eddy.explorer.showInternal': () => explorer.setShowInternal(true),
     'eddy.explorer.hideInternal': () => explorer.setShowInternal(false),
     'eddy.explorer.filter': () => promptForFilter(explorer, l10n),

@@ -243,7 +243,7 @@ const zeroValues: Readonly<Record<Exclude<AnyField['type'], 'struct'>, unknown>>
   array: Object.freeze([]),
 };
 
-function defaultValue({ type, options, fields }: AnyField): unknown {
+export function defaultValue({ type, options, fields }: AnyField): unknown {
   if (options.default !== undefined) return options.default;
   return type === 'struct' ? defaultValues(fields ?? {}) : zeroValues[type];
 }

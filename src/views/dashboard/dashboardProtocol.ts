@@ -157,6 +157,7 @@ export interface DashboardError {
    * failed.
    */
   readonly source: 'poll' | 'action';
+  readonly isLoginFailure?: true;
   /** Kafka's error name, or a client error such as NETWORK. */
   readonly name: string;
   readonly message: string;

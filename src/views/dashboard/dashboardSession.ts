@@ -5,8 +5,9 @@
  */
 
 import type { Disposable } from '../../base/disposable.ts';
+import { forgetDenials } from '../../client/connection/denialMemory.ts';
 import { inBackground } from '../../client/connection/inBackground.ts';
-import { toKafkaError } from '../../client/errors.ts';
+import { isLoginFailure, toKafkaError } from '../../client/errors.ts';
 import type { ClusterInfo } from '../../client/model.ts';
 import { type Demand, mergeDemands } from '../../services/clusters/live/demand.ts';
 import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
@@ -311,6 +312,7 @@ export class DashboardSession implements DashboardFrame {
         await this.#deps.startCluster();
         return this.poll();
       case 'retry':
+        if (this.#connection !== undefined) forgetDenials(this.#connection.service.profile);
         this.clearActionError();
         if (this.isScheduled || this.#isAwaitingRemote) await this.#deps.live.refresh();
         return this.poll();
@@ -399,7 +401,13 @@ export class DashboardSession implements DashboardFrame {
     } else {
       const { name, message } = toKafkaError(error);
       const since = this.#errors[source]?.since ?? this.now();
-      this.#errors[source] = { source, name, message, since };
+      this.#errors[source] = {
+        source,
+        name,
+        message,
+        since,
+        ...(isLoginFailure({ name }) && { isLoginFailure: true }),
+      };
     }
     this.postIfChanged({ type: 'error', error: this.#errors.poll ?? this.#errors.action ?? null });
   }

@@ -33,7 +33,7 @@ import { asOfText, joinLabels } from './labels.ts';
 import { markFolderProblems } from './markFolderProblems.ts';
 import { addMessageCounts } from './messageCounts.ts';
 import { nextStepNodes } from './nextSteps.ts';
-import { dimNode, emptyListNodes, noMajorityRow, noticeNode } from './notices.ts';
+import { dimNode, emptyListNodes, noMajorityRow, noticeNode, unreachableRow } from './notices.ts';
 import { pendingChangeNodes } from './pendingChangeItems.ts';
 import { type PublisherNames, topicPublisherNodes } from './publisherItems.ts';
 import { schemasNode, topicSubjectNodes, unavailablePortNode } from './schemaItems.ts';
@@ -370,30 +370,5 @@ function ownerStoppedRow(owner: string, l10n: FormattingLocalizer): TreeNode {
     color: 'list.warningForeground',
     context: 'cluster.stopped.gone',
     command: 'eddy.cluster.start',
-  });
-}
-
-function unreachableRow(
-  failure: KafkaErrorFields,
-  kind: ConnectedStatus['kind'] | 'remote',
-  remoteId: string | undefined,
-  l10n: FormattingLocalizer,
-): TreeNode {
-  const errorText = `${failure.name}: ${failure.message}`;
-  return noticeNode('unreachable', {
-    label: l10n.t('The cluster is not responding'),
-    description: failure.name,
-    // Reads are retried automatically. For a saved cluster, a connection test that finds the cause is more
-    // useful.
-    tooltip:
-      remoteId === undefined
-        ? l10n.t('{0}\nThe view shows the last known state. Select to try again.', errorText)
-        : l10n.t('{0}\nSelect to test the connection.', errorText),
-    icon: 'error',
-    color: 'list.errorForeground',
-    context: `failure.read.${kind}`,
-    ...(remoteId === undefined
-      ? { command: 'eddy.refresh' }
-      : { command: 'eddy.cluster.test', argument: remoteId }),
   });
 }

@@ -10,7 +10,7 @@ import type { ExplorerState } from './clusterTree.ts';
 import { markFindings } from './findingItems.ts';
 import { groupNode } from './groupItems.ts';
 import { asOfText, joinLabels } from './labels.ts';
-import { dimNode, emptyListNodes, markGroupAge, noticeNode } from './notices.ts';
+import { dimNode, emptyListNodes, markGroupAge, noticeNode, pollFailureText } from './notices.ts';
 import { moreNodes, rowCountText } from './pagingItems.ts';
 import type { TreeNode } from './tree.ts';
 import { arrangeGroups } from './viewOptions.ts';
@@ -36,8 +36,9 @@ export function groupsTree(
 ): GroupsTree {
   if (snapshot === undefined) {
     const loadingRow = noticeNode('groups', { label: l10n.t('Loading the cluster…'), icon: 'loading~spin' });
-    const errorRow = noticeNode('groups', { label: l10n.t('The cluster is not responding'), icon: 'error' });
-    return { rows: [failure === undefined ? loadingRow : errorRow], description: '' };
+    const errorRow =
+      failure && noticeNode('groups', { label: pollFailureText(failure, l10n), icon: 'error' });
+    return { rows: [errorRow ?? loadingRow], description: '' };
   }
   const { groups, at } = snapshot;
   const arranged = arrangeGroups(groups, viewOptions);

@@ -3,6 +3,7 @@
 import { explainIncompleteList, type ListKind } from '../../base/completeness.ts';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { assessLists } from '../../client/assessLists.ts';
+import { isLoginFailure, type KafkaErrorFields } from '../../client/errors.ts';
 import type { NodeStatus } from '../../cluster/server/control.ts';
 import {
   type ClusterSnapshot,
@@ -35,6 +36,49 @@ export function emptyListNodes(
   return [
     noticeNode(`empty ${kind}`, { label, tooltip, icon: completeness === 'filtered' ? 'lock' : 'info' }),
   ];
+}
+
+export function pollFailureText(failure: KafkaErrorFields, l10n: FormattingLocalizer): string {
+  return isLoginFailure(failure) ? l10n.t('The login failed') : l10n.t('The cluster is not responding');
+}
+
+export function unreachableRow(
+  failure: KafkaErrorFields,
+  kind: 'running' | 'attached' | 'remote',
+  remoteId: string | undefined,
+  l10n: FormattingLocalizer,
+): TreeNode {
+  if (remoteId !== undefined && isLoginFailure(failure)) return loginFailureRow(failure, remoteId, l10n);
+  const errorText = `${failure.name}: ${failure.message}`;
+  return noticeNode('unreachable', {
+    label: pollFailureText(failure, l10n),
+    description: failure.name,
+    // Reads are retried automatically. For a saved cluster, a connection test that finds the cause is more
+    // useful.
+    tooltip:
+      remoteId === undefined
+        ? l10n.t('{0}\nThe view shows the last known state. Select to try again.', errorText)
+        : l10n.t('{0}\nSelect to test the connection.', errorText),
+    icon: 'error',
+    color: 'list.errorForeground',
+    context: `failure.read.${kind}`,
+    ...(remoteId === undefined
+      ? { command: 'eddy.refresh' }
+      : { command: 'eddy.cluster.test', argument: remoteId }),
+  });
+}
+
+function loginFailureRow(failure: KafkaErrorFields, remoteId: string, l10n: FormattingLocalizer): TreeNode {
+  return noticeNode('login', {
+    label: pollFailureText(failure, l10n),
+    description: l10n.t('select to edit it'),
+    tooltip: l10n.t('{0}\nSelect to edit the login, or refresh to try it again.', failure.message),
+    icon: 'key',
+    color: 'list.errorForeground',
+    context: 'failure.read.remote',
+    command: 'eddy.cluster.edit',
+    argument: remoteId,
+  });
 }
 
 /** Adds the time `at` to a row whose data is not fresh. A warning keeps its color. */

@@ -30,7 +30,7 @@ import {
  */
 const users = ['wide', 'narrow', 'look'] as const;
 const loginModule = 'org.apache.kafka.common.security.plain.PlainLoginModule required';
-const settings = {
+export const companySettings = {
   'sasl.enabled.mechanisms': 'PLAIN',
   'listener.name.login.plain.sasl.jaas.config': `${loginModule} ${users.map((user) => `user_${user}="${user}"`).join(' ')};`,
   'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
@@ -65,7 +65,7 @@ export class CompanyKafka {
   #traffic: Promise<void> | undefined;
 
   static async start(teams: readonly string[]): Promise<CompanyKafka> {
-    const company = new CompanyKafka(await startApacheKafka({ logins: true, settings }));
+    const company = new CompanyKafka(await startApacheKafka({ logins: true, settings: companySettings }));
     await company.#createAcls();
     await company.#addTeams(teams);
     return company;
@@ -167,12 +167,16 @@ export class CompanyKafka {
 }
 
 /** Returns the text of a `client.properties`. */
-export function formatClientProperties(servers: string, user: (typeof users)[number]): string {
+export function formatClientProperties(
+  servers: string,
+  user: (typeof users)[number],
+  password: string = user,
+): string {
   return [
     `bootstrap.servers=${servers}`,
     'security.protocol=SASL_PLAINTEXT',
     'sasl.mechanism=PLAIN',
-    `sasl.jaas.config=${loginModule} username="${user}" password="${user}";`,
+    `sasl.jaas.config=${loginModule} username="${user}" password="${password}";`,
   ].join('\n');
 }
 

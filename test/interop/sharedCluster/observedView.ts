@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Browser } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { builtCli, startEddy } from '../../browser/eddyProcess.ts';
 import { endProcess, waitForProcess } from '../../conformance/deadline.ts';
 import { formatClientProperties } from './companyKafka.ts';
@@ -26,9 +26,13 @@ export interface ViewVariant {
   readonly hasWorkspace: boolean;
   readonly loginServers: string;
   readonly user: 'wide' | 'narrow';
+  /** Defaults to the correct password. */
+  readonly password?: string;
 }
 
 interface ViewProcess {
+  /** Undefined for the tree. */
+  readonly page?: Page;
   readonly processId: number | undefined;
   /** The value of `performance.now()` when `eddy ui` was started, or when the tree began to connect. */
   readonly startedAtMs: number;
@@ -55,7 +59,7 @@ export async function openObservedView(variant: ViewVariant, browser: Browser): 
     config: join(root, 'client.properties'),
   };
   const proxy = await CountingProxy.start(variant.loginServers, { roundTripMs });
-  writeFileSync(paths.config, formatClientProperties(proxy.bootstrapServers, variant.user));
+  writeFileSync(paths.config, formatClientProperties(proxy.bootstrapServers, variant.user, variant.password));
   mkdirSync(paths.cwd);
   if (variant.hasWorkspace) writeWorkspace(paths.cwd);
   const view = variant.view === 'tree' ? await openTree(paths) : await openDashboard(paths, browser);
@@ -96,6 +100,7 @@ async function openDashboard({ cwd, stateDir, config }: ViewPaths, browser: Brow
   const eddy = await startEddy(['ui', '--port', '0', '--config', config], { cli: builtCli, cwd, stateDir });
   await page.goto(eddy.printed('ui'));
   return {
+    page,
     processId: eddy.processId,
     startedAtMs,
     readLines: () =>

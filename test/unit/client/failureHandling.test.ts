@@ -51,15 +51,15 @@ describe('ClusterClient failure handling', () => {
     broker.close();
   });
 
-  it('returns metadata while the quorum does not respond, and flags the quorum after the election timeout', async () => {
+  it('returns metadata while the quorum does not respond, with an unknown controller', async () => {
     await connect(handleApi(describeQuorumApi, 0, () => undefined));
     const quorumRequest = client.admin.describeQuorum().catch(() => undefined);
-    assert.equal((await client.metadata()).isQuorumSilent, undefined);
+    assert.equal((await client.metadata()).topics.length, 1);
     const { now } = Date;
     Date.now = () => now() + 6_000;
     try {
-      const { isQuorumSilent, controllerId, topics } = await client.metadata();
-      assert.deepEqual([isQuorumSilent, controllerId, topics.length], [true, -1, 1]);
+      const { controllerId, topics } = await client.metadata();
+      assert.deepEqual([controllerId, topics.length], [-1, 1]);
     } finally {
       Date.now = now;
     }

@@ -2,10 +2,12 @@
  * Controls an Eddy cluster that another process runs, through its Kafka ports. The status of the nodes is
  * polled, because that process and other windows can change them too.
  */
+
 import { isDeepStrictEqual } from 'node:util';
 import { errorMessage } from '../../../base/errors.ts';
 import { Poller } from '../../../base/poller.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
+import { inBackground } from '../../../client/connection/inBackground.ts';
 import type { EddyControl } from '../../../client/eddyControl.ts';
 import { localError } from '../../../client/errors.ts';
 import type { ClientList } from '../../../cluster/diagnosis/clientList.ts';
@@ -29,7 +31,7 @@ const maxPositionsPerRequest = 12;
 export class AttachedControl implements ClusterControl {
   readonly #service: Pick<ClusterService, 'eddy'>;
   readonly #listener: ControlListener;
-  readonly #poller = new Poller(() => this.#poll());
+  readonly #poller = new Poller(() => inBackground(() => this.#poll()));
   #status: ServiceStatus = { nodes: [], schemaRegistry: undefined };
   #requestCounts: readonly number[] | undefined;
   #isFailing = false;

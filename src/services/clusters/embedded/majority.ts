@@ -6,14 +6,6 @@ import type { ClusterInfo } from '../../../client/model.ts';
 import type { NodeStatus } from '../../../cluster/server/control.ts';
 
 /**
- * Returns true unless the controller quorum is known to have lost its majority.
- * @param nodes the embedded cluster's nodes, or undefined for any other cluster
- */
-export function hasMajority(cluster: ClusterInfo, nodes: readonly NodeStatus[] | undefined): boolean {
-  return nodes === undefined ? cluster.isQuorumSilent !== true : hasRunningMajority(nodes);
-}
-
-/**
  * Returns true if more than half of the nodes are running and connected. Every node of the embedded cluster
  * is a voter in the controller quorum.
  */

@@ -13,7 +13,7 @@ import { ProgressReader } from '../../../client/diagnosis/progressReader.ts';
 import { type KafkaErrorFields, localError, toKafkaError } from '../../../client/errors.ts';
 import type { ClusterInfo, GroupDetail } from '../../../client/model.ts';
 import type { NodeStatus } from '../../../cluster/server/control.ts';
-import { hasMajority, withoutDeadBrokers } from '../embedded/majority.ts';
+import { hasRunningMajority, withoutDeadBrokers } from '../embedded/majority.ts';
 import { ClusterFocus, type FocusSources } from './clusterFocus.ts';
 import type { ClusterDetails, ClusterSnapshot, ReadableCluster } from './clusterSnapshot.ts';
 import { type Demand, type DemandSelector, type MergedDemand, mergeDemands } from './demand.ts';
@@ -344,7 +344,7 @@ export class LiveCluster {
         cluster,
         topicDetails: this.#topicDetails.details,
         at: toWallTime(this.#metadata.at),
-        withoutMajority: !hasMajority(cluster, nodes),
+        withoutMajority: nodes !== undefined && !hasRunningMajority(nodes),
       };
     this.#changed.fire();
   }

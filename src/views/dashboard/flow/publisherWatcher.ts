@@ -1,5 +1,6 @@
 /** Holds the latest publishers of one connection. Only an Eddy cluster reports them. */
 
+import { inBackground } from '../../../client/connection/inBackground.ts';
 import { toKafkaError, unlessForbidden } from '../../../client/errors.ts';
 import type { TopicPublisher } from '../../../cluster/diagnosis/clientList.ts';
 import type { MemberProcess } from '../../../cluster/diagnosis/connections/clientProcess.ts';
@@ -22,7 +23,7 @@ export class PublisherWatcher {
 
   /** Joins the request in progress, if there is one. Never rejects. */
   refresh(): Promise<void> {
-    this.#request ??= this.#read().finally(() => {
+    this.#request ??= inBackground(() => this.#read()).finally(() => {
       this.#request = undefined;
     });
     return this.#request;

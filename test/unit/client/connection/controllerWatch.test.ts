@@ -48,8 +48,8 @@ describe('controller tracking', () => {
     const { now } = Date;
     Date.now = () => now() + 6_000;
     try {
-      const { controllerId, isQuorumSilent } = await client.metadata();
-      assert.deepEqual([controllerId, isQuorumSilent], [2, undefined]);
+      const { controllerId } = await client.metadata();
+      assert.equal(controllerId, 2);
     } finally {
       Date.now = now;
     }

@@ -1,0 +1,136 @@
+/** Stores the permissions and logins that a cluster has denied. All connections of a profile share them. */
+import { BoundedMap } from '../../base/boundedMap.ts';
+import { monotonicNow } from '../../base/clock.ts';
+import { errorByCode, errorCodes } from '../../formats/protocol/errors.ts';
+import { isLoginFailure, type KafkaError } from '../errors.ts';
+import type { ClusterProfile, SaslOptions } from '../model.ts';
+import type { MetadataResponse } from './decodeMetadata.ts';
+import { describeClusterPermission, type RequiredPermission } from './denialRules.ts';
+
+const maxAgeMs = 10 * 60_000;
+const maxEntries = 50_000;
+/** Above this limit, naming all partitions for each group would exceed the traffic budget of the polls. */
+const maxVisiblePartitions = 120;
+/** The bits of `topicAuthorizedOperations` (KIP-430). */
+const operationBits = { Read: 1 << 3, Describe: 1 << 8, DescribeConfigs: 1 << 10 };
+const checkedOperations = ['Read', 'DescribeConfigs'] as const;
+
+const memories = new WeakMap<ClusterProfile, DenialMemory>();
+/** Copies of a profile share their credentials, and therefore the rejection. */
+const rejectedLogins = new WeakMap<SaslOptions, KafkaError>();
+
+/** New credentials come with a new profile, so they start without denials. */
+export function getDenialMemory(profile: ClusterProfile): DenialMemory {
+  const memory = memories.get(profile) ?? new DenialMemory(profile.security?.sasl);
+  memories.set(profile, memory);
+  return memory;
+}
+
+/** Lets background work try each denied request and the login again. Call it when the user refreshes. */
+export function forgetDenials(profile: ClusterProfile): void {
+  memories.get(profile)?.clear();
+}
+
+export class DenialMemory {
+  readonly #sasl: SaslOptions | undefined;
+  readonly #denials = new BoundedMap<string, { readonly code: number; readonly at: number }>(maxEntries);
+  /** The time at which the authorized operations of each topic were read. */
+  readonly #checkTimes = new BoundedMap<string, number>(maxEntries);
+  #visiblePartitions: Map<string, readonly number[]> | undefined;
+
+  constructor(sasl: SaslOptions | undefined) {
+    this.#sasl = sasl;
+  }
+
+  /** It does not expire, because even rare attempts can lock an account. */
+  get loginRejection(): KafkaError | undefined {
+    return this.#sasl && rejectedLogins.get(this.#sasl);
+  }
+
+  /** True if the last request that required the Describe permission on the cluster was denied. */
+  get isRestricted(): boolean {
+    return this.#denials.has(toKey(describeClusterPermission));
+  }
+
+  /** The partitions of all visible topics. Undefined if they are unknown, or if there are too many. */
+  get visiblePartitions(): ReadonlyMap<string, readonly number[]> | undefined {
+    return this.#visiblePartitions;
+  }
+
+  /** Returns the error code of a recent denial. */
+  find(permission: RequiredPermission): number | undefined {
+    if (this.#denials.size === 0) return undefined;
+    const denial = this.#denials.get(toKey(permission));
+    return isRecent(denial?.at) ? denial?.code : undefined;
+  }
+
+  hasCheckedOperations(topic: string): boolean {
+    return isRecent(this.#checkTimes.get(topic));
+  }
+
+  /** Stores a denial, or removes it after a success. Other errors are no evidence. */
+  record(permission: RequiredPermission, code: number): void {
+    if (code === errorCodes.NONE) {
+      if (this.#denials.size > 0) this.#remove(permission);
+    } else if (errorByCode(code).name.endsWith('_AUTHORIZATION_FAILED')) {
+      this.#denials.set(toKey(permission), { code, at: monotonicNow() });
+    }
+  }
+
+  recordOperations(topic: string, bits: number): void {
+    this.#checkTimes.set(topic, monotonicNow());
+    // A described topic always has this bit, unless the broker does not compute the operations.
+    if ((bits & operationBits.Describe) === 0) return;
+    for (const operation of checkedOperations)
+      if ((bits & operationBits[operation]) === 0)
+        this.record({ operation, topic }, errorCodes.TOPIC_AUTHORIZATION_FAILED);
+  }
+
+  /** @param isComplete true if all topics were requested */
+  recordTopics(topics: MetadataResponse['topics'], isComplete: boolean): void {
+    const visible = isComplete ? new Map<string, readonly number[]>() : this.#visiblePartitions;
+    this.#visiblePartitions = undefined;
+    if (visible === undefined || topics.length > maxVisiblePartitions) return;
+    for (const { name, errorCode, partitions } of topics) {
+      const indexes = partitions.map(({ partitionIndex }) => partitionIndex);
+      if (name !== null && errorCode === errorCodes.NONE) visible.set(name, indexes);
+    }
+    if ([...visible.values()].flat().length <= maxVisiblePartitions) this.#visiblePartitions = visible;
+  }
+
+  /** Ignores credentials that renew themselves, because their next login can succeed. */
+  recordLoginFailure(error: KafkaError): void {
+    const sasl = this.#sasl;
+    if (sasl === undefined || !isLoginFailure(error)) return;
+    if ('password' in sasl || 'token' in sasl) rejectedLogins.set(sasl, error);
+  }
+
+  resumeLogins(): void {
+    if (this.#sasl !== undefined) rejectedLogins.delete(this.#sasl);
+  }
+
+  clear(): void {
+    this.#denials.clear();
+    this.#checkTimes.clear();
+    this.resumeLogins();
+  }
+
+  #remove(permission: RequiredPermission): void {
+    const { topic } = permission;
+    if (!this.#denials.delete(toKey(permission)) || !topic) return;
+    // The ACLs of the topic have changed, so its other denials may be outdated too.
+    this.#checkTimes.delete(topic);
+    for (const operation of checkedOperations) this.#denials.delete(toKey({ operation, topic }));
+  }
+}
+
+function toKey({ api = '', operation, topic, group, transactionalId }: RequiredPermission): string {
+  if (topic !== undefined) return `${operation} topic ${topic}`;
+  if (group !== undefined) return `${api} ${operation} group ${group}`;
+  if (transactionalId !== undefined) return `${operation} transaction ${transactionalId}`;
+  return `${operation} cluster`;
+}
+
+function isRecent(at: number | undefined): boolean {
+  return at !== undefined && monotonicNow() - at < maxAgeMs;
+}
