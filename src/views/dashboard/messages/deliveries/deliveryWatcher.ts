@@ -2,6 +2,7 @@
 
 import { errorMessage } from '../../../../base/errors.ts';
 import { Poller } from '../../../../base/poller.ts';
+import { inBackground } from '../../../../client/connection/inBackground.ts';
 import { toRanges } from '../../../../client/consume/partitionSpans.ts';
 import { readsTopic } from '../../../../client/groups/groupsOfTopic.ts';
 import { HistoryReader } from '../../../../client/history/historyReader.ts';
@@ -38,7 +39,7 @@ export class DeliveryWatcher {
   readonly #frame: DashboardFrame;
   readonly #deps: DeliveryDependencies;
   readonly #getWatched: () => WatchedMessages;
-  readonly #poller = new Poller(() => this.#post());
+  readonly #poller = new Poller(() => inBackground(() => this.#post()));
 
   constructor(frame: DashboardFrame, dependencies: DeliveryDependencies, getWatched: () => WatchedMessages) {
     this.#frame = frame;
