@@ -41,7 +41,7 @@ export class DocumentWatch implements vscode.Disposable {
   }
 
   #check(document: vscode.TextDocument): void {
-    if (this.#watcher.appliesTo(document)) {
+    if (this.#watcher.appliesTo(document) && !isReadOnlyCopy(document)) {
       this.#watcher.check(document);
     }
   }
@@ -68,4 +68,10 @@ export class DocumentWatch implements vscode.Disposable {
       this.#watcher.onClose(document);
     }
   }
+}
+
+/** Detects a document such as the committed side of a Git diff. The user cannot fix its problems. */
+function isReadOnlyCopy({ uri }: vscode.TextDocument): boolean {
+  const isReadOnly = vscode.workspace.fs.isWritableFileSystem(uri.scheme) === false;
+  return isReadOnly && vscode.workspace.getWorkspaceFolder(uri) === undefined;
 }
