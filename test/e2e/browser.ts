@@ -23,8 +23,8 @@ const offlineArgs = [
 /** Without a GPU, plain software compositing takes a fraction of the CPU time of an emulated GPU. */
 const softwareRenderingArgs = ['--disable-gpu', '--disable-software-rasterizer'];
 
-export async function openBrowser(): Promise<Browser> {
-  const args = [...offlineArgs, ...softwareRenderingArgs];
+export async function openBrowser(extraArgs: readonly string[] = []): Promise<Browser> {
+  const args = [...offlineArgs, ...softwareRenderingArgs, ...extraArgs];
   return chromium.launch({ executablePath: await findBrowser(), headless: true, args });
 }
 

@@ -161,7 +161,8 @@ describe('progress of groups in the workbench', function () {
     await row(/^deleted/).waitFor({ state: 'hidden' });
     await item.hover();
     await item.press('Enter');
-    await page.locator('.notification-list-item', { hasText: 'the command did not run' }).waitFor();
+    await page.locator('.quick-input-title', { hasText: 'Select the row for this command' }).waitFor();
+    await page.locator('.quick-input-list .monaco-list-row', { hasText: topic }).waitFor();
   });
 
   async function openFile(name: string): Promise<void> {

@@ -50,19 +50,9 @@ export async function openWorkbench(
   openFile: string,
   { files = {}, hasDebugger = false, ...options }: WorkbenchOptions = {},
 ): Promise<Workbench> {
-  const root = mkdtempSync(join(tmpdir(), 'eddy-e2e-'));
-  mkdirSync(screenshotDir, { recursive: true });
-  const workspace = join(root, 'ecommerce');
-  cpSync(join(import.meta.dirname, '../sampleWorkspace'), workspace, { recursive: true });
-  rmSync(join(workspace, '.vscode'), { recursive: true });
-  for (const [name, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(workspace, name)), { recursive: true });
-    writeFileSync(join(workspace, name), text);
-  }
+  const { root, workspace } = await createFolders(files);
   const defaultSettings = { 'workbench.colorTheme': 'Dark Modern', 'eddy.cluster.schemaRegistry.port': 0 };
   const prepared = process.env.EDDY_TEST_EXTENSIONS;
-  if (prepared === undefined) await prepareExtensions(root, await packageExtension(root));
-  else cpSync(join(prepared, 'extensions'), join(root, 'extensions'), { recursive: true });
   const builtins = join(prepared ?? root, 'builtin');
   const host = await startCodeServer({
     root,
@@ -75,7 +65,33 @@ export async function openWorkbench(
     trustWorkspace: true,
     ...options,
   });
-  const browser = await openBrowser();
+  return await openWindow({ root, workspace, host, browser: await openBrowser() }, openFile);
+}
+
+/** Creates a temporary folder with the installed extension, and a copy of the sample with additional files. */
+export async function createFolders(
+  files: Readonly<Record<string, string>>,
+): Promise<Pick<Workbench, 'root' | 'workspace'>> {
+  const root = mkdtempSync(join(tmpdir(), 'eddy-e2e-'));
+  mkdirSync(screenshotDir, { recursive: true });
+  const workspace = join(root, 'ecommerce');
+  cpSync(join(import.meta.dirname, '../sampleWorkspace'), workspace, { recursive: true });
+  rmSync(join(workspace, '.vscode'), { recursive: true });
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(workspace, name)), { recursive: true });
+    writeFileSync(join(workspace, name), text);
+  }
+  const prepared = process.env.EDDY_TEST_EXTENSIONS;
+  if (prepared === undefined) await prepareExtensions(root, await packageExtension(root));
+  else cpSync(join(prepared, 'extensions'), join(root, 'extensions'), { recursive: true });
+  return { root, workspace };
+}
+
+/** Loads the workspace in a new page. Resolves when the editor shows `openFile`. */
+export async function openWindow(
+  { root, workspace, host, browser }: Omit<Workbench, 'page' | 'close'>,
+  openFile: string,
+): Promise<Workbench> {
   const page = await openPage(browser);
   const file = `vscode-remote://${new URL(host.url).host}${join(workspace, openFile)}`;
   const payload = encodeURIComponent(JSON.stringify([['openFile', file]]));
@@ -245,41 +261,29 @@ export async function showBrokers(page: Page): Promise<void> {
 }
 
 export async function killBroker(page: Page, id: number): Promise<void> {
-  await runBrokerMenuItem(page, `Broker ${id} ·`, 'Kill Broker', new RegExp(`^Broker ${id} .*killed`));
+  await showBrokers(page);
+  await runContextMenuItem(page, `Broker ${id} ·`, 'Kill Broker');
+  const killed = page.getByRole('treeitem', { name: new RegExp(`^Broker ${id} .*killed`) });
+  await waitForMenuResult(page, `Broker ${id}`, killed);
 }
 
 export async function startBroker(page: Page, id: number): Promise<void> {
-  await runBrokerMenuItem(
-    page,
-    `Broker ${id} · killed`,
-    'Start Broker',
-    new RegExp(`^Broker ${id} (?!.*killed)`),
-  );
+  await showBrokers(page);
+  await runContextMenuItem(page, `Broker ${id} · killed`, 'Start Broker');
+  const started = page.getByRole('treeitem', { name: new RegExp(`^Broker ${id} (?!.*killed)`) });
+  await waitForMenuResult(page, `Broker ${id}`, started);
 }
 
 /**
- * Runs a command of a broker's row, and waits for the resulting row. VS Code passes no row to a command while
- * it redraws the tree. Eddy then prompts the user to select the command again, and only that prompt repeats
- * it.
+ * Waits for the result of a row's command. VS Code passes no row to a command while it redraws the tree. Eddy
+ * then prompts for the row, and this function selects it by its label.
  */
-async function runBrokerMenuItem(
-  page: Page,
-  row: string,
-  entry: string,
-  resultingRow: RegExp,
-): Promise<void> {
-  await showBrokers(page);
-  const result = page.getByRole('treeitem', { name: resultingRow });
-  const prompt = page.locator('.notification-list-item', { hasText: 'the command did not run' });
-  for (let attempt = 1; attempt <= maxAttempts; attempt += 1) {
-    await runContextMenuItem(page, row, entry);
-    await result.or(prompt).first().waitFor();
-    if (await result.isVisible()) return;
-    process.stdout.write(`${entry} was cancelled by a redraw of the tree\n`);
-    await runCommand(page, 'Notifications: Clear All Notifications');
-    await prompt.waitFor({ state: 'hidden' });
-  }
-  assert.fail(`${entry} did not run in ${maxAttempts} attempts`);
+export async function waitForMenuResult(page: Page, label: string, result: Locator): Promise<void> {
+  const title = 'Select the row for this command';
+  const prompt = page.locator('.quick-input-title:visible', { hasText: title });
+  await result.or(prompt).first().waitFor();
+  if (await prompt.isVisible()) await pickItem(page, title, label);
+  await result.waitFor();
 }
 
 /** Enters text in the input box that shows this prompt. */

@@ -49,7 +49,16 @@ export const suiteNames: readonly string[] = [
 ];
 
 const root = join(import.meta.dirname, '..', '..');
-const slowestWorkbenchFiles = ['product', 'lifecycle', 'learn', 'windows', 'remote', 'schemas', 'activities'];
+const slowestWorkbenchFiles = [
+  'product',
+  'stock',
+  'lifecycle',
+  'learn',
+  'windows',
+  'remote',
+  'schemas',
+  'activities',
+];
 
 /**
  * Returns the jobs of the named suites, the longest of each kind first. No file is in two of them. A job of
