@@ -1,4 +1,5 @@
 /** The paths of a saved in-memory cluster. The brokers write these files, and the editor looks for them. */
+import { dirname, join } from 'node:path';
 
 /** Returns the temporary path that is used while the file is being written. */
 export function temporaryPath(path: string): string {
@@ -24,4 +25,9 @@ export function pinPath(memoryFile: string): string {
 /** Returns the path to which a complete save moves before a save that lacks messages replaces it. */
 export function displacedPath(memoryFile: string): string {
   return `${memoryFile}.displaced`;
+}
+
+/** Returns the path of an empty file whose time shows when a running cluster last depended on the save. */
+export function lastUsePath(memoryFile: string): string {
+  return join(dirname(memoryFile), '.last-use');
 }

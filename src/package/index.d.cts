@@ -34,10 +34,15 @@ export interface ClusterOptions {
   readonly defaultPartitions?: number;
   /** The replication factor of a topic that does not specify one. Default: the number of brokers, up to 3. */
   readonly defaultReplicationFactor?: number;
-  /** The memory limit for all messages, in MiB. The oldest messages are deleted first. Default: 1024. */
+  /** The memory limit for all messages, in MiB. The largest topic is trimmed first. Default: 1024. */
   readonly memoryLimit?: number;
   /** Stores the cluster in this directory, so that it survives a restart. Default: in memory only. */
   readonly dataDirectory?: string;
+  /**
+   * The limit for the messages in `dataDirectory`, in MiB. Replicas count once. Default: `memoryLimit` if it
+   * is set, and otherwise 10240.
+   */
+  readonly diskLimit?: number;
   /**
    * Applies the changes of `file` that can delete the messages in `dataDirectory`, such as a lower retention.
    * By default, they are skipped with a process warning.

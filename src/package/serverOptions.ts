@@ -5,23 +5,27 @@
 
 import type { ListenerSecurity, ServerOptions, TokenSettings } from '../cluster/server/control.ts';
 import type { ClusterFile } from '../services/project/clusterFile.ts';
+import { withDiskLimit } from '../services/project/diskLimit.ts';
 import { defaultBrokerCount, mergeServerOptions } from '../services/project/mergeServerOptions.ts';
 import type { ClusterOptions, SaslOptions } from './index.d.cts';
 
 const maxBrokers = 9;
-const minMemoryMebibytes = 16;
+const minLimitMebibytes = 16;
 
 /** @throws RangeError if an option is invalid */
 export function parseClusterOptions(options: ClusterOptions, file: ClusterFile = {}): ServerOptions {
   const { brokers, topics = {}, defaultPartitions, defaultReplicationFactor, memoryLimit } = options;
-  const { schemaRegistry, dataDirectory, flush = 'os', advertisedHost, fastRejoin } = options;
+  const { schemaRegistry, dataDirectory, diskLimit, flush = 'os', advertisedHost, fastRejoin } = options;
   checkRange('brokers', brokers, 1, maxBrokers);
   checkRange('defaultPartitions', defaultPartitions, 1);
-  checkRange('memoryLimit', memoryLimit, minMemoryMebibytes);
+  checkRange('memoryLimit', memoryLimit, minLimitMebibytes);
+  checkRange('diskLimit', diskLimit, minLimitMebibytes);
   const brokerCount = brokers ?? file.brokers ?? defaultBrokerCount;
   checkRange('defaultReplicationFactor', defaultReplicationFactor, 1, brokerCount);
   if (dataDirectory === undefined && options.flush !== undefined)
     throw new RangeError('flush requires dataDirectory.');
+  if (dataDirectory === undefined && diskLimit !== undefined)
+    throw new RangeError('diskLimit requires dataDirectory.');
   for (const name of ['schemaRegistry', 'fastRejoin', 'processLookup'] as const) {
     if (options[name] !== undefined && typeof options[name] !== 'boolean')
       throw new RangeError(`${name} must be true or false.`);
@@ -38,7 +42,9 @@ export function parseClusterOptions(options: ClusterOptions, file: ClusterFile =
     configs: options.configs,
     topics: Object.entries(topics).map(([name, topic]) => ({ ...topic, name })),
     security: toListenerSecurity(options),
-    ...(dataDirectory === undefined ? {} : { storage: { directory: dataDirectory, flush } }),
+    ...(dataDirectory !== undefined && {
+      storage: withDiskLimit({ directory: dataDirectory, flush }, { diskLimit, memoryLimit }),
+    }),
     ...(fastRejoin === undefined ? {} : { fastRejoin }),
     ...(options.processLookup === false && { processLookup: false }),
     ...(advertisedHost === undefined ? {} : { advertisedHost }),

@@ -14,6 +14,7 @@ import { NamingGuard } from '../../cluster/server/namingGuard.ts';
 import { StorageError } from '../../cluster/server/storageError.ts';
 import { defaultConvention } from '../../formats/naming/convention.ts';
 import { addFileListeners } from '../../services/project/addFileListeners.ts';
+import { withDiskLimit } from '../../services/project/diskLimit.ts';
 import { addInternalUser } from '../../services/project/internalUser.ts';
 import type { LoadedClusterFile } from '../../services/project/loadClusterFile.ts';
 import type { ExplicitOptions } from '../../services/project/mergeServerOptions.ts';
@@ -43,8 +44,8 @@ import {
 import { parseSecurity, type SecurityArguments } from './securityArguments.ts';
 import { tokenOptions } from './tokenArguments.ts';
 
-const minMemoryMebibytes = 16;
-const maxMemoryMebibytes = 1_048_576;
+const minLimitMebibytes = 16;
+const maxLimitMebibytes = 1_048_576;
 
 /** Starts the cluster and returns. The cluster runs until it receives a signal or `quit`. */
 export async function brokerCommand(args: readonly string[]): Promise<void> {
@@ -194,9 +195,12 @@ function formatFailure(error: unknown): string | undefined {
 }
 
 function parseExplicitOptions(values: BrokerOptionValues): ExplicitOptions {
-  const { 'memory-limit': memoryLimit, 'data-dir': directory, flush, advertise } = values;
+  const { 'data-dir': directory, flush, advertise } = values;
+  const memoryLimit = parseLimit(values['memory-limit'], '--memory-limit');
+  const diskLimit = parseLimit(values['disk-limit'], '--disk-limit');
   const restoresStrays = values['restore-strays'];
   for (const [option, isGiven] of [
+    ['--disk-limit', diskLimit !== undefined],
     ['--flush', flush !== undefined],
     ['--restore-strays', restoresStrays],
     ['--allow-deletion', values['allow-deletion']],
@@ -206,14 +210,12 @@ function parseExplicitOptions(values: BrokerOptionValues): ExplicitOptions {
   return {
     ...parseStartArguments(values),
     ...(schemaRegistryPort !== undefined && { schemaRegistry: true, schemaRegistryPort }),
-    memoryLimitMebibytes: parseIntegerOption(
-      memoryLimit,
-      '--memory-limit',
-      minMemoryMebibytes,
-      maxMemoryMebibytes,
-    ),
+    memoryLimitMebibytes: memoryLimit,
     ...(directory !== undefined && {
-      storage: { directory, flush: parseFlush(flush ?? 'os'), restoresStrays },
+      storage: withDiskLimit(
+        { directory, flush: parseFlush(flush ?? 'os'), restoresStrays },
+        { diskLimit, memoryLimit },
+      ),
     }),
     security: parseSecurity(values),
     ...(advertise !== undefined && { advertisedHost: advertise }),
@@ -222,7 +224,8 @@ function parseExplicitOptions(values: BrokerOptionValues): ExplicitOptions {
 
 interface BrokerOptionValues extends SecurityArguments, StartArguments {
   readonly 'schema-registry'?: string | undefined;
-  readonly 'memory-limit': string;
+  readonly 'memory-limit'?: string | undefined;
+  readonly 'disk-limit'?: string | undefined;
   readonly 'data-dir'?: string | undefined;
   readonly flush?: string | undefined;
   readonly advertise?: string | undefined;
@@ -244,7 +247,8 @@ function parseBrokerOptions(args: readonly string[]): BrokerOptionValues {
     options: {
       ...sharedStartOptions,
       'schema-registry': { type: 'string' },
-      'memory-limit': { type: 'string', default: '1024' },
+      'memory-limit': { type: 'string' },
+      'disk-limit': { type: 'string' },
       'data-dir': { type: 'string' },
       flush: { type: 'string' },
       'restore-strays': { type: 'boolean', default: false },
@@ -269,6 +273,11 @@ function parseBrokerOptions(args: readonly string[]): BrokerOptionValues {
       'no-open': { type: 'boolean', default: false },
     },
   }).values;
+}
+
+function parseLimit(text: string | undefined, option: string): number | undefined {
+  if (text === undefined) return undefined;
+  return parseIntegerOption(text, option, minLimitMebibytes, maxLimitMebibytes);
 }
 
 function parseFlush(text: string): FlushPolicy {

@@ -112,7 +112,7 @@ async function copyMessages(
     if (failure !== undefined && high < count) incomplete.add(partition);
     if (low === 0) continue;
     incomplete.add(partition);
-    reasons.add(l10n.t('The target has already deleted messages. Check its retention and its memory limit.'));
+    reasons.add(l10n.t('The target has already deleted messages. Check its retention and its size limit.'));
   }
   if (incomplete.size === 0 && reasons.size === 0) return { kind: 'complete', ...changes };
   const incompletePartitions = [...incomplete].sort((left, right) => left - right);

@@ -1,5 +1,7 @@
 /** The texts for the plan and the result of cloning a topic. */
+import { formatSize } from '../../base/formatSize.ts';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import type { SpaceShortage } from './cloneSpace.ts';
 import type { CloneResult } from './cloneTopic.ts';
 import type { ClonePlan } from './planClone.ts';
 
@@ -8,6 +10,7 @@ const maxListedItems = 20;
 /** Returns the paragraphs that the user must confirm. There are none for an exact copy. */
 export function describeClonePlan(plan: ClonePlan, l10n: FormattingLocalizer): readonly string[] {
   const paragraphs: string[] = [];
+  if (plan.spaceShortage !== undefined) paragraphs.push(describeShortage(plan.spaceShortage, l10n));
   const [failure] = plan.unavailable;
   if (failure !== undefined) {
     const partitions = plan.unavailable.map(({ partition }) => partition).sort((left, right) => left - right);
@@ -32,6 +35,19 @@ export function describeClonePlan(plan: ClonePlan, l10n: FormattingLocalizer): r
       l10n.t('Eddy checked only the first messages. If later ones need other schemas, it registers them.'),
     );
   return [...paragraphs, ...describeConfigs(plan, l10n)];
+}
+
+function describeShortage(shortage: SpaceShortage, l10n: FormattingLocalizer): string {
+  const sizes = l10n.t(
+    'The copy needs about {0}, but the target has room for {1}.',
+    formatSize(shortage.neededBytes),
+    formatSize(shortage.usableBytes),
+  );
+  if (!shortage.deletesMessages) return sizes;
+  const effect = l10n.t(
+    'If you continue, the largest topics there can permanently lose their oldest messages. Raise the limit of the cluster or delete topics first.',
+  );
+  return `${sizes} ${effect}`;
 }
 
 function* describeConfigs(plan: ClonePlan, l10n: FormattingLocalizer): Generator<string> {

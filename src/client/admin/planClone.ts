@@ -11,6 +11,7 @@ import type { RegistryService } from '../schemas/registryService.ts';
 import { type CloneConfigs, chooseCloneConfigs } from './cloneConfigs.ts';
 import { CloneReader, fetchCommittedRanges } from './cloneReader.ts';
 import { CloneSchemas, type MissingSchema } from './cloneSchemas.ts';
+import { fetchReportedBytes, findSpaceShortage, type SpaceShortage } from './cloneSpace.ts';
 
 export interface ClusterTopic {
   readonly service: ClusterService;
@@ -44,6 +45,7 @@ export interface ClonePlan extends Pick<CloneConfigs, 'changedConfigs' | 'omitte
   /** The reason why some schema IDs cannot be replaced. */
   readonly keptIds: 'noSourceRegistry' | 'noTargetRegistry' | 'unknownSchema' | undefined;
   readonly compression: CompressionChoice;
+  readonly spaceShortage: SpaceShortage | undefined;
 }
 
 interface Sample {
@@ -51,11 +53,17 @@ interface Sample {
   largestBytes: number;
   largestZstdBytes: number;
   isComplete: boolean;
+  /** The uncompressed size of the messages. */
+  sizeBytes: number;
+  /** The offset after the last sampled message, by partition. */
+  readonly nextOffsets: Map<number, number>;
 }
 
 /** The plan reads only the start of a large topic, so that the copy begins soon. */
 const maxSampleBytes = 32 * 1024 * 1024;
 const maxSampleMessages = 100_000;
+/** The typical size of a record's lengths, offset and timestamp. */
+const recordOverheadBytes = 10;
 
 /**
  * @throws {KafkaError} if the source cannot be read, or the target rejects the topic
@@ -70,11 +78,9 @@ export async function planClone(options: CloneOptions): Promise<ClonePlan> {
   const partitions = info?.partitions ?? [];
   const { items, failures } = await fetchCommittedRanges(source.service, source.topic, partitions.length);
   const schemas = new CloneSchemas(source, target, l10n);
-  const { oldestAgeMs, largestBytes, largestZstdBytes, isComplete } = await readSample(
-    options,
-    items,
-    schemas,
-  );
+  const sample = await readSample(options, items, schemas);
+  const { oldestAgeMs, largestBytes, largestZstdBytes, isComplete } = sample;
+  const neededBytes = await estimateCopyBytes(source, items, sample);
   const { brokers } = await target.service.metadata();
   const replicationFactor = Math.min(partitions[0]?.replicas.length ?? 1, brokers.length);
   const targetDefaults = await fetchTopicLimits(target.service, target.topic);
@@ -99,6 +105,7 @@ export async function planClone(options: CloneOptions): Promise<ClonePlan> {
     keptIds: schemas.unmappedCount > 0 ? explainKeptIds(options) : undefined,
     // `auto` uses gzip, whose result can exceed a limit that zstd meets.
     compression: largestZstdBytes > maxMessageBytes ? 'zstd' : 'auto',
+    spaceShortage: await findSpaceShortage(target.service, neededBytes, replicationFactor),
   };
 }
 
@@ -114,9 +121,15 @@ async function readSample(
   ranges: readonly BoundedRange[],
   schemas: CloneSchemas,
 ): Promise<Sample> {
-  const sample: Sample = { oldestAgeMs: 0, largestBytes: 0, largestZstdBytes: 0, isComplete: false };
+  const sample: Sample = {
+    oldestAgeMs: 0,
+    largestBytes: 0,
+    largestZstdBytes: 0,
+    isComplete: false,
+    sizeBytes: 0,
+    nextOffsets: new Map(),
+  };
   const nowMs = Date.now();
-  let sizeBytes = 0;
   let messageCount = 0;
   const reader = new CloneReader(source.service, ranges, l10n);
   for await (const records of reader.read(signal)) {
@@ -126,13 +139,31 @@ async function readSample(
       sample.largestBytes = Math.max(sample.largestBytes, size);
       if (batch.compression === 'zstd') sample.largestZstdBytes = Math.max(sample.largestZstdBytes, size);
       if (schemas.isNeeded) await schemas.inspect(record);
-      sizeBytes += size;
+      sample.sizeBytes += size + recordOverheadBytes;
+      sample.nextOffsets.set(record.partition, record.offset + 1);
     }
     messageCount += records.length;
-    if (sizeBytes > maxSampleBytes || messageCount > maxSampleMessages) break;
+    if (sample.sizeBytes > maxSampleBytes || messageCount > maxSampleMessages) break;
   }
   sample.isComplete = reader.unfinished.size === 0;
   return sample;
+}
+
+/** The source's size is only a lower bound, because the copy does not retain its compression. */
+async function estimateCopyBytes(
+  { service, topic }: ClusterTopic,
+  ranges: readonly BoundedRange[],
+  sample: Sample,
+): Promise<number> {
+  if (sample.isComplete || sample.sizeBytes === 0) return sample.sizeBytes;
+  let totalOffsets = 0;
+  let sampledOffsets = 0;
+  for (const { partition, offset, until } of ranges) {
+    totalOffsets += until - offset;
+    sampledOffsets += (sample.nextOffsets.get(partition) ?? offset) - offset;
+  }
+  const extrapolatedBytes = (sample.sizeBytes * totalOffsets) / sampledOffsets;
+  return Math.max(extrapolatedBytes, await fetchReportedBytes(service, topic));
 }
 
 function explainKeptIds({ source, target }: CloneOptions): ClonePlan['keptIds'] {

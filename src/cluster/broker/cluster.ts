@@ -11,6 +11,7 @@ import type { ClusterOptions } from './clusterOptions.ts';
 import { type ConnectedClient, Connection, type ConnectionHost } from './connection.ts';
 import type { Endpoint } from './controller/metadataImage.ts';
 import { Disk } from './disk.ts';
+import { DiskBudget } from './diskBudget.ts';
 import { clientHandlers } from './handlers/table.ts';
 import { ClientHold } from './hold/clientHold.ts';
 import { LogMemory } from './log/logMemory.ts';
@@ -86,9 +87,11 @@ export class Cluster {
     this.hold = new ClientHold(this.#timers, (event) => options.observer?.clientHeld?.(event));
     this.clusterId = options.clusterId ?? randomUuid(options.random);
     const { memory = new LogMemory() } = options;
+    const listDisks = () => Array.from(this.#nodes.values(), ({ disk }) => disk);
     this.memoryLimit = new MemoryLimit({
       limitBytes: options.memoryLimitBytes ?? Number.POSITIVE_INFINITY,
       memory,
+      diskBudget: options.diskBudget && new DiskBudget(options.diskBudget, listDisks, () => this.#now),
       nodes: () => this.#nodes.values(),
     });
     this.#nodes = new Map(

@@ -7,6 +7,7 @@ import type { ListenerDescription } from './config/nodeConfigs.ts';
 import type { CreateTopicPolicy } from './controller/controller.ts';
 import type { Endpoint } from './controller/metadataImage.ts';
 import type { Disk } from './disk.ts';
+import type { DiskBudgetOptions } from './diskBudget.ts';
 import type { ControlHandler } from './handlers/eddyControl.ts';
 import type { LogMemory } from './log/logMemory.ts';
 import type { Network } from './network.ts';
@@ -30,6 +31,8 @@ export interface ClusterOptions {
   readonly compression?: Compression;
   /** The memory limit for the logs of all nodes together. Unlimited if omitted. */
   readonly memoryLimitBytes?: number;
+  /** Set for a cluster on disk. Its limit counts the stored messages instead of their memory. */
+  readonly diskBudget?: DiskBudgetOptions | undefined;
   /** Tracks the memory used by the logs, including the logs from `openDisk`. */
   readonly memory?: LogMemory;
   /** The cluster ID from an earlier run. A new ID is generated if omitted. */

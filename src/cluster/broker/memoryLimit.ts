@@ -1,12 +1,13 @@
 /**
- * Limits the memory used by all logs in the process. Near the limit, the oldest segments of topics with the
- * `delete` cleanup policy are evicted. If nothing can be evicted, produce requests are rejected. A segment is
- * evicted on all nodes together, because its replicas use the same buffers. Evicting it on one node would
- * free no memory.
+ * Limits the size of all logs in the process: their memory, or for a cluster on disk their stored messages.
+ * Near the limit, segments of topics with the `delete` cleanup policy are evicted. If nothing can be evicted,
+ * produce requests are rejected. A segment is evicted on all nodes together, because its replicas use the
+ * same buffers. Evicting it on one node would free no memory.
  */
 import { errorCodes } from '../../formats/protocol/errors.ts';
 import type { Disk } from './disk.ts';
-import { isInternalTopic } from './internalTopics.ts';
+import { type DiskBudget, type DiskLimitCause, maxReserveBytes, minFreeDiskBytes } from './diskBudget.ts';
+import { type EvictionCandidate, findEvictionOrder } from './evictionOrder.ts';
 import type { LogMemory } from './log/logMemory.ts';
 import type { AppendOrigin, AppendRejection } from './log/validateRecords.ts';
 import type { Partition } from './replica/partition.ts';
@@ -22,12 +23,15 @@ export interface MemoryLimitOptions {
   /** Infinity means no limit. */
   readonly limitBytes: number;
   readonly memory: LogMemory;
+  /** Replaces `memory` as the measure of a cluster on disk. */
+  readonly diskBudget?: DiskBudget | undefined;
   nodes(): Iterable<MemoryLimitNode>;
 }
 
 /** The memory statistics that are shown to the user. */
 export interface MemoryUsage {
   readonly limitBytes: number;
+  /** The limited size: the retained memory, or the messages on disk. Replicas count once. */
   readonly heldBytes: number;
   /**
    * The total size of the records that were evicted because of the limit. Each record is counted once,
@@ -36,22 +40,19 @@ export interface MemoryUsage {
   readonly droppedBytes: number;
   /** True while produce requests are rejected. */
   readonly refusing: boolean;
-}
-
-/** A segment that can be evicted, together with all earlier segments of its log. */
-interface EvictionCandidate {
-  readonly leader: Partition;
-  readonly endOffset: number;
-  /** The newest timestamp in this segment or any earlier one, in milliseconds since the epoch. */
-  readonly newestTimestamp: number;
+  /** Undefined if `limitBytes` is the memory limit. */
+  readonly limitCause?: DiskLimitCause | undefined;
+  /** The largest topic of the last eviction. */
+  readonly trimmedTopic?: string | undefined;
 }
 
 /**
- * Eviction starts at the threshold and stops at the target. Both are fractions of the limit. The memory above
- * the threshold is reserved for records that cannot be evicted because they are not replicated yet.
+ * Eviction starts this fraction below the limit, and stops twice as far below it. The reserve is for records
+ * that cannot be evicted because they are not replicated yet.
  */
-const evictionThreshold = 15 / 16;
-const evictionTarget = 14 / 16;
+const reserveRatio = 1 / 16;
+/** The smallest topics keep this fraction of the limit together, because deleting it would not help. */
+const protectedRatio = 1 / 1024;
 /**
  * Coordinators may append until the memory usage reaches this multiple of the limit, so that groups keep
  * working when producers have filled the memory.
@@ -66,6 +67,7 @@ const searchPauseMs = 10;
 export class MemoryLimit {
   readonly #options: MemoryLimitOptions;
   #droppedBytes = 0;
+  #trimmedTopic: string | undefined;
   #isRejecting = false;
   #nextSearchMs = Number.NEGATIVE_INFINITY;
 
@@ -74,60 +76,90 @@ export class MemoryLimit {
   }
 
   get usage(): MemoryUsage {
-    const { limitBytes, memory } = this.#options;
+    const { diskBudget } = this.#options;
+    diskBudget?.measureIfDue();
     return {
-      limitBytes,
-      heldBytes: memory.heldBytes,
+      limitBytes: this.#limitBytes,
+      heldBytes: this.#usedBytes,
       droppedBytes: this.#droppedBytes,
-      refusing: this.#isRejecting && memory.heldBytes > limitBytes * evictionThreshold,
+      refusing: this.#isRejecting && this.#needsEviction(0),
+      limitCause: diskBudget?.cause,
+      trimmedTopic: this.#trimmedTopic,
     };
   }
 
+  /** Returns the size of the records that fit before eviction starts. */
+  measureUsableBytes(): number {
+    const { diskBudget } = this.#options;
+    diskBudget?.measure();
+    const roomBytes = this.#limitBytes - this.#reserveBytes - this.#usedBytes;
+    return Math.max(0, Math.min(roomBytes, diskBudget?.estimateRoomBytes() ?? roomBytes));
+  }
+
   /**
-   * Makes room for `bytes` that a leader is about to append. Takes constant time if there is enough room.
+   * Makes room for `bytes` that a leader is about to append.
    * @returns the rejection, or undefined if the append is allowed
    */
   admit(bytes: number, origin: AppendOrigin, now: number): AppendRejection | undefined {
-    const { limitBytes, memory } = this.#options;
-    // Do not evict anything for a batch that could never fit.
-    const mayFit = bytes <= limitBytes * evictionTarget;
-    if (mayFit && memory.heldBytes + bytes > limitBytes * evictionThreshold && now >= this.#nextSearchMs) {
-      this.#evictOldest(limitBytes * evictionTarget - bytes);
-      if (memory.heldBytes + bytes > limitBytes * evictionThreshold) this.#nextSearchMs = now + searchPauseMs;
-    }
-    const maxBytes = origin === 'client' ? limitBytes : limitBytes * coordinatorLimitRatio;
-    const isFull = memory.heldBytes + bytes > maxBytes;
+    const { diskBudget } = this.#options;
+    diskBudget?.measureIfDue();
+    if (this.#needsEviction(bytes)) this.#makeRoom(bytes, now);
+    const maxBytes = origin === 'client' ? this.#limitBytes : this.#limitBytes * coordinatorLimitRatio;
+    const isFull = this.#usedBytes + bytes > maxBytes;
     if (origin === 'client') this.#isRejecting = isFull;
-    return isFull ? memoryFullRejection(origin, limitBytes) : undefined;
+    if (isFull) return createFullRejection(origin, this.usage);
+    diskBudget?.adjust(bytes);
+    return undefined;
   }
 
-  /**
-   * Evicts the oldest segments across all topics until at most `targetBytes` are in use or no candidates
-   * remain.
-   */
-  #evictOldest(targetBytes: number): void {
-    const { memory } = this.#options;
-    const candidates = [...this.#candidates()].sort(
-      (left, right) => left.newestTimestamp - right.newestTimestamp,
-    );
+  get #limitBytes(): number {
+    return this.#options.diskBudget?.limitBytes ?? this.#options.limitBytes;
+  }
+
+  get #usedBytes(): number {
+    return this.#options.diskBudget?.storedBytes ?? this.#options.memory.heldBytes;
+  }
+
+  get #reserveBytes(): number {
+    return Math.min(Math.floor(this.#limitBytes * reserveRatio), maxReserveBytes);
+  }
+
+  #needsEviction(bytes: number): boolean {
+    return this.#usedBytes + bytes > this.#limitBytes - this.#reserveBytes;
+  }
+
+  #exceedsLimit(bytes: number): boolean {
+    return this.#usedBytes + bytes > this.#limitBytes;
+  }
+
+  #makeRoom(bytes: number, now: number): void {
+    // A pause must not cause the first rejection.
+    const isUrgent = this.#exceedsLimit(bytes) && !this.#isRejecting;
+    if (now < this.#nextSearchMs && !isUrgent) return;
+    // Retention or a deletion may have made room since the last measurement.
+    this.#options.diskBudget?.measure();
+    const targetBytes = this.#limitBytes - 2 * this.#reserveBytes - bytes;
+    // Do not evict anything for a batch that could never fit.
+    if (targetBytes < 0 || !this.#needsEviction(bytes)) return;
+    this.#evictUntil(targetBytes, bytes);
+    if (this.#needsEviction(bytes)) this.#nextSearchMs = now + searchPauseMs;
+  }
+
+  #evictUntil(targetBytes: number, appendedBytes: number): void {
+    const { candidates, maxUnreplicatedBytes } = findEvictionOrder(this.#replicas());
+    let evictableBytes = candidates.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
     for (const candidate of candidates) {
-      if (memory.heldBytes <= targetBytes) return;
+      if (this.#usedBytes <= targetBytes || evictableBytes <= this.#limitBytes * protectedRatio) return;
+      // While the reserve lasts, wait until the larger topic is replicated.
+      if (candidate.topicBytes < maxUnreplicatedBytes && !this.#exceedsLimit(appendedBytes)) return;
+      if (candidate === candidates[0]) this.#trimmedTopic = candidate.leader.topic.name;
       this.#evict(candidate);
+      evictableBytes -= candidate.sizeBytes;
     }
   }
 
-  *#candidates(): IterableIterator<EvictionCandidate> {
-    for (const { broker } of this.#options.nodes()) {
-      for (const leader of broker?.replicas.all() ?? []) {
-        if (leader.role !== 'leader' || !isDeletable(leader)) continue;
-        let newestTimestamp = Number.NEGATIVE_INFINITY;
-        for (const segment of leader.log.segments) {
-          if (segment.nextOffset > leader.highWatermark) break;
-          newestTimestamp = Math.max(newestTimestamp, segment.largestTimestamp);
-          yield { leader, endOffset: segment.nextOffset, newestTimestamp };
-        }
-      }
-    }
+  *#replicas(): IterableIterator<Partition> {
+    for (const { broker } of this.#options.nodes()) yield* broker?.replicas.all() ?? [];
   }
 
   /**
@@ -140,6 +172,7 @@ export class MemoryLimit {
     const sizeBefore = log.sizeBytes;
     leader.dropBefore(endOffset);
     this.#droppedBytes += sizeBefore - log.sizeBytes;
+    this.#options.diskBudget?.adjust(log.sizeBytes - sizeBefore);
     for (const { disk, broker } of this.#options.nodes()) {
       const replica = broker?.replicas.find(topic.id, index);
       // An in-sync follower has the committed records, but may not have received the high watermark yet.
@@ -155,12 +188,8 @@ export class MemoryLimit {
   }
 }
 
-function isDeletable({ topic, log }: Partition): boolean {
-  return log.configs.cleanupPolicy.includes('delete') && !isInternalTopic(topic.name);
-}
-
 /**
- * Returns the error for an append that exceeds the memory limit.
+ * Returns the error for an append that exceeds the limit.
  *
  * Producers get POLICY_VIOLATION, because clients fail immediately on this error and show its message.
  * KAFKA_STORAGE_ERROR would describe the problem better, but clients would retry until the delivery timeout
@@ -168,12 +197,20 @@ function isDeletable({ topic, log }: Partition): boolean {
  *
  * Coordinators get KAFKA_STORAGE_ERROR and map it to NOT_COORDINATOR, so that group members retry later.
  */
-function memoryFullRejection(origin: AppendOrigin, limitBytes: number): AppendRejection {
-  const mebibytes = Math.floor(limitBytes / (1024 * 1024));
-  return {
-    error: origin === 'client' ? errorCodes.POLICY_VIOLATION : errorCodes.KAFKA_STORAGE_ERROR,
-    message:
-      `The cluster has reached its memory limit of ${mebibytes} MiB, and no records can be ` +
-      'dropped. Delete topics or records, or restart the cluster with a higher limit.',
-  };
+function createFullRejection(origin: AppendOrigin, usage: MemoryUsage): AppendRejection {
+  const error = origin === 'client' ? errorCodes.POLICY_VIOLATION : errorCodes.KAFKA_STORAGE_ERROR;
+  return { error, message: describeFullCluster(usage) };
+}
+
+function describeFullCluster({ limitBytes, limitCause }: MemoryUsage): string {
+  if (limitCause === 'freeSpace')
+    return (
+      `The disk has less than ${minFreeDiskBytes / 2 ** 30} GiB free, and no records can be dropped. ` +
+      'Free disk space, or delete topics or records.'
+    );
+  const name = limitCause === undefined ? 'memory' : 'disk';
+  return (
+    `The cluster has reached its ${name} limit of ${Math.floor(limitBytes / 2 ** 20)} MiB, and no records can be ` +
+    'dropped. Delete topics or records, or restart the cluster with a higher limit.'
+  );
 }

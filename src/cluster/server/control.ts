@@ -12,6 +12,7 @@ import type { RequestTrace } from '../broker/clusterObserver.ts';
 import type { NetworkFault } from '../broker/faultInjectingNetwork.ts';
 import type { GroupEvent } from '../broker/group/groupEvents.ts';
 import type { ClientHeldEvent, ConsumerHold } from '../broker/hold/clientHold.ts';
+import type { MemoryUsage } from '../broker/memoryLimit.ts';
 import type { ClientList, PublisherList } from '../diagnosis/clientList.ts';
 import type { PartitionMessageCount } from '../diagnosis/clusterState.ts';
 import type {
@@ -53,6 +54,8 @@ export interface StorageOptions {
   /** The parent of the brokers' directories. It is created if needed. */
   readonly directory: string;
   readonly flush: FlushPolicy;
+  /** The disk limit for the messages, counting replicas once. If omitted, the memory limit applies. */
+  readonly limitMebibytes?: number;
   /**
    * If true, restores the stray directories that earlier starts moved aside. A stray is a partition directory
    * that the cluster metadata does not list.
@@ -222,18 +225,13 @@ export type ClusterEvent =
   | ClientHeldEvent
   | { readonly type: 'group'; readonly at: number; readonly event: GroupEvent };
 
-export interface MemoryStatus {
+export interface MemoryStatus extends MemoryUsage {
   /** The total size of all replicas' logs. */
   readonly logBytes: number;
   /** The resident set size of the whole process. */
   readonly residentBytes: number;
-  readonly limitBytes: number;
-  /** The memory that the logs retain, counting shared buffers once. The limit applies to this value. */
-  readonly heldBytes: number;
-  /** The bytes of records deleted because of the limit since startup. */
-  readonly droppedBytes: number;
-  /** True if writes are rejected because no more records can be deleted. */
-  readonly refusing: boolean;
+  /** The size of all replicas' messages on disk. Omitted for a cluster in memory. */
+  readonly diskBytes?: number;
 }
 
 /** The facts that another process needs to reset the cluster. */

@@ -1,5 +1,8 @@
-/** Checks for free disk space at startup, so that a cluster does not start only to fail immediately. */
+/** Measures the free disk space, so that a cluster neither starts on a full disk nor fills one. */
+import { statfsSync } from 'node:fs';
 import { statfs } from 'node:fs/promises';
+import type { DiskBudgetOptions } from '../broker/diskBudget.ts';
+import type { StorageOptions } from './control.ts';
 import { StorageError } from './storageError.ts';
 
 const mebibyte = 1024 * 1024;
@@ -20,6 +23,21 @@ export async function requireDiskSpace(
   if (availableBytes >= requiredBytes) return;
   const reason = `The disk has ${toMebibytes(availableBytes)} MB free, and the cluster needs ${toMebibytes(requiredBytes)} MB to start.`;
   throw StorageError.withReason(directory, 'ENOSPC', reason);
+}
+
+export function toDiskBudgetOptions({ directory, limitMebibytes }: StorageOptions): DiskBudgetOptions {
+  return {
+    limitBytes: limitMebibytes === undefined ? undefined : limitMebibytes * mebibyte,
+    readFreeBytes() {
+      try {
+        const { bavail, bsize } = statfsSync(directory);
+        return bavail * bsize;
+      } catch {
+        // If the directory is unusable, the next write reports that.
+        return undefined;
+      }
+    },
+  };
 }
 
 async function readFreeBytes(directory: string): Promise<number> {

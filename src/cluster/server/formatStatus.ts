@@ -1,8 +1,9 @@
 /** Formats the status of a cluster for the command line. */
+import { formatSize } from '../../base/formatSize.ts';
 import { escapeUnprintable } from '../../base/textWidth.ts';
 import { formatFault } from '../../formats/faults/faultSyntax.ts';
 import type { NetworkFault } from '../broker/faultInjectingNetwork.ts';
-import type { StatusResponse } from './control.ts';
+import type { MemoryStatus, StatusResponse } from './control.ts';
 
 export function formatStatus(status: Pick<StatusResponse, 'nodes' | 'memory' | 'schemaRegistry'>): string {
   const nodes = status.nodes.map(({ nodeId, port, state, networkFault, faults = [] }) => {
@@ -17,6 +18,14 @@ export function formatStatus(status: Pick<StatusResponse, 'nodes' | 'memory' | '
   ];
   const registry = status.schemaRegistry?.isUnavailable === true ? ['registry unavailable'] : [];
   return `${[...nodes.map(escapeUnprintable), ...registry, memory.join(' ')].join('\n')}\n`;
+}
+
+/** Returns one line, or an empty string for a cluster in memory. */
+export function formatDiskUsage({ diskBytes, heldBytes, limitBytes, limitCause }: MemoryStatus): string {
+  if (diskBytes === undefined) return '';
+  const reason = limitCause === 'freeSpace' ? ' (the disk is almost full)' : '';
+  const messages = `${formatSize(heldBytes)} of ${formatSize(limitBytes)}${reason}`;
+  return `disk ${formatSize(diskBytes)} with all replicas; messages use ${messages}\n`;
 }
 
 function formatNetworkFault(fault: NetworkFault): string {

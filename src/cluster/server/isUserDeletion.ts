@@ -2,15 +2,18 @@
 import type { ClientRequest } from '../broker/clusterObserver.ts';
 import { isEddyClientId } from '../diagnosis/clientFamily.ts';
 
-/** Applications send some of these all the time. For example, Kafka Streams purges its repartition topics. */
-const routineDeletions = new Set([
+const deletionApis = new Set([
+  'DeleteTopics',
   'DeleteRecords',
   'DeleteGroups',
   'OffsetDelete',
   'DeleteShareGroupOffsets',
 ]);
 
+/**
+ * Only Eddy's own clients count, because all clients wait during a save. Applications delete data all the
+ * time: tests delete their topics, and Kafka Streams purges its repartition topics.
+ */
 export function isUserDeletion({ api, clientId }: ClientRequest): boolean {
-  if (api.name === 'DeleteTopics') return true;
-  return routineDeletions.has(api.name) && isEddyClientId(clientId);
+  return deletionApis.has(api.name) && isEddyClientId(clientId);
 }

@@ -6,7 +6,13 @@
 import { existsSync, statfsSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { errorCode, errorMessage } from '../../base/errors.ts';
-import { displacedPath, listMemoryFiles, pinPath, temporaryPath } from '../../base/memoryFilePaths.ts';
+import {
+  displacedPath,
+  lastUsePath,
+  listMemoryFiles,
+  pinPath,
+  temporaryPath,
+} from '../../base/memoryFilePaths.ts';
 import { renameSync, rmSync } from '../../base/retryingFs.ts';
 import { retryWhileBusy } from '../../base/retryWhileBusy.ts';
 import { type SaveSummary, writeSaveSummary } from '../../base/saveSummary.ts';
@@ -38,6 +44,8 @@ import { StorageError } from './storageError.ts';
 const saveTimeoutMs = 3_000;
 /** A save that the user has not requested leaves this much disk space free, or else half of it. */
 const reservedDiskBytes = 1024 * 1024 * 1024;
+/** A crash cannot record the last use of a save, so a running cluster records it at this interval. */
+const lastUseIntervalMs = 60_000;
 
 /** The recovered disks from which a cluster starts. */
 export interface InitialDisks {
@@ -69,6 +77,7 @@ export class MemoryFileStore {
   readonly #file: string;
   readonly #lock: DirectoryLock;
   readonly #log: LogFunction;
+  readonly #lastUseTimer = setInterval(() => this.#recordUse(), lastUseIntervalMs).unref();
 
   /**
    * Locks the directory and reads the file. The previous extension host may still be writing the file, so
@@ -148,6 +157,8 @@ export class MemoryFileStore {
    * @param cluster If undefined, nothing is saved.
    */
   async close(cluster?: ClosedCluster, options: CloseOptions = {}): Promise<void> {
+    clearInterval(this.#lastUseTimer);
+    if (cluster === undefined) this.#recordUse();
     try {
       if (cluster !== undefined) this.#save(cluster, options);
       await this.#lock.release();
@@ -155,6 +166,16 @@ export class MemoryFileStore {
       // Leave the lock file in place. At the next start, the leftover lock shows that the previous cluster
       // was not saved.
       this.#log(`the cluster was not saved: ${errorMessage(error)}`);
+    }
+  }
+
+  #recordUse(): void {
+    // A pinned save does not expire.
+    if (!this.hasSave || existsSync(pinPath(this.#file))) return;
+    try {
+      writeFileSync(lastUsePath(this.#file), '');
+    } catch (error) {
+      this.#log(`the last save may expire early: ${errorMessage(error)}`);
     }
   }
 
@@ -239,7 +260,7 @@ function commitTemporaryFile(file: string): void {
 function deleteSave(file: string, log: LogFunction): void {
   writeSaveSummary(dirname(file), undefined);
   // Delete the older file first, so that an interruption does not leave only outdated data.
-  removeFiles([pinPath(file), ...listMemoryFiles(file).toReversed()], log);
+  removeFiles([pinPath(file), ...listMemoryFiles(file).toReversed(), lastUsePath(file)], log);
 }
 
 function removeFiles(paths: readonly string[], log: LogFunction): void {

@@ -25,15 +25,19 @@ export class MemoryMonitor {
     this.#nextReportMs = now + intervalMs;
     this.#lastReported = usage;
     const lines: string[] = [];
-    const usageText = `${toMebibytes(usage.heldBytes)} of ${toMebibytes(usage.limitBytes)} MiB`;
+    const place = usage.limitCause === undefined ? 'memory' : 'disk';
+    const reason = usage.limitCause === 'freeSpace' ? ' (the disk is almost full)' : '';
+    const usageText = `${place}: ${toMebibytes(usage.heldBytes)} of ${toMebibytes(usage.limitBytes)} MiB${reason}`;
     if (usage.droppedBytes > 0 && (lastReported?.droppedBytes ?? 0) === 0) {
-      lines.push(`memory: ${usageText} in use; the oldest messages are now deleted`);
+      lines.push(
+        `${usageText} in use; the oldest messages are now deleted, first from ${usage.trimmedTopic}`,
+      );
     }
     if (usage.refusing && lastReported?.refusing !== true) {
-      lines.push(`memory: ${usageText} in use and nothing more can be deleted; producers get errors`);
+      lines.push(`${usageText} in use and nothing more can be deleted; producers get errors`);
     }
     if (!usage.refusing && lastReported?.refusing === true) {
-      lines.push(`memory: ${usageText} in use; producers can publish again`);
+      lines.push(`${usageText} in use; producers can publish again`);
     }
     return { lines };
   }
@@ -41,6 +45,7 @@ export class MemoryMonitor {
 
 function isUnchanged(usage: MemoryUsage, lastReported: MemoryUsage): boolean {
   return (
+    usage.limitBytes === lastReported.limitBytes &&
     usage.refusing === lastReported.refusing &&
     usage.droppedBytes > 0 === lastReported.droppedBytes > 0 &&
     Math.abs(usage.heldBytes - lastReported.heldBytes) < mebibyte &&

@@ -98,7 +98,7 @@ async function startServer(options: ServerOptions, host: StartClusterHost): Prom
       'eddy.machine': `${hostname()} (${platform()})`,
       ...(registryUrl !== undefined && { 'eddy.schema.registry.url': registryUrl }),
       ...(options.fastRejoin === true && { 'eddy.fast.rejoin': 'true' }),
-      'log.segment.bytes': String(segmentBytes(options.memoryLimitMebibytes)),
+      'log.segment.bytes': String(segmentBytes(options)),
       'auto.create.topics.enable': String(options.autoCreateTopics),
       'num.partitions': String(options.defaultPartitions),
       'default.replication.factor': String(Math.min(options.defaultReplicationFactor, brokerCount)),
@@ -124,9 +124,10 @@ async function startServer(options: ServerOptions, host: StartClusterHost): Prom
 }
 
 /**
- * Returns the segment size. Memory is freed one segment at a time, so a low memory limit needs segments
+ * Returns the segment size. Space is freed one segment at a time, so a low limit needs segments
  * smaller than the usual 16 MiB.
  */
-function segmentBytes(memoryLimitMebibytes: number): number {
-  return Math.min(16, Math.max(1, Math.floor(memoryLimitMebibytes / 64))) * mebibyte;
+function segmentBytes({ memoryLimitMebibytes, storage }: ServerOptions): number {
+  const limitMebibytes = Math.min(memoryLimitMebibytes, storage?.limitMebibytes ?? memoryLimitMebibytes);
+  return Math.min(16, Math.max(1, Math.floor(limitMebibytes / 64))) * mebibyte;
 }

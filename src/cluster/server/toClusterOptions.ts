@@ -2,6 +2,7 @@
 import { codecs } from '../../formats/compression/codecs.ts';
 import type { ClusterOptions } from '../broker/clusterOptions.ts';
 import { newClusterId } from './clusterId.ts';
+import { toDiskBudgetOptions } from './diskSpace.ts';
 import type { NodeListener } from './listener.ts';
 import { loopbackHost } from './loopback.ts';
 import type { InitialDisks } from './memoryFileStore.ts';
@@ -21,6 +22,7 @@ export function toClusterOptions(
     processingClockMs: () => performance.now(),
     compression: codecs,
     memoryLimitBytes: host.memoryLimitBytes,
+    diskBudget: host.storage && toDiskBudgetOptions(host.storage),
     createTopicPolicy: (name) => host.createTopicPolicy?.(name),
     clusterId: disks?.clusterId ?? newClusterId(Math.random),
     ...(disks && { memory: disks.memory, openDisk: (nodeId) => disks.disk(nodeId) }),

@@ -39,6 +39,7 @@ import type { ClusterConnection } from './clusterAccess.ts';
 import { notifyLifecycle, notifyRestored } from './clusterNotifications.ts';
 import { ClusterProject, type ClusterProjectDependencies } from './clusterProject.ts';
 import { createConnection, localProfile } from './createConnection.ts';
+import { EvictionNotifier } from './evictionNotifier.ts';
 import { lifecyclePrompts } from './lifecyclePrompts.ts';
 import { inspectPortConflict, notifyPortConflict } from './portConflict.ts';
 import { readConfiguredPlace } from './settings.ts';
@@ -55,6 +56,7 @@ export class LocalCluster implements vscode.Disposable {
   readonly #log: vscode.LogOutputChannel;
   readonly #embedded: EmbeddedCluster;
   readonly #storageWarnings: StorageWarnings;
+  readonly #evictionNotifier = new EvictionNotifier();
   readonly #lifecycle: ClusterLifecycle;
   readonly #connectionChanged = new vscode.EventEmitter<void>();
   readonly #statusChanged = new vscode.EventEmitter<void>();
@@ -364,6 +366,7 @@ export class LocalCluster implements vscode.Disposable {
   /** Opens or closes the connection to match the status, and notifies the listeners. */
   #update({ reconnects = false } = {}): void {
     const status = this.status;
+    this.#evictionNotifier.update(status);
     const profile = localProfile(
       status,
       status.kind === 'running' ? this.#security.internalClient : this.#attachClient,

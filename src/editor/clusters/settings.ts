@@ -16,7 +16,8 @@ export function readClusterSettings(): ClusterSettings {
     processLookup: section.get('processLookup', true),
     defaultPartitions: section.get('defaultPartitions', 3),
     defaultReplicationFactor: section.get('defaultReplicationFactor', 3),
-    memoryLimit: section.get('memoryLimit', 1024),
+    memoryLimit: readExplicit(section, 'memoryLimit'),
+    diskLimit: readExplicit(section, 'diskLimit'),
     persistence: section.get('persistence', 'memory'),
     flush: section.get('flush', 'os'),
   };
@@ -39,8 +40,15 @@ export function listExplicitSettings(): ReadonlySet<keyof ClusterSettings> {
   const names = Object.keys(readClusterSettings()) as (keyof ClusterSettings)[];
   return new Set(
     names.filter((name) => {
-      const values = section.inspect(name === 'schemaRegistryPort' ? 'schemaRegistry.port' : name);
-      return (values?.workspaceValue ?? values?.globalValue) !== undefined;
+      const key = name === 'schemaRegistryPort' ? 'schemaRegistry.port' : name;
+      return readExplicit(section, key) !== undefined;
     }),
   );
+}
+
+/** Returns undefined if no settings file has a value. */
+function readExplicit<Value>(section: vscode.WorkspaceConfiguration, key: string): Value | undefined {
+  const values = section.inspect(key);
+  if ((values?.workspaceValue ?? values?.globalValue) === undefined) return undefined;
+  return section.get<Value>(key);
 }

@@ -1,10 +1,7 @@
 /** The list of snapshots in Restore Snapshot. Each item has a button that deletes its snapshot. */
 import * as vscode from 'vscode';
-import {
-  formatSize,
-  type SnapshotStore,
-  type StoredSnapshot,
-} from '../../services/clusters/embedded/snapshotStore.ts';
+import { formatSize } from '../../base/formatSize.ts';
+import type { SnapshotStore, StoredSnapshot } from '../../services/clusters/embedded/snapshotStore.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { createQuickPick } from '../common/prompts.ts';
 

@@ -8,11 +8,8 @@ import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { KafkaErrorFields } from '../../client/errors.ts';
 import type { ClientSummary } from '../../cluster/diagnosis/clientList.ts';
 import type { NodeStatus } from '../../cluster/server/control.ts';
-import {
-  type ClusterStatus,
-  formatMemoryUsage,
-  getServiceStatus,
-} from '../../services/clusters/embedded/clusterStatus.ts';
+import { type ClusterStatus, getServiceStatus } from '../../services/clusters/embedded/clusterStatus.ts';
+import { formatMemoryUsage, formatUsageLabel } from '../../services/clusters/embedded/describeUsage.ts';
 import type { SecuritySettings } from '../../services/clusters/embedded/embeddedSecurity.ts';
 import { hasAnyFault, hasFault } from '../../services/clusters/embedded/hasFault.ts';
 import { hasRunningMajority } from '../../services/clusters/embedded/majority.ts';
@@ -304,13 +301,12 @@ function clusterNode(
   const services = getServiceStatus(status);
   const faultyBrokerCount = services.nodes.filter(hasFault).length;
   const memory = status.kind === 'running' ? status.memory : undefined;
-  const memoryWarning = memory?.refusing === true ? l10n.t('memory full') : undefined;
   const description = joinLabels([
     owner,
     faultyBrokersText(faultyBrokerCount, l10n),
     services.schemaRegistry?.isUnavailable ? l10n.t('registry unavailable') : undefined,
     status.bootstrapServers[0],
-    memoryWarning,
+    memory && formatUsageLabel(memory, l10n),
   ]);
   return {
     id: 'cluster',

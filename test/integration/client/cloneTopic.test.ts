@@ -103,6 +103,17 @@ describe('cloneTopic', () => {
     assert.deepEqual(await decodeCopy(), ['{"amount":50,"customer":7}', undefined]);
   });
 
+  it('warns if the copy of a compressed topic does not fit into the target', async () => {
+    const message = { topic, partition: 0, value: Buffer.alloc(500_000) };
+    for (let count = 0; count < 26; count++)
+      await source.service.produce(
+        Array.from({ length: 10 }, () => message),
+        { compression: 'zstd' },
+      );
+    const [warning = ''] = describeClonePlan(await planClone(options), l10n);
+    assert.match(warning, /needs about 124 MiB, but the target has room for 1\d\d.* lose their oldest/);
+  });
+
   it('registers missing schemas in the order of their versions, but not while planning', async () => {
     const first = await frame(avro('Order', 'a'), [2]);
     await publish({ value: await frame(avro('Order', 'a', 'b'), [4, 6]) }, { value: first });

@@ -57,3 +57,17 @@ describe('parseClusterOptions', () => {
     });
   }
 });
+
+describe('the diskLimit option', () => {
+  it('defaults to 10 GiB, unless only a memory limit is set', () => {
+    const limits = [{}, { memoryLimit: 64 }, { memoryLimit: 64, diskLimit: 128 }].map(
+      (options) => parseClusterOptions({ dataDirectory: 'data', ...options }).storage?.limitMebibytes,
+    );
+    assert.deepEqual(limits, [10_240, undefined, 128]);
+  });
+
+  it('requires a directory and at least 16 MiB', () => {
+    assert.throws(() => parseClusterOptions({ diskLimit: 64 }), /requires dataDirectory/);
+    assert.throws(() => parseClusterOptions({ dataDirectory: 'data', diskLimit: 15 }), /16 or more/);
+  });
+});

@@ -1,7 +1,7 @@
 /**
  * DescribeLogDirs: returns the sizes of this node's logs. Each node has one log directory. The reported
- * capacity of the directory (KIP-827) is the memory limit that all nodes share, even if the logs are also
- * written to files.
+ * capacity of the directory (KIP-827) is the memory limit or disk limit that all nodes share. Its usable
+ * space ends where the cluster starts to delete messages.
  */
 import { errorCodes } from '../../../formats/protocol/errors.ts';
 import { describeLogDirsApi } from '../../../formats/protocol/messages/describeLogDirs.ts';
@@ -32,7 +32,8 @@ export const describeLogDirs = handler({
 });
 
 function describeDirectory(broker: Broker, partitions: readonly Partition[]): Directory {
-  const { limitBytes, heldBytes } = broker.memoryLimit.usage;
+  const usableBytes = broker.memoryLimit.measureUsableBytes();
+  const { limitBytes } = broker.memoryLimit.usage;
   const isLimited = limitBytes < Number.POSITIVE_INFINITY;
   const byTopic = new Map<string, Partition[]>();
   for (const partition of partitions) {
@@ -52,6 +53,6 @@ function describeDirectory(broker: Broker, partitions: readonly Partition[]): Di
       })),
     })),
     totalBytes: isLimited ? limitBytes : -1,
-    usableBytes: isLimited ? Math.max(0, limitBytes - heldBytes) : -1,
+    usableBytes: isLimited ? usableBytes : -1,
   };
 }

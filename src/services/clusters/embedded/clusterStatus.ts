@@ -5,6 +5,7 @@ import type { MemoryStatus, NodeStatus, RegistryStatus } from '../../../cluster/
 import type { SavedCluster } from '../../savedClusters/savedCluster.ts';
 import type { AttachedCluster } from './attachedClusterMonitor.ts';
 import type { ServiceStatus } from './clusterControl.ts';
+import { formatMemoryUsage } from './describeUsage.ts';
 import { hasFault } from './hasFault.ts';
 import { hasRunningMajority } from './majority.ts';
 import type { SavedData } from './savedDataStore.ts';
@@ -168,7 +169,9 @@ function runningView(
     return { text: `$(warning) ${text}`, tooltip, severity: 'warning' };
   }
   if (memory?.refusing === true) {
-    return { text: `$(warning) ${l10n.t('Kafka: memory full')}`, tooltip, severity: 'warning' };
+    const text =
+      memory.limitCause === undefined ? l10n.t('Kafka: memory full') : l10n.t('Kafka: storage full');
+    return { text: `$(warning) ${text}`, tooltip, severity: 'warning' };
   }
   if (faultyCount > 0) {
     const text =
@@ -179,28 +182,4 @@ function runningView(
     return { text: `$(warning) ${l10n.t('Kafka: registry unavailable')}`, tooltip, severity: 'warning' };
   const text = runningCount === 1 ? l10n.t('Kafka: 1 broker') : l10n.t('Kafka: {0} brokers', runningCount);
   return plainView(`$(server) ${text}`, tooltip);
-}
-
-/** Describes the memory usage, and whether messages are being deleted or rejected. */
-export function formatMemoryUsage(memory: MemoryStatus, l10n: Localizer): string {
-  const usedMebibytes = toMebibytes(memory.heldBytes);
-  const limitMebibytes = toMebibytes(memory.limitBytes);
-  if (memory.refusing) {
-    return l10n.t(
-      'Memory: {0} of {1} MiB. Memory is full, and producers get errors. Delete topics or messages to free space.',
-      usedMebibytes,
-      limitMebibytes,
-    );
-  }
-  return memory.droppedBytes > 0
-    ? l10n.t(
-        'Memory: {0} of {1} MiB. The oldest messages were deleted to free space.',
-        usedMebibytes,
-        limitMebibytes,
-      )
-    : l10n.t('Memory: {0} of {1} MiB', usedMebibytes, limitMebibytes);
-}
-
-function toMebibytes(bytes: number): number {
-  return Math.round(bytes / (1024 * 1024));
 }

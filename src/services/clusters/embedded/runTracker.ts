@@ -2,15 +2,15 @@
  * Tracks the running cluster across window reloads. The cluster is saved whenever its window closes, because
  * VS Code does not distinguish a reload from closing.
  *
- * If the window reopens soon, the cluster starts automatically. Otherwise the user starts it. After a week,
- * a memory file is deleted, unless it is pinned.
+ * If the window reopens soon, the cluster starts automatically. Otherwise the user starts it. A memory file
+ * is deleted a week after its last use, unless it is pinned.
  */
 
 import { existsSync } from 'node:fs';
 import { readdir, rm, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { lockFileName } from '../../../base/lockHolder.ts';
-import { listMemoryFiles, pinPath } from '../../../base/memoryFilePaths.ts';
+import { lastUsePath, listMemoryFiles, pinPath } from '../../../base/memoryFilePaths.ts';
 import { readSaveSummary } from '../../../base/saveSummary.ts';
 import type { StateStorage } from '../../../base/stateStorage.ts';
 import type { ServerOptions } from '../../../cluster/server/control.ts';
@@ -120,7 +120,7 @@ export async function removeExpiredMemoryFiles(file: string): Promise<void> {
       if (await isInRecentUse(dirname(memoryFile))) return;
       // The files expire together, because an older one can be the only complete save.
       // A displaced save never expires, because version 0.5 removed its pin when it displaced it.
-      const paths = listMemoryFiles(memoryFile);
+      const paths = [...listMemoryFiles(memoryFile), lastUsePath(memoryFile)];
       const times = await Promise.all(paths.map(readModifiedMs));
       if (times.some((time) => time !== undefined && Date.now() - time <= maxFileAgeMs)) return;
       for (const path of paths.filter((_, index) => times[index] !== undefined)) {

@@ -3,6 +3,7 @@
  * settings file can contain anything. Pure.
  */
 import type { FlushPolicy, ServerOptions } from '../../../cluster/server/control.ts';
+import { withDiskLimit } from '../../project/diskLimit.ts';
 
 export interface ClusterSettings {
   readonly brokers: number;
@@ -15,8 +16,9 @@ export interface ClusterSettings {
   readonly processLookup?: boolean;
   readonly defaultPartitions: number;
   readonly defaultReplicationFactor: number;
-  /** In MiB. */
-  readonly memoryLimit: number;
+  /** The limits are in MiB, and undefined unless the user has set them. */
+  readonly memoryLimit?: number | undefined;
+  readonly diskLimit?: number | undefined;
   /** `workspace` stores the cluster on disk. Any other value keeps it in memory. */
   readonly persistence: 'memory' | 'workspace';
   readonly flush: FlushPolicy;
@@ -25,8 +27,9 @@ export interface ClusterSettings {
 const maxBrokers = 9;
 const maxPartitions = 1_000;
 const maxPort = 65_535;
-const minMemoryMebibytes = 16;
-const maxMemoryMebibytes = 1_048_576;
+const defaultMemoryLimitMebibytes = 1024;
+const minLimitMebibytes = 16;
+const maxLimitMebibytes = 1_048_576;
 
 /** @param dataDirectory the directory to use if the cluster is persistent */
 export function toServerOptions(settings: ClusterSettings, dataDirectory: string): ServerOptions {
@@ -34,7 +37,9 @@ export function toServerOptions(settings: ClusterSettings, dataDirectory: string
   const firstPort = clamp(settings.port, 0, maxPort - brokers + 1);
   const schemaRegistryPort = clamp(settings.schemaRegistryPort, 0, maxPort);
   const flush = settings.flush === 'always' ? 'always' : 'os';
-  const storage = { directory: dataDirectory, flush } as const;
+  const memoryLimit = clampLimit(settings.memoryLimit);
+  const diskLimit = clampLimit(settings.diskLimit);
+  const storage = withDiskLimit({ directory: dataDirectory, flush }, { diskLimit, memoryLimit });
   return {
     ports: Array.from({ length: brokers }, (_, index) => (firstPort === 0 ? 0 : firstPort + index)),
     ...(schemaRegistryPort === 0 ? {} : { schemaRegistryPort }),
@@ -42,7 +47,7 @@ export function toServerOptions(settings: ClusterSettings, dataDirectory: string
     fastRejoin: settings.fastRejoin === true,
     defaultPartitions: clamp(settings.defaultPartitions, 1, maxPartitions),
     defaultReplicationFactor: clamp(settings.defaultReplicationFactor, 1, brokers),
-    memoryLimitMebibytes: clamp(settings.memoryLimit, minMemoryMebibytes, maxMemoryMebibytes),
+    memoryLimitMebibytes: memoryLimit ?? defaultMemoryLimitMebibytes,
     topics: [],
     ...(settings.persistence === 'workspace' ? { storage } : {}),
   };
@@ -94,6 +99,10 @@ export function readAutoCreateTopics(options: ServerOptions | undefined): boolea
 /** Fallback ports are far apart, because Hyper-V reserves adjacent ranges of 100 ports. */
 export const fallbackPortDistance = 10_000;
 export const fallbackFirstPorts = [1, 2, 3].map((step) => 9_092 + step * fallbackPortDistance);
+
+function clampLimit(mebibytes: number | undefined): number | undefined {
+  return mebibytes === undefined ? undefined : clamp(mebibytes, minLimitMebibytes, maxLimitMebibytes);
+}
 
 function clamp(value: number, min: number, max: number): number {
   const integer = Number.isFinite(value) ? Math.trunc(value) : min;

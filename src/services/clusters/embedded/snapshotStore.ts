@@ -2,6 +2,7 @@
 
 import { join } from 'node:path';
 import { errorCode } from '../../../base/errors.ts';
+import { formatSize } from '../../../base/formatSize.ts';
 import type { Localizer } from '../../../base/localizer.ts';
 import { removeAbandonedFiles, replaceFileWith } from '../../../base/replaceFile.ts';
 import { mkdir, readdir, rm, stat } from '../../../base/retryingFs.ts';
@@ -97,12 +98,6 @@ export class SnapshotStore {
   async delete({ path }: StoredSnapshot): Promise<void> {
     await rm(path, { force: true });
   }
-}
-
-export function formatSize(sizeBytes: number): string {
-  if (sizeBytes < 2 ** 20) return `${Math.ceil(sizeBytes / 2 ** 10)} KiB`;
-  const [divisor, unit] = sizeBytes < 2 ** 30 ? [2 ** 20, 'MiB'] : [2 ** 30, 'GiB'];
-  return `${Number((sizeBytes / divisor).toFixed(1))} ${unit}`;
 }
 
 function ignoreMissing(error: unknown): undefined {

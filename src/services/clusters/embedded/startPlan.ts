@@ -104,7 +104,7 @@ export function findRestartReason(
 function resolveOptions(sources: StartSources, previous?: ServerOptions): ServerOptions {
   const { file, settings, explicitSettings, security, dataDirectory } = sources;
   const configured = toServerOptions(settings, dataDirectory);
-  const { schemaRegistryPort, fastRejoin, storage } = configured;
+  const { schemaRegistryPort, fastRejoin, storage, memoryLimitMebibytes } = configured;
   // The previous run may have had a cluster file, and its data may have moved.
   const {
     configs: _configs,
@@ -117,7 +117,9 @@ function resolveOptions(sources: StartSources, previous?: ServerOptions): Server
     memoryFile: _memoryFile,
     ...retained
   } = previous ?? configured;
-  const base: ServerOptions = storage === undefined ? retained : { ...retained, storage };
+  // The memory limit can also apply on disk, so both limits must come from the same settings.
+  const base: ServerOptions =
+    storage === undefined ? retained : { ...retained, storage, memoryLimitMebibytes };
   if (file === undefined) return { ...base, topics: [], schemaRegistryPort, security: security.listener };
   const ifSet = <Value>(name: keyof ClusterSettings, value: Value): Value | undefined =>
     explicitSettings.has(name) ? value : undefined;
@@ -137,7 +139,7 @@ function resolveOptions(sources: StartSources, previous?: ServerOptions): Server
     fastRejoin: ifSet('fastRejoin', fastRejoin),
     defaultPartitions: ifSet('defaultPartitions', configured.defaultPartitions),
     defaultReplicationFactor: ifSet('defaultReplicationFactor', defaultReplicationFactor),
-    memoryLimitMebibytes: configured.memoryLimitMebibytes,
+    memoryLimitMebibytes,
     security: security.listener,
     ...(base.storage && { storage: base.storage }),
   });

@@ -54,30 +54,30 @@ describe('memory limit', () => {
     assert.deepEqual(others, [first, first]);
   });
 
-  it('evicts by record timestamp instead of write order', () => {
-    const test = startCluster({ old: {}, recent: {} });
-    fill(test, 'recent', 20, test.now);
-    fill(test, 'old', 30, test.now - 60_000);
-    assert.deepEqual(logStartOffsets(test, 'recent'), [0, 0, 0]);
-    assert.ok(logStartOffsets(test, 'old').every((start) => start > 0));
+  it('evicts from the largest topic, although others are older, and names it', () => {
+    const test = startCluster({ old: {}, load: {} });
+    fill(test, 'old', 5, test.now - 60_000);
+    fill(test, 'load', 60);
+    assert.deepEqual(logStartOffsets(test, 'old'), [0, 0, 0]);
+    assert.equal(test.cluster.memoryLimit.usage.trimmedTopic, 'load');
   });
 
-  it('rolls the active segment if it is the oldest', () => {
-    const test = startCluster({ old: {}, recent: {} });
-    fill(test, 'old', 2, test.now - 60_000);
-    fill(test, 'recent', 60, test.now);
-    assert.deepEqual(logStartOffsets(test, 'old'), [2, 2, 2]);
-    assert.equal(fill(test, 'old', 1)?.baseOffset, 2);
-  });
-
-  it('evicts no more than necessary while the high watermark of followers lags', () => {
+  it('evicts an active segment, and nothing more while the high watermark of followers lags', () => {
     const test = startCluster({ recent: {} });
-    test.createTopic('old', [[2, 1, 3]]);
-    for (let count = 0; count < 10; count++) test.produce(2, 'old', [largeValue]);
-    assert.equal(test.replica(1, 'old').highWatermark, 9);
-    fill(test, 'recent', 36, test.now + 1);
-    assert.deepEqual(logStartOffsets(test, 'old'), [10, 10, 10]);
+    test.createTopic('large', [[2, 1, 3]], { 'segment.bytes': String(limitBytes) });
+    for (let count = 0; count < 25; count++) test.produce(2, 'large', [largeValue]);
+    assert.equal(test.replica(1, 'large').highWatermark, 24);
+    fill(test, 'recent', 20);
+    assert.deepEqual(logStartOffsets(test, 'large'), [25, 25, 25]);
     assert.deepEqual(logStartOffsets(test, 'recent'), [0, 0, 0]);
+    assert.equal(test.produce(2, 'large', ['next'])?.baseOffset, 25);
+  });
+
+  it('keeps a tiny topic when a compacted one fills the cluster', () => {
+    const test = startCluster({ table: { 'cleanup.policy': 'compact' }, typed: {} });
+    test.produce(1, 'typed', ['a', 'b', 'c']);
+    fillTable(test);
+    assert.deepEqual(logStartOffsets(test, 'typed'), [0, 0, 0]);
   });
 
   it('never evicts compacted topics, and rejects producers if nothing can be evicted', () => {
@@ -153,6 +153,55 @@ describe('memory limit', () => {
     test.createTopic('orders', [[1, 2, 3]]);
     assert.equal(fill(test, 'orders', 60)?.errorCode, 0);
     assert.deepEqual(logStartOffsets(test, 'orders'), [0, 0, 0]);
+  });
+});
+
+describe('disk limit', () => {
+  function startOnDisk(diskLimitBytes: number | undefined): TestCluster {
+    const test = TestCluster.started({
+      memoryLimitBytes: limitBytes,
+      diskBudget: { limitBytes: diskLimitBytes, readFreeBytes: () => undefined },
+      configs: { 'log.segment.bytes': String(mebibyte) },
+    });
+    test.createTopic('orders', [[1, 2, 3]]);
+    test.createTopic('table', [[1, 2, 3]], { 'cleanup.policy': 'compact' });
+    return test;
+  }
+
+  for (const diskLimitBytes of [2 * limitBytes, undefined]) {
+    it(`applies the ${diskLimitBytes ? 'disk' : 'memory'} limit to the stored messages`, () => {
+      const test = startOnDisk(diskLimitBytes);
+      assert.equal(fill(test, 'orders', 100)?.errorCode, 0);
+      const { sizeBytes } = test.replica(1, 'orders').log;
+      const ratio = sizeBytes / (diskLimitBytes ?? limitBytes);
+      assert.ok(ratio > 0.7 && ratio < 1, `${ratio}`);
+      assert.equal(test.cluster.memoryLimit.usage.heldBytes, sizeBytes);
+    });
+  }
+
+  it('evicts nothing if a deletion has made room since the last measurement', () => {
+    const test = startOnDisk(limitBytes);
+    fill(test, 'orders', 35);
+    for (const node of [1, 2, 3]) test.replica(node, 'orders').dropBefore(30);
+    fill(test, 'orders', 20);
+    assert.equal(test.cluster.memoryLimit.usage.droppedBytes, 0);
+  });
+
+  it('evicts a smaller topic only when unreplicated records have used up the reserve', () => {
+    const test = startOnDisk(limitBytes);
+    test.createTopic('small', [[1, 2, 3]]);
+    fill(test, 'small', 2);
+    test.network.isCut = (_from, to) => to === 1;
+    fill(test, 'orders', 39, test.now, 1);
+    assert.equal(test.replica(1, 'small').log.logStartOffset, 0);
+    assert.equal(fill(test, 'orders', 1, test.now, 1)?.errorCode, 0);
+    assert.equal(test.replica(1, 'small').log.logStartOffset, 2);
+  });
+
+  it('names the disk limit in a rejection', () => {
+    const test = startOnDisk(4 * mebibyte);
+    fillTable(test);
+    assert.match(fill(test, 'orders', 1)?.errorMessage ?? '', /disk limit of 4 MiB/);
   });
 });
 

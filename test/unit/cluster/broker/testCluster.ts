@@ -9,6 +9,7 @@ import type { ClusterOptions } from '../../../../src/cluster/broker/clusterOptio
 import { BrokerConfigs } from '../../../../src/cluster/broker/config/configs.ts';
 import type { ConnectedClient } from '../../../../src/cluster/broker/connection.ts';
 import type { Disk } from '../../../../src/cluster/broker/disk.ts';
+import type { DiskBudgetOptions } from '../../../../src/cluster/broker/diskBudget.ts';
 import { FaultInjectingNetwork } from '../../../../src/cluster/broker/faultInjectingNetwork.ts';
 import type { Partition } from '../../../../src/cluster/broker/replica/partition.ts';
 import type { AuthorizerOptions } from '../../../../src/cluster/broker/security/authorizer.ts';
@@ -45,6 +46,7 @@ export interface TestClusterOptions extends Pick<ClusterOptions, 'saslMechanisms
   readonly configs?: Readonly<Record<string, string>>;
   readonly seed?: number;
   readonly memoryLimitBytes?: number;
+  readonly diskBudget?: DiskBudgetOptions | undefined;
   readonly observer?: ClusterObserver;
   readonly authorizer?: AuthorizerOptions;
   readonly processingClockMs?: () => number;
@@ -83,6 +85,7 @@ export class TestCluster {
       ...(openDisk === undefined ? {} : { openDisk }),
       ...(observer === undefined ? {} : { observer }),
       authorizer,
+      diskBudget: options.diskBudget,
       saslMechanisms: options.saslMechanisms ?? [],
       describeListeners: options.describeListeners,
       processingClockMs: options.processingClockMs,

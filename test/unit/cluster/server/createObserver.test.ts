@@ -4,14 +4,22 @@ import type { ClusterEventLog } from '../../../../src/cluster/server/clusterEven
 import { createObserver } from '../../../../src/cluster/server/createObserver.ts';
 import type { ClusterMonitor } from '../../../../src/cluster/server/monitor/clusterMonitor.ts';
 
+function deleteTopic(clientId: string): readonly string[] {
+  const events: string[] = [];
+  const monitor = { onRequest: () => () => events.push('response') } as unknown as ClusterMonitor;
+  const host = { log: () => {}, onUserDeletion: () => events.push('deletion') };
+  const observer = createObserver(() => monitor, {} as ClusterEventLog, host);
+  const onResponse = observer.requestReceived?.({ api: { name: 'DeleteTopics' }, clientId } as ClientRequest);
+  onResponse?.({});
+  return events;
+}
+
 describe('createObserver', () => {
   it('reports a deletion again at its response, because the first save may have preceded it', () => {
-    const events: string[] = [];
-    const monitor = { onRequest: () => () => events.push('response') } as unknown as ClusterMonitor;
-    const host = { log: () => {}, onUserDeletion: () => events.push('deletion') };
-    const observer = createObserver(() => monitor, {} as ClusterEventLog, host);
-    const onResponse = observer.requestReceived?.({ api: { name: 'DeleteTopics' } } as ClientRequest);
-    onResponse?.({});
-    assert.deepEqual(events, ['deletion', 'response', 'deletion']);
+    assert.deepEqual(deleteTopic('eddy'), ['deletion', 'response', 'deletion']);
+  });
+
+  it('does not report the deletion of an application', () => {
+    assert.deepEqual(deleteTopic('shop'), ['response']);
   });
 });

@@ -26,9 +26,9 @@ describe('MemoryMonitor', () => {
   it('logs only the first deletion of records', () => {
     const monitor = new MemoryMonitor();
     monitor.check(normalUsage, 0);
-    const dropping = { ...normalUsage, heldBytes: 60 * mebibyte, droppedBytes: 1 };
+    const dropping = { ...normalUsage, heldBytes: 60 * mebibyte, droppedBytes: 1, trimmedTopic: 'load' };
     assert.deepEqual(monitor.check(dropping, 1_000)?.lines, [
-      'memory: 60 of 64 MiB in use; the oldest messages are now deleted',
+      'memory: 60 of 64 MiB in use; the oldest messages are now deleted, first from load',
     ]);
     assert.deepEqual(monitor.check({ ...dropping, droppedBytes: 9 * mebibyte }, 2_000)?.lines, []);
   });

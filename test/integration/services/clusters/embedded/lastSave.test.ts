@@ -1,11 +1,15 @@
 /** Tests which save of an in-memory cluster remains after a crash, a deletion or a closing window. */
 import assert from 'node:assert/strict';
-import { utimesSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { existsSync, rmSync, utimesSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { mock } from 'node:test';
+import { lastUsePath } from '../../../../../src/base/memoryFilePaths.ts';
 import { readSaveSummary } from '../../../../../src/base/saveSummary.ts';
+import { MemoryFileStore } from '../../../../../src/cluster/server/memoryFileStore.ts';
 import { deleteTopicsApi } from '../../../../../src/formats/protocol/messages/deleteTopics.ts';
 import { toSnapshotPath } from '../../../../../src/services/clusters/embedded/dataPaths.ts';
-import { requestOnce } from '../../../../bench/rawConnection.ts';
+import { removeExpiredMemoryFiles } from '../../../../../src/services/clusters/embedded/runTracker.ts';
+import { connectRaw } from '../../../../bench/rawConnection.ts';
 import { unpack } from '../../../../storedData/packed.ts';
 import { until } from '../../../../storedData/rawClient.ts';
 import { temporaryDirectory } from '../../../../unit/cluster/server/temporaryDirectory.ts';
@@ -46,6 +50,28 @@ describe('the last save of a cluster in memory', () => {
     assert.deepEqual(await window.client.read('orders'), ['0:a']);
   });
 
+  for (const ending of ['crash', 'failure']) {
+    it(`expires a week after the ${ending} of a long run, not after its start`, async () => {
+      await publishAndReload();
+      await window.run('close');
+      const file = window.paths.memoryFile;
+      utimesSync(file, 0, 0);
+      const intervals = mock.method(globalThis, 'setInterval');
+      const store = await MemoryFileStore.open(file, [1], () => {}).finally(() => intervals.mock.restore());
+      if (ending === 'failure') await store?.close();
+      else {
+        intervals.mock.calls.at(-1)?.arguments[0]?.();
+        rmSync(join(dirname(file), '.lock'));
+      }
+      await removeExpiredMemoryFiles(file);
+      assert.ok(existsSync(file));
+      await store?.close();
+      utimesSync(lastUsePath(file), 0, 0);
+      await removeExpiredMemoryFiles(file);
+      assert.ok(!existsSync(file));
+    });
+  }
+
   it('has the topics but not the messages after a reset', async () => {
     window.settings.brokers = 3;
     await publishAndReload();
@@ -77,7 +103,9 @@ describe('the last save of a cluster in memory', () => {
     await publishAndReload();
     await window.client.createTopic('payments', {});
     const [address = ''] = window.embedded.bootstrapServers;
-    await requestOnce(address, deleteTopicsApi, 5, { topicNames: ['orders'], timeoutMs: 5_000 });
+    const connection = connectRaw(address, 'eddy');
+    await connection.request(deleteTopicsApi, 5, { topicNames: ['orders'], timeoutMs: 5_000 });
+    connection.close();
     await until('a new save', async () => {
       const summary = await readSaveSummary(dirname(window.paths.memoryFile));
       return summary?.cause === 'deletion' || undefined;

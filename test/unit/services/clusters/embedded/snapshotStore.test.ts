@@ -3,9 +3,10 @@ import assert from 'node:assert/strict';
 import { mkdtemp, readdir, readFile, rm, utimes, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { formatSize } from '../../../../../src/base/formatSize.ts';
 import { englishLocalizer } from '../../../../../src/base/localizer.ts';
 import { temporaryPath } from '../../../../../src/base/memoryFilePaths.ts';
-import { formatSize, SnapshotStore } from '../../../../../src/services/clusters/embedded/snapshotStore.ts';
+import { SnapshotStore } from '../../../../../src/services/clusters/embedded/snapshotStore.ts';
 
 describe('the snapshot store', () => {
   let storage: string;

@@ -1,0 +1,31 @@
+/** Shows one notification in each run of the embedded cluster, when its limit first deletes messages. */
+import * as vscode from 'vscode';
+import type { ClusterStatus } from '../../services/clusters/embedded/clusterStatus.ts';
+import { describeEviction } from '../../services/clusters/embedded/describeUsage.ts';
+import { runCommand } from '../commands/runCommand.ts';
+import { clusterSection, readClusterSettings } from './settings.ts';
+
+export class EvictionNotifier {
+  #hasNotified = false;
+
+  update(status: ClusterStatus): void {
+    const memory = status.kind === 'running' ? status.memory : undefined;
+    const text = memory && describeEviction(memory, vscode.l10n);
+    if (text !== undefined && !this.#hasNotified) void notify(text, memory?.diskBytes === undefined);
+    this.#hasNotified = text !== undefined;
+  }
+}
+
+async function notify(text: string, isInMemory: boolean): Promise<void> {
+  const { memoryLimit, diskLimit } = readClusterSettings();
+  const sentences = [text];
+  if (memoryLimit !== undefined && diskLimit === undefined)
+    sentences.push(vscode.l10n.t('This limit also applies on disk, unless you set a disk limit.'));
+  const keepOnDisk = vscode.l10n.t('Keep Cluster on Disk');
+  const openSettings = vscode.l10n.t('Open Settings');
+  const actions = isInMemory ? [keepOnDisk, openSettings] : [openSettings];
+  const choice = await vscode.window.showWarningMessage(sentences.join(' '), ...actions);
+  if (choice === keepOnDisk) await runCommand('eddy.cluster.keepOnDisk');
+  else if (choice === openSettings)
+    await vscode.commands.executeCommand('workbench.action.openSettings', `${clusterSection} limit`);
+}

@@ -1,0 +1,54 @@
+/** The texts about the size of the local cluster and its limit. Pure. */
+import { formatSize } from '../../../base/formatSize.ts';
+import type { Localizer } from '../../../base/localizer.ts';
+import type { MemoryStatus } from '../../../cluster/server/control.ts';
+
+const mebibyte = 1024 * 1024;
+
+/** Describes the usage of the limit, and whether messages are being deleted or rejected. */
+export function formatMemoryUsage(memory: MemoryStatus, l10n: Localizer): string {
+  const used = Math.round(memory.heldBytes / mebibyte);
+  const limit = Math.round(memory.limitBytes / mebibyte);
+  if (memory.diskBytes !== undefined) {
+    const usage = l10n.t('Messages on disk: {0} of {1} MiB, counting replicas once.', used, limit);
+    return [usage, ...describeDiskState(memory, l10n)].join(' ');
+  }
+  if (memory.refusing)
+    return l10n.t(
+      'Memory: {0} of {1} MiB. Memory is full, and producers get errors. Delete topics or messages to free space.',
+      used,
+      limit,
+    );
+  if (memory.droppedBytes > 0)
+    return l10n.t('Memory: {0} of {1} MiB. The oldest messages were deleted to free space.', used, limit);
+  return l10n.t('Memory: {0} of {1} MiB', used, limit);
+}
+
+function* describeDiskState(memory: MemoryStatus, l10n: Localizer): Generator<string> {
+  if (memory.limitCause === 'freeSpace') yield describeLimit(memory, l10n);
+  if (memory.refusing) yield l10n.t('Producers get errors. Delete topics or messages to free space.');
+  else if (memory.droppedBytes > 0) yield l10n.t('The oldest messages were deleted to free space.');
+}
+
+/** Returns the label for the cluster's row. The cluster does not report changes below 1 MiB. */
+export function formatUsageLabel(
+  { refusing, limitCause, diskBytes = 0 }: MemoryStatus,
+  l10n: Localizer,
+): string | undefined {
+  if (refusing) return limitCause === undefined ? l10n.t('memory full') : l10n.t('storage full');
+  return diskBytes < mebibyte ? undefined : l10n.t('{0} on disk', formatSize(diskBytes));
+}
+
+/** Returns undefined if the limit has not deleted any messages. */
+export function describeEviction(memory: MemoryStatus, l10n: Localizer): string | undefined {
+  if (memory.trimmedTopic === undefined) return undefined;
+  const effect = l10n.t('Eddy deleted the oldest messages of the topic "{0}".', memory.trimmedTopic);
+  return `${effect} ${describeLimit(memory, l10n)}`;
+}
+
+function describeLimit({ limitCause, limitBytes }: MemoryStatus, l10n: Localizer): string {
+  if (limitCause === 'freeSpace') return l10n.t('The disk is almost full, which limits the cluster.');
+  if (limitCause === 'diskLimit')
+    return l10n.t('The cluster reached its disk limit of {0}.', formatSize(limitBytes));
+  return l10n.t('The cluster reached its memory limit of {0}.', formatSize(limitBytes));
+}

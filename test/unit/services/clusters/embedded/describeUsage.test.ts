@@ -1,0 +1,36 @@
+/** Tests the texts about the size of a cluster on disk. */
+import assert from 'node:assert/strict';
+import { englishLocalizer as l10n } from '../../../../../src/base/localizer.ts';
+import {
+  describeEviction,
+  formatMemoryUsage,
+  formatUsageLabel,
+} from '../../../../../src/services/clusters/embedded/describeUsage.ts';
+
+const gibibyte = 2 ** 30;
+const inMemory = {
+  logBytes: 3 * gibibyte,
+  residentBytes: 0,
+  limitBytes: 2 * gibibyte,
+  heldBytes: gibibyte,
+  droppedBytes: 0,
+  refusing: false,
+};
+const onDisk = { ...inMemory, diskBytes: 3 * gibibyte, limitCause: 'diskLimit' } as const;
+
+describe('the texts about the usage', () => {
+  it('show the size with all replicas in the row, and the limit in the tooltip', () => {
+    assert.equal(formatUsageLabel(inMemory, l10n), undefined);
+    assert.equal(formatUsageLabel(onDisk, l10n), '3 GiB on disk');
+    assert.equal(formatUsageLabel({ ...onDisk, refusing: true }, l10n), 'storage full');
+    assert.match(formatMemoryUsage(onDisk, l10n), /on disk: 1024 of 2048 MiB/);
+  });
+
+  it('name the trimmed topic and the cause', () => {
+    const trimmed = { ...onDisk, trimmedTopic: 'load' };
+    assert.equal(describeEviction(onDisk, l10n), undefined);
+    assert.match(describeEviction(trimmed, l10n) ?? '', /"load".*disk limit of 2 GiB/);
+    assert.match(describeEviction({ ...trimmed, limitCause: undefined }, l10n) ?? '', /memory limit/);
+    assert.match(describeEviction({ ...trimmed, limitCause: 'freeSpace' }, l10n) ?? '', /almost full/);
+  });
+});
