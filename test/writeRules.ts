@@ -14,7 +14,18 @@ type Member = keyof AdminService | keyof ClusterService | keyof RegistryAdmin;
 
 type ReadingMember =
   | `${'check' | 'describe' | 'find' | 'list' | 'load' | 'offsets' | 'version'}${string}`
-  | ('admin' | 'close' | 'detectsIdFormat' | 'eddy' | 'idBytes' | 'ownTopics' | 'polling' | 'profile' | 'url')
+  | (
+      | 'admin'
+      | 'close'
+      | 'detectsIdFormat'
+      | 'eddy'
+      | 'idBytes'
+      | 'ownTopics'
+      | 'polling'
+      | 'profile'
+      | 'isGroupListPartial'
+      | 'url'
+    )
   | ('featureLevel' | 'groups' | 'latestVersions' | 'level' | 'lookUp' | 'metadata' | 'read' | 'subjects');
 
 /**

@@ -3,6 +3,7 @@
  * denial for a query of the cluster permissions, even for the authorized operations of DescribeCluster.
  */
 import type { ListCompleteness } from '../base/completeness.ts';
+import type { ClusterService } from './clusterService.ts';
 import type { ClusterInfo, GroupDetail } from './model.ts';
 
 /**
@@ -21,8 +22,16 @@ export function assessLists(
   if (isPermissionUnknown) return { topics: 'unavailable', groups: 'unavailable' };
   // Every broker lists all topics, but only the groups that it coordinates.
   const hasUnreachableBroker = cluster.brokers.some(({ unreachable }) => unreachable);
-  const hasUnreadGroup = groups.some(({ failure }) => failure !== undefined);
+  const hasUnreadGroup = cluster.isGroupListPartial || groups.some(({ failure }) => failure !== undefined);
   return { topics: 'complete', groups: hasUnreachableBroker || hasUnreadGroup ? 'unavailable' : 'complete' };
+}
+
+/** Marks the cluster if a broker failed to list its groups. Call it after listing them. */
+export function withGroupListState(
+  cluster: ClusterInfo,
+  service: Pick<ClusterService, 'isGroupListPartial'> | undefined,
+): ClusterInfo {
+  return service?.isGroupListPartial ? { ...cluster, isGroupListPartial: true } : cluster;
 }
 
 export function isDeniedGroup({ failure }: Pick<GroupDetail, 'failure'>): boolean {

@@ -35,7 +35,6 @@ import {
   describeListedGroups,
   type GroupState,
   listGroupPartitions,
-  listGroups,
   withLag,
 } from './groups/groups.ts';
 import type {
@@ -150,15 +149,19 @@ export class ClusterClient implements ClusterService {
     return response?.ranges ?? this.#sentRanges.list(topic);
   }
 
+  get isGroupListPartial(): boolean {
+    return this.#opened?.isGroupListPartial === true;
+  }
+
   async groups(): Promise<readonly GroupSummary[]> {
     const open = this.#open();
-    const listed = await listGroups(open.pool, (await open.cachedMetadata([])).brokers);
+    const listed = await open.listGroups(await open.cachedMetadata([]));
     return listed.map(({ groupId, state, protocolType }) => ({ groupId, state, protocolType }));
   }
 
   async describeGroups(): Promise<readonly GroupDetail[]> {
     const open = this.#open();
-    const listed = await listGroups(open.pool, (await open.cachedMetadata([])).brokers);
+    const listed = await open.listGroups(await open.cachedMetadata([]));
     return await withOffsets(open, await describeListedGroups(open.pool, listed));
   }
 

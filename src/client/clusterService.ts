@@ -35,6 +35,8 @@ import type { PartitionerName } from './produce/partitioner.ts';
 
 export interface ClusterService {
   readonly profile: ClusterProfile;
+  /** True if a broker failed to return its part of the last group list. */
+  readonly isGroupListPartial?: boolean;
 
   /** The admin API: configs, offsets by timestamp, changes to topics and groups, and cluster internals. */
   readonly admin: AdminService;

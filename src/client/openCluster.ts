@@ -2,7 +2,6 @@
 import { monotonicNow } from '../base/clock.ts';
 import { pollUntil, retry } from '../base/retry.ts';
 import { describeQuorumApi } from '../formats/protocol/messages/describeQuorum.ts';
-import { eddyControlApi } from '../formats/protocol/messages/eddyControl.ts';
 import { metadataApi } from '../formats/protocol/messages/metadata.ts';
 import type { BrokerAddress } from './connection/brokerConnection.ts';
 import { ConnectionPool } from './connection/connectionPool.ts';
@@ -10,6 +9,7 @@ import { ControllerWatch } from './connection/controllerWatch.ts';
 import { MajorityWatch } from './connection/majorityWatch.ts';
 import { describeCluster, isEddyCluster } from './connection/metadata.ts';
 import { KafkaError, toKafkaError } from './errors.ts';
+import { type ListedGroup, listGroups } from './groups/groups.ts';
 import type { ClusterInfo, ClusterProfile } from './model.ts';
 import { RecordSender } from './produce/recordSender.ts';
 
@@ -42,6 +42,7 @@ export class OpenCluster {
   readonly #producePool: ConnectionPool;
   readonly #controllerWatch: ControllerWatch;
   readonly #isSingleCommand: boolean;
+  #isGroupListPartial = false;
   /** `at` is the time of the last complete metadata, if any. */
   #cached: { readonly at: number | undefined; readonly cluster: ClusterInfo } | undefined;
 
@@ -62,7 +63,8 @@ export class OpenCluster {
 
   /** @param topics if set, the other topics may be from the cache */
   async metadata(topics?: readonly string[]): Promise<ClusterInfo> {
-    const isMinimal = this.#isSingleCommand && !(await this.pool.supports(eddyControlApi));
+    const isEddy = this.#cached !== undefined && isEddyCluster(this.#cached.cluster);
+    const isMinimal = this.#isSingleCommand && !isEddy;
     const maxAgeMs = this.#isPartial(topics) ? controllerMaxAgeMs : 0;
     // The first request has no preferred broker, so its connection can open during the quorum query.
     const connecting = this.#cached === undefined ? this.pool.supports(metadataApi) : undefined;
@@ -110,6 +112,21 @@ export class OpenCluster {
       // This call also replaces a preferred broker that went down.
       return await this.metadata(topics);
     }
+  }
+
+  get isGroupListPartial(): boolean {
+    return this.#isGroupListPartial;
+  }
+
+  /** @throws {KafkaError} only if no broker responds */
+  async listGroups(
+    { brokers }: ClusterInfo,
+    states: readonly string[] = [],
+  ): Promise<readonly ListedGroup[]> {
+    const { groups, isPartial } = await listGroups(this.pool, brokers, states);
+    // A list of some states does not contain all groups that an earlier list has missed.
+    if (isPartial || states.length === 0) this.#isGroupListPartial = isPartial;
+    return groups;
   }
 
   /** Returns the cached metadata, regardless of its age. */

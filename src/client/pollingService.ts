@@ -2,7 +2,7 @@
 import { metadataApi } from '../formats/protocol/messages/metadata.ts';
 import { describeCluster, findTopicInfo } from './connection/metadata.ts';
 import { type KnownStart, listOffsets } from './consume/offsets.ts';
-import { describeListedGroups, type GroupState, type ListedGroup, listGroups } from './groups/groups.ts';
+import { describeListedGroups, type GroupState, type ListedGroup } from './groups/groups.ts';
 import type { PartitionOffsets } from './model.ts';
 import type { OpenCluster } from './openCluster.ts';
 
@@ -35,8 +35,8 @@ export function createPollingService(open: () => OpenCluster): PollingService {
       await Promise.all(brokers.map((broker) => pool.version(metadataApi, broker)));
     },
     async listGroups(scope) {
-      const { brokers } = await open().lastMetadata();
-      return await listGroups(open().pool, brokers, scope === 'active' ? activeStates : []);
+      const cluster = await open().lastMetadata();
+      return await open().listGroups(cluster, scope === 'active' ? activeStates : []);
     },
     describeGroups: async (groups) => await describeListedGroups(open().pool, groups),
     async listOffsets(topics, getStart) {

@@ -87,6 +87,7 @@ describe('the cluster that a command selects', () => {
     );
     assert.equal(code, 0, stderr);
     assert.equal(stderr.match(/which is not an Eddy cluster/g)?.length, 1);
+    assert.match(stderr, /The topic "audited" does not exist/);
     assert.match(stderr, /committed offsets of the group audit: .*audited-\d at 1\b/);
   });
 

@@ -120,7 +120,9 @@ describe('a user with few permissions', () => {
       assert.equal(partitions.length, 2);
       assert.match(groupsNote, /hides groups/);
       assert.match((await mcp.call('describe', { cluster: 'team' })).topicsNote, /hides topics/);
-      assert.equal((await mcp.call('describe', { cluster: 'team', checkName: 'salaries' })).exists, null);
+      const { exists, existsNote } = await mcp.call('describe', { cluster: 'team', checkName: 'salaries' });
+      assert.equal(exists, false);
+      assert.match(existsNote, /may exist/);
       assert.equal((await mcp.call('describe', { cluster: 'team', checkName: 'shop.new' })).exists, false);
     } finally {
       await mcp.close();

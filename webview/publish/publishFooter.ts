@@ -16,6 +16,8 @@ import { cancelPublish, canPublish, getSetUpStep, runPrimaryAction } from './pub
 import type { FormInput } from './publishForm.ts';
 import { keepConfirmation } from './publishState.ts';
 
+const maxNameLength = 25;
+
 export function renderFooter(input: FormInput): TemplateResult {
   const { sending, schedule, publishKey, problems } = input;
   const disabled = sending !== null || !canPublish();
@@ -28,7 +30,7 @@ export function renderFooter(input: FormInput): TemplateResult {
       appearance: 'primary',
       key: publishKey,
       disabled: schedule?.isStopping ?? disabled,
-      tooltip: getDisabledReason(input) ?? publishKey,
+      tooltip: getDisabledReason(input) ?? remoteName.value ?? publishKey,
       onPress: runPrimaryAction,
     })}
     ${renderCountField(input.draft)}
@@ -58,12 +60,20 @@ function getPublishLabel(input: FormInput): string {
   const { numbers, draft, schedule } = input;
   if (schedule?.isStopping) return l10n.t('Stopping…');
   if (schedule !== null) return l10n.t('Stop ({0} sent)', numbers.count(schedule.sent));
-  if (remoteName.value !== undefined) return getRemotePublishLabel(input, remoteName.value);
+  if (remoteName.value !== undefined) return getRemotePublishLabel(input, shortenName(remoteName.value));
   if (draft.every !== '') return l10n.t('Start (every {0})', draft.every);
   const step = getSetUpStep();
   if (step === 'startCluster') return l10n.t('Start cluster and publish');
   if (step === 'createTopic') return l10n.t('Create topic and publish');
   return draft.copies === 1 ? l10n.t('Publish') : l10n.t('Publish {0}', numbers.count(draft.copies));
+}
+
+/** Removes the middle of a long name, because either end can distinguish staging from production. */
+function shortenName(name: string): string {
+  const characters = [...name];
+  if (characters.length <= maxNameLength) return name;
+  const endLength = Math.floor(maxNameLength / 2);
+  return [...characters.slice(0, endLength), '…', ...characters.slice(-endLength)].join('');
 }
 
 function getRemotePublishLabel({ numbers, draft }: FormInput, cluster: string): string {

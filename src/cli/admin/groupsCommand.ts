@@ -1,7 +1,6 @@
 /** The `groups` command: prints the progress of each consumer group, one row per partition. */
 
 import { UsageError } from '../../base/errors.ts';
-import { assessLists } from '../../client/assessLists.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { ProgressReader } from '../../client/diagnosis/progressReader.ts';
 import { toKafkaError } from '../../client/errors.ts';
@@ -20,7 +19,7 @@ import {
   toPipedGroup,
   toProgressFields,
 } from './groupRows.ts';
-import { printListNote } from './printListNote.ts';
+import { printGroupListNote } from './printListNote.ts';
 import { printTables } from './subcommands.ts';
 
 export async function groupsCommand(args: readonly string[]): Promise<number> {
@@ -33,8 +32,7 @@ export async function groupsCommand(args: readonly string[]): Promise<number> {
     if (!exists) throw new UsageError(await explainUnlistedGroup(service, name));
     const described =
       name === undefined ? await service.describeGroups() : [await service.describeGroup(name)];
-    if (name === undefined)
-      printListNote('groups', assessLists(await service.metadata([]), described), described.length);
+    if (name === undefined) await printGroupListNote(service, described);
     const sorted = described.toSorted((a, b) => (a.groupId < b.groupId ? -1 : 1));
     const terminal = getTerminal();
     const isPipedText = format === 'text' && terminal === undefined;

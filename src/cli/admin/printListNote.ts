@@ -1,6 +1,9 @@
 /** Reports on standard error that a printed list may lack entries. */
 import { explainIncompleteList, type ListCompleteness, type ListKind } from '../../base/completeness.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
+import { assessLists } from '../../client/assessLists.ts';
+import type { ClusterService } from '../../client/clusterService.ts';
+import type { GroupDetail } from '../../client/model.ts';
 import { printError } from '../common/output.ts';
 
 export function printListNote(kind: ListKind, completeness: ListCompleteness, count: number): void {
@@ -8,4 +11,12 @@ export function printListNote(kind: ListKind, completeness: ListCompleteness, co
   if (completeness[kind] === 'unavailable' && count > 0) return;
   const note = explainIncompleteList(kind, completeness[kind], englishLocalizer);
   if (note !== undefined) printError(note);
+}
+
+export async function printGroupListNote(
+  service: ClusterService,
+  groups: readonly GroupDetail[],
+): Promise<void> {
+  if (service.isGroupListPartial) printError('A broker did not list its groups, so some may be missing.');
+  printListNote('groups', assessLists(await service.metadata([]), groups), groups.length);
 }

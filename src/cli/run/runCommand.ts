@@ -118,6 +118,8 @@ async function runAll(
     for (const { path, file, ...input } of inputs) {
       await writeStdout(`${escapeUnprintable(path)}\n`);
       const brokers = embedded ?? (await connectBrokerControl(service));
+      // A local port in the environment variable can be a tunnel to a shared cluster.
+      const isLocalEddy = service.profile.id === 'embedded' && brokers !== undefined;
       const variables = { ...input.variables, now: Date.now() };
       const onWarning = (text: string) => printError(`warning: ${path}: ${text}`);
       const context = {
@@ -132,7 +134,7 @@ async function runAll(
         onWarning,
         // A script cannot respond to a prompt, so it continues after a warning.
         async approveSideEffect(effect: SideEffect) {
-          if (service.profile.id === 'embedded' || service.profile.readOnly) return true;
+          if (isLocalEddy || service.profile.readOnly) return true;
           const warning = await describeSideEffect(service, effect, englishLocalizer);
           if (warning !== undefined) onWarning(maskSecrets(warning, variables));
           return true;

@@ -47,8 +47,9 @@ export async function sampleCommand(args: readonly string[]): Promise<number> {
   if (!values['from-cluster'])
     return await printSample(topic, values, { registry: undefined, choices, folder, l10n });
   return await withCluster(values, async (service, registry) => {
-    // Unlike loadTopicShape, this request fails if the cluster is unreachable.
-    await service.metadata([topic]);
+    // Unlike loadTopicShape, this request fails if the cluster is unreachable. It also lists the
+    // dead-letter topics, whose messages the sample avoids.
+    await service.metadata();
     const decoder = createTopicDecoder(topic, { registry, teamChoices: choices, detects: true, l10n });
     const shape = await loadTopicShape(service, topic, decoder, { avoidsFailed: true });
     if (shape === undefined)

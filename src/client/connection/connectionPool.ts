@@ -4,7 +4,6 @@
  */
 import { setMaxListeners } from 'node:events';
 import { retry } from '../../base/retry.ts';
-import { eddyControlApi } from '../../formats/protocol/messages/eddyControl.ts';
 import type { Api, Decoded, Encodable } from '../../formats/protocol/schema.ts';
 import { withSystemAuthorities } from '../auth/systemAuthorities.ts';
 import { brokerError, type KafkaError, localError, type Permission, toKafkaError } from '../errors.ts';
@@ -94,9 +93,14 @@ export class ConnectionPool {
     try {
       const connection = await this.#connectionFor(api, destination, body);
       const version = negotiateVersion(connection, api);
-      const response = remembersDenials(connection)
-        ? await sendGuarded({ memory, connection, api, version, body: body as object, isBackground })
-        : await connection.request(api, version, body);
+      const response = await sendGuarded({
+        memory,
+        connection,
+        api,
+        version,
+        body: body as object,
+        isBackground,
+      });
       provenAddresses.get(this.#profile)?.add(addressKey(connection.address));
       return response as Decoded<A['response']>;
     } catch (error) {
@@ -253,9 +257,7 @@ export class ConnectionPool {
     const connection = new BrokerConnection(address, options);
     connection.opened.then(
       () => memory.resumeLogins(),
-      (error: unknown) => {
-        if (remembersDenials(connection)) memory.recordLoginFailure(toKafkaError(error));
-      },
+      (error: unknown) => memory.recordLoginFailure(toKafkaError(error)),
     );
     return connection;
   }
@@ -272,14 +274,6 @@ function createSharedController(): AbortController {
   const controller = new AbortController();
   setMaxListeners(0, controller.signal);
   return controller;
-}
-
-/**
- * An Eddy cluster is exempt. It locks no account, a denial can be an injected fault, and its views must
- * follow a changed ACL immediately.
- */
-function remembersDenials(connection: BrokerConnection): boolean {
-  return connection.version(eddyControlApi) === undefined;
 }
 
 function addressKey({ host, port }: BrokerAddress): string {

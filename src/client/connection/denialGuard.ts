@@ -35,6 +35,7 @@ const maxNamedGroups = 20;
 
 export async function sendGuarded(request: GuardedRequest): Promise<object> {
   const { memory, api, body, isBackground } = request;
+  if (memory.isDisabled) return await send(request, body);
   // Kafka logs each transaction that it omits, and the response does not reveal these denials.
   if (api.name === 'ListTransactions' && isBackground && memory.isRestricted)
     return createResponse(request, { errorCode: errorCodes.CLUSTER_AUTHORIZATION_FAILED });
@@ -108,7 +109,7 @@ async function send(request: GuardedRequest, body: object): Promise<object> {
   const sent = api.name === 'OffsetFetch' && isBackground ? nameVisiblePartitions(memory, body) : body;
   const response = (await connection.request(api, version, sent as never)) as object;
   if (api.name === 'Metadata')
-    memory.recordTopics((response as MetadataResponse).topics, 'topics' in body && body.topics === null);
+    memory.recordMetadata(response as MetadataResponse, 'topics' in body && body.topics === null);
   if (api.name === 'CreateAcls' || api.name === 'DeleteAcls') memory.clear();
   return response;
 }

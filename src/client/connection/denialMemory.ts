@@ -6,6 +6,7 @@ import { isLoginFailure, type KafkaError } from '../errors.ts';
 import type { ClusterProfile, SaslOptions } from '../model.ts';
 import type { MetadataResponse } from './decodeMetadata.ts';
 import { describeClusterPermission, type RequiredPermission } from './denialRules.ts';
+import { isEddyCluster } from './metadata.ts';
 
 const maxAgeMs = 10 * 60_000;
 const maxEntries = 50_000;
@@ -37,9 +38,18 @@ export class DenialMemory {
   /** The time at which the authorized operations of each topic were read. */
   readonly #checkTimes = new BoundedMap<string, number>(maxEntries);
   #visiblePartitions: Map<string, readonly number[]> | undefined;
+  #isDisabled = false;
 
   constructor(sasl: SaslOptions | undefined) {
     this.#sasl = sasl;
+  }
+
+  /**
+   * True for an Eddy cluster. It locks no account, a denial can be an injected fault, and its views must
+   * follow a changed ACL immediately.
+   */
+  get isDisabled(): boolean {
+    return this.#isDisabled;
   }
 
   /** It does not expire, because even rare attempts can lock an account. */
@@ -87,10 +97,11 @@ export class DenialMemory {
   }
 
   /** @param isComplete true if all topics were requested */
-  recordTopics(topics: MetadataResponse['topics'], isComplete: boolean): void {
+  recordMetadata({ clusterId, topics }: MetadataResponse, isComplete: boolean): void {
+    this.#isDisabled = isEddyCluster({ clusterId: clusterId ?? '' });
     const visible = isComplete ? new Map<string, readonly number[]>() : this.#visiblePartitions;
     this.#visiblePartitions = undefined;
-    if (visible === undefined || topics.length > maxVisiblePartitions) return;
+    if (this.#isDisabled || visible === undefined || topics.length > maxVisiblePartitions) return;
     for (const { name, errorCode, partitions } of topics) {
       const indexes = partitions.map(({ partitionIndex }) => partitionIndex);
       if (name !== null && errorCode === errorCodes.NONE) visible.set(name, indexes);
@@ -101,7 +112,7 @@ export class DenialMemory {
   /** Ignores credentials that renew themselves, because their next login can succeed. */
   recordLoginFailure(error: KafkaError): void {
     const sasl = this.#sasl;
-    if (sasl === undefined || !isLoginFailure(error)) return;
+    if (this.#isDisabled || sasl === undefined || !isLoginFailure(error)) return;
     if ('password' in sasl || 'token' in sasl) rejectedLogins.set(sasl, error);
   }
 

@@ -16,6 +16,7 @@ export interface MessagePart {
   readonly transactionalId?: string;
   readonly resourceType?: number;
   readonly resourceName?: string;
+  readonly allowAutoTopicCreation?: boolean;
   readonly errorCode?: number;
   readonly partitions?: readonly PartitionPart[];
   readonly partitionIndexes?: readonly number[];
@@ -46,6 +47,8 @@ export const describeClusterPermission: Permission = { operation: 'Describe' };
 export function findDenialRule(api: string, body: MessagePart): DenialRule | undefined {
   // Before Kafka 3.0, an OffsetFetch request has a single group.
   if (api === 'OffsetFetch' && body.groupId !== undefined) return { getPermission: describeGroup };
+  // A missing Create permission has the same error code as a missing Describe permission.
+  if (body.allowAutoTopicCreation) return undefined;
   return rules[api];
 }
 

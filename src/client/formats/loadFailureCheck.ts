@@ -3,9 +3,10 @@ import type { PartitionProgress } from '../../cluster/diagnosis/progress/groupPr
 import { isDeadLetterOf, isErrorHeader } from '../../formats/messages/deadLetter.ts';
 import type { ReceivedRecord } from '../../formats/messages/message.ts';
 import type { ClusterService } from '../clusterService.ts';
+import { findTopicInfo } from '../connection/metadata.ts';
 
 interface FailureSource {
-  readonly service: Pick<ClusterService, 'describeGroups' | 'eddy' | 'offsets'>;
+  readonly service: Pick<ClusterService, 'describeGroups' | 'eddy' | 'metadata' | 'offsets'>;
   /** Returns the newest messages of a topic. */
   sample(topic: string): Promise<readonly ReceivedRecord[]>;
 }
@@ -60,15 +61,18 @@ async function loadGroupTest({ service }: FailureSource, topic: string): Promise
   return (record) => read.some((progress) => isRetriedOrBlocking(record, progress));
 }
 
-/** `offsets` looks the names up in the cached metadata, so a missing topic costs no request. */
+/** Requests only listed topics, because a broker can log a denial for each guessed name. */
 async function readDeadLetters(
   { service, sample }: FailureSource,
   topic: string,
 ): Promise<readonly ReceivedRecord[]> {
-  const names = [
+  const candidates = [
     `dead-letter-topic-${topic}`,
     ...failureWords.flatMap((word) => [...'.-_'].map((separator) => topic + separator + word)),
   ];
+  const cluster = await service.metadata([]);
+  const names = candidates.filter((name) => findTopicInfo(cluster, name) !== undefined);
+  if (names.length === 0) return [];
   const offsets = await service.offsets(names);
   const used = names.filter((name) =>
     offsets.some((range) => range.topic === name && range.high > range.low),

@@ -37,7 +37,7 @@ const timeoutMs = 3_000;
  * @param decoder a decoder that detects formats
  */
 export async function loadTopicShape(
-  service: SampleSource & Pick<ClusterService, 'listOwnRanges' | 'eddy' | 'describeGroups'>,
+  service: SampleSource & Pick<ClusterService, 'listOwnRanges' | 'eddy' | 'describeGroups' | 'metadata'>,
   topic: string,
   decoder: RecordDecoder,
   { includesOwn = false, avoidsFailed = false } = {},

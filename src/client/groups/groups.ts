@@ -49,14 +49,15 @@ export async function listGroups(
   pool: ConnectionPool,
   brokers: readonly BrokerInfo[],
   states: readonly string[] = [],
-): Promise<readonly ListedGroup[]> {
+): Promise<{ readonly groups: readonly ListedGroup[]; readonly isPartial: boolean }> {
   const settled = await Promise.allSettled(brokers.map((broker) => listGroupsOnBroker(pool, broker, states)));
   const lists = settled.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
   const failure = settled.find((result) => result.status === 'rejected');
   if (lists.length === 0 && failure !== undefined) {
     throw failure.reason;
   }
-  return lists.flat().toSorted((a, b) => (a.groupId < b.groupId ? -1 : 1));
+  const groups = lists.flat().toSorted((a, b) => (a.groupId < b.groupId ? -1 : 1));
+  return { groups, isPartial: failure !== undefined };
 }
 
 /**

@@ -6,7 +6,7 @@
 import * as vscode from 'vscode';
 import { explainIncompleteList } from '../../base/completeness.ts';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import { assessLists } from '../../client/assessLists.ts';
+import { assessLists, withGroupListState } from '../../client/assessLists.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
 import type { SavedCluster } from '../../services/savedClusters/savedCluster.ts';
@@ -105,16 +105,16 @@ function readClusterId(row: unknown): string | undefined {
 }
 
 /** The `selector` field of the result is the row, which identifies a subject, version or schema ID. */
-function registryTarget(selector: Row, { registry }: Connection) {
+function registryTarget(selector: Row, { service, registry }: Connection) {
   if (registry === undefined)
     throw new NoRegistryError(vscode.l10n.t('This cluster has no schema registry.'));
-  return { registry, selector };
+  return { service, registry, selector };
 }
 
 async function subjectTarget(row: Row, connection: Connection) {
-  const { registry } = registryTarget(row, connection);
+  const { service, registry } = registryTarget(row, connection);
   const subject = row.subject ?? (await pickSubject(registry));
-  return subject === undefined ? undefined : { registry, selector: { ...row, subject } };
+  return subject === undefined ? undefined : { service, registry, selector: { ...row, subject } };
 }
 
 function requireBlockAtCursor(): ReturnType<typeof blockAtCursor> {
@@ -137,7 +137,8 @@ export async function pickTopic(service: ClusterService): Promise<string | undef
 
 async function pickGroup(service: ClusterService): Promise<string | undefined> {
   const names = (await service.groups()).map(({ groupId }) => groupId);
-  const gap = explainIncompleteList('groups', assessLists(await service.metadata([])).groups, vscode.l10n);
+  const cluster = withGroupListState(await service.metadata([]), service);
+  const gap = explainIncompleteList('groups', assessLists(cluster).groups, vscode.l10n);
   const hint =
     gap === undefined
       ? vscode.l10n.t('Eddy found no consumer groups in this cluster. Start a consumer first.')

@@ -53,14 +53,14 @@ export async function registerFile(
   registry: RegistryAdmin,
   args: CommandArguments,
 ): Promise<void> {
-  const { remote } = dependencies.clusters;
+  const profile = dependencies.clusters.current?.service.profile;
   // Some registries accept a new Avro schema with invalid defaults, so the registry decides.
   const checkedFile = await check(dependencies, registry, args, 'unusable');
   if (checkedFile === undefined) return;
   const { document, source, status } = checkedFile;
   const { subject, state } = status;
   if (state === 'registered' || state === 'incompatible') return showResult(checkedFile);
-  const registration = { registry, isShared: remote !== undefined, file: document.fileName, source, subject };
+  const registration = { registry, profile, file: document.fileName, source, subject };
   try {
     const isRegistered = await registerSchemaFile(vsCodeDialogs, registration);
     if (isRegistered) await dependencies.files.saveSubject(document, subject);

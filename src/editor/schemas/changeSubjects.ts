@@ -2,19 +2,20 @@
  * The commands that set compatibility levels and delete schemas. Each prompts before it changes the registry.
  */
 import * as vscode from 'vscode';
-import { describeActionResult } from '../../client/actionResult.ts';
-import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
+import { appendRemoteName, describeClusterResult, prefixRemoteName } from '../../client/remoteName.ts';
 import {
   executeSchemaDeletion,
   planSchemaDeletion,
   type SchemaDeletion,
 } from '../../services/admin/schemaDeletion.ts';
+import type { TargetOf } from '../commands/targets.ts';
 import { showQuickPick } from '../common/prompts.ts';
 import { showNotice } from '../common/showNotice.ts';
-import { formatSubjectVersion, type SchemaSelector, type SubjectSelector } from './findSchema.ts';
+import { formatSubjectVersion } from './findSchema.ts';
 
 /** Sets the level of a subject, or the registry's default if no subject is given. */
-export async function setLevel(registry: RegistryAdmin, { subject }: SchemaSelector): Promise<void> {
+export async function setLevel({ service, registry, selector }: TargetOf<'registry'>): Promise<void> {
+  const { subject } = selector;
   const currentLevel = await registry.level(subject);
   const defaultLevelItems =
     subject === undefined
@@ -30,47 +31,53 @@ export async function setLevel(registry: RegistryAdmin, { subject }: SchemaSelec
     ...defaultLevelItems,
     ...Object.entries(levelDetails()).map(([level, detail]) => ({ label: level, detail, level })),
   ].map((item) => ({ ...item, description: item.level === currentLevel ? vscode.l10n.t('current') : '' }));
-  const title =
+  const label =
     subject === undefined
       ? vscode.l10n.t('Default compatibility level of {0}', registry.url)
       : vscode.l10n.t('Compatibility level of {0}', subject);
+  const title = appendRemoteName(label, service.profile, vscode.l10n);
   const picked = await showQuickPick(items, { title });
   if (picked === undefined || picked.level === currentLevel) return;
   await registry.setLevel(subject, picked.level);
   void showNotice('info', `${title}: ${picked.label}`);
 }
 
-export async function softDelete(registry: RegistryAdmin, schemaRef: SubjectSelector): Promise<void> {
+export async function softDelete(target: TargetOf<'subject'>): Promise<void> {
+  const { registry, selector } = target;
   const question =
-    schemaRef.version === undefined
-      ? vscode.l10n.t('Delete all versions of {0}?', schemaRef.subject)
-      : vscode.l10n.t('Delete {0}?', formatSubjectVersion(schemaRef));
+    selector.version === undefined
+      ? vscode.l10n.t('Delete all versions of {0}?', selector.subject)
+      : vscode.l10n.t('Delete {0}?', formatSubjectVersion(selector));
   const detail = vscode.l10n.t(
     'This is a soft delete in {0}. Existing messages can still be read. Producers that look up the schema fail until it is registered again.',
     registry.url,
   );
   const action = vscode.l10n.t('Delete');
-  await confirmAndDelete(registry, { ...schemaRef, mode: 'soft' }, { question, detail, action });
+  await confirmAndDelete(target, 'soft', { question, detail, action });
 }
 
-export async function deletePermanently(registry: RegistryAdmin, schemaRef: SubjectSelector): Promise<void> {
-  const question = vscode.l10n.t('Permanently delete {0}?', formatSubjectVersion(schemaRef));
+export async function deletePermanently(target: TargetOf<'subject'>): Promise<void> {
+  const { registry, selector } = target;
+  const question = vscode.l10n.t('Permanently delete {0}?', formatSubjectVersion(selector));
   const detail = vscode.l10n.t(
     'Messages that use the schema can no longer be decoded, unless another subject in {0} has the same schema. This cannot be undone.',
     registry.url,
   );
   const action = vscode.l10n.t('Delete Permanently');
-  await confirmAndDelete(registry, { ...schemaRef, mode: 'permanent' }, { question, detail, action });
+  await confirmAndDelete(target, 'permanent', { question, detail, action });
 }
 
 async function confirmAndDelete(
-  registry: RegistryAdmin,
-  deletion: SchemaDeletion,
+  { service: { profile }, registry, selector }: TargetOf<'subject'>,
+  mode: SchemaDeletion['mode'],
   { question, detail, action }: Readonly<Record<'question' | 'detail' | 'action', string>>,
 ): Promise<void> {
-  const plan = await planSchemaDeletion(registry, deletion);
-  if ((await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) !== action) return;
-  void showNotice(...describeActionResult(await executeSchemaDeletion(registry, plan), vscode.l10n));
+  const plan = await planSchemaDeletion(registry, { ...selector, mode });
+  const message = prefixRemoteName(question, profile);
+  if ((await vscode.window.showWarningMessage(message, { modal: true, detail }, action)) !== action) return;
+  void showNotice(
+    ...describeClusterResult(await executeSchemaDeletion(registry, plan), profile, vscode.l10n),
+  );
 }
 
 function levelDetails(): Readonly<Record<string, string>> {

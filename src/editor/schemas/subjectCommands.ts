@@ -33,10 +33,10 @@ export function registerSubjectCommands(
     'eddy.schemas.check': ({ selector }) => runCommand('eddy.schemas.checkFile', undefined, selector.subject),
     'eddy.schemas.add': ({ selector }) =>
       runCommand('eddy.schemas.registerFile', undefined, selector.subject),
-    'eddy.schemas.setLevel': ({ registry, selector }) => setLevel(registry, selector),
-    'eddy.schemas.setDefaultLevel': ({ registry }) => setLevel(registry, {}),
-    'eddy.schemas.delete': ({ registry, selector }) => softDelete(registry, selector),
-    'eddy.schemas.deletePermanently': ({ registry, selector }) => deletePermanently(registry, selector),
+    'eddy.schemas.setLevel': setLevel,
+    'eddy.schemas.setDefaultLevel': (target) => setLevel({ ...target, selector: {} }),
+    'eddy.schemas.delete': softDelete,
+    'eddy.schemas.deletePermanently': deletePermanently,
     'eddy.schemas.refresh': () => watch.refresh(),
     async 'eddy.schemas.retry'() {
       await watch.refresh();

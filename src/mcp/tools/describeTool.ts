@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { explainIncompleteList, type ListCompleteness } from '../../base/completeness.ts';
 import { errorMessage } from '../../base/errors.ts';
 import { englishFormatter } from '../../base/formattingLocalizer.ts';
-import { assessLists } from '../../client/assessLists.ts';
+import { assessLists, withGroupListState } from '../../client/assessLists.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { explainDeniedTopics } from '../../client/explainDeniedTopics.ts';
 import { groupsByTopic, listUnsubscribedTopics } from '../../client/groups/groupsOfTopic.ts';
@@ -196,8 +196,8 @@ async function checkName({ service }: ClusterHandle, name: string, root: string)
   const denial = isListed ? undefined : await explainDeniedTopics(service, [name]);
   return {
     verdict: verdict === 'convention' ? 'violates the convention' : verdict,
-    exists: denial === undefined ? isListed : null,
-    existsNote: denial,
+    exists: isListed,
+    existsNote: denial && `The topic may exist. ${denial}`,
     problems: findings.map(({ message, suggestion, existingName }) => ({
       message,
       suggestion,
@@ -212,7 +212,7 @@ async function readGroupList(cluster: ClusterHandle, metadata: ClusterInfo, topi
     const described = await cluster.service.describeGroups();
     return {
       groups: await listGroups(cluster, described, topic),
-      completeness: assessLists(metadata, described),
+      completeness: assessLists(withGroupListState(metadata, cluster.service), described),
     };
   } catch (error) {
     const completeness: ListCompleteness = { ...assessLists(metadata), groups: 'unavailable' };

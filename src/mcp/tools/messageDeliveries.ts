@@ -1,5 +1,9 @@
 /** The `deliveries` argument of `read` and `trace`. */
 import { z } from 'zod';
+import { explainIncompleteList } from '../../base/completeness.ts';
+import { englishLocalizer } from '../../base/localizer.ts';
+import { assessLists, withGroupListState } from '../../client/assessLists.ts';
+import type { ClusterService } from '../../client/clusterService.ts';
 import { listGapNotes, type RecordWithHistory, toHistoryJson } from '../../client/history/historyJson.ts';
 import { HistoryReader, type HistoryService } from '../../client/history/historyReader.ts';
 
@@ -42,9 +46,16 @@ export function previewHistory({ history }: RecordWithHistory): object {
   return { ...toHistoryJson({ ...history, deliveries: sorted.slice(0, maxGroups) }), omittedGroups };
 }
 
-export function listDeliveryNotes(records: readonly RecordWithHistory[]): readonly string[] {
+export async function listDeliveryNotes(
+  service: ClusterService,
+  records: readonly RecordWithHistory[],
+): Promise<readonly string[]> {
+  if (records.every(({ history }) => history === undefined)) return [];
   const notes = [...listGapNotes(records)];
   if (records.some(({ history }) => history?.deliveries.some(({ state }) => state === 'committed')))
     notes.push('A commit does not prove that processing succeeded.');
+  const cluster = withGroupListState(await service.metadata([]), service);
+  const gap = explainIncompleteList('groups', assessLists(cluster).groups, englishLocalizer);
+  if (gap !== undefined) notes.push(`Other groups may have received these messages. ${gap}`);
   return notes;
 }

@@ -103,7 +103,7 @@ export const readTool = defineTool({
       decoder.schemaProblem,
       ...[...selection.takeFieldWarnings(), ...selection.filterWarnings()].map(toArgumentNames),
       describeBlocked(plan),
-      ...listDeliveryNotes(records),
+      ...(await listDeliveryNotes(cluster.service, records)),
       ...leaderless.map((missing) => `Partition ${missing.partition} has no leader, and was not read.`),
       isCut && 'Long fields were cut, and cannot be published. To get all of one, set partition and part.',
       tests.length > 0 && records.length === 0 && describeNoMatch(page),

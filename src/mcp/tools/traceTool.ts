@@ -50,7 +50,7 @@ export const traceTool = defineTool({
     const newest = steps.slice(-maxSteps);
     const found = newest.map(({ record }) => record);
     const records = args.deliveries ? await new HistoryReader(cluster.service).addHistories(found) : found;
-    notes.push(...listDeliveryNotes(records), ...listDecodingWarnings(records));
+    notes.push(...(await listDeliveryNotes(cluster.service, records)), ...listDecodingWarnings(records));
     const untrustedSteps = records.map((record, index) => ({
       topic: record.topic,
       matchedIn: newest[index]?.matchedIn,

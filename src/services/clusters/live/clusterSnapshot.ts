@@ -65,7 +65,14 @@ export type ClusterDetails = Pick<
 
 export type ReadableCluster = Pick<
   ClusterService,
-  'profile' | 'eddy' | 'metadata' | 'offsets' | 'read' | 'describeGroups' | 'describeGroup'
+  | 'profile'
+  | 'eddy'
+  | 'metadata'
+  | 'offsets'
+  | 'read'
+  | 'describeGroups'
+  | 'describeGroup'
+  | 'isGroupListPartial'
 > & {
   readonly admin: Pick<AdminService, 'listDeniedTopics' | 'listReassignments' | 'describeOpenTransactions'> &
     TopicDetailsAdmin;

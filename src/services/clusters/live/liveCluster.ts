@@ -7,6 +7,7 @@ import { monotonicNow, toWallTime } from '../../../base/clock.ts';
 import { type Disposable, DisposableStore } from '../../../base/disposable.ts';
 import { Emitter } from '../../../base/emitter.ts';
 import { defaultPollIntervalMs, Poller } from '../../../base/poller.ts';
+import { withGroupListState } from '../../../client/assessLists.ts';
 import { inBackground } from '../../../client/connection/inBackground.ts';
 import { isEddyCluster } from '../../../client/connection/metadata.ts';
 import { ProgressReader } from '../../../client/diagnosis/progressReader.ts';
@@ -341,7 +342,7 @@ export class LiveCluster {
       this.#metadata &&
       this.#details && {
         ...this.#details,
-        cluster,
+        cluster: withGroupListState(cluster, this.#clusters.current?.service),
         topicDetails: this.#topicDetails.details,
         at: toWallTime(this.#metadata.at),
         withoutMajority: nodes !== undefined && !hasRunningMajority(nodes),

@@ -42,17 +42,16 @@ export function createPublishActions(inputs: ActionInputs) {
 
 async function register(
   inputs: ActionInputs,
-  { registry }: DashboardConnection,
+  { service, registry }: DashboardConnection,
   { subject, file: knownFile }: RegistrationHint,
 ): Promise<void> {
-  const { host, cluster, project } = inputs;
+  const { host, project } = inputs;
   if (registry === undefined) return;
   const file = knownFile ?? (await pickSchemaFile(host, project));
   if (file === undefined) return;
   const { choices, root } = await createEncoderContext(inputs, registry);
   const source = await readSchemaFile(file, { protoPaths: choices.protoPaths, root });
-  const isShared = cluster.access.choices.selected !== 'embedded';
-  await registerSchemaFile(host, { registry, isShared, file, source, subject });
+  await registerSchemaFile(host, { registry, profile: service.profile, file, source, subject });
 }
 
 async function pickTopicAndPublish(

@@ -2,6 +2,8 @@
  * Registers a schema file with its references, and prompts first if other people or subjects are affected.
  */
 import { basename } from 'node:path';
+import type { ClusterProfile } from '../../../client/model.ts';
+import { prefixRemoteName } from '../../../client/remoteName.ts';
 import { linkSource, registerSource } from '../../../client/schemas/registerSource.ts';
 import type { RegistryAdmin } from '../../../client/schemas/registryService.ts';
 import type { SchemaSource } from '../../../formats/schema/schema.ts';
@@ -9,8 +11,8 @@ import type { HostDialogs } from '../host/dashboardHost.ts';
 
 interface Registration {
   readonly registry: RegistryAdmin;
-  /** True if other people may use the registry. */
-  readonly isShared: boolean;
+  /** The cluster to which the registry belongs. */
+  readonly profile: ClusterProfile | undefined;
   readonly file: string;
   readonly source: SchemaSource;
   readonly subject: string;
@@ -19,21 +21,21 @@ interface Registration {
 /** Returns false if the user cancels. */
 export async function registerSchemaFile(
   host: HostDialogs,
-  { registry, isShared, file, source, subject }: Registration,
+  { registry, profile, file, source, subject }: Registration,
 ): Promise<boolean> {
   const { l10n } = host;
   const name = basename(file);
   const { missing } = await linkSource(registry, subject, source);
-  if (isShared || missing.length > 0) {
+  if (profile?.isRemote || missing.length > 0) {
     const lines = [l10n.t('Schema registry: {0}', registry.url)];
     if (missing.length > 0)
       lines.push(l10n.t('These references are registered first: {0}', missing.join(', ')));
-    const message = l10n.t('Register {0} in {1}?', name, subject);
+    const message = prefixRemoteName(l10n.t('Register {0} in {1}?', name, subject), profile);
     const actions = [l10n.t('Register')];
     if (!(await host.confirm({ severity: 'info', message, detail: lines.join('\n'), actions }))) return false;
   }
   const registered = await registerSource(registry, subject, source);
   const version = l10n.t('{0}, version {1}', registered.subject, registered.version);
-  void host.notify('info', l10n.t('Registered {0} as {1}.', name, version));
+  void host.notify('info', prefixRemoteName(l10n.t('Registered {0} as {1}.', name, version), profile));
   return true;
 }

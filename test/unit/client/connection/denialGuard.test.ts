@@ -27,6 +27,7 @@ describe('the memory of denials', () => {
   let isHidden: boolean;
   let isPasswordValid: boolean;
   let listCount: number;
+  let clusterId: string;
 
   function deny(line: string, errorCode: number = errorCodes.TOPIC_AUTHORIZATION_FAILED): number {
     log.push(line);
@@ -35,6 +36,7 @@ describe('the memory of denials', () => {
 
   beforeEach(async () => {
     [log, isHidden, isPasswordValid, listCount] = [[], true, true, 0];
+    clusterId = 'shared';
     broker = await FakeBroker.start(
       handleApi(saslHandshakeApi, 1, () => ({ errorCode: 0, mechanisms: ['PLAIN'] })),
       handleApi(saslAuthenticateApi, 0, () => ({
@@ -53,7 +55,7 @@ describe('the memory of denials', () => {
           partitions: metadata.topics[0]?.partitions ?? [],
           topicAuthorizedOperations: describeBit,
         }));
-        return { ...metadata, topics };
+        return { ...metadata, clusterId, topics };
       }),
       handleApi(
         describeQuorumApi,
@@ -94,6 +96,13 @@ describe('the memory of denials', () => {
     forgetDenials(client.profile);
     await poll();
     assert.equal(log.length, 3);
+  });
+
+  it('follows a changed ACL of an Eddy cluster immediately', async () => {
+    clusterId = 'Eddy-local';
+    assert.deepEqual(await poll(), ['hidden']);
+    isHidden = false;
+    assert.deepEqual(await poll(), []);
   });
 
   it('forgets a denial when the cluster lists the topic', async () => {

@@ -43,6 +43,7 @@ function tryLoad(
   const source: Source = {
     eddy: async () => undefined,
     describeGroups: async () => [],
+    metadata: async () => ({ topics: records.map((stored) => ({ name: stored.topic })) }) as never,
     offsets: async (names) =>
       names
         .filter((name) => listRecords(name).length > 0)
@@ -116,6 +117,17 @@ describe('the example of a topic', () => {
       Object.entries(headers),
     );
     assert.deepEqual(warningsOf(shape.example, shape), []);
+  });
+
+  it('requests no dead-letter topic that the cluster does not list', async () => {
+    const requested: string[] = [];
+    await tryLoad(orders, {
+      async offsets(names) {
+        requested.push(...names);
+        return names.map((topic) => ({ topic, partition: 0, low: 0, high: orders.length }));
+      },
+    });
+    assert.deepEqual(requested, [orders[0]?.topic]);
   });
 
   it('follows the majority after a wrong message', async () => {

@@ -1,0 +1,16 @@
+/** Tests the note on hidden groups in the results of `read` and `trace`. */
+import assert from 'node:assert/strict';
+import { listDeliveryNotes } from '../../../../src/mcp/tools/messageDeliveries.ts';
+
+describe('listDeliveryNotes', () => {
+  it('reports hidden groups only for the deliveries of a restricted user', async () => {
+    const list = (isControllerAccessDenied: boolean, record: object) => {
+      const metadata = async () => ({ brokers: [], isControllerAccessDenied });
+      return listDeliveryNotes({ metadata } as never, [record as never]);
+    };
+    const history = { deliveries: [] };
+    assert.match((await list(true, { history })).join(), /hides groups/);
+    assert.deepEqual(await list(false, { history }), []);
+    assert.deepEqual(await list(true, {}), []);
+  });
+});
