@@ -67,9 +67,7 @@ export class ReaderIndex {
         this.#moveDisprovedReaders();
         break;
       case 'topicDeleted':
-        this.#lookups = new WeakMap();
-        for (const [key, { topic }] of this.#consumers)
-          if (topic === activity.topic) this.#consumers.delete(key);
+        this.#deleteTopic(activity.topic);
         break;
       default:
     }
@@ -86,6 +84,13 @@ export class ReaderIndex {
     const isPossible = ({ connection }: Reader): boolean =>
       connection.certainty === 'unknown' && !this.#connections.isForeign(connection, groupId);
     return readers.filter((reader) => isOwn(reader) || isPossible(reader));
+  }
+
+  #deleteTopic(deleted: string): void {
+    this.#lookups = new WeakMap();
+    for (const [key, { topic }] of this.#consumers) if (topic === deleted) this.#consumers.delete(key);
+    for (const [reader, { topic }] of this.#unconfirmed)
+      if (topic === deleted) this.#unconfirmed.delete(reader);
   }
 
   #identify(connection: Connection, { readers, expected }: Consumers, fetch: Fetched): void {

@@ -10,7 +10,6 @@ import { apiVersionsApi } from '../../../formats/protocol/messages/apiVersions.t
 import { metadataApi } from '../../../formats/protocol/messages/metadata.ts';
 import type { PublishedRange } from '../../../formats/protocol/publishedRange.ts';
 import type { Api } from '../../../formats/protocol/schema.ts';
-import type { ClusterInspector } from '../../broker/clusterInspector.ts';
 import type {
   AppendedBatch,
   ClientConnection,
@@ -20,7 +19,6 @@ import type {
 import type { GroupEvent, OffsetChange } from '../../broker/group/groupEvents.ts';
 import { type ClientFamily, getClientFamily, isEddyClientId } from '../../diagnosis/clientFamily.ts';
 import type { ClientList, TopicPublisher } from '../../diagnosis/clientList.ts';
-import type { ClusterState } from '../../diagnosis/clusterState.ts';
 import { Diagnoser } from '../../diagnosis/diagnoser.ts';
 import type {
   ClientActivity,
@@ -39,9 +37,7 @@ import type { DiagnosisReport } from '../../diagnosis/report.ts';
 import type { Finding, Rule } from '../../diagnosis/rule.ts';
 import { rules } from '../../diagnosis/ruleTable.ts';
 import type { MessagePosition } from '../control.ts';
-import type { HoldSelector } from '../holdSelector.ts';
 import { isOwnProcess } from '../processes/isOwnProcess.ts';
-import type { SocketPorts } from '../processes/processSource.ts';
 import { ProcessTracker } from '../processes/processTracker.ts';
 import { selectProcessSource } from '../processes/selectProcessSource.ts';
 import { ClientRegistry } from './clientRegistry.ts';
@@ -52,6 +48,7 @@ import { FindingHistory } from './findingHistory.ts';
 import { FindingLogger } from './findingLogger.ts';
 import { GroupMonitor } from './groupMonitor.ts';
 import { LibraryRecognizer } from './libraryRecognizer.ts';
+import type { MonitorHost } from './monitorHost.ts';
 import { PublisherIndex } from './publisherIndex.ts';
 import {
   type ActivitySink,
@@ -69,19 +66,6 @@ const evaluationIntervalMs = 1_000;
 const recoveryMs = 5_000;
 const maxClientIds = 10_000;
 
-interface MonitorHost {
-  readonly inspector: ClusterInspector;
-  readonly disabledRules: readonly string[];
-  readonly hasSchema?: ClusterState['hasSchema'];
-  now(): number;
-  /** Returns undefined if the connection's process must not or cannot be looked up. */
-  findPorts?(connection: ClientConnection): SocketPorts | undefined;
-  readonly holds?: HoldSelector;
-  /** Returns true while a fault is injected or the brokers have no majority. */
-  isDisturbed(): boolean;
-  log(message: string): void;
-}
-
 export class ClusterMonitor {
   readonly groups: GroupMonitor;
   readonly history = new FindingHistory();
@@ -93,7 +77,8 @@ export class ClusterMonitor {
   readonly #publishers = new PublisherIndex();
   /** The open connections that have sent a request after ApiVersions. */
   readonly #clients = new Map<object, ObservedClient>();
-  readonly #connections = new WeakMap<ObservedClient, ClientConnection>();
+  /** The inverse of `#clients`. The diagnosis retains closed clients, which must not retain their sockets. */
+  readonly #connections = new Map<ObservedClient, ClientConnection>();
   readonly #processes = new ProcessTracker({
     source: selectProcessSource(),
     isRunning: isOwnProcess,
@@ -248,6 +233,7 @@ export class ClusterMonitor {
     const client = this.#clients.get(connection);
     this.#clients.delete(connection);
     if (client === undefined) return;
+    this.#connections.delete(client);
     this.#processes.removeConnection(client);
     this.#emit({ type: 'disconnected', at: this.#host.now(), client, isClosedByBroker });
   }
@@ -283,6 +269,7 @@ export class ClusterMonitor {
 
   onTopicDeleted(topic: string): void {
     this.groups.lag.recorder.deleteTopic(topic);
+    this.#publishers.deleteTopic(topic);
     this.#emit({ type: 'topicDeleted', at: this.#host.now(), topic });
   }
 

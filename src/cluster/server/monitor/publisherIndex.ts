@@ -59,6 +59,11 @@ export class PublisherIndex {
     if (++this.#runCount > this.#maxRuns) this.#evict();
   }
 
+  deleteTopic(topic: string): void {
+    for (const { clientIds } of this.#topics.get(topic)?.values() ?? []) this.#runCount -= clientIds.length;
+    this.#topics.delete(topic);
+  }
+
   /** Returns undefined if the publisher is unknown or sent no client ID. */
   find(position: MessagePosition): string | undefined {
     const runs = this.#findRuns(position);
