@@ -57,6 +57,8 @@ describe('the cluster that a command selects', () => {
     const published = await eddy('publish', 'typo', 'message.txt', '--read-only');
     assert.equal(published.code, 3);
     assert.match(published.stderr, /remove --read-only/);
+    const deleted = await eddy('topic', 'delete', 'selected', '--yes', '--read-only');
+    assert.match(deleted.stderr, /remove --read-only/);
     const reset = await waitForResult(start(['reset', '--yes'], { EDDY_READ_ONLY: '1' }));
     assert.equal(reset.code, 3);
     assert.match(reset.stderr, /unset EDDY_READ_ONLY/);

@@ -13,7 +13,7 @@ export interface Subcommand {
   readonly options: readonly string[];
 }
 
-const commonOptions = ['bootstrap-servers', 'config', 'schema-registry', 'format'];
+const commonOptions = ['bootstrap-servers', 'config', 'schema-registry', 'read-only', 'format'];
 
 /**
  * Returns the selected subcommand and its arguments. An option of another subcommand is an error, so that it
