@@ -9,7 +9,7 @@ import type { KafkaErrorFields } from '../../client/errors.ts';
 import type { ClientSummary } from '../../cluster/diagnosis/clientList.ts';
 import type { NodeStatus } from '../../cluster/server/control.ts';
 import { type ClusterStatus, getServiceStatus } from '../../services/clusters/embedded/clusterStatus.ts';
-import { formatMemoryUsage, formatUsageLabel } from '../../services/clusters/embedded/describeUsage.ts';
+import { formatFullLabel, formatMemoryUsage } from '../../services/clusters/embedded/describeUsage.ts';
 import type { SecuritySettings } from '../../services/clusters/embedded/embeddedSecurity.ts';
 import { hasAnyFault, hasFault } from '../../services/clusters/embedded/hasFault.ts';
 import { hasRunningMajority } from '../../services/clusters/embedded/majority.ts';
@@ -25,6 +25,7 @@ import { activityRows } from './activityRows.ts';
 import { brokersNode, expandOnProblem } from './brokerItems.ts';
 import type { ConfigsResult } from './configItems.ts';
 import type { ConfigOwner } from './configOwner.ts';
+import { diskSizeNodes } from './diskSizeNodes.ts';
 import { withFindings } from './findingItems.ts';
 import { asOfText, joinLabels } from './labels.ts';
 import { markFolderProblems } from './markFolderProblems.ts';
@@ -306,7 +307,7 @@ function clusterNode(
     faultyBrokersText(faultyBrokerCount, l10n),
     services.schemaRegistry?.isUnavailable ? l10n.t('registry unavailable') : undefined,
     status.bootstrapServers[0],
-    memory && formatUsageLabel(memory, l10n),
+    memory && formatFullLabel(memory, l10n),
   ]);
   return {
     id: 'cluster',
@@ -328,6 +329,7 @@ function clusterNode(
     children: [
       ...(isEmbedded ? pendingChangeNodes(state.pendingChanges, l10n) : []),
       ...clusterChildren(state, snapshot, services.nodes, l10n),
+      ...diskSizeNodes(memory, l10n),
       ...securityNodes(state.security, l10n),
       ...(isEmbedded
         ? nextStepNodes(cluster.topics, state.hasSeenApplication, status.bootstrapServers, isSecured, l10n)

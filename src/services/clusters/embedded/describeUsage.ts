@@ -30,13 +30,10 @@ function* describeDiskState(memory: MemoryStatus, l10n: Localizer): Generator<st
   else if (memory.droppedBytes > 0) yield l10n.t('The oldest messages were deleted to free space.');
 }
 
-/** Returns the label for the cluster's row. The cluster does not report changes below 1 MiB. */
-export function formatUsageLabel(
-  { refusing, limitCause, diskBytes = 0 }: MemoryStatus,
-  l10n: Localizer,
-): string | undefined {
-  if (refusing) return limitCause === undefined ? l10n.t('memory full') : l10n.t('storage full');
-  return diskBytes < mebibyte ? undefined : l10n.t('{0} on disk', formatSize(diskBytes));
+/** Returns a label while producers are rejected. */
+export function formatFullLabel({ refusing, limitCause }: MemoryStatus, l10n: Localizer): string | undefined {
+  if (!refusing) return undefined;
+  return limitCause === undefined ? l10n.t('memory full') : l10n.t('storage full');
 }
 
 /** Returns undefined if the limit has not deleted any messages. */

@@ -362,6 +362,12 @@ describe('cluster tree', () => {
     assert.match(full.view.tooltip ?? '', /Memory is full, and producers get errors\./);
   });
 
+  it('shows the size on disk in its own row', () => {
+    const sizes = { logBytes: 0, residentBytes: 0, limitBytes: 0, heldBytes: 0, droppedBytes: 0 };
+    const memory = { ...sizes, refusing: false, diskBytes: 3 * 2 ** 30 };
+    assert.equal(node('diskSize', buildTree({ status: { ...running, memory } })).view.label, '3 GiB on disk');
+  });
+
   it('offers no kill action for an attached cluster', () => {
     const status: ClusterStatus = { kind: 'attached', bootstrapServers: ['127.0.0.1:9092'], owner: 'java' };
     assert.equal(node('broker 1', buildTree({ status })).view.context, 'broker.running');

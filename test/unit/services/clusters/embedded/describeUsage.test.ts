@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { englishLocalizer as l10n } from '../../../../../src/base/localizer.ts';
 import {
   describeEviction,
+  formatFullLabel,
   formatMemoryUsage,
-  formatUsageLabel,
 } from '../../../../../src/services/clusters/embedded/describeUsage.ts';
 
 const gibibyte = 2 ** 30;
@@ -19,10 +19,9 @@ const inMemory = {
 const onDisk = { ...inMemory, diskBytes: 3 * gibibyte, limitCause: 'diskLimit' } as const;
 
 describe('the texts about the usage', () => {
-  it('show the size with all replicas in the row, and the limit in the tooltip', () => {
-    assert.equal(formatUsageLabel(inMemory, l10n), undefined);
-    assert.equal(formatUsageLabel(onDisk, l10n), '3 GiB on disk');
-    assert.equal(formatUsageLabel({ ...onDisk, refusing: true }, l10n), 'storage full');
+  it('show a full cluster in the row, and the limit in the tooltip', () => {
+    assert.equal(formatFullLabel(inMemory, l10n), undefined);
+    assert.equal(formatFullLabel({ ...onDisk, refusing: true }, l10n), 'storage full');
     assert.match(formatMemoryUsage(onDisk, l10n), /on disk: 1024 of 2048 MiB/);
   });
 

@@ -1,0 +1,30 @@
+/** The row with the size of a cluster on disk. The cluster's own row has only room for its address. */
+import { formatSize } from '../../base/formatSize.ts';
+import type { Localizer } from '../../base/localizer.ts';
+import type { MemoryStatus } from '../../cluster/server/control.ts';
+import { formatMemoryUsage } from '../../services/clusters/embedded/describeUsage.ts';
+import type { TreeNode } from './tree.ts';
+
+/** The cluster does not report smaller changes. */
+const minShownBytes = 1024 * 1024;
+
+export function diskSizeNodes(memory: MemoryStatus | undefined, l10n: Localizer): readonly TreeNode[] {
+  if (memory?.diskBytes === undefined || memory.diskBytes < minShownBytes) return [];
+  const label = l10n.t('{0} on disk', formatSize(memory.diskBytes));
+  const tooltip = formatMemoryUsage(memory, l10n);
+  return [
+    {
+      id: 'diskSize',
+      target: {},
+      view: {
+        label,
+        tooltip,
+        icon: 'save',
+        context: 'diskSize',
+        collapsible: 'none',
+        accessibilityLabel: label,
+      },
+      children: [],
+    },
+  ];
+}
