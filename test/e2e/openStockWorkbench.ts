@@ -4,6 +4,7 @@
  */
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
+import { globSync, readFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { devNull } from 'node:os';
@@ -49,6 +50,12 @@ export function runGit(cwd: string, ...args: string[]): string {
   const identity = ['-c', 'user.name=Test', '-c', 'user.email=test@example.com'];
   const env = { ...process.env, GIT_CONFIG_GLOBAL: devNull };
   return execFileSync('git', [...identity, ...args], { cwd, env, encoding: 'utf8', stdio: 'pipe' });
+}
+
+/** Returns whether hot exit has stored an untitled file with this text. Until then, a reload would lose it. */
+export function hasBackup({ root }: Workbench, text: string): boolean {
+  const backups = globSync('user-data/User/Backups/*/untitled/*', { cwd: root });
+  return backups.some((backup) => readFileSync(join(root, backup), 'utf8').includes(text));
 }
 
 /** Installs a VSIX, because VS Code does not adapt its lens delay in extension development mode. */

@@ -9,10 +9,11 @@ import type { Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { eventually } from '../conformance/support.ts';
 import { RawClient } from '../storedData/rawClient.ts';
-import { openStockWorkbench, runGit } from './openStockWorkbench.ts';
+import { hasBackup, openStockWorkbench, runGit } from './openStockWorkbench.ts';
 import {
   captureTestEnd,
   openEddy,
+  readStoredState,
   runCommand,
   runContextMenuItem,
   type Workbench,
@@ -126,6 +127,32 @@ describe('stock workbench', function () {
     await lens(/lag \d+/).waitFor();
     await warning().waitFor();
     await pending.waitFor({ state: 'detached' });
+  });
+
+  it('restores the cluster after a reload, and publishes from an unsaved file', async () => {
+    // VS Code for the browser saves all other files automatically.
+    await runContextMenuItem(page, topicRow, 'New .kafka File');
+    await waitForMenuResult(page, topic, line('PRODUCER'));
+    await line('PRODUCER').click();
+    await page.keyboard.press('Control+A');
+    await page.keyboard.insertText(`PRODUCER draft\ntopic: ${topic}\nunsaved\n`);
+    await line('unsaved').waitFor();
+    await eventually('the backup of the file', () => hasBackup(workbench, 'unsaved') || undefined, timeoutMs);
+    // The workbench in a browser stores its layout every 5 s.
+    const hasStoredEditor = async () => /editorpart\.state.*untitled/.test(await readStoredState(page));
+    await eventually('the stored layout', async () => (await hasStoredEditor()) || undefined, timeoutMs);
+    // The original URL opens a file, and VS Code then restores no editors.
+    await page.evaluate((url) => history.replaceState(null, '', url), `?folder=${workbench.workspace}`);
+    await Promise.all([page.waitForEvent('load'), runCommand(page, 'Developer: Reload Window')]);
+    await status('Kafka: 3 brokers').waitFor();
+    await page.locator('.tab.dirty').click();
+    await line('unsaved').click();
+    await warning().waitFor();
+    await lens('Embedded cluster').waitFor();
+    await runCommand(page, 'Eddy: Run Block at Cursor');
+    await waitForMessage('unsaved');
+    await waitForMessage('first');
+    assert.equal(git('status', '--porcelain'), '');
   });
 
   async function waitForMessage(value: string): Promise<void> {
