@@ -76,7 +76,7 @@ export function selectJobs(names: readonly string[]): readonly Job[] {
 
 /** A file belongs to the first job that matches it. */
 function listJobs(): readonly Job[] {
-  const seeded = '{cluster,transactions,*Group,fastRejoin,quorum,mutationSeeds}';
+  const seeded = '{cluster,transactions,*Group,fastRejoin,smallCache,quorum,mutationSeeds}';
   const workbenchFiles = new Set([
     ...slowestWorkbenchFiles.map((name) => `test/e2e/${name}.test.ts`),
     ...findTests('e2e/*'),

@@ -45,6 +45,8 @@ export interface SimulationOptions extends WorkloadExtras {
    * that some can be dropped.
    */
   readonly memoryLimitBytes?: number;
+  /** If set, the brokers read the batches that exceed this cache from their files. */
+  readonly cacheBytes?: number | undefined;
 }
 
 export interface SimulationResult {
@@ -59,6 +61,9 @@ export interface SimulationResult {
   readonly deletions: number;
   /** How often a node lost power. */
   readonly powerCuts: number;
+  readonly fileReads: number;
+  /** The number of segments that were repaired after a faulty read. */
+  readonly readRepairs: number;
   readonly elections: number;
   readonly controllers: number;
   readonly generations: number;
@@ -166,6 +171,7 @@ class ClusterSimulator {
   readonly #faults: FaultInjector;
   readonly #workload: Workload;
   #clockJumpMs = 0;
+  #haveFaultsEnded = false;
   #stepsAtCurrentTime = 0;
   #snapshotFetches = 0;
 
@@ -178,7 +184,8 @@ class ClusterSimulator {
     // others.
     const stream = (salt: number): (() => number) => seededRandom(seed * 7919 + salt);
     this.#network = new SimulatedNetwork(startMs, stream(1));
-    this.#disks = this.#profile.powerCuts ? this.#createDisks(stream(6)) : undefined;
+    const hasFiles = this.#profile.powerCuts || options.cacheBytes !== undefined;
+    this.#disks = hasFiles ? this.#createDisks(stream(6)) : undefined;
     const disks = this.#disks;
     this.#cluster = new Cluster({
       endpoints: Array.from({ length: this.#profile.nodes }, (_, index) => ({
@@ -239,6 +246,8 @@ class ClusterSimulator {
       droppedBytes: this.#cluster.memoryLimit.usage.droppedBytes,
       deletions: this.#records.removals.acknowledgedDeletions,
       powerCuts: this.#inspector.powerCuts.count,
+      fileReads: this.#disks?.reads?.readCount ?? 0,
+      readRepairs: this.#disks?.reads?.repairCount ?? 0,
       elections: this.#leadership.elections,
       controllers: this.#leadership.controllerEpochs,
       generations: this.#owners.generations,
@@ -257,6 +266,7 @@ class ClusterSimulator {
     const from = this.#timers.now;
     this.#note('the faults end');
     this.#faults.end();
+    this.#haveFaultsEnded = true;
     // Wait longer than any message delay, because a delayed message from before still counts as a fault.
     this.#runUntil(from + 2_000, () => false);
     const stableSinceMs = this.#timers.now;
@@ -406,7 +416,15 @@ class ClusterSimulator {
   }
 
   #createDisks(random: () => number): SimulatedDisks {
+    const { cacheBytes } = this.#options;
+    const schedule = (delayMs: number, run: () => void): void => {
+      this.#timers.schedule(this.#timers.now + delayMs, run);
+    };
+    const pause = (ms: number): void => {
+      if (!this.#haveFaultsEnded) this.#clockJumpMs = Math.max(this.#clockJumpMs, ms);
+    };
     return new SimulatedDisks({
+      reads: cacheBytes === undefined ? undefined : { cacheBytes, random, schedule, pause },
       nodes: this.#profile.nodes,
       now: () => this.#timers.now,
       random,
@@ -426,7 +444,7 @@ class ClusterSimulator {
         timers: this.#timers,
         network: this.#network,
         clients: this.#clients,
-        disks: this.#disks,
+        disks: this.#profile.powerCuts ? this.#disks : undefined,
         powerCuts: this.#inspector.powerCuts,
         get image() {
           return inspector.image;

@@ -43,7 +43,7 @@ export function damageFiles(
   }
 }
 
-function flipRandomBit(bytes: Buffer, random: () => number): Buffer {
+export function flipRandomBit(bytes: Buffer, random: () => number): Buffer {
   const copy = Buffer.from(bytes);
   const position = Math.floor(random() * copy.length);
   copy.writeUInt8(copy.readUInt8(position) ^ (1 << Math.floor(random() * 8)), position);

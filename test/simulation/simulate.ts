@@ -3,9 +3,11 @@
  * failures. `--seed X` replays one history, and `--trace` prints its events. The seed selects the optional
  * clients, unless `--transactions`, `--consumer-group`, `--share-group`, `--streams-group` or `--plain`
  * (none) is given. Every fourth of those seeds uses fast rejoin, and `--fast-rejoin` turns it on for all.
+ * `--small-cache` makes the brokers read most batches from their files.
  */
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
+import { smallCacheBytes } from '../smallCache.ts';
 import { defaultExtras } from './clients/workload.ts';
 import { type History, type HistoryOutcome, runHistories } from './histories.ts';
 
@@ -21,6 +23,7 @@ const { values } = parseArgs({
     'share-group': { type: 'boolean', default: false },
     'streams-group': { type: 'boolean', default: false },
     'fast-rejoin': { type: 'boolean', default: false },
+    'small-cache': { type: 'boolean', default: false },
     plain: { type: 'boolean', default: false },
     trace: { type: 'boolean', default: false },
     verbose: { type: 'boolean', default: false },
@@ -61,6 +64,7 @@ function* histories(): Generator<History> {
       durationMs: seconds * 1000,
       trace,
       ...extras,
+      cacheBytes: values['small-cache'] ? smallCacheBytes : undefined,
       ...(values['fast-rejoin'] && { fastRejoin: true }),
     };
   }
@@ -75,7 +79,15 @@ function report(outcome: HistoryOutcome): void {
 
 function reportFailure({ history: { seed }, failure, trace }: HistoryOutcome): void {
   const clientFlags = (
-    ['plain', 'transactions', 'consumer-group', 'share-group', 'streams-group', 'fast-rejoin'] as const
+    [
+      'plain',
+      'transactions',
+      'consumer-group',
+      'share-group',
+      'streams-group',
+      'fast-rejoin',
+      'small-cache',
+    ] as const
   )
     .filter((flag) => values[flag])
     .map((flag) => `--${flag} `)

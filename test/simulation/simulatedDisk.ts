@@ -9,7 +9,7 @@
  */
 import { metadataDirectory } from '../../src/cluster/broker/storage/nodeDirectory.ts';
 import { cleanShutdownName, metaPropertiesName } from '../../src/cluster/broker/storage/nodeFiles.ts';
-import type { Storage, StoredFile, StoredFiles } from '../../src/cluster/broker/storage/storage.ts';
+import type { ReadFile, Storage, StoredFile, StoredFiles } from '../../src/cluster/broker/storage/storage.ts';
 
 export interface SimulatedDiskOptions {
   /** Returns the time in milliseconds since the epoch. */
@@ -61,14 +61,24 @@ export class SimulatedDisk {
     this.#slowUntil = until;
   }
 
-  /** Opens the disk for a new process. Returns the existing files and the storage to write to. */
-  open(): { readonly files: StoredFiles; readonly storage: Storage } {
+  /**
+   * Opens the disk for a new process. Returns the existing files and the storage to write to.
+   * @param queueWrite decides when a write becomes visible to `read`
+   */
+  open(queueWrite?: (write: () => void) => void): {
+    readonly files: StoredFiles;
+    readonly storage: Storage;
+    readonly read: ReadFile;
+  } {
     this.#generation += 1;
     const files = new Map(this.#synced);
     for (const operation of this.#unsynced) operation.apply(files, operation.at);
     return {
       files: new Map([...files].map(([path, { parts, modified }]) => [path, toStoredFile(parts, modified)])),
-      storage: this.#storage(this.#generation),
+      storage: this.#storage(this.#generation, (apply) => queueWrite?.(() => apply(files, 0))),
+      // The checkers also read the logs of a node that is down, so later damage does not change these files.
+      read: (path, position, length) =>
+        toStoredFile([Buffer.concat(getParts(files, path)).subarray(position, position + length)], 0).bytes,
     };
   }
 
@@ -105,13 +115,20 @@ export class SimulatedDisk {
     this.#generation += 1;
     this.#syncAll();
     const files = new Map([...this.#synced].map(([path, { parts }]) => [path, Buffer.concat(parts)]));
+    const intactFiles = new Map(files);
     applyDamage(files);
-    const modified = this.#options.now();
-    this.#synced = new Map([...files].map(([path, bytes]) => [path, { parts: [bytes], modified }]));
+    const now = this.#options.now();
+    this.#synced = new Map();
+    for (const [path, bytes] of files) {
+      // A changed segment is newer than its summary.
+      const isChangedSegment = path.endsWith('.log') && bytes !== intactFiles.get(path);
+      this.#synced.set(path, { parts: [bytes], modified: isChangedSegment ? now + 1 : now });
+    }
   }
 
-  #storage(generation: number): Storage {
+  #storage(generation: number, onWrite: (apply: ApplyOperation) => void): Storage {
     const add = (path: string, apply: ApplyOperation, size = 0): void => {
+      onWrite(apply);
       if (generation === this.#generation) this.#add(path, apply, size);
     };
     return {

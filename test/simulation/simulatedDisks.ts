@@ -7,9 +7,12 @@ import { LogMemory } from '../../src/cluster/broker/log/logMemory.ts';
 import { recoverDisks } from '../../src/cluster/broker/storage/diskRecovery.ts';
 import type { NodeRecoveryOptions } from '../../src/cluster/broker/storage/storedNode.ts';
 import { SimulatedDisk, type SimulatedDiskOptions } from './simulatedDisk.ts';
+import { SimulatedReads, type SimulatedReadsOptions } from './simulatedReads.ts';
 
 export interface SimulatedDisksOptions extends SimulatedDiskOptions {
   readonly nodes: number;
+  /** If omitted, all batches stay in memory. */
+  readonly reads?: SimulatedReadsOptions | undefined;
   /** Called when a node restarts. After a power cut, `after` can have less data than `before`. */
   reopened(nodeId: number, before: Disk, after: Disk): void;
 }
@@ -21,6 +24,7 @@ interface NodeDisk {
 
 export class SimulatedDisks {
   readonly memory = new LogMemory();
+  readonly reads: SimulatedReads | undefined;
   readonly #options: SimulatedDisksOptions;
   readonly #disks: ReadonlyMap<number, NodeDisk>;
   /** The recovered disks of nodes that are about to start together. */
@@ -28,6 +32,7 @@ export class SimulatedDisks {
 
   constructor(options: SimulatedDisksOptions) {
     this.#options = options;
+    this.reads = options.reads && new SimulatedReads(options.reads, this.memory);
     this.#disks = new Map(
       Array.from({ length: options.nodes }, (_, index) => [
         index + 1,
@@ -67,13 +72,19 @@ export class SimulatedDisks {
   }
 
   #recoveryOptions(nodeId: number): NodeRecoveryOptions {
+    const { files, storage, read } = this.#getNode(nodeId).files.open((write) =>
+      this.reads?.queueWrite(write),
+    );
     return {
       nodeId,
       clusterId: 'simulated',
       directoryId: `directory-${nodeId}`,
       path: `/node-${nodeId}`,
       voters: [...this.#disks.keys()],
-      ...this.#getNode(nodeId).files.open(),
+      files,
+      storage,
+      reader: this.reads?.createReader(read),
+      trustsSummaries: this.reads !== undefined,
       options: { memory: this.memory, random: this.#options.random },
       report: () => {},
     };

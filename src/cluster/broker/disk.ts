@@ -1,7 +1,7 @@
 /**
  * The state of a node that survives a crash: its logs, its quorum vote and its checkpoints. The state is held
  * in memory, and is also written to files if there is a `Storage`. A restarted node gets either the same
- * `Disk` or one that was recovered from the files.
+ * `Disk` or one that was recovered from the files. With a `NodeReader`, old batches are only in the files.
  */
 import type { Compression } from '../../formats/protocol/compression.ts';
 import { Log } from './log/log.ts';
@@ -15,7 +15,8 @@ import type { Snapshot } from './quorum/snapshot.ts';
 import { SnapshotStore } from './quorum/snapshotStore.ts';
 import type { OffsetCheckpointEntry } from './storage/checkpointFile.ts';
 import type { LogRecoveryResult } from './storage/logRecovery.ts';
-import { NodeDirectory, type PartitionName } from './storage/nodeDirectory.ts';
+import { directoryName, NodeDirectory, type PartitionName } from './storage/nodeDirectory.ts';
+import { type NodeReader, PartitionSource } from './storage/partitionSource.ts';
 import type { Storage } from './storage/storage.ts';
 
 interface StoredLog extends PartitionName {
@@ -45,6 +46,7 @@ interface DiskFiles {
   readonly storage: Storage;
   /** The voters of the metadata quorum. They are stored together with this node's vote. */
   readonly voters: readonly number[];
+  readonly reader?: NodeReader | undefined;
   readonly recovered?: RecoveredDisk;
 }
 
@@ -70,6 +72,7 @@ export class Disk {
   /** The snapshots of the metadata log. */
   readonly metadataSnapshots: SnapshotStore;
   readonly #path: string | undefined;
+  readonly #reader: NodeReader | undefined;
   readonly #logHost: LogHost;
   readonly #directory: NodeDirectory | undefined;
   readonly #metadataFiles: LogFiles | undefined;
@@ -81,6 +84,7 @@ export class Disk {
     const { files } = options;
     const recovered = files?.recovered;
     this.#path = files?.path;
+    this.#reader = files?.reader;
     this.#logHost = new LogHost(options);
     if (files?.path !== undefined)
       this.#directory = new NodeDirectory(files.storage, files.voters, recovered);
@@ -101,6 +105,11 @@ export class Disk {
   /** The path of the log directory, or undefined for an in-memory disk. */
   get path(): string | undefined {
     return this.#path;
+  }
+
+  /** True while the batches that are waiting to be written exceed the cache. */
+  get hasBacklog(): boolean {
+    return this.#reader?.cache.hasBacklog === true;
   }
 
   get quorumState(): ElectionState | undefined {
@@ -147,8 +156,7 @@ export class Disk {
     const key = toLogKey({ topicId, partition });
     const stored = this.#logs.get(key);
     if (stored === undefined) return;
-    this.#logs.delete(key);
-    stored.log.delete();
+    this.#unload(stored);
     this.#directory?.removePartition(stored);
   }
 
@@ -159,10 +167,9 @@ export class Disk {
    */
   moveStrayLogs(isAssigned: (name: PartitionName) => boolean): readonly string[] {
     const directories: string[] = [];
-    for (const [key, stored] of [...this.#logs]) {
+    for (const stored of [...this.#logs.values()]) {
       if (isAssigned(stored)) continue;
-      this.#logs.delete(key);
-      stored.log.delete();
+      this.#unload(stored);
       if (this.#directory !== undefined) directories.push(this.#directory.moveToStray(stored));
     }
     return directories;
@@ -210,6 +217,12 @@ export class Disk {
     return this.#logs.values();
   }
 
+  #unload(stored: StoredLog): void {
+    this.#logs.delete(toLogKey(stored));
+    this.#reader?.logs.remove(directoryName(stored), stored);
+    stored.log.delete();
+  }
+
   #addLog(
     name: PartitionName,
     files: LogFiles | undefined,
@@ -218,18 +231,27 @@ export class Disk {
     configs = defaultLogConfig,
   ): StoredLog {
     const { topic, topicId, partition } = name;
-    const log = this.#openLog(configs, files, recovered);
+    const source =
+      this.#reader && new PartitionSource(this.#reader, directoryName(name), this.#logHost.compression);
+    const log = this.#openLog(configs, files, recovered, source);
     // List the fields explicitly. An object created by spreading uses more memory, and there can be thousands
     // of logs.
     const stored = { topic, topicId, partition, log, files, highWatermark };
     this.#logs.set(toLogKey(name), stored);
+    this.#reader?.logs.add(directoryName(name), stored);
     return stored;
   }
 
-  #openLog(configs: LogConfig, files: LogFiles | undefined, recovered: LogRecoveryResult | undefined): Log {
+  #openLog(
+    configs: LogConfig,
+    files: LogFiles | undefined,
+    recovered: LogRecoveryResult | undefined,
+    source?: PartitionSource,
+  ): Log {
     return new Log({
       configs,
       host: this.#logHost,
+      source,
       ...(files === undefined ? {} : { files }),
       ...(recovered === undefined ? {} : { recovered, startOffset: recovered.logStartOffset }),
     });

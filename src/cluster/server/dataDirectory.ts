@@ -1,18 +1,18 @@
 /**
- * Reads a data directory at startup. It has one subdirectory per broker (`node-1`, `node-2`, …) with Kafka's
- * files. If a replica's file equals a copy that was already read, or is a prefix of it, they share one
- * buffer.
+ * Lists a data directory at startup. It has one subdirectory per broker (`node-1`, `node-2`, …) with Kafka's
+ * files. A file is read only when the recovery needs it.
  */
 
+import { type Stats, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { errorCode } from '../../base/errors.ts';
-import { addTo } from '../../base/multimap.ts';
 import { type FolderEntry, readFolder } from '../../base/readFolder.ts';
-import { readFile, rm, stat } from '../../base/retryingFs.ts';
-import { retryWhileBusy } from '../../base/retryWhileBusy.ts';
+import { rm } from '../../base/retryingFs.ts';
+import { busyTimeoutMs, retryWhileBusy, retryWhileBusySync } from '../../base/retryWhileBusy.ts';
 import type { StoredFile, StoredFiles } from '../broker/storage/storage.ts';
 import { DirectoryAliases, removeAlias } from './directoryAliases.ts';
 import { temporarySuffix } from './fileStorage.ts';
+import { readFileRange } from './readFileRange.ts';
 
 /** Returns the name of a broker's subdirectory. */
 export function nodeDirectoryName(nodeId: number): string {
@@ -24,28 +24,11 @@ export async function readNodeFiles(
   directory: string,
   nodeIds: readonly number[],
 ): Promise<ReadonlyMap<number, StoredFiles>> {
-  const nodes = new Map<number, Map<string, StoredFile>>();
-  const nodeIdsByPath = new Map<string, number[]>();
+  const nodes = new Map<number, StoredFiles>();
   for (const nodeId of nodeIds) {
-    nodes.set(nodeId, new Map());
-    for (const path of await listFiles(join(directory, nodeDirectoryName(nodeId)))) {
-      addTo(nodeIdsByPath, path, nodeId);
-    }
-  }
-  for (const [path, ownerIds] of nodeIdsByPath) {
-    // Read all brokers' copies of a file one after another, so that the buffers of duplicates are released
-    // early.
-    const copies: StoredFile[] = [];
-    for (const nodeId of ownerIds) {
-      const file = await readStoredFile(join(directory, nodeDirectoryName(nodeId), path));
-      const matchingCopy = copies.find(({ bytes }) => startsWithBytes(bytes, file.bytes));
-      const deduplicatedFile =
-        matchingCopy === undefined
-          ? file
-          : { ...file, bytes: matchingCopy.bytes.subarray(0, file.bytes.length) };
-      copies.push(deduplicatedFile);
-      nodes.get(nodeId)?.set(removeAlias(path), deduplicatedFile);
-    }
+    const nodeDirectory = join(directory, nodeDirectoryName(nodeId));
+    const paths = await listFiles(nodeDirectory);
+    nodes.set(nodeId, new Map(paths.map((path) => [removeAlias(path), new ListedFile(nodeDirectory, path)])));
   }
   return nodes;
 }
@@ -81,12 +64,51 @@ async function listFiles(directory: string): Promise<readonly string[]> {
   return (await Promise.all((await listEntries(directory)).map(listEntry))).flat();
 }
 
-async function readStoredFile(path: string): Promise<StoredFile> {
-  const bytes = await readFile(path);
-  const { mtimeMs } = await stat(path);
-  return { bytes, modified: mtimeMs };
+/**
+ * A file that is read on demand. Only a segment is read again for each use. The recovery of another replica
+ * can read it after its own recovery has replaced or removed it. A removed file is empty.
+ */
+class ListedFile implements StoredFile {
+  readonly #directory: string;
+  readonly #path: string;
+  #firstStats: FileStats | undefined;
+  #bytes: Buffer | undefined;
+
+  constructor(directory: string, path: string) {
+    this.#directory = directory;
+    this.#path = path;
+  }
+
+  get modified(): number {
+    return this.#stats.mtimeMs;
+  }
+
+  get onDisk(): NonNullable<StoredFile['onDisk']> {
+    return { sizeBytes: this.#stats.size, read: (position, length) => this.#read(position, length) };
+  }
+
+  get bytes(): Buffer {
+    if (this.#path.endsWith('.log')) return this.#read(0, this.#readStats().size);
+    this.#bytes ??= this.#read(0, this.#stats.size);
+    return this.#bytes;
+  }
+
+  get #stats(): FileStats {
+    this.#firstStats ??= this.#readStats();
+    return this.#firstStats;
+  }
+
+  #readStats(): FileStats {
+    const path = join(this.#directory, this.#path);
+    const stats = retryWhileBusySync(() => statSync(path, { throwIfNoEntry: false }), busyTimeoutMs());
+    return { size: stats?.size ?? 0, mtimeMs: stats?.mtimeMs ?? 0 };
+  }
+
+  #read(position: number, length: number): Buffer {
+    return length === 0
+      ? Buffer.alloc(0)
+      : readFileRange(join(this.#directory, this.#path), position, length);
+  }
 }
 
-function startsWithBytes(bytes: Buffer, prefix: Buffer): boolean {
-  return bytes.length >= prefix.length && bytes.subarray(0, prefix.length).equals(prefix);
-}
+type FileStats = Pick<Stats, 'size' | 'mtimeMs'>;

@@ -7,28 +7,17 @@
  * number.
  */
 import { createHash } from 'node:crypto';
-import {
-  closeSync,
-  existsSync,
-  fstatSync,
-  fsyncSync,
-  ftruncateSync,
-  openSync,
-  readSync,
-  writeSync,
-} from 'node:fs';
+import { closeSync, existsSync, fstatSync, fsyncSync, ftruncateSync, openSync, writeSync } from 'node:fs';
+import { isDeepStrictEqual } from 'node:util';
 import { temporaryPath } from '../../base/memoryFilePaths.ts';
 import { renameSync, rmSync } from '../../base/retryingFs.ts';
 import { retryWhileBusySync } from '../../base/retryWhileBusy.ts';
 import { crc32c } from '../../formats/protocol/crc32c.ts';
-import type { Segment } from '../broker/log/segment.ts';
-import {
-  type ExportedDisk,
-  type ExportedLog,
-  segmentParts,
-  segmentPath,
-} from '../broker/storage/exportDisk.ts';
+import { FileSegment } from '../broker/log/fileSegment.ts';
+import { type LogSegment, segmentParts } from '../broker/log/segment.ts';
+import { type ExportedDisk, type ExportedLog, segmentPath } from '../broker/storage/exportDisk.ts';
 import type { StoredFile, StoredFiles } from '../broker/storage/storage.ts';
+import { readFully } from './readFileRange.ts';
 
 /** The time and space available for writing. */
 export interface WriteBudget {
@@ -63,12 +52,11 @@ interface FileTableEntry {
   readonly sha256?: string;
 }
 
-/** A log segment, and the nodes whose replicas share its buffers in memory. */
+/** A log segment, and the nodes whose replicas have the same bytes. */
 interface SharedSegment {
   readonly path: string;
   readonly exported: ExportedLog;
-  readonly segment: Segment;
-  readonly parts: readonly Buffer[];
+  readonly segment: LogSegment;
   readonly nodes: number[];
   /** The sort key. Segments with a higher value are written first. */
   readonly newestTime: number;
@@ -179,15 +167,17 @@ function writeAll(file: number, nodes: ReadonlyMap<number, ExportedDisk>, budget
    */
   const writeEntry = (
     entry: Pick<FileTableEntry, 'nodes' | 'path' | 'modified'>,
-    parts: readonly Buffer[],
+    parts: Iterable<Buffer>,
     isOutOfTime?: () => boolean,
   ): boolean => {
     let size = 0;
+    const hash = budget.hasChecksums ? createHash('sha256') : undefined;
     for (const part of parts) {
       if (isOutOfTime?.()) return false;
       size += writeFully(file, part, position + size);
+      hash?.update(part);
     }
-    entries.push({ ...entry, position, size, ...(budget.hasChecksums && { sha256: computeSha256(parts) }) });
+    entries.push({ ...entry, position, size, ...(hash && { sha256: hash.digest('base64') }) });
     position += size;
     return true;
   };
@@ -195,7 +185,8 @@ function writeAll(file: number, nodes: ReadonlyMap<number, ExportedDisk>, budget
     for (const [path, bytes] of smallFiles) writeEntry({ nodes: [node], path, modified: now }, [bytes]);
   const skippedSegments: SharedSegment[] = [];
   for (const sharedSegment of listSegmentsNewestFirst(nodes)) {
-    const { exported, segment, parts, path } = sharedSegment;
+    const { exported, segment, path } = sharedSegment;
+    const parts = segmentParts(segment);
     const entry = { nodes: sharedSegment.nodes, path, modified: segment.lastModifiedMs };
     if (exported.isInternal) writeEntry(entry, parts);
     // After one segment is skipped, skip all older ones, so that no log has a gap.
@@ -244,12 +235,10 @@ function listSegmentsNewestFirst(nodes: ReadonlyMap<number, ExportedDisk>): read
       let newestTime = exported.isInternal ? Number.POSITIVE_INFINITY : Number.MAX_VALUE;
       for (const segment of exported.log.segments.toReversed()) {
         const path = segmentPath(exported, segment.baseOffset);
-        const parts = segmentParts(segment);
         if (!exported.isInternal) newestTime = Math.min(newestTime, segment.largestTimestamp);
         const candidates = byPath.get(path) ?? [];
-        const match = candidates.find((candidate) => areSameMemory(candidate.parts, parts));
-        if (match === undefined)
-          candidates.push({ path, exported, segment, parts, nodes: [node], newestTime });
+        const match = candidates.find((candidate) => haveSameBytes(candidate.segment, segment));
+        if (match === undefined) candidates.push({ path, exported, segment, nodes: [node], newestTime });
         else match.nodes.push(node);
         byPath.set(path, candidates);
       }
@@ -258,6 +247,12 @@ function listSegmentsNewestFirst(nodes: ReadonlyMap<number, ExportedDisk>): read
   return [...byPath.values()]
     .flat()
     .sort((a, b) => (a.newestTime < b.newestTime ? 1 : a.newestTime > b.newestTime ? -1 : 0));
+}
+
+function haveSameBytes(segment: LogSegment, other: LogSegment): boolean {
+  if (segment instanceof FileSegment && other instanceof FileSegment)
+    return isDeepStrictEqual(segment.summary.blocks, other.summary.blocks);
+  return areSameMemory([...segmentParts(segment)], [...segmentParts(other)]);
 }
 
 /** Followers hold views of their leader's buffers, so comparing references is enough. */
@@ -298,16 +293,4 @@ function writeFully(file: number, bytes: Buffer, position: number): number {
   for (let doneBytes = 0; doneBytes < bytes.length; )
     doneBytes += writeSync(file, bytes, doneBytes, bytes.length - doneBytes, position + doneBytes);
   return bytes.length;
-}
-
-/**
- * Reads into a buffer outside Node's buffer pool, so that the memory is freed when a log releases the buffer.
- * Returns fewer than `length` bytes at the end of the file.
- */
-function readFully(file: number, position: number, length: number): Buffer {
-  const bytes = Buffer.allocUnsafeSlow(length);
-  let doneBytes = 0;
-  for (let bytesRead = -1; doneBytes < length && bytesRead !== 0; doneBytes += bytesRead)
-    bytesRead = readSync(file, bytes, doneBytes, length - doneBytes, position + doneBytes);
-  return bytes.subarray(0, doneBytes);
 }

@@ -3,19 +3,13 @@
  * changes in the background. Every response to a client is held back until all earlier changes are written
  * (output commit).
  */
-import { resolve } from 'node:path';
-import { codecs } from '../../formats/compression/codecs.ts';
 import type { Disk } from '../broker/disk.ts';
-import { LogMemory } from '../broker/log/logMemory.ts';
-import { randomUuid } from '../broker/randomUuid.ts';
-import { recoverDisks } from '../broker/storage/diskRecovery.ts';
-import { RecoveryError } from '../broker/storage/storage.ts';
-import { StorageQueue } from '../broker/storage/storageQueue.ts';
-import { readStoredClusterId } from '../broker/storage/storedClusterId.ts';
-import { newClusterId } from './clusterId.ts';
+import type { LogMemory } from '../broker/log/logMemory.ts';
+import type { StorageQueue } from '../broker/storage/storageQueue.ts';
+import type { StoredLogs } from '../broker/storage/storedLogs.ts';
 import type { StorageLoss, StorageOptions } from './control.ts';
-import { nodeDirectoryName, readAliases, readNodeFiles } from './dataDirectory.ts';
 import { DirectoryLock } from './directoryLock.ts';
+import { DirectoryRecovery, type RecoveredDirectory } from './directoryRecovery.ts';
 import { requireDiskSpace } from './diskSpace.ts';
 import { FileStorage } from './fileStorage.ts';
 import { completeRestore } from './stagedRestore.ts';
@@ -36,6 +30,7 @@ export class Persistence {
   readonly clusterId: string;
   /** Tracks the memory of the logs on all disks. */
   readonly memory: LogMemory;
+  readonly logs: StoredLogs;
   readonly #lock: DirectoryLock;
   readonly #disks: ReadonlyMap<number, Disk>;
   readonly #queue: StorageQueue;
@@ -45,7 +40,6 @@ export class Persistence {
    * written up to its `position`.
    */
   #heldResponses: { readonly position: number; readonly send: () => void }[] = [];
-  #writtenPosition = 0;
   /** True if a client was paused since the last `onDrain`. */
   #isBackpressured = false;
   #listener: PersistenceListener | undefined;
@@ -56,59 +50,37 @@ export class Persistence {
    * @throws StorageError with a user-facing message if the directory cannot be used
    */
   static async open(
-    { directory, flush, restoresStrays = false }: StorageOptions,
+    options: StorageOptions,
     nodeIds: readonly number[],
     log: (message: string, loss?: StorageLoss) => void,
   ): Promise<Persistence> {
+    const { directory } = options;
     let lock: DirectoryLock | undefined;
     try {
       lock = await DirectoryLock.acquire(directory);
       await completeRestore(directory);
-      const files = await readNodeFiles(directory, nodeIds);
-      const queue = new StorageQueue();
-      const memory = new LogMemory();
-      const storedIds = [...files].map(([nodeId, storedFiles]) =>
-        readStoredClusterId(nodeId, nodeIds, storedFiles),
-      );
-      const clusterIds = new Set(storedIds.filter((id) => id !== undefined));
-      if (clusterIds.size > 1) throw new RecoveryError('The stored brokers belong to different clusters.');
-      const [clusterId = newClusterId(Math.random)] = clusterIds;
-      const recoveryOptions = Array.from(files, async ([nodeId, storedFiles]) => ({
-        nodeId,
-        clusterId,
-        directoryId: randomUuid(Math.random),
-        voters: nodeIds,
-        path: resolve(directory, nodeDirectoryName(nodeId)),
-        files: storedFiles,
-        storage: (await readAliases(directory, nodeId)).wrap(queue.forDirectory(nodeDirectoryName(nodeId))),
-        options: { compression: codecs, memory, random: Math.random },
-        restoresStrays,
-        report: (message: string, loss?: StorageLoss) => log(`broker ${nodeId}: ${message}`, loss),
-      }));
-      const disks = recoverDisks(await Promise.all(recoveryOptions));
-      await requireDiskSpace(directory, queue.pendingBytes);
-      return new Persistence({ directory, flush }, { clusterId, memory, lock, disks, queue });
+      const recovered = await new DirectoryRecovery(options, nodeIds, log).run();
+      await requireDiskSpace(directory, recovered.queue.pendingBytes);
+      return new Persistence(options, lock, recovered);
     } catch (error) {
       await lock?.release();
       throw StorageError.from(directory, error);
     }
   }
 
-  private constructor(
-    { directory, flush }: StorageOptions,
-    opened: Pick<Persistence, 'clusterId' | 'memory'> & {
-      readonly lock: DirectoryLock;
-      readonly disks: ReadonlyMap<number, Disk>;
-      readonly queue: StorageQueue;
-    },
-  ) {
+  private constructor({ directory, flush }: StorageOptions, lock: DirectoryLock, opened: RecoveredDirectory) {
     this.clusterId = opened.clusterId;
-    this.memory = opened.memory;
-    this.#lock = opened.lock;
+    this.memory = opened.cache.memory;
+    this.logs = opened.logs;
+    this.#lock = lock;
     this.#disks = opened.disks;
     this.#queue = opened.queue;
     this.#files = new FileStorage(directory, opened.queue, flush, {
-      onWritten: (position) => this.#releaseResponses(position),
+      onWritten: (position) => {
+        opened.queue.writtenCount = position;
+        opened.cache.trim();
+        this.#releaseResponses(position);
+      },
       onError: (error) => this.#listener?.onError(StorageError.from(directory, error)),
     });
   }
@@ -132,8 +104,8 @@ export class Persistence {
 
   /** Calls `send` once all changes so far are written, which may be immediately. Callbacks run in order. */
   whenWritten(send: () => void): void {
-    const { operationCount } = this.#queue;
-    if (operationCount === this.#writtenPosition) send();
+    const { operationCount, writtenCount } = this.#queue;
+    if (operationCount === writtenCount) send();
     else this.#heldResponses.push({ position: operationCount, send });
   }
 
@@ -160,7 +132,6 @@ export class Persistence {
   }
 
   #releaseResponses(position: number): void {
-    this.#writtenPosition = position;
     const firstPending = this.#heldResponses.findIndex((response) => response.position > position);
     const readyResponses = this.#heldResponses.splice(
       0,

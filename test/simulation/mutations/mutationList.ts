@@ -377,7 +377,7 @@ const storage: readonly Mutation[] = [
   {
     name: 'nodes start together without syncing their logs',
     file: 'cluster/broker/storage/syncReplicaLogs.ts',
-    find: 'if (log !== bestLog) catchUp(log, bestLog);',
+    find: 'if (log !== bestLog) yield* catchUp(log, bestLog);',
     replace: '',
   },
   {

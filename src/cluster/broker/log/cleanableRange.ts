@@ -3,7 +3,7 @@
  * LogCleanerManager and LogToClean).
  */
 import type { Log } from './log.ts';
-import type { Segment } from './segment.ts';
+import type { LogSegment } from './segment.ts';
 
 export interface CleanableRange {
   /** The first offset that has not been compacted. */
@@ -39,13 +39,13 @@ function firstUncleanable(
   { configs, segments, firstDirtyOffset }: Log,
   lastStableOffset: number,
   now: number,
-): Segment {
+): LogSegment {
   const lagMs = configs.minCompactionLagMs;
   const segment = segments.find(({ nextOffset, maxTimestamp }, index) => {
     const isTooNew = lagMs > 0 && nextOffset > firstDirtyOffset && maxTimestamp > now - lagMs;
     return index === segments.length - 1 || nextOffset > lastStableOffset || isTooNew;
   });
-  return segment as Segment;
+  return segment as LogSegment;
 }
 
 function isOverdue({ configs, segments, firstDirtyOffset }: Log, now: number): boolean {
@@ -55,10 +55,10 @@ function isOverdue({ configs, segments, firstDirtyOffset }: Log, now: number): b
 }
 
 /** Returns the inactive segments that contain `offset` or later offsets. */
-function inactiveSegmentsFrom(segments: readonly Segment[], offset: number): readonly Segment[] {
+function inactiveSegmentsFrom(segments: readonly LogSegment[], offset: number): readonly LogSegment[] {
   return segments.slice(0, -1).filter(({ nextOffset }) => nextOffset > offset);
 }
 
-function totalBytes(segments: readonly Segment[]): number {
+function totalBytes(segments: readonly LogSegment[]): number {
   return segments.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
 }

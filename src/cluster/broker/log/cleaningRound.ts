@@ -12,14 +12,18 @@ import type { CleanableRange } from './cleanableRange.ts';
 import { type CleaningRules, cleanBatch, tryDecodeRecords } from './cleanBatch.ts';
 import { CleanedTransactionMetadata } from './cleanedTransactionMetadata.ts';
 import type { Log } from './log.ts';
+import type { LogConfig } from './logConfig.ts';
 import { LogMemory } from './logMemory.ts';
 import { OffsetMap } from './offsetMap.ts';
-import { Segment } from './segment.ts';
+import { maxSegmentBytes } from './rolling.ts';
+import { type LogSegment, Segment } from './segment.ts';
 
 /** The number of bytes read per step. A step takes a few milliseconds, similar to a produce request. */
 const stepBytes = 256 * 1024;
 /** Limits the offset map to about 100 MB, like Kafka's. A dirty range with more keys takes several rounds. */
 const defaultMaxKeys = 1_000_000;
+/** The keys of a log on disk can exceed the memory, and all its replicas are cleaned at the same time. */
+const maxFileLogMapBytes = 16 * 1024 * 1024;
 /** Offsets in a segment are stored as 32-bit values relative to its base offset. */
 const maxRelativeOffset = 0x7fffffff;
 
@@ -46,6 +50,7 @@ export class CleaningRound {
     const { configs, truncationCount } = this.#log;
     if (!configs.cleanupPolicy.includes('compact') || truncationCount !== this.#initialTruncationCount)
       return false;
+    if (this.#log.source?.cache.hasBacklog) return true;
     return this.#work.next().done !== true;
   }
 
@@ -65,7 +70,7 @@ export class CleaningRound {
     };
     const transactions = new CleanedTransactionMetadata(log.producers.abortedTransactions(0, upperBound));
     const segments = log.segments.filter(({ baseOffset }) => baseOffset < Math.min(endOffset, upperBound));
-    for (const group of groupSegments(segments, log.configs.segmentBytes)) {
+    for (const group of groupSegments(segments, log.configs)) {
       const cleaned = yield* this.#cleanGroup(group, transactions, rules);
       if (cleaned !== undefined && !log.replaceSegments(group, cleaned, transactions.retainedAborts)) return;
     }
@@ -75,8 +80,8 @@ export class CleaningRound {
   /** Maps each key in the dirty range to its last offset. Stops early if the map is full. */
   *#buildOffsetMap(): Generator<void, OffsetMap, void> {
     const { firstDirtyOffset, upperBound } = this.#range;
-    const { host, producers } = this.#log;
-    const map = new OffsetMap(this.#maxKeys);
+    const { host, producers, source } = this.#log;
+    const map = new OffsetMap(this.#maxKeys, source === undefined ? undefined : maxFileLogMapBytes);
     const transactions = new CleanedTransactionMetadata(
       producers.abortedTransactions(firstDirtyOffset, upperBound),
     );
@@ -109,7 +114,7 @@ export class CleaningRound {
    * and nothing in it changes. The replicas can then continue to use the same buffers for that segment.
    */
   *#cleanGroup(
-    group: readonly Segment[],
+    group: readonly LogSegment[],
     transactions: CleanedTransactionMetadata,
     rules: CleaningRules,
   ): Generator<void, Segment | undefined, void> {
@@ -118,7 +123,7 @@ export class CleaningRound {
     if (first === undefined || last === undefined) return undefined;
     // Track the new segment's memory separately, because the round can be cancelled at any step. The memory
     // counts as log memory only after the segment is added to the log.
-    const scratchMemory = new LogMemory();
+    const scratchMemory = new LogMemory({ isTransient: this.#log.source !== undefined });
     const chunks = new ChunkWriter(scratchMemory);
     const cleaned = new Segment(first.baseOffset, first.createdMs, scratchMemory);
     let isChanged = group.length > 1;
@@ -146,13 +151,16 @@ export class CleaningRound {
 }
 
 /** Groups adjacent segments that fit into one, so that small segments do not accumulate. */
-function groupSegments(segments: readonly Segment[], segmentBytes: number): readonly (readonly Segment[])[] {
-  const groups: Segment[][] = [];
+function groupSegments(
+  segments: readonly LogSegment[],
+  configs: LogConfig,
+): readonly (readonly LogSegment[])[] {
+  const groups: LogSegment[][] = [];
   let bytes = 0;
   for (const segment of segments) {
     const group = groups.at(-1);
     const offsetsFit = segment.nextOffset - 1 - (group?.[0]?.baseOffset ?? 0) <= maxRelativeOffset;
-    if (group !== undefined && bytes + segment.sizeBytes <= segmentBytes && offsetsFit) {
+    if (group !== undefined && bytes + segment.sizeBytes <= maxSegmentBytes(segment, configs) && offsetsFit) {
       group.push(segment);
       bytes += segment.sizeBytes;
     } else {

@@ -18,6 +18,7 @@ import { assert } from '../assert.ts';
 import type { AbortedTransaction } from './abortedTransactions.ts';
 import { type AppendResult, duplicateAppend, rejectedAppend } from './appendResult.ts';
 import { ChunkWriter } from './chunkWriter.ts';
+import { FileSegment, type SegmentSource } from './fileSegment.ts';
 import { LeaderEpochCache } from './leaderEpochCache.ts';
 import type { LogConfig } from './logConfig.ts';
 import type { LogFiles } from './logFiles.ts';
@@ -28,7 +29,7 @@ import { findMaxTimestamp, findTimestamp, type TimestampedOffset } from './offse
 import { ProducerState } from './producerState.ts';
 import { countExpiredSegments } from './retention.ts';
 import { rollJitterMs, shouldRoll } from './rolling.ts';
-import { Segment } from './segment.ts';
+import { type LogSegment, Segment } from './segment.ts';
 import { stampBatch } from './stampBatch.ts';
 import { type AppendOrigin, validateRecords } from './validateRecords.ts';
 
@@ -43,6 +44,8 @@ export interface LogReadResult {
 export class Log {
   readonly epochs: LeaderEpochCache;
   readonly host: LogHost;
+  /** Undefined if all batches are in memory. */
+  readonly source: SegmentSource | undefined;
   #configs: LogConfig;
   #files: LogFiles | undefined;
   /**
@@ -52,7 +55,7 @@ export class Log {
   #producers: ProducerState | undefined;
   #chunks: ChunkWriter | undefined;
   /** Oldest first; the last one is active. The array is never mutated, so all empty logs can share one. */
-  #segments: readonly Segment[];
+  #segments: readonly LogSegment[];
   #logStartOffset: number;
   #logEndOffset: number;
   #sizeBytes = 0;
@@ -62,6 +65,7 @@ export class Log {
   constructor(options: LogOptions) {
     const { configs, startOffset = 0, host = new LogHost(), files, recovered } = options;
     this.host = host;
+    this.source = options.source;
     this.#configs = configs;
     this.#logStartOffset = startOffset;
     this.#logEndOffset = recovered?.logEndOffset ?? startOffset;
@@ -70,7 +74,7 @@ export class Log {
     const onEpochsChanged = files && (() => this.#files?.epochsChanged(this.epochs.entries));
     this.epochs = new LeaderEpochCache(recovered?.epochs, onEpochsChanged);
     this.#segments = recovered?.segments ?? noSegments;
-    this.#sizeBytes = this.#segments.reduce((sum, segment) => sum + segment.sizeBytes, 0);
+    this.#updateSize();
     if (this.#segments.length > 0) this.producers.rebuild(this.#segments, this.#logStartOffset);
   }
 
@@ -108,7 +112,7 @@ export class Log {
   }
 
   /** The segments, oldest first. */
-  get segments(): readonly Segment[] {
+  get segments(): readonly LogSegment[] {
     return this.#segments;
   }
 
@@ -135,11 +139,10 @@ export class Log {
     const { messageTimestampType: timestampType } = this.#configs;
     const firstOffset = this.#logEndOffset;
     const sizeBefore = this.#sizeBytes;
-    this.#chunks ??= new ChunkWriter(this.host.memory);
     let maxTimestamp = noTimestamp;
     let position = 0;
     for (const batchMaxTimestamp of validated) {
-      const batch = this.#chunks.copy(records, position, readBatchSize(records, position));
+      const batch = this.#chunkWriter().copy(records, position, readBatchSize(records, position));
       position += batch.length;
       setMaxTimestamp(batch, 0, batchMaxTimestamp);
       stampBatch(batch, { baseOffset: this.#logEndOffset, leaderEpoch, now, timestampType });
@@ -223,7 +226,7 @@ export class Log {
     if (last !== undefined && last.sizeBytes > 0) this.#files?.truncated(last);
     else this.#files?.emptied(offset);
     this.#logEndOffset = offset;
-    this.#sizeBytes = this.#segments.reduce((sum, segment) => sum + segment.sizeBytes, 0);
+    this.#updateSize();
     this.#firstDirtyOffset = Math.min(this.#firstDirtyOffset, offset);
     this.#truncationCount += 1;
     this.epochs.truncateFromEnd(offset);
@@ -233,7 +236,7 @@ export class Log {
   /** Empties the log and restarts it at `offset`. */
   truncateFullyAndStartAt(offset: number): void {
     this.#removeSegmentsFrom(0);
-    this.#sizeBytes = 0;
+    this.#updateSize();
     this.#logStartOffset = offset;
     this.#logEndOffset = offset;
     this.#firstDirtyOffset = offset;
@@ -272,7 +275,7 @@ export class Log {
       if (dropped.length > 0) this.#files?.emptied(this.#logEndOffset);
     }
     for (const segment of dropped) {
-      this.#sizeBytes -= segment.sizeBytes;
+      this.#addBytes(-segment.sizeBytes);
       segment.release();
       this.#files?.removed(segment);
     }
@@ -289,7 +292,7 @@ export class Log {
    * @returns false, without changing anything, if the segments are no longer in the log
    */
   replaceSegments(
-    replaced: readonly Segment[],
+    replaced: readonly LogSegment[],
     cleaned: Segment,
     aborted: ReadonlySet<AbortedTransaction>,
   ): boolean {
@@ -298,13 +301,21 @@ export class Log {
     if (first < 0 || !areAllPresent) return false;
     const next = this.#segments[first + replaced.length];
     assert(next !== undefined, 'The active segment is never replaced');
-    this.#segments = this.#segments.toSpliced(first, replaced.length, cleaned);
     cleaned.transferTo(this.host.memory);
+    const replacement = this.source === undefined ? cleaned : FileSegment.fromUnwritten(cleaned, this.source);
+    this.#segments = this.#segments.toSpliced(first, replaced.length, replacement);
     for (const segment of replaced) segment.release();
-    this.#files?.replaced(replaced, cleaned);
-    this.#sizeBytes += replaced.reduce((sum, segment) => sum - segment.sizeBytes, cleaned.sizeBytes);
+    this.#files?.replaced(replaced, replacement);
+    this.#updateSize();
     this.producers.retainAborted(cleaned.baseOffset, next.baseOffset, aborted);
     return true;
+  }
+
+  /** Replaces the batches and the file of a damaged segment. A read of that segment can be in progress. */
+  repairSegment(segment: FileSegment, batches: Segment): void {
+    segment.adopt(batches);
+    this.#files?.replaced([segment], segment);
+    this.#updateSize();
   }
 
   /** Records that the log is compacted up to `offset`. */
@@ -368,12 +379,27 @@ export class Log {
     if (baseOffset < this.#logStartOffset) this.#files?.startMoved(this.#logStartOffset, this.#segments);
     segment.append(view, position);
     this.#files?.appended(segment, batchView(view, position));
-    this.#sizeBytes += readBatchSize(view, position);
+    this.#addBytes(readBatchSize(view, position));
     this.#logEndOffset = nextOffset;
     this.producers.update(view, position);
   }
 
-  #activeSegment(view: Buffer, position: number, baseOffset: number): Segment {
+  #chunkWriter(): ChunkWriter {
+    if (this.source !== undefined) return this.source.cache.chunkWriter(this);
+    this.#chunks ??= new ChunkWriter(this.host.memory);
+    return this.#chunks;
+  }
+
+  #updateSize(): void {
+    this.#addBytes(this.#segments.reduce((sum, segment) => sum + segment.sizeBytes, 0) - this.#sizeBytes);
+  }
+
+  #addBytes(bytes: number): void {
+    this.#sizeBytes += bytes;
+    this.source?.onResized();
+  }
+
+  #activeSegment(view: Buffer, position: number, baseOffset: number): LogSegment {
     const { now, memory, random } = this.host;
     const active = this.#segments.at(-1);
     if (active !== undefined && !shouldRoll(active, view, position, this.#configs, now)) {
@@ -383,7 +409,11 @@ export class Log {
     if (active !== undefined) this.#files?.closed(active);
     // The first segment starts at the end offset of the empty log, even if compaction left a gap there.
     const segmentBaseOffset = active === undefined ? Math.min(baseOffset, this.#logEndOffset) : baseOffset;
-    const segment = new Segment(segmentBaseOffset, now, memory, rollJitterMs(this.#configs, random));
+    const jitterMs = rollJitterMs(this.#configs, random);
+    const segment =
+      this.source === undefined
+        ? new Segment(segmentBaseOffset, now, memory, jitterMs)
+        : new FileSegment(segmentBaseOffset, now, this.source, jitterMs);
     this.#segments = this.#segments.concat(segment);
     return segment;
   }
@@ -414,4 +444,4 @@ export class Log {
   }
 }
 
-const noSegments: readonly Segment[] = [];
+const noSegments: readonly LogSegment[] = [];

@@ -13,6 +13,12 @@ export class LogMemory {
   #heldBytes = 0;
   /** The size of the released buffers that `allocate` has yet to replace with ordinary ones. */
   #releasedBytes = 0;
+  readonly #isTransient: boolean;
+
+  /** @param options `isTransient` is true if all buffers will soon be released */
+  constructor({ isTransient = false } = {}) {
+    this.#isTransient = isTransient;
+  }
 
   /** The total size of all retained buffers, including their unused parts. */
   get heldBytes(): number {
@@ -27,6 +33,7 @@ export class LogMemory {
    * those in time. One collection is enough for a release of any size.
    */
   allocate(sizeBytes: number): Buffer {
+    if (this.#isTransient) return Buffer.allocUnsafeSlow(sizeBytes);
     if (this.#releasedBytes <= 0) return Buffer.from(new SharedArrayBuffer(sizeBytes));
     this.#releasedBytes -= sizeBytes;
     return Buffer.allocUnsafeSlow(sizeBytes);

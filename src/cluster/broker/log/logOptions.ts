@@ -1,9 +1,11 @@
 /** The options for creating a log. */
+
+import type { SegmentSource } from './fileSegment.ts';
 import type { EpochEntry } from './leaderEpochCache.ts';
 import type { LogConfig } from './logConfig.ts';
 import type { LogFiles } from './logFiles.ts';
 import type { LogHost } from './logHost.ts';
-import type { Segment } from './segment.ts';
+import type { LogSegment } from './segment.ts';
 
 export interface LogOptions {
   readonly configs: LogConfig;
@@ -12,12 +14,14 @@ export interface LogOptions {
   readonly host?: LogHost;
   /** Persists every change. If omitted, the log exists only in memory. */
   readonly files?: LogFiles;
+  /** Reads the files. If omitted, all batches stay in memory. */
+  readonly source?: SegmentSource | undefined;
   /** The contents recovered from disk, readable from `startOffset`. */
   readonly recovered?: RecoveredLog;
 }
 
 export interface RecoveredLog {
-  readonly segments: readonly Segment[];
+  readonly segments: readonly LogSegment[];
   readonly logEndOffset: number;
   readonly epochs: readonly EpochEntry[];
 }

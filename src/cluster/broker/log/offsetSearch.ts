@@ -10,7 +10,7 @@ import {
   readMaxTimestamp,
 } from '../../../formats/protocol/recordBatch.ts';
 import { decodeRecords } from '../../../formats/protocol/records.ts';
-import type { Segment } from './segment.ts';
+import type { LogSegment } from './segment.ts';
 
 export interface TimestampedOffset {
   readonly offset: number;
@@ -21,7 +21,7 @@ export interface TimestampedOffset {
 
 /** Returns the first record at or after `logStartOffset` whose timestamp is at least `timestamp`. */
 export function findTimestamp(
-  segments: readonly Segment[],
+  segments: readonly LogSegment[],
   timestamp: number,
   logStartOffset: number,
   compression: Compression | undefined,
@@ -39,7 +39,7 @@ export function findTimestamp(
 
 /** Returns the first record with the largest timestamp in the log. */
 export function findMaxTimestamp(
-  segments: readonly Segment[],
+  segments: readonly LogSegment[],
   logStartOffset: number,
   compression: Compression | undefined,
 ): TimestampedOffset | undefined {

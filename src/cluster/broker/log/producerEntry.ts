@@ -4,7 +4,7 @@
  */
 
 /** The number of in-flight batches for which duplicates can be detected. */
-const maxCachedBatches = 5;
+export const maxCachedBatches = 5;
 const fieldsPerBatch = 4;
 
 export interface BatchMetadata {

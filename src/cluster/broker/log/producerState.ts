@@ -18,7 +18,7 @@ import {
 } from '../../../formats/protocol/recordBatch.ts';
 import { type AbortedTransaction, AbortedTransactions } from './abortedTransactions.ts';
 import { type BatchMetadata, ProducerEntry } from './producerEntry.ts';
-import type { Segment } from './segment.ts';
+import type { LogSegment } from './segment.ts';
 import type { AppendOrigin, AppendRejection } from './validateRecords.ts';
 
 /** The reason why a batch must not be appended. */
@@ -205,13 +205,10 @@ export class ProducerState {
   }
 
   /** Rebuilds the state from the batches, after a truncation or restart. */
-  rebuild(segments: readonly Segment[], logStartOffset: number): void {
+  rebuild(segments: readonly LogSegment[], logStartOffset: number): void {
     this.clear();
-    for (const segment of segments) {
-      for (let location = segment.first(); !segment.isEnd(location); location = segment.next(location)) {
-        this.update(segment.bytes(location), location.position);
-      }
-    }
+    for (const segment of segments)
+      segment.forEachProducerBatch((bytes, position) => this.update(bytes, position));
     this.onLogStartOffset(logStartOffset);
   }
 

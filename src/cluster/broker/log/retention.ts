@@ -1,13 +1,13 @@
 /** Decides which segments have exceeded retention.bytes or retention.ms. The log removes them. */
 import type { LogConfig } from './logConfig.ts';
-import type { Segment } from './segment.ts';
+import type { LogSegment } from './segment.ts';
 
 /**
  * Returns how many of the oldest segments can be deleted, possibly including the active one. Segments that
  * extend past the high watermark are retained, because no consumer could have read them yet.
  */
 export function countExpiredSegments(
-  segments: readonly Segment[],
+  segments: readonly LogSegment[],
   config: LogConfig,
   now: number,
   highWatermark: number,
@@ -25,6 +25,6 @@ export function countExpiredSegments(
   return expired;
 }
 
-function isTooOld(segment: Segment, config: LogConfig, now: number): boolean {
+function isTooOld(segment: LogSegment, config: LogConfig, now: number): boolean {
   return config.retentionMs >= 0 && now - segment.largestTimestamp > config.retentionMs;
 }

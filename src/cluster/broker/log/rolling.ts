@@ -1,24 +1,29 @@
 /** Decides when to roll a new segment, based on `segment.bytes`, `segment.ms` and `segment.jitter.ms`. */
 import { noTimestamp, readBatchSize, readMaxTimestamp } from '../../../formats/protocol/recordBatch.ts';
+import { FileSegment, maxFileSegmentBytes } from './fileSegment.ts';
 import { type LogConfig, maxSegmentMs } from './logConfig.ts';
-import type { Segment } from './segment.ts';
+import type { LogSegment } from './segment.ts';
 
 /**
  * Returns true if the batch at `position` in `view` needs a new segment.
  * @param now the current time in milliseconds
  */
 export function shouldRoll(
-  segment: Segment,
+  segment: LogSegment,
   view: Buffer,
   position: number,
   configs: LogConfig,
   now: number,
 ): boolean {
   if (segment.sizeBytes === 0) return false;
-  if (segment.sizeBytes + readBatchSize(view, position) > configs.segmentBytes) return true;
+  if (segment.sizeBytes + readBatchSize(view, position) > maxSegmentBytes(segment, configs)) return true;
   const { firstTimestamp = noTimestamp, createdMs, rollJitterMs } = segment;
   const ageMs = firstTimestamp >= 0 ? readMaxTimestamp(view, position) - firstTimestamp : now - createdMs;
   return ageMs > maxSegmentMs(configs) - rollJitterMs;
+}
+
+export function maxSegmentBytes(segment: LogSegment, { segmentBytes }: LogConfig): number {
+  return segment instanceof FileSegment ? Math.min(segmentBytes, maxFileSegmentBytes) : segmentBytes;
 }
 
 /**

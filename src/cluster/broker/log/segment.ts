@@ -28,13 +28,18 @@ export interface BatchLocation {
   readonly position: number;
 }
 
-interface SegmentReadResult {
+export interface SegmentReadResult {
   readonly bytes: number;
   /** The offset of the first batch that was not read. */
   readonly nextOffset: number;
   /** True if the read reached the end of the segment. */
   readonly reachedEnd: boolean;
 }
+
+/** A segment of any log: a `Segment` in memory, or a `FileSegment`. */
+export type LogSegment = Omit<Segment, 'transferTo'>;
+
+const maxPartBytes = 1024 * 1024;
 
 export class Segment {
   readonly baseOffset: number;
@@ -190,6 +195,12 @@ export class Segment {
     return { bytes, nextOffset: this.nextOffset, reachedEnd: true };
   }
 
+  /** Visits at least the batch headers and transaction markers that determine the producer state. */
+  forEachProducerBatch(visit: (bytes: Buffer, position: number) => void): void {
+    for (let location = this.first(); !this.isEnd(location); location = this.next(location))
+      visit(this.bytes(location), location.position);
+  }
+
   /** Removes the batch that contains `offset` and all later ones. Existing views stay valid. */
   truncateTo(offset: number): void {
     const location = this.find(offset);
@@ -310,6 +321,23 @@ export class Segment {
     const extent = this.#extents[extentIndex];
     assert(extent !== undefined, 'A batch location must refer to an extent of its segment');
     return extent;
+  }
+}
+
+/** Yields the contents of a segment's file as views. A segment on disk is read as the caller advances. */
+export function* segmentParts(segment: LogSegment): Generator<Buffer, void, undefined> {
+  for (let offset = segment.baseOffset; ; ) {
+    const parts: Buffer[] = [];
+    const { nextOffset, reachedEnd } = segment.read(
+      offset,
+      maxPartBytes,
+      Number.POSITIVE_INFINITY,
+      true,
+      parts,
+    );
+    yield* parts;
+    if (reachedEnd) return;
+    offset = nextOffset;
   }
 }
 

@@ -23,6 +23,8 @@ const fetchVersion = 18;
 const retryBackoffMs = 100;
 /** A follower can learn of an election just before the new leader, which then rejects its first fetch. */
 const firstBackoffMs = 5;
+/** The pause between two checks of whether the fetched batches have been written. */
+const backlogPauseMs = 1;
 
 type FetchRequest = Decoded<typeof fetchApi.request>;
 type FetchPartitionRequest = FetchRequest['topics'][number]['partitions'][number];
@@ -34,6 +36,7 @@ export interface FetcherHost {
   readonly configs: BrokerConfigs;
   readonly timers: Timers;
   readonly peers: Peers;
+  readonly disk?: { readonly hasBacklog: boolean };
   brokerEpoch(): number;
   clusterId(): string;
 }
@@ -134,7 +137,12 @@ export class ReplicaFetcher {
 
   #fetch(generation: number): void {
     if (this.#followed.size === this.#delayed.size) return;
-    const { configs, peers } = this.#host;
+    const { configs, peers, disk } = this.#host;
+    // Otherwise, a follower that is far behind would copy the leader's files into memory.
+    if (disk?.hasBacklog) {
+      this.#retryLater(generation, backlogPauseMs);
+      return;
+    }
     if (this.#session.brokerEpoch !== this.#host.brokerEpoch()) this.#session = this.#newSession();
     const session = this.#session;
     const fetchId = ++this.#lastFetchId;
@@ -158,9 +166,9 @@ export class ReplicaFetcher {
     });
   }
 
-  #retryLater(generation: number): void {
+  #retryLater(generation: number, delayMs = retryBackoffMs): void {
     const { timers } = this.#host;
-    this.#retryTimer = timers.schedule(timers.now + retryBackoffMs, () => {
+    this.#retryTimer = timers.schedule(timers.now + delayMs, () => {
       if (generation === this.#generation) this.#fetch(generation);
     });
   }

@@ -5,11 +5,12 @@
  */
 import type { MetadataImage } from '../controller/metadataImage.ts';
 import { Disk } from '../disk.ts';
+import { formatMessagesWere } from './logRepair.ts';
 import { type RecoveredMetadata, recoverSnapshots, syncMetadataLogs } from './metadataRecovery.ts';
 import { formatDirectory, metadataDirectory } from './nodeDirectory.ts';
 import { metaPropertiesName, quorumStateName, readMetaProperties, readQuorumState } from './nodeFiles.ts';
 import { restoreOrphanedTopics } from './orphanedTopics.ts';
-import { formatMessagesWere, recoverDirectory, restoreLogs } from './partitionRecovery.ts';
+import { recoverDirectory, restoreLogs } from './partitionRecovery.ts';
 import { skipLostOffsets } from './skipLostOffsets.ts';
 import { moveStaleTopicDirectories } from './staleTopics.ts';
 import { type NodeRecoveryOptions, StoredNode } from './storedNode.ts';
@@ -17,13 +18,24 @@ import { syncReplicaLogs } from './syncReplicaLogs.ts';
 
 /** Recovers the disks of all starting brokers, by node ID. Unused directories are formatted first. */
 export function recoverDisks(recoveries: readonly NodeRecoveryOptions[]): ReadonlyMap<number, Disk> {
+  const steps = recoverDisksInSteps(recoveries);
+  for (;;) {
+    const step = steps.next();
+    if (step.done) return step.value;
+  }
+}
+
+/** Yields whenever the caller may perform the queued writes. The repairs can be larger than the memory. */
+export function* recoverDisksInSteps(
+  recoveries: readonly NodeRecoveryOptions[],
+): Generator<void, ReadonlyMap<number, Disk>, void> {
   const nodes = recoveries.map((recovery) => new StoredNode(recovery));
   const others = (node: StoredNode): readonly StoredNode[] => nodes.filter((other) => other !== node);
   const disks = new Map(nodes.map((node) => [node.recovery.nodeId, openDisk(node, others(node))]));
   const formerEndOffset = Math.max(...nodes.map((node) => node.formerEndOffsets.get(metadataDirectory) ?? 0));
   const metadata = syncMetadataLogs([...disks.values()], formerEndOffset);
   const { image } = metadata;
-  for (const node of nodes) restoreLogs(node, others(node), image, disks);
+  for (const node of nodes) yield* restoreLogs(node, others(node), image, disks);
   const reports = new Map(recoveries.map(({ nodeId, report }) => [nodeId, report]));
   for (const [nodeId, names] of moveStaleTopicDirectories(disks, image))
     for (const name of names)
@@ -35,7 +47,7 @@ export function recoverDisks(recoveries: readonly NodeRecoveryOptions[]): Readon
   skipLostOffsets(nodes, disks, image, (nodeId, name, count) =>
     reports.get(nodeId)?.(`${name}: the last ${formatMessagesWere(count)} lost on all brokers`, 'lost'),
   );
-  syncReplicaLogs(disks, image, (nodeId, name, count) =>
+  yield* syncReplicaLogs(disks, image, (nodeId, name, count) =>
     reports.get(nodeId)?.(`${name} was missing: ${formatMessagesWere(count)} restored from other brokers`),
   );
   for (const node of nodes) verifyCleanShutdown(node, disks.get(node.recovery.nodeId), image);
@@ -69,7 +81,7 @@ function recoverLostTopics(
 
 /** Opens a disk with only its metadata log. The partition logs are restored later. */
 function openDisk(node: StoredNode, others: readonly StoredNode[]): Disk {
-  const { files, storage, options, voters, path } = node.recovery;
+  const { files, storage, options, voters, path, reader } = node.recovery;
   if (readMetaProperties(files.get(metaPropertiesName)?.bytes) === undefined)
     formatDirectory(storage, node.recovery);
   const recovered = {
@@ -80,7 +92,7 @@ function openDisk(node: StoredNode, others: readonly StoredNode[]): Disk {
     logStarts: [...node.logStarts].filter(([name]) => node.directories.has(name)).map(([, entry]) => entry),
     names: node.directories.keys(),
   };
-  return new Disk({ ...options, files: { path, storage, voters, recovered } });
+  return new Disk({ ...options, files: { path, storage, voters, reader, recovered } });
 }
 
 /**

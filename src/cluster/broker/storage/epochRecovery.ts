@@ -4,8 +4,10 @@
  * deleted. Checkpoint entries that contradict the batches are ignored.
  */
 import { readBaseOffset, readLastOffset, readLeaderEpoch } from '../../../formats/protocol/recordBatch.ts';
+import { FileSegment } from '../log/fileSegment.ts';
 import { type EpochEntry, LeaderEpochCache } from '../log/leaderEpochCache.ts';
-import type { Segment } from '../log/segment.ts';
+import type { LogSegment } from '../log/segment.ts';
+import { type EpochRun, extendEpochRuns } from '../log/segmentSummary.ts';
 
 /**
  * The range of offsets at which an epoch can have started. It extends from the end of the previous epoch's
@@ -20,7 +22,7 @@ interface EpochStartRange {
 
 export function recoverEpochs(
   checkpoint: readonly EpochEntry[],
-  segments: readonly Segment[],
+  segments: readonly LogSegment[],
 ): LeaderEpochCache {
   const epochs = new LeaderEpochCache();
   let checkpointIndex = 0;
@@ -43,23 +45,30 @@ const unbounded = Number.POSITIVE_INFINITY;
  * Returns one range per epoch in the batches. A final range covers all epochs that may have started after the
  * last record.
  */
-function findEpochStartRanges(segments: readonly Segment[]): readonly EpochStartRange[] {
+function findEpochStartRanges(segments: readonly LogSegment[]): readonly EpochStartRange[] {
   const ranges: EpochStartRange[] = [];
   let latestEpoch = -1;
   let end = 0;
-  for (const segment of segments) {
-    for (let location = segment.first(); !segment.isEnd(location); location = segment.next(location)) {
-      const bytes = segment.bytes(location);
-      const epoch = readLeaderEpoch(bytes, location.position);
-      if (epoch > latestEpoch) {
-        const firstBatchOffset = readBaseOffset(bytes, location.position);
-        // If the start of the log was deleted, the first epoch can start anywhere in the first segment.
-        const maxOffset = latestEpoch === -1 ? unbounded : firstBatchOffset;
-        latestEpoch = epoch;
-        ranges.push({ epoch, minOffset: end, maxOffset, firstBatchOffset });
-      }
-      end = readLastOffset(bytes, location.position) + 1;
+  for (const { epoch, baseOffset, nextOffset } of segments.flatMap(listEpochRuns)) {
+    if (epoch > latestEpoch) {
+      // If the start of the log was deleted, the first epoch can start anywhere in the first segment.
+      const maxOffset = latestEpoch === -1 ? unbounded : baseOffset;
+      latestEpoch = epoch;
+      ranges.push({ epoch, minOffset: end, maxOffset, firstBatchOffset: baseOffset });
     }
+    end = nextOffset;
   }
   return [...ranges, { epoch: unbounded, minOffset: end, maxOffset: unbounded, firstBatchOffset: unbounded }];
+}
+
+function listEpochRuns(segment: LogSegment): readonly EpochRun[] {
+  if (segment instanceof FileSegment) return segment.summary.epochs;
+  const runs: EpochRun[] = [];
+  for (let location = segment.first(); !segment.isEnd(location); location = segment.next(location)) {
+    const bytes = segment.bytes(location);
+    const { position } = location;
+    const nextOffset = readLastOffset(bytes, position) + 1;
+    extendEpochRuns(runs, readLeaderEpoch(bytes, position), readBaseOffset(bytes, position), nextOffset);
+  }
+  return runs;
 }

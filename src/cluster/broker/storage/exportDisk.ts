@@ -1,12 +1,11 @@
 /**
- * Converts an in-memory disk to files in Kafka's format. A broker can start from these files as if it had
+ * Converts a disk to files in Kafka's format. A broker can start from these files as if it had
  * shut down cleanly. Records are not copied in memory. Indexes are omitted, because recovery rebuilds them.
  */
 import type { Disk } from '../disk.ts';
 import { isInternalTopic } from '../internalTopics.ts';
 import type { Log } from '../log/log.ts';
 import type { LogFiles } from '../log/logFiles.ts';
-import type { Segment } from '../log/segment.ts';
 import { directoryName, formatDirectory, metadataDirectory, NodeDirectory } from './nodeDirectory.ts';
 import type { MetaProperties } from './nodeFiles.ts';
 import { segmentName } from './segmentFiles.ts';
@@ -62,13 +61,6 @@ export function exportDisk(
 /** Returns the path of a segment's file. */
 export function segmentPath({ directory }: ExportedLog, baseOffset: number): string {
   return `${directory}/${segmentName(baseOffset)}.log`;
-}
-
-/** Returns the contents of a segment's file as a list of views. */
-export function segmentParts(segment: Segment): readonly Buffer[] {
-  const parts: Buffer[] = [];
-  segment.read(segment.baseOffset, Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY, true, parts);
-  return parts;
 }
 
 function writeCheckpoints(log: Log, files: LogFiles): void {

@@ -42,14 +42,18 @@ export class LogCopies {
   }
 
   /**
-   * Searches the other brokers' copies for batches that have the same content as `batch` and start at or
-   * after `from`. Returns their offsets and epochs.
+   * Searches the other brokers' copies for batches that have the same content as `batch` and are in
+   * [from, to). Returns their offsets and epochs.
    */
-  findPositions(batch: Buffer, from: number): readonly LogPosition[] {
-    return this.#copies
-      .flatMap((files) => [...batchesBetween(files, from, Number.POSITIVE_INFINITY)])
-      .filter((other) => readBaseOffset(other, 0) >= from && hasSameContent(batch, other))
-      .map((other) => ({ nextOffset: readBaseOffset(other, 0), epoch: readLeaderEpoch(other, 0) }));
+  findPositions(batch: Buffer, from: number, to: number): readonly LogPosition[] {
+    const positions: LogPosition[] = [];
+    for (const files of this.#copies) {
+      for (const other of batchesBetween(files, from, to)) {
+        if (readBaseOffset(other, 0) >= from && hasSameContent(batch, other))
+          positions.push({ nextOffset: readBaseOffset(other, 0), epoch: readLeaderEpoch(other, 0) });
+      }
+    }
+    return positions;
   }
 }
 

@@ -5,16 +5,17 @@
  * the damage and fetches the rest from the leader.)
  */
 import type { Compression } from '../../../formats/protocol/compression.ts';
+import { FileSegment, type SegmentSource } from '../log/fileSegment.ts';
 import type { EpochEntry } from '../log/leaderEpochCache.ts';
 import { LogMemory } from '../log/logMemory.ts';
 import type { RecoveredLog } from '../log/logOptions.ts';
-import type { Segment } from '../log/segment.ts';
+import { Segment } from '../log/segment.ts';
 import { decodeEpochCheckpoint, encodeEpochCheckpoint } from './checkpointFile.ts';
+import { DerivedFiles } from './derivedFiles.ts';
 import { recoverEpochs } from './epochRecovery.ts';
 import { LogCopies } from './logCopies.ts';
 import { LogRepair, type RepairSummary } from './logRepair.ts';
 import { epochCheckpointName } from './partitionDirectory.ts';
-import { buildSegmentIndexes, segmentName } from './segmentFiles.ts';
 import { SegmentRecovery } from './segmentRecovery.ts';
 import type { Storage, StoredFiles } from './storage.ts';
 
@@ -44,6 +45,10 @@ export interface LogRecoveryContext {
   readonly copies?: LogCopies;
   /** In a compacted log, a gap does not imply lost data. */
   readonly isCompacted?: boolean;
+  /** If omitted, all batches stay in memory. */
+  readonly source?: SegmentSource | undefined;
+  /** If true, a segment with a current summary is not verified until it is read. Requires `source`. */
+  readonly trustsSummaries?: boolean | undefined;
 }
 
 /**
@@ -57,16 +62,32 @@ export function recoverLog(
   storage: Storage,
   context: LogRecoveryContext = {},
 ): LogRecoveryResult {
-  const { memory = new LogMemory(), isCompacted = false } = context;
+  const { memory = new LogMemory(), isCompacted = false, source } = context;
   const checkpoint = decodeEpochCheckpoint(files.get(epochCheckpointName)?.bytes) ?? [];
   const repair = new LogRepair(context.copies ?? new LogCopies(), checkpoint, context.compression);
   const firstEpochOffset = checkpoint[0]?.startOffset ?? Number.POSITIVE_INFINITY;
   // DeleteRecords updates both the log start offset checkpoint and the leader epoch checkpoint. If they
   // disagree, one is damaged. Use the lower offset, so that no records are hidden.
   const checkpointedStart = Math.min(context.checkpointedStart ?? 0, firstEpochOffset);
-  const recovery = new SegmentRecovery(files, memory, repair, firstEpochOffset, isCompacted);
+  const derivedFiles = new DerivedFiles(path, files, storage);
+  const summaries = context.trustsSummaries ? derivedFiles.summaries : new Map();
+  const recovery = new SegmentRecovery(files, {
+    memory,
+    repair,
+    start: firstEpochOffset,
+    isCompacted,
+    source,
+    summaries,
+  });
+  derivedFiles.removeOutdatedSummaries(recovery.segments);
   recovery.writeRepairs(path, storage);
-  const { segments, emptySegment, tornBytes } = recovery;
+  const segments = recovery.segments.map((recovered) => {
+    const isUnwritten = source !== undefined && recovered instanceof Segment;
+    const segment = isUnwritten ? FileSegment.fromUnwritten(recovered, source) : recovered;
+    if (recovered !== recovery.segments.at(-1)) derivedFiles.restore(segment, repair.isModified(recovered));
+    return segment;
+  });
+  const { emptySegment, tornBytes } = recovery;
   const firstOffset = segments[0]?.baseOffset ?? emptySegment ?? 0;
   const endOffset = Math.max(segments.at(-1)?.nextOffset ?? 0, emptySegment ?? 0);
   // The checkpointed start offset can be past the log end if the last records were lost in a power failure.
@@ -74,7 +95,6 @@ export function recoverLog(
   const isStartPastEnd = checkpointedStart > endOffset && segments.length > 0;
   const logStartOffset = isStartPastEnd ? firstOffset : Math.max(firstOffset, checkpointedStart);
   const logEndOffset = Math.max(endOffset, logStartOffset);
-  restoreIndexes(path, files, segments, repair, storage);
   const epochs = recoverEpochs(checkpoint, segments);
   epochs.truncateFromEnd(logEndOffset);
   epochs.truncateFromStart(logStartOffset);
@@ -105,22 +125,4 @@ function rewriteEpochCheckpoint(
   const bytes = encodeEpochCheckpoint(entries);
   const stored = files.get(epochCheckpointName)?.bytes ?? encodeEpochCheckpoint([]);
   if (!stored.equals(bytes)) storage.replace(`${path}/${epochCheckpointName}`, bytes);
-}
-
-/** Rewrites the missing or outdated indexes of all inactive segments. */
-function restoreIndexes(
-  path: string,
-  files: StoredFiles,
-  segments: readonly Segment[],
-  repair: LogRepair,
-  storage: Storage,
-): void {
-  for (const segment of segments.slice(0, -1)) {
-    const name = segmentName(segment.baseOffset);
-    const { index, timeIndex } = buildSegmentIndexes(segment);
-    const isUnchanged = (suffix: string, bytes: Buffer): boolean =>
-      !repair.isModified(segment) && files.get(`${name}.${suffix}`)?.bytes.equals(bytes) === true;
-    if (!isUnchanged('index', index)) storage.replace(`${path}/${name}.index`, index);
-    if (!isUnchanged('timeindex', timeIndex)) storage.replace(`${path}/${name}.timeindex`, timeIndex);
-  }
 }

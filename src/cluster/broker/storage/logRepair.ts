@@ -1,5 +1,6 @@
 /** Repairs a damaged log from other brokers' copies, and tracks the offsets that no copy has. */
 import type { Compression } from '../../../formats/protocol/compression.ts';
+import { controlRecordType, encodeControlKey } from '../../../formats/protocol/controlRecords.ts';
 import {
   readBaseOffset,
   readLastOffset,
@@ -8,11 +9,13 @@ import {
   writeBaseOffset,
   writeLeaderEpoch,
 } from '../../../formats/protocol/recordBatch.ts';
+import { encodeBatch } from '../../../formats/protocol/records.ts';
 import { type EpochEntry, LeaderEpochCache } from '../log/leaderEpochCache.ts';
 import { computeMaxTimestamp, setMaxTimestamp } from '../log/maxTimestamp.ts';
-import type { Segment } from '../log/segment.ts';
+import type { LogSegment } from '../log/segment.ts';
 import type { LogPosition } from './batchScanning.ts';
 import type { LogCopies } from './logCopies.ts';
+import type { ReportRepair } from './storage.ts';
 
 /**
  * Offsets in a segment are stored as 32-bit values relative to its base offset, so no gap in a segment is
@@ -33,7 +36,7 @@ export class LogRepair {
   readonly #epochs: LeaderEpochCache;
   readonly #compression: Compression | undefined;
   readonly #lostRanges: [number, number][] = [];
-  readonly #modifiedSegments = new Set<Segment>();
+  readonly #modifiedSegments = new Set<LogSegment>();
   #repairedCount = 0;
 
   /** @param epochs the entries of the log's leader epoch checkpoint */
@@ -48,11 +51,11 @@ export class LogRepair {
   }
 
   /** Returns true if the segment now differs from its file. */
-  isModified(segment: Segment): boolean {
+  isModified(segment: LogSegment): boolean {
     return this.#modifiedSegments.has(segment);
   }
 
-  markModified(segment: Segment): void {
+  markModified(segment: LogSegment): void {
     this.#modifiedSegments.add(segment);
   }
 
@@ -65,7 +68,7 @@ export class LogRepair {
   }
 
   /** Fills the damaged range between the end of the segment and `to` with batches from other copies. */
-  repairUpTo(segment: Segment, to: number): void {
+  repairUpTo(segment: LogSegment, to: number): void {
     this.#modifiedSegments.add(segment);
     for (const batch of this.findMissingBatches(segment.nextOffset, to)) {
       this.recordLoss(segment.nextOffset, readBaseOffset(batch, 0));
@@ -89,7 +92,7 @@ export class LogRepair {
       return batch;
     const maxBaseOffset = after.nextOffset - readLastOffsetDelta(batch, 0) - 1;
     if (maxBaseOffset < before.nextOffset) return undefined;
-    const copyPositions = this.#copies.findPositions(batch, before.nextOffset);
+    const copyPositions = this.#copies.findPositions(batch, before.nextOffset, after.nextOffset);
     const offsets = [headerPosition, ...copyPositions].map((position) => position.nextOffset);
     const nextOffset = minInRange(before.nextOffset, maxBaseOffset, offsets);
     // Look up the epoch by the batch's last offset. If the log starts inside the batch, the checkpoint has no
@@ -140,6 +143,35 @@ export class LogRepair {
     const start = Math.max(from, this.#lostRanges.at(-1)?.[1] ?? 0);
     if (start < to) this.#lostRanges.push([start, to]);
   }
+}
+
+export function reportRepairs(
+  directory: string,
+  { repairedCount, lostRanges }: RepairSummary,
+  report: ReportRepair,
+): void {
+  if (repairedCount > 0)
+    report(`${directory}: ${formatMessagesWere(repairedCount)} damaged and restored from other brokers`);
+  for (const [from, to] of lostRanges) {
+    const description = `${formatMessagesWere(to - from)} damaged on all brokers, starting at offset ${from}`;
+    report(`${directory}: ${description}. All other messages are readable`, 'lost');
+  }
+}
+
+/** Returns the start of a sentence, such as "2 messages were". */
+export function formatMessagesWere(count: number): string {
+  return count === 1 ? '1 message was' : `${count} messages were`;
+}
+
+/**
+ * Returns a commit marker that covers the lost offsets in [baseOffset, end) and has no producer. All clients
+ * skip this marker, and it is replicated and persisted like any batch. An empty batch would be valid in Kafka,
+ * but KafkaJS would fetch it forever.
+ */
+export function createGapMarker(baseOffset: number, end: number, leaderEpoch: number): Buffer {
+  const key = encodeControlKey(controlRecordType.commit);
+  const marker = { key, value: Buffer.alloc(6), offsetDelta: end - baseOffset - 1 };
+  return encodeBatch({ records: [marker], control: true, baseOffset, leaderEpoch });
 }
 
 /** Returns the smallest of the numbers in [first, last], or `first` if there is none. */

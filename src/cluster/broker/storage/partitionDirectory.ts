@@ -1,10 +1,13 @@
 /** Translates changes to a partition's log into operations on Kafka's files. It caches no file contents. */
+
+import { FileSegment } from '../log/fileSegment.ts';
 import type { EpochEntry } from '../log/leaderEpochCache.ts';
 import type { LogFiles } from '../log/logFiles.ts';
-import type { Segment } from '../log/segment.ts';
+import type { LogSegment } from '../log/segment.ts';
 import { encodeEpochCheckpoint } from './checkpointFile.ts';
 import { buildSegmentIndexes, segmentBytes, segmentName } from './segmentFiles.ts';
 import type { Storage } from './storage.ts';
+import { encodeSummary, summaryName } from './summaryFile.ts';
 
 export const epochCheckpointName = 'leader-epoch-checkpoint';
 const noBytes = Buffer.alloc(0);
@@ -32,7 +35,7 @@ export class PartitionDirectory implements LogFiles {
     this.#onStartMoved = startMoved;
   }
 
-  appended({ baseOffset }: Segment, batch: Buffer): void {
+  appended({ baseOffset }: LogSegment, batch: Buffer): void {
     this.#storage.append(this.#segmentPath(baseOffset, 'log'), batch);
     if (this.#emptySegment === undefined) return;
     // The first batch of an empty log may start at another offset than the empty segment.
@@ -40,13 +43,14 @@ export class PartitionDirectory implements LogFiles {
     this.#emptySegment = undefined;
   }
 
-  closed(segment: Segment): void {
-    const { index, timeIndex } = buildSegmentIndexes(segment);
-    this.#storage.replace(this.#segmentPath(segment.baseOffset, 'index'), index);
-    this.#storage.replace(this.#segmentPath(segment.baseOffset, 'timeindex'), timeIndex);
+  closed(segment: LogSegment): void {
+    this.#writeIndexes(segment);
+    this.#writeSummary(segment);
   }
 
-  truncated({ baseOffset, sizeBytes }: Segment): void {
+  truncated(segment: LogSegment): void {
+    const { baseOffset, sizeBytes } = segment;
+    this.#removeSummary(segment);
     if (this.#emptySegment !== undefined) this.#storage.remove(this.#segmentPath(this.#emptySegment, 'log'));
     this.#emptySegment = undefined;
     this.#storage.truncate(this.#segmentPath(baseOffset, 'log'), sizeBytes);
@@ -54,7 +58,9 @@ export class PartitionDirectory implements LogFiles {
   }
 
   /** Removes the indexes first. Recovery treats an index without its segment as data loss. */
-  removed({ baseOffset }: Segment): void {
+  removed(segment: LogSegment): void {
+    const { baseOffset } = segment;
+    this.#removeSummary(segment);
     this.#removeIndexes(baseOffset);
     this.#storage.remove(this.#segmentPath(baseOffset, 'log'));
   }
@@ -63,9 +69,11 @@ export class PartitionDirectory implements LogFiles {
    * Replaces the indexes first. An old index lists records that compaction has removed, and recovery would
    * report them as lost.
    */
-  replaced(oldSegments: readonly Segment[], cleaned: Segment): void {
-    this.closed(cleaned);
+  replaced(oldSegments: readonly LogSegment[], cleaned: LogSegment): void {
+    this.#removeSummary(cleaned);
+    this.#writeIndexes(cleaned);
     this.#storage.replace(this.#segmentPath(cleaned.baseOffset, 'log'), segmentBytes(cleaned));
+    this.#writeSummary(cleaned);
     for (const segment of oldSegments) if (segment.baseOffset !== cleaned.baseOffset) this.removed(segment);
   }
 
@@ -76,12 +84,32 @@ export class PartitionDirectory implements LogFiles {
     this.#emptySegment = offset;
   }
 
-  startMoved(logStartOffset: number, segments: readonly Segment[]): void {
+  startMoved(logStartOffset: number, segments: readonly LogSegment[]): void {
     this.#onStartMoved(logStartOffset, segments);
   }
 
   epochsChanged(entries: readonly EpochEntry[]): void {
     this.#storage.replace(`${this.#path}/${epochCheckpointName}`, encodeEpochCheckpoint(entries));
+  }
+
+  /** Must follow the last write to the segment, because a summary that is older than its segment is ignored. */
+  #writeSummary(segment: LogSegment): void {
+    if (segment instanceof FileSegment && segment.sizeBytes > 0)
+      this.#storage.replace(
+        `${this.#path}/${summaryName(segment.baseOffset)}`,
+        encodeSummary(segment.summary),
+      );
+  }
+
+  #removeSummary(segment: LogSegment): void {
+    if (segment instanceof FileSegment)
+      this.#storage.remove(`${this.#path}/${summaryName(segment.baseOffset)}`);
+  }
+
+  #writeIndexes(segment: LogSegment): void {
+    const { index, timeIndex } = buildSegmentIndexes(segment);
+    this.#storage.replace(this.#segmentPath(segment.baseOffset, 'index'), index);
+    this.#storage.replace(this.#segmentPath(segment.baseOffset, 'timeindex'), timeIndex);
   }
 
   #removeIndexes(baseOffset: number): void {

@@ -7,17 +7,19 @@ import type { Disk } from '../disk.ts';
 import { offsetsTopicName } from '../group/coordinatorPartition.ts';
 import { LogCopies } from './logCopies.ts';
 import { type LogRecoveryResult, recoverLog } from './logRecovery.ts';
+import { reportRepairs } from './logRepair.ts';
 import { deletedSuffix, metadataDirectory, unusedStrayName } from './nodeDirectory.ts';
 import { partitionMetadataName, writePartitionMetadata } from './nodeFiles.ts';
+import { PartitionSource } from './partitionSource.ts';
 import type { StoredNode, StoredPartition } from './storedNode.ts';
 
-/** Recovers all partition logs of a broker, using the other brokers' copies for repairs. */
-export function restoreLogs(
+/** Recovers all partition logs of a broker, with repairs from other brokers. Yields after each log. */
+export function* restoreLogs(
   node: StoredNode,
   others: readonly StoredNode[],
   image: MetadataImage,
   disks: ReadonlyMap<number, Disk>,
-): void {
+): Generator<void, void, void> {
   const { nodeId, storage, report } = node.recovery;
   for (const directory of node.directories.keys())
     if (directory.endsWith(deletedSuffix)) storage.remove(directory);
@@ -45,6 +47,7 @@ export function restoreLogs(
     const highWatermark =
       checkpointedHighWatermark > log.logEndOffset ? log.logStartOffset : checkpointedHighWatermark;
     disks.get(nodeId)?.restoreLog({ topic, topicId, partition, log, highWatermark });
+    yield;
   }
 }
 
@@ -84,10 +87,14 @@ export function recoverDirectory(
   others: readonly StoredNode[],
   isCompacted = false,
 ): LogRecoveryResult {
-  const { storage, options, report } = node.recovery;
+  const { storage, options, report, reader, trustsSummaries } = node.recovery;
   const copies = new LogCopies(others.map((other) => other.directory(directory)));
   const checkpointedStart = node.logStarts.get(directory)?.offset ?? 0;
+  // The metadata log is small, and every start replays it.
+  const staysInMemory = reader === undefined || directory === metadataDirectory;
   const context = {
+    source: staysInMemory ? undefined : new PartitionSource(reader, directory, options.compression),
+    trustsSummaries,
     checkpointedStart,
     compression: options.compression,
     copies,
@@ -96,28 +103,18 @@ export function recoverDirectory(
   };
   const log = recoverLog(directory, node.directory(directory), storage, context);
   if (log.formerEndOffset > 0) node.formerEndOffsets.set(directory, log.formerEndOffset);
-  const { repairedCount, lostRanges } = log.repairs;
   if (log.tornBytes > 0)
     report(
       `${directory}: truncated ${log.tornBytes} ${log.tornBytes === 1 ? 'byte' : 'bytes'} of incomplete batches`,
     );
-  if (repairedCount > 0)
-    report(`${directory}: ${formatMessagesWere(repairedCount)} damaged and restored from other brokers`);
   // Do not report gaps in the metadata log here. That log is truncated at its first gap, and the truncation
   // is reported separately.
-  for (const [from, to] of directory === metadataDirectory ? [] : lostRanges) {
-    const description = `${formatMessagesWere(to - from)} damaged on all brokers, starting at offset ${from}`;
-    report(`${directory}: ${description}. All other messages are readable`, 'lost');
-  }
+  const lostRanges = directory === metadataDirectory ? [] : log.repairs.lostRanges;
+  reportRepairs(directory, { ...log.repairs, lostRanges }, report);
   return log;
 }
 
 function isCompacted(topic: string, image: MetadataImage): boolean {
   const policy = image.getConfigs(topicResource, topic).get('cleanup.policy');
   return topic === offsetsTopicName || policy?.includes('compact') === true;
-}
-
-/** Returns the start of a sentence, such as "2 messages were". */
-export function formatMessagesWere(count: number): string {
-  return count === 1 ? '1 message was' : `${count} messages were`;
 }

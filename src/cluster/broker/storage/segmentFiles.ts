@@ -5,8 +5,13 @@
  */
 import { readBatchSize, readLastOffset, readMaxTimestamp } from '../../../formats/protocol/recordBatch.ts';
 import { indexIntervalBytes } from '../log/batchIndex.ts';
-import type { Segment } from '../log/segment.ts';
+import { FileSegment } from '../log/fileSegment.ts';
+import { type LogSegment, segmentParts } from '../log/segment.ts';
+import type { Block } from '../log/segmentSummary.ts';
 import type { StoredFiles } from './storage.ts';
+
+/** One or more adjacent batches, for which each index has at most one entry. */
+type IndexedRange = Pick<Block, 'nextOffset' | 'lastBatchPosition' | 'maxTimestamp' | 'maxTimestampOffset'>;
 
 const offsetEntrySize = 8;
 const timeEntrySize = 12;
@@ -43,24 +48,22 @@ export function readIndexedRange(
 }
 
 /** Returns the contents of the segment's `.log` file. */
-export function segmentBytes(segment: Segment): Buffer {
-  const views: Buffer[] = [];
-  segment.read(segment.baseOffset, Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY, true, views);
-  return Buffer.concat(views);
+export function segmentBytes(segment: LogSegment): Buffer {
+  return Buffer.concat([...segmentParts(segment)]);
 }
 
 /**
- * Builds both indexes with one entry per 4 KB of batches (`index.interval.bytes`). The last batch and the
- * largest timestamp are always included. Recovery uses the last entry to detect missing records.
+ * Builds both indexes with one entry per 4 KB of batches (`index.interval.bytes`). A `FileSegment` gets one
+ * entry per block, so that its file is not read. The last batch and the largest timestamp are always included.
+ * Recovery uses the last entry to detect missing records.
  */
-export function buildSegmentIndexes(segment: Segment): {
+export function buildSegmentIndexes(segment: LogSegment): {
   readonly index: Buffer;
   readonly timeIndex: Buffer;
 } {
   const offsets: Buffer[] = [];
   const times: Buffer[] = [];
-  let position = 0;
-  let unindexedBytes = 0;
+  let indexedPosition = 0;
   let newest = { timestamp: -1, offset: segment.baseOffset };
   let lastIndexedTimestamp = -1;
   const addTime = (): void => {
@@ -68,22 +71,35 @@ export function buildSegmentIndexes(segment: Segment): {
     lastIndexedTimestamp = newest.timestamp;
     times.push(timeEntry(newest.timestamp, newest.offset - segment.baseOffset));
   };
+  const ranges = segment instanceof FileSegment ? segment.summary.blocks : listBatchRanges(segment);
+  for (const range of ranges) {
+    const { nextOffset, lastBatchPosition, maxTimestamp, maxTimestampOffset } = range;
+    if (maxTimestamp > newest.timestamp) newest = { timestamp: maxTimestamp, offset: maxTimestampOffset };
+    if (lastBatchPosition - indexedPosition > indexIntervalBytes || range === ranges.at(-1)) {
+      offsets.push(offsetEntry(nextOffset - 1 - segment.baseOffset, lastBatchPosition));
+      addTime();
+      indexedPosition = lastBatchPosition;
+    }
+  }
+  return { index: Buffer.concat(offsets), timeIndex: Buffer.concat(times) };
+}
+
+function listBatchRanges(segment: LogSegment): readonly IndexedRange[] {
+  const ranges: IndexedRange[] = [];
+  let position = 0;
   for (let location = segment.first(); !segment.isEnd(location); location = segment.next(location)) {
     const bytes = segment.bytes(location);
     const offset = readLastOffset(bytes, location.position);
-    const timestamp = readMaxTimestamp(bytes, location.position);
-    if (timestamp > newest.timestamp) newest = { timestamp, offset };
-    const size = readBatchSize(bytes, location.position);
-    const isLast = segment.isEnd(segment.next(location));
-    if (unindexedBytes > indexIntervalBytes || isLast) {
-      offsets.push(offsetEntry(offset - segment.baseOffset, position));
-      addTime();
-      unindexedBytes = 0;
-    }
-    position += size;
-    unindexedBytes += size;
+    const maxTimestamp = readMaxTimestamp(bytes, location.position);
+    ranges.push({
+      nextOffset: offset + 1,
+      lastBatchPosition: position,
+      maxTimestamp,
+      maxTimestampOffset: offset,
+    });
+    position += readBatchSize(bytes, location.position);
   }
-  return { index: Buffer.concat(offsets), timeIndex: Buffer.concat(times) };
+  return ranges;
 }
 
 function offsetEntry(relativeOffset: number, position: number): Buffer {

@@ -1,18 +1,33 @@
 /**
  * Recovers the segments of a log from their files. It verifies every batch, repairs damage, and truncates an
  * incomplete batch at the end (a torn write). Valid batches are always retained, even after a damaged range.
+ * A segment with a trusted summary is not read.
  */
-import { readBaseOffset } from '../../../formats/protocol/recordBatch.ts';
+import { batchHeaderSize, readBaseOffset } from '../../../formats/protocol/recordBatch.ts';
+import { FileSegment, maxFileSegmentBytes, type SegmentSource } from '../log/fileSegment.ts';
 import type { LogMemory } from '../log/logMemory.ts';
-import { Segment } from '../log/segment.ts';
+import { type LogSegment, Segment } from '../log/segment.ts';
+import type { SegmentSummary } from '../log/segmentSummary.ts';
 import { countDamagedRecords, type LogPosition, readLogPosition } from './batchScanning.ts';
 import type { LogRepair } from './logRepair.ts';
 import { readSegment } from './readSegment.ts';
 import { listBaseOffsets, readIndexedRange, segmentBytes, segmentName } from './segmentFiles.ts';
-import type { Storage, StoredFiles } from './storage.ts';
+import { fileSize, readRange, type Storage, type StoredFile, type StoredFiles } from './storage.ts';
+
+interface SegmentRecoveryOptions {
+  readonly memory: LogMemory;
+  readonly repair: LogRepair;
+  /** The former log start offset. */
+  readonly start: number;
+  readonly isCompacted: boolean;
+  /** If set, only the repaired segments stay in memory. */
+  readonly source: SegmentSource | undefined;
+  /** The trusted summaries, by base offset. */
+  readonly summaries: ReadonlyMap<number, SegmentSummary>;
+}
 
 export class SegmentRecovery {
-  readonly segments: Segment[] = [];
+  readonly segments: LogSegment[] = [];
   /** The base offset of the empty segment at the end of the log, if any. */
   emptySegment: number | undefined;
   /** The number of bytes after the last valid batch. */
@@ -24,23 +39,30 @@ export class SegmentRecovery {
   readonly #files: StoredFiles;
   readonly #memory: LogMemory;
   readonly #repair: LogRepair;
+  readonly #source: SegmentSource | undefined;
+  readonly #summaries: ReadonlyMap<number, SegmentSummary>;
   readonly #baseOffsets: readonly number[];
-  /** The base offset and last offset of each segment, according to its index file. */
+  readonly #nonEmptyBaseOffsets: readonly number[];
+  /** The base offset and last offset of each segment without a summary, according to its index file. */
   readonly #indexedRanges: readonly (readonly [base: number, last: number])[];
   readonly #obsoleteBaseOffsets: number[] = [];
   readonly #isCompacted: boolean;
   /** The leader epoch of the last batch that was read. */
   #lastEpoch = -1;
 
-  /** @param start the former log start offset */
-  constructor(files: StoredFiles, memory: LogMemory, repair: LogRepair, start: number, isCompacted: boolean) {
+  constructor(files: StoredFiles, options: SegmentRecoveryOptions) {
+    const { memory, repair, start, isCompacted, source, summaries } = options;
+    this.#source = source;
+    this.#summaries = summaries;
     this.#isCompacted = isCompacted;
     this.#files = files;
     this.#memory = memory;
     this.#repair = repair;
     this.#baseOffsets = listBaseOffsets(files);
-    this.#indexedRanges = [...files].flatMap(([name, { bytes }]) => {
-      const range = readIndexedRange(name, bytes);
+    this.#nonEmptyBaseOffsets = this.#baseOffsets.filter((base) => this.#fileSize(base) > 0);
+    this.#indexedRanges = [...files].flatMap(([name, file]) => {
+      if (!name.endsWith('.index') || summaries.has(Number.parseInt(name, 10))) return [];
+      const range = readIndexedRange(name, file.bytes);
       return range === undefined ? [] : [range];
     });
     const logStart = isCompacted ? Math.min(start, ...this.#indexedRanges.map(([base]) => base)) : start;
@@ -84,7 +106,7 @@ export class SegmentRecovery {
 
   #loadSegment(base: number): void {
     const file = this.#files.get(`${segmentName(base)}.log`);
-    const nextBaseOffset = this.#baseOffsets.find((other) => other > base && this.#fileSize(other) > 0);
+    const nextBaseOffset = this.#nonEmptyBaseOffsets.find((other) => other > base);
     // Compaction merged this segment into an earlier one, but was interrupted before it removed the file.
     const isAlreadyMerged = base < (this.segments.at(-1)?.nextOffset ?? 0);
     // An empty first segment still marks the log start. Other empty segments before the last one are
@@ -95,20 +117,33 @@ export class SegmentRecovery {
       this.#obsoleteBaseOffsets.push(base);
       return;
     }
-    const segment = new Segment(base, file.modified, this.#memory);
+    const segment = this.#openSummarized(base, file) ?? this.#verify(base, file, nextBaseOffset);
+    if (segment.sizeBytes > 0 || isLogStart) this.segments.push(segment);
+    else this.emptySegment = base;
+  }
+
+  #openSummarized(base: number, { modified }: StoredFile): FileSegment | undefined {
+    const summary = this.#summaries.get(base);
+    if (summary === undefined || this.#source === undefined) return undefined;
+    this.#lastEpoch = summary.epochs.at(-1)?.epoch ?? this.#lastEpoch;
+    return new FileSegment(base, modified, this.#source, 0, summary);
+  }
+
+  #verify(base: number, { bytes, modified }: StoredFile, nextBaseOffset: number | undefined): LogSegment {
+    const segment = new Segment(base, modified, this.#memory);
     const nextSegmentStart = this.#findNextSegmentStart(base);
-    const { end, epoch } = readSegment(segment, file.bytes, this.#lastEpoch, nextSegmentStart, this.#repair);
+    const { end, epoch } = readSegment(segment, bytes, this.#lastEpoch, nextSegmentStart, this.#repair);
     this.#lastEpoch = epoch;
     if (nextBaseOffset === undefined) {
-      this.tornBytes = file.bytes.length - end;
-      const damagedCount = countDamagedRecords(file.bytes, end);
+      this.tornBytes = bytes.length - end;
+      const damagedCount = countDamagedRecords(bytes, end);
       if (damagedCount > 0) this.formerEndOffset = segment.nextOffset + damagedCount;
     }
     // Only the last segment can have a torn write. In earlier segments, invalid bytes are damage.
-    if (end < file.bytes.length && nextBaseOffset !== undefined)
-      this.#repair.repairUpTo(segment, nextBaseOffset);
-    if (segment.sizeBytes > 0 || isLogStart) this.segments.push(segment);
-    else this.emptySegment = base;
+    if (end < bytes.length && nextBaseOffset !== undefined) this.#repair.repairUpTo(segment, nextBaseOffset);
+    // An empty segment can still receive the batches that fill a gap.
+    const isFinal = segment.sizeBytes > 0 && !this.#repair.isModified(segment);
+    return isFinal && this.#source !== undefined ? FileSegment.fromWritten(segment, this.#source) : segment;
   }
 
   /**
@@ -131,8 +166,14 @@ export class SegmentRecovery {
       segment = new Segment(isLogStart ? from : readBaseOffset(first, 0), 0, this.#memory);
       this.segments.push(segment);
     }
-    for (const batch of batches) segment.append(batch, 0);
-    this.#repair.markModified(segment);
+    for (const batch of batches) {
+      if (segment.sizeBytes >= maxFileSegmentBytes) {
+        segment = new Segment(readBaseOffset(batch, 0), 0, this.#memory);
+        this.segments.push(segment);
+      }
+      segment.append(batch, 0);
+      this.#repair.markModified(segment);
+    }
   }
 
   /** Records the offsets before `to` that appear in an index but were not recovered. */
@@ -147,14 +188,16 @@ export class SegmentRecovery {
    * of the newest segment, because compaction may already have merged the segments in between into this one.
    */
   #findNextSegmentStart(base: number): LogPosition {
-    const laterBaseOffsets = this.#baseOffsets.filter((other) => other > base && this.#fileSize(other) > 0);
+    const laterBaseOffsets = this.#nonEmptyBaseOffsets.filter((other) => other > base);
     const next = this.#isCompacted ? laterBaseOffsets.at(-1) : laterBaseOffsets[0];
     const end = { nextOffset: next ?? Number.POSITIVE_INFINITY, epoch: Number.POSITIVE_INFINITY };
-    const bytes = next === undefined ? undefined : this.#files.get(`${segmentName(next)}.log`)?.bytes;
-    return { ...end, ...(bytes && { epoch: readLogPosition(bytes, 0)?.epoch ?? end.epoch }) };
+    const file = next === undefined ? undefined : this.#files.get(`${segmentName(next)}.log`);
+    const header = file && readLogPosition(readRange(file, 0, batchHeaderSize), 0);
+    return { ...end, epoch: header?.epoch ?? end.epoch };
   }
 
   #fileSize(base: number): number {
-    return this.#files.get(`${segmentName(base)}.log`)?.bytes.length ?? 0;
+    const file = this.#files.get(`${segmentName(base)}.log`);
+    return file === undefined ? 0 : fileSize(file);
   }
 }

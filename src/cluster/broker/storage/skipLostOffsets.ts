@@ -3,12 +3,10 @@
  * of the lost records must not be reused. A consumer group that has already consumed those offsets would skip
  * the new records.
  */
-import { controlRecordType, encodeControlKey } from '../../../formats/protocol/controlRecords.ts';
-import { encodeBatch } from '../../../formats/protocol/records.ts';
 import type { MetadataImage } from '../controller/metadataImage.ts';
 import type { Disk } from '../disk.ts';
 import type { Log } from '../log/log.ts';
-import { maxRelativeOffset } from './logRepair.ts';
+import { createGapMarker, maxRelativeOffset } from './logRepair.ts';
 import { directoryName } from './nodeDirectory.ts';
 import type { StoredNode } from './storedNode.ts';
 import { findMostUpToDateLog, recoveredLogConfig } from './syncReplicaLogs.ts';
@@ -59,19 +57,7 @@ function confirmedOffset(ends: readonly number[]): number {
   return secondHighest;
 }
 
-/**
- * Advances the log to `end` by appending a commit marker that covers the missing offsets and has no producer.
- * All clients skip this marker, and it is replicated and persisted like any batch. An empty batch would be
- * valid in Kafka, but KafkaJS would fetch it forever.
- */
 function skipTo(log: Log, end: number): void {
-  const baseOffset = log.logEndOffset;
-  if (log.sizeBytes === 0) {
-    log.truncateFullyAndStartAt(end);
-    return;
-  }
-  const key = encodeControlKey(controlRecordType.commit);
-  const marker = { key, value: Buffer.alloc(6), offsetDelta: end - baseOffset - 1 };
-  const leaderEpoch = log.epochs.latestEpoch ?? 0;
-  log.appendAsFollower([encodeBatch({ records: [marker], control: true, baseOffset, leaderEpoch })]);
+  if (log.sizeBytes === 0) log.truncateFullyAndStartAt(end);
+  else log.appendAsFollower([createGapMarker(log.logEndOffset, end, log.epochs.latestEpoch ?? 0)]);
 }

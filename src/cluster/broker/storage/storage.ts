@@ -1,7 +1,7 @@
 /**
  * An ordered stream of operations on a broker's files. The broker only queues the operations, and the server
  * performs them later. After a crash, all operations up to some point in the stream have been applied, and no
- * later ones. There are no read operations, because files are read only at startup.
+ * later ones. Reads are not part of the stream.
  */
 
 export interface Storage {
@@ -22,15 +22,40 @@ export interface Storage {
   sync(): void;
 }
 
-/** A file as it was read at startup. */
+/**
+ * Reads a range of a broker's file into a new buffer. The result is shorter at the end of the file. The broker
+ * reads only bytes that no queued operation changes.
+ * @throws if the file is missing or unreadable
+ */
+export type ReadFile = (path: string, position: number, length: number) => Buffer;
+
+/**
+ * Logs one line about a repair.
+ * @param loss set if the user must be notified, because messages were lost or a directory was moved aside
+ */
+export type ReportRepair = (message: string, loss?: 'lost' | 'movedAside') => void;
+
+/** A file that exists at startup. */
 export interface StoredFile {
+  /** The whole contents. If `onDisk` is set, each access can read the file again. */
   readonly bytes: Buffer;
+  /** Set if the contents are not held in memory. */
+  readonly onDisk?: { readonly sizeBytes: number; read(position: number, length: number): Buffer };
   /** The modification time in milliseconds since the epoch. */
   readonly modified: number;
 }
 
 /** Files by path. The separator is `/` on every platform. */
 export type StoredFiles = ReadonlyMap<string, StoredFile>;
+
+export function fileSize(file: StoredFile): number {
+  return file.onDisk?.sizeBytes ?? file.bytes.length;
+}
+
+/** Returns fewer than `length` bytes at the end of the file. */
+export function readRange(file: StoredFile, position: number, length: number): Buffer {
+  return file.onDisk?.read(position, length) ?? file.bytes.subarray(position, position + length);
+}
 
 /**
  * Thrown if the stored data is inconsistent and starting the cluster would destroy it. The message is shown

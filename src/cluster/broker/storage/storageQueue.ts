@@ -31,6 +31,8 @@ interface PendingStep {
 }
 
 export class StorageQueue {
+  /** The number of operations that have been performed. The owner of the queue updates it. */
+  writtenCount = 0;
   #steps: PendingStep[] = [];
   #operationCount = 0;
   #pendingBytes = 0;

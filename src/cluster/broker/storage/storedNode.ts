@@ -17,7 +17,8 @@ import {
   readCleanShutdown,
   readPartitionMetadata,
 } from './nodeFiles.ts';
-import type { Storage, StoredFile, StoredFiles } from './storage.ts';
+import type { NodeReader } from './partitionSource.ts';
+import type { ReportRepair, Storage, StoredFile, StoredFiles } from './storage.ts';
 
 export interface NodeRecoveryOptions {
   readonly nodeId: number;
@@ -34,16 +35,13 @@ export interface NodeRecoveryOptions {
   readonly storage: Storage;
   /** The options that all disks in the process share. */
   readonly options: Omit<DiskOptions, 'files'>;
-  /**
-   * If true, directories with the suffix `-stray` get their original names back. Their topics are recreated
-   * if the metadata does not have them.
-   */
+  /** If omitted, all batches stay in memory. */
+  readonly reader?: NodeReader | undefined;
+  /** If true, a segment with a current summary is not checked until it is read. Requires `reader`. */
+  readonly trustsSummaries?: boolean;
+  /** If true, the topics that have directories but no metadata are recreated. See `renameStrays`. */
   readonly restoresStrays?: boolean;
-  /**
-   * Logs one line about a repair.
-   * @param loss set if the user must be notified, because messages were lost or a directory was moved aside
-   */
-  report(message: string, loss?: 'lost' | 'movedAside'): void;
+  readonly report: ReportRepair;
 }
 
 /** A partition, parsed from its directory name. */
@@ -78,9 +76,7 @@ export class StoredNode {
   constructor(recovery: NodeRecoveryOptions) {
     const { files } = recovery;
     this.recovery = recovery;
-    this.directories = recovery.restoresStrays
-      ? restoreStrays(groupByDirectory(files), recovery)
-      : groupByDirectory(files);
+    this.directories = groupByDirectory(files);
     this.highWatermarks = offsetsByDirectory(files.get(highWatermarkCheckpointName));
     this.logStarts = offsetsByDirectory(files.get(logStartCheckpointName));
     this.cleanShutdownEpoch = readCleanShutdown(files.get(cleanShutdownName)?.bytes);
@@ -131,14 +127,11 @@ function offsetsByDirectory(file: StoredFile | undefined): ReadonlyMap<string, O
 
 /**
  * Renames stray directories back to their original names, unless the name is taken. If several have the same
- * original name, only the latest one is restored.
+ * original name, only the latest one is restored. The caller lists the files again before the recovery.
  */
-function restoreStrays(
-  stored: ReadonlyMap<string, StoredFiles>,
-  { storage, report }: NodeRecoveryOptions,
-): ReadonlyMap<string, StoredFiles> {
-  const directories = new Map(stored);
-  const strays = [...stored.keys()].flatMap((stray) => {
+export function renameStrays({ files, storage, report }: NodeRecoveryOptions): void {
+  const directories = new Set(groupByDirectory(files).keys());
+  const strays = [...directories].flatMap((stray) => {
     const [, name, number] = strayPattern.exec(stray) ?? [];
     return name === undefined ? [] : [{ stray, name, number: Number(number) }];
   });
@@ -148,10 +141,8 @@ function restoreStrays(
       continue;
     }
     storage.rename(stray, name);
-    directories.set(name, stored.get(stray) ?? new Map());
-    directories.delete(stray);
+    directories.add(name);
   }
-  return directories;
 }
 
 /** Groups the files by directory. Top-level files are omitted. */

@@ -13,30 +13,32 @@ import { defaultLogConfig } from '../log/logConfig.ts';
  */
 export const recoveredLogConfig = { ...defaultLogConfig, segmentBytes: 16 * 1024 * 1024 };
 
+const copyStepBytes = 1024 * 1024;
+
 /**
- * Copies missing records to each replica from the most up-to-date one.
+ * Copies missing records to each replica from the most up-to-date one. Yields after each step.
  * @param onMissing called for each partition whose directory was missing, with the number of restored offsets
  */
-export function syncReplicaLogs(
+export function* syncReplicaLogs(
   disks: ReadonlyMap<number, Disk>,
   image: MetadataImage,
   onMissing: (nodeId: number, name: string, count: number) => void,
-): void {
+): Generator<void, void, void> {
   for (const topic of image.topicsById.values()) {
-    topic.partitions.forEach(({ replicas }, index) => {
+    for (const [index, { replicas }] of topic.partitions.entries()) {
       const logs = replicas.flatMap((nodeId) => disks.get(nodeId)?.log(topic.id, index) ?? []);
       const bestLog = findMostUpToDateLog(logs);
-      if (bestLog === undefined || bestLog.logEndOffset === 0) return;
+      if (bestLog === undefined || bestLog.logEndOffset === 0) continue;
       for (const nodeId of replicas) {
         const disk = disks.get(nodeId);
         if (disk === undefined) continue;
         const existing = disk.log(topic.id, index);
         const log = existing ?? disk.openLog(topic, index, recoveredLogConfig).log;
-        if (log !== bestLog) catchUp(log, bestLog);
+        if (log !== bestLog) yield* catchUp(log, bestLog);
         if (existing === undefined && log.sizeBytes > 0)
           onMissing(nodeId, `${topic.name}-${index}`, log.logEndOffset - log.logStartOffset);
       }
-    });
+    }
   }
 }
 
@@ -51,12 +53,16 @@ function moreUpToDate(log: Log | undefined, other: Log): Log {
   return b > a || (b === a && other.logEndOffset > log.logEndOffset) ? other : log;
 }
 
-function catchUp(log: Log, bestLog: Log): void {
+function* catchUp(log: Log, bestLog: Log): Generator<void, void, void> {
   const end = log.logEndOffset;
   if (end < bestLog.logStartOffset) log.truncateFullyAndStartAt(bestLog.logStartOffset);
   else if (end >= bestLog.logEndOffset || !isPrefixOf(log, bestLog)) return;
-  const { records } = bestLog.read(log.logEndOffset, Number.MAX_SAFE_INTEGER, bestLog.logEndOffset, true);
-  log.appendAsFollower(records);
+  for (;;) {
+    const { records } = bestLog.read(log.logEndOffset, copyStepBytes, bestLog.logEndOffset, true);
+    if (records.length === 0) return;
+    log.appendAsFollower(records);
+    yield;
+  }
 }
 
 /**

@@ -113,7 +113,9 @@ describe('directory aliases', () => {
 
     it('restores a snapshot with such topics', async () => {
       await append('Orders', 'orders', 'orders', 'aux.log');
-      const snapshot = await readNodeFiles(directory(), [1]);
+      const files = [...((await readNodeFiles(directory(), [1])).get(1) ?? [])];
+      const copies = new Map(files.map(([path, { bytes, modified }]) => [path, { bytes, modified }]));
+      const snapshot = new Map([[1, copies]]);
       await append('orders');
       writeFileSync(join(directory(), '.lock'), '');
       await stageRestore({ directory: directory(), flush: 'os' }, snapshot, 'cluster');

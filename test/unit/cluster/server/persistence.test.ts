@@ -55,7 +55,7 @@ describe('Persistence', () => {
     await after.close();
   });
 
-  it('loads data that replicas have in common only once', async () => {
+  it('holds no recovered batches in memory', async () => {
     const before = await open();
     for (const node of nodes) {
       openLog(before, node).appendAsLeader(createBatch('a'), 3, noon, 'client');
@@ -66,7 +66,11 @@ describe('Persistence', () => {
     const buffers = nodes.flatMap((node) =>
       openLog(after, node).segments.flatMap((segment) => [...segment.buffers]),
     );
-    assert.equal(new Set(buffers).size, 1);
+    assert.deepEqual(buffers, []);
+    assert.deepEqual(
+      nodes.map((node) => openLog(after, node).read(0, 1_000, 2, true).nextOffset),
+      [2, 1, 2],
+    );
     await after.close();
   });
 

@@ -1,0 +1,71 @@
+/** Brings the indexes and summaries of a log up to date during its recovery. */
+import { FileSegment } from '../log/fileSegment.ts';
+import type { LogSegment } from '../log/segment.ts';
+import type { SegmentSummary } from '../log/segmentSummary.ts';
+import { buildSegmentIndexes, listBaseOffsets, segmentName } from './segmentFiles.ts';
+import type { Storage, StoredFiles } from './storage.ts';
+import { encodeSummary, readCurrentSummary, summaryName } from './summaryFile.ts';
+
+export class DerivedFiles {
+  /** The summaries that appear to be current, by base offset. */
+  readonly summaries = new Map<number, SegmentSummary>();
+  readonly #path: string;
+  readonly #files: StoredFiles;
+  readonly #storage: Storage;
+  readonly #retainedSummaryNames = new Set<string>();
+
+  constructor(path: string, files: StoredFiles, storage: Storage) {
+    this.#path = path;
+    this.#files = files;
+    this.#storage = storage;
+    for (const baseOffset of listBaseOffsets(files)) {
+      const summary = readCurrentSummary(files, baseOffset);
+      if (summary !== undefined) this.summaries.set(baseOffset, summary);
+    }
+  }
+
+  /** Removes the summaries that describe none of the segments. Call it before any segment file changes. */
+  removeOutdatedSummaries(segments: readonly LogSegment[]): void {
+    for (const segment of segments)
+      if (this.#hasCorrectSummary(segment)) this.#retainedSummaryNames.add(summaryName(segment.baseOffset));
+    for (const name of this.#files.keys()) {
+      if (/^\d{20}\.summary$/.test(name) && !this.#retainedSummaryNames.has(name))
+        this.#storage.remove(`${this.#path}/${name}`);
+    }
+  }
+
+  /**
+   * Writes the missing or outdated files of a closed segment.
+   * @param isRepaired true if the segment's file was replaced, which has removed its indexes
+   */
+  restore(segment: LogSegment, isRepaired: boolean): void {
+    this.#restoreIndexes(segment, isRepaired);
+    const name = summaryName(segment.baseOffset);
+    if (segment instanceof FileSegment && segment.sizeBytes > 0 && !this.#retainedSummaryNames.has(name))
+      this.#storage.replace(`${this.#path}/${name}`, encodeSummary(segment.summary));
+  }
+
+  #restoreIndexes(segment: LogSegment, isRepaired: boolean): void {
+    const indexName = `${segmentName(segment.baseOffset)}.index`;
+    const timeIndexName = `${segmentName(segment.baseOffset)}.timeindex`;
+    if (this.#isUnread(segment) && this.#files.has(indexName) && this.#files.has(timeIndexName)) return;
+    const restore = (name: string, bytes: Buffer): void => {
+      if (isRepaired || !this.#files.get(name)?.bytes.equals(bytes))
+        this.#storage.replace(`${this.#path}/${name}`, bytes);
+    };
+    const { index, timeIndex } = buildSegmentIndexes(segment);
+    restore(indexName, index);
+    restore(timeIndexName, timeIndex);
+  }
+
+  #hasCorrectSummary(segment: LogSegment): boolean {
+    const stored = this.summaries.get(segment.baseOffset);
+    if (stored === undefined || !(segment instanceof FileSegment)) return false;
+    return this.#isUnread(segment) || encodeSummary(stored).equals(encodeSummary(segment.summary));
+  }
+
+  /** Returns true if the segment was opened from its summary. */
+  #isUnread(segment: LogSegment): boolean {
+    return segment instanceof FileSegment && segment.summary === this.summaries.get(segment.baseOffset);
+  }
+}
