@@ -3,12 +3,14 @@
  * module starts the one that `EDDY_CLUSTER` names, by default Eddy. It must not depend on the cluster's
  * internals, so it uses only the standard streams of the process and the ports of the brokers.
  */
-import { type ChildProcess, spawn } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { type ChildProcess, type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import kafkajs from 'kafkajs';
 import { parseFault } from '../../src/formats/faults/faultSyntax.ts';
+import { smallCacheEnvironment } from '../smallCache.ts';
 import { fetchBrokerViews } from './brokerViews.ts';
 import { ClusterLog, endProcess, withDeadline } from './deadline.ts';
 import { type CleanUp, eventually } from './support.ts';
@@ -30,6 +32,8 @@ const registrationTimeoutMs = 5_000;
  */
 const commands = {
   eddy: ['src/cli/cli.ts', 'broker', '--port', '0', '--brokers', '3'],
+  /** A cluster on disk that reads most batches from its files. */
+  'small-cache': ['src/cli/cli.ts', 'broker', '--port', '0', '--brokers', '3'],
   dist: ['dist/cli.cjs', 'broker', '--port', '0', '--brokers', '3'],
   'apache-kafka': apacheKafkaCommand('4.4'),
   'apache-kafka-3.9': apacheKafkaCommand('3.9'),
@@ -275,15 +279,21 @@ function clusterName(): ClusterName {
   return name as ClusterName;
 }
 
+function spawnCluster(): ChildProcessWithoutNullStreams {
+  const command = commands[clusterName()];
+  if (clusterName() !== 'small-cache') return spawn(process.execPath, command, { cwd: root });
+  const directory = mkdtempSync(join(tmpdir(), 'eddy-small-cache-'));
+  const env = { ...process.env, ...smallCacheEnvironment };
+  const started = spawn(process.execPath, [...command, '--data-dir', directory], { cwd: root, env });
+  return started.once('exit', () => rmSync(directory, { recursive: true, force: true }));
+}
+
 /**
  * Starts the cluster process, which prints `ready host:port,host:port,host:port` when all brokers accept
  * requests.
  */
 async function start(): Promise<readonly string[]> {
-  const started = spawn(process.execPath, [...commands[clusterName()]], {
-    cwd: root,
-    stdio: ['pipe', 'pipe', 'pipe'],
-  });
+  const started = spawnCluster();
   child = started;
   const log = new ClusterLog('the shared cluster');
   started.once('exit', (code, signal) => log.append(`exited with ${signal ?? code}`));

@@ -88,6 +88,10 @@ const steps: readonly Step[] = [
     'Apache Kafka 3.9 with a dedicated controller: the explorer',
     () => runTests('apache-kafka-3.9', ...externalClusterTests),
   ],
+  [
+    'Eddy on disk with a small cache: kcat',
+    () => runTests('small-cache', 'test/interop/clients/kcat.test.ts'),
+  ],
   ['Live cells of the client table', () => runTests(eddyCluster(), liveCells)],
   ['Java consumers in a debugger', () => runTests(eddyCluster(), breakpoints)],
   ['Samples in real consumers', () => runTests(eddyCluster(), samples)],

@@ -19,7 +19,7 @@ const mebibyte = 1024 * 1024;
 const gibibyte = 1024 * mebibyte;
 export const minFreeDiskBytes = 5 * gibibyte;
 /** A cluster can reach this size regardless of the free space. */
-const guaranteedBytes = gibibyte;
+export const guaranteedBytes = gibibyte;
 /** Eviction starts at most this far below a limit, and stops twice as far below it. */
 export const maxReserveBytes = 64 * mebibyte;
 /** A measurement visits every log, so appends only adjust its result. */

@@ -332,6 +332,8 @@ export type StatusResponse = Extract<ClusterResponse, { readonly type: 'status' 
 /** A copy of a stopped cluster's data, from a memory file to a data directory or back. */
 export interface DataConversion {
   readonly to: 'directory' | 'file';
+  /** The limit of the cluster that will use the copy. A snapshot has none. */
+  readonly limitBytes?: number;
   readonly file: string;
   readonly directory: string;
 }

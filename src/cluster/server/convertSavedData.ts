@@ -4,13 +4,16 @@
  */
 import { dirname, join } from 'node:path';
 import { readdir, rename } from '../../base/retryingFs.ts';
+import type { Disk } from '../broker/disk.ts';
 import { strayPattern } from '../broker/storage/nodeDirectory.ts';
 import { RecoveryError, type StoredFiles } from '../broker/storage/storage.ts';
 import type { DataConversion } from './control.ts';
 import { nodeDirectoryName, readNodeFiles } from './dataDirectory.ts';
 import { DirectoryLock } from './directoryLock.ts';
+import { DirectoryRecovery } from './directoryRecovery.ts';
 import { saveCompleteFile } from './memoryFile.ts';
 import { exportCluster, type LogFunction, readSavedFile, recoverMemoryFile } from './memoryFileStore.ts';
+import { requireWithinLimit } from './requireWithinLimit.ts';
 import { completeRestore, stageRestore } from './stagedRestore.ts';
 import { StorageError } from './storageError.ts';
 
@@ -18,16 +21,14 @@ import { StorageError } from './storageError.ts';
  * Returns the cluster's ID.
  * @throws StorageError if the source is unusable, or the target cannot be written
  */
-export async function convertSavedData(
-  { to, file, directory }: DataConversion,
-  log: LogFunction,
-): Promise<string> {
+export async function convertSavedData(conversion: DataConversion, log: LogFunction): Promise<string> {
+  const { to, file, directory } = conversion;
   const locks: DirectoryLock[] = [];
   try {
     for (const path of [directory, dirname(file)]) locks.push(await DirectoryLock.acquire(path));
     await completeRestore(directory);
-    if (to === 'directory') return await copyToDirectory(file, directory, log);
-    return await copyToFile(directory, file, log);
+    if (to === 'directory') return await copyToDirectory(conversion, log);
+    return await copyToFile(conversion, log);
   } catch (error) {
     throw StorageError.from(directory, error);
   } finally {
@@ -35,8 +36,12 @@ export async function convertSavedData(
   }
 }
 
-async function copyToDirectory(file: string, directory: string, log: LogFunction): Promise<string> {
+async function copyToDirectory(
+  { file, directory, limitBytes }: DataConversion,
+  log: LogFunction,
+): Promise<string> {
   const contents = await readSavedFile(file, log);
+  if (limitBytes !== undefined) requireWithinLimit(contents.nodes, limitBytes);
   const { clusterId } = recoverMemoryFile(contents, [...contents.nodes.keys()], log);
   // The copy must survive a power failure, because its source is deleted next.
   await stageRestore({ directory, flush: 'always' }, contents.nodes, clusterId);
@@ -44,22 +49,27 @@ async function copyToDirectory(file: string, directory: string, log: LogFunction
   return clusterId;
 }
 
-async function copyToFile(directory: string, file: string, log: LogFunction): Promise<string> {
+async function copyToFile(
+  { file, directory, limitBytes }: DataConversion,
+  log: LogFunction,
+): Promise<string> {
   const names = await readdir(directory);
   const nodeIds: number[] = [];
   while (names.includes(nodeDirectoryName(nodeIds.length + 1))) nodeIds.push(nodeIds.length + 1);
   if (nodeIds.length === 0) throw new RecoveryError('The directory of broker 1 is missing.');
   const nodes = await readNodeFiles(directory, nodeIds);
   rejectStrays(nodes);
-  const disks = recoverMemoryFile({ nodes, missing: new Map() }, nodeIds, (message, loss) => {
+  if (limitBytes !== undefined) requireWithinLimit(nodes, limitBytes);
+  const recovery = new DirectoryRecovery({ directory, flush: 'os' }, nodeIds, (message, loss) => {
     if (loss === 'movedAside') throw new RecoveryError('A directory belongs to no known topic.');
     log(message, loss);
   });
+  const { clusterId, disks } = await recovery.run();
   // An incomplete copy must not have the temporary name of a memory file, which counts as saved data.
   const copy = `${file}.copy`;
-  saveCompleteFile(copy, exportCluster({ ...disks, nodeIds }));
+  saveCompleteFile(copy, exportCluster({ clusterId, nodeIds, disk: (nodeId) => disks.get(nodeId) as Disk }));
   await rename(copy, file);
-  return disks.clusterId;
+  return clusterId;
 }
 
 /** A memory file cannot contain stray directories, and the user can still restore their messages. */

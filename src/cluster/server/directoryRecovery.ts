@@ -32,7 +32,6 @@ export interface RecoveredDirectory {
   /** Can still contain repairs. */
   readonly queue: StorageQueue;
   readonly cache: SegmentCache;
-  readonly logs: StoredLogs;
 }
 
 const defaultCacheBytes = 80 * 1024 * 1024;
@@ -65,7 +64,7 @@ export class DirectoryRecovery {
     const steps = recoverDisksInSteps(await this.#describeNodes(files, clusterId));
     let step = steps.next();
     for (; !step.done; step = steps.next()) if (this.#cache.hasBacklog) await this.#writeRepairs();
-    return { clusterId, disks: step.value, queue: this.#queue, cache: this.#cache, logs: this.#logs };
+    return { clusterId, disks: step.value, queue: this.#queue, cache: this.#cache };
   }
 
   async #describeNodes(

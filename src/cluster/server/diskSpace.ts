@@ -1,7 +1,8 @@
 /** Measures the free disk space, so that a cluster neither starts on a full disk nor fills one. */
 import { statfsSync } from 'node:fs';
 import { statfs } from 'node:fs/promises';
-import type { DiskBudgetOptions } from '../broker/diskBudget.ts';
+import { requireRoom } from '../../base/requireRoom.ts';
+import { type DiskBudgetOptions, guaranteedBytes, minFreeDiskBytes } from '../broker/diskBudget.ts';
 import type { StorageOptions } from './control.ts';
 import { StorageError } from './storageError.ts';
 
@@ -23,6 +24,14 @@ export async function requireDiskSpace(
   if (availableBytes >= requiredBytes) return;
   const reason = `The disk has ${toMebibytes(availableBytes)} MB free, and the cluster needs ${toMebibytes(requiredBytes)} MB to start.`;
   throw StorageError.withReason(directory, 'ENOSPC', reason);
+}
+
+/**
+ * A large copy must leave the free space that a cluster needs to grow. Otherwise, it would cause evictions.
+ * @throws {Error} with the free and the required space
+ */
+export function requireRoomForCopy(directory: string, sizeBytes: number): void {
+  requireRoom(directory, sizeBytes, sizeBytes > guaranteedBytes ? minFreeDiskBytes : 0);
 }
 
 export function toDiskBudgetOptions({ directory, limitMebibytes }: StorageOptions): DiskBudgetOptions {

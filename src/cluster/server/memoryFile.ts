@@ -8,6 +8,7 @@
  */
 import { createHash } from 'node:crypto';
 import { closeSync, existsSync, fstatSync, fsyncSync, ftruncateSync, openSync, writeSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { temporaryPath } from '../../base/memoryFilePaths.ts';
 import { renameSync, rmSync } from '../../base/retryingFs.ts';
@@ -16,7 +17,8 @@ import { crc32c } from '../../formats/protocol/crc32c.ts';
 import { FileSegment } from '../broker/log/fileSegment.ts';
 import { type LogSegment, segmentParts } from '../broker/log/segment.ts';
 import { type ExportedDisk, type ExportedLog, segmentPath } from '../broker/storage/exportDisk.ts';
-import type { StoredFile, StoredFiles } from '../broker/storage/storage.ts';
+import { fileParts, type StoredFile, type StoredFiles } from '../broker/storage/storage.ts';
+import { requireRoomForCopy } from './diskSpace.ts';
 import { readFully } from './readFileRange.ts';
 
 /** The time and space available for writing. */
@@ -74,6 +76,8 @@ const footerBytes = 8 + magic.length;
  * unchanged.
  */
 export function saveCompleteFile(path: string, nodes: ReadonlyMap<number, ExportedDisk>): void {
+  const sizeBytes = listSegmentsNewestFirst(nodes).reduce((sum, { segment }) => sum + segment.sizeBytes, 0);
+  requireRoomForCopy(dirname(path), sizeBytes);
   const unlimited = { isOutOfTime: () => false, bytes: Number.POSITIVE_INFINITY };
   writeMemoryFile(temporaryPath(path), nodes, { ...unlimited, hasChecksums: true });
   try {
@@ -130,20 +134,45 @@ export function hasAllMessages(path: string): boolean {
 export function readMemoryFile(path: string): MemoryFileContents | undefined {
   const file = openSync(path, 'r');
   try {
-    const table = readTable(file);
-    if (table === undefined) return undefined;
-    const { missing, entries } = table;
-    const nodes = new Map<number, Map<string, StoredFile>>();
-    for (const entry of entries) {
-      const storedFile = { bytes: readFully(file, entry.position, entry.size), modified: entry.modified };
-      if (entry.sha256 !== undefined && entry.sha256 !== computeSha256([storedFile.bytes])) return undefined;
-      for (const node of entry.nodes)
-        nodes.set(node, (nodes.get(node) ?? new Map()).set(entry.path, storedFile));
-    }
-    return { nodes, missing: new Map(missing) };
+    return readEntries(file, ({ position, size, modified }) => ({
+      bytes: readFully(file, position, size),
+      modified,
+    }));
   } finally {
     closeSync(file);
   }
+}
+
+/** Like `readMemoryFile`, but holds no contents in memory. They are readable until the caller closes `file`. */
+export function listMemoryFile(file: number): MemoryFileContents | undefined {
+  return readEntries(file, ({ position, size, modified }) => ({
+    modified,
+    onDisk: {
+      sizeBytes: size,
+      read: (start, length) => readFully(file, position + start, Math.min(length, size - start)),
+    },
+    get bytes() {
+      return readFully(file, position, size);
+    },
+  }));
+}
+
+function readEntries(
+  file: number,
+  open: (entry: FileTableEntry) => StoredFile,
+): MemoryFileContents | undefined {
+  const table = readTable(file);
+  if (table === undefined) return undefined;
+  const { size } = fstatSync(file);
+  const nodes = new Map<number, Map<string, StoredFile>>();
+  for (const entry of table.entries) {
+    if (entry.position + entry.size > size) return undefined;
+    const storedFile = open(entry);
+    if (entry.sha256 !== undefined && entry.sha256 !== computeSha256(storedFile)) return undefined;
+    for (const node of entry.nodes)
+      nodes.set(node, (nodes.get(node) ?? new Map()).set(entry.path, storedFile));
+  }
+  return { nodes, missing: new Map(table.missing) };
 }
 
 function readTable(file: number): FileTable | undefined {
@@ -284,8 +313,10 @@ function countMissingMessages(
   return counts;
 }
 
-function computeSha256(parts: readonly Buffer[]): string {
-  return parts.reduce((hash, part) => hash.update(part), createHash('sha256')).digest('base64');
+function computeSha256(file: StoredFile): string {
+  const hash = createHash('sha256');
+  for (const part of fileParts(file)) hash.update(part);
+  return hash.digest('base64');
 }
 
 /** Writes all bytes. A single system call may write only some. */

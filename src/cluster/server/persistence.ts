@@ -6,7 +6,6 @@
 import type { Disk } from '../broker/disk.ts';
 import type { LogMemory } from '../broker/log/logMemory.ts';
 import type { StorageQueue } from '../broker/storage/storageQueue.ts';
-import type { StoredLogs } from '../broker/storage/storedLogs.ts';
 import type { StorageLoss, StorageOptions } from './control.ts';
 import { DirectoryLock } from './directoryLock.ts';
 import { DirectoryRecovery, type RecoveredDirectory } from './directoryRecovery.ts';
@@ -30,7 +29,6 @@ export class Persistence {
   readonly clusterId: string;
   /** Tracks the memory of the logs on all disks. */
   readonly memory: LogMemory;
-  readonly logs: StoredLogs;
   readonly #lock: DirectoryLock;
   readonly #disks: ReadonlyMap<number, Disk>;
   readonly #queue: StorageQueue;
@@ -71,7 +69,6 @@ export class Persistence {
   private constructor({ directory, flush }: StorageOptions, lock: DirectoryLock, opened: RecoveredDirectory) {
     this.clusterId = opened.clusterId;
     this.memory = opened.cache.memory;
-    this.logs = opened.logs;
     this.#lock = lock;
     this.#disks = opened.disks;
     this.#queue = opened.queue;

@@ -5,7 +5,7 @@
 import type { ServerOptions } from './control.ts';
 import type { InitialDisks } from './memoryFileStore.ts';
 import type { KafkaServer } from './server.ts';
-import { readSnapshot, type SnapshotTarget } from './snapshotFile.ts';
+import { readSnapshot, type SnapshotTarget, streamSnapshot } from './snapshotFile.ts';
 import { stageRestore } from './stagedRestore.ts';
 
 /** The arguments of the next start. */
@@ -28,11 +28,12 @@ export async function prepareRestore(
 ): Promise<PreparedRestore> {
   const { clusterId, listening, memory } = server;
   const nodeIds = listening.map(({ nodeId }) => nodeId);
-  const { nodes, disks } = readSnapshot(path, { nodeIds, memoryLimitBytes: memory.limitBytes, log });
+  const target = { nodeIds, limitBytes: memory.limitBytes, log };
   // The initial topics are not created, so that the cluster has exactly the topics of the snapshot.
   const options = { ...withAssignedPorts(startOptions, server), topics: [] };
-  if (options.storage === undefined) return { options, disks: { ...disks, clusterId } };
-  await stageRestore(options.storage, nodes, clusterId);
+  const { storage } = options;
+  if (storage === undefined) return { options, disks: { ...readSnapshot(path, target), clusterId } };
+  await streamSnapshot(path, target, (nodes) => stageRestore(storage, nodes, clusterId));
   return { options, disks: undefined };
 }
 

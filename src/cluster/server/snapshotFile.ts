@@ -3,31 +3,29 @@
  * snapshot is a memory file with checksums that contains all messages.
  */
 
-import { mkdirSync, statSync } from 'node:fs';
+import { closeSync, mkdirSync, openSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { errorCode, errorMessage } from '../../base/errors.ts';
 import { retryWhileBusySync } from '../../base/retryWhileBusy.ts';
 import type { Cluster } from '../broker/cluster.ts';
+import { metadataDirectory } from '../broker/storage/nodeDirectory.ts';
+import { metaPropertiesName } from '../broker/storage/nodeFiles.ts';
 import type { StoredFiles } from '../broker/storage/storage.ts';
 import type { StorageLoss } from './control.ts';
-import { type MemoryFileContents, readMemoryFile, saveCompleteFile } from './memoryFile.ts';
+import { listMemoryFile, type MemoryFileContents, readMemoryFile, saveCompleteFile } from './memoryFile.ts';
 import {
   type ExportedCluster,
   exportCluster,
   type InitialDisks,
   recoverMemoryFile,
 } from './memoryFileStore.ts';
+import { requireWithinLimit } from './requireWithinLimit.ts';
 
 /** The cluster that a snapshot must fit. */
 export interface SnapshotTarget {
   readonly nodeIds: readonly number[];
-  readonly memoryLimitBytes: number;
+  readonly limitBytes: number;
   log(message: string, loss?: StorageLoss): void;
-}
-
-export interface Snapshot {
-  readonly nodes: ReadonlyMap<number, StoredFiles>;
-  readonly disks: InitialDisks;
 }
 
 /** Internal topics may exceed the memory limit, so a snapshot can be larger than its own cluster's limit. */
@@ -60,25 +58,71 @@ export function writeSnapshot(path: string, nodes: ExportedCluster): void {
   }
 }
 
-/** @throws RangeError if the snapshot is missing or damaged, or does not fit the cluster */
-export function readSnapshot(path: string, target: SnapshotTarget): Snapshot {
+/**
+ * Loads a snapshot for a cluster in memory.
+ * @throws RangeError if the snapshot is missing or damaged, or does not fit the cluster
+ */
+export function readSnapshot(path: string, target: SnapshotTarget): InitialDisks {
+  return rejectOnError(path, () => {
+    const sizeBytes = measureFile(path);
+    if (sizeBytes > target.limitBytes * maxSizeToLimitRatio)
+      throw new Error(
+        `Its ${Math.ceil(sizeBytes / mebibyte)} MiB exceed the memory limit. Start the cluster with a higher limit.`,
+      );
+    const contents = retryWhileBusySync(() => readMemoryFile(path));
+    return recoverMemoryFile(validate(contents, target), target.nodeIds, target.log);
+  });
+}
+
+/**
+ * Checks a snapshot for a cluster on disk, and passes its files to `copy` without loading them.
+ * @throws RangeError if the snapshot is missing or damaged, or does not fit the cluster
+ */
+export async function streamSnapshot(
+  path: string,
+  target: SnapshotTarget,
+  copy: (nodes: MemoryFileContents['nodes']) => Promise<void>,
+): Promise<void> {
+  const file = rejectOnError(path, () => {
+    measureFile(path);
+    return retryWhileBusySync(() => openSync(path, 'r'));
+  });
   try {
-    const contents = readContents(path, target);
-    return { nodes: contents.nodes, disks: recoverMemoryFile(contents, target.nodeIds, target.log) };
+    const { nodes, missing } = rejectOnError(path, () => validate(listMemoryFile(file), target));
+    // Unusable metadata would fail the start, after the current data has been replaced.
+    const metadata = new Map(Array.from(nodes, ([nodeId, files]) => [nodeId, selectMetadata(files)]));
+    rejectOnError(path, () => recoverMemoryFile({ nodes: metadata, missing }, target.nodeIds, target.log));
+    await copy(nodes);
+  } finally {
+    closeSync(file);
+  }
+}
+
+function selectMetadata(files: StoredFiles): StoredFiles {
+  return new Map(
+    [...files].filter(([name]) => name === metaPropertiesName || name.startsWith(`${metadataDirectory}/`)),
+  );
+}
+
+function rejectOnError<Result>(path: string, action: () => Result): Result {
+  try {
+    return action();
   } catch (error) {
     const reason = errorCode(error) === 'ENOENT' ? 'The file does not exist.' : errorMessage(error);
     throw new RangeError(`The snapshot ${path} was not restored, and the cluster is unchanged. ${reason}`);
   }
 }
 
-function readContents(path: string, { nodeIds, memoryLimitBytes }: SnapshotTarget): MemoryFileContents {
+function measureFile(path: string): number {
   const stats = statSync(path);
   if (!stats.isFile()) throw new Error('The path is not a file.');
-  if (stats.size > memoryLimitBytes * maxSizeToLimitRatio)
-    throw new Error(
-      `Its ${Math.ceil(stats.size / mebibyte)} MiB exceed the memory limit. Start the cluster with a higher limit.`,
-    );
-  const contents = retryWhileBusySync(() => readMemoryFile(path));
+  return stats.size;
+}
+
+function validate(
+  contents: MemoryFileContents | undefined,
+  { nodeIds, limitBytes }: SnapshotTarget,
+): MemoryFileContents {
   const paths = [...(contents?.nodes.values() ?? [])].flatMap((files) => [...files.keys()]);
   if (contents === undefined || !paths.every((name) => nodeFilePath.test(name)))
     throw new Error('The file is damaged or is not a snapshot. Use another snapshot.');
@@ -86,5 +130,6 @@ function readContents(path: string, { nodeIds, memoryLimitBytes }: SnapshotTarge
     throw new Error(
       `Its broker count is ${contents.nodes.size}, not ${nodeIds.length}. Start the cluster with the same count.`,
     );
+  requireWithinLimit(contents.nodes, limitBytes);
   return contents;
 }

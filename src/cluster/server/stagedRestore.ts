@@ -10,10 +10,11 @@ import { makeDirectory } from '../../base/makeDirectory.ts';
 import { readdir, rename, rm, utimes, writeFile } from '../../base/retryingFs.ts';
 import { randomUuid } from '../broker/randomUuid.ts';
 import { metaPropertiesName, writeMetaProperties } from '../broker/storage/nodeFiles.ts';
-import type { StoredFiles } from '../broker/storage/storage.ts';
+import { fileParts, fileSize, type StoredFiles } from '../broker/storage/storage.ts';
 import type { StorageOptions } from './control.ts';
 import { nodeDirectoryName } from './dataDirectory.ts';
 import { DirectoryAliases } from './directoryAliases.ts';
+import { requireRoomForCopy } from './diskSpace.ts';
 import { StorageError } from './storageError.ts';
 
 const incompleteName = '.eddy-restore.tmp';
@@ -22,7 +23,7 @@ const recursively = { recursive: true, force: true };
 
 /**
  * Writes and commits the files. The caller holds the directory's lock.
- * @throws StorageError if a file cannot be written; the current data is then unchanged
+ * @throws StorageError if the files do not fit or cannot be written; the current data is then unchanged
  */
 export async function stageRestore(
   { directory, flush }: StorageOptions,
@@ -31,17 +32,24 @@ export async function stageRestore(
 ): Promise<void> {
   const incomplete = join(directory, incompleteName);
   try {
+    const allFiles = [...nodes.values()].flatMap((files) => [...files.values()]);
+    requireRoomForCopy(
+      directory,
+      allFiles.reduce((sum, file) => sum + fileSize(file), 0),
+    );
     for (const [nodeId, files] of nodes) {
       const properties = writeMetaProperties({ clusterId, nodeId, directoryId: randomUuid(Math.random) });
       const aliases = new DirectoryAliases(directory);
-      for (const [name, { bytes, modified }] of files) {
+      for (const [name, file] of files) {
         const path = join(incomplete, nodeDirectoryName(nodeId), aliases.resolve(name));
         await makeDirectory(dirname(path));
-        await writeFile(path, name === metaPropertiesName ? properties : bytes, {
+        // A retry needs a new iterator.
+        const parts = { [Symbol.iterator]: () => fileParts(file) };
+        await writeFile(path, name === metaPropertiesName ? properties : parts, {
           flush: flush === 'always',
         });
         // Retention uses this time for segments without timestamps.
-        await utimes(path, new Date(modified), new Date(modified));
+        await utimes(path, new Date(file.modified), new Date(file.modified));
       }
     }
     await rename(incomplete, join(directory, committedName));

@@ -42,7 +42,7 @@ import { createConnection, localProfile } from './createConnection.ts';
 import { EvictionNotifier } from './evictionNotifier.ts';
 import { lifecyclePrompts } from './lifecyclePrompts.ts';
 import { inspectPortConflict, notifyPortConflict } from './portConflict.ts';
-import { readConfiguredPlace } from './settings.ts';
+import { readConfiguredLimitBytes, readConfiguredPlace } from './settings.ts';
 import { StorageWarnings } from './storageWarnings.ts';
 
 export interface LocalClusterDependencies extends ClusterProjectDependencies {
@@ -280,6 +280,7 @@ export class LocalCluster implements vscode.Disposable {
     return {
       ...lifecyclePrompts,
       readConfiguredPlace,
+      readConfiguredLimitBytes,
       readConfiguredBrokerCount: () => this.project.readBrokerCount(),
       plan: (request) => this.#plan(request),
       launch: (options, start) => {

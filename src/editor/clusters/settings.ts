@@ -1,7 +1,7 @@
 /** Reads the `eddy.cluster.*` settings. */
 import * as vscode from 'vscode';
 import type { DataPlace } from '../../services/clusters/embedded/savedDataStore.ts';
-import type { ClusterSettings } from '../../services/clusters/embedded/serverOptions.ts';
+import { type ClusterSettings, toServerOptions } from '../../services/clusters/embedded/serverOptions.ts';
 
 export const clusterSection = 'eddy.cluster';
 
@@ -25,6 +25,11 @@ export function readClusterSettings(): ClusterSettings {
 
 export function readConfiguredPlace(): DataPlace {
   return readClusterSettings().persistence === 'workspace' ? 'disk' : 'memory';
+}
+
+export function readConfiguredLimitBytes(): number {
+  const { storage, memoryLimitMebibytes } = toServerOptions(readClusterSettings(), '');
+  return (storage?.limitMebibytes ?? memoryLimitMebibytes) * 2 ** 20;
 }
 
 /** Returns whether the cluster starts automatically. Always false in an untrusted workspace. */

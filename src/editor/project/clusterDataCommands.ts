@@ -67,7 +67,10 @@ async function saveSnapshot({ local }: WindowClusters, store: SnapshotStore): Pr
     );
     if (!(await confirmDeletion(question, detail, vscode.l10n.t('Replace')))) return;
   }
-  await withViewProgress(() => store.save(name, (path) => local.saveSnapshot(path)));
+  const { status } = local;
+  // In memory, the held bytes include the unused parts of buffers.
+  const minSizeBytes = local.isPersistent && status.kind === 'running' ? status.memory?.heldBytes : undefined;
+  await withViewProgress(() => store.save(name, (path) => local.saveSnapshot(path), minSizeBytes));
   vscode.window.setStatusBarMessage(vscode.l10n.t('Saved snapshot "{0}"', name.trim()), statusMessageMs);
 }
 

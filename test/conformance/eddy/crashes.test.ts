@@ -8,6 +8,7 @@ import { listOffsetsApi } from '../../../src/formats/protocol/messages/listOffse
 import { offsetCommitApi } from '../../../src/formats/protocol/messages/offsetCommit.ts';
 import { offsetFetchApi } from '../../../src/formats/protocol/messages/offsetFetch.ts';
 import { zeroUuid } from '../../../src/formats/protocol/schema.ts';
+import { smallCacheEnvironment } from '../../smallCache.ts';
 import { isEddy } from '../cluster.ts';
 import { connectTo, type RawConnection } from '../raw/connection.ts';
 import { fetchOne } from '../raw/fetching.ts';
@@ -66,6 +67,8 @@ describe('a persistent cluster whose process is killed', function () {
       // Crash at a random point of the load.
       await sleep(Math.random() * 500);
       await cluster.stop('SIGKILL');
+      // The later runs read most batches from files.
+      if (kill >= kills / 4) cluster.environment = smallCacheEnvironment;
       await cluster.start();
     }
     isDone = true;
@@ -88,6 +91,7 @@ describe('a persistent cluster whose process is killed', function () {
     const commit = async () => (await commitOffset(clean, cluster, 7, 'kept')) || undefined;
     await eventually('a commit', commit, 120_000);
     await cluster.stop('SIGTERM');
+    cluster.environment = smallCacheEnvironment;
     await cluster.start();
     assert.equal((await readValues(clean, cluster, 'kept')).length, 20);
     assert.equal(await fetchOffset(clean, cluster, 'kept'), 7);

@@ -26,6 +26,8 @@ export class PersistentCluster {
   servers: readonly string[] = [];
   /** The standard error output since the last start. */
   stderr = '';
+  /** Additional variables for the next start. */
+  environment: Readonly<Record<string, string>> = {};
 
   private constructor(directory: string, args: readonly string[]) {
     this.directory = directory;
@@ -81,6 +83,7 @@ export class PersistentCluster {
     const command = [cli, 'broker', '--port', String(port), '--data-dir', this.directory];
     const child = spawn(process.execPath, [...command, ...this.#arguments], {
       cwd: root,
+      env: { ...process.env, ...this.environment },
       stdio: ['pipe', 'pipe', 'pipe'],
     });
     this.#child = child;

@@ -30,8 +30,6 @@ export interface SegmentSource {
    * @param readError set if the file was unreadable; it is thrown again unless there is an identical copy
    */
   repair(segment: FileSegment, readError: unknown): void;
-  /** Called after the size of the log has changed. */
-  onResized(): void;
 }
 
 /** A location retains its part, so it stays valid when the cache releases that part. */
@@ -48,6 +46,8 @@ export class FileSegment implements LogSegment {
   readonly rollJitterMs: number;
   nextOffset: number;
   lastModifiedMs: number;
+  /** True while the segment is unchanged since it was opened from its summary file. */
+  hasSummaryFile = false;
   readonly #source: SegmentSource;
   #summary: SegmentSummary;
   /** The last batches, oldest first. All earlier bytes are in the file. No part is empty. */
@@ -131,6 +131,7 @@ export class FileSegment implements LogSegment {
     generation.sizeBytes += readBatchSize(view, position);
     this.#summary.add(view, position, cache.blockBytes);
     this.nextOffset = part.nextOffset;
+    this.hasSummaryFile = false;
   }
 
   /** Replaces all batches. The caller must queue the replacement of the file before any log appends again. */
@@ -138,6 +139,7 @@ export class FileSegment implements LogSegment {
     const { cache } = this.#source;
     this.#releaseRecentFrom(0);
     this.#summary = summarize(batches, cache);
+    this.hasSummaryFile = false;
     batches.nextOffset = this.#endOfBatches;
     if (batches.sizeBytes > 0) this.#addRecent(batches, cache.openGeneration());
   }
@@ -224,6 +226,7 @@ export class FileSegment implements LogSegment {
       truncated = summarize(this, this.#source.cache, offset);
     } while (this.#summary !== before);
     this.#summary = truncated;
+    this.hasSummaryFile = false;
     this.#releaseRecentFrom(this.#recent.findLastIndex((part) => part.baseOffset < this.#endOfBatches) + 1);
     this.#recent.at(-1)?.truncateTo(this.#endOfBatches);
     this.nextOffset = Math.min(this.nextOffset, offset);

@@ -275,7 +275,7 @@ export class Log {
       if (dropped.length > 0) this.#files?.emptied(this.#logEndOffset);
     }
     for (const segment of dropped) {
-      this.#addBytes(-segment.sizeBytes);
+      this.#sizeBytes -= segment.sizeBytes;
       segment.release();
       this.#files?.removed(segment);
     }
@@ -379,7 +379,7 @@ export class Log {
     if (baseOffset < this.#logStartOffset) this.#files?.startMoved(this.#logStartOffset, this.#segments);
     segment.append(view, position);
     this.#files?.appended(segment, batchView(view, position));
-    this.#addBytes(readBatchSize(view, position));
+    this.#sizeBytes += readBatchSize(view, position);
     this.#logEndOffset = nextOffset;
     this.producers.update(view, position);
   }
@@ -391,12 +391,7 @@ export class Log {
   }
 
   #updateSize(): void {
-    this.#addBytes(this.#segments.reduce((sum, segment) => sum + segment.sizeBytes, 0) - this.#sizeBytes);
-  }
-
-  #addBytes(bytes: number): void {
-    this.#sizeBytes += bytes;
-    this.source?.onResized();
+    this.#sizeBytes = this.#segments.reduce((sum, segment) => sum + segment.sizeBytes, 0);
   }
 
   #activeSegment(view: Buffer, position: number, baseOffset: number): LogSegment {

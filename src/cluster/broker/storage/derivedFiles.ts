@@ -66,6 +66,6 @@ export class DerivedFiles {
 
   /** Returns true if the segment was opened from its summary. */
   #isUnread(segment: LogSegment): boolean {
-    return segment instanceof FileSegment && segment.summary === this.summaries.get(segment.baseOffset);
+    return segment instanceof FileSegment && segment.hasSummaryFile;
   }
 }

@@ -44,6 +44,7 @@ export class PartitionDirectory implements LogFiles {
   }
 
   closed(segment: LogSegment): void {
+    if (segment instanceof FileSegment && segment.hasSummaryFile) return;
     this.#writeIndexes(segment);
     this.#writeSummary(segment);
   }

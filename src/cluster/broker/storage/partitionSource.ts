@@ -42,10 +42,6 @@ export class PartitionSource implements SegmentSource {
     return this.#reader.read(this.#path(baseOffset), position, length);
   }
 
-  onResized(): void {
-    this.#reader.logs.updateSize(this.#directory);
-  }
-
   repair(segment: FileSegment, readError: unknown): void {
     const replicas = this.#reader.logs.replicas(this.#directory);
     const owner = replicas.find(({ log }) => log.segments.includes(segment));

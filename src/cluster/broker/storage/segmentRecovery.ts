@@ -126,7 +126,9 @@ export class SegmentRecovery {
     const summary = this.#summaries.get(base);
     if (summary === undefined || this.#source === undefined) return undefined;
     this.#lastEpoch = summary.epochs.at(-1)?.epoch ?? this.#lastEpoch;
-    return new FileSegment(base, modified, this.#source, 0, summary);
+    const segment = new FileSegment(base, modified, this.#source, 0, summary);
+    segment.hasSummaryFile = true;
+    return segment;
   }
 
   #verify(base: number, { bytes, modified }: StoredFile, nextBaseOffset: number | undefined): LogSegment {

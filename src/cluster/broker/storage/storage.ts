@@ -57,6 +57,14 @@ export function readRange(file: StoredFile, position: number, length: number): B
   return file.onDisk?.read(position, length) ?? file.bytes.subarray(position, position + length);
 }
 
+/** Yields the contents in parts, so that a large file is never in memory as a whole. */
+export function* fileParts(file: StoredFile): Generator<Buffer, void, undefined> {
+  const maxPartBytes = 1024 * 1024;
+  const sizeBytes = fileSize(file);
+  for (let position = 0; position < sizeBytes; position += maxPartBytes)
+    yield readRange(file, position, Math.min(maxPartBytes, sizeBytes - position));
+}
+
 /**
  * Thrown if the stored data is inconsistent and starting the cluster would destroy it. The message is shown
  * to the user.

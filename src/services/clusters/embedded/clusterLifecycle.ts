@@ -233,7 +233,7 @@ export class ClusterLifecycle {
       }
       if (chosen === target) return target;
       signal.throwIfAborted();
-      await this.#store.copy(other.place, target);
+      await this.#store.copy(other.place, target, this.#host.readConfiguredLimitBytes());
       chosen = target;
       await this.#rescueDisplacedSave();
       await this.#store.delete(other.place);

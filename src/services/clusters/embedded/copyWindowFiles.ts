@@ -4,7 +4,9 @@
  */
 import { constants, existsSync } from 'node:fs';
 import { cp } from 'node:fs/promises';
-import { dirname } from 'node:path';
+import { dirname, join } from 'node:path';
+import { makeDirectory } from '../../../base/makeDirectory.ts';
+import { requireRoom } from '../../../base/requireRoom.ts';
 import { readdir, rename, rm, stat } from '../../../base/retryingFs.ts';
 import { retryWhileBusy } from '../../../base/retryWhileBusy.ts';
 import { resolveDataPaths } from './dataPaths.ts';
@@ -29,7 +31,7 @@ const recursively = { recursive: true, force: true };
 /** The file times decide whether a cluster resumes, and when it expires. */
 const copyOptions = { recursive: true, preserveTimestamps: true, mode: constants.COPYFILE_FICLONE };
 
-/** @throws {Error} if a file cannot be copied */
+/** @throws {Error} if the files do not fit or cannot be copied */
 export async function copyWindowFiles(source: WindowFiles, target: WindowFiles): Promise<CopyOutcome> {
   if (existsSync(source.draftFile)) await copy(source.draftFile, target.draftFile);
   const copies: DirectoryCopy[] = [];
@@ -43,6 +45,8 @@ export async function copyWindowFiles(source: WindowFiles, target: WindowFiles):
   }
   if (copies.length === 0) return 'done';
   if (isOccupied) return 'occupied';
+  await makeDirectory(target.directory);
+  requireRoom(target.directory, await measureSources(copies));
   try {
     for (const { from, to } of copies) {
       const isConsistent = await copyUnlocked(from, toStagingPath(to));
@@ -66,6 +70,14 @@ function listCopies(source: WindowFiles, target: WindowFiles): readonly Director
     { from: dirname(from.memoryFile), to: dirname(to.memoryFile) },
     { from: from.snapshotDirectory, to: to.snapshotDirectory },
   ];
+}
+
+async function measureSources(copies: readonly DirectoryCopy[]): Promise<number> {
+  let sizeBytes = 0;
+  for (const { from } of copies)
+    for (const name of await readdir(from, { recursive: true }))
+      sizeBytes += (await stat(join(from, name))).size;
+  return sizeBytes;
 }
 
 /** Returns false if another process locks the directory before or during the copy. */

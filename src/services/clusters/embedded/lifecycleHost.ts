@@ -28,6 +28,8 @@ export type UnavailablePort = Extract<StartResult, { readonly kind: 'portUnavail
  */
 export interface LifecycleHost {
   readConfiguredPlace(): DataPlace;
+  /** Returns the limit for the messages in the configured place. */
+  readConfiguredLimitBytes(): number;
   /** Unlike `plan`, it never prompts or notifies. Returns undefined if the configuration is invalid. */
   readConfiguredBrokerCount(): Promise<number | undefined>;
   /** Returns undefined if the user cancels, or after it has reported an invalid configuration. */

@@ -67,13 +67,19 @@ export class SavedDataStore {
 
   /**
    * Copies the data to a place that has none.
+   * @param limitBytes the limit of the cluster in that place
    * @throws {Error} if the data was not copied
    */
-  async copy(from: DataPlace, to: DataPlace): Promise<void> {
+  async copy(from: DataPlace, to: DataPlace, limitBytes: number): Promise<void> {
     const { memoryFile: file, dataDirectory: directory } = this.#paths;
     const source = getPlaceDirectory(this.#paths, from);
     const target = getPlaceDirectory(this.#paths, to);
-    const clusterId = await this.#convert({ to: to === 'disk' ? 'directory' : 'file', file, directory });
+    const clusterId = await this.#convert({
+      to: to === 'disk' ? 'directory' : 'file',
+      file,
+      directory,
+      limitBytes,
+    });
     // A cluster in memory has run its seed files at its first start.
     if (to === 'disk') await markSeeded(directory, clusterId);
     else await this.pin();

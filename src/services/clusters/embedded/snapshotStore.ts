@@ -71,8 +71,9 @@ export class SnapshotStore {
   /**
    * Saves a snapshot, and replaces the one with the same name. After a failure, the old one is unchanged.
    * @param write writes the cluster's state to a file
+   * @param minSizeBytes a lower bound of the size, so that an oversized snapshot is not written first
    */
-  async save(name: string, write: (path: string) => Promise<unknown>): Promise<void> {
+  async save(name: string, write: (path: string) => Promise<unknown>, minSizeBytes = 0): Promise<void> {
     const l10n = this.#l10n;
     const { maxTotalBytes } = this.#limits;
     const snapshots = await this.list();
@@ -81,10 +82,7 @@ export class SnapshotStore {
     const replaced = findSnapshot(snapshots, name);
     const others = snapshots.filter((snapshot) => snapshot !== replaced);
     const path = replaced?.path ?? toSnapshotPath(this.#directory, normalize(name));
-    await mkdir(this.#directory, { recursive: true });
-    await replaceFileWith(path, async (temporaryPath) => {
-      await write(temporaryPath);
-      const { size } = await stat(temporaryPath);
+    const checkSize = (size: number): void => {
       if (others.reduce((sum, { sizeBytes }) => sum + sizeBytes, size) > maxTotalBytes)
         throw new Error(
           l10n.t(
@@ -92,6 +90,12 @@ export class SnapshotStore {
             formatSize(maxTotalBytes),
           ),
         );
+    };
+    checkSize(minSizeBytes);
+    await mkdir(this.#directory, { recursive: true });
+    await replaceFileWith(path, async (temporaryPath) => {
+      await write(temporaryPath);
+      checkSize((await stat(temporaryPath)).size);
     });
   }
 

@@ -59,7 +59,7 @@ describe('Persistence', () => {
     const before = await open();
     for (const node of nodes) {
       openLog(before, node).appendAsLeader(createBatch('a'), 3, noon, 'client');
-      if (node !== 2) openLog(before, node).appendAsLeader(createBatch('b'), 3, noon, 'client');
+      openLog(before, node).appendAsLeader(createBatch('b'), 3, noon, 'client');
     }
     await before.close();
     const after = await open();
@@ -69,7 +69,7 @@ describe('Persistence', () => {
     assert.deepEqual(buffers, []);
     assert.deepEqual(
       nodes.map((node) => openLog(after, node).read(0, 1_000, 2, true).nextOffset),
-      [2, 1, 2],
+      [2, 2, 2],
     );
     await after.close();
   });

@@ -270,7 +270,7 @@ describe('ClusterLifecycle', () => {
     await window.run('stop');
     window.settings.place = 'disk';
     assert.deepEqual(await faults.withFullDisk(0, () => window.run('start')), [
-      'notMoved memory The disk is full.',
+      'notMoved memory The disk has 0 MiB free, but 1 MiB are needed. Free disk space, and try again.',
     ]);
     await assertRuns('memory');
   });

@@ -84,6 +84,7 @@ export class TestWindow {
     };
     return {
       readConfiguredPlace: () => this.settings.place,
+      readConfiguredLimitBytes: () => 2 ** 30,
       readConfiguredBrokerCount: async () => this.settings.brokers,
       plan: async (request) => this.#plan(request),
       launch: (_, start) => start(),

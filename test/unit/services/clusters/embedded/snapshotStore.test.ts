@@ -47,6 +47,13 @@ describe('the snapshot store', () => {
     assert.deepEqual(await readdir(join(storage, 'snapshots')), []);
   });
 
+  it('does not write a snapshot that is known to be too large', async () => {
+    await assert.rejects(
+      store.save('a', () => assert.fail('written'), 11),
+      /would exceed/,
+    );
+  });
+
   it('rejects a name that is empty, too long or a path', async () => {
     for (const name of [' ', 'a'.repeat(51)]) await assert.rejects(save(name, ''), /1 to 50 characters/);
     for (const name of ['../a', 'a\\b', 'a:b']) await assert.rejects(save(name, ''), /Use only letters/);

@@ -14,6 +14,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { pollUntil } from '../../../../../src/base/retry.ts';
 import { WindowStorage } from '../../../../../src/services/clusters/embedded/windowStorage.ts';
+import { useFileSystemDoubles } from '../../../fileSystemDoubles.ts';
 
 interface WindowOptions {
   readonly state?: Map<string, unknown>;
@@ -25,6 +26,7 @@ const folders = ['file:///shop', 'file:///billing'];
 const longAgo = new Date('2020-01-01');
 
 describe('WindowStorage', () => {
+  const fileSystem = useFileSystemDoubles();
   let root: string;
   beforeEach(() => {
     root = mkdtempSync(join(tmpdir(), 'eddy-window-'));
@@ -72,6 +74,14 @@ describe('WindowStorage', () => {
     respond();
     return (await opening).outcome;
   }
+
+  it('copies no cluster that does not fit on the disk', async () => {
+    const { state } = await openWindow('old');
+    writeOldFile(toPath('old', 'memory/saved'));
+    fileSystem.intercept('statfs', () => ({ bavail: 1, bsize: 1 }));
+    await assert.rejects(openWindow('new', { state, folders }), /The disk has 0 MiB free/);
+    assert.deepEqual(readdirSync(toPath('new', '')), []);
+  });
 
   it('copies the cluster, snapshots and draft to a workspace, and leaves them in the folder', async () => {
     const names = [
