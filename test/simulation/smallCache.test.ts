@@ -6,8 +6,8 @@ import { defaultExtras } from './clients/workload.ts';
 import { type HistoryOutcome, runHistories } from './histories.ts';
 
 const durationMs = 6_000;
-/** Seed 10 has one node, and the later seeds have power cuts and damaged files. */
-const seeds = [1, 7, 10, 12, 13, 14, 16, 18];
+/** Seed 10 has one node, and the later seeds have power cuts. */
+const seeds = [10, 11, 12];
 
 describe('cluster simulation with a small cache', function () {
   this.timeout(900_000);

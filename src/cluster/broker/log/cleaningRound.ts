@@ -20,10 +20,10 @@ import { type LogSegment, Segment } from './segment.ts';
 
 /** The number of bytes read per step. A step takes a few milliseconds, similar to a produce request. */
 const stepBytes = 256 * 1024;
-/** Limits the offset map to about 100 MB, like Kafka's. A dirty range with more keys takes several rounds. */
+/** Limits the offset map. A dirty range with more keys takes several rounds. */
 const defaultMaxKeys = 1_000_000;
 /** The keys of a log on disk can exceed the memory, and all its replicas are cleaned at the same time. */
-const maxFileLogMapBytes = 16 * 1024 * 1024;
+const maxFileLogMapBytes = 8 * 1024 * 1024;
 /** Offsets in a segment are stored as 32-bit values relative to its base offset. */
 const maxRelativeOffset = 0x7fffffff;
 
