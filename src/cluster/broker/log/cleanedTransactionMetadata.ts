@@ -41,8 +41,10 @@ export class CleanedTransactionMetadata {
    * transaction.
    */
   onBatchRead(batch: Buffer): boolean {
-    this.#openUpTo(readLastOffset(batch, 0));
+    const offset = readLastOffset(batch, 0);
     const producerId = readProducerId(batch, 0);
+    this.#openUpTo(offset);
+    this.#closeBefore(offset, producerId);
     if (isControl(batch, 0)) return this.#onMarkerRead(batch, producerId);
     if (!isTransactional(batch, 0)) return false;
     const abort = this.#openAborts.get(producerId);
@@ -73,9 +75,16 @@ export class CleanedTransactionMetadata {
       const transaction = this.#aborts[this.#nextAbort];
       if (transaction === undefined || transaction.firstOffset > offset) return;
       this.#nextAbort += 1;
-      if (!this.#openAborts.has(transaction.producerId)) {
-        this.#openAborts.set(transaction.producerId, { transaction, hasBatches: false });
-      }
+      this.#openAborts.set(transaction.producerId, { transaction, hasBatches: false });
     }
+  }
+
+  /**
+   * Ends an aborted transaction whose marker the scan has missed. Retention can delete a segment's file during
+   * the round, and damage can destroy a marker. The producer's later records must not count as aborted.
+   */
+  #closeBefore(offset: number, producerId: number): void {
+    const abort = this.#openAborts.get(producerId);
+    if (abort !== undefined && abort.transaction.lastOffset < offset) this.#openAborts.delete(producerId);
   }
 }
