@@ -17,6 +17,7 @@ import { parseDuration, parsePartition, type ScenarioCommand } from './transcrip
  * `produce orders-0 acks=all [at=1] [timeout=30s] a b` sends one batch to the leader, or to the node `at`,
  * and waits for the response. With `sequence=0`, the batch comes from the scenario's idempotent producer.
  * `timestamp=-1` sets the time of the records, and `max-timestamp=-1` only that of the batch header.
+ * `padding=1000` gives each record a key of that many bytes.
  */
 function produce(scenario: Scenario, command: ScenarioCommand): readonly string[] {
   const { node, body, values } = buildProduceRequest(scenario, command);
@@ -43,8 +44,9 @@ function buildProduceRequest(scenario: Scenario, { words, options }: ScenarioCom
       ? {}
       : { producerId: getProducerId(scenario), producerEpoch: 0, baseSequence: Number(sequence) };
   const timestamp = Number(options.get('timestamp') ?? startMs + cluster.now);
+  const key = options.has('padding') ? Buffer.alloc(Number(options.get('padding'))) : null;
   const batch = encodeBatch({
-    records: values.map((value) => ({ key: null, value: Buffer.from(value), timestamp })),
+    records: values.map((value) => ({ key, value: Buffer.from(value), timestamp })),
     ...identity,
   });
   const records = withMaxTimestamp(batch, Number(options.get('max-timestamp') ?? timestamp));

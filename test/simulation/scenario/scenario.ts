@@ -75,17 +75,19 @@ export function playTranscript(source: string): string {
 
 /**
  * `cluster 3 [controller=1] [syncs=20s] [config=value]` starts a cluster with the first seed that elects the
- * requested controller. `syncs` sets the disk sync interval and enables power cuts.
+ * requested controller. `syncs` sets the disk sync interval and enables power cuts. `limit-bytes` sets the
+ * memory limit.
  */
 function startScenario({ words, options }: ScenarioCommand): Scenario {
   const nodes = Number(words[0]);
   const configs = Object.fromEntries([...options].filter(([name]) => name.includes('.')));
   const syncs = options.get('syncs');
   const syncIntervalMs = syncs === undefined ? undefined : parseDuration(syncs);
+  const memoryLimitBytes = Number(options.get('limit-bytes') ?? Number.POSITIVE_INFINITY);
   const controllerId = Number(options.get('controller') ?? 1);
   for (let seed = 1; seed <= maxSeeds; seed += 1) {
     const unclean = words.includes('unclean');
-    const cluster = new ScenarioCluster({ nodes, configs, seed, unclean, syncIntervalMs });
+    const cluster = new ScenarioCluster({ nodes, configs, seed, unclean, syncIntervalMs, memoryLimitBytes });
     cluster.waitFor('the cluster is ready', () => cluster.cluster.isReady);
     if (cluster.controllerId === controllerId)
       return {

@@ -37,6 +37,7 @@ export interface ScenarioClusterOptions {
   readonly unclean: boolean;
   /** The disk sync interval for scenarios with power cuts. If undefined, disks never lose data. */
   readonly syncIntervalMs: number | undefined;
+  readonly memoryLimitBytes?: number;
 }
 
 export class ScenarioCluster {
@@ -54,7 +55,15 @@ export class ScenarioCluster {
   readonly #watcher: ReplicaWatcher;
   readonly #client: WireClient;
 
-  constructor({ nodes, configs, seed, unclean, syncIntervalMs }: ScenarioClusterOptions) {
+  constructor(options: ScenarioClusterOptions) {
+    const {
+      nodes,
+      configs,
+      seed,
+      unclean,
+      syncIntervalMs,
+      memoryLimitBytes = Number.POSITIVE_INFINITY,
+    } = options;
     this.network = new SimulatedNetwork(startMs, fixedRandom);
     this.#resetNetworkConditions();
     if (syncIntervalMs !== undefined) this.#disks = this.#createDisks(nodes, syncIntervalMs);
@@ -63,6 +72,7 @@ export class ScenarioCluster {
       endpoints: Array.from({ length: nodes }, (_, index) => ({ host: '127.0.0.1', port: 9092 + index })),
       configs: new BrokerConfigs({ 'offsets.topic.num.partitions': '1', ...configs }),
       now: startMs,
+      memoryLimitBytes,
       random: seededRandom(seed),
       network: this.network,
       messageSerializer: serializingCarrier,

@@ -1,6 +1,7 @@
 /** Tests the results of recovery that only a later start or a later write depends on. */
 import assert from 'node:assert/strict';
 import { exportDisk } from '../../../../../src/cluster/broker/storage/exportDisk.ts';
+import { writePartitionMetadata } from '../../../../../src/cluster/broker/storage/nodeFiles.ts';
 import type { StoredFiles } from '../../../../../src/cluster/broker/storage/storage.ts';
 import { encodeBatch } from '../../../../../src/formats/protocol/records.ts';
 import { noon } from '../log/batches.ts';
@@ -95,6 +96,16 @@ describe('the state after recovery', () => {
       });
     }
     assert.deepEqual(readValues(startOnDisks(recover(files), 2), 'orders'), ['a', 'c']);
+  });
+
+  it('does not assign a directory with a different topic ID to the topic of the same name', () => {
+    const path = 'node-3/orders-0/partition.metadata';
+    const bytes = writePartitionMetadata('KhO9arq8kuLj1Hsp48vkng');
+    const files = new Map(firstRun).set(path, { bytes, modified: 0 });
+    const storage = new RecordedStorage(files);
+    recoverTestDisks(storage, files);
+    assert.deepEqual(storage.files().get('node-3/orders-0.1-stray/partition.metadata')?.bytes, bytes);
+    assert.deepEqual(storage.files().get(path), firstRun.get(path));
   });
 
   it('includes the vote of the quorum in an exported disk', () => {

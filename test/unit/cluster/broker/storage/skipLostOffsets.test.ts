@@ -121,6 +121,30 @@ describe('a log end that is lost on all brokers', () => {
     assertNoOffsetsSkipped(withCheckpoint(createFiles(), 9_000_000_000, 'later'));
   });
 
+  it('skips a gap only if its offsets fit into the active segment', () => {
+    const baseOffset = 3_000_000_000;
+    const withoutLogs = new Map([...createFiles()].filter(([path]) => !/(orders|single)-0\//.test(path)));
+    const checkpointed = withCheckpoint(withoutLogs, baseOffset, 'later');
+    const storage = new RecordedStorage(checkpointed);
+    produce(startOnDisks(recoverTestDisks(storage, checkpointed), 2), 'single', 'a');
+    const recoverEndOffset = (offset: number): number | undefined => {
+      const files = withCheckpoint(storage.files(), offset, 'later');
+      const partitions = recoverTestDisks(new RecordedStorage(files), files).get(2)?.partitions ?? [];
+      return [...partitions].find(({ topic }) => topic === 'single')?.log.logEndOffset;
+    };
+    const maxOffset = baseOffset + 2 ** 31 - 1;
+    assert.equal(recoverEndOffset(maxOffset), maxOffset);
+    assert.equal(recoverEndOffset(maxOffset + 1), baseOffset + 1);
+  });
+
+  it('appends no marker to a log that ends at its checkpoint', () => {
+    const files = createFiles();
+    const storage = new RecordedStorage(files);
+    recoverTestDisks(storage, files);
+    for (const [path, file] of storage.files())
+      if (path.endsWith('.log')) assert.deepEqual(file, files.get(path), path);
+  });
+
   it('ignores an offset that is in the checkpoint of only one of several brokers', () => {
     const files = new Map(createFiles());
     const path = 'node-1/replication-offset-checkpoint';
