@@ -143,7 +143,9 @@ export function readMemoryFile(path: string): MemoryFileContents | undefined {
   }
 }
 
-/** Like `readMemoryFile`, but holds no contents in memory. They are readable until the caller closes `file`. */
+/**
+ * Like `readMemoryFile`, but holds no contents in memory. They are readable until the caller closes `file`.
+ */
 export function listMemoryFile(file: number): MemoryFileContents | undefined {
   return readEntries(file, ({ position, size, modified }) => ({
     modified,

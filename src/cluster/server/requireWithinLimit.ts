@@ -5,7 +5,9 @@ import { fileSize, RecoveryError, type StoredFiles } from '../broker/storage/sto
 
 const mebibyte = 1024 * 1024;
 
-/** @throws RecoveryError if the user topics exceed the limit; only the largest replica of a partition counts */
+/**
+ * @throws RecoveryError if the user topics exceed the limit; only the largest replica of a partition counts
+ */
 export function requireWithinLimit(nodes: ReadonlyMap<number, StoredFiles>, limitBytes: number): void {
   const largestSizes = new Map<string, number>();
   for (const files of nodes.values()) {

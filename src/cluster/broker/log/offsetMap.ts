@@ -1,7 +1,7 @@
 /**
  * Maps each key in the dirty range of a log to its last offset. Kafka stores hashes of the keys. This map
- * stores the keys, so there are no collisions. It is a hash table in two buffers, because the strings of a `Map`
- * would make the JavaScript heap grow to several times their size.
+ * stores the keys, so there are no collisions. It is a hash table in two buffers, because the strings of a
+ * `Map` would make the JavaScript heap grow to several times their size.
  */
 import { crc32c } from '../../../formats/protocol/crc32c.ts';
 

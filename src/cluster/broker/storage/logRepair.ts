@@ -165,8 +165,8 @@ export function formatMessagesWere(count: number): string {
 
 /**
  * Returns a commit marker that covers the lost offsets in [baseOffset, end) and has no producer. All clients
- * skip this marker, and it is replicated and persisted like any batch. An empty batch would be valid in Kafka,
- * but KafkaJS would fetch it forever.
+ * skip this marker, and it is replicated and persisted like any batch. An empty batch would be valid in
+ * Kafka, but KafkaJS would fetch it forever.
  */
 export function createGapMarker(baseOffset: number, end: number, leaderEpoch: number): Buffer {
   const key = encodeControlKey(controlRecordType.commit);

@@ -93,7 +93,9 @@ export class PartitionDirectory implements LogFiles {
     this.#storage.replace(`${this.#path}/${epochCheckpointName}`, encodeEpochCheckpoint(entries));
   }
 
-  /** Must follow the last write to the segment, because a summary that is older than its segment is ignored. */
+  /**
+   * Must follow the last write to the segment, because a summary that is older than its segment is ignored.
+   */
   #writeSummary(segment: LogSegment): void {
     if (segment instanceof FileSegment && segment.sizeBytes > 0)
       this.#storage.replace(

@@ -54,8 +54,8 @@ export function segmentBytes(segment: LogSegment): Buffer {
 
 /**
  * Builds both indexes with one entry per 4 KB of batches (`index.interval.bytes`). A `FileSegment` gets one
- * entry per block, so that its file is not read. The last batch and the largest timestamp are always included.
- * Recovery uses the last entry to detect missing records.
+ * entry per block, so that its file is not read. The last batch and the largest timestamp are always
+ * included. Recovery uses the last entry to detect missing records.
  */
 export function buildSegmentIndexes(segment: LogSegment): {
   readonly index: Buffer;

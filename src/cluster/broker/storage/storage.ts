@@ -23,8 +23,8 @@ export interface Storage {
 }
 
 /**
- * Reads a range of a broker's file into a new buffer. The result is shorter at the end of the file. The broker
- * reads only bytes that no queued operation changes.
+ * Reads a range of a broker's file into a new buffer. The result is shorter at the end of the file. The
+ * broker reads only bytes that no queued operation changes.
  * @throws if the file is missing or unreadable
  */
 export type ReadFile = (path: string, position: number, length: number) => Buffer;

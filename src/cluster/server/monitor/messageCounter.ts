@@ -34,7 +34,9 @@ interface SegmentIndex {
   readonly truncationCount: number;
   /** A repair replaces the summary, and can lose messages. */
   readonly summary: SegmentSummary | undefined;
-  /** The recent results of `findFirst`, by offset. Without them, each poll of an idle group would read files. */
+  /**
+   * The recent results of `findFirst`, by offset. Without them, each poll of an idle group would read files.
+   */
   readonly firstMessages: Map<number, FirstMessage>;
   scannedUntil: number;
 }
