@@ -38,6 +38,8 @@ describe('a user with few permissions', () => {
     for (const type of ['topic', 'group'] as const)
       await client.admin.createAcls({ ...target, type }, ['Read']);
     await client.admin.createAcls({ ...target, type: 'topic', name: 'audit.' }, ['Describe']);
+    await client.admin.createAcls({ ...target, type: 'group', name: 'audit.' }, ['Describe']);
+    await client.admin.alterGroupOffsets('audit.trail', [{ topic: 'shop.orders', partition: 0, offset: 0 }]);
     await client.produce([{ topic: 'audit.logins', value: Buffer.from('login') }]);
     await client.close();
     await writeFile(
@@ -88,6 +90,12 @@ describe('a user with few permissions', () => {
   it('read names the topic of a pattern that the user may not read', async () => {
     const { code, stderr } = await runEddy('read audit.*');
     assert.match(stderr, /No Read permission on topic "audit\.logins"/);
+    assert.equal(code, 3);
+  });
+
+  it('group reset names the missing permission', async () => {
+    const { code, stderr } = await runEddy('group reset audit.trail --topic shop.orders --to earliest --yes');
+    assert.match(stderr, /No Read permission on group "audit\.trail"/);
     assert.equal(code, 3);
   });
 

@@ -15,7 +15,7 @@ import type { MemberIdentity, PartitionResults } from '../adminService.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
 import { toPartitionResults } from '../connection/leaders.ts';
 import { groupByTopic } from '../connection/metadata.ts';
-import { KafkaError, type Operation, toKafkaError } from '../errors.ts';
+import { brokerError, KafkaError, type Operation, toKafkaError } from '../errors.ts';
 import type { PartitionOffset } from '../model.ts';
 import { Coordinator, coordinatorErrors } from './coordinator.ts';
 
@@ -48,7 +48,7 @@ export async function alterGroupOffsets(
   });
   return {
     items,
-    failures: failures.map(({ error, ...item }) => ({ ...item, error: explainActiveGroup(error) })),
+    failures: failures.map(({ error, ...item }) => ({ ...item, error: explainCommitError(error, groupId) })),
   };
 }
 
@@ -141,8 +141,11 @@ export async function withCoordinator<Result>(
   }).catch((error: unknown) => Promise.reject(toKafkaError(error)));
 }
 
-/** For a commit from a non-member, UNKNOWN_MEMBER_ID means that the group has active members. */
-function explainActiveGroup(error: KafkaError): KafkaError {
+/** Explains the errors that apply to the whole group, although they are reported for each partition. */
+function explainCommitError(error: KafkaError, group: string): KafkaError {
+  if (error.name === 'GROUP_AUTHORIZATION_FAILED')
+    return brokerError(error.code, undefined, { operation: 'Read', group });
+  // For a commit from a non-member, UNKNOWN_MEMBER_ID means that the group has active members.
   if (error.name !== 'UNKNOWN_MEMBER_ID') return error;
   const message = 'The group has active members. Stop its consumers or remove its members, then try again.';
   return new KafkaError({ code: error.code, name: error.name, retriable: false, message }, error);
