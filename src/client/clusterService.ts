@@ -240,6 +240,8 @@ export interface ReadHandlers {
   onError(error: KafkaError): void;
   /** Called when all partitions are being fetched again after errors, even if there are no new records. */
   onRecovered?(): void;
+  /** Receives the topics after each lookup of their leaders, before they are fetched from those leaders. */
+  onMetadata?(cluster: ClusterInfo): void;
 }
 
 export interface Reading {

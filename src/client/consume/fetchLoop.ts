@@ -7,7 +7,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { monotonicNow } from '../../base/clock.ts';
 import { partitionKey, type TopicPartition } from '../../base/topicPartition.ts';
 import { errorCodes } from '../../formats/protocol/errors.ts';
-import type { ReadOptions, ReadRange } from '../clusterService.ts';
+import type { ReadHandlers, ReadOptions, ReadRange } from '../clusterService.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
 import { describeCluster, findPartitionLeader, groupByBroker, topicError } from '../connection/metadata.ts';
 import { brokerError, KafkaError, toKafkaError } from '../errors.ts';
@@ -19,7 +19,7 @@ import type { FetchBuffer, FetchedPart, FetchPosition } from './fetchBuffer.ts';
 import { listOffsets } from './offsets.ts';
 import { readFetchedRecords } from './recordReader.ts';
 
-export interface FetchHandlers extends RecordHandlers {
+export interface FetchHandlers extends RecordHandlers, Pick<ReadHandlers, 'onMetadata'> {
   /**
    * Returns false to pause fetching a partition. Checked before each request and again after each delivery.
    */
@@ -112,6 +112,7 @@ export class FetchLoop {
       try {
         const { cluster, errors } = await describeCluster(this.#pool, topics);
         this.#cluster = cluster;
+        this.#handlers.onMetadata?.(cluster);
         this.#dropMissing(errors, missingSince);
         if (this.#startBrokerLoops()) {
           return;

@@ -40,6 +40,7 @@ export class TopicReader implements Reading {
         onEnd: (partition) => this.#onPartitionEnd(partition),
         onError: (error) => this.#closing === undefined && handlers.onError(error),
         onRecovered: () => this.#closing === undefined && handlers.onRecovered?.(),
+        onMetadata: (cluster) => this.#closing === undefined && handlers.onMetadata?.(cluster),
       },
       options,
     );

@@ -9,7 +9,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isTopicList } from '../../../base/topicList.ts';
 import { type TopicPartition, toPartitionKey } from '../../../base/topicPartition.ts';
-import type { OpenTransactions, Reading } from '../../../client/clusterService.ts';
+import type { OpenTransactions, ReadHandlers, Reading } from '../../../client/clusterService.ts';
 import { type KafkaError, toKafkaError } from '../../../client/errors.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 import type { MessagesPhase, MessagesProblem } from './messagesProtocol.ts';
@@ -20,7 +20,7 @@ import { ReadPositions, resolveStartOffset } from './readPositions.ts';
 import { type ReadStep, type ReadStepResult, type RecordsHandler, splitByIsolation } from './readSteps.ts';
 import type { RecordStore } from './recordStore.ts';
 
-export interface MessagesReaderOptions {
+export interface MessagesReaderOptions extends Pick<ReadHandlers, 'onMetadata'> {
   readonly service: MessageReadClient;
   readonly query: MessagesQuery;
   /** The partitions that the query selects. */
@@ -286,6 +286,7 @@ export class MessagesReader {
         if (isEnough) void this.#activeRead?.close(); // Awaiting the close inside this callback would deadlock.
       },
       onError: (error) => isCurrent() && this.#reportError(error),
+      onMetadata: (cluster) => isCurrent() && this.#options.onMetadata?.(cluster),
       onRecovered: () => {
         if (isCurrent() && this.#problems.delete(null)) onChange();
       },

@@ -5,8 +5,9 @@
 
 import { TaskQueue } from '../../../base/taskQueue.ts';
 import { inForeground } from '../../../client/connection/inBackground.ts';
+import { findTopicInfo } from '../../../client/connection/metadata.ts';
 import type { HistoryService } from '../../../client/history/historyReader.ts';
-import type { PartitionOffsets } from '../../../client/model.ts';
+import type { ClusterInfo, PartitionOffsets } from '../../../client/model.ts';
 import type { RecordTest } from '../../../formats/messages/filter.ts';
 import type { RecordBounds, RecordOrder } from '../../../formats/messages/recordList.ts';
 import type { DashboardFrame } from '../viewSession.ts';
@@ -52,6 +53,8 @@ export class MessagesSource {
   #reader: MessagesReader | SubsetReader | undefined;
   #isWaiting = false;
   #isActive = false;
+  /** The topic IDs that caused the last reload. They cause no second one if the brokers disagree. */
+  #reloadedIds = '';
   /** Serializes the starting and interrupting of the reader. */
   readonly #queue = new TaskQueue();
 
@@ -231,11 +234,33 @@ export class MessagesSource {
       partitions,
       store: this.#store,
       onChange: () => this.#notify(),
+      onMetadata: (described) => void this.#restartIfRecreated(described),
     });
     this.#reader = reader;
     this.#notify();
     await decoder.start(names);
     await reader.run();
+  }
+
+  /**
+   * The reader finds a recreated topic up to half a minute before the polls of a shared cluster do. It must
+   * not add the new topic's records to the old ones.
+   */
+  async #restartIfRecreated({ topics }: ClusterInfo): Promise<void> {
+    const { frame } = this.#options;
+    const { cluster } = frame;
+    const reader = this.#reader;
+    if (cluster === undefined || reader === undefined) return;
+    const recreated = topics.filter(({ name, id }) => findTopicInfo(cluster, name)?.id !== id);
+    const ids = recreated.map(({ id }) => id).join();
+    if (recreated.length === 0 || ids === this.#reloadedIds) return;
+    this.#reloadedIds = ids;
+    await reader.interrupt();
+    await frame.refreshMetadata();
+    await this.#queue.run(async () => {
+      // `followMetadata` has replaced the reader, unless the reload failed or returned the old topic.
+      if (reader === this.#reader && reader.isActive) this.read(this.#query);
+    });
   }
 
   #createReader(
