@@ -36,6 +36,13 @@ export class KafkaError extends Error implements KafkaErrorFields {
   }
 }
 
+/** A token endpoint has rejected the client ID, secret or scope, so the same request would fail again. */
+export class RejectedClientError extends KafkaError {
+  constructor(message: string) {
+    super({ code: -1, name: 'AUTHENTICATION', retriable: false, message });
+  }
+}
+
 /** Creates a client-side error, which has no Kafka error code. */
 export function localError(name: LocalErrorName, message: string, cause?: unknown): KafkaError {
   const retriable = name === 'NETWORK' || name === 'NO_MAJORITY' || name === 'TOO_MANY_CONNECTS';

@@ -48,6 +48,13 @@ export interface RegistryProfile {
   readonly idKind?: 'contentId' | 'globalId' | undefined;
 }
 
+export interface RegistryResponse {
+  readonly status: number;
+  readonly text: string;
+  /** Undefined when the text is not JSON. */
+  readonly json: unknown;
+}
+
 /**
  * The two parts of Kafka's `security.protocol`. Without `tls`, the connection is plaintext. Without `sasl`,
  * there is no login.

@@ -3,7 +3,7 @@ import type { IncomingMessage } from 'node:http';
 import { isIP } from 'node:net';
 import { errorMessage } from '../../base/errors.ts';
 import { userAgent } from '../../base/userAgent.ts';
-import { KafkaError, localError } from '../errors.ts';
+import { KafkaError, localError, RejectedClientError } from '../errors.ts';
 import type { SaslOptions } from '../model.ts';
 import { maskCredentials, omitUrlCredentials } from './maskCredentials.ts';
 import { toRequestOptions } from './requestOptions.ts';
@@ -11,6 +11,8 @@ import { withSystemAuthorities } from './systemAuthorities.ts';
 import { withDirectFallback } from './withDirectFallback.ts';
 
 const tooManyRequests = 429;
+/** RFC 6749 (5.2). Other statuses can come from a gateway, for example while the VPN is down. */
+const rejectionStatuses = [400, 401];
 const timeoutMs = 10_000;
 const maxResponseBytes = 2 ** 20;
 
@@ -56,9 +58,10 @@ export async function fetchToken(endpoint: TokenEndpoint): Promise<string> {
     const reason = result.error_description ?? result.error ?? `HTTP ${status}`;
     const secrets = [basicLogin, clientSecret, encode(clientSecret)];
     const message = `The token endpoint returned no token: ${maskCredentials(String(reason), secrets)}`;
-    throw status >= 500 || status === tooManyRequests
-      ? unavailableError(message)
-      : localError('AUTHENTICATION', `${message} (check the client ID, secret and scope)`);
+    if (status >= 500 || status === tooManyRequests) throw unavailableError(message);
+    const advice = `${message} (check the client ID, secret and scope)`;
+    if (rejectionStatuses.includes(status)) throw new RejectedClientError(advice);
+    throw localError('AUTHENTICATION', advice);
   }
   return result.access_token;
 }

@@ -1,21 +1,34 @@
-/** Stores the permissions and logins that a cluster has denied. All connections of a profile share them. */
+/**
+ * Stores the permissions and logins that a cluster or its schema registry has denied. All connections of a
+ * profile share them.
+ */
 import { BoundedMap } from '../../base/boundedMap.ts';
 import { monotonicNow } from '../../base/clock.ts';
 import { errorByCode, errorCodes } from '../../formats/protocol/errors.ts';
-import { isLoginFailure, type KafkaError } from '../errors.ts';
-import type { ClusterProfile, SaslOptions } from '../model.ts';
+import { isLoginFailure, type KafkaError, RejectedClientError } from '../errors.ts';
+import type { ClusterProfile, RegistryProfile, RegistryResponse, SaslOptions } from '../model.ts';
 import type { MetadataResponse } from './decodeMetadata.ts';
 import { describeClusterPermission, type RequiredPermission } from './denialRules.ts';
 import { isEddyCluster } from './metadata.ts';
 
 const maxAgeMs = 10 * 60_000;
 const maxEntries = 50_000;
+const maxRegistryEntries = 1_000;
 /** Above this limit, naming all partitions for each group would exceed the traffic budget of the polls. */
 const maxVisiblePartitions = 120;
 /** The bits of `topicAuthorizedOperations` (KIP-430). */
 const operationBits = { Read: 1 << 3, Describe: 1 << 8, DescribeConfigs: 1 << 10 };
 const checkedOperations = ['Read', 'DescribeConfigs'] as const;
 
+interface RegistryDenial {
+  /** The settled result of the denied request. */
+  readonly response: Promise<RegistryResponse>;
+  readonly at: number;
+}
+
+export type RegistryDenials = Map<string, RegistryDenial>;
+
+const registryDenials = new WeakMap<RegistryProfile, RegistryDenials>();
 const memories = new WeakMap<ClusterProfile, DenialMemory>();
 /** Copies of a profile share their credentials, and therefore the rejection. */
 const rejectedLogins = new WeakMap<SaslOptions, KafkaError>();
@@ -27,9 +40,16 @@ export function getDenialMemory(profile: ClusterProfile): DenialMemory {
   return memory;
 }
 
+export function getRegistryDenials(profile: RegistryProfile): RegistryDenials {
+  const denials = registryDenials.get(profile) ?? new BoundedMap(maxRegistryEntries);
+  registryDenials.set(profile, denials);
+  return denials;
+}
+
 /** Lets background work try each denied request and the login again. Call it when the user refreshes. */
 export function forgetDenials(profile: ClusterProfile): void {
   memories.get(profile)?.clear();
+  if (profile.schemaRegistry !== undefined) registryDenials.get(profile.schemaRegistry)?.clear();
 }
 
 export class DenialMemory {
@@ -71,11 +91,11 @@ export class DenialMemory {
   find(permission: RequiredPermission): number | undefined {
     if (this.#denials.size === 0) return undefined;
     const denial = this.#denials.get(toKey(permission));
-    return isRecent(denial?.at) ? denial?.code : undefined;
+    return isRecentCheck(denial?.at) ? denial?.code : undefined;
   }
 
   hasCheckedOperations(topic: string): boolean {
-    return isRecent(this.#checkTimes.get(topic));
+    return isRecentCheck(this.#checkTimes.get(topic));
   }
 
   /** Stores a denial, or removes it after a success. Other errors are no evidence. */
@@ -109,11 +129,12 @@ export class DenialMemory {
     if ([...visible.values()].flat().length <= maxVisiblePartitions) this.#visiblePartitions = visible;
   }
 
-  /** Ignores credentials that renew themselves, because their next login can succeed. */
+  /** Ignores a broker's rejection of renewable credentials, because their next login can succeed. */
   recordLoginFailure(error: KafkaError): void {
     const sasl = this.#sasl;
     if (this.#isDisabled || sasl === undefined || !isLoginFailure(error)) return;
-    if ('password' in sasl || 'token' in sasl) rejectedLogins.set(sasl, error);
+    if ('password' in sasl || 'token' in sasl || error instanceof RejectedClientError)
+      rejectedLogins.set(sasl, error);
   }
 
   resumeLogins(): void {
@@ -142,6 +163,7 @@ function toKey({ api = '', operation, topic, group, transactionalId }: RequiredP
   return `${operation} cluster`;
 }
 
-function isRecent(at: number | undefined): boolean {
+/** Returns true if a denial or a permission check from this time still applies. */
+export function isRecentCheck(at: number | undefined): boolean {
   return at !== undefined && monotonicNow() - at < maxAgeMs;
 }

@@ -4,15 +4,11 @@
  */
 import type { SchemaKind, SchemaSource } from '../../formats/schema/schema.ts';
 import type { SchemaIdentifier } from '../../formats/schema/wire.ts';
-import type { RegistryProfile } from '../model.ts';
+import { getRegistryDenials } from '../connection/denialMemory.ts';
+import type { RegistryProfile, RegistryResponse } from '../model.ts';
 import { loadReferences } from './loadReferences.ts';
-import {
-  type Method,
-  type RegistryResponse,
-  registryErrorCode,
-  sendRegistryRequest,
-  toRegistryError,
-} from './registryHttp.ts';
+import { sendUnlessDenied } from './registryGuard.ts';
+import { type Method, registryErrorCode, toRegistryError } from './registryHttp.ts';
 import {
   listReader,
   type ResponseReader,
@@ -158,7 +154,7 @@ export class RegistryClient implements RegistryAdmin {
 
   async lookUp(subject: string, schema: NewSchema): Promise<SubjectVersion | undefined> {
     const found = this.#readIfFound(
-      await sendRegistryRequest(this.#profile, 'POST', subjectPath(subject), toRequestBody(schema)),
+      await this.#send('POST', subjectPath(subject), toRequestBody(schema)),
       readVersion,
     );
     // Karapace omits the references in this response.
@@ -168,8 +164,7 @@ export class RegistryClient implements RegistryAdmin {
 
   async checkCompatibility(subject: string, schema: NewSchema): Promise<readonly string[]> {
     const check = (versions: string) =>
-      sendRegistryRequest(
-        this.#profile,
+      this.#send(
         'POST',
         `/compatibility${subjectPath(subject)}/${versions}?verbose=true`,
         toRequestBody(schema),
@@ -292,16 +287,20 @@ export class RegistryClient implements RegistryAdmin {
   }
 
   #getNative(path: string): Promise<RegistryResponse> {
-    return sendRegistryRequest(this.#nativeProfile, 'GET', path);
+    return sendUnlessDenied(getRegistryDenials(this.#profile), this.#nativeProfile, { method: 'GET', path });
   }
 
   #get(path: string): Promise<RegistryResponse> {
-    return sendRegistryRequest(this.#profile, 'GET', path);
+    return this.#send('GET', path);
+  }
+
+  #send(method: Method, path: string, body?: object): Promise<RegistryResponse> {
+    return sendUnlessDenied(getRegistryDenials(this.#profile), this.#profile, { method, path, body });
   }
 
   async #change(method: Method, path: string, body?: object): Promise<RegistryResponse> {
     if (this.#readOnlyReason !== undefined) throw new RegistryError('readOnly', this.#readOnlyReason);
-    const response = await sendRegistryRequest(this.#profile, method, path, body);
+    const response = await this.#send(method, path, body);
     return this.#read(response, () => response);
   }
 

@@ -11,17 +11,10 @@ import { withSystemAuthorities } from '../auth/systemAuthorities.ts';
 import { getBearerToken } from '../auth/tokens.ts';
 import { withDirectFallback } from '../auth/withDirectFallback.ts';
 import { toKafkaError } from '../errors.ts';
-import type { RegistryProfile } from '../model.ts';
+import type { RegistryProfile, RegistryResponse } from '../model.ts';
 import { RegistryError } from './registryService.ts';
 
 export type Method = 'GET' | 'POST' | 'PUT' | 'DELETE';
-
-export interface RegistryResponse {
-  readonly status: number;
-  readonly text: string;
-  /** Undefined when the text is not JSON. */
-  readonly json: unknown;
-}
 
 const mediaType = 'application/vnd.schemaregistry.v1+json';
 const timeoutSeconds = 15;
@@ -132,7 +125,7 @@ async function loginHeaders({
     };
   const token = await getBearerToken(login).catch((error: unknown) => {
     const { retriable, message } = toKafkaError(error);
-    throw new RegistryError(retriable ? 'unreachable' : 'unauthorized', message);
+    throw new RegistryError(retriable ? 'unreachable' : 'unauthorized', message, { cause: error });
   });
   return {
     authorization: `Bearer ${token}`,

@@ -92,8 +92,8 @@ export class RegistryError extends Error {
   override readonly name = 'RegistryError';
   readonly failure: RegistryFailure;
 
-  constructor(failure: RegistryFailure, message: string) {
-    super(message);
+  constructor(failure: RegistryFailure, message: string, options?: ErrorOptions) {
+    super(message, options);
     this.failure = failure;
   }
 }

@@ -171,7 +171,7 @@ export class Explorer implements vscode.Disposable {
   async refresh(): Promise<void> {
     this.#acls = { ...this.#acls, connection: undefined };
     // Not awaited, so that an unresponsive registry does not delay topic commands.
-    void this.registry.refresh();
+    void inBackground(() => this.registry.refresh());
     void this.#findings.refresh();
     const rows = this.#clusterPane.handles.filter(({ id }) => this.#configs.has(id));
     await Promise.all([this.#live.refresh(), ...rows.map((row) => this.#readConfigs(row))]);

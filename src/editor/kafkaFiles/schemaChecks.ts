@@ -7,6 +7,7 @@
 import { resolve } from 'node:path';
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
+import { inBackground } from '../../client/connection/inBackground.ts';
 import type { EncoderFailure, RegistrationHint, TopicEncoder } from '../../client/schemas/encoder.ts';
 import { RecentEncoders } from '../../client/schemas/recentEncoders.ts';
 import { callsFunctions } from '../../formats/kafkaFile/findProblems.ts';
@@ -211,7 +212,9 @@ export class SchemaChecks
     const registry = this.#getConnection(document, positionedBlock)?.registry;
     const request = { ...schemaUse.format, topic: schemaUse.topic, side: schemaUse.side };
     const key = [request, registry?.url, uri.toString()];
-    const loaded = await this.#encoderCache.get(key, now, () => loadWorkspaceEncoder(request, registry, uri));
+    const loaded = await this.#encoderCache.get(key, now, () =>
+      inBackground(() => loadWorkspaceEncoder(request, registry, uri)),
+    );
     return {
       positionedBlock,
       schemaUse,

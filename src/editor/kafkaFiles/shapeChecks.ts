@@ -7,6 +7,7 @@
 import * as vscode from 'vscode';
 import { monotonicNow } from '../../base/clock.ts';
 import { DisposableStore } from '../../base/disposable.ts';
+import { inBackground } from '../../client/connection/inBackground.ts';
 import { RecentEncoders } from '../../client/schemas/recentEncoders.ts';
 import { type BlockEdit, insertLine } from '../../formats/kafkaFile/editProducer.ts';
 import { callsFunctions } from '../../formats/kafkaFile/findProblems.ts';
@@ -179,7 +180,7 @@ export class ShapeChecks implements vscode.CodeActionProvider, vscode.Disposable
         loadPayloads: async (topic) => (isChecked(topic) ? await this.#getPayloads(topic) : []),
         loadEncoder: (request) =>
           this.#encoders.get([request, uri.toString(), isConnected], monotonicNow(), () =>
-            loadWorkspaceEncoder(request, isConnected ? registry : undefined, uri),
+            inBackground(() => loadWorkspaceEncoder(request, isConnected ? registry : undefined, uri)),
           ),
       });
       if (warnings.length > 0) checked.push({ ...entry, block, warnings });

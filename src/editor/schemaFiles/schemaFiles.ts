@@ -6,6 +6,7 @@
 import * as vscode from 'vscode';
 import { monotonicNow } from '../../base/clock.ts';
 import { errorMessage } from '../../base/errors.ts';
+import { inBackground } from '../../client/connection/inBackground.ts';
 import { getRegistrationStatus, type RegistrationStatus } from '../../client/schemas/registrationStatus.ts';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
 import { chosenSubjects, SubjectSearch } from '../../client/schemas/subjectSearch.ts';
@@ -60,7 +61,7 @@ export class SchemaFiles {
   /** Treats the document as a schema regardless of its name, because a command was run on it. */
   async checkAsSchema(document: vscode.TextDocument, subject?: string): Promise<void> {
     this.#commandSubjects.set(document, subject === undefined ? [] : [subject]);
-    await this.check(document);
+    await this.#check(document);
   }
 
   /**
@@ -87,7 +88,11 @@ export class SchemaFiles {
   }
 
   /** Never rejects. */
-  async check(document: vscode.TextDocument): Promise<void> {
+  check(document: vscode.TextDocument): Promise<void> {
+    return inBackground(() => this.#check(document));
+  }
+
+  async #check(document: vscode.TextDocument): Promise<void> {
     if (!mayBeSchemaFile(document) && !this.#commandSubjects.has(document)) return;
     const token = { version: document.version };
     this.#latestChecks.set(document, token);

@@ -43,7 +43,7 @@ describe('a background read', function () {
     await written.start(client);
     for (const count of [1, 2]) {
       await client.produce([{ topic: learnTopic, value: null }]);
-      await eventually('the message', () => written.all.length === count);
+      await eventually('the message', () => written.all[count - 1]);
     }
     assert.equal(server.nodes[0]?.faults?.length, 1);
   });

@@ -101,7 +101,9 @@ export class LanguageDataLoader implements vscode.Disposable {
     const request = this.#createRequest(uri, context);
     const data: ServiceData = {};
     const allLoaded = Promise.allSettled(
-      requiredKeys.map(async (name) => Object.assign(data, { [name]: await this.#loaders[name](request) })),
+      requiredKeys.map((name) =>
+        inBackground(async () => Object.assign(data, { [name]: await this.#loaders[name](request) })),
+      ),
     );
     const timedOut = await new Promise<boolean>((resolve) => {
       const timer = setTimeout(resolve, timeoutMs, true);
@@ -133,7 +135,7 @@ export class LanguageDataLoader implements vscode.Disposable {
   #loadTopics(request: LookupRequest): Promise<ServiceData['topics']> {
     const { live } = this.#dependencies;
     return this.#queryCluster(request, 'topics', async (service) => {
-      if (!this.#isSelectedRemote(request)) return listTopics(await inBackground(() => service.metadata()));
+      if (!this.#isSelectedRemote(request)) return listTopics(await service.metadata());
       await live.refreshTopics(cacheTtlMs);
       return live.cluster && listTopics(live.cluster);
     });
@@ -150,7 +152,7 @@ export class LanguageDataLoader implements vscode.Disposable {
       (await this.#queryCluster(request, `topic ${name}`, (service) =>
         this.#isSelectedRemote(request)
           ? describePolledUsage(this.#dependencies.live, name, l10n)
-          : inBackground(() => describeTopicUsage(service, name, l10n)),
+          : describeTopicUsage(service, name, l10n),
       ));
     const explain = (service: ClusterService) => explainDeniedTopics(service, [name], l10n);
     const denial = layout ? undefined : await this.#queryCluster(request, `denial ${name}`, explain);

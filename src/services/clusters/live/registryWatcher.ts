@@ -3,6 +3,7 @@
  * connection, when the topic `_schemas` grows, and on request.
  */
 import { hasElapsed } from '../../../base/clock.ts';
+import { inBackground } from '../../../client/connection/inBackground.ts';
 import {
   type RegistryAdmin,
   RegistryError,
@@ -89,7 +90,7 @@ export class RegistryWatcher {
       endOffset !== this.#endOffset ||
       (isUnreachable && hasElapsed(retryDelayMs, lastRefresh.at, now));
     this.#endOffset = endOffset;
-    if (isDue) await this.refresh();
+    if (isDue) await inBackground(() => this.refresh());
   }
 
   async refresh(): Promise<void> {

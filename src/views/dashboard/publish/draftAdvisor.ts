@@ -6,6 +6,7 @@
 import { setTimeout } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { Disposable } from '../../../base/disposable.ts';
+import { inBackground } from '../../../client/connection/inBackground.ts';
 import { loadTopicShape } from '../../../client/formats/loadTopicShape.ts';
 import type { RecordDecoder } from '../../../client/formats/recordDecoder.ts';
 import type { EncoderRequest, LoadedEncoder } from '../../../client/schemas/encoder.ts';
@@ -390,7 +391,7 @@ export class DraftAdvisor {
   #loadEncoder(request: EncoderRequest): Promise<LoadedEncoder> {
     const registry = this.#frame.connection?.registry;
     return this.#encoderCache.get([request, registry?.url], this.#frame.now(), () =>
-      this.#deps.formSchemas.load(request, registry),
+      inBackground(() => this.#deps.formSchemas.load(request, registry)),
     );
   }
 }

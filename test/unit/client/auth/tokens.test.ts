@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { ClusterClient } from '../../../../src/client/clusterClient.ts';
+import { getDenialMemory } from '../../../../src/client/connection/denialMemory.ts';
 import { zeroUuid } from '../../../../src/formats/protocol/bytes.ts';
 import { fetchApi } from '../../../../src/formats/protocol/messages/fetch.ts';
 import { saslAuthenticateApi } from '../../../../src/formats/protocol/messages/saslAuthenticate.ts';
@@ -121,6 +122,19 @@ describe('reading while the token endpoint fails', () => {
     assert.equal(tokenRequests, 3);
     assert.ok(Date.now() - startMs >= 1_900);
   });
+
+  for (const [status, isPaused] of [
+    [400, true],
+    [401, true],
+    [403, false],
+    [503, false],
+  ] as const) {
+    it(`${isPaused ? 'pauses' : 'continues'} background logins after HTTP ${status}`, async () => {
+      statuses = [status];
+      await assert.rejects(client.metadata(), { name: 'AUTHENTICATION' });
+      assert.equal(getDenialMemory(client.profile).loginRejection !== undefined, isPaused);
+    });
+  }
 
   it('stops if the endpoint rejects the client', async () => {
     statuses = [401];
