@@ -7,7 +7,7 @@ import { type HistoryOutcome, runHistories } from './histories.ts';
 
 const durationMs = 6_000;
 /** Seed 10 has one node, and the later seeds have power cuts. */
-const seeds = [10, 11, 12];
+const seeds = [10, 11, 12, 13];
 
 describe('cluster simulation with a small cache', function () {
   this.timeout(900_000);
