@@ -80,7 +80,7 @@ export class CleanedTransactionMetadata {
   }
 
   /**
-   * Ends an aborted transaction whose marker the scan has missed. Retention can delete a segment's file during
+   * Ends an aborted transaction whose marker the scan has missed. Retention can delete a segment during
    * the round, and damage can destroy a marker. The producer's later records must not count as aborted.
    */
   #closeBefore(offset: number, producerId: number): void {

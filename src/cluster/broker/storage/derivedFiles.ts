@@ -60,8 +60,8 @@ export class DerivedFiles {
   }
 
   /**
-   * The compaction of an older release leaves the summary, and often gives a segment of the same size. After a
-   * copy that resets the file times, only the index shows that the segment has changed.
+   * The compaction of an older release leaves the summary, and often gives a segment of the same size. After
+   * a copy that resets the file times, only the index shows that the segment has changed.
    */
   #matchesIndex(baseOffset: number, summary: SegmentSummary): boolean {
     const name = `${segmentName(baseOffset)}.index`;

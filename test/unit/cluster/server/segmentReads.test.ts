@@ -105,7 +105,7 @@ describe('a log on disk with a small cache', () => {
   });
 
   it('detects a retry of each of the last five batches after a restart', async () => {
-    const batches = Array.from({ length: 8 }, (_, sequence) => sequencedBatch({ id: 9 }, sequence));
+    const batches = Array.from({ length: 8 }, (_, sequence) => sequencedBatch({ id: 0 }, sequence));
     append(log(), ...batches);
     await restart();
     for (const batch of batches.slice(-5))
@@ -118,7 +118,7 @@ describe('a log on disk with a small cache', () => {
     const orphan = missing.replace('0.summary', '1.summary');
     await restart(() => {
       rmSync(missing);
-      flipBit(damaged, 50);
+      flipBit(damaged, 50, new Date(Date.now() + 60_000));
       writeFileSync(orphan, '');
     });
     await write();
@@ -267,6 +267,7 @@ function observe(log: Log): unknown {
     stable: partition.lastStableOffset,
     producers: log.producers.activeProducers(),
     sizeBytes: log.sizeBytes,
+    firstTimestamps: log.segments.map(({ firstTimestamp }) => firstTimestamp),
   };
 }
 
