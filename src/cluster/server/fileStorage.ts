@@ -86,6 +86,9 @@ export class FileStorage {
       for (const operation of sequence) await this.#performOperation(operation);
       if (this.#handles.size > maxOpenFiles) for (const { path } of sequence) await this.#close(path);
     });
+    // Otherwise, closed segments would keep all handles, and each append would open its file again.
+    const [oldest] = this.#handles.keys();
+    if (oldest !== undefined && this.#handles.size >= maxOpenFiles) await this.#close(oldest);
   }
 
   async #performOperation(operation: FileOperation): Promise<void> {
