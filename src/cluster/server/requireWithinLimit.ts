@@ -6,16 +6,21 @@ import { fileSize, RecoveryError, type StoredFiles } from '../broker/storage/sto
 const mebibyte = 1024 * 1024;
 
 /**
+ * @param maxRatio the accepted size, relative to the limit
  * @throws RecoveryError if the user topics exceed the limit; only the largest replica of a partition counts
  */
-export function requireWithinLimit(nodes: ReadonlyMap<number, StoredFiles>, limitBytes: number): void {
+export function requireWithinLimit(
+  nodes: ReadonlyMap<number, StoredFiles>,
+  limitBytes: number,
+  maxRatio = 1,
+): void {
   const largestSizes = new Map<string, number>();
   for (const files of nodes.values()) {
     for (const [directory, sizeBytes] of measureUserPartitions(files))
       largestSizes.set(directory, Math.max(largestSizes.get(directory) ?? 0, sizeBytes));
   }
   const totalBytes = [...largestSizes.values()].reduce((sum, sizeBytes) => sum + sizeBytes, 0);
-  if (totalBytes <= limitBytes) return;
+  if (totalBytes <= limitBytes * maxRatio) return;
   throw new RecoveryError(
     `The ${Math.ceil(totalBytes / mebibyte)} MiB of messages exceed the cluster's limit of ${Math.floor(limitBytes / mebibyte)} MiB. Start the cluster with a higher limit.`,
   );

@@ -28,7 +28,10 @@ export interface SnapshotTarget {
   log(message: string, loss?: StorageLoss): void;
 }
 
-/** Internal topics may exceed the memory limit, so a snapshot can be larger than its own cluster's limit. */
+/**
+ * Internal topics may exceed the limit, so a snapshot can be larger than its own cluster's limit. Scripts can
+ * rely on this ratio for user topics too.
+ */
 const maxSizeToLimitRatio = 2;
 const mebibyte = 1024 * 1024;
 /** A file in a broker's directory or one level below it. */
@@ -130,6 +133,6 @@ function validate(
     throw new Error(
       `Its broker count is ${contents.nodes.size}, not ${nodeIds.length}. Start the cluster with the same count.`,
     );
-  requireWithinLimit(contents.nodes, limitBytes);
+  requireWithinLimit(contents.nodes, limitBytes, maxSizeToLimitRatio);
   return contents;
 }

@@ -215,10 +215,10 @@ describe('a log on disk with a small cache', () => {
     assert.ok(statSync(file).size < model.sizeBytes * 1.5);
     for (const nodeId of nodeIds) log(nodeId).truncateTo(10);
     await assert.rejects(
-      restore(model.sizeBytes - 1),
+      restore(model.sizeBytes / 2 - 1),
       /the cluster is unchanged.*exceed the cluster's limit/,
     );
-    await restore(model.sizeBytes);
+    await restore(model.sizeBytes / 2);
     await restart();
     assertComplete();
     fileSystem.intercept('statfs', () => ({ bavail: 1, bsize: model.sizeBytes }));
