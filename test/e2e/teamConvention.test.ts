@@ -75,29 +75,36 @@ describe("a team's own convention in the workbench", function () {
   }
 
   /** VS Code shows at most three toasts in 800 ms, and the progress of a fast rename can take all of them. */
-  async function waitForNotification(text: string): Promise<void> {
+  async function waitForNotification(...texts: readonly string[]): Promise<void> {
     const { page } = workbench;
     const bell = page.locator('[id="status.notifications"]');
     await bell.click();
-    await page.locator('.notifications-center .notification-list-item', { hasText: text }).waitFor();
+    for (const text of texts)
+      await page.locator('.notifications-center .notification-list-item', { hasText: text }).waitFor();
     await bell.click();
   }
 
-  it('renames all new violations in one step, and leaves a doubtful place unchanged', async () => {
+  it('renames all new violations in one step, and skips a doubtful place and a topic that is only read', async () => {
     const { page, workspace } = workbench;
     const read = (file: string): Buffer => readFileSync(join(workspace, file));
     const notes = 'The crateOpened table';
     writeFileSync(join(workspace, 'crates.js'), producerSource('crateOpened', 'crateOpened.DLT'));
     writeFileSync(join(workspace, 'returns.js'), toKoreanSource('returnAccepted'));
     writeFileSync(join(workspace, 'notes.txt'), notes);
-    await previewAdoption('notes.txt:1');
+    const reader = listenerSource.replace('parcel_delivered', 'truckArrived');
+    writeFileSync(join(workspace, 'trucks.js'), reader);
+    await previewAdoption('truckArrived · no publisher found here');
     await page.screenshot({ path: join(screenshotDir, 'adopt-preview.png') });
     await page.keyboard.press('Enter');
-    await waitForNotification('Baseline updated. Added: 0.');
+    await waitForNotification(
+      'Baseline updated. Added: 1 (truckArrived).',
+      'eddy rename crateOpened crate-opened',
+    );
     const isSaved = () => read('crates.js').includes('crate-') && read('returns.js').includes('return-');
     await eventually('the new names in both files', () => isSaved() || undefined, 30_000);
     assert.equal(String(read('crates.js')), producerSource('crate-opened', 'crate-opened.DLT'));
     assert.deepEqual(read('returns.js'), toKoreanSource('return-accepted'));
+    assert.equal(String(read('trucks.js')), reader);
     assert.equal(String(read('notes.txt')), notes);
   });
 

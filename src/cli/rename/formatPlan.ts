@@ -1,14 +1,21 @@
 /** The output of `eddy rename`. It never contains text of an ignored file. */
 import { englishLocalizer } from '../../base/localizer.ts';
 import { addTo } from '../../base/multimap.ts';
-import { isTestPath } from '../../base/projectPaths.ts';
-import { describeDoubt, describeWarning } from '../../services/rename/describeRename.ts';
-import type {
-  DoubtfulEdit,
-  RenameEdit,
-  RenamePlan,
-  RenameText,
-  RenameWarning,
+import {
+  describeEditGroup,
+  describeOtherEnd,
+  describeWarning,
+  formatRenameCommands,
+} from '../../services/rename/describeRename.ts';
+import { type EditGroup, rankDoubtfulEdits } from '../../services/rename/rankDoubtfulEdits.ts';
+import {
+  listReplacements,
+  type RenameEdit,
+  type RenamePlan,
+  type Renames,
+  type RenameText,
+  type RenameWarning,
+  type TextReplacement,
 } from '../../services/rename/renamePlan.ts';
 import { applyToText } from '../../services/rename/writeEdits.ts';
 
@@ -23,50 +30,71 @@ export function formatRenames({ renames }: RenamePlan): readonly string[] {
 export function formatDiff({ certain }: RenamePlan): readonly string[] {
   const editsByFile = new Map<RenameText, RenameEdit[]>();
   for (const edit of certain) addTo(editsByFile, edit.file, edit);
-  return [...editsByFile].flatMap(([{ path, text }, edits]) => {
-    const before = text.split(/\r?\n/);
-    const after = applyToText(text, edits).split(/\r?\n/);
-    const changedLines = [...new Set(edits.map(({ line }) => line))];
-    const hunks = changedLines.flatMap((line) => [
-      `@@ -${line + 1} +${line + 1} @@`,
-      `-${before[line]}`,
-      `+${after[line]}`,
-    ]);
-    return [`--- a/${path}`, `+++ b/${path}`, ...hunks];
-  });
+  return [...editsByFile].flatMap(([{ path, text }, edits]) => [
+    `--- a/${path}`,
+    `+++ b/${path}`,
+    ...formatHunks(text, edits),
+  ]);
+}
+
+function* formatHunks(text: string, edits: readonly RenameEdit[]): Generator<string> {
+  const lines = text.split(/\r?\n/);
+  const replacementsByLine = new Map<number, TextReplacement[]>();
+  for (const replacement of listReplacements(edits))
+    addTo(replacementsByLine, replacement.line, { ...replacement, offset: replacement.column });
+  let addedCount = 0;
+  for (const [line, replacements] of replacementsByLine) {
+    const oldLine = lines[line] ?? '';
+    const newLines = applyToText(oldLine, replacements).split(/\r?\n/);
+    const length = newLines.length === 1 ? '' : `,${newLines.length}`;
+    yield `@@ -${line + 1} +${line + 1 + addedCount}${length} @@`;
+    yield `-${oldLine}`;
+    yield* newLines.map((newLine) => `+${newLine}`);
+    addedCount += newLines.length - 1;
+  }
 }
 
 /** Returns one entry for each place that the user must check. The likely uses are first. */
-export function formatRemainingPlaces({ certain, doubtful, warnings }: RenamePlan): readonly string[] {
+export function formatRemainingPlaces(
+  { certain, doubtful, warnings }: RenamePlan,
+  groupsProse: boolean,
+): readonly string[] {
   const entries = new Map<string, string>();
-  const likely = doubtful.filter(isLikelyUse);
-  const likelyInMainCode = likely.filter(({ file }) => !isTestPath(file.path));
-  for (const edit of [...likelyInMainCode, ...likely, ...doubtful]) {
-    const key = `${edit.file.path}:${edit.line} ${edit.oldName}`;
-    if (!entries.has(key)) entries.set(key, formatDoubtfulEdit(edit, certain));
+  for (const group of rankDoubtfulEdits(doubtful, groupsProse)) {
+    const [{ file, line, oldName }] = group;
+    const key = group.length > 1 ? file.path : `${file.path}:${line} ${oldName}`;
+    const showsExcerpt = !file.isIgnored && !(groupsProse && group[0].isProse);
+    const excerpt = showsExcerpt ? `\n    ${formatExcerpt(group, certain)}` : '';
+    if (!entries.has(key))
+      entries.set(key, `${file.path}:${line + 1}: ${describeEditGroup(group, englishLocalizer)}${excerpt}`);
   }
   return [...new Set([...warnings.map(formatWarning), ...entries.values()])];
 }
 
-/** A name such as `orders` is common in URLs and prose, so other text counts only as a whole string. */
-function isLikelyUse({ file, offset, oldName, doubt }: DoubtfulEdit): boolean {
-  if (doubt.kind !== 'text') return doubt.kind !== 'partial';
-  return /^["']{2}$/.test(file.text.charAt(offset - 1) + file.text.charAt(offset + oldName.length));
+/** Returns the warnings for standard error. They do not affect the exit code. */
+export function formatNotes({ sideEffects, otherEnds }: RenamePlan, requested: Renames): readonly string[] {
+  const notes = sideEffects.map(formatWarning);
+  const commands = formatRenameCommands(requested);
+  if (otherEnds.length === 0 || commands.length === 0) return notes;
+  const advice = 'the other end may be in another repository. Run this there, and add --yes to apply it:';
+  return [
+    ...notes,
+    ...otherEnds.map((end) => `${end.name}: ${describeOtherEnd(end, englishLocalizer)}.`),
+    [advice, ...commands].join('\n  '),
+  ];
 }
 
 /** The excerpt includes the certain changes, so that it shows only the old names that remain. */
-function formatDoubtfulEdit(
-  { file, offset, line, column, oldName, doubt }: DoubtfulEdit,
+function formatExcerpt(
+  [{ file, offset, column, oldName }]: EditGroup,
   certain: readonly RenameEdit[],
 ): string {
-  const place = `${file.path}:${line + 1}: ${describeDoubt(doubt, englishLocalizer)}`;
-  if (file.isIgnored) return place;
   const start = offset - Math.min(column, maxContextLength);
   const [excerpt = ''] = file.text.slice(start, offset + oldName.length + maxContextLength).split('\n');
-  const edits = certain
-    .filter((edit) => edit.file === file && edit.offset >= start && edit.offset < start + excerpt.length)
+  const edits = listReplacements(certain.filter((edit) => edit.file === file))
+    .filter((edit) => edit.offset >= start && edit.offset < start + excerpt.length)
     .map((edit) => ({ ...edit, offset: edit.offset - start }));
-  return `${place}\n    ${applyToText(excerpt, edits).trim()}`;
+  return applyToText(excerpt, edits).trim();
 }
 
 function formatWarning(warning: RenameWarning): string {

@@ -1,6 +1,6 @@
 /** The `rename` command. It renames topics in the files of the current folder, and uses no cluster. */
 import { errorMessage, UsageError } from '../../base/errors.ts';
-import { ignoreBrokenPipe, printError, printErrorLines, writeStdout } from '../common/output.ts';
+import { ignoreBrokenPipe, printErrorLines, writeStdout } from '../common/output.ts';
 import { readRenameArguments } from './renameArguments.ts';
 import { runRename } from './runRename.ts';
 
@@ -11,7 +11,8 @@ export async function renameCommand(args: readonly string[]): Promise<number> {
   try {
     return await runRename(request, await checkFolder(process.cwd(), request.service), {
       write: writeStdout,
-      note: printError,
+      note: printErrorLines,
+      isTerminal: process.stdout.isTTY === true,
     });
   } catch (error) {
     if (error instanceof UsageError) throw error;

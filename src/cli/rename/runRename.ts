@@ -2,16 +2,18 @@
 import { findWorkTree } from '../../analysis/workspace/files/ignoreRules.ts';
 import { UsageError } from '../../base/errors.ts';
 import { findSimilarName } from '../../base/findSimilarName.ts';
+import { containsService } from '../../formats/naming/serviceNames.ts';
 import { findCollidingName, findPlaceholder } from '../../formats/naming/validity.ts';
 import type { CheckedFolder } from '../../services/lint/command.ts';
 import { prepareRename } from '../../services/rename/prepareRename.ts';
 import type { RenamePlan, Renames } from '../../services/rename/renamePlan.ts';
 import { suggestRenames } from '../../services/rename/suggestRenames.ts';
 import { writeEdits } from '../../services/rename/writeEdits.ts';
-import { formatDiff, formatRemainingPlaces, formatRenames } from './formatPlan.ts';
+import { formatDiff, formatNotes, formatRemainingPlaces, formatRenames } from './formatPlan.ts';
 import type { RenameArguments } from './renameArguments.ts';
 
 interface RenameOutput {
+  readonly isTerminal: boolean;
   readonly write: (text: string) => Promise<void>;
   readonly note: (text: string) => void;
 }
@@ -21,8 +23,8 @@ const stopSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 /** Returns the exit code: 0 if nothing remains, and otherwise 1. */
 export async function runRename(
   request: RenameArguments,
-  { root, result, names }: CheckedFolder,
-  { write, note }: RenameOutput,
+  { root, result, names, guessedService }: CheckedFolder,
+  { write, note, isTerminal }: RenameOutput,
 ): Promise<number> {
   const workTree = await findWorkTree(root);
   if (workTree !== undefined && workTree !== root) {
@@ -42,18 +44,22 @@ export async function runRename(
   const plan = await prepareRename(renames, [{ ...result, root }]);
   const { oldName, applies } = request;
   const isFound =
-    plan.certain.length + plan.doubtful.length > 0 || result.uses.some(({ name }) => name === oldName);
+    plan.certain.length + plan.doubtful.length > 0 ||
+    plan.warnings.some(({ kind }) => kind === 'migration') ||
+    result.uses.some(({ name }) => name === oldName);
   if (oldName !== undefined && !isFound && !topics.includes(oldName))
     throw createNotFoundError(oldName, topics);
   for (const text of describeConflicts(plan.renames, topics)) note(text);
   const summary = applies ? applyPlan(plan) : describePreview(plan);
-  const places = formatRemainingPlaces(plan);
+  const places = formatRemainingPlaces(plan, isTerminal);
   const remaining =
     places.length === 0 ? ['No other place remains.'] : ['Check these places yourself:', ...places];
   const sections = [formatRenames(plan), formatDiff(plan), remaining, [summary]].filter(
     ({ length }) => length > 0,
   );
   await write(sections.map((lines) => `${lines.join('\n')}\n`).join('\n'));
+  const guessNotes = request.newName === undefined ? describeGuess(guessedService, renames) : [];
+  for (const text of [...guessNotes, ...formatNotes(plan, renames)]) note(text);
   return places.length + unresolved.length === 0 ? 0 : 1;
 }
 
@@ -71,6 +77,12 @@ function selectRenames(
   if (name !== undefined) return { renames: new Map([[oldName, name]]), unresolved: [] };
   if (!topics.includes(oldName)) throw createNotFoundError(oldName, topics);
   throw new UsageError(describeMissingSuggestion(oldName, occurrences));
+}
+
+function describeGuess(service: string | undefined, renames: Renames): readonly string[] {
+  if (service === undefined || ![...renames.values()].some((name) => containsService(name, service)))
+    return [];
+  return [`the service "${service}" is a guess. To set one word for the whole product, pass --service WORD.`];
 }
 
 function describeMissingSuggestion(name: string, occurrences: Occurrences): string {

@@ -2,6 +2,7 @@
  * Generates code that creates a topic: a `kafka-topics.sh` command, a Strimzi resource or a Terraform
  * resource. Only config overrides are included.
  */
+import { toKubernetesName } from '../../base/toKubernetesName.ts';
 import type { ClusterProfile, ClusterSecurity } from '../model.ts';
 
 export interface TopicDefinition {
@@ -53,7 +54,7 @@ export function clientProperties({ tls, sasl }: ClusterSecurity): readonly strin
 
 /** Generates a Strimzi KafkaTopic. `cluster` is the name of the Kafka resource that it belongs to. */
 export function strimziTopic(topic: TopicDefinition, cluster: string): string {
-  const name = kubernetesName(topic.name);
+  const name = toKubernetesName(topic.name);
   const configs = sortedEntries(topic.configs);
   const lines = [
     'apiVersion: kafka.strimzi.io/v1',
@@ -61,7 +62,7 @@ export function strimziTopic(topic: TopicDefinition, cluster: string): string {
     'metadata:',
     `  name: ${yamlName(name)}`,
     '  labels:',
-    `    strimzi.io/cluster: ${yamlName(kubernetesName(cluster))}`,
+    `    strimzi.io/cluster: ${yamlName(toKubernetesName(cluster))}`,
     'spec:',
     // The resource name can differ from the topic name, because Kubernetes allows fewer characters than
     // Kafka.
@@ -101,20 +102,6 @@ function sortedEntries(configs: TopicDefinition['configs']): readonly (readonly 
 
 function shellQuote(text: string): string {
   return /^[\w.,:=/@%+-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
-}
-
-/**
- * Converts to an RFC 1123 name: at most 253 lowercase letters, digits, dots and dashes, with no dot or dash
- * at either end.
- */
-function kubernetesName(name: string): string {
-  const sanitized = name
-    .toLowerCase()
-    .replaceAll(/[^a-z0-9.-]/g, '-')
-    .replaceAll(/[.-]*\.[.-]*/g, '.')
-    .slice(0, 253)
-    .replaceAll(/^[.-]+|[.-]+$/g, '');
-  return sanitized === '' ? 'topic' : sanitized;
 }
 
 /** Quotes a Kubernetes name if YAML could parse it as a number, date or boolean. */

@@ -10,6 +10,7 @@ import { showTextDocument } from '../common/openEditor.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { offerRenameAll } from './offerRenameAll.ts';
 import { pickConvention } from './pickConvention.ts';
+import type { RenameSources } from './runRename.ts';
 import { scanWithProgress } from './scanWithProgress.ts';
 import { namingSection, readConvention } from './settings.ts';
 import type { NameSources } from './topicOccurrences.ts';
@@ -23,7 +24,7 @@ const maxListedNames = 5;
  * @param resource A file in the workspace folder to use. If it is omitted, the user is prompted for a folder.
  * The quick fix for new names only passes it, so no rename is offered then.
  */
-export async function adoptConvention(sources: NameSources, resource: unknown): Promise<void> {
+export async function adoptConvention(sources: RenameSources, resource: unknown): Promise<void> {
   const { names, conventions } = sources;
   const folder =
     resource instanceof vscode.Uri ? vscode.workspace.getWorkspaceFolder(resource) : await pickFolder();

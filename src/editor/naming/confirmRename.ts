@@ -1,14 +1,20 @@
 /** The prompts between the plan of a rename and its edit. */
 import * as vscode from 'vscode';
 import { uniquePathSuffixes } from '../../analysis/workspace/model/services.ts';
-import { describeDoubt, describeWarning } from '../../services/rename/describeRename.ts';
-import type {
-  RenameEdit,
-  RenameFile,
-  RenamePlace,
-  RenamePlan,
-  Renames,
-  RenameWarning,
+import {
+  describeEditGroup,
+  describeOtherEnd,
+  describeWarning,
+} from '../../services/rename/describeRename.ts';
+import { rankDoubtfulEdits } from '../../services/rename/rankDoubtfulEdits.ts';
+import {
+  type RenameEdit,
+  type RenameFile,
+  type RenamePlace,
+  type RenamePlan,
+  type Renames,
+  type RenameWarning,
+  readSurroundings,
 } from '../../services/rename/renamePlan.ts';
 import { showQuickPick } from '../common/prompts.ts';
 import { toFileUri } from './workspaceFiles.ts';
@@ -38,7 +44,8 @@ export async function confirmWarnings(warnings: readonly RenameWarning[]): Promi
  */
 export async function previewEdits(
   renames: Renames,
-  { certain, doubtful }: RenamePlan,
+  { certain, doubtful, otherEnds }: RenamePlan,
+  skipsOnlyRead: boolean,
 ): Promise<readonly RenameEdit[] | undefined> {
   // The full path of a Java class would hide the line number and the reason.
   const shortPaths = uniquePathSuffixes([
@@ -49,26 +56,34 @@ export async function previewEdits(
     description,
     detail: formatChangedLine(edit),
     picked,
-    edit,
+    edits: [edit],
   });
-  const items = [
-    ...certain.map((edit) => toItem(edit, renames.size > 1 ? edit.oldName : '', true)),
-    ...doubtful.map((edit) => toItem(edit, describeDoubt(edit.doubt, vscode.l10n), false)),
-  ];
+  const certainItems = certain.map((edit) => {
+    const otherEnd = otherEnds.find(({ family }) => family.includes(edit.oldName));
+    const labels = renames.size > 1 ? [edit.oldName] : [];
+    if (otherEnd !== undefined) labels.push(describeOtherEnd(otherEnd, vscode.l10n));
+    const isSkipped = skipsOnlyRead && otherEnd?.missing === 'publisher';
+    return toItem(edit, labels.join(' · '), !isSkipped);
+  });
+  const doubtfulItems = rankDoubtfulEdits(doubtful, true).map((group) => ({
+    ...toItem(group[0], describeEditGroup(group, vscode.l10n), false),
+    edits: [...group],
+  }));
+  const items = [...certainItems, ...doubtfulItems];
   const selected = await showQuickPick(items, {
     title:
       renames.size > 1 ? vscode.l10n.t('Rename {0} topics', renames.size) : [...renames].flat().join(' → '),
-    placeHolder: formatInstruction(doubtful.length),
+    placeHolder: formatInstruction(items.filter(({ picked }) => !picked).length),
     canPickMany: true,
     matchOnDescription: true,
   });
-  return selected?.map(({ edit }) => edit);
+  return selected?.flatMap(({ edits }) => edits);
 }
 
 /** The doubtful places are last, so a long list can hide them. */
-function formatInstruction(doubtfulCount: number): string {
-  if (doubtfulCount === 0) return vscode.l10n.t('Press Enter to apply the selected changes');
-  return vscode.l10n.t('Check the unselected places ({0}), then press Enter', doubtfulCount);
+function formatInstruction(unselectedCount: number): string {
+  if (unselectedCount === 0) return vscode.l10n.t('Press Enter to apply the selected changes');
+  return vscode.l10n.t('Check the unselected places ({0}), then press Enter', unselectedCount);
 }
 
 function formatPlace(place: RenameFile | RenamePlace): string {
@@ -77,10 +92,11 @@ function formatPlace(place: RenameFile | RenamePlace): string {
 }
 
 /** Omits the start of a long line, so that the name is visible. An ignored file may contain passwords. */
-function formatChangedLine({ file, offset, column, oldName, newName }: RenameEdit): string {
-  if (file.isIgnored) return newName;
-  const before = file.text.slice(offset - Math.min(column, maxLineLength / 4), offset).trimStart();
-  const end = offset + oldName.length;
-  const [after = ''] = file.text.slice(end, end + maxLineLength).split(/[\r\n]/);
-  return (before + newName + after).slice(0, maxLineLength);
+function formatChangedLine(edit: RenameEdit): string {
+  if (edit.file.isIgnored) return edit.newName;
+  const { before, after } = readSurroundings(edit);
+  const newText =
+    edit.replacements?.map((replacement) => replacement.newText.replace(/\s+/g, ' ')).join(' … ') ??
+    edit.newName;
+  return (before.slice(-maxLineLength / 4).trimStart() + newText + after).slice(0, maxLineLength);
 }

@@ -148,9 +148,10 @@ export class Conventions implements vscode.Disposable {
 
   getOrigin(name: string): TopicOrigin {
     const origin = this.#origins.getOrigin(name);
-    if (origin.project === undefined || origin.project.service !== undefined) return origin;
+    if (origin.project === undefined || origin.project.isServiceEstablished) return origin;
     const service = this.#workspaceState.get<string>(serviceWordKey);
-    return { ...origin, project: { ...origin.project, service } };
+    if (service === undefined) return origin;
+    return { ...origin, project: { ...origin.project, service, isServiceEstablished: true } };
   }
 
   /** The word is not stored in the settings or in `.eddy/naming.json`, because both enable the convention. */

@@ -6,7 +6,7 @@ import { suggestRenames } from '../../services/rename/suggestRenames.ts';
 import { showQuickPick } from '../common/prompts.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { promptForService } from './promptForService.ts';
-import { runRename } from './runRename.ts';
+import { type RenameSources, runRename } from './runRename.ts';
 import { scanWorkspace } from './scanWithProgress.ts';
 import type { NameSources } from './topicOccurrences.ts';
 import { relativePath } from './workspaceFiles.ts';
@@ -16,7 +16,7 @@ import { relativePath } from './workspaceFiles.ts';
  * @param config the configuration to adopt. It is not saved yet, so that cancelling changes nothing.
  */
 export async function offerRenameAll(
-  sources: NameSources,
+  sources: RenameSources,
   folder: vscode.WorkspaceFolder,
   config: TeamConfig,
 ): Promise<boolean> {
@@ -26,7 +26,8 @@ export async function offerRenameAll(
   if (shouldRename === undefined) return false;
   if (!shouldRename) return true;
   if (!(await scanWorkspace(sources.names))) return false;
-  if (!(await promptForService(sources.conventions, folder.uri))) return false;
+  const hasService = config.convention.template.includes('{service}');
+  if (hasService && !(await promptForService(sources.conventions, folder.uri))) return false;
   const { renames, unresolved } = suggestInFolder(sources, folder, config);
   if (unresolved.length > 0) {
     const text = vscode.l10n.t(
@@ -36,7 +37,8 @@ export async function offerRenameAll(
     void showNotice('warning', text);
   }
   if (renames.size === 0) return false;
-  return (await runRename(sources.names, renames, false)) && (await scanWorkspace(sources.names));
+  const outcome = await runRename(sources, renames, { skipsOnlyRead: true });
+  return outcome !== 'aborted' && (await scanWorkspace(sources.names));
 }
 
 async function promptForRename(): Promise<boolean | undefined> {

@@ -1,18 +1,18 @@
-/** Prompts for the service word if the project's files do not contain one. */
+/** Prompts for the service word if it is unknown, or only a guess. */
 import * as vscode from 'vscode';
-import { isServiceWord } from '../../formats/naming/serviceNames.ts';
+import { containsService, isServiceWord } from '../../formats/naming/serviceNames.ts';
 import { showInputBox } from '../common/prompts.ts';
 import type { Conventions } from './conventions.ts';
 
 /** Saves the word for all later suggestions. Returns false if the user cancels. */
 export async function promptForService(conventions: Conventions, resource: vscode.Uri): Promise<boolean> {
-  const service = conventions.service(resource) ?? conventions.getOrigin('').project?.service;
-  if (service !== undefined || !conventions.get(resource).template.includes('{service}')) return true;
+  if (!needsService(conventions, resource)) return true;
   const input = await showInputBox({
     title: vscode.l10n.t('Service for suggested topic names'),
     prompt: vscode.l10n.t(
       'Enter one word for the whole product. To change it later, set eddy.naming.service.',
     ),
+    value: conventions.getOrigin('').project?.service ?? '',
     placeHolder: 'ecommerce',
     validateInput: (value) => {
       if (isServiceWord(value.trim())) return undefined;
@@ -22,4 +22,21 @@ export async function promptForService(conventions: Conventions, resource: vscod
   if (input === undefined) return false;
   await conventions.saveServiceWord(input.trim());
   return true;
+}
+
+/** Returns true if the suggested name has a placeholder or a guess as its service. */
+export function hasUnconfirmedService(
+  suggestion: string,
+  conventions: Conventions,
+  resource: vscode.Uri,
+): boolean {
+  if (suggestion.includes('<service>')) return true;
+  const guess = conventions.getOrigin('').project?.service;
+  return guess !== undefined && needsService(conventions, resource) && containsService(suggestion, guess);
+}
+
+function needsService(conventions: Conventions, resource: vscode.Uri): boolean {
+  if (conventions.service(resource) !== undefined || conventions.getOrigin('').project?.isServiceEstablished)
+    return false;
+  return conventions.get(resource).template.includes('{service}');
 }

@@ -9,12 +9,12 @@ import { IncompleteStatus } from './incompleteStatus.ts';
 import { NamingQuickFixes } from './quickFixes.ts';
 import { renameEverywhere } from './renameEverywhere.ts';
 import { reportUnhandledTypes } from './reportUnhandledTypes.ts';
+import type { RenameSources } from './runRename.ts';
 import { scanWithProgress } from './scanWithProgress.ts';
-import type { NameSources } from './topicOccurrences.ts';
 import { UncheckedStatus } from './uncheckedStatus.ts';
 import type { WorkspaceNames } from './workspaceNames.ts';
 
-export function registerNaming(context: vscode.ExtensionContext, sources: NameSources) {
+export function registerNaming(context: vscode.ExtensionContext, sources: RenameSources) {
   const incompleteStatus = new IncompleteStatus(sources.names);
   const audits = new TopicAudits(sources.conventions);
   context.subscriptions.push(

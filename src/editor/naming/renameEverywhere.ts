@@ -4,8 +4,8 @@ import { findPlaceholder } from '../../formats/naming/validity.ts';
 import { showInputBox, showQuickPick } from '../common/prompts.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { offerNewTopic } from './offerNewTopic.ts';
-import { promptForService } from './promptForService.ts';
-import { runRename } from './runRename.ts';
+import { hasUnconfirmedService, promptForService } from './promptForService.ts';
+import { type RenameSources, runRename } from './runRename.ts';
 import { scanWorkspace } from './scanWithProgress.ts';
 import { findingText } from './settings.ts';
 import { type NameSources, occurrencesInSourceFile, type TopicOccurrence } from './topicOccurrences.ts';
@@ -17,7 +17,7 @@ import { type NameSources, occurrencesInSourceFile, type TopicOccurrence } from 
  * changes then need a prompt.
  */
 export async function renameEverywhere(
-  sources: NameSources,
+  sources: RenameSources,
   name: unknown,
   suggestion: unknown,
   isAccepted: boolean,
@@ -32,7 +32,8 @@ export async function renameEverywhere(
     return void showNotice('info', text);
   }
   let suggested = typeof suggestion === 'string' ? suggestion : suggestName(sources, match);
-  if (suggested.includes('<service>')) {
+  const isExisting = occurrences.some((occurrence) => occurrence.name === suggested);
+  if (!isExisting && hasUnconfirmedService(suggested, sources.conventions, match.uri)) {
     if (!(await promptForService(sources.conventions, match.uri))) return;
     const findings = sources.conventions.check(oldName, sources.topics.current, match.uri);
     suggested = suggestName(sources, { ...match, findings });
@@ -42,8 +43,8 @@ export async function renameEverywhere(
   const isFinal = isAccepted && findPlaceholder(suggested) === undefined && !otherNames.has(suggested);
   const newName = isFinal ? suggested : await promptForNewName(sources, match, suggested, otherNames);
   if (newName === undefined || newName === oldName) return;
-  const isRenamed = await runRename(sources.names, new Map([[oldName, newName]]), isAccepted);
-  if (isRenamed) await offerNewTopic(sources.topics, oldName, newName);
+  const outcome = await runRename(sources, new Map([[oldName, newName]]), { isAccepted });
+  if (outcome === 'renamed') await offerNewTopic(sources.topics, oldName, newName);
 }
 
 /** Returns undefined if the user cancels the scan. */

@@ -1,32 +1,51 @@
 /** Plans the rename of one or more topics, shows the preview if necessary, and applies it as one edit. */
 import * as vscode from 'vscode';
+import type { FlowGraph } from '../../services/flow/flowGraph.ts';
+import { listOutsideClients } from '../../services/flow/listOutsideClients.ts';
+import { formatRenameCommands } from '../../services/rename/describeRename.ts';
 import { isComplete } from '../../services/rename/planRename.ts';
 import { prepareRename } from '../../services/rename/prepareRename.ts';
-import type { RenameEdit, RenamePlan, Renames, RenameWarning } from '../../services/rename/renamePlan.ts';
+import {
+  listReplacements,
+  type RenameEdit,
+  type RenamePlan,
+  type Renames,
+  type RenameWarning,
+} from '../../services/rename/renamePlan.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { confirmWarnings, previewEdits } from './confirmRename.ts';
 import { runCancellable } from './scanWithProgress.ts';
+import type { NameSources } from './topicOccurrences.ts';
 import { findFolder, relativePath, toFileUri } from './workspaceFiles.ts';
-import type { WorkspaceNames } from './workspaceNames.ts';
 import { hasUndecodedBytes, openWithDetectedEncoding } from './workspaceText.ts';
 
-/**
- * Returns true if files were changed. Call `scanWorkspace` first.
- * @param isAccepted true if the user has selected the new names. A complete plan then needs no preview.
- */
+export interface RenameSources extends NameSources {
+  readonly liveFlow: { readonly graph: FlowGraph };
+}
+
+interface RenameMode {
+  /** True if the user has selected the new names. A complete plan then needs no preview. */
+  readonly isAccepted?: boolean;
+  /** If true, a topic that is only read starts unselected, because its publisher owns the name. */
+  readonly skipsOnlyRead?: boolean;
+}
+
+/** Call `scanWorkspace` first. */
 export async function runRename(
-  names: WorkspaceNames,
+  sources: RenameSources,
   renames: Renames,
-  isAccepted: boolean,
-): Promise<boolean> {
+  { isAccepted = false, skipsOnlyRead = false }: RenameMode,
+): Promise<'renamed' | 'nothingSelected' | 'aborted'> {
   const title = vscode.l10n.t('Searching all files for the old name');
-  const plan = await runCancellable(title, (signal) => planInWorkspace(names, renames, signal));
-  if (plan === undefined || !(await confirmWarnings(plan.warnings))) return false;
-  const edits = isAccepted && isComplete(plan) ? plan.certain : await previewEdits(renames, plan);
-  if (edits === undefined) return false;
+  const plan = await runCancellable(title, (signal) => planInWorkspace(sources, renames, signal));
+  if (plan === undefined || !(await confirmWarnings([...plan.sideEffects, ...plan.warnings])))
+    return 'aborted';
+  const edits =
+    isAccepted && isComplete(plan) ? plan.certain : await previewEdits(renames, plan, skipsOnlyRead);
+  if (edits === undefined) return 'aborted';
   if (edits.length === 0) {
     void showNotice('info', vscode.l10n.t('Nothing was renamed, because no change was selected.'));
-    return false;
+    return 'nothingSelected';
   }
   const misread = await findMisreadFile(edits);
   if (misread !== undefined) {
@@ -35,7 +54,7 @@ export async function runRename(
       vscode.workspace.asRelativePath(misread),
     );
     void showNotice('error', text);
-    return false;
+    return 'aborted';
   }
   const documents = await applyEdits(edits);
   if (documents === undefined) {
@@ -45,14 +64,15 @@ export async function runRename(
         'Nothing was renamed, because a file has changed or is read-only. Check it and try again.',
       ),
     );
-    return false;
+    return 'aborted';
   }
   void reportRename(renames, documents);
-  return true;
+  void reportOtherEnds(renames, plan, edits);
+  return 'renamed';
 }
 
 async function planInWorkspace(
-  names: WorkspaceNames,
+  { names, liveFlow }: RenameSources,
   renames: Renames,
   signal: AbortSignal,
 ): Promise<RenamePlan> {
@@ -71,7 +91,8 @@ async function planInWorkspace(
     if (folder === undefined || (!isDirty && names.namesIn(uri).length === 0)) return [];
     return [{ root: folder.uri.fsPath, path: relativePath(folder, uri), text: document.getText() }];
   });
-  const plan = await prepareRename(renames, folders, { unsaved, signal });
+  const outsideClients = listOutsideClients(liveFlow.graph);
+  const plan = await prepareRename(renames, folders, { unsaved, outsideClients, signal });
   const unscanned = names.index.folders
     .filter(({ lastScan }) => lastScan === undefined)
     .map(({ root }): RenameWarning => ({ kind: 'unanalyzed', root, path: '' }));
@@ -91,11 +112,14 @@ async function findMisreadFile(edits: readonly RenameEdit[]): Promise<vscode.Uri
 async function applyEdits(edits: readonly RenameEdit[]): Promise<readonly vscode.TextDocument[] | undefined> {
   const workspaceEdit = new vscode.WorkspaceEdit();
   const documents = new Set<vscode.TextDocument>();
-  for (const { file, line, column, oldName, newName } of edits) {
-    const document = await openWithDetectedEncoding(toFileUri(file));
-    const range = new vscode.Range(line, column, line, column + oldName.length);
-    if (document?.getText(range) !== oldName) return undefined;
-    workspaceEdit.replace(document.uri, range, newName);
+  for (const edit of edits) {
+    const document = await openWithDetectedEncoding(toFileUri(edit.file));
+    if (document === undefined) return undefined;
+    for (const { line, column, oldText, newText } of listReplacements([edit])) {
+      const range = new vscode.Range(line, column, line, column + oldText.length);
+      if (document.getText(range) !== oldText) return undefined;
+      workspaceEdit.replace(document.uri, range, newText);
+    }
     documents.add(document);
   }
   const isApplied = await vscode.workspace.applyEdit(workspaceEdit, { isRefactoring: true });
@@ -108,6 +132,28 @@ async function reportRename(renames: Renames, documents: readonly vscode.TextDoc
   const actions = unsaved.length === 0 ? [] : [vscode.l10n.t('Save Changed Files')];
   if ((await showNotice('info', describeResult(renames, documents.length), ...actions)) === undefined) return;
   await Promise.all(unsaved.filter(({ isClosed }) => !isClosed).map((document) => document.save()));
+}
+
+async function reportOtherEnds(
+  renames: Renames,
+  { otherEnds }: RenamePlan,
+  edits: readonly RenameEdit[],
+): Promise<void> {
+  const changedNames = new Set(edits.map(({ oldName }) => oldName));
+  if (!otherEnds.some(({ name }) => changedNames.has(name))) return;
+  const commands = formatRenameCommands(new Map([...renames].filter(([name]) => changedNames.has(name))));
+  const [first] = commands;
+  if (first === undefined) return;
+  const isSingle = commands.length === 1;
+  const text = vscode.l10n.t(
+    'The other end may be in another repository. Run this there: {0}',
+    isSingle ? first : `${first} …`,
+  );
+  const action = isSingle
+    ? vscode.l10n.t('Copy Command')
+    : vscode.l10n.t('Copy {0} Commands', commands.length);
+  if ((await showNotice('warning', text, action)) !== undefined)
+    await vscode.env.clipboard.writeText(commands.join('\n'));
 }
 
 function describeResult(renames: Renames, fileCount: number): string {

@@ -49,6 +49,8 @@ export const defaultConvention: NamingConvention = {
 export interface ProjectWords {
   /** The product, such as `ecommerce`. A configured service takes precedence. */
   readonly service: string | undefined;
+  /** True if conforming names use `service`, or the user has confirmed it. Otherwise it is a guess. */
+  readonly isServiceEstablished?: boolean;
   /** The value of `--service`. It takes precedence over a configured service. */
   readonly chosenService?: string | undefined;
   /** The names of the product that a topic name can start with. */

@@ -51,3 +51,9 @@ export function describeInvalidService(value: string | undefined): string | unde
   if (value === undefined || isServiceWord(value)) return undefined;
   return `--service: expected a lowercase word that is not an environment name, such as ecommerce, got "${value}"`;
 }
+
+/** Returns true if the name has the service's words, with any separators. */
+export function containsService(name: string, service: string): boolean {
+  const words = listWords(name);
+  return listWords(service).every((word) => words.includes(word));
+}

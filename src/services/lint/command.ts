@@ -132,6 +132,8 @@ export interface CheckedFolder {
   readonly root: string;
   readonly result: LintTarget['result'];
   readonly names: readonly CheckedName[];
+  /** The service of the suggested names, if it is only a guess. */
+  readonly guessedService: string | undefined;
 }
 
 /** Checks one folder as the command does. The convention applies even if few names follow it. */
@@ -142,7 +144,16 @@ export async function lintFolder(
 ): Promise<CheckedFolder> {
   const targets = await scanPaths([root], scan, undefined);
   const { names } = createCorrectedReport(targets, (checked) => createReport(checked, true, service));
-  return { root, result: (targets[0] as LintTarget).result, names };
+  const target = targets[0] as LintTarget;
+  const guessedService = service === undefined ? findGuessedService(target) : undefined;
+  return { root, result: target.result, names, guessedService };
+}
+
+function findGuessedService({ config, result }: LintTarget): string | undefined {
+  const { service, conventionFor } = toLintConfig(config);
+  if (service !== undefined || !conventionFor('').template.includes('{service}')) return undefined;
+  const { project } = new TopicOrigins([result]).getOrigin('');
+  return project?.isServiceEstablished ? undefined : project?.service;
 }
 
 /** These are notes instead of findings, so that they cannot fail a build. */

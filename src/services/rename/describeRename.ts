@@ -1,8 +1,17 @@
 /** The texts that explain the doubts and warnings of a rename. They quote no line of a file. */
 import type { Localizer } from '../../base/localizer.ts';
-import type { RenameDoubt, RenameWarning } from './renamePlan.ts';
+import { validateTopicName } from '../../formats/naming/validity.ts';
+import type { EditGroup } from './rankDoubtfulEdits.ts';
+import type { OtherEnd, RenameDoubt, Renames, RenameWarning } from './renamePlan.ts';
 
-export function describeDoubt(doubt: RenameDoubt, l10n: Localizer): string {
+const maxListedClients = 3;
+
+export function describeEditGroup(group: EditGroup, l10n: Localizer): string {
+  if (group.length > 1) return l10n.t('{0} matches in comments or prose', group.length);
+  return describeDoubt(group[0].doubt, l10n);
+}
+
+function describeDoubt(doubt: RenameDoubt, l10n: Localizer): string {
   switch (doubt.kind) {
     case 'text':
       return l10n.t('same text, may not be a topic name');
@@ -31,6 +40,26 @@ export function describeWarning(warning: RenameWarning, l10n: Localizer): string
       );
     case 'pattern':
       return l10n.t('A pattern matches {0}, but not {1}.', warning.name, warning.newName);
+    case 'migration':
+      return l10n.t(
+        'A versioned migration must not change. If it stores the topic {0}, add a new migration.',
+        warning.name,
+      );
+    case 'resourceName':
+      return l10n.t(
+        'Kubernetes does not allow {0} as metadata.name. Set the topic name in the spec.',
+        warning.newName,
+      );
+    case 'sink':
+      return l10n.t(
+        'This sink connector may name its table or index after {0}. Set that name in its configuration.',
+        warning.name,
+      );
+    case 'fileName':
+      return l10n.t(
+        'The file is named after {0}. Rename it if code finds it by the topic name.',
+        warning.name,
+      );
     case 'unknownTopic':
       return l10n.t('The topic is known only at run time.');
     case 'unsearched':
@@ -38,4 +67,24 @@ export function describeWarning(warning: RenameWarning, l10n: Localizer): string
     case 'unanalyzed':
       return l10n.t('Eddy could not analyze all of it.');
   }
+}
+
+export function describeOtherEnd({ missing, clientIds }: OtherEnd, l10n: Localizer): string {
+  const facts: string[] = [];
+  if (missing === 'publisher') facts.push(l10n.t('no publisher found here'));
+  if (missing === 'reader') facts.push(l10n.t('no reader found here'));
+  const ids = clientIds.slice(0, maxListedClients);
+  if (clientIds.length > ids.length) ids.push('…');
+  if (ids.length > 0) facts.push(l10n.t('also used by {0}', ids.join(', ')));
+  return facts.join(', ');
+}
+
+/** Returns the commands for other repositories. A name that Kafka rejects cannot connect two services. */
+export function formatRenameCommands(renames: Renames): readonly string[] {
+  return [...renames]
+    .filter((names) => names.every((name) => validateTopicName(name) === undefined))
+    .map((names) => {
+      const endOfOptions = names.some((name) => name.startsWith('-')) ? '-- ' : '';
+      return `eddy rename ${endOfOptions}${names.join(' ')}`;
+    });
 }

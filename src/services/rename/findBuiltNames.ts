@@ -90,17 +90,24 @@ function* checkTemplates(
     (file) => isConfigPath(file.path) || usingFiles.has(toFileKey(file)) || otherTemplatePath.test(file.path),
   );
   for (const { place, literals, pattern } of files.flatMap(readTemplates)) {
-    // A template such as `${a}-${b}` matches most names, so it counts only where the topic is used.
     const hasWord = /[a-z\d]/i.test(literals.join(''));
     for (const [name, oldName] of affected) {
-      if (!hasWord && !usingLines.has(`${toPlaceKey(place)} ${name}`)) continue;
       const values = pattern.exec(name)?.slice(1);
       if (values === undefined || values.some((value) => followsPart(name, value, renames))) continue;
+      // `${a}-${b}` and `${limit}s` match many names, so they count only where the topic is used.
+      const isSpecific = hasWord && !splitsWord(literals, values);
+      if (!isSpecific && !usingLines.has(`${toPlaceKey(place)} ${name}`)) continue;
       if (renames.has(name)) yield { kind: 'built', ...place, name };
       else if (!literals.some((literal) => literal.includes(oldName)))
         yield { kind: 'dependent', ...place, name, oldName };
     }
   }
+}
+
+/** Returns true if the value of a placeholder starts or ends inside a word. */
+function splitsWord(literals: readonly string[], values: readonly string[]): boolean {
+  const parts = literals.flatMap((literal, index) => [literal, values[index] ?? '']);
+  return /[A-Za-z] [a-z]/.test(parts.join(' '));
 }
 
 function readTemplates({ root, path, text }: RenameText): readonly NameTemplate[] {

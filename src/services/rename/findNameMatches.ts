@@ -8,20 +8,25 @@ import {
   type RenameInput,
   type Renames,
   type RenameText,
+  readSurroundings,
   toFileKey,
   toPlaceKey,
 } from './renamePlan.ts';
+import { indexTextRegions, type TextRegion } from './textRegions.ts';
 
 export interface NameMatch<File extends RenameText = RenameText> {
   readonly edit: RenameEdit<File>;
   /** `topic` is a name that the linter found. For the other kinds, see `RenameDoubt`. */
   readonly kind: 'topic' | 'text' | 'partial';
+  readonly isProse: boolean;
 }
 
 const maxNameLength = 249;
 const escapeSequence = /\\[nrtbQ]|%[0-9A-Fa-f]{2}|\\u[0-9A-Fa-f]{4}/g;
 /** A letter or digit before the name makes it another word, unless it ends an escape sequence. */
 const wordStart = new RegExp(`(?<=^|[^A-Za-z0-9]|${escapeSequence.source})`);
+/** Matches the text before a name in the path of an imported module. */
+const modulePath = /(?:\bfrom |\bimport[ (]|\brequire\()["'][\w@~./-]*$|^\t(?:\w+ )?"\w+\.\w+\/[\w./-]*$/;
 const wordEnd = /(?![A-Za-z0-9])/;
 
 /** @param topics all topic names of the workspace */
@@ -35,15 +40,28 @@ export function findNameMatches<File extends RenameText>(
   const matches: NameMatch<File>[] = [];
   for (const file of texts) {
     const lines = new LineIndex(file.text);
+    let regionAt: ((offset: number) => TextRegion) | undefined;
     for (const { 0: oldName, index: offset } of file.text.matchAll(pattern)) {
       const { line, column } = lines.positionAt(offset);
       const edit = { file, offset, line, column, oldName, newName: renames.get(oldName) ?? oldName };
       const isKnown = knownNames.get(`${toFileKey(file)}:${line}:${column}`) === oldName;
       const kind = isKnown ? 'topic' : classifyText(edit, topics);
-      if (kind !== undefined) matches.push({ edit, kind });
+      if (kind === undefined) continue;
+      regionAt ??= indexTextRegions(file);
+      const region = regionAt(offset);
+      if (isKnown || !isIdentifier(edit, region)) matches.push({ edit, kind, isProse: region === 'prose' });
     }
   }
   return matches;
+}
+
+/** Returns true for a part of an identifier or a package in source code. */
+function isIdentifier(edit: RenameEdit, region: TextRegion): boolean {
+  const { before, after } = readSurroundings(edit);
+  if (region === 'data') return /\.(?:[cm]?[jt]sx?|go)$/.test(edit.file.path) && modulePath.test(before);
+  // An unusual literal earlier in the file can make a string look like code.
+  const touchesQuote = /["'`]$/.test(before) || /^["'`]/.test(after);
+  return region === 'code' && !touchesQuote && !edit.oldName.includes('-');
 }
 
 /** Returns the replaceable old names by file, line and column. */

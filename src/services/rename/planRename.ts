@@ -2,9 +2,13 @@
 import { isTestPath } from '../../base/projectPaths.ts';
 import { listRenames } from '../../formats/naming/listRenames.ts';
 import { mayBeOnlyUse } from '../../formats/naming/nameHint.ts';
+import { adaptTopicResource } from './adaptTopicResource.ts';
 import { findBrokenPatterns, patternMarkers } from './findBrokenPatterns.ts';
 import { findBuiltNames, placeholderMarker } from './findBuiltNames.ts';
 import { findNameMatches, type NameMatch } from './findNameMatches.ts';
+import { findOtherEnd } from './findOtherEnd.ts';
+import { findSideEffects } from './findSideEffects.ts';
+import { isMigrationPath, mayStoreTopic } from './migrations.ts';
 import {
   type DoubtfulEdit,
   type RenameDoubt,
@@ -29,22 +33,51 @@ export function planRename<File extends RenameText>(request: RenameInput<File>):
   const texts = [...textsByKey.keys()].sort().flatMap((key) => textsByKey.get(key) ?? []);
   const input = { ...request, renames, texts };
   const matches = findNameMatches(input, topics);
-  const sharedConstants = findSharedConstants(input, matches, topics);
+  const { certain, doubtful, warnings } = planEdits(matches, findSharedConstants(input, matches, topics));
+  const otherEnds = [...request.renames].flatMap(
+    ([name, newName]) => findOtherEnd(name, [...listFamily(name, newName, topics).keys()], input) ?? [],
+  );
+  return {
+    renames,
+    certain,
+    doubtful,
+    warnings: [...warnings, ...listWarnings(input, matches, topics)],
+    sideEffects: findSideEffects(input, matches),
+    otherEnds,
+  };
+}
+
+function planEdits<File extends RenameText>(
+  matches: readonly NameMatch<File>[],
+  sharedConstants: ReadonlyMap<string, RenameDoubt>,
+): Pick<RenamePlan<File>, 'certain' | 'doubtful' | 'warnings'> {
   const certain: RenameEdit<File>[] = [];
   const doubtful: DoubtfulEdit<File>[] = [];
-  for (const { edit, kind } of matches) {
-    const doubt = sharedConstants.get(edit.oldName);
-    if (edit.file.isIgnored) doubtful.push({ ...edit, doubt: { kind: 'ignored' } });
-    else if (kind !== 'topic') doubtful.push({ ...edit, doubt: { kind } });
-    else if (doubt !== undefined) doubtful.push({ ...edit, doubt });
-    else certain.push(edit);
+  const warnings: RenameWarning[] = [];
+  for (const match of matches) {
+    const { file, line, oldName: name, newName } = match.edit;
+    const place = { root: file.root, path: file.path, line };
+    if (isMigrationPath(file.path)) {
+      if (mayStoreTopic(match)) warnings.push({ kind: 'migration', ...place, name });
+      continue;
+    }
+    const edit = adaptTopicResource(match);
+    const doubt = findDoubt(match) ?? sharedConstants.get(name);
+    if (edit === undefined) warnings.push({ kind: 'resourceName', ...place, name, newName });
+    else if (doubt === undefined) certain.push(edit);
+    else doubtful.push({ ...edit, doubt, isProse: match.isProse });
   }
-  return { renames, certain, doubtful, warnings: listWarnings(input, matches, topics) };
+  return { certain, doubtful, warnings };
+}
+
+function findDoubt({ edit, kind }: NameMatch): RenameDoubt | undefined {
+  if (edit.file.isIgnored) return { kind: 'ignored' };
+  return kind === 'topic' ? undefined : { kind };
 }
 
 /** Returns true if the certain edits leave nothing to check. */
-export function isComplete({ doubtful, warnings }: RenamePlan): boolean {
-  return doubtful.length === 0 && warnings.length === 0;
+export function isComplete({ doubtful, warnings, sideEffects, otherEnds }: RenamePlan): boolean {
+  return [doubtful, warnings, sideEffects, otherEnds].every(({ length }) => length === 0);
 }
 
 /**

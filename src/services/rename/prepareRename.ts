@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { readSmallFile } from '../../base/readSmallFile.ts';
 import { listSearchTerms, planRename } from './planRename.ts';
 import {
+  type OutsideClient,
   type RenameFile,
   type RenameFolder,
   type RenamePlan,
@@ -15,13 +16,14 @@ import { type SearchedText, searchText } from './searchText.ts';
 interface RenameOptions {
   /** The texts of an editor, which replace the files on disk. */
   readonly unsaved?: readonly (RenameFile & { readonly text: string })[];
+  readonly outsideClients?: readonly OutsideClient[];
   readonly signal?: AbortSignal;
 }
 
 export async function prepareRename(
   renames: Renames,
   folders: readonly RenameFolder[],
-  { unsaved = [], signal }: RenameOptions = {},
+  { unsaved = [], outsideClients = [], signal }: RenameOptions = {},
 ): Promise<RenamePlan<SearchedText>> {
   const buffers = unsaved.map(
     (file): SearchedText => ({ ...file, isIgnored: false, encoding: 'utf8', isGuessed: false }),
@@ -31,12 +33,12 @@ export async function prepareRename(
   const roots = folders.map(({ root }) => root);
   const found = await searchText(roots, terms, signal);
   const texts = new Map(found.texts.map((file) => [toFileKey(file), file]));
-  const ignoredKeys = new Set(found.ignored.map(toFileKey));
+  const ignoredKeys = new Set(found.listed.filter(({ isIgnored }) => isIgnored).map(toFileKey));
   for (const buffer of buffers) {
     const key = toFileKey(buffer);
     texts.set(key, { ...(texts.get(key) ?? buffer), text: buffer.text, isIgnored: ignoredKeys.has(key) });
   }
-  return planRename({ renames, folders, texts: [...texts.values()], unsearched: found.unsearched });
+  return planRename({ ...found, renames, folders, texts: [...texts.values()], outsideClients });
 }
 
 /** The constants in these files become search terms, so that one pass over the folders is enough. */

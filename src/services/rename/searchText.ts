@@ -28,8 +28,8 @@ interface TextSearchResult {
   readonly texts: readonly SearchedText[];
   /** The files and folders that are unreadable, exceed a limit, or link to a place outside the folders. */
   readonly unsearched: readonly FolderPath[];
-  /** The ignored files, including those that contain no term. */
-  readonly ignored: readonly FolderPath[];
+  /** All files, including those that contain no term. */
+  readonly listed: readonly ListedFile[];
 }
 
 const maxFilesPerFolder = 500_000;
@@ -48,13 +48,13 @@ export async function searchText(
   terms: readonly string[],
   signal?: AbortSignal,
 ): Promise<TextSearchResult> {
-  const ignored: FolderPath[] = [];
+  const listed: ListedFile[] = [];
   const texts: SearchedText[] = [];
   const unsearched: FolderPath[] = [];
   const head = Buffer.allocUnsafe(headBytes);
   let retainedLength = 0;
   const search = (file: ListedFile): void => {
-    if (file.isIgnored) ignored.push(file);
+    listed.push(file);
     const decoded = readText(join(file.root, file.path), head);
     if (decoded === undefined) return;
     if (decoded !== 'unsearched' && !terms.some((term) => decoded.text.includes(term))) return;
@@ -70,7 +70,7 @@ export async function searchText(
     await forEachInSlices(files, search, () => !signal?.aborted);
     signal?.throwIfAborted();
   }
-  return { texts, unsearched, ignored };
+  return { texts, unsearched, listed };
 }
 
 /** If the folders are nested, a file belongs to the innermost one. */

@@ -17,7 +17,7 @@ import { decodeText, encodeText } from '../../base/decodeText.ts';
 import { errorMessage } from '../../base/errors.ts';
 import { addTo } from '../../base/multimap.ts';
 import { retryWhileBusySync } from '../../base/retryWhileBusy.ts';
-import type { RenameEdit, RenameText } from './renamePlan.ts';
+import { listReplacements, type RenameEdit, type RenameText, type TextReplacement } from './renamePlan.ts';
 
 interface FileChange {
   readonly file: RenameText;
@@ -27,16 +27,13 @@ interface FileChange {
 
 const writePermissions = 0o222;
 
-/**
- * Returns the number of changed files. It checks all files before it writes the first one.
- * @param edits The edits of each file must be ordered by offset.
- */
+/** Returns the number of changed files. It checks all files before it writes the first one. */
 export function writeEdits(edits: readonly RenameEdit[]): number {
   const editsByFile = new Map<RenameText, RenameEdit[]>();
   for (const edit of edits) addTo(editsByFile, edit.file, edit);
   const changes = [...editsByFile].map(([file, fileEdits]) => {
     try {
-      return prepareChange(file, fileEdits);
+      return prepareChange(file, listReplacements(fileEdits));
     } catch (error) {
       throw createWriteError(file, error, []);
     }
@@ -51,7 +48,7 @@ export function writeEdits(edits: readonly RenameEdit[]): number {
   return changes.length;
 }
 
-function prepareChange(file: RenameText, edits: readonly RenameEdit[]): FileChange {
+function prepareChange(file: RenameText, edits: readonly TextReplacement[]): FileChange {
   const path = join(file.root, file.path);
   if ((statSync(path).mode & writePermissions) === 0) throw new Error('it is read-only');
   accessSync(path, constants.W_OK);
@@ -62,14 +59,14 @@ function prepareChange(file: RenameText, edits: readonly RenameEdit[]): FileChan
   const parts: Buffer[] = [];
   let textEnd = 0;
   let byteEnd = 0;
-  for (const { offset, oldName, newName } of edits) {
-    const oldBytes = encodeText(oldName, encoding);
+  for (const { offset, oldText, newText } of edits) {
+    const oldBytes = encodeText(oldText, encoding);
     // An invalid sequence has at least one byte, so this is a lower bound. It also omits the byte order mark.
     const skipped = text.slice(textEnd, offset);
     const minStart = byteEnd + encodeText(skipped.replaceAll('\uFFFD', '?'), encoding).length;
     const start = before.indexOf(oldBytes, minStart);
-    parts.push(before.subarray(byteEnd, start), encodeText(newName, encoding));
-    textEnd = offset + oldName.length;
+    parts.push(before.subarray(byteEnd, start), encodeText(newText, encoding));
+    textEnd = offset + oldText.length;
     byteEnd = start + oldBytes.length;
   }
   const after = Buffer.concat([...parts, before.subarray(byteEnd)]);
@@ -80,12 +77,12 @@ function prepareChange(file: RenameText, edits: readonly RenameEdit[]): FileChan
 }
 
 /** @param edits ordered by offset */
-export function applyToText(text: string, edits: readonly RenameEdit[]): string {
+export function applyToText(text: string, edits: readonly TextReplacement[]): string {
   let result = '';
   let end = 0;
-  for (const { offset, oldName, newName } of edits) {
-    result += text.slice(end, offset) + newName;
-    end = offset + oldName.length;
+  for (const { offset, oldText, newText } of edits) {
+    result += text.slice(end, offset) + newText;
+    end = offset + oldText.length;
   }
   return result + text.slice(end);
 }

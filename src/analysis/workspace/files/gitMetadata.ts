@@ -5,9 +5,10 @@
 import { readFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { decodeText } from '../../../base/decodeText.ts';
+import { readGlobalIgnore } from './readGlobalIgnore.ts';
 
 export interface GitMetadata {
-  /** The text of `info/exclude`. */
+  /** The patterns of the global ignore file, and then those of `info/exclude`, which override them. */
   readonly exclude: string;
   /**
    * The tracked files and their parent folders, relative to the root of the work tree, with forward slashes.
@@ -24,8 +25,10 @@ export async function readGitMetadata(workTree: string): Promise<GitMetadata> {
   const commonDir = resolve(gitDir, (await readText(join(gitDir, 'commondir')))?.trim() ?? '');
   const isSha256 = /^\s*objectformat\s*=\s*sha256/im.test((await readText(join(commonDir, 'config'))) ?? '');
   const index = await readFile(join(gitDir, 'index')).catch(() => Buffer.alloc(0));
+  const globalPatterns = await readGlobalIgnore(workTree, join(commonDir, 'config'));
+  const localPatterns = (await readText(join(commonDir, 'info', 'exclude'))) ?? '';
   return {
-    exclude: (await readText(join(commonDir, 'info', 'exclude'))) ?? '',
+    exclude: `${globalPatterns}\n${localPatterns}`,
     tracked: withParentFolders(parseIndexPaths(index, isSha256 ? 32 : 20)),
   };
 }

@@ -7,6 +7,7 @@ import { countPrefixWords, listWords, toSingular } from '../../../formats/naming
 
 export interface ProjectVocabulary {
   readonly service: string | undefined;
+  readonly isServiceEstablished: boolean;
   readonly prefixes: readonly string[];
   readonly domains: readonly string[];
   readonly topicDomains: readonly string[];
@@ -55,7 +56,14 @@ export function findProjectVocabulary(
     .filter(isProduct);
   const service = established ?? prefixes.find((name) => productSegment(name) !== undefined);
   const topicDomains = [...new Set(mainTopics.flatMap((topic) => findDomain(topic, prefixes) ?? []))];
-  return { service, prefixes, domains: domainNames, topicDomains, domainsByModule: domains };
+  return {
+    service,
+    isServiceEstablished: established !== undefined,
+    prefixes,
+    domains: domainNames,
+    topicDomains,
+    domainsByModule: domains,
+  };
 }
 
 /** Returns `order` for `order-events`, `order.paid` and `shop.order.paid`, but nothing for `order-paid`. */

@@ -134,6 +134,7 @@ export class TopicOrigins {
     ];
     return {
       service,
+      isServiceEstablished: this.#vocabulary.isServiceEstablished,
       chosenService: this.#chosenService,
       prefixes,
       isUsed: references.length > 0 || this.#usedNames.has(name),

@@ -5,11 +5,8 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import iconv from 'iconv-lite';
 import { encodeText, type TextEncoding } from '../../../../src/base/decodeText.ts';
-import { readRenameArguments } from '../../../../src/cli/rename/renameArguments.ts';
-import { runRename } from '../../../../src/cli/rename/runRename.ts';
-import { lintFolder } from '../../../../src/services/lint/command.ts';
-import { scannerInThisThread } from '../../analysis/workspace/analysis/installedGrammars.ts';
 import { TestFolder } from '../../analysis/workspace/testFolder.ts';
+import { renameIn } from './renameIn.ts';
 
 const oldName = 'invoice-paid';
 const newName = 'shop.invoice.event.paid.v1';
@@ -23,21 +20,7 @@ describe('eddy rename', () => {
   const read = (path: string): string => readFileSync(pathTo(path), 'utf8');
   const write = (path: string, contents: string | Buffer): void => folder.write({ [path]: contents });
 
-  async function rename(...args: readonly string[]) {
-    const output = { stdout: '', notes: [] as string[] };
-    const request = readRenameArguments(args);
-    const code = await runRename(
-      request,
-      await lintFolder(folder.root, scannerInThisThread().scan, request.service),
-      {
-        write: async (text) => {
-          output.stdout += text;
-        },
-        note: (text) => output.notes.push(text),
-      },
-    );
-    return { code, ...output };
-  }
+  const rename = (...args: readonly string[]) => renameIn(folder.root, args);
 
   it('prints the diff, and changes nothing without --yes', async () => {
     write('application.properties', setting(oldName));
@@ -81,9 +64,9 @@ describe('eddy rename', () => {
       write(path, secret);
     for (const options of [[], ['--yes'], ['--yes']]) {
       const { code, stdout, notes } = await rename(oldName, newName, ...options);
-      assert.deepEqual([code, notes], [1, []]);
+      assert.equal(code, 1);
       assert.match(stdout, /yourself:\nlocal\/application.properties:2: in an ignored file\n\n/);
-      assert.doesNotMatch(stdout, /hunter2/);
+      assert.doesNotMatch(stdout + notes.join(), /hunter2/);
     }
     assert.equal(read('application.properties'), setting(newName));
     assert.equal(read('local/application.properties'), secret);

@@ -46,7 +46,16 @@ describe('the prompt for the service word', () => {
     assert.equal(state.size, 0);
   });
 
-  it('does not appear if the project has a service word', async () => {
+  it('confirms a guessed word once, and prefers the entered word', async () => {
+    const workspace = openWorkspace('shop-demo');
+    assert.equal(await workspace.prompt(), false);
+    assert.equal(await workspace.prompt('market'), true);
+    assert.equal(workspace.suggest(), 'market.order.event.created.v1');
+    assert.equal(await workspace.prompt(), true);
+  });
+
+  it('does not appear if the service word is configured', async () => {
+    user.settings = { 'eddy.naming.service': 'market' };
     assert.equal(await openWorkspace('shop-demo').prompt(), true);
   });
 

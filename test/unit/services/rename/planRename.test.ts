@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { FolderScan } from '../../../../src/analysis/workspace/folderScan.ts';
 import { isComplete, listSearchTerms, planRename } from '../../../../src/services/rename/planRename.ts';
+import type { OutsideClient } from '../../../../src/services/rename/renamePlan.ts';
 import { installedGrammars } from '../../analysis/workspace/analysis/installedGrammars.ts';
 import { producerSource, TestFolder } from '../../analysis/workspace/testFolder.ts';
 
@@ -19,7 +20,11 @@ describe('the plan of a rename', () => {
   beforeEach(() => folder.create());
   afterEach(() => folder.remove());
 
-  async function plan(otherFiles: Texts, newNames: Texts = { 'parcel-sent': newName }) {
+  async function plan(
+    otherFiles: Texts,
+    newNames: Texts = { 'parcel-sent': newName },
+    outsideClients: readonly OutsideClient[] = [],
+  ) {
     const files = { 'send.js': producerSource('parcel-sent'), ...otherFiles };
     folder.write(files);
     const { root } = folder;
@@ -33,7 +38,7 @@ describe('the plan of a rename', () => {
     }));
     const terms = listSearchTerms({ renames, folders, texts: allTexts });
     const texts = allTexts.filter(({ text }) => terms.some((term) => text.includes(term)));
-    const result = planRename({ renames, folders, texts, unsearched: [] });
+    const result = planRename({ renames, folders, texts, unsearched: [], outsideClients });
     const remaining = [
       ...result.doubtful.map(({ file, doubt }) => `${doubt.kind} ${file.path}`),
       ...result.warnings.map(({ kind, path }) => `${kind} ${path}`),
@@ -53,7 +58,22 @@ describe('the plan of a rename', () => {
       result.certain.map((edit) => edit.newName),
       ['sent.DLT', 'eu', 'sent'],
     );
-    assert.ok(isComplete(result));
+    assert.deepEqual(result.remaining, []);
+  });
+
+  it('is complete only with both ends, and without a client outside the workspace', async () => {
+    assert.equal(isComplete(await plan({})), false);
+    const files = { 'Inbox.java': listener('topics = "parcel-sent"') };
+    assert.equal(isComplete(await plan(files)), true);
+    const clients = [
+      { id: 'billing', topic: 'parcel-sent' },
+      { id: 'claims', topic: 'parcel-lost' },
+    ];
+    const { otherEnds } = await plan(files, undefined, clients);
+    assert.deepEqual(
+      otherEnds.map(({ clientIds }) => clientIds),
+      [['billing']],
+    );
   });
 
   const reported: readonly (readonly [title: string, kind: string, path: string, text: string])[] = [

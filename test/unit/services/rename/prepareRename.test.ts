@@ -29,7 +29,12 @@ describe('preparing a rename', () => {
 
   it("searches the project's own vendor package, but no dependencies", async () => {
     const path = 'src/main/java/shop/vendor/Inbox.java';
-    folder.write({ [path]: 'orders', 'go.mod': '', 'vendor/a.go': 'orders', 'static/vendor/a.js': 'orders' });
+    folder.write({
+      [path]: '"orders"',
+      'go.mod': '',
+      'vendor/a.go': '"orders"',
+      'static/vendor/a.js': '"orders"',
+    });
     const { doubtful } = await prepareRename(renames, [
       { root: folder.root, files: [], uses: [], skipped: [] },
     ]);

@@ -1,0 +1,20 @@
+/** Recognizes versioned database migrations. Flyway and Liquibase reject one whose checksum has changed. */
+import type { NameMatch } from './findNameMatches.ts';
+import { readSurroundings } from './renamePlan.ts';
+
+const migrationPaths: readonly RegExp[] = [
+  /(?:^|\/)[VB]\d[\d._]*__[^/]*\.sql$/,
+  /(?:^|\/)(?:db|liquibase)\/changelog\/.*\.(?:sql|xml|ya?ml|json)$/,
+  /(?:^|\/)migrations?\/\d.*\.sql$/,
+];
+
+export function isMigrationPath(path: string): boolean {
+  return migrationPaths.some((pattern) => pattern.test(path));
+}
+
+/** Returns false for comments, and for the names of tables and columns. */
+export function mayStoreTopic({ edit, kind, isProse }: NameMatch): boolean {
+  if (isProse) return false;
+  if (kind === 'topic' || /[.-]/.test(edit.oldName)) return true;
+  return /topic|'$|value"?[:=] *"?$/i.test(readSurroundings(edit).before);
+}

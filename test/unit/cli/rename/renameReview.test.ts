@@ -1,0 +1,149 @@
+/** Tests what `eddy rename` reports about other repositories, second meanings and one-word names. */
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { producerSource, TestFolder } from '../../analysis/workspace/testFolder.ts';
+import { renameIn } from './renameIn.ts';
+
+const newName = 'library.loan.event.checked_out.v1';
+const listener = `import org.springframework.kafka.annotation.KafkaListener;
+class Inbox { @KafkaListener(topics = "loans") void on(String text) {} }`;
+const bothEnds = { 'Inbox.java': listener, 'send.js': producerSource('loans') };
+const resource = 'apiVersion: kafka.strimzi.io/v1\nkind: KafkaTopic\nmetadata:\n  name: loans\n';
+
+describe('the report of eddy rename', () => {
+  const folder = new TestFolder();
+  beforeEach(() => folder.create());
+  afterEach(() => folder.remove());
+  const read = (path: string): string => readFileSync(join(folder.root, path), 'utf8');
+
+  function rename(files: Readonly<Record<string, string>>, isTerminal = false) {
+    folder.write(files);
+    return renameIn(folder.root, ['loans', newName, '--yes'], isTerminal);
+  }
+
+  const oneEnd = {
+    publisher: {
+      'Inbox.java': listener,
+      'send.test.js': producerSource('loans'),
+      'try.kafka': 'PRODUCER a\ntopic: loans\nx\n',
+    },
+    reader: { 'send.js': producerSource('loans') },
+  };
+  for (const [missing, files] of Object.entries(oneEnd)) {
+    it(`has the command for other repositories if the application has no ${missing}`, async () => {
+      const { code, notes } = await rename(files);
+      assert.equal(code, 0);
+      assert.match(notes.join(), new RegExp(`no ${missing}.*\n  eddy rename loans ${newName}$`));
+    });
+  }
+
+  it('has no warning if both ends are here', async () => {
+    assert.deepEqual((await rename(bothEnds)).notes, []);
+  });
+
+  it('names --service only for a guessed word', async () => {
+    folder.write({ 'package.json': '{"name":"library"}', 'send.js': producerSource('loan-returned') });
+    const readNotes = async (...args: string[]) => (await renameIn(folder.root, args)).notes.join();
+    assert.match(await readNotes('--all'), /"library" is a guess.*--service/);
+    assert.doesNotMatch(await readNotes('--all', '--service', 'library'), /guess/);
+    assert.doesNotMatch(await readNotes('loan-returned', newName), /guess/);
+    folder.write({ 'other.js': producerSource(newName) });
+    assert.doesNotMatch(await readNotes('--all'), /guess/);
+  });
+
+  it('lists the topic in a migration, and does not edit it', async () => {
+    const sql = "CREATE TABLE outbox (id bigint, topic varchar(99) DEFAULT 'loans');\nDROP TABLE loans;";
+    const { stdout } = await rename({ ...bothEnds, 'db/V1_2__outbox.sql': sql });
+    assert.equal(read('db/V1_2__outbox.sql'), sql);
+    assert.match(stdout, /yourself:\ndb\/V1_2__outbox.sql:1: .*migration.*\n\n/);
+  });
+
+  for (const lineEnding of ['\n', '\r\n']) {
+    it(`adds topicName to Strimzi topics whose lines end in ${JSON.stringify(lineEnding)}`, async () => {
+      const yaml = `${resource}spec: # small\n    partitions: 1\n---\n`
+        .repeat(2)
+        .replaceAll('\n', lineEnding);
+      const { code, stdout } = await rename({ 'topics.yaml': yaml });
+      const expected = yaml
+        .replaceAll('loans', 'library.loan.event.checked-out.v1')
+        .replaceAll('small', `small${lineEnding}    topicName: "${newName}"`);
+      assert.deepEqual([code, read('topics.yaml')], [0, expected]);
+      assert.deepEqual(stdout.match(/(?<=^@@ ).*(?= @@)/gm), ['-4 +4', '-5 +5,2', '-11 +12', '-12 +13,2']);
+    });
+  }
+
+  it('adds a missing spec, and lists a resource that it cannot extend', async () => {
+    const inline = `${resource}spec: { partitions: 1 }\n`;
+    const { stdout } = await rename({ 'a.yaml': resource, 'b.yaml': inline });
+    assert.ok(read('a.yaml').includes(`\nspec:\n  topicName: "${newName}"\n`));
+    assert.equal(read('b.yaml'), inline);
+    assert.match(stdout, /b.yaml:4: Kubernetes/);
+  });
+
+  it('warns about a sink connector and a file name, without changing the exit code', async () => {
+    const config = { 'connector.class': 'io.confluent.connect.jdbc.JdbcSinkConnector', topics: 'loans' };
+    const { code, notes } = await rename({
+      ...bothEnds,
+      'sink.json': JSON.stringify({ config }),
+      'loans-value.avsc': '"string"',
+      'loans.js': '',
+    });
+    assert.equal(code, 0);
+    assert.match(notes.join('\n'), /^sink.json:1: .*table.*\nloans-value.avsc: .*$/);
+  });
+
+  it('omits identifiers, packages and parts of words', async () => {
+    const { code, stdout } = await rename({
+      ...bothEnds,
+      'Page.java': `package library.loans;\nclass Page { char c = '"'; int[] loans; String s = ""; }`,
+      'page.ts': "import { loans_total } from './loans';",
+      'wait.sh': `echo "after \${LIMIT}s"`,
+    });
+    assert.equal(code, 0, stdout);
+  });
+
+  it('lists values first, and summarizes prose only on a terminal', async () => {
+    const files = {
+      ...bothEnds,
+      'A.java': '// Counts loans.\n/* The\n loans */\nclass A { String s = """\n all loans here\n"""; }',
+      'b.yml': 'input: loans',
+    };
+    const listPlaces = async (isTerminal: boolean) =>
+      (await rename(files, isTerminal)).stdout.match(/^\S+:\d+/gm);
+    assert.deepEqual(await listPlaces(false), ['b.yml:1', 'A.java:5', 'A.java:1', 'A.java:3']);
+    assert.deepEqual(await listPlaces(true), ['b.yml:1', 'A.java:5', 'A.java:1']);
+  });
+
+  it('lists a documented command before other values', async () => {
+    const { stdout } = await rename({ 'a.yml': 'input: loans', 'b.md': 'Add `--topic loans` to it.' });
+    assert.match(stdout, /yourself:\nb.md:1/);
+  });
+
+  const globalIgnores = {
+    'the default file': { 'home/git/ignore': '*.private.sh' },
+    'core.excludesFile': {
+      'home/config': '[include]\n\tpath = more',
+      'home/more': '[core]\n\texcludesFile = "my ignores" # private',
+      'my ignores': '*.private.sh',
+    },
+  };
+  for (const [title, files] of Object.entries(globalIgnores)) {
+    it(`has no text of a file that Git ignores globally through ${title}`, async () => {
+      const { env } = process;
+      const home = join(folder.root, 'home');
+      process.env = { ...env, XDG_CONFIG_HOME: home, GIT_CONFIG_GLOBAL: join(home, 'config') };
+      try {
+        const { stdout } = await rename({
+          ...files,
+          '.git/HEAD': '',
+          'a.private.sh': 'kcat -t loans # hunter2',
+        });
+        assert.match(stdout, /a.private.sh:1: in an ignored file/);
+        assert.doesNotMatch(stdout, /hunter2/);
+      } finally {
+        process.env = env;
+      }
+    });
+  }
+});
