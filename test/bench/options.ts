@@ -1,8 +1,8 @@
 /** The command-line options of `npm run bench`. Each script accepts the same options when it runs alone. */
 import { parseArgs } from 'node:util';
 
-const maxRounds = 100;
-const usage = 'Usage: npm run bench -- [--kafka] [--only TABLE,…] [--rounds N]';
+const usage = `Usage: npm run bench -- [--kafka] [--only TABLE,…] [--rounds N]
+The storage tables also take [--megabytes N] [--partitions N] [--replicas N] [--compaction-seconds N].`;
 
 export const options = parseOptions();
 
@@ -20,13 +20,22 @@ function parseOptions() {
         kafka: { type: 'boolean', default: false },
         only: { type: 'string', multiple: true },
         rounds: { type: 'string' },
+        megabytes: { type: 'string' },
+        partitions: { type: 'string' },
+        replicas: { type: 'string' },
+        'compaction-seconds': { type: 'string' },
       },
     });
     return {
       kafka: values.kafka,
       only: values.only?.flatMap((names) => names.split(',')),
       /** Replaces each table's own number of rounds. */
-      rounds: values.rounds === undefined ? undefined : parseRounds(values.rounds),
+      rounds: parseCount('rounds', values.rounds, 100),
+      megabytes: parseCount('megabytes', values.megabytes, 100_000),
+      partitions: parseCount('partitions', values.partitions, 10_000),
+      /** The number of brokers, each of which has a replica of every partition. */
+      replicas: parseCount('replicas', values.replicas, 3),
+      compactionSeconds: parseCount('compaction-seconds', values['compaction-seconds'], 86_400),
       positionals,
     };
   } catch (error) {
@@ -34,8 +43,9 @@ function parseOptions() {
   }
 }
 
-function parseRounds(text: string): number {
-  const rounds = Number(text);
-  if (Number.isInteger(rounds) && rounds >= 1 && rounds <= maxRounds) return rounds;
-  throw new RangeError(`--rounds must be a whole number from 1 to ${maxRounds}, not "${text}".`);
+function parseCount(option: string, text: string | undefined, max: number): number | undefined {
+  if (text === undefined) return undefined;
+  const count = Number(text);
+  if (Number.isInteger(count) && count >= 1 && count <= max) return count;
+  throw new RangeError(`--${option} must be a whole number from 1 to ${max}, not "${text}".`);
 }

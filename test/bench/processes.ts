@@ -21,6 +21,8 @@ export interface ServerProcess {
   readonly printed: readonly string[];
   /** Kills the process. */
   end(): Promise<void>;
+  /** Sends SIGTERM, and waits until the process exits. */
+  stop(): Promise<void>;
   /**
    * Closes standard input, and waits until the process exits. The program must stop at the end of its input.
    */
@@ -43,7 +45,8 @@ export async function startServer(
 ): Promise<ServerProcess> {
   const child = spawn(program, args, { env, stdio: ['pipe', 'pipe', 'ignore'] });
   const kill = (): boolean => child.kill('SIGKILL');
-  process.once('exit', kill);
+  // The server must end before another exit handler deletes its data.
+  process.prependOnceListener('exit', kill);
   const printed: string[] = [];
   const ready = await new Promise<string>((resolve, reject) => {
     child.once('exit', () =>
@@ -65,6 +68,7 @@ export async function startServer(
     ready,
     printed,
     end: () => stop(kill),
+    stop: () => stop(() => child.kill('SIGTERM')),
     closeInput: () => stop(() => child.stdin.end()),
   };
 }
@@ -89,6 +93,29 @@ export async function startEddyOnDisk(): Promise<ServerProcess> {
       rmSync(directory, { recursive: true, force: true });
     },
   };
+}
+
+/** Creates a temporary folder, which is deleted when the benchmark exits, even after a failure. */
+export function createDataFolder(): string {
+  const folder = mkdtempSync(join(tmpdir(), 'eddy-bench-'));
+  process.once('exit', () => rmSync(folder, { recursive: true, force: true, maxRetries: 3 }));
+  return folder;
+}
+
+export interface WorkTimes {
+  readonly wallMs: number;
+  readonly cpuMs: number;
+}
+
+/** Returns the duration of the work, and the CPU time of the processes during it. Linux only. */
+export async function measureWork(
+  processIds: readonly number[],
+  work: () => Promise<void>,
+): Promise<WorkTimes> {
+  const startCpuSeconds = cpuSeconds(processIds);
+  const startMs = performance.now();
+  await work();
+  return { wallMs: performance.now() - startMs, cpuMs: (cpuSeconds(processIds) - startCpuSeconds) * 1_000 };
 }
 
 /** Returns the total CPU time of the processes in seconds, in steps of 10 ms. Linux only. */

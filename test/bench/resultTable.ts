@@ -17,6 +17,18 @@ export function printRow(label: string, ...cells: readonly string[]): void {
   process.stdout.write(`${formatLine(`  ${label}`, cells)}\n`);
 }
 
+/** Prints one value for each peer. Exactly two values are followed by their ratio. */
+export function printComparisonRow(
+  label: string,
+  values: readonly number[],
+  unit: (value: number) => string = milliseconds,
+): void {
+  const cells = values.map(unit);
+  const [first = Number.NaN, second = Number.NaN] = values;
+  if (values.length === 2) cells.push((first / second).toFixed(2));
+  printRow(label, ...cells);
+}
+
 /** Prints a row with the columns 1x, 10x and growth. */
 export function printGrowthRow(
   label: string,

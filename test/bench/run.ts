@@ -34,9 +34,11 @@ const otherTables = [
   'keyPress',
   'liveViews',
 ];
-const allTables = [...javaTables, ...otherTables];
+/** These tables write gigabytes, so they run only if `--only` names them. */
+const storageTables = ['storage', 'storageRates'];
+const allTables = [...javaTables, ...otherTables, ...storageTables];
 
-const tables = options.only ?? (options.kafka ? allTables : otherTables);
+const tables = options.only ?? (options.kafka ? [...javaTables, ...otherTables] : otherTables);
 const unknown = tables.find((table) => !allTables.includes(table));
 if (unknown !== undefined)
   rejectOptions(`There is no table "${unknown}". The tables are: ${allTables.join(', ')}.`);

@@ -12,7 +12,7 @@ import { startApacheKafka } from '../interop/apacheKafka.ts';
 import { CountingProxy } from '../interop/sharedCluster/countingProxy.ts';
 import { options } from './options.ts';
 import { cli } from './processes.ts';
-import { median, milliseconds, printHeading, printRow } from './resultTable.ts';
+import { median, printComparisonRow, printHeading } from './resultTable.ts';
 import {
   avroSchema,
   avroTopic,
@@ -59,27 +59,23 @@ try {
 async function compareLocally(topic: SearchTopic, servers: string): Promise<void> {
   const kcat = await measureKcat(topic, servers);
   const text = await measureEddy(topic, servers, ['--search', wantedId]);
-  printComparison('--search, CPU time', text.cpuMs, kcat.cpuMs);
+  printComparisonRow('--search, CPU time', [text.cpuMs, kcat.cpuMs]);
   const field = await measureEddy(topic, servers, fieldFilter);
-  printComparison('--where on a field, CPU time', field.cpuMs, kcat.cpuMs);
+  printComparisonRow('--where on a field, CPU time', [field.cpuMs, kcat.cpuMs]);
 }
 
 async function compareRemotely(topic: SearchTopic, servers: string): Promise<void> {
   const kcat = await measureKcat(topic, servers);
   const all = await measureEddy(topic, servers, ['--where', `key == "${wantedId}"`]);
-  printComparison('--where on the key, 80 ms round trip, wall time', all.wallMs, kcat.wallMs);
+  printComparisonRow('--where on the key, 80 ms round trip, wall time', [all.wallMs, kcat.wallMs]);
   const first = await measureEddy(topic, servers, ['--key', wantedId, '--max', '1']);
-  printComparison('--key with --max 1, 80 ms round trip, wall time', first.wallMs, kcat.wallMs);
+  printComparisonRow('--key with --max 1, 80 ms round trip, wall time', [first.wallMs, kcat.wallMs]);
 }
 
 async function compareSmallMessages(servers: string): Promise<void> {
   const kcat = await measureKcat(smallTopic, servers);
   const field = await measureEddy(smallTopic, servers, fieldFilter);
-  printComparison('--where on a field, CPU time', field.cpuMs, kcat.cpuMs);
-}
-
-function printComparison(label: string, eddyMs: number, kcatMs: number): void {
-  printRow(label, milliseconds(eddyMs), milliseconds(kcatMs), (eddyMs / kcatMs).toFixed(2));
+  printComparisonRow('--where on a field, CPU time', [field.cpuMs, kcat.cpuMs]);
 }
 
 /** kcat does not decode Avro here, so grep searches the encoded bytes. */
