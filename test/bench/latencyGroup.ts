@@ -13,7 +13,7 @@ interface LatencyReport {
 }
 
 const topic = 'latency';
-const publishIntervalMs = 20;
+const publishIntervalMs = 50;
 const deliveryTimeoutMs = 60_000;
 /** The shortest session that Kafka allows by default. */
 const sessionTimeoutMs = 6_000;

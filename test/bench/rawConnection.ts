@@ -2,15 +2,16 @@
  * Sends requests as raw frames, so that measurements do not include the retries and backoff of a client
  * library.
  */
-import { connect } from 'node:net';
+import { connect, type OnReadOpts } from 'node:net';
 import { Reader } from '../../src/formats/protocol/bytes.ts';
 import { decodeResponseHeader, encodeRequestFrame, FrameReader } from '../../src/formats/protocol/frames.ts';
 import type { Api, Decoded, Encodable } from '../../src/formats/protocol/schema.ts';
 import { decodeResponse } from '../apiCodecs.ts';
 
 const maxFrameBytes = 64 * 1024 * 1024;
+const firstChunkBytes = 16 * 1024;
 
-/** A connection that sends one request at a time. */
+/** A connection that sends one request at a time. The bytes in a response are valid until the next request. */
 export interface RawConnection {
   /** Sends a request. Returns undefined if the connection closes before the response arrives. */
   request<A extends Api>(
@@ -24,15 +25,14 @@ export interface RawConnection {
 /** Connects to the broker at `host:port`. */
 export function connectRaw(address: string, clientId = 'bench'): RawConnection {
   const [host = '', port] = address.split(':');
-  const socket = connect({ host, port: Number(port), noDelay: true });
-  const frames = new FrameReader(maxFrameBytes);
   let isOpen = true;
   let onFrame: (frame: Buffer | undefined) => void = () => {};
+  const onread = receiveFrames((frame) => onFrame(frame));
+  const socket = connect({ host, port: Number(port), noDelay: true, onread });
   const onClose = (): void => {
     isOpen = false;
     onFrame(undefined);
   };
-  socket.on('data', (chunk: Buffer) => frames.feed(chunk, (frame) => onFrame(frame)));
   socket.on('error', onClose);
   socket.on('close', onClose);
   return {
@@ -52,6 +52,24 @@ export function connectRaw(address: string, clientId = 'bench'): RawConnection {
       return decodeResponse(api, version, reader) as never;
     },
     close: () => socket.destroy(),
+  };
+}
+
+/** Reuses its buffers, because allocating them for large responses takes more time than the broker needs. */
+function receiveFrames(onFrame: (frame: Buffer) => void): OnReadOpts {
+  const frames = new FrameReader(maxFrameBytes);
+  const firstChunk = Buffer.allocUnsafe(firstChunkBytes);
+  let frameBuffer = Buffer.alloc(0);
+  const reserve = (sizeBytes: number): Buffer => {
+    if (frameBuffer.length < sizeBytes) frameBuffer = Buffer.allocUnsafe(2 * sizeBytes);
+    return frameBuffer;
+  };
+  return {
+    buffer: () => frames.reserveRest(reserve) ?? firstChunk,
+    callback: (length, { buffer, byteOffset }) => {
+      frames.feed(Buffer.from(buffer, byteOffset, length), onFrame);
+      return true;
+    },
   };
 }
 
