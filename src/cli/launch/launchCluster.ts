@@ -17,11 +17,15 @@ import {
 } from '../../services/project/loadClusterFile.ts';
 import { type ExplicitOptions, mergeServerOptions } from '../../services/project/mergeServerOptions.ts';
 import { withStartupMarker } from '../../services/project/startupMarker.ts';
+import { limitYoungGeneration } from '../common/limitYoungGeneration.ts';
 import { printError } from '../common/output.ts';
 import type { InitialSchema } from './initialSchemas.ts';
 import type { FileArguments } from './startArguments.ts';
 
 type Host = Parameters<typeof startCluster>[1];
+
+/** A cluster can be idle all day, so it checks its heap less often than a short command. */
+const heapCheckIntervalMs = 250;
 
 export interface LaunchPlan {
   readonly file: LoadedClusterFile | undefined;
@@ -77,6 +81,8 @@ export function mergeArguments(
 
 /** Resolves when the topics, schemas, ACLs and seed messages are there. On failure, nothing stays open. */
 export function launchCluster(plan: LaunchPlan, host: Host): Promise<LaunchedCluster> {
+  // Compaction decodes whole logs. The cluster's worker in the other front ends has a similar limit.
+  if (plan.options.storage !== undefined) limitYoungGeneration(heapCheckIntervalMs);
   return withStartupMarker({ ...plan, log: (message) => host.log(message) }, () =>
     startAndPrepare(plan, host),
   );

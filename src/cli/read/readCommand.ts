@@ -19,6 +19,7 @@ import { getUncommittedStatus, toJsonString } from '../../formats/messages/jsonL
 import { JsonLinesWriter } from '../../formats/messages/jsonLines.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
 import { withCluster } from '../common/clusterCommand.ts';
+import { limitYoungGeneration } from '../common/limitYoungGeneration.ts';
 import { openTerminalNames } from '../common/openTerminalNames.ts';
 import { getTerminal, printError, writeStdout, writeStyled } from '../common/output.ts';
 import { formatScanProgress } from '../common/terminalProgress.ts';
@@ -27,7 +28,6 @@ import { ExpressionHint } from './expressionHint.ts';
 import { followRanges } from './followRanges.ts';
 import { HistoryLookup } from './historyLookup.ts';
 import { listHistoryCells, writeJsonWithHistory } from './historyText.ts';
-import { limitYoungGeneration } from './limitYoungGeneration.ts';
 import { createTextFormatter } from './messageText.ts';
 import { parseReadArguments, type ReadArguments } from './readArguments.ts';
 import { type ReadPipeline, runPipeline, scanMessages } from './scanMessages.ts';

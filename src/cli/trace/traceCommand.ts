@@ -15,11 +15,11 @@ import {
 import { looksUnique } from '../../client/trace/valueMatcher.ts';
 import { listDecodingWarnings } from '../../formats/messages/decoded.ts';
 import { withCluster } from '../common/clusterCommand.ts';
+import { limitYoungGeneration } from '../common/limitYoungGeneration.ts';
 import { openTerminalNames } from '../common/openTerminalNames.ts';
 import { getTerminal, printError, writeStdout, writeStyled } from '../common/output.ts';
 import { clearProgress, formatScanProgress, showProgress } from '../common/terminalProgress.ts';
 import { HistoryLookup } from '../read/historyLookup.ts';
-import { limitYoungGeneration } from '../read/limitYoungGeneration.ts';
 import { parseTraceArguments, type TraceArguments } from './traceArguments.ts';
 import { formatTraceJson, formatTraceText } from './traceText.ts';
 

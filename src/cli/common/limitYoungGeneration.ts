@@ -7,9 +7,8 @@ import { setV8Flags } from '../../base/setV8Flags.ts';
 
 /** The size doubles, so it stays at 32 MB. A smaller one would promote the buffered messages. */
 const thresholdBytes = 24 * 1024 * 1024;
-const checkIntervalMs = 20;
 
-export function limitYoungGeneration(): void {
+export function limitYoungGeneration(checkIntervalMs = 20): void {
   const timer = setInterval(() => {
     const space = getHeapSpaceStatistics().find((item) => item.space_name === 'new_space');
     if (space !== undefined && space.space_size < thresholdBytes) return;
