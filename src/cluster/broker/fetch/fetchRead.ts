@@ -48,6 +48,12 @@ interface FetchReadOptions {
   readonly fault?: Fault | undefined;
 }
 
+/**
+ * Limits a consumer's response from logs on disk, in addition to its `minBytes`. Reading files blocks all
+ * brokers, and the response stays in memory until it is sent. Clients allow 50 MiB by default.
+ */
+const maxDiskResponseBytes = 4 * 1024 * 1024;
+
 export class FetchRead {
   /** The time at which the fetch completes even if it is not satisfied. */
   readonly deadline: number;
@@ -132,7 +138,7 @@ export class FetchRead {
     let bytes = 0;
     const parts: PartitionRead[] = [];
     for (const fetched of this.#isFull ? this.#session.partitions : this.#session.dirtyPartitions) {
-      const read = this.#read(fetched, maxBytes - bytes, bytes === 0);
+      const read = this.#read(fetched, maxBytes, bytes);
       bytes += read.bytes;
       parts.push(read);
     }
@@ -196,7 +202,13 @@ export class FetchRead {
     return this.#request.isolationLevel === 1 ? partition.lastStableOffset : partition.highWatermark;
   }
 
-  #read(fetched: FetchedPartition, maxBytes: number, minOneBatch: boolean): PartitionRead {
+  #maxResponseBytes({ log }: Partition, maxBytes: number): number {
+    if (this.#isFollower || log.source === undefined) return maxBytes;
+    return Math.min(maxBytes, maxDiskResponseBytes + Math.max(0, this.#request.minBytes));
+  }
+
+  /** @param usedBytes the size of the records that the response already has */
+  #read(fetched: FetchedPartition, maxBytes: number, usedBytes: number): PartitionRead {
     const { partition, error } = this.#findPartition(fetched);
     if (partition === undefined) return { fetched, response: this.#errorResponse(fetched, error), bytes: 0 };
     const { log } = partition;
@@ -213,8 +225,9 @@ export class FetchRead {
         : this.#errorResponse(fetched, errorCode);
       return { fetched, response, bytes: 0 };
     }
-    const limit = Math.max(0, Math.min(maxBytes, fetched.request.partitionMaxBytes));
-    const logRead = log.read(fetchOffset, limit, this.#upperBound(partition), minOneBatch);
+    const freeBytes = this.#maxResponseBytes(partition, maxBytes) - usedBytes;
+    const limit = Math.max(0, Math.min(freeBytes, fetched.request.partitionMaxBytes));
+    const logRead = log.read(fetchOffset, limit, this.#upperBound(partition), usedBytes === 0);
     const isSkipping = logRead.bytes === 0 && fetchOffset > fetched.request.fetchOffset;
     const read = isSkipping ? readEmptyBatchBefore(fetchOffset) : logRead;
     const readsCommitted = this.#request.isolationLevel === 1;
