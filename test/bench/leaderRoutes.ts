@@ -22,16 +22,18 @@ export async function findLeaderRoutes(address: string, name: string): Promise<r
     allowAutoTopicCreation: false,
   });
   assert.ok(metadata?.topics[0]?.errorCode === 0, `${name} has no metadata`);
-  const byLeader = Map.groupBy(metadata.topics[0].partitions, ({ leaderId }) => leaderId);
-  const connectionsPerLeader = Math.ceil(minConnections / byLeader.size);
-  return [...byLeader].flatMap(([leaderId, led]) => {
-    const leader = metadata.brokers.find(({ nodeId }) => nodeId === leaderId);
+  const { partitions } = metadata.topics[0];
+  const leaderIds = new Set(partitions.map(({ leaderId }) => leaderId));
+  return [...leaderIds].flatMap((id) => {
+    const leader = metadata.brokers.find(({ nodeId }) => nodeId === id);
     assert.ok(leader !== undefined, `a partition of ${name} has no leader`);
-    const indexes = led.map(({ partitionIndex }) => partitionIndex);
-    const shares = Map.groupBy(indexes, (_, position) => position % connectionsPerLeader);
-    return [...shares.values()].map((partitions) => ({
+    const led = partitions
+      .filter(({ leaderId }) => leaderId === id)
+      .map(({ partitionIndex }) => partitionIndex);
+    const connections = Math.min(led.length, Math.ceil(minConnections / leaderIds.size));
+    return Array.from({ length: connections }, (_, connection) => ({
       address: `${leader.host}:${leader.port}`,
-      partitions,
+      partitions: led.filter((_, position) => position % connections === connection),
     }));
   });
 }
