@@ -2,6 +2,7 @@
 
 import type { CloseReason } from '../../../base/closureIndex.ts';
 import type { TopicPartition } from '../../../base/topicPartition.ts';
+import type { ClientFamily } from '../clientFamily.ts';
 import type { RepeatReason } from '../history/messageHistory.ts';
 import type { Pace } from './pace.ts';
 
@@ -227,6 +228,10 @@ export interface Progress {
 export interface PartitionProgress extends Progress, TopicPartition {
   /** The offset after the messages that the consumer has fetched. Only an Eddy cluster reports it. */
   readonly position: number | undefined;
+  /** The number of waiting messages before `position`. Undefined if the consumer has stopped. */
+  readonly received?: number | undefined;
+  /** The client family of the partition's owner. */
+  readonly family?: ClientFamily | undefined;
   /** The offset of the oldest waiting message, if it is known. */
   readonly next: number | undefined;
   /** The offset from which `waiting` counts: the commit, or the start of a consumer without one. */

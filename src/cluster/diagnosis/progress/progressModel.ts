@@ -7,6 +7,7 @@ import { BoundedMap } from '../../../base/boundedMap.ts';
 import type { TopicPartition } from '../../../base/topicPartition.ts';
 import { formatPartition, type GroupState, type MemberState, type ProgressSource } from '../clusterState.ts';
 import { ConnectionIndex } from '../connections/connectionIndex.ts';
+import { countBefore } from '../countBefore.ts';
 import type { ClientActivity, CommitSent, OffsetRead } from '../events.ts';
 import { DeliveryHistory } from '../history/deliveryHistory.ts';
 import { isElectionGroup } from '../isElectionGroup.ts';
@@ -363,6 +364,8 @@ function toPartitionProgress(
     isApproximate: waiting?.isApproximate ?? false,
     oldestAgeMs: timestamp < 0 ? undefined : Math.max(0, source.now - timestamp),
     position,
+    received: verdict.status === 'stopped' ? undefined : countBefore(source, history, waiting, position),
+    family: owner?.family,
     next: waiting?.first?.offset,
     from,
     isOwned: owner !== undefined,
