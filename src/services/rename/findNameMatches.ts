@@ -25,9 +25,11 @@ const maxNameLength = 249;
 const escapeSequence = /\\[nrtbQ]|%[0-9A-Fa-f]{2}|\\u[0-9A-Fa-f]{4}/g;
 /** A letter or digit before the name makes it another word, unless it ends an escape sequence. */
 const wordStart = new RegExp(`(?<=^|[^A-Za-z0-9]|${escapeSequence.source})`);
+const wordEnd = /(?![A-Za-z0-9])/;
 /** Matches the text before a name in the path of an imported module. */
 const modulePath = /(?:\bfrom |\bimport[ (]|\brequire\()["'][\w@~./-]*$|^\t(?:\w+ )?"\w+\.\w+\/[\w./-]*$/;
-const wordEnd = /(?![A-Za-z0-9])/;
+/** Matches `handlers[message.topic]`. The keys of such an object are topic names, even without quotes. */
+const topicLookup = /\w\[[\w.]{0,99}topic(?:name)?\b/i;
 
 /** @param topics all topic names of the workspace */
 export function findNameMatches<File extends RenameText>(
@@ -41,6 +43,7 @@ export function findNameMatches<File extends RenameText>(
   for (const file of texts) {
     const lines = new LineIndex(file.text);
     let regionAt: ((offset: number) => TextRegion) | undefined;
+    let dispatchesByTopic: boolean | undefined;
     for (const { 0: oldName, index: offset } of file.text.matchAll(pattern)) {
       const { line, column } = lines.positionAt(offset);
       const edit = { file, offset, line, column, oldName, newName: renames.get(oldName) ?? oldName };
@@ -49,10 +52,18 @@ export function findNameMatches<File extends RenameText>(
       if (kind === undefined) continue;
       regionAt ??= indexTextRegions(file);
       const region = regionAt(offset);
-      if (isKnown || !isIdentifier(edit, region)) matches.push({ edit, kind, isProse: region === 'prose' });
+      dispatchesByTopic ??= topicLookup.test(file.text);
+      const isHandlerKey = dispatchesByTopic && kind === 'text' && isObjectKey(edit);
+      if (isKnown || isHandlerKey || !isIdentifier(edit, region))
+        matches.push({ edit, kind, isProse: region === 'prose' });
     }
   }
   return matches;
+}
+
+function isObjectKey(edit: RenameEdit): boolean {
+  const { before, after } = readSurroundings(edit);
+  return /(?:^|[{,])\s*(?:async )?$/.test(before) && /^\s*[:(,}]/.test(after);
 }
 
 /** Returns true for a part of an identifier or a package in source code. */

@@ -8,6 +8,15 @@ const migrationPaths: readonly RegExp[] = [
   /(?:^|\/)migrations?\/\d.*\.sql$/,
 ];
 
+/** Patterns for the text before a stored value. */
+const valueStarts: readonly RegExp[] = [
+  /'$/,
+  // Liquibase's attributes and elements.
+  /value"?[:=] *"?(?:[\w.-]+, *)*$|>$/i,
+  // JSON in a string of several lines, and MySQL's strings.
+  /(?:": *\[?|= |\bdefault |\bvalues\b.*)"$/i,
+];
+
 export function isMigrationPath(path: string): boolean {
   return migrationPaths.some((pattern) => pattern.test(path));
 }
@@ -16,5 +25,8 @@ export function isMigrationPath(path: string): boolean {
 export function mayStoreTopic({ edit, kind, isProse }: NameMatch): boolean {
   if (isProse) return false;
   if (kind === 'topic' || /[.-]/.test(edit.oldName)) return true;
-  return /topic|'$|value"?[:=] *"?$/i.test(readSurroundings(edit).before);
+  const { before } = readSurroundings(edit);
+  if (/topic/i.test(before)) return true;
+  const isInSqlString = before.split("'").length % 2 === 0;
+  return isInSqlString || valueStarts.some((pattern) => pattern.test(before));
 }

@@ -8,7 +8,7 @@ export type TextRegion = 'code' | 'data' | 'prose';
 /** A quote without an end takes the rest of its line, so that doubtful text never counts as code. */
 const lineString = /"(?:\\\r?.|[^"\\\n]){0,9999}"?|'(?:\\\r?.|[^'\\\n]){0,9999}'?/s;
 const textBlock = /""".*?(?:"""|$)|'{3}.*?(?:'{3}|$)|`.*?(?:(?<!\\)`|$)|(?:@\$?|\bR)"[^"]*"/s;
-const regexLiteral = /(?<=[(,=:[] ?)\/(?:\\.|[^/\\\n]){1,200}\//;
+const regexLiteral = /(?<=(?:[(,=:[!&|?]|=>|\breturn) ?)\/(?:\\.|[^/\\\n]){1,200}\//;
 const slashComment = /\/\/[^\n]*|\/\*.*?(?:\*\/|$)/s;
 const hashComment = /(?<!\S)#(?!\{)[^\n]*/;
 

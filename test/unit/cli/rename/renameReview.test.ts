@@ -103,6 +103,44 @@ describe('the report of eddy rename', () => {
     assert.equal(code, 0, stdout);
   });
 
+  const hiddenUses = {
+    'db/V2__json.sql': `INSERT INTO routes VALUES ('{"target":"loans"}');`,
+    'db/V3__list.sql': "UPDATE routes SET targets = 'fines,loans';",
+    'db/V4__mysql.sql': 'UPDATE routes SET target = "loans";',
+    'db/changelog/routes.xml': '<column name="target">loans</column>',
+    'arrow.js': 'const isLoan = (name) => /^loans$/.test(name);',
+    'return.js': 'function isLoan(name) { return /^loans$/.test(name); }',
+    'dispatch.js':
+      'const handlers = { loans: onLoan };\nconst handle = (batch) => handlers[batch.topic](batch);',
+  };
+  for (const [path, text] of Object.entries(hiddenUses)) {
+    it(`lists the remaining use in ${path}`, async () => {
+      const { code, stdout } = await rename({ ...bothEnds, [path]: text });
+      assert.ok(stdout.includes(`yourself:\n${path}:1: `), stdout);
+      assert.deepEqual([code, read(path)], [1, text]);
+    });
+  }
+
+  it('omits the tables and comments of a migration, and the keys of other objects', async () => {
+    const { code, stdout } = await rename({
+      ...bothEnds,
+      'db/V5__tables.sql': `-- The topic 'loans'\nSELECT 'a' FROM loans;\nDROP TABLE "loans";`,
+      'db/changelog/tables.xml': '<dropTable tableName="loans"/>',
+      'state.js': 'const state = { loans: [] };',
+    });
+    assert.equal(code, 0, stdout);
+  });
+
+  it('lists an enum constant that supplies the name', async () => {
+    const { stdout } = await rename({
+      'Inbox.java': listener,
+      'Outbox.java': `import org.springframework.kafka.core.KafkaTemplate;
+enum Channel { loans }
+class Outbox { KafkaTemplate<String, String> kafka; void send() { kafka.send(Channel.loans.name(), ""); } }`,
+    });
+    assert.match(stdout, /yourself:\nOutbox.java:/);
+  });
+
   it('lists values first, and summarizes prose only on a terminal', async () => {
     const files = {
       ...bothEnds,
