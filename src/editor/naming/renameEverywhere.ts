@@ -3,8 +3,8 @@ import * as vscode from 'vscode';
 import { findPlaceholder } from '../../formats/naming/validity.ts';
 import { showInputBox, showQuickPick } from '../common/prompts.ts';
 import { showNotice } from '../common/showNotice.ts';
+import { confirmSuggestion } from './confirmSuggestion.ts';
 import { offerNewTopic } from './offerNewTopic.ts';
-import { hasUnconfirmedService, promptForService } from './promptForService.ts';
 import { type RenameSources, runRename } from './runRename.ts';
 import { scanWorkspace } from './scanWithProgress.ts';
 import { findingText } from './settings.ts';
@@ -31,14 +31,10 @@ export async function renameEverywhere(
     const text = vscode.l10n.t('No references to topic {0} can be renamed in this workspace.', oldName);
     return void showNotice('info', text);
   }
-  let suggested = typeof suggestion === 'string' ? suggestion : suggestName(sources, match);
-  const isExisting = occurrences.some((occurrence) => occurrence.name === suggested);
-  if (!isExisting && hasUnconfirmedService(suggested, sources.conventions, match.uri)) {
-    if (!(await promptForService(sources.conventions, match.uri))) return;
-    const findings = sources.conventions.check(oldName, sources.topics.current, match.uri);
-    suggested = suggestName(sources, { ...match, findings });
-  }
   const otherNames = new Set(occurrences.map((occurrence) => occurrence.name));
+  const selected = typeof suggestion === 'string' ? suggestion : undefined;
+  const suggested = await confirmSuggestion(sources, match, selected, otherNames);
+  if (suggested === undefined) return;
   otherNames.delete(oldName);
   const isFinal = isAccepted && findPlaceholder(suggested) === undefined && !otherNames.has(suggested);
   const newName = isFinal ? suggested : await promptForNewName(sources, match, suggested, otherNames);
@@ -55,11 +51,6 @@ async function findOccurrences(sources: NameSources): Promise<readonly TopicOccu
   const files = folders.flatMap((folder) => sources.names.filesIn(folder));
   const uris = new Map(files.map(({ uri }) => [uri.toString(), uri]));
   return [...uris.values()].flatMap((uri) => occurrencesInSourceFile(uri, sources));
-}
-
-function suggestName({ conventions, topics }: NameSources, { name, findings, uri }: TopicOccurrence): string {
-  const uniqueFindings = conventions.makeUnique(name, findings, topics.current, uri);
-  return uniqueFindings.find(({ suggestion }) => suggestion !== undefined)?.suggestion ?? name;
 }
 
 async function pickTopicName(occurrences: readonly TopicOccurrence[]): Promise<string | undefined> {

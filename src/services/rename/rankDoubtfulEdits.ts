@@ -13,7 +13,9 @@ export function rankDoubtfulEdits(
   edits: readonly DoubtfulEdit[],
   groupsProse: boolean,
 ): readonly EditGroup[] {
-  const ranked = edits.map((edit) => ({ edit, rank: getRank(edit) })).sort((a, b) => a.rank - b.rank);
+  const ranked = edits
+    .map((edit) => ({ edit, rank: getRank(edit), isPartial: edit.doubt.kind === 'partial' }))
+    .sort((a, b) => a.rank - b.rank || Number(a.isPartial) - Number(b.isPartial));
   const groups = new Map<RenameText | DoubtfulEdit, DoubtfulEdit[]>();
   for (const { edit, rank } of ranked)
     addTo(groups, groupsProse && rank === ranks.prose ? edit.file : edit, edit);

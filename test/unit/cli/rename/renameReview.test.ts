@@ -153,6 +153,11 @@ class Outbox { KafkaTemplate<String, String> kafka; void send() { kafka.send(Cha
     assert.deepEqual(await listPlaces(true), ['b.yml:1', 'A.java:5', 'A.java:1']);
   });
 
+  it('describes a line by its exact match, even if a longer name is first', async () => {
+    const { stdout } = await rename({ 'a.md': 'The group all-loans reads loans.' });
+    assert.match(stdout, /a.md:1: same text/);
+  });
+
   it('lists a documented command before other values', async () => {
     const { stdout } = await rename({ 'a.yml': 'input: loans', 'b.md': 'Add `--topic loans` to it.' });
     assert.match(stdout, /yourself:\nb.md:1/);

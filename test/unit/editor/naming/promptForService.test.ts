@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { scannedFolder, TopicOrigins } from '../../../../src/analysis/workspace/model/topicOrigins.ts';
 import { resetUser, stub, user } from '../fakeVscode.ts';
 
+const { confirmSuggestion } = await import('../../../../src/editor/naming/confirmSuggestion.ts');
 const { Conventions } = await import('../../../../src/editor/naming/conventions.ts');
 const { promptForService } = await import('../../../../src/editor/naming/promptForService.ts');
 
@@ -23,6 +24,13 @@ describe('the prompt for the service word', () => {
     conventions.setOrigins(new TopicOrigins([scannedFolder(folderName, undefined)]));
     return {
       suggest: () => conventions.check('order-created', topics)[0]?.suggestion,
+      /** Selects the quick fix for an existing topic, or else the first suggestion. */
+      selectFix(name: string, current: readonly string[]) {
+        const findings = conventions.check(name, current);
+        const [existingName] = findings.flatMap((finding) => finding.existingName ?? []);
+        const sources = { conventions, topics: { current } as never };
+        return confirmSuggestion(sources, { name, findings, uri: stub }, existingName, new Set());
+      },
       /** Without an input, the user cancels. */
       prompt(input?: string): Promise<boolean> {
         user.types = input;
@@ -52,6 +60,19 @@ describe('the prompt for the service word', () => {
     assert.equal(await workspace.prompt('market'), true);
     assert.equal(workspace.suggest(), 'market.order.event.created.v1');
     assert.equal(await workspace.prompt(), true);
+  });
+
+  it('replaces the guess in the selected suggestion', async () => {
+    const { selectFix } = openWorkspace('shop-demo');
+    assert.equal(await selectFix('order-created', []), undefined);
+    user.types = 'market';
+    assert.equal(await selectFix('order-created', []), 'market.order.event.created.v1');
+  });
+
+  it('keeps a selected topic of the cluster whose name contains the guess', async () => {
+    const { selectFix } = openWorkspace('shop-demo');
+    user.types = 'shop';
+    assert.equal(await selectFix('shop_order_created', ['shop-order-created']), 'shop-order-created');
   });
 
   it('does not appear if the service word is configured', async () => {
