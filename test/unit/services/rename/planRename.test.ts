@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { FolderScan } from '../../../../src/analysis/workspace/folderScan.ts';
 import { isComplete, listSearchTerms, planRename } from '../../../../src/services/rename/planRename.ts';
-import type { OutsideClient } from '../../../../src/services/rename/renamePlan.ts';
+import { listReplacements, type OutsideClient } from '../../../../src/services/rename/renamePlan.ts';
 import { installedGrammars } from '../../analysis/workspace/analysis/installedGrammars.ts';
 import { producerSource, TestFolder } from '../../analysis/workspace/testFolder.ts';
 
@@ -59,6 +59,19 @@ describe('the plan of a rename', () => {
       ['sent.DLT', 'eu', 'sent'],
     );
     assert.deepEqual(result.remaining, []);
+  });
+
+  it('adds no topicName to a Strimzi topic if Kubernetes allows the new name', async () => {
+    const yaml = 'apiVersion: kafka.strimzi.io/v1\nkind: KafkaTopic\nmetadata:\n  name: parcel-sent\n';
+    const { certain } = await plan({ 'topic.yaml': yaml });
+    assert.deepEqual(
+      listReplacements(certain).map(({ newText }) => newText),
+      [newName, newName],
+    );
+  });
+
+  it('does not warn about a dependency folder', async () => {
+    assert.deepEqual((await plan({ 'vendor/a.go': 'package a' })).remaining, []);
   });
 
   it('is complete only with both ends, and without a client outside the workspace', async () => {

@@ -29,6 +29,28 @@ describe('writing the edits of a rename', () => {
     assert.deepEqual(readAll(), ['old', 'old, edited']);
   });
 
+  it('writes nothing if invalid bytes would move an edit to another occurrence', () => {
+    const bytes = Buffer.from('\xEF\xBB\xBF\xF0\x9F\x98old old', 'latin1');
+    const path = join(folder.root, 'a');
+    fs.writeFileSync(path, bytes);
+    const edit = toEdit('a');
+    const file = { ...edit.file, text: '\uFFFDold old' };
+    assert.throws(() => writeEdits([{ ...edit, file, offset: 5, column: 5 }]), /invalid in its encoding/);
+    assert.deepEqual(fs.readFileSync(path), bytes);
+  });
+
+  it('names a file that it cannot restore', () => {
+    folder.write({ a: 'old', b: 'old' });
+    const truncate = mock.method(fs, 'ftruncateSync', () => assert.fail('I/O error'));
+    syncBuiltinESMExports();
+    try {
+      assert.throws(() => writeEdits(paths.map(toEdit)), /could not be restored: a$/);
+    } finally {
+      truncate.mock.restore();
+      syncBuiltinESMExports();
+    }
+  });
+
   it('restores all files if the second write fails halfway', () => {
     folder.write({ a: 'old', b: 'old' });
     const truncate = mock.method(fs, 'ftruncateSync');
