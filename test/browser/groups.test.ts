@@ -54,6 +54,24 @@ describe('the Groups view', function () {
     assert.equal(await page.getByText('Earlier lag is unknown').count(), 0);
   });
 
+  it('draws a partition only while its row is pointed at or focused', async () => {
+    const label = page.locator('.lb.end', { hasText: 'partition' });
+    const rows = page.locator('.prow:not(.h)');
+    await label.waitFor({ state: 'detached' });
+    await rows.nth(1).hover();
+    await label.getByText('partition 1').waitFor();
+    await rows.nth(2).focus();
+    await label.getByText('partition 2').waitFor();
+    await page.mouse.move(0, 0);
+    await rows.nth(2).blur();
+    await label.waitFor({ state: 'detached' });
+    await rows.nth(0).getByRole('button').first().click();
+    await page.getByLabel('Message at partition 0, offset 0').waitFor();
+    await page.getByRole('tab', { name: 'Groups' }).click();
+    await rows.first().waitFor();
+    await label.waitFor({ state: 'detached' });
+  });
+
   it('resets offsets after a preview', async () => {
     const consumer = await startConsumerAtEnd(clean, { brokers, topic, groupId: 'billing' }, async () => {});
     await consumer.disconnect();
@@ -107,6 +125,24 @@ describe('the Groups view', function () {
     await consumer.disconnect();
     await page.getByText('The message was skipped.').first().waitFor();
     assert.deepEqual(await getOffsets('invoices'), [1, 2, 1]);
+  });
+
+  it('splits the lag into received and not yet received messages', async () => {
+    const handler = createDeferred();
+    const options = { brokers, topic, groupId: 'labels', clientId: 'labels' };
+    await startConsumerAtEnd(clean, options, () => handler.promise);
+    try {
+      await client.produce(['a', 'b'].map((text) => ({ topic, partition: 0, value: Buffer.from(text) })));
+      await openGroup('labels');
+      await page.getByText('2 received, but not committed').waitFor();
+      await produce(0);
+      await page.getByText('1 not yet received').waitFor();
+      await page.locator('.lb.end', { hasText: /received\s*2/ }).waitFor();
+      await capture(page, 'groups-received');
+    } finally {
+      handler.resolve();
+    }
+    await page.getByText('0 received, but not committed').waitFor();
   });
 
   it('holds and releases a consumer that has timed out', async () => {

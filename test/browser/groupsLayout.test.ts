@@ -52,6 +52,7 @@ describe('the layout of the Groups view', () => {
       prepare: (page) => page.locator('.crow.idle').nth(1).waitFor(),
       async check(page) {
         await assertLagInView(page);
+        await assertInView(page.locator('.lag-parts'));
         await assertInView(page.locator('.plots'));
         await assertInView(page.locator('.status').getByText(/2 of 5|5개 중 2개/));
       },

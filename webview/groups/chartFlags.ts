@@ -11,6 +11,7 @@ import { inlineStyle } from '../rendering/inlineStyle.ts';
 import { describeFaultRequest } from '../texts/describeFault.ts';
 import { describeHold } from '../texts/describeHold.ts';
 import { describeRebalanceReason } from '../texts/describeRebalanceReason.ts';
+import { joinMemberNames } from '../texts/joinMemberNames.ts';
 import { type ChartFrame, toPercent } from './chartLabels.ts';
 
 /** The largest fraction of the plot's width that one label may cover. It matches `chart.css`. */
@@ -123,9 +124,9 @@ export function layOutFlags(
 export function summarizeGroupEvent(event: GroupEvent): string {
   switch (event.kind) {
     case 'joined':
-      return l10n.t('{0} joined', event.names.join(', '));
+      return l10n.t('{0} joined', joinMemberNames(event.names));
     case 'left':
-      return l10n.t('{0} left', event.names.join(', '));
+      return l10n.t('{0} left', joinMemberNames(event.names));
     case 'fastRejoin':
       return l10n.t(
         'fast rejoin removed {0}; Kafka would have waited {1} s longer',
@@ -151,8 +152,8 @@ export function describeGroupEvent(event: GroupEvent): string {
     event.to === null
       ? l10n.t('rebalancing, generation {0}: {1}', event.from, reason)
       : l10n.t('partitions reassigned for generation {0}: {1}', event.to, reason);
-  const joined = event.joined.length === 0 ? [] : [l10n.t('joined: {0}', event.joined.join(', '))];
-  const left = event.left.length === 0 ? [] : [l10n.t('left: {0}', event.left.join(', '))];
+  const joined = event.joined.length === 0 ? [] : [l10n.t('joined: {0}', joinMemberNames(event.joined))];
+  const left = event.left.length === 0 ? [] : [l10n.t('left: {0}', joinMemberNames(event.left))];
   return [summary, ...joined, ...left].join('; ');
 }
 

@@ -1,13 +1,11 @@
 /**
- * Renders the chart's ticks, times and markers as HTML over the canvas. Flags are in `chartFlags.ts`.
+ * Renders the chart's ticks and times as HTML over the canvas. Flags are in `chartFlags.ts`.
  * Positions are percentages of the plot, so that they stay correct after a resize.
  */
 import { html, type TemplateResult } from 'lit-html';
 import { formatClock } from '../format/format.ts';
 import { inlineStyle } from '../rendering/inlineStyle.ts';
-import { renderPartitionMarker } from './partitionStyles.ts';
 import { listTicks, type Scale } from './scale.ts';
-import type { LagColumns } from './series.ts';
 
 /** The time axis in milliseconds, and the vertical scales of both plots. */
 export interface ChartFrame {
@@ -42,30 +40,5 @@ export function renderTimeLabels(frame: ChartFrame): readonly TemplateResult[] {
     return html`<span class="lb x ${side} ${optionalClass}" ${inlineStyle({ left: toPercent(index / divisions) })}
       >${formatClock(frame.from + (index * frame.span) / divisions)}</span
     >`;
-  });
-}
-
-/**
- * Renders five marker symbols along each line, so that the line can be identified without colour. The markers
- * are at fixed times, so they scroll with the line.
- */
-export function renderMarkers(columns: LagColumns, frame: ChartFrame): readonly TemplateResult[] {
-  const intervalSeconds = frame.span / 1_000 / divisions;
-  return columns.lines.flatMap(({ partition, values }) => {
-    const offset = intervalSeconds * (0.17 + (partition % 6) * 0.07);
-    return values.flatMap((value, index) => {
-      const x = columns.x[index] ?? 0;
-      const previousX = columns.x[index - 1];
-      const isDue =
-        previousX !== undefined &&
-        Math.floor((x - offset) / intervalSeconds) > Math.floor((previousX - offset) / intervalSeconds);
-      if (!isDue || value === null || x * 1_000 < frame.from) {
-        return [];
-      }
-      const left = toPercent((x * 1_000 - frame.from) / frame.span);
-      return [
-        html`<span class="onLine" ${inlineStyle({ left, top: toPercent(1 - value / frame.lag.top) })}>${renderPartitionMarker(partition)}</span>`,
-      ];
-    });
   });
 }

@@ -23,7 +23,8 @@ export function renderSummary(snapshot: GroupTopicSnapshot, input: SummaryInput)
     <div class="group-headline">
       <h2 class="group-lag" title=${explainLag(snapshot, snapshot.partitions, numbers) || nothing}>${l10n.t('Lag')} <b>${formatLagCount(snapshot, numbers)}</b></h2>
       ${renderCoverage(snapshot)}${isTrendMisleading(snapshot) ? nothing : renderTrend(snapshot.trend, numbers)}
-      ${isExplained ? nothing : renderStatus(snapshot, isStale)}${renderTimeLag(snapshot, numbers)}
+      ${isExplained ? nothing : renderStatus(snapshot, isStale)}
+      ${isExplained ? nothing : renderLagParts(snapshot, numbers)}${renderTimeLag(snapshot, numbers)}
     </div>
     <p class="muted">${isExplained ? describeGroup({ ...snapshot, pace: null }, numbers) : renderNote(snapshot, input)}</p>
     ${isStale ? nothing : renderHoldNote(snapshot)}
@@ -40,6 +41,18 @@ function isTrendMisleading({ trend, partitions }: GroupTopicSnapshot): boolean {
 function explainsStatus({ subject }: FindingRow, { message }: GroupTopicSnapshot): boolean {
   if (message === null || subject.offset === undefined) return false;
   return subject.topic === message.topic && subject.partition === message.partition;
+}
+
+/** The parts are also the legend of the chart's two areas, so they remain while there is no lag. */
+function renderLagParts(
+  { lag, received }: GroupTopicSnapshot,
+  numbers: NumberFormatter,
+): TemplateResult | typeof nothing {
+  if (lag === null || received === null) return nothing;
+  return html`<span class="lag-parts">
+    <span title=${l10n.t('Consumers have fetched these messages, and may have processed some of them. Lag falls only when they commit.')}><i class="swatch received"></i>${l10n.t('{0} received, but not committed', numbers.count(received))}</span>
+    <span><i class="swatch"></i>${l10n.t('{0} not yet received', numbers.count(lag - received))}</span>
+  </span>`;
 }
 
 function renderCoverage({ partitions }: GroupTopicSnapshot): TemplateResult | typeof nothing {
@@ -78,7 +91,7 @@ function renderNote(
     isDiagnosisPaused && progress.isWarning
       ? l10n.t('The diagnosis is paused during a fault or broker failure, and shortly after it.')
       : '';
-  return html`${progress.note} ${description} ${pausedText} ${renderMessageLink(snapshot)}`;
+  return html`${progress.note} ${description} ${snapshot.commitHint} ${pausedText} ${renderMessageLink(snapshot)}`;
 }
 
 function renderStatusIcon(snapshot: GroupTopicSnapshot): TemplateResult {

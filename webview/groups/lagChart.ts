@@ -15,21 +15,28 @@ import { renderFlagLines, renderFlags } from './chartFlags.ts';
 import {
   type ChartFrame,
   renderGridlines,
-  renderMarkers,
   renderTimeLabels,
   renderYLabel,
   toPercent,
 } from './chartLabels.ts';
 import { getKnownRate } from './describeGroup.ts';
 import type { ChartSpan, LagUnit } from './groupsState.ts';
+import { getHighlightedPartition } from './highlightedPartition.ts';
 import { getPartitionStyle, renderPartitionMarker } from './partitionStyles.ts';
-import { Plot } from './plot.ts';
+import { Plot, type PlotLine } from './plot.ts';
 import { listTicks, nextScale, type Scale, spreadLabels } from './scale.ts';
-import { findNearestPoint, type LagColumns, toLagColumns, toTimeLagPoints } from './series.ts';
+import {
+  findNearestPoint,
+  type LagColumns,
+  listTopPartitions,
+  toLagColumns,
+  toTimeLagPoints,
+} from './series.ts';
 
 /** The possible lengths of the time axis. In auto mode, the shortest one that fits all data is used. */
 const spansMs = [60_000, 120_000, 300_000, 900_000] as const;
 const maxSpanMs = 900_000;
+const maxReadoutPartitions = 6;
 const labelSpacingPx = 16;
 /** A lower plot labels only the ends of its scale. */
 const minHeightForTicksPx = 80;
@@ -69,12 +76,12 @@ export class LagChart {
     const at = this.#cursor.value;
     const point = at === undefined ? undefined : findNearestPoint(points, at);
     if (point === undefined) return html`${renderTimeLabels(frame)}`;
-    const lines = toLagColumns(points).lines.slice(0, 6);
     return html`<span class="readout muted">
       <span>${formatClock(point.at)}</span>
       <span>${getTotalLabel(input)} <b>${formatLag(point.total, input)}</b></span>
-      ${lines.map(
-        ({ partition }) => html`<span>${renderPartitionMarker(partition)}${partition}
+      ${point.received === null ? nothing : html`<span>${l10n.t('received')} <b>${formatLag(point.received, input)}</b></span>`}
+      ${listTopPartitions(point, maxReadoutPartitions).map(
+        (partition) => html`<span>${renderPartitionMarker(partition)}${partition}
           <b>${formatLag(point.lags[partition] ?? null, input)}</b></span>`,
       )}
     </span>`;
@@ -82,7 +89,7 @@ export class LagChart {
 
   /** Renders both plots with their labels. */
   template(input: ChartInput): TemplateResult {
-    const columns = toLagColumns(listVisiblePoints(input));
+    const columns = toLagColumns(listVisiblePoints(input), getHighlightedPartition());
     const frame = this.#computeFrame(input, columns);
     this.#draw(columns, frame, input.theme);
     const { width, lag: height } = this.#sizes.value;
@@ -103,7 +110,7 @@ export class LagChart {
       <div class="plot lag">
         ${renderGridlines(frame.lag)}${this.#lagPlot.element}
         ${ticks.map((tick) => renderYLabel(formatTick(tick, input), tick / frame.lag.top))}
-        ${this.#renderCursor(frame)}${renderMarkers(columns, frame)}${renderUnknownLag(input.group, frame)}
+        ${this.#renderCursor(frame)}${renderUnknownLag(input.group, frame)}
         ${renderFlags(input.group.snapshot.events, frame, width, height)}
         ${this.#renderEndLabels(columns, frame, input)}
       </div>
@@ -129,7 +136,7 @@ export class LagChart {
     const from = snapshot.at - span;
     const lag = nextScale(
       this.#scales.value.lag,
-      findMax([columns.total, ...columns.lines.map((line) => line.values)]),
+      findMax([columns.total, columns.highlighted?.values ?? []]),
       snapshot.at,
     );
     const rate = nextScale(
@@ -144,18 +151,18 @@ export class LagChart {
   #draw(columns: LagColumns, frame: ChartFrame, theme: number): void {
     const axis = { x: columns.x, from: frame.from / 1_000, to: frame.to / 1_000 };
     const foreground = ['--vscode-charts-foreground'];
-    const lines = columns.lines.map(({ partition, values }) => ({ values, ...getPartitionStyle(partition) }));
-    const total = { values: columns.total, hue: foreground, dash: [], width: 1.5, fill: 6 };
-    this.#lagPlot.draw(
-      { ...axis, lines: [total, ...lines], band: columns.others, top: frame.lag.top },
-      theme,
-    );
+    // The two fills overlap. Their opacities match the swatches in `chart.css`.
+    const lines: PlotLine[] = [
+      { values: columns.received, hue: foreground, dash: [], width: 0, fill: 20 },
+      { values: columns.total, hue: foreground, dash: [], width: 1.5, fill: 6 },
+    ];
+    const { highlighted } = columns;
+    if (highlighted !== undefined)
+      lines.push({ values: highlighted.values, ...getPartitionStyle(highlighted.partition), width: 2.5 });
+    this.#lagPlot.draw({ ...axis, lines, top: frame.lag.top }, theme);
     const produced = { values: columns.produced, hue: foreground, dash: [], width: 1.5 };
     const consumed = { values: columns.consumed, hue: ['--vscode-charts-green'], dash: [4, 2], width: 1.5 };
-    this.#ratePlot.draw(
-      { ...axis, lines: [produced, consumed], band: undefined, top: frame.rate.top },
-      theme,
-    );
+    this.#ratePlot.draw({ ...axis, lines: [produced, consumed], top: frame.rate.top }, theme);
   }
 
   #renderCursor(frame: ChartFrame): TemplateResult | typeof nothing {
@@ -169,15 +176,15 @@ export class LagChart {
     const last = getPoints(input).at(-1);
     const labels = [
       { legend: html`<span>${getTotalLabel(input)}</span><span></span>`, value: last?.total ?? null },
-      ...columns.lines.map(({ partition }) => ({
-        legend: html`${renderPartitionMarker(partition)}<span class="muted">${l10n.t('partition {0}', partition)}</span>`,
-        value: last?.lags[partition] ?? null,
-      })),
     ];
-    const otherPartitionCount = (last?.lags.length ?? 0) - columns.lines.length;
-    if (columns.others !== undefined && otherPartitionCount > 0) {
-      const legend = html`<i class="swatch"></i><span>${l10n.t('{0} others', otherPartitionCount)}</span>`;
-      labels.push({ legend, value: columns.others.high.at(-1) ?? null });
+    if (columns.received.some((count) => count !== null)) {
+      const legend = html`<i class="swatch received"></i><span>${l10n.t('received')}</span>`;
+      labels.push({ legend, value: last?.received ?? null });
+    }
+    if (columns.highlighted !== undefined) {
+      const { partition, values } = columns.highlighted;
+      const legend = html`${renderPartitionMarker(partition)}<span class="muted">${l10n.t('partition {0}', partition)}</span>`;
+      labels.push({ legend, value: values.at(-1) ?? null });
     }
     const height = this.#sizes.value.lag;
     const preferredTops = labels.map(({ value }) => height - ((value ?? 0) / frame.lag.top) * height);

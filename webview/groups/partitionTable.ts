@@ -15,6 +15,7 @@ import { formatLagCount, type NumberFormatter } from '../format/format.ts';
 import { openMessage } from '../messages/openMessage.ts';
 import type { LiveGroup } from '../practice/watchedGroup.ts';
 import { explainLag } from './describeGroup.ts';
+import { getHighlightedPartition, trackPartitionRow } from './highlightedPartition.ts';
 import { getPartitionClass, renderPartitionMarker } from './partitionStyles.ts';
 import { buildSparklinePath, sparkHeight, sparkWidth } from './sparkline.ts';
 
@@ -53,7 +54,17 @@ function renderPartitionRow(row: PartitionRow, { group, numbers }: PartitionTabl
   const trend = row.progress?.isWarning
     ? renderWarning(row.progress.label)
     : html`${renderSparkline(values, group.snapshot.at, getPartitionClass(row.partition))}${renderTrend(row.trend, numbers)}`;
-  return html`<div class="prow" role="row" title=${formatRowTooltip(row, group.snapshot.kind, numbers)}>
+  const track = (event: Event): void => trackPartitionRow(event, row.partition);
+  return html`<div
+    class="prow ${getHighlightedPartition() === row.partition ? 'charted' : ''}"
+    role="row"
+    tabindex="0"
+    title=${formatRowTooltip(row, group.snapshot.kind, numbers)}
+    @pointerenter=${track}
+    @pointerleave=${track}
+    @focusin=${track}
+    @focusout=${track}
+  >
     <span class="pname" role="rowheader">${renderPartitionMarker(row.partition)}<b>${row.partition}</b>
       <span class="muted cut">${row.leader < 0 ? l10n.t('no leader') : l10n.t('broker {0}', row.leader)}</span></span>
     <span class="num offset mono" role="cell">${renderOffsetLink(row, row.end, formatOffset(row.end), group)}</span>

@@ -5,7 +5,7 @@
 import uPlot from 'uplot';
 import { resolveColour, resolveTint } from '../rendering/colours.ts';
 
-interface PlotLine {
+export interface PlotLine {
   readonly values: readonly (number | null)[];
   /** `--vscode-*` variables. The first one that the theme defines is used. */
   readonly hue: readonly string[];
@@ -19,10 +19,6 @@ interface PlotData {
   /** Seconds since the epoch. */
   readonly x: readonly number[];
   readonly lines: readonly PlotLine[];
-  /** A grey band behind the lines. */
-  readonly band:
-    | { readonly low: readonly (number | null)[]; readonly high: readonly (number | null)[] }
-    | undefined;
   /** The ends of the time axis, in seconds. */
   readonly from: number;
   readonly to: number;
@@ -48,11 +44,7 @@ export class Plot {
   /** Draws new data. The chart is rebuilt only if the line styles or the theme have changed. */
   draw(data: PlotData, theme: number): void {
     this.#data = data;
-    const styleKey = JSON.stringify([
-      theme,
-      data.band !== undefined,
-      data.lines.map((line) => [line.hue, line.dash]),
-    ]);
+    const styleKey = JSON.stringify([theme, data.lines.map((line) => [line.hue, line.dash])]);
     if (this.#chart === undefined || styleKey !== this.#styleKey) {
       this.#styleKey = styleKey;
       this.#rebuild(data);
@@ -89,8 +81,6 @@ export class Plot {
 }
 
 function buildOptions(data: PlotData, width: number, height: number): uPlot.Options {
-  const band: uPlot.Series[] =
-    data.band === undefined ? [] : [{ points: { show: false } }, { points: { show: false } }];
   const lines = data.lines.map(
     (line): uPlot.Series => ({
       stroke: resolveColour(line.hue),
@@ -109,17 +99,10 @@ function buildOptions(data: PlotData, width: number, height: number): uPlot.Opti
     legend: { show: false },
     axes: [{ show: false }, { show: false }],
     scales: { x: { time: false, auto: false }, y: { auto: false } },
-    series: [{}, ...band, ...lines],
-    bands:
-      data.band === undefined
-        ? []
-        : [{ series: [2, 1], fill: resolveTint(['--vscode-charts-foreground'], 18) }],
+    series: [{}, ...lines],
   };
 }
 
 function toAlignedData(data: PlotData): uPlot.AlignedData {
-  const band = data.band === undefined ? [] : [data.band.low, data.band.high];
-  return [data.x, ...band, ...data.lines.map((line) => line.values)].map((column) => [
-    ...column,
-  ]) as uPlot.AlignedData;
+  return [data.x, ...data.lines.map((line) => line.values)].map((column) => [...column]) as uPlot.AlignedData;
 }

@@ -1,12 +1,6 @@
-/** Converts sampled points into chart columns, and decides which lines are drawn and where they break. */
+/** Converts sampled points into chart columns, and decides where the lines break. */
 import type { LagPoint } from '../../src/views/dashboard/dashboardProtocol.ts';
 
-/**
- * If a topic has more partitions than this, the chart draws lines only for those with the highest lag, so
- * that it stays readable.
- */
-const maxLines = 12;
-const topLagLines = 5;
 /** Lines break where two samples are further apart than this. */
 const maxSampleGapMs = 3_000;
 
@@ -14,13 +8,10 @@ export interface LagColumns {
   /** Seconds since the epoch, as uPlot expects. */
   readonly x: readonly number[];
   readonly total: readonly (number | null)[];
-  readonly lines: readonly { readonly partition: number; readonly values: readonly (number | null)[] }[];
-  /**
-   * The lowest and highest lag among the partitions that are not drawn as a line. undefined if every
-   * partition has a line.
-   */
-  readonly others:
-    | { readonly low: readonly (number | null)[]; readonly high: readonly (number | null)[] }
+  readonly received: readonly (number | null)[];
+  /** The lag of the highlighted partition. */
+  readonly highlighted:
+    | { readonly partition: number; readonly values: readonly (number | null)[] }
     | undefined;
   readonly produced: readonly (number | null)[];
   readonly consumed: readonly (number | null)[];
@@ -30,57 +21,31 @@ export interface LagColumns {
 export function toTimeLagPoints(points: readonly LagPoint[]): readonly LagPoint[] {
   return points.map((point) => {
     const lags = point.ages.map((age) => (age === null ? null : age / 1_000));
-    return {
-      ...point,
-      lags,
-      total: pickOrNull(
-        Math.max,
-        lags.filter((age) => age !== null),
-      ),
-    };
+    const known = lags.filter((age) => age !== null);
+    return { ...point, lags, total: known.length === 0 ? null : Math.max(...known), received: null };
   });
 }
 
-export function toLagColumns(points: readonly LagPoint[]): LagColumns {
+/** @param partition the highlighted partition */
+export function toLagColumns(points: readonly LagPoint[], partition?: number): LagColumns {
   const rows = withBreaks(points);
-  const partitions = rows.reduce((max, row) => Math.max(max, row.lags.length), 0);
-  const drawnPartitions = selectDrawnPartitions(points, partitions);
-  const otherPartitions = Array.from({ length: partitions }, (_, partition) => partition).filter(
-    (partition) => !drawnPartitions.includes(partition),
-  );
-  const getOtherLags = (row: LagPoint): readonly number[] =>
-    otherPartitions.map((partition) => row.lags[partition] ?? null).filter((lag) => lag !== null);
   return {
     x: rows.map((row) => row.at / 1_000),
     total: rows.map((row) => row.total),
-    lines: drawnPartitions.map((partition) => ({
-      partition,
-      values: rows.map((row) => row.lags[partition] ?? null),
-    })),
-    others:
-      otherPartitions.length === 0
+    received: rows.map((row) => row.received),
+    highlighted:
+      partition === undefined
         ? undefined
-        : {
-            low: rows.map((row) => pickOrNull(Math.min, getOtherLags(row))),
-            high: rows.map((row) => pickOrNull(Math.max, getOtherLags(row))),
-          },
+        : { partition, values: rows.map((row) => row.lags[partition] ?? null) },
     produced: rows.map((row) => row.produced),
     consumed: rows.map((row) => row.consumed),
   };
 }
 
-/**
- * Returns the partitions that get their own line, in ascending order: all of them, or the five with the
- * highest current lag.
- */
-export function selectDrawnPartitions(points: readonly LagPoint[], partitions: number): readonly number[] {
-  const all = Array.from({ length: partitions }, (_, partition) => partition);
-  if (partitions <= maxLines) {
-    return all;
-  }
-  const last = points.at(-1)?.lags ?? [];
-  const byLag = [...all].sort((a, b) => (last[b] ?? -1) - (last[a] ?? -1) || a - b);
-  return byLag.slice(0, topLagLines).sort((a, b) => a - b);
+/** Returns the partitions with the most lag, sorted by partition number. */
+export function listTopPartitions({ lags }: LagPoint, maxCount: number): readonly number[] {
+  const byLag = [...lags.keys()].sort((a, b) => (lags[b] ?? -1) - (lags[a] ?? -1));
+  return byLag.slice(0, maxCount).sort((a, b) => a - b);
 }
 
 /** Returns the point nearest to a time, or undefined if the time is more than two seconds into a gap. */
@@ -101,13 +66,17 @@ function withBreaks(points: readonly LagPoint[]): readonly LagPoint[] {
   for (const point of points) {
     const previous = rows.at(-1);
     if (previous !== undefined && !point.isConnected && point.at - previous.at > maxSampleGapMs) {
-      rows.push({ at: previous.at + 1, lags: [], ages: [], total: null, produced: null, consumed: null });
+      rows.push({
+        at: previous.at + 1,
+        lags: [],
+        ages: [],
+        total: null,
+        received: null,
+        produced: null,
+        consumed: null,
+      });
     }
     rows.push(point);
   }
   return rows;
-}
-
-function pickOrNull(choose: (...values: number[]) => number, values: readonly number[]): number | null {
-  return values.length === 0 ? null : choose(...values);
 }

@@ -1,6 +1,7 @@
 /** Describes the reason for a rebalance, for the cluster timeline and the Groups view. */
 import * as l10n from '@vscode/l10n';
 import type { ClusterEvent } from '../../src/views/dashboard/dashboardProtocol.ts';
+import { joinMemberNames } from './joinMemberNames.ts';
 
 type GroupEvent = Extract<ClusterEvent, { readonly type: 'group' }>['event'];
 type Reason = Extract<GroupEvent, { readonly type: 'rebalance' }>['reason'];
@@ -10,7 +11,7 @@ export function describeRebalanceReason(reason: Reason): string {
     case 'memberJoined':
       return l10n.t('{0} joined', toClientId(reason.memberId));
     case 'memberLeft':
-      return l10n.t('{0} left', reason.memberIds.map(toClientId).join(', '));
+      return l10n.t('{0} left', joinMemberNames(reason.memberIds.map(toClientId)));
     case 'sessionTimeout':
       return l10n.t('{0} sent no heartbeat within its session timeout', toClientId(reason.memberId));
     case 'disconnected':
@@ -18,7 +19,7 @@ export function describeRebalanceReason(reason: Reason): string {
     case 'syncTimeout':
       return l10n.t(
         '{0} did not request its assignment in time (SyncGroup)',
-        reason.memberIds.map(toClientId).join(', '),
+        joinMemberNames(reason.memberIds.map(toClientId)),
       );
     case 'metadataChanged':
       return l10n.t('{0} changed its subscription', toClientId(reason.memberId));

@@ -7,7 +7,7 @@ import { historySpanMs, type LagPeriod, LagSeries, lagFieldCount, lagFields } fr
 
 const defaultMaxBytes = 7 * 1024 * 1024;
 /** Limits the size of a response. It is enough for one period per second with 20 partitions. */
-const maxSeriesBytes = 1024 * 1024;
+const maxSeriesBytes = 1280 * 1024;
 
 export interface LagMeasurement {
   /** The system time. */
@@ -96,13 +96,14 @@ function collectValues({ source, aheadMs, groups, progress }: LagMeasurement): M
   const valuesByKey = new Map<string, number[]>();
   for (const { groupId, partitions } of progress) {
     for (const item of partitions) {
-      const { topic, waiting = Number.NaN, oldestAgeMs = Number.NaN } = item;
+      const { topic, waiting = Number.NaN, received = Number.NaN, oldestAgeMs = Number.NaN } = item;
       const ends = endsByTopic.get(topic) ?? readEnds(source, topic);
       endsByTopic.set(topic, ends);
       const key = toKey(topic, groupId);
       const values = valuesByKey.get(key) ?? ends.slice();
       valuesByKey.set(key, values);
       setValue(values, item, lagFields.lag, waiting);
+      setValue(values, item, lagFields.received, received);
       setValue(values, item, lagFields.oldestAt, source.now - aheadMs - oldestAgeMs);
     }
   }

@@ -21,6 +21,7 @@ import type {
   LagFields,
   PartitionRow,
 } from '../dashboardProtocol.ts';
+import { findCommitHint } from './findCommitHint.ts';
 import { buildSubtopologyRows, getTypeSpecificFields } from './groupKindRows.ts';
 import type { LagHistory, LagSample } from './lagHistory.ts';
 import { measurePace } from './pace.ts';
@@ -32,6 +33,7 @@ import {
   sumRates,
 } from './rates.ts';
 import { toStatusText } from './statusText.ts';
+import { sumReceived } from './sumReceived.ts';
 
 export interface SnapshotInput {
   readonly l10n: FormattingLocalizer;
@@ -82,6 +84,7 @@ export function createLagSample(
       return offsets?.end === undefined || offsets.lag === undefined ? undefined : offsets.end - offsets.lag;
     }),
     lags: rows.map(({ progress }) => progress?.waiting),
+    received: rows.map(({ progress }) => progress?.received),
     ages: rows.map(({ progress }) => progress && getAgeMs(progress)),
     processedPerSecond: findBatchRate(rows.flatMap(({ progress }) => progress ?? [])),
   };
@@ -121,7 +124,8 @@ export function buildGroupTopicSnapshot(input: SnapshotInput): GroupTopicSnapsho
     buildPartitionRow(input, partition, rates[index] ?? noRates, owners.get(partition)),
   );
   const consumers = buildConsumerRows(detail, topic.name, names, rates, practice);
-  const total = summarizeProgress(progress?.partitions.filter((item) => item.topic === topic.name) ?? []);
+  const inTopic = progress?.partitions.filter((item) => item.topic === topic.name) ?? [];
+  const total = summarizeProgress(inTopic);
   const totalRates =
     total.pace === undefined
       ? sumRates(rates)
@@ -147,6 +151,11 @@ export function buildGroupTopicSnapshot(input: SnapshotInput): GroupTopicSnapsho
     partitions,
     consumers,
     ...toLagFields(total),
+    received: sumReceived({
+      lags: inTopic.map(({ waiting }) => waiting),
+      received: inTopic.map(({ received }) => received),
+    }),
+    commitHint: findCommitHint(detail, topic.name, samples, input.l10n) ?? null,
     trend: computeLagTrend(isRateHidden ? noRates : totalRates, total.waiting),
     progress: progress === undefined ? null : toStatusText(progress, input.l10n),
     hold: progress?.hold,
@@ -186,24 +195,6 @@ export function assignMemberNames(members: readonly GroupMember[]): ReadonlyMap<
     names.set(member.memberId, duplicates.length === 1 ? name : `${name} #${duplicates.indexOf(member) + 1}`);
   }
   return names;
-}
-
-/** Returns events for the members that joined or left between two polls. */
-export function diffMembers(
-  before: readonly GroupMember[],
-  after: readonly GroupMember[],
-  at: number,
-): readonly GroupEvent[] {
-  const left = before.filter((member) => !after.some((other) => other.memberId === member.memberId));
-  const joined = after.filter((member) => !before.some((other) => other.memberId === member.memberId));
-  const events: GroupEvent[] = [];
-  if (joined.length > 0) {
-    events.push({ at, kind: 'joined', names: joined.map(getMemberName).sort() });
-  }
-  if (left.length > 0) {
-    events.push({ at, kind: 'left', names: left.map(getMemberName).sort() });
-  }
-  return events;
 }
 
 const noRates: PartitionRates = { producedPerSecond: undefined, consumedPerSecond: undefined };

@@ -15,17 +15,17 @@ import { isRebalancing } from '../../../cluster/diagnosis/progress/progressModel
 import type { ClusterEvents } from '../../../services/clusters/embedded/clusterEvents.ts';
 import { isStale, type PolledGroup } from '../../../services/clusters/live/clusterSnapshot.ts';
 import { ProgramNames } from '../../../services/flow/programNames.ts';
-import type { GroupEvent, GroupTopicSnapshot, WatchTarget } from '../dashboardProtocol.ts';
+import type { GroupTopicSnapshot, WatchTarget } from '../dashboardProtocol.ts';
 import { buildSubtopologyRows } from './groupKindRows.ts';
 import { buildGroupTimeline } from './groupTimeline.ts';
 import {
   buildGroupTopicSnapshot,
   createLagSample,
-  diffMembers,
   listGroupTopics,
   type PracticeConsumerInfo,
 } from './groupTopicSnapshot.ts';
 import { LagHistory, maxSampleGapMs } from './lagHistory.ts';
+import { diffMembers, type MemberChange, toMemberEvent } from './memberChanges.ts';
 import { toLagSamples } from './toLagSamples.ts';
 
 /** The status that Kafka's coordinator returns to a Kafka Streams application. */
@@ -48,7 +48,7 @@ interface GroupRecording {
   readonly history: LagHistory;
   isLagRecorded: boolean;
   members: readonly GroupMember[] | undefined;
-  events: readonly GroupEvent[];
+  changes: readonly MemberChange[];
   rebalancingSince: number | null;
   /** Fetched only for a consumer-protocol group with a killed practice consumer. */
   sessionTimeoutMs?: Promise<number | undefined>;
@@ -114,11 +114,11 @@ export class GroupWatcher {
     const sample = createLagSample(detail, topic, ends, at);
     const isConnected = service.isScheduled && !isStale(sample, recording.history.samples.at(-1)?.at);
     recording.history.add(isConnected ? { ...sample, isConnected } : sample);
-    recording.events = [
-      ...recording.events,
+    recording.changes = [
+      ...recording.changes,
       ...diffMembers(recording.members ?? detail.members, detail.members, at),
     ]
-      .filter((event) => event.at >= at - historySpanMs)
+      .filter((change) => change.at >= at - historySpanMs)
       .slice(-maxEvents);
     recording.members = detail.members;
     const timeline =
@@ -144,7 +144,7 @@ export class GroupWatcher {
       l10n: this.#l10n,
       events:
         timeline?.events.filter((event) => event.at >= at - historySpanMs).slice(-maxEvents) ??
-        recording.events,
+        recording.changes.map((change) => toMemberEvent(change, this.#programs)),
       generation: timeline?.generation ?? null,
       rebalancingSince: recording.rebalancingSince,
       practice: practiceConsumers,
@@ -181,7 +181,7 @@ export class GroupWatcher {
       history: new LagHistory(),
       isLagRecorded: false,
       members: undefined,
-      events: [],
+      changes: [],
       rebalancingSince: null,
     };
     this.#recordings.delete(key);

@@ -86,6 +86,10 @@ export interface GroupTopicSnapshot extends LagFields {
   readonly partitions: readonly PartitionRow[];
   readonly consumers: readonly ConsumerRow[];
   readonly trend: LagTrend;
+  /** The part of `lag` that consumers have received. null if it is unknown, as on a remote cluster. */
+  readonly received: number | null;
+  /** A localized sentence on how to commit more often, while a long batch hides the progress. */
+  readonly commitHint: string | null;
   /** The progress of the whole group, in all its topics. null if it is unknown. */
   readonly progress: StatusText | null;
   readonly hold?: GroupHold | undefined;
@@ -196,6 +200,8 @@ export interface LagPoint {
    */
   readonly ages: readonly (number | null)[];
   readonly total: number | null;
+  /** The part of `total` that consumers have received. */
+  readonly received: number | null;
   readonly produced: number | null;
   readonly consumed: number | null;
 }

@@ -22,6 +22,8 @@ export interface LagSample {
   readonly committed: readonly (number | undefined)[];
   /** The numbers of waiting messages. */
   readonly lags: readonly (number | undefined)[];
+  /** The parts of `lags` that consumers have received. Only an Eddy cluster reports them. */
+  readonly received?: readonly (number | undefined)[] | undefined;
   /** The ages of the oldest waiting messages, in milliseconds. */
   readonly ages: readonly (number | undefined)[];
   /** Replaces the rate of `committed` during a backlog. It is null while a batch hides the rate. */

@@ -1,6 +1,7 @@
 /** Computes produce rates, commit rates and the lag trend from sampled offsets. */
 import type { LagPoint, LagTrend } from '../dashboardProtocol.ts';
 import { type LagSample, maxSampleGapMs } from './lagHistory.ts';
+import { sumReceived } from './sumReceived.ts';
 
 /**
  * The time windows over which rates are averaged. The produce window is short, so that the rate drops to zero
@@ -94,17 +95,15 @@ export function buildLagPoints(samples: readonly LagSample[], since: number): re
     const partitions = sample.ends.map((_, partition) => partition);
     const lags = partitions.map((partition) => sample.lags[partition] ?? null);
     const known = lags.filter((lag) => lag !== null);
+    // If a partition has no end offset, an incomplete sum would look like a sudden drop in the chart.
+    const hasTotal = known.length > 0 && !sample.ends.includes(undefined);
     points.push({
       at: sample.at,
       isConnected: sample.isConnected,
       lags,
       ages: partitions.map((partition) => sample.ages[partition] ?? null),
-      // The total is null if a partition has no end offset, because an incomplete sum would look like a
-      // sudden drop in the chart.
-      total:
-        known.length === 0 || sample.ends.includes(undefined)
-          ? null
-          : known.reduce((sum, lag) => sum + lag, 0),
+      total: hasTotal ? known.reduce((sum, lag) => sum + lag, 0) : null,
+      received: hasTotal ? sumReceived(sample) : null,
       produced: sumPartitionRates(window, partitions, (point, partition) => point.ends[partition]),
       consumed: getProcessedRate(window, partitions),
     });

@@ -12,12 +12,21 @@ export function toLagSamples(periods: readonly LagPeriod[], now: number): readon
     const ends = period.ends.map((end) => end ?? undefined);
     const committed = period.committed.map((offset) => offset ?? undefined);
     const lags = period.lags.map((lag) => lag ?? undefined);
+    const received = period.received?.map((count) => count ?? undefined);
     for (const agoMs of listSampleTimes(period)) {
       const ages = period.oldestAgoMs.map((oldestAgoMs, partition) => {
         if (lags[partition] === 0) return 0;
         return oldestAgoMs === null ? undefined : Math.max(0, oldestAgoMs - agoMs);
       });
-      samples.push({ at: now - agoMs, ends, committed, lags, ages, isConnected: samples.length > 0 });
+      samples.push({
+        at: now - agoMs,
+        ends,
+        committed,
+        lags,
+        received,
+        ages,
+        isConnected: samples.length > 0,
+      });
     }
   }
   return samples;

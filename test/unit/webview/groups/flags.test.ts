@@ -87,6 +87,16 @@ describe('flag labels', () => {
     );
   });
 
+  it('names a program once', () => {
+    const names = ['audit', 'billing', 'billing'];
+    const reason = { type: 'memberLeft', memberIds: names, clientReason: null } as const;
+    assert.equal(summarizeGroupEvent({ at: 0, kind: 'joined', names }), 'audit, billing ×2 joined');
+    assert.equal(
+      describeGroupEvent({ at: 0, kind: 'rebalance', from: 1, to: null, reason, joined: [], left: names }),
+      'rebalancing, generation 1: audit, billing ×2 left; left: audit, billing ×2',
+    );
+  });
+
   it('names a member that timed out, and omits the next generation until it exists', () => {
     const timedOut = {
       at: 0,

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { LagPoint } from '../../../../src/views/dashboard/dashboardProtocol.ts';
 import {
   findNearestPoint,
-  selectDrawnPartitions,
+  listTopPartitions,
   toLagColumns,
   toTimeLagPoints,
 } from '../../../../webview/groups/series.ts';
@@ -13,21 +13,19 @@ function point(at: number, lags: readonly (number | null)[]): LagPoint {
     lags,
     ages: lags.map((lag) => (lag === null ? null : lag * 500)),
     total: lags.reduce<number>((sum, lag) => sum + (lag ?? 0), 0),
+    received: 1,
     produced: 1,
     consumed: 2,
   };
 }
 
 describe('toLagColumns', () => {
-  it('returns seconds, totals, a line per partition and rates', () => {
+  it('returns seconds, totals, their received parts and rates, but no partition', () => {
     const columns = toLagColumns([point(1_000, [1, 2]), point(2_000, [3, null])]);
     assert.deepEqual(columns.x, [1, 2]);
     assert.deepEqual(columns.total, [3, 3]);
-    assert.deepEqual(columns.lines, [
-      { partition: 0, values: [1, 3] },
-      { partition: 1, values: [2, null] },
-    ]);
-    assert.equal(columns.others, undefined);
+    assert.deepEqual(columns.received, [1, 1]);
+    assert.equal(columns.highlighted, undefined);
     assert.deepEqual(
       [columns.produced, columns.consumed],
       [
@@ -38,33 +36,28 @@ describe('toLagColumns', () => {
   });
 
   it('inserts a gap where polling paused', () => {
-    const columns = toLagColumns([point(1_000, [1]), point(2_000, [1]), point(60_000, [9])]);
+    const columns = toLagColumns([point(1_000, [1]), point(2_000, [1]), point(60_000, [9])], 0);
     assert.deepEqual(columns.total, [1, 1, null, 9]);
-    assert.deepEqual(columns.lines[0]?.values, [1, 1, null, 9]);
+    assert.deepEqual(columns.highlighted?.values, [1, 1, null, 9]);
     assert.deepEqual(columns.produced, [1, 1, null, 1]);
   });
 
-  it('adds lines when the topic gains partitions', () => {
-    const columns = toLagColumns([point(1_000, [1]), point(2_000, [1, 5])]);
-    assert.deepEqual(columns.lines[1]?.values, [null, 5]);
+  it('starts the line of a new partition when it was added', () => {
+    const columns = toLagColumns([point(1_000, [1]), point(2_000, [1, 5])], 1);
+    assert.deepEqual(columns.highlighted?.values, [null, 5]);
   });
+});
 
-  it('draws the five partitions with the most lag, and the rest as a band', () => {
-    const lags = Array.from({ length: 20 }, (_, partition) => partition);
-    const columns = toLagColumns([point(1_000, lags)]);
-    assert.deepEqual(
-      columns.lines.map((line) => line.partition),
-      [15, 16, 17, 18, 19],
-    );
-    assert.deepEqual(columns.others, { low: [0], high: [14] });
-    assert.equal(selectDrawnPartitions([point(0, lags)], 12).length, 12);
+describe('listTopPartitions', () => {
+  it('returns the partitions with the most lag in their own order', () => {
+    assert.deepEqual(listTopPartitions(point(0, [null, 5, 1, 9]), 2), [1, 3]);
   });
 });
 
 describe('toTimeLagPoints', () => {
   it('uses ages as lags and the highest age as the total', () => {
     const [first, second] = toTimeLagPoints([point(1_000, [1, 4, null]), point(2_000, [null])]);
-    assert.deepEqual([first?.lags, first?.total], [[0.5, 2, null], 2]);
+    assert.deepEqual([first?.lags, first?.total, first?.received], [[0.5, 2, null], 2, null]);
     assert.equal(second?.total, null);
   });
 });

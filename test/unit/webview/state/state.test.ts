@@ -18,7 +18,7 @@ import {
 } from '../fixtures/sampleData.ts';
 
 function point(at: number): LagPoint {
-  return { at, lags: [1], ages: [0], total: 1, produced: 0, consumed: 0 };
+  return { at, lags: [1], ages: [0], total: 1, received: null, produced: 0, consumed: 0 };
 }
 
 function snapshot(at: number, reset: boolean, points: readonly LagPoint[]): GroupTopicSnapshot {

@@ -11,7 +11,8 @@ const topic = 'orders';
 function measure(second: number, ends: readonly number[], groupIds = ['billing']): LagMeasurement {
   const at = second * 1_000;
   const partitions = ends.map(
-    (waiting, partition) => ({ topic, partition, waiting, oldestAgeMs: at }) as PartitionProgress,
+    (waiting, partition) =>
+      ({ topic, partition, waiting, received: 1, oldestAgeMs: at }) as PartitionProgress,
   );
   const offsets = ends.map((_, partition) => ({ topic, partition, offset: 0 }));
   return {
@@ -63,6 +64,10 @@ describe('LagRecorder', () => {
     const recorder = new LagRecorder();
     for (const item of [measure(1, [5]), measure(2, [5], []), measure(3, [5, 1])]) recorder.record(item);
     assert.deepEqual(readTotals(recorder, 3), [5, null, 6]);
+    assert.deepEqual(
+      readPoints(recorder, 3).map(({ received }) => received),
+      [1, null, 2],
+    );
   });
 
   it('starts again if the clock is set back or the topic is deleted', () => {
@@ -142,6 +147,7 @@ describe('LagRecorder', () => {
         ends: [5, 0],
         committed: [0, null],
         lags: [5, null],
+        received: [1, null],
         oldestAgoMs: [6_000, null],
       },
       {
@@ -150,6 +156,7 @@ describe('LagRecorder', () => {
         ends: [6, 1],
         committed: [0, 0],
         lags: [6, 1],
+        received: [1, 1],
         oldestAgoMs: [6_000, 6_000],
       },
     ]);
@@ -180,7 +187,7 @@ describe('LagSeries', () => {
   it('releases the periods that are older than 15 minutes', () => {
     const series = new LagSeries('billing');
     for (let minute = 0; minute <= 17; minute++)
-      series.add([minute, 0, 0, 0], minute * 60_000, (minute - 1) * 60_000);
+      series.add([minute, 0, 0, 0, 0], minute * 60_000, (minute - 1) * 60_000);
     assert.deepEqual(series.read(0, 17 * 60_000, 17 * 60_000)[0]?.ends, [2]);
   });
 

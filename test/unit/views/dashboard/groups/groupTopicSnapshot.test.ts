@@ -4,9 +4,9 @@ import type { GroupMember } from '../../../../../src/client/model.ts';
 import {
   assignMemberNames,
   createLagSample,
-  diffMembers,
   listGroupTopics,
 } from '../../../../../src/views/dashboard/groups/groupTopicSnapshot.ts';
+import { diffMembers, toMemberEvent } from '../../../../../src/views/dashboard/groups/memberChanges.ts';
 import { detail, sampleGroupTopicSnapshot, topic, topicName } from '../../../webview/fixtures/sampleData.ts';
 import { withProgress } from '../withProgress.ts';
 
@@ -149,6 +149,7 @@ describe('createLagSample', () => {
     assert.deepEqual(sample, {
       at: 5,
       lags: [5, undefined, undefined],
+      received: [undefined, undefined, undefined],
       ages: [40, undefined, undefined],
       ends: [20_512, 77, undefined],
       committed: [20_500, undefined, undefined],
@@ -191,14 +192,16 @@ describe('group members', () => {
     assert.deepEqual(Object.fromEntries(names), { a: 'app #1', b: 'app #2', c: 'other', d: 'd' });
   });
 
-  it('emits events when members join and leave', () => {
-    const events = diffMembers(
+  it('emits events when members join and leave, with a program that is identified later', () => {
+    const changes = diffMembers(
       [member('a', 'one'), member('b', 'two')],
       [member('b', 'two'), member('c', 'three')],
       9,
     );
+    const findMember = (memberId: string) => (memberId === 'c' ? 'billing' : undefined);
+    const events = changes.map((change) => toMemberEvent(change, { findMember }));
     assert.deepEqual(events, [
-      { at: 9, kind: 'joined', names: ['three'] },
+      { at: 9, kind: 'joined', names: ['billing'] },
       { at: 9, kind: 'left', names: ['one'] },
     ]);
   });

@@ -177,6 +177,7 @@ describe('buildLagPoints', () => {
       lags: [90],
       ages: [3_000],
       total: 90,
+      received: null,
       produced: 30,
       consumed: 20,
     });
@@ -191,6 +192,15 @@ describe('buildLagPoints', () => {
     );
   });
 
+  it('has a received part only if it is known for all partitions with lag', () => {
+    const getReceived = (lags: number[], received: (number | undefined)[]) =>
+      buildLagPoints([{ at: 1, lags, received, ages: [], ends: [9, 9], committed: [] }], 0)[0]?.received;
+    assert.equal(getReceived([5, 5], [5, 2]), 7);
+    assert.equal(getReceived([5, 0], [3, undefined]), 3);
+    assert.equal(getReceived([5, 5], [3, undefined]), null);
+    assert.equal(getReceived([0, 0], [undefined, undefined]), null);
+  });
+
   it('returns null for unknown values and for the rates of the first sample', () => {
     assert.deepEqual(buildLagPoints(samplesPerSecond([5], [undefined]), -1), [
       {
@@ -199,6 +209,7 @@ describe('buildLagPoints', () => {
         lags: [null],
         ages: [null],
         total: null,
+        received: null,
         produced: null,
         consumed: null,
       },
