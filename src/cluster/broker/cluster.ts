@@ -7,9 +7,9 @@
 import type { Api, Decoded } from '../../formats/protocol/schema.ts';
 import { assert } from './assert.ts';
 import { Broker } from './broker.ts';
+import type { ClusterNode } from './clusterNode.ts';
 import type { ClusterOptions } from './clusterOptions.ts';
 import { type ConnectedClient, Connection, type ConnectionHost } from './connection.ts';
-import type { Endpoint } from './controller/metadataImage.ts';
 import { Disk } from './disk.ts';
 import { DiskBudget } from './diskBudget.ts';
 import { clientHandlers } from './handlers/table.ts';
@@ -44,23 +44,6 @@ const maxCatchUpMs = 500;
  */
 const maxLeapSteps = 2_000;
 
-interface Node {
-  readonly id: number;
-  readonly endpoint: Endpoint;
-  disk: Disk;
-  state: NodeState;
-  broker: Broker | undefined;
-  readonly connections: Set<Connection>;
-  /**
-   * One callback per pending request from another node. Calling it fails the request as if the connection had
-   * broken.
-   */
-  readonly pendingPeerRequests: Set<() => void>;
-  readonly faults: RequestFaults;
-  /** The number of client requests since the cluster was created. */
-  requestCount: number;
-}
-
 export class Cluster {
   readonly clusterId: string;
   /** Exposed for the host's status report. */
@@ -68,7 +51,7 @@ export class Cluster {
   readonly hold: ClientHold;
   readonly #messageReset = new MessageReset();
   readonly #options: ClusterOptions;
-  readonly #nodes: ReadonlyMap<number, Node>;
+  readonly #nodes: ReadonlyMap<number, ClusterNode>;
   /**
    * The timers for the timeouts of requests between nodes. Each node has separate timers for its own
    * deadlines.
@@ -159,6 +142,11 @@ export class Cluster {
   get hasPendingRequests(): boolean {
     const connections = [...this.#nodes.values()].flatMap((node) => [...node.connections]);
     return connections.some((connection) => connection.hasPendingRequests);
+  }
+
+  /** True during long background work, which a late `advanceTo` slows down (see `Timers.scheduleStep`). */
+  get hasPendingSteps(): boolean {
+    return this.runningBrokers.some(({ timers }) => timers.hasPendingSteps);
   }
 
   /** Opens a client connection to a node, which must be running. */
@@ -304,12 +292,13 @@ export class Cluster {
    * normally.
    */
   close(): void {
-    for (const node of this.#nodes.values()) {
-      if (node.broker === undefined) continue;
-      node.broker.saveShutdownState();
+    const running = [...this.#nodes.values()].filter(({ broker }) => broker !== undefined);
+    for (const node of running) {
+      node.broker?.saveShutdownState();
       this.#takeDown(node, 'stopped');
-      node.disk.close();
     }
+    // Each clean shutdown marker flushes all earlier writes. Derived files need no flush, so they come last.
+    Disk.closeAll(running.map(({ disk }) => disk));
   }
 
   /**
@@ -321,6 +310,7 @@ export class Cluster {
   advanceTo(now: number): void {
     const dueAtMs = Math.max(this.#now, this.nextDeadline() ?? now);
     this.#skip(now - dueAtMs - maxCatchUpMs);
+    for (const { broker } of this.#nodes.values()) broker?.timers.beginCatchUp(now);
     for (let next = this.nextDeadline(); next !== undefined && next < now; next = this.nextDeadline()) {
       this.#now = Math.max(this.#now, Math.ceil(next));
       this.#runUntilIdle();
@@ -383,7 +373,7 @@ export class Cluster {
     );
   }
 
-  #takeDown(node: Node, state: NodeState): void {
+  #takeDown(node: ClusterNode, state: NodeState): void {
     node.broker?.kill();
     node.broker = undefined;
     node.state = state;
@@ -393,7 +383,7 @@ export class Cluster {
     node.pendingPeerRequests.clear();
   }
 
-  #createPeers(from: Node): Peers {
+  #createPeers(from: ClusterNode): Peers {
     const { network, messageSerializer = passThroughSerializer } = this.#options;
     return {
       send: <A extends Api>(
@@ -438,7 +428,7 @@ export class Cluster {
     };
   }
 
-  #node(id: number): Node {
+  #node(id: number): ClusterNode {
     const node = this.#nodes.get(id);
     assert(node !== undefined, `there is no node ${id}`);
     return node;

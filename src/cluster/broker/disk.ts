@@ -4,11 +4,12 @@
  * `Disk` or one that was recovered from the files. With a `NodeReader`, old batches are only in the files.
  */
 import type { Compression } from '../../formats/protocol/compression.ts';
+import { hasSummaryFile } from './log/fileSegment.ts';
 import { Log } from './log/log.ts';
 import { defaultLogConfig, type LogConfig } from './log/logConfig.ts';
-import type { LogFiles } from './log/logFiles.ts';
 import { LogHost } from './log/logHost.ts';
 import type { LogMemory } from './log/logMemory.ts';
+import type { LogSegment } from './log/segment.ts';
 import { partitionKey } from './partitionKey.ts';
 import type { ElectionState } from './quorum/quorumState.ts';
 import type { Snapshot } from './quorum/snapshot.ts';
@@ -16,12 +17,13 @@ import { SnapshotStore } from './quorum/snapshotStore.ts';
 import type { OffsetCheckpointEntry } from './storage/checkpointFile.ts';
 import type { LogRecoveryResult } from './storage/logRecovery.ts';
 import { directoryName, NodeDirectory, type PartitionName } from './storage/nodeDirectory.ts';
+import type { PartitionDirectory } from './storage/partitionDirectory.ts';
 import { type NodeReader, PartitionSource } from './storage/partitionSource.ts';
 import type { Storage } from './storage/storage.ts';
 
 interface StoredLog extends PartitionName {
   readonly log: Log;
-  readonly files: LogFiles | undefined;
+  readonly files: PartitionDirectory | undefined;
   highWatermark: number;
 }
 
@@ -75,7 +77,7 @@ export class Disk {
   readonly #reader: NodeReader | undefined;
   readonly #logHost: LogHost;
   readonly #directory: NodeDirectory | undefined;
-  readonly #metadataFiles: LogFiles | undefined;
+  readonly #metadataFiles: PartitionDirectory | undefined;
   readonly #logs = new Map<string, StoredLog>();
   #quorumState: ElectionState | undefined;
   #cleanShutdownEpoch: number | undefined;
@@ -195,16 +197,16 @@ export class Disk {
     this.#directory.saveHighWatermarks(entries);
   }
 
-  /** Writes the remaining files that Kafka expects in a log directory after a clean shutdown. */
-  close(): void {
-    this.writeHighWatermarks();
-    for (const { log, files } of [
-      { log: this.metadataLog, files: this.#metadataFiles },
-      ...this.#logs.values(),
-    ]) {
-      const active = log.segments.at(-1);
-      if (active !== undefined) files?.closed(active);
-    }
+  /**
+   * Writes the remaining files of a clean shutdown. The host can end the process at any time, so each kind of
+   * file is written for all disks before a less important kind. Recovery detects lost records with the
+   * checkpoints and indexes, whereas the summaries only shorten the next start.
+   */
+  static closeAll(disks: readonly Disk[]): void {
+    for (const disk of disks) disk.writeHighWatermarks();
+    const activeSegments = disks.flatMap((disk) => [...disk.#changedActiveSegments()]);
+    for (const { files, segment } of activeSegments) files.writeIndexes(segment);
+    for (const { files, segment } of activeSegments) files.writeSummary(segment);
   }
 
   /** Yields the logs of all partitions, except the metadata log. */
@@ -217,6 +219,18 @@ export class Disk {
     return this.#logs.values();
   }
 
+  /**
+   * The metadata log comes last. `StorageQueue` reorders no write across its files, so no summary can
+   * overtake an index.
+   */
+  *#changedActiveSegments(): Generator<{ readonly files: PartitionDirectory; readonly segment: LogSegment }> {
+    const metadata = { log: this.metadataLog, files: this.#metadataFiles };
+    for (const { log, files } of [...this.#logs.values(), metadata]) {
+      const segment = log.segments.at(-1);
+      if (files !== undefined && segment !== undefined && !hasSummaryFile(segment)) yield { files, segment };
+    }
+  }
+
   #unload(stored: StoredLog): void {
     this.#logs.delete(toLogKey(stored));
     this.#reader?.logs.remove(directoryName(stored), stored);
@@ -225,7 +239,7 @@ export class Disk {
 
   #addLog(
     name: PartitionName,
-    files: LogFiles | undefined,
+    files: PartitionDirectory | undefined,
     recovered: LogRecoveryResult | undefined,
     highWatermark: number,
     configs = defaultLogConfig,
@@ -244,7 +258,7 @@ export class Disk {
 
   #openLog(
     configs: LogConfig,
-    files: LogFiles | undefined,
+    files: PartitionDirectory | undefined,
     recovered: LogRecoveryResult | undefined,
     source?: PartitionSource,
   ): Log {

@@ -22,6 +22,8 @@ export class Timers {
   #activeOriginMs: number;
   #skippedMs = 0;
   #wokeAtMs = Number.NEGATIVE_INFINITY;
+  #catchUpEndMs = Number.NEGATIVE_INFINITY;
+  #pendingStepCount = 0;
   #sequence = 0;
   readonly #timeouts: DeadlineHeap;
   readonly #expiries: DeadlineHeap;
@@ -67,6 +69,27 @@ export class Timers {
    */
   scheduleExpiry(at: number, run: (now: number) => void): Timer {
     return this.#expiries.add(at, this.#sequence++, run);
+  }
+
+  /**
+   * Schedules the next step of long background work. A late clock does not catch up on missed steps. If steps
+   * take longer than their pause, each catch-up would make the next one longer, while all clients wait.
+   */
+  scheduleStep(pauseMs: number, run: () => void): void {
+    this.#pendingStepCount += 1;
+    this.scheduleExpiry(Math.max(this.#now + pauseMs, this.#catchUpEndMs + 1), () => {
+      this.#pendingStepCount -= 1;
+      run();
+    });
+  }
+
+  get hasPendingSteps(): boolean {
+    return this.#pendingStepCount > 0;
+  }
+
+  /** Declares that the owner will run all deadlines up to `endMs` before it handles any input. */
+  beginCatchUp(endMs: number): void {
+    this.#catchUpEndMs = endMs;
   }
 
   /** Returns the earliest deadline, or undefined if nothing is scheduled. */

@@ -1,8 +1,8 @@
 /**
  * The single Node.js timer of a cluster. It fires when the cluster's next deadline is due.
  *
- * An idle cluster has about 20 deadlines per second, and waking up costs more than running them. While no
- * client is waiting, the alarm therefore fires only every `idleIntervalMs`. This does not change the
+ * An idle cluster has about 20 deadlines per second, and waking up costs more than running them. While the
+ * cluster is idle, the alarm therefore fires only every `idleIntervalMs`. This does not change the
  * cluster's history, because `Cluster.advanceTo` runs each deadline at its scheduled time, and does so before
  * any new input.
  */
@@ -18,7 +18,8 @@ const idleAfterMs = 1_000;
 export interface AlarmHost {
   /** Runs the due deadlines, and sets the alarm again. */
   onDue(): void;
-  hasPendingRequests(): boolean;
+  /** Returns true if a client is waiting, or a log is being compacted. */
+  isBusy(): boolean;
 }
 
 export class Alarm {
@@ -61,7 +62,7 @@ export class Alarm {
   #fire(): void {
     const now = this.#clock.now();
     if (this.#hadInput) this.#idleFromMs = now + idleAfterMs;
-    if (now >= this.#idleFromMs && !this.#host.hasPendingRequests()) this.#notBeforeMs = now + idleIntervalMs;
+    if (now >= this.#idleFromMs && !this.#host.isBusy()) this.#notBeforeMs = now + idleIntervalMs;
     this.#deadlineMs = Number.POSITIVE_INFINITY;
     this.#host.onDue();
     this.#notBeforeMs = 0;

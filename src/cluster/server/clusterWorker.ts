@@ -27,6 +27,7 @@ import { StorageError } from './storageError.ts';
 const notRunningReason = 'The cluster is not running.';
 /** A series of deletions causes one save, when the brokers have executed them. */
 const deletionDebounceMs = 1_000;
+const stopProgressIntervalMs = 250;
 
 export class ClusterWorker {
   readonly #post: (event: ControlEvent) => void;
@@ -40,6 +41,7 @@ export class ClusterWorker {
   #stopFlag: Int32Array | undefined;
   readonly #isClosing = (): boolean => this.#stopFlag !== undefined && Atomics.load(this.#stopFlag, 0) === 1;
   #deletionTimer: NodeJS.Timeout | undefined;
+  #nextStopProgressMs = 0;
   #isTracing = false;
   #isDebuggerPaused = false;
   /** Set while an in-memory cluster holds the lock of its memory file. */
@@ -162,7 +164,7 @@ export class ClusterWorker {
     const storage = this.#startOptions?.storage;
     if (storage !== undefined) writeSaveSummary(storage.directory, summary);
     this.#server = undefined;
-    const closedCluster = await server.close();
+    const closedCluster = await server.close(() => this.#reportStopProgress());
     await this.#takeMemoryStore()?.close(closedCluster, { summary });
   }
 
@@ -187,7 +189,7 @@ export class ClusterWorker {
   async #close(): Promise<void> {
     const server = this.#server;
     this.#server = undefined;
-    await server?.close();
+    await server?.close(() => this.#reportStopProgress());
     await this.#takeMemoryStore()?.close();
   }
 
@@ -196,7 +198,7 @@ export class ClusterWorker {
     if (server === undefined || this.#startOptions === undefined) throw new RangeError(notRunningReason);
     const { options, disks } = await prepareRestore(path, server, this.#startOptions, this.#log);
     try {
-      await server.close();
+      await server.close(() => this.#reportStopProgress());
       this.#server = await this.#startServer(options, disks);
       this.#server.traceRequests(this.#isTracing);
       this.#server.holds.copyFrom(server.holds);
@@ -221,6 +223,13 @@ export class ClusterWorker {
       onUserDeletion: () => this.#scheduleSave(),
       memoryChanged: (memory) => this.#post({ type: 'memory', memory }),
     });
+  }
+
+  #reportStopProgress(): void {
+    const nowMs = performance.now();
+    if (nowMs < this.#nextStopProgressMs) return;
+    this.#nextStopProgressMs = nowMs + stopProgressIntervalMs;
+    this.#post({ type: 'stopProgress' });
   }
 
   /** Notifies the host that the cluster has stopped. */

@@ -394,6 +394,8 @@ export type ControlEvent =
       readonly events: readonly ClusterEvent[];
       readonly requests: readonly RequestTrace[];
     }
+  /** A stopping cluster has written more files. Sent at most a few times per second. */
+  | { readonly type: 'stopProgress'; readonly id?: undefined }
   /** Memory usage has changed. Sent at most once per second. */
   | { readonly type: 'memory'; readonly id?: undefined; readonly memory: MemoryStatus }
   | {

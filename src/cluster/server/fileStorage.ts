@@ -38,6 +38,7 @@ export class FileStorage {
   readonly #unsynced = new UnsyncedFiles();
   #draining: Promise<void> | undefined;
   #hasFailed = false;
+  #onProgress: (() => void) | undefined;
 
   constructor(root: string, queue: StorageQueue, flush: FlushPolicy, host: FileStorageHost) {
     this.#root = root;
@@ -60,8 +61,12 @@ export class FileStorage {
       });
   }
 
-  /** Writes the remaining operations and closes the files. */
-  async close(): Promise<void> {
+  /**
+   * Writes the remaining operations and closes the files.
+   * @param onProgress called after each operation, and after each flushed file
+   */
+  async close(onProgress?: () => void): Promise<void> {
+    this.#onProgress = onProgress;
     await this.#draining;
     this.drain();
     await this.#draining;
@@ -119,6 +124,7 @@ export class FileStorage {
         await this.#sync();
         break;
     }
+    this.#onProgress?.();
   }
 
   async #append(path: string, parts: readonly Buffer[]): Promise<void> {
@@ -178,11 +184,18 @@ export class FileStorage {
 
   /** Flushes all changes to disk, so that they survive a power failure. */
   async #sync(): Promise<void> {
-    await forEachConcurrently(maxConcurrentFiles, this.#unsynced.files, (path) => this.#syncPath(path, 'r+'));
+    await this.#syncPaths(this.#unsynced.files, 'r+');
     // Windows cannot flush a directory.
     const directories = process.platform === 'win32' ? [] : this.#unsynced.directories;
-    await forEachConcurrently(maxConcurrentFiles, directories, (path) => this.#syncPath(path, 'r'));
+    await this.#syncPaths(directories, 'r');
     this.#unsynced.clear();
+  }
+
+  async #syncPaths(paths: readonly string[], flags: 'r' | 'r+'): Promise<void> {
+    await forEachConcurrently(maxConcurrentFiles, paths, async (path) => {
+      await this.#syncPath(path, flags);
+      this.#onProgress?.();
+    });
   }
 
   async #syncPath(path: string, flags: 'r' | 'r+'): Promise<void> {

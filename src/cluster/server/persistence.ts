@@ -120,9 +120,9 @@ export class Persistence {
   }
 
   /** Writes the remaining changes, unless a write has failed, and releases the lock. */
-  async close(): Promise<void> {
+  async close(onProgress?: () => void): Promise<void> {
     try {
-      await this.#files.close();
+      await this.#files.close(onProgress);
     } finally {
       await this.#lock.release();
     }

@@ -70,7 +70,7 @@ export class KafkaServer {
   readonly #observer: ClusterObserver;
   readonly #alarm = new Alarm(this.#clock, {
     onDue: () => this.#run(() => {}),
-    hasPendingRequests: () => this.#cluster.hasPendingRequests,
+    isBusy: () => this.#cluster.hasPendingRequests || this.#cluster.hasPendingSteps,
   });
   #closed = false;
 
@@ -365,11 +365,11 @@ export class KafkaServer {
   }
 
   /** Closes all ports and connections, and finishes pending writes. Returns the nodes' in-memory data. */
-  async close(): Promise<ClosedCluster> {
+  async close(onProgress?: () => void): Promise<ClosedCluster> {
     if (!this.#closed) {
       this.#closePorts();
       this.#cluster.close();
-      await this.#sockets.closeAfter(this.#persistence?.close());
+      await this.#sockets.closeAfter(this.#persistence?.close(onProgress));
     }
     return this.#cluster;
   }

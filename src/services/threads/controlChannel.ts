@@ -3,7 +3,6 @@
  * the responses to them. It does not depend on VS Code, and imports only types from the server's
  * `control.ts`.
  */
-import { setTimeout as sleep } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import type {
   ClusterEvent,
@@ -31,8 +30,8 @@ export interface WorkerLike {
 const resourceLimits = { maxYoungGenerationSizeMb: 48 };
 
 /**
- * The worker is terminated if it has not stopped within this time. A persistent cluster needs much less time
- * to write its files.
+ * A stopping worker is terminated if it reports no progress for this long. A cluster on disk with thousands
+ * of replicas needs more time in total.
  */
 const stopTimeoutMs = 4_000;
 
@@ -68,6 +67,7 @@ export class ControlChannel {
   readonly #pending = new Map<number, { resolve(event: ControlEvent): void; reject(error: Error): void }>();
   readonly #listener: ControlListener;
   #nextId = 1;
+  #restartStopTimer: (() => void) | undefined;
   #exitReason: string | undefined;
 
   constructor(worker: WorkerLike, listener: ControlListener) {
@@ -112,8 +112,7 @@ export class ControlChannel {
       () => undefined,
       (error: unknown) => (error instanceof ControlError ? error.message : undefined),
     );
-    const timedOut = sleep(stopTimeoutMs, `no response within ${stopTimeoutMs} ms`, { ref: false });
-    const reason = await Promise.race([stopped, timedOut]);
+    const reason = await Promise.race([stopped, this.#waitForStalledStop()]);
     if (reason !== undefined) {
       const message = `The cluster did not stop cleanly, so recent data may not be saved: ${reason}`;
       this.#listener.onLog(message, undefined);
@@ -127,7 +126,21 @@ export class ControlChannel {
     await this.#worker.terminate();
   }
 
+  /** Resolves with the reason for terminating the worker. */
+  #waitForStalledStop(): Promise<string> {
+    return new Promise((resolve) => {
+      let timer: NodeJS.Timeout | undefined;
+      this.#restartStopTimer = () => {
+        clearTimeout(timer);
+        timer = setTimeout(() => resolve(`no response within ${stopTimeoutMs} ms`), stopTimeoutMs);
+        timer.unref();
+      };
+      this.#restartStopTimer();
+    });
+  }
+
   #receive(event: ControlEvent): void {
+    if (event.type === 'stopProgress') this.#restartStopTimer?.();
     if (event.type === 'log') this.#listener.onLog(event.message, event.loss);
     if (event.type === 'memory' && this.#exitReason === undefined)
       this.#listener.onMemoryChange(event.memory);

@@ -327,6 +327,11 @@ export class FileSegment implements LogSegment {
   }
 }
 
+/** Returns true if the segment is unchanged since it was opened from its summary file. */
+export function hasSummaryFile(segment: LogSegment): boolean {
+  return segment instanceof FileSegment && segment.hasSummaryFile;
+}
+
 /** Summarizes the batches that end before `upperBound`. */
 function summarize(
   segment: LogSegment,

@@ -28,7 +28,9 @@ export class LogCleaner {
   }
 
   start(): void {
-    this.#schedule(this.#host.configs.number('log.cleaner.backoff.ms'), () => this.#cleanDirtiest());
+    const { timers, configs } = this.#host;
+    const backoffMs = Math.max(1, configs.number('log.cleaner.backoff.ms'));
+    timers.scheduleExpiry(timers.now + backoffMs, () => this.#cleanDirtiest());
   }
 
   #cleanDirtiest(): void {
@@ -49,17 +51,12 @@ export class LogCleaner {
 
   #runStep(partition: Partition, range: CleanableRange, round: CleaningRound): void {
     if (this.#host.hasPartition(partition) && round.step()) {
-      this.#schedule(stepPauseMs, () => this.#runStep(partition, range, round));
+      this.#host.timers.scheduleStep(stepPauseMs, () => this.#runStep(partition, range, round));
       return;
     }
     // Back off if the round made no progress. Otherwise the same log would be selected again in a busy loop.
     const madeProgress = partition.log.firstDirtyOffset > range.firstDirtyOffset;
-    if (madeProgress) this.#schedule(stepPauseMs, () => this.#cleanDirtiest());
+    if (madeProgress) this.#host.timers.scheduleStep(stepPauseMs, () => this.#cleanDirtiest());
     else this.start();
-  }
-
-  #schedule(delayMs: number, run: () => void): void {
-    const { timers } = this.#host;
-    timers.scheduleExpiry(timers.now + Math.max(1, delayMs), run);
   }
 }

@@ -1,5 +1,5 @@
 /** Brings the indexes and summaries of a log up to date during its recovery. */
-import { FileSegment } from '../log/fileSegment.ts';
+import { FileSegment, hasSummaryFile } from '../log/fileSegment.ts';
 import type { LogSegment } from '../log/segment.ts';
 import type { SegmentSummary } from '../log/segmentSummary.ts';
 import { buildSegmentIndexes, listBaseOffsets, readIndexedRange, segmentName } from './segmentFiles.ts';
@@ -49,7 +49,7 @@ export class DerivedFiles {
   #restoreIndexes(segment: LogSegment, isRepaired: boolean): void {
     const indexName = `${segmentName(segment.baseOffset)}.index`;
     const timeIndexName = `${segmentName(segment.baseOffset)}.timeindex`;
-    if (this.#isUnread(segment) && this.#files.has(indexName) && this.#files.has(timeIndexName)) return;
+    if (hasSummaryFile(segment) && this.#files.has(indexName) && this.#files.has(timeIndexName)) return;
     const restore = (name: string, bytes: Buffer): void => {
       if (isRepaired || !this.#files.get(name)?.bytes.equals(bytes))
         this.#storage.replace(`${this.#path}/${name}`, bytes);
@@ -73,11 +73,6 @@ export class DerivedFiles {
   #hasCorrectSummary(segment: LogSegment): boolean {
     const stored = this.summaries.get(segment.baseOffset);
     if (stored === undefined || !(segment instanceof FileSegment)) return false;
-    return this.#isUnread(segment) || encodeSummary(stored).equals(encodeSummary(segment.summary));
-  }
-
-  /** Returns true if the segment was opened from its summary. */
-  #isUnread(segment: LogSegment): boolean {
-    return segment instanceof FileSegment && segment.hasSummaryFile;
+    return hasSummaryFile(segment) || encodeSummary(stored).equals(encodeSummary(segment.summary));
   }
 }

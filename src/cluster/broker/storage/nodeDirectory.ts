@@ -2,7 +2,6 @@
  * Translates changes to a broker's disk into operations on its files, in Kafka's layout. It caches only the
  * checkpoint contents, because checkpoints are always rewritten completely.
  */
-import type { LogFiles } from '../log/logFiles.ts';
 import type { OffsetAndEpoch } from '../quorum/messages.ts';
 import type { ElectionState } from '../quorum/quorumState.ts';
 import type { Snapshot } from '../quorum/snapshot.ts';
@@ -64,18 +63,18 @@ export class NodeDirectory implements SnapshotFiles {
     for (const entry of recovered?.logStarts ?? []) this.#logStarts.set(directoryName(entry), entry);
   }
 
-  metadataLog(emptySegment: number | undefined): LogFiles {
+  metadataLog(emptySegment: number | undefined): PartitionDirectory {
     return this.#openDirectory({ topic: '__cluster_metadata', partition: 0 }, emptySegment);
   }
 
-  createPartition(name: PartitionName): LogFiles {
+  createPartition(name: PartitionName): PartitionDirectory {
     const path = `${directoryName(name)}/${partitionMetadataName}`;
     this.#storage.replace(path, writePartitionMetadata(name.topicId));
     return this.#openDirectory(name, undefined);
   }
 
   /** @param emptySegment the base offset of the directory's empty last segment, if any */
-  openPartition(name: PartitionName, emptySegment: number | undefined): LogFiles {
+  openPartition(name: PartitionName, emptySegment: number | undefined): PartitionDirectory {
     return this.#openDirectory(name, emptySegment);
   }
 
@@ -141,7 +140,7 @@ export class NodeDirectory implements SnapshotFiles {
   #openDirectory(
     name: Pick<PartitionName, 'topic' | 'partition'>,
     emptySegment: number | undefined,
-  ): LogFiles {
+  ): PartitionDirectory {
     const directory = directoryName(name);
     return new PartitionDirectory(this.#storage, directory, emptySegment, (offset, segments) => {
       const { topic, partition } = name;

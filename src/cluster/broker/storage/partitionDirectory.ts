@@ -1,6 +1,6 @@
 /** Translates changes to a partition's log into operations on Kafka's files. It caches no file contents. */
 
-import { FileSegment } from '../log/fileSegment.ts';
+import { FileSegment, hasSummaryFile } from '../log/fileSegment.ts';
 import type { EpochEntry } from '../log/leaderEpochCache.ts';
 import type { LogFiles } from '../log/logFiles.ts';
 import type { LogSegment } from '../log/segment.ts';
@@ -44,9 +44,9 @@ export class PartitionDirectory implements LogFiles {
   }
 
   closed(segment: LogSegment): void {
-    if (segment instanceof FileSegment && segment.hasSummaryFile) return;
-    this.#writeIndexes(segment);
-    this.#writeSummary(segment);
+    if (hasSummaryFile(segment)) return;
+    this.writeIndexes(segment);
+    this.writeSummary(segment);
   }
 
   truncated(segment: LogSegment): void {
@@ -72,9 +72,9 @@ export class PartitionDirectory implements LogFiles {
    */
   replaced(oldSegments: readonly LogSegment[], cleaned: LogSegment): void {
     this.#removeSummary(cleaned);
-    this.#writeIndexes(cleaned);
+    this.writeIndexes(cleaned);
     this.#storage.replace(this.#segmentPath(cleaned.baseOffset, 'log'), segmentBytes(cleaned));
-    this.#writeSummary(cleaned);
+    this.writeSummary(cleaned);
     for (const segment of oldSegments) if (segment.baseOffset !== cleaned.baseOffset) this.removed(segment);
   }
 
@@ -96,7 +96,7 @@ export class PartitionDirectory implements LogFiles {
   /**
    * Must follow the last write to the segment, because a summary that is older than its segment is ignored.
    */
-  #writeSummary(segment: LogSegment): void {
+  writeSummary(segment: LogSegment): void {
     if (segment instanceof FileSegment && segment.sizeBytes > 0)
       this.#storage.replace(
         `${this.#path}/${summaryName(segment.baseOffset)}`,
@@ -104,15 +104,15 @@ export class PartitionDirectory implements LogFiles {
       );
   }
 
-  #removeSummary(segment: LogSegment): void {
-    if (segment instanceof FileSegment)
-      this.#storage.remove(`${this.#path}/${summaryName(segment.baseOffset)}`);
-  }
-
-  #writeIndexes(segment: LogSegment): void {
+  writeIndexes(segment: LogSegment): void {
     const { index, timeIndex } = buildSegmentIndexes(segment);
     this.#storage.replace(this.#segmentPath(segment.baseOffset, 'index'), index);
     this.#storage.replace(this.#segmentPath(segment.baseOffset, 'timeindex'), timeIndex);
+  }
+
+  #removeSummary(segment: LogSegment): void {
+    if (segment instanceof FileSegment)
+      this.#storage.remove(`${this.#path}/${summaryName(segment.baseOffset)}`);
   }
 
   #removeIndexes(baseOffset: number): void {

@@ -151,7 +151,7 @@ export class EmbeddedCluster {
   }
 
   /**
-   * Saves all data and stops the cluster. A call of `stop` limits the remaining time to a few seconds.
+   * Saves all data and stops the cluster. A call of `stop` limits a save from memory to a few seconds.
    * @throws {Error} if not everything can be saved; the cluster then keeps running
    */
   async saveAllAndStop(): Promise<void> {

@@ -33,6 +33,25 @@ describe('cluster clock', () => {
     });
   }
 
+  it('does not catch up on the compaction steps that a pause has delayed', () => {
+    const test = TestCluster.started({ nodes: 1, configs: { 'log.cleaner.backoff.ms': '100' } });
+    test.createTopic('orders', [[1]], { 'cleanup.policy': 'compact', 'segment.bytes': '1048576' });
+    for (let count = 0; count < 10; count++) {
+      const batch = createBatch(['v'.repeat(300_000)], test.now, {}, 'key');
+      test.request(1, produceApi, produceBody('orders', batch), 12);
+    }
+    const { log } = test.replica(1, 'orders');
+
+    test.now += 400;
+    test.cluster.advanceTo(test.now);
+    assert.equal(log.firstDirtyOffset, 0);
+    assert.equal(test.cluster.hasPendingSteps, true);
+
+    test.advance(200);
+    assert.equal(log.firstDirtyOffset, 9);
+    assert.equal(test.cluster.hasPendingSteps, false);
+  });
+
   it('still detects a dead broker after a pause', () => {
     const test = TestCluster.started();
     test.createTopic('orders', [[1, 2, 3]]);

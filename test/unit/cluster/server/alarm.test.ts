@@ -7,17 +7,17 @@ import { useFakeClock } from '../../fakeClock.ts';
 describe('Alarm', () => {
   const { advance } = useFakeClock();
   let alarm: Alarm;
-  let hasPendingRequests = false;
+  let isBusy = false;
   let firedCount = 0;
 
   beforeEach(() => {
-    hasPendingRequests = false;
+    isBusy = false;
     alarm = new Alarm(new Clock(), {
       onDue: () => {
         firedCount += 1;
         alarm.set(Date.now() + 10);
       },
-      hasPendingRequests: () => hasPendingRequests,
+      isBusy: () => isBusy,
     });
     alarm.set(Date.now() + 10);
   });
@@ -36,7 +36,7 @@ describe('Alarm', () => {
   });
 
   it('fires for every deadline while a request is pending', async () => {
-    hasPendingRequests = true;
+    isBusy = true;
     assert.equal(await countAlarms(2_000), 200);
   });
 });

@@ -83,6 +83,15 @@ for (const flush of ['os', 'always'] as const) {
       for (const file of [0, 150, 299]) assert.equal(await readText(`node-1/t-${file}/0.log`), '012');
     });
 
+    it('reports progress for each written and each flushed file while it closes', async () => {
+      const storage = queue.forDirectory('node-1');
+      for (let file = 0; file < 10; file++) storage.append(`t-0/${file}.log`, Buffer.from('a'));
+      storage.sync();
+      let reportCount = 0;
+      await files.close(() => reportCount++);
+      assert.ok(reportCount >= 20, `${reportCount} reports`);
+    });
+
     it('appends to a file from a previous process', async () => {
       await mkdir(join(directory(), 'node-1'));
       await writeFile(join(directory(), 'node-1/0.log'), 'before ');

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { mkdir, readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { Disk } from '../../../../src/cluster/broker/disk.ts';
 import { defaultLogConfig } from '../../../../src/cluster/broker/log/logConfig.ts';
 import { Persistence } from '../../../../src/cluster/server/persistence.ts';
 import { StorageError } from '../../../../src/cluster/server/storageError.ts';
@@ -44,7 +45,7 @@ describe('Persistence', () => {
     for (const node of nodes) openLog(before, node).appendAsLeader(createBatch('a', 'b'), 3, noon, 'client');
     before.disk(2).saveQuorumState({ epoch: 5, votedId: 2, leaderId: -1 });
     before.disk(1).saveHighWatermark(orders.id, 0, 2);
-    for (const node of nodes) before.disk(node).close();
+    Disk.closeAll(nodes.map((node) => before.disk(node)));
     await before.close();
     const after = await open();
     assert.equal(after.clusterId, before.clusterId);

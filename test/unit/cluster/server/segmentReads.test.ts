@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { existsSync, globSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { Disk } from '../../../../src/cluster/broker/disk.ts';
 import type { Log } from '../../../../src/cluster/broker/log/log.ts';
 import { defaultLogConfig } from '../../../../src/cluster/broker/log/logConfig.ts';
 import type { Partition } from '../../../../src/cluster/broker/replica/partition.ts';
@@ -58,7 +59,7 @@ describe('a log on disk with a small cache', () => {
   }
 
   async function restart(whileStopped?: () => unknown): Promise<void> {
-    for (const nodeId of nodeIds) persistence.disk(nodeId).close();
+    Disk.closeAll(nodeIds.map((nodeId) => persistence.disk(nodeId)));
     await persistence.close();
     await whileStopped?.();
     await open();

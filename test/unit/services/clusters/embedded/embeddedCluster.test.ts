@@ -1,6 +1,7 @@
 /** Tests the lifecycle of the embedded cluster with a scripted worker. */
 
 import assert from 'node:assert/strict';
+import { mock } from 'node:test';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type {
   ControlEvent,
@@ -140,6 +141,28 @@ describe('EmbeddedCluster', () => {
     workers[0]?.emit('message', { type: 'activity', events: [event], requests: [] });
     await nextTurn();
     assert.equal(cluster.control?.nodes[0]?.state, 'killed');
+  });
+
+  it('terminates a stopping worker only when it makes no more progress', async () => {
+    const { cluster, workers, lines } = setup((message) =>
+      message.type === 'stop' ? undefined : replyNormally(message),
+    );
+    await cluster.start(options);
+    mock.timers.enable({ apis: ['setTimeout'] });
+    try {
+      const stopped = cluster.stop(true);
+      for (let report = 0; report < 5; report++) {
+        mock.timers.tick(3_999);
+        workers[0]?.emit('message', { type: 'stopProgress' });
+        await nextTurn();
+      }
+      assert.equal(workers[0]?.terminated, false);
+      mock.timers.tick(4_000);
+      await stopped;
+    } finally {
+      mock.timers.reset();
+    }
+    assert.match(lines.join(), /did not stop cleanly.*no response within 4000 ms/);
   });
 
   it('logs an unclean stop and terminates the worker anyway', async () => {
