@@ -1,5 +1,9 @@
 /** Finds the messages that block a group, which are the only ones that a skip can help with. */
-import { isAbruptDeparture, type PartitionProgress } from '../../cluster/diagnosis/progress/groupProgress.ts';
+import {
+  isAbruptDeparture,
+  namesMessage,
+  type PartitionProgress,
+} from '../../cluster/diagnosis/progress/groupProgress.ts';
 import type { GroupDetail, PartitionOffset } from '../model.ts';
 
 /** A consumer can process messages that are closer in time than this in any order. */
@@ -22,7 +26,7 @@ export function findBlockingMessages({ type, progress }: GroupDetail): readonly 
 }
 
 function isSuspect({ status, fact }: PartitionProgress): boolean {
-  if (fact?.type === 'departed') return isAbruptDeparture(fact) && fact.offset !== undefined;
+  if (fact?.type === 'departed') return isAbruptDeparture(fact) && namesMessage(fact);
   if (status === 'retrying') return true;
   if (status !== 'not-committing') return false;
   // Only an Eddy cluster reports deliveries. Elsewhere, `notCommitted` is the strongest evidence.

@@ -79,7 +79,7 @@ function summarize({ group, topic, partitions, foldedGroups }: Subscription): Su
 
 function findOldestMessage({ partitions }: Subscription): FlowReading['message'] {
   const [oldest] = partitions
-    .filter(({ next }) => next !== undefined)
+    .filter(({ next, fact }) => next !== undefined && fact?.type !== 'slowOrBlocked')
     .sort((a, b) => (b.oldestAgeMs ?? 0) - (a.oldestAgeMs ?? 0));
   if (oldest?.next === undefined) return undefined;
   return { topic: oldest.topic, partition: oldest.partition, offset: oldest.next };

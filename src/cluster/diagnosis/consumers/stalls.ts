@@ -14,6 +14,7 @@ import {
   maxCommitDelayMs,
   mayBeBlockedAlone,
 } from '../progress/judgePartition.ts';
+import { minBacklogSize } from '../progress/judgeWork.ts';
 import type { Consumer, PartitionHistory, Wait } from '../progress/partitionHistory.ts';
 import type { ConsumerState, WaitingPartition } from '../progress/progressModel.ts';
 import { findOutliers, type Outlier, readNeighbourhood } from './outlier.ts';
@@ -175,5 +176,8 @@ export function keepOnePerGroup<Item extends { readonly key: string }>(
 function findPossibleBatchSize(partition: WaitingPartition): number | undefined {
   const { fact, lag } = partition.work ?? {};
   if (isQueued(partition)) return lag;
-  return fact?.type === 'slowOrBlocked' ? fact.count : undefined;
+  if (fact === undefined || fact.isOverdue) return undefined;
+  // A consumer that stops exactly at an unusual message has probably failed on it.
+  const { isInDelivery, wasOverdue } = partition.history.wait ?? {};
+  return isInDelivery || wasOverdue || fact.count < minBacklogSize ? undefined : fact.count;
 }

@@ -4,7 +4,7 @@ import type { DeliveredRange, ObservedClient } from '../events.ts';
 import type { DeliveryRecorder } from './deliveryRecorder.ts';
 
 /** The offsets from `offset` up to, but not including, `until`. */
-interface Delivery {
+export interface Delivery {
   readonly offset: number;
   readonly until: number;
   readonly at: number;

@@ -39,26 +39,33 @@ export function addCommitStep(steps: CommitStep[], step: CommitStep): void {
   }
 }
 
-/** Returns undefined if the steps are too few or too short. */
-export function measureCommitRate(steps: readonly CommitStep[]): CommitRate | undefined {
+/**
+ * Returns undefined if the steps are too few or too short.
+ * @param idleMs the time since the latest message arrived
+ */
+export function measureCommitRate(
+  steps: readonly CommitStep[],
+  idleMs: number,
+  growingSince = steps[0]?.startedAt,
+): CommitRate | undefined {
   const durationMs = sum(steps, 'durationMs');
   if (durationMs < minMeasuredMs) return undefined;
   if (steps.length === 1 && sum(steps, 'processed') < minSingleBatchSize) return undefined;
   const processedPerSecond = getPerSecond(steps, 'processed');
-  const arrivingPerSecond = measureArrivals(steps);
+  const arrivingPerSecond = idleMs > Math.min(windowMs, durationMs / 2) ? 0 : measureArrivals(steps);
   const isGrowing = durationMs >= minGrowthMs && arrivingPerSecond > minGrowthFactor * processedPerSecond;
   return {
     processedPerSecond,
     arrivingPerSecond,
     durationMs,
     longestQuietMs: Math.max(...steps.map(({ quietMs }) => quietMs)),
-    growingSince: isGrowing ? steps[0]?.startedAt : undefined,
+    growingSince: isGrowing && steps.length > 1 ? growingSince : undefined,
   };
 }
 
 /** A single burst is not a rate, so the slower half of the window counts. */
 function measureArrivals(steps: readonly CommitStep[]): number {
-  const halfCount = Math.ceil(steps.length / 2);
+  const halfCount = Math.max(1, Math.floor(steps.length / 2));
   const earlier = getPerSecond(steps.slice(0, halfCount), 'arrived');
   return Math.min(earlier, getPerSecond(steps.slice(-halfCount), 'arrived'));
 }

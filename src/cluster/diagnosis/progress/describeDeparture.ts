@@ -4,19 +4,12 @@ import type { ProgressLocalizer } from '../progressLocalizer.ts';
 import type { DepartureFact, Disconnect } from './groupProgress.ts';
 
 export function describeDeparture(fact: DepartureFact, l10n: ProgressLocalizer): string {
-  const { cause, at, offset, lastCommitted } = fact;
+  const { at, offset, count } = fact;
   const time = l10n.time(at);
-  const departure =
-    lastCommitted === undefined
-      ? describeCause(fact, time, l10n)
-      : l10n.t(
-          'Left the group at {0}, just after receiving offset {1}, which it committed.',
-          time,
-          lastCommitted.offset,
-        );
+  const departure = describeCause(fact, time, l10n);
   if (offset === undefined) return departure;
-  if (cause === 'left-uncommitted')
-    return l10n.t('Left just after receiving offset {0}, without committing. It left at {1}.', offset, time);
+  if (count !== undefined)
+    return `${departure} ${l10n.t('It had received {0} messages, and did not commit them.', l10n.count(count))}`;
   const receipt = l10n.t('It had received offset {0}, and did not commit it.', offset);
   return `${departure} ${receipt}`;
 }

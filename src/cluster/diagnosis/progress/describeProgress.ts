@@ -8,6 +8,7 @@ import { addFailureDoubt, describeSharedRepeat } from '../history/describeDelive
 import type { ProgressLocalizer } from '../progressLocalizer.ts';
 import { describeDeparture, describeDisconnect } from './describeDeparture.ts';
 import {
+  type BatchFact,
   findIdleReason,
   type GroupProgress,
   type HoldReason,
@@ -102,8 +103,6 @@ function describeFact(fact: ProgressFact, l10n: ProgressLocalizer): string {
       );
     case 'slowOrBlocked':
       return describePossibleBatch(fact, l10n);
-    case 'publishing':
-      return l10n.t('Has not committed yet, but its application published at {0}.', l10n.time(fact.at));
     case 'lagGrowing':
       return l10n.t('Commits, but its lag has been growing since {0} or longer.', l10n.time(fact.at));
     case 'redelivered':
@@ -142,9 +141,14 @@ function describeFact(fact: ProgressFact, l10n: ProgressLocalizer): string {
 }
 
 function describePossibleBatch(
-  { count, isReceived }: Extract<ProgressFact, { type: 'slowOrBlocked' }>,
+  { count, isReceived, timedOutAt }: BatchFact,
   l10n: ProgressLocalizer,
 ): string {
+  if (timedOutAt !== undefined)
+    return l10n.t(
+      'A consumer exceeded max.poll.interval.ms at {0}, and its messages still wait.',
+      l10n.time(timedOutAt),
+    );
   const observation = isReceived
     ? l10n.t('A consumer has received {0} messages, and has not committed them.', l10n.count(count))
     : l10n.t('A consumer has {0} waiting messages, and has not committed them.', l10n.count(count));

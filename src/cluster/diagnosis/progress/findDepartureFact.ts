@@ -2,13 +2,9 @@
 import type { CloseReason } from '../../../base/closureIndex.ts';
 import type { DepartureFact, Disconnect } from './groupProgress.ts';
 import { maxCommitDelayMs } from './judgePartition.ts';
-import { findDeliveryTime } from './listRedeliveries.ts';
 import type { Measurement, PartitionView } from './measurePartition.ts';
 import type { Departure } from './memberIndex.ts';
 import type { Membership } from './membership.ts';
-
-/** The time that a client needs to commit and close after its handler has failed. */
-const maxCloseDelayMs = 5_000;
 
 export function findDepartureFact(
   membership: Membership,
@@ -18,12 +14,10 @@ export function findDepartureFact(
 ): DepartureFact {
   const { cause, at } = departure;
   const next = measurement.waiting?.first?.offset;
-  const receivedAt =
-    next === undefined
-      ? undefined
-      : findLastDeliveryTime(view, next, view.history.wait?.receivedAt, departure);
+  const receivedAt = next === undefined ? undefined : findLastDeliveryTime(view, next, departure);
   const offset = receivedAt === undefined ? undefined : next;
-  const fact = { type: 'departed', cause, at, offset } as const;
+  const count = offset === undefined || hasRetried(measurement) ? undefined : countBatch(membership, view);
+  const fact = { type: 'departed', cause, at, offset, count } as const;
   if (cause === 'disconnected') {
     const unfinished = offset === undefined ? undefined : view;
     return { ...fact, ...judgeDisconnect(departure.closeReason, unfinished) };
@@ -31,7 +25,18 @@ export function findDepartureFact(
   if (cause !== 'left') return fact;
   const isPrompt = receivedAt !== undefined && at - receivedAt <= maxCommitDelayMs;
   if (isPrompt && hasFailed(membership, view, measurement)) return { ...fact, cause: 'left-uncommitted' };
-  return { ...fact, lastCommitted: findLastCommitted(view, departure) };
+  return fact;
+}
+
+/** Returns the uncommitted deliveries in all partitions of the consumer, if there are several. */
+function countBatch({ partitions }: Membership, { history }: PartitionView): number | undefined {
+  const own = partitions.filter(({ view }) => view.history.consumer?.memberId === history.consumer?.memberId);
+  const count = own.reduce((sum, { measurement }) => sum + measurement.receivedCount, 0);
+  return count > 1 ? count : undefined;
+}
+
+function hasRetried({ redeliveries, from = 0 }: Measurement): boolean {
+  return redeliveries.some(({ offset, reason }) => offset >= from && reason === 'seek');
 }
 
 /** @param unfinished a partition in which the consumer has not committed all that it received */
@@ -50,43 +55,28 @@ export function judgeDisconnect(
 function hasFailed(
   { group, now, advancedAt }: Membership,
   { history, owner }: PartitionView,
-  { redeliveries, from = 0 }: Measurement,
+  measurement: Measurement,
 ): boolean {
   const hasStoppedAlone = owner === undefined && group.members.length > 0;
-  const hasRetried = redeliveries.some(({ offset, reason }) => offset >= from && reason === 'seek');
-  const hasRejectedCommit = (history.commits.findOffsetAt(now) ?? 0) > from;
-  if (hasStoppedAlone || hasRetried || hasRejectedCommit) return true;
+  const hasRejectedCommit = (history.commits.findOffsetAt(now) ?? 0) > (measurement.from ?? 0);
+  if (hasStoppedAlone || hasRetried(measurement) || hasRejectedCommit) return true;
   // The previous member has stopped at the same message, and this one has made no progress in any partition.
   const assignedAt = history.takeover?.at ?? 0;
   const wasReceivedBefore = (history.wait?.receivedAt ?? now) < assignedAt;
   return history.previousConsumer !== undefined && wasReceivedBefore && advancedAt <= assignedAt;
 }
 
-/** With automatic commits, `close()` also commits the message on which the handler has failed. */
-function findLastCommitted(view: PartitionView, departure: Departure): DepartureFact['lastCommitted'] {
-  const { source, history, readers } = view;
-  if (history.committed === undefined) return undefined;
-  // KafkaJS commits a message only after its handler has returned.
-  if (history.consumer?.family === 'kafkajs') return undefined;
-  const offset = history.committed - 1;
-  const receivedAt = findLastDeliveryTime(view, offset, findDeliveryTime(readers, offset), departure);
-  if (receivedAt === undefined || departure.at - receivedAt > maxCloseDelayMs) return undefined;
-  // The offset can belong to a transaction marker.
-  if (source.countMessages(history, offset).first?.offset !== offset) return undefined;
-  return { offset, elapsedMs: departure.at - receivedAt };
-}
-
 /** Returns undefined unless the departed member has provably received the message. */
 function findLastDeliveryTime(
   { history, readers }: PartitionView,
   offset: number,
-  firstAt: number | undefined,
   { endedAt }: Departure,
 ): number | undefined {
   // Eddy's own consumers stop in the middle of a batch on request.
   if (history.consumer?.family === 'eddy') return undefined;
   // After an offset reset, the next message is no longer the one at which the consumer stopped.
   if (history.nonMemberCommitAt > endedAt) return undefined;
+  const firstAt = history.wait?.receivedAt;
   // A pending fetch can complete after the member has left.
   if (firstAt === undefined || firstAt > endedAt) return undefined;
   const assignedAt = history.takeover?.at ?? 0;

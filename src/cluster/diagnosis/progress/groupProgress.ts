@@ -75,8 +75,8 @@ export interface DepartureFact extends Disconnect {
   readonly at: number;
   /** The oldest message that the member had received and not committed. */
   readonly offset?: number | undefined;
-  /** The last message that the member committed, if it left `elapsedMs` after receiving it. */
-  readonly lastCommitted?: { readonly offset: number; readonly elapsedMs: number } | undefined;
+  /** Set if the member had received several such messages, of which any can be the cause of a failure. */
+  readonly count?: number | undefined;
   /** Set if the client left during a pause. See `PauseFact`. */
   readonly settings?: readonly string[];
 }
@@ -104,6 +104,20 @@ export interface PauseFact {
  * - `user`: the user holds this consumer.
  */
 export type HoldReason = 'always' | 'process' | 'user';
+
+/** The commit is overdue, but the member can still be processing a batch of up to `count` messages. */
+export interface BatchFact {
+  readonly type: 'slowOrBlocked';
+  readonly count: number;
+  /** False if the messages wait, and it is unknown whether the member has received them. */
+  readonly isReceived: boolean;
+  /** True if even a batch should have ended. */
+  readonly isOverdue: boolean;
+  /** True if the member's other partitions are not affected. */
+  readonly isOnePartition?: boolean;
+  /** The time at which a previous owner exceeded its poll interval with these messages. */
+  readonly timedOutAt?: number;
+}
 
 /** Two lists of client IDs, of which at least one is not empty. */
 export interface GroupHold {
@@ -136,17 +150,7 @@ export type ProgressFact =
   | { readonly type: 'notCommitted'; readonly offset: number; readonly at: number }
   /** The next message has an old timestamp, but the group has not been observed for long enough. */
   | { readonly type: 'oldMessage'; readonly offset: number; readonly ageMs: number }
-  /** The commit is overdue, but the member can still be processing a batch of up to `count` messages. */
-  | {
-      readonly type: 'slowOrBlocked';
-      readonly count: number;
-      /** False if the messages wait, and it is unknown whether the member has received them. */
-      readonly isReceived: boolean;
-      /** True if even a batch should have ended. */
-      readonly isOverdue: boolean;
-    }
-  /** The commit is overdue, but the consumer's application has published at `at`. */
-  | { readonly type: 'publishing'; readonly at: number }
+  | BatchFact
   /** The consumer commits, but has been falling behind since `at` or longer. */
   | { readonly type: 'lagGrowing'; readonly at: number }
   /** `others` are further messages that the group has retried and then committed. */
@@ -300,6 +304,6 @@ export function findIdleReason(
   }
 }
 
-export function namesMessage({ offset, lastCommitted }: DepartureFact): boolean {
-  return offset !== undefined || lastCommitted !== undefined;
+export function namesMessage({ offset, count }: DepartureFact): boolean {
+  return offset !== undefined && count === undefined;
 }

@@ -1,6 +1,7 @@
 /** Judges the members of one group that have waiting messages, and estimates when they catch up. */
 import { addTo } from '../../../base/multimap.ts';
-import { judgeWork } from './judgeWork.ts';
+import { isNeglected } from './judgePartition.ts';
+import { findPossibleBatch, judgeWork } from './judgeWork.ts';
 import type { MeasuredPartition } from './measurePartition.ts';
 import { MemberWork } from './memberWork.ts';
 import { ScalingAdvisor } from './scalingAdvisor.ts';
@@ -41,14 +42,20 @@ export class GroupWork {
     work.update(owned, now);
     const verdict = judgeWork(work, waiting.view);
     for (const { view } of owned) view.work = verdict;
+    // A neglected partition can have its own thread, and therefore its own batch.
+    const neglected = owned.filter(({ view }) => isNeglected(view));
+    const waitedMs = Math.max(...neglected.map(({ view }) => view.history.wait?.ownedMs ?? 0));
+    const batch = findPossibleBatch(neglected, waitedMs);
+    const fact = batch && { ...batch, isOnePartition: neglected.length === 1 };
+    for (const { view } of neglected) view.work = { ...verdict, fact };
   }
 
   #addPace(work: MemberWork, groupLoad: number): void {
-    const { partitions, initialLag, lag, quietMs } = work;
+    const { partitions, lagAtCommit, lag, quietMs } = work;
     const rate = partitions[0]?.view.work?.rate;
     if (rate === undefined) return;
     const { processedPerSecond, arrivingPerSecond } = rate;
-    if ((1_000 * initialLag) / processedPerSecond < minBacklogMs) return;
+    if ((1_000 * lagAtCommit) / processedPerSecond < minBacklogMs) return;
     const surplus = processedPerSecond - arrivingPerSecond;
     // The lag includes the processed part of the current batch.
     const remaining = Math.max(1, lag - (processedPerSecond * quietMs) / 1_000);

@@ -1,7 +1,7 @@
 /** Decides whether a consumer is running for a partition, and reports what happened to it otherwise. */
 import { formatMember, listSubscribedTopics, type MemberState } from '../clusterState.ts';
 import { findDepartureFact, judgeDisconnect } from './findDepartureFact.ts';
-import { isAbruptDeparture, namesMessage, type ProgressFact } from './groupProgress.ts';
+import { isAbruptDeparture, type ProgressFact } from './groupProgress.ts';
 import { judgePartition, type Verdict } from './judgePartition.ts';
 import { findAwaitedPause } from './judgePause.ts';
 import { hasManualConsumer } from './manualConsumer.ts';
@@ -22,7 +22,7 @@ export function judgeMembers(membership: Membership, view: PartitionView, measur
   if (consumer !== undefined && membership.isManual) return unassigned({ type: 'noOwner' });
   const departure = consumer && membership.index.resolveDeparture(consumer.memberId, membership.now);
   const fact = departure && findDepartureFact(membership, view, measurement, departure);
-  return fact !== undefined && namesMessage(fact) ? stopped(fact) : judgeWithoutPartitions(membership);
+  return fact?.offset !== undefined ? stopped(fact) : judgeWithoutPartitions(membership);
 }
 
 /** Judges a group that has no partitions. Kafka Streams does not leave its group when it shuts down. */

@@ -1,14 +1,13 @@
 /** Decides the status of a group in one partition, and selects the fact that explains it. */
 
 import { isRetryName } from '../../../formats/naming/derivedTopics.ts';
-import { getClientLibrary } from '../clientFamily.ts';
 import { type GroupState, isSamePartition } from '../clusterState.ts';
 import { isSinkClientId } from '../connect/parseConnectClientId.ts';
 import { findSkip } from './findSkip.ts';
 import type { Progress, ProgressFact, Redelivery } from './groupProgress.ts';
 import { findTimeoutRepeat, listUnreceived } from './listRedeliveries.ts';
 import type { Measurement, PartitionView } from './measurePartition.ts';
-import { minLoopRestarts, minOvertakes } from './partitionHistory.ts';
+import { minLoopRestarts, minOvertakes, type Wait } from './partitionHistory.ts';
 
 export type Verdict = Pick<Progress, 'status' | 'isFine' | 'fact'>;
 
@@ -141,13 +140,13 @@ export function isQueued(view: PartitionView): boolean {
 }
 
 /** Returns true if the owner's work in other partitions does not explain the wait. */
-export function isNeglected({ owner, history: { wait } }: PartitionView): boolean {
+export function isNeglected({ group, history: { wait } }: PartitionView): boolean {
   if (wait === undefined) return false;
-  if (wait.wasRetried || wait.restarts >= minLoopRestarts) return true;
-  const { queuedMs = 0, overtaken } = wait;
-  if ((overtaken?.count ?? 0) >= minOvertakes) return true;
-  // Sarama processes its partitions in parallel, so none of them waits for its turn.
-  const isParallel = owner?.family === 'go' && getClientLibrary(owner) === 'sarama';
+  if (hasFailed(wait)) return true;
+  const { queuedMs = 0, inheritedMs = 0, overtaken } = wait;
+  if ((overtaken?.count ?? 0) >= minOvertakes || inheritedMs >= getMaxCommitDelayMs(group)) return true;
+  // A single thread finishes a delivery before it changes the partition, except in Kafka Streams.
+  const isParallel = wait.isInDelivery && !isStreamsApplication(group);
   return queuedMs >= (isParallel ? maxCommitDelayMs : maxQueuedMs);
 }
 
@@ -158,6 +157,10 @@ export function isNeglected({ owner, history: { wait } }: PartitionView): boolea
 export function mayBeBlockedAlone(view: PartitionView): boolean {
   const { committed = 0, wait } = view.history;
   return committed > 0 && isQueued(view) && (wait?.ownedMs ?? 0) >= getAllowedDelayMs(view);
+}
+
+function hasFailed({ wasRetried = false, restarts }: Wait): boolean {
+  return wasRetried || restarts >= minLoopRestarts;
 }
 
 function isCommitOverdue(view: PartitionView): boolean {
@@ -200,9 +203,12 @@ function checkCommits(view: PartitionView, measurement: Measurement): Verdict | 
   const offset = first?.offset ?? wait.from;
   if (wait.receivedAt !== undefined && wait.ownedMs < maxBackoffMs && isRetryName(history.topic))
     return { status: 'reading', isFine: false, fact: { type: 'backoff', offset, at: wait.receivedAt } };
+  if (wait.timeout?.cause === 'pollInterval' && !wait.timeout.connection?.isClosed) {
+    const batch = { type: 'slowOrBlocked', count, isReceived: false, isOverdue: true } as const;
+    return { status: 'not-committing', isFine: false, fact: { ...batch, timedOutAt: wait.timeout.at } };
+  }
   if (!isOverdue || mayCommitRarely(view)) return undefined;
-  const excuse = isNeglected(view) ? undefined : view.work?.fact;
-  if (excuse?.type === 'publishing') return { status: 'reading', isFine: false, fact: excuse };
+  const excuse = wait.wasOverdue || hasFailed(wait) ? undefined : view.work?.fact;
   if (excuse !== undefined) return { status: 'not-committing', isFine: false, fact: excuse };
   const type = source.reportsFetches && !measurement.isAmbiguous ? 'notReceived' : 'notCommitted';
   const fact = findDelivery(view, measurement) ?? { type, offset, at: wait.since };

@@ -1,34 +1,30 @@
 /** Decides whether a member with waiting messages is working. Its partitions are judged afterwards. */
 import { isRetryName } from '../../../formats/naming/derivedTopics.ts';
-import type { ProgressFact } from './groupProgress.ts';
-import { getAllowedDelayMs, getMaxCommitDelayMs, isNeglected, maxCommitDelayMs } from './judgePartition.ts';
+import type { BatchFact } from './groupProgress.ts';
+import { getAllowedDelayMs, isNeglected, isStreamsApplication } from './judgePartition.ts';
 import type { MeasuredPartition, PartitionView, WorkVerdict } from './measurePartition.ts';
 import type { MemberWork } from './memberWork.ts';
 
 /** The default of `max.poll.interval.ms`, which limits the processing of one batch. */
 const maxBatchMs = 5 * 60_000;
-/** The time that a handler of unknown speed may need for each message of a batch. */
-const maxMessageMs = 5_000;
-/** The default commit delays exceed the automatic commit intervals of clients by more than this. */
-const intervalMarginMs = 8_000;
-/** A batch may take this much longer than the measured rate predicts. */
+/** A batch may take this much longer than the longest recent one. */
 const batchTolerance = 2;
 /** Fewer messages also wait for a consumer that keeps up. */
-const minBacklogSize = 10;
+export const minBacklogSize = 10;
 
 /** @param view any partition of the member */
 export function judgeWork(work: MemberWork, view: PartitionView): WorkVerdict {
-  const allowedMs = Math.max(getAllowedDelayMs(view), estimateBatchMs(work, view));
+  const allowedMs = Math.max(getAllowedDelayMs(view), estimateBatchMs(work));
   const isOverdue = work.quietMs >= allowedMs;
   const isWorking = work.hasCommitted && !isOverdue;
   const isLimitedBySpeed =
-    isWorking && work.initialLag >= minBacklogSize && !work.partitions.some(isHeldBack);
+    isWorking && work.lagAtCommit >= minBacklogSize && !work.partitions.some(isHeldBack);
   return {
     allowedMs,
     isWorking,
     lag: work.lag,
     rate: isLimitedBySpeed ? work.rate : undefined,
-    fact: isOverdue ? (findOutput(work, view) ?? findPossibleBatch(work, view)) : undefined,
+    fact: isOverdue ? findPossibleBatch(work.partitions, work.quietMs) : undefined,
   };
 }
 
@@ -37,54 +33,44 @@ function isHeldBack({ view }: MeasuredPartition): boolean {
   return view.history.wait !== undefined && (isNeglected(view) || isRetryName(view.history.topic));
 }
 
-/** Returns the time that the next batch may take, or 0 for a member that commits at short intervals. */
-function estimateBatchMs({ rate, initialLag }: MemberWork, { group }: PartitionView): number {
-  if (rate === undefined || rate.longestQuietMs < getMaxCommitDelayMs(group) - intervalMarginMs) return 0;
-  const backlogMs = (1_000 * initialLag) / rate.processedPerSecond;
-  const limitMs = Math.max(maxBatchMs, batchTolerance * rate.longestQuietMs);
-  return Math.min(batchTolerance * backlogMs, limitMs);
-}
-
-/** An application can also publish for other reasons, so output excuses only the time of one batch. */
-function findOutput({ quietMs, lag }: MemberWork, view: PartitionView): ProgressFact | undefined {
-  const { source, owner, outputs } = view;
-  if (owner === undefined || outputs === undefined) return undefined;
-  if (quietMs >= Math.min(maxBatchMs, lag * maxCommitDelayMs)) return undefined;
-  const at = outputs.getLatestTime(owner);
-  return source.now - at < getAllowedDelayMs(view) ? { type: 'publishing', at } : undefined;
+function estimateBatchMs({ rate }: MemberWork): number {
+  const longestMs = rate?.longestQuietMs ?? 0;
+  return Math.min(batchTolerance * longestMs, longestMs > maxBatchMs ? Infinity : maxBatchMs);
 }
 
 /** Until its commit, a slow batch looks the same as a blocked handler. */
-function findPossibleBatch(work: MemberWork, { source }: PartitionView): ProgressFact | undefined {
-  const { quietMs, rate } = work;
-  const waiting = work.partitions.filter(({ view }) => view.history.wait !== undefined);
-  if (work.commitsWithinBatch || waiting.every(hasFinishedBatch)) return undefined;
-  const isReceived = source.reportsFetches && !waiting.some(({ measurement }) => measurement.isAmbiguous);
-  const count = isReceived ? waiting.reduce((sum, item) => sum + countReceived(item), 0) : work.lag;
-  const messageMs = rate === undefined ? maxMessageMs : (batchTolerance * 1_000) / rate.processedPerSecond;
-  if (count < 2 || quietMs >= Math.min(count, work.initialLag) * messageMs) return undefined;
-  // A stall can be much older than the first poll.
-  const mayBeOlder = !source.reportsFetches && !work.hasCommitted;
-  const isOverdue = quietMs >= maxBatchMs || (mayBeOlder && waiting.some(mayBeOld));
+export function findPossibleBatch(
+  partitions: readonly MeasuredPartition[],
+  quietMs: number,
+): BatchFact | undefined {
+  const waiting = partitions.filter(({ view }) => view.history.wait !== undefined);
+  if (waiting.every(hasFinishedBatch)) return undefined;
+  const isReceived = waiting.every(
+    ({ view, measurement }) => view.source.reportsFetches && !measurement.isAmbiguous,
+  );
+  let count = 0;
+  for (const { measurement } of waiting)
+    count += isReceived ? measurement.receivedCount : (measurement.waiting?.count ?? 0);
+  if (count < 2) return undefined;
+  const isOverdue = waiting.some(({ view }) => getStallMs(view, quietMs) >= maxBatchMs);
   return { type: 'slowOrBlocked', count, isReceived, isOverdue };
 }
 
-function mayBeOld({ view }: MeasuredPartition): boolean {
-  const ageMs = view.history.wait?.messageAgeMs;
-  return ageMs === undefined || ageMs >= maxBatchMs;
+/** A stall continues after a takeover, and it can be much older than the first poll of a remote cluster. */
+function getStallMs({ source, history }: PartitionView, quietMs: number): number {
+  const { inheritedMs = 0, queuedMs, messageAgeMs = Infinity } = history.wait ?? {};
+  const mayBeOlder = !source.reportsFetches && history.advancedAt === undefined && !queuedMs;
+  return Math.max(quietMs + inheritedMs, mayBeOlder ? messageAgeMs : 0);
 }
 
 /** These clients keep fetching only after the handler has returned. Others fetch in the background. */
-function hasFinishedBatch({ view: { source, owner, readers }, measurement }: MeasuredPartition): boolean {
+function hasFinishedBatch({
+  view: { source, group, owner, readers },
+  measurement,
+}: MeasuredPartition): boolean {
   if (owner?.family !== 'java' && owner?.family !== 'kafkajs') return false;
+  // Kafka Streams keeps polling while it has buffered messages.
+  if (isStreamsApplication(group)) return false;
   const { from = 0 } = measurement;
   return readers.some((reader) => reader.fetchOffset > from && reader.isFetching(source.now));
-}
-
-function countReceived({ view: { source, history }, measurement }: MeasuredPartition): number {
-  const { position, waiting, range } = measurement;
-  if (history.wait?.receivedAt === undefined) return 0;
-  if (position === undefined || waiting === undefined || range === undefined) return 0;
-  if (position >= range.lastStable) return waiting.count;
-  return Math.max(0, waiting.count - source.countMessages(history, position).count);
 }

@@ -9,10 +9,9 @@ import type {
 import type { Reader } from '../history/reader.ts';
 import type { CommitInterval } from './commitInterval.ts';
 import type { CommitRate } from './commitRate.ts';
-import type { ProgressFact, Redelivery } from './groupProgress.ts';
+import type { BatchFact, Redelivery } from './groupProgress.ts';
 import { findDeliveryTime, listRedeliveries } from './listRedeliveries.ts';
 import type { MemberIndex } from './memberIndex.ts';
-import type { OutputIndex } from './outputIndex.ts';
 import type { Pace } from './pace.ts';
 import type { PartitionHistory } from './partitionHistory.ts';
 import { type Deliveries, readDeliveries } from './readDeliveries.ts';
@@ -28,7 +27,6 @@ export interface PartitionView {
   /** The lag of a share group, which its brokers compute. */
   readonly reportedLag: number | undefined;
   readonly commitInterval?: CommitInterval;
-  readonly outputs?: OutputIndex;
   /** Set after all partitions are measured, if messages wait for the owner. */
   work?: WorkVerdict | undefined;
   pace?: Pace | undefined;
@@ -43,7 +41,7 @@ export interface WorkVerdict {
   /** Set if the member is working, and only its speed causes its backlog. */
   readonly rate: CommitRate | undefined;
   /** A possible harmless reason for an overdue commit. */
-  readonly fact: ProgressFact | undefined;
+  readonly fact: BatchFact | undefined;
 }
 
 export interface MeasuredPartition {
@@ -57,6 +55,8 @@ export interface Measurement extends Deliveries {
   readonly from: number | undefined;
   /** Undefined if the number is unknown. */
   readonly waiting: MessageCount | undefined;
+  /** The waiting messages that the consumer has received. */
+  readonly receivedCount: number;
   readonly redeliveries: readonly Redelivery[];
 }
 
@@ -69,7 +69,7 @@ export function measurePartition(view: PartitionView, members: MemberIndex): Mea
   if (history.wait !== undefined && (range === undefined || isOwnerAbsent(view, members)))
     history.wait.ownedAt = undefined;
   if (range === undefined)
-    return { ...deliveries, range, from: undefined, waiting: undefined, redeliveries: [] };
+    return { ...deliveries, range, from: undefined, waiting: undefined, receivedCount: 0, redeliveries: [] };
   // The end moves back if the topic is created again.
   if (owner !== undefined) history.firstEnd = Math.min(history.firstEnd ?? range.end, range.end);
   if (range.lastStable >= range.end) history.blocked = undefined;
@@ -89,7 +89,17 @@ export function measurePartition(view: PartitionView, members: MemberIndex): Mea
   ).filter(({ offset }) => !deliveries.isAmbiguous || offset === next);
   advanceWait(view, from, waiting, (since) => measurePause(view, members, redeliveries, since));
   const { position, isAmbiguous } = deliveries;
-  return { range, from, waiting, redeliveries, start: deliveries.start, position, isAmbiguous };
+  const receivedCount = countReceived(view, range, waiting?.count ?? 0, position);
+  return {
+    range,
+    from,
+    waiting,
+    receivedCount,
+    redeliveries,
+    start: deliveries.start,
+    position,
+    isAmbiguous,
+  };
 }
 
 /** Returns true if the owner is disconnected, or waits for the other members in a rebalance. */
@@ -138,6 +148,17 @@ function countWaiting(
   return unstableCount === 0
     ? stable
     : { ...stable, count: stable.count + unstableCount, isApproximate: true };
+}
+
+function countReceived(
+  { source, history }: PartitionView,
+  range: PartitionRange,
+  lag: number,
+  position?: number,
+): number {
+  if (history.wait?.receivedAt === undefined || position === undefined) return 0;
+  if (position >= range.lastStable) return lag;
+  return Math.max(0, lag - source.countMessages(history, position).count);
 }
 
 function advanceWait(

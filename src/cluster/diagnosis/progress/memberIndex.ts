@@ -29,6 +29,9 @@ export interface Evictions {
   readonly periodMs: number;
 }
 
+export type Timeout = Pick<Consumer, 'groupId' | 'memberId' | 'client' | 'connection'> &
+  Pick<Evictions, 'cause' | 'at'>;
+
 /** A client has ended its membership during a pause, because of a timeout that it enforces itself. */
 type PauseExit = Pick<Evictions, 'cause' | 'at'>;
 
@@ -98,6 +101,16 @@ export class MemberIndex {
     const departure = this.#departures.get(memberId);
     if (departure?.cause !== 'left') return undefined;
     return departure.at >= (this.#byMemberId.get(memberId)?.activeAt ?? 0) ? departure : undefined;
+  }
+
+  /** Returns the member's departure if a slow or blocked handler explains it. */
+  findTimeout(memberId: string): Timeout | undefined {
+    const consumer = this.#byMemberId.get(memberId);
+    if (consumer === undefined) return undefined;
+    const { cause, endedAt: at = 0 } = this.#departures.get(consumer.memberId) ?? {};
+    if (cause === 'poll-timeout') return { ...consumer, cause: 'pollInterval', at };
+    const isEviction = cause === 'session-timeout' && consumer.removal !== undefined;
+    return isEviction ? { ...consumer, cause: 'sessionTimeout', at } : undefined;
   }
 
   /** Returns true if the member had left its group before the given time. */

@@ -2,6 +2,7 @@
  * Follows the work of one member in all its partitions. Most clients process one partition after another, and
  * many commit only after a batch, so a single partition does not show whether its consumer is working.
  */
+import type { Delivery } from '../history/reader.ts';
 import { addCommitStep, type CommitRate, type CommitStep, measureCommitRate } from './commitRate.ts';
 import type { MeasuredPartition } from './measurePartition.ts';
 import { minOvertakes, type PartitionHistory } from './partitionHistory.ts';
@@ -13,32 +14,29 @@ interface PartitionWork {
   from: number;
   /** Below 1 if the backlog contains transaction markers or compacted offsets. */
   messagesPerOffset: number;
-  receivedAt: number | undefined;
+  /** The fetch responses that updates have seen, until they are committed. */
+  readonly deliveries: Set<Delivery>;
   /** A round ends when the member has committed all messages that were waiting at its start. */
   round: { readonly since: number; readonly end: number } | undefined;
 }
 
-/** The messages that arrive this soon after the first one belong to the same burst. */
-const burstMs = 3_000;
-/** Without fetches, this many commits within a backlog show that a member commits regularly. */
-const minRegularSteps = 3;
+const maxDeliveries = 256;
 
 export class MemberWork {
   partitions: readonly MeasuredPartition[] = [];
   lag = 0;
-  /** The lag at the start of `quietMs`. The current batch cannot be larger. */
-  initialLag = 0;
+  /** The lag after the latest commit, or at the start of the backlog. */
+  lagAtCommit = 0;
   /** The time for which the member has had waiting messages, and has committed in no partition. */
   quietMs = 0;
   /** True if the member has committed since its backlog began. */
   hasCommitted = false;
-  /** True if the member does not wait for the end of the fetched messages before it commits. */
-  commitsWithinBatch = false;
   /** Undefined unless the member is behind. Otherwise, its commits only show the rate of the producer. */
   rate: CommitRate | undefined;
   readonly #states = new Map<PartitionHistory, PartitionWork>();
   #steps: CommitStep[] = [];
   #updatedAt = 0;
+  #arrivedAt = 0;
 
   update(partitions: readonly MeasuredPartition[], now: number): void {
     const isSameAssignment =
@@ -47,13 +45,15 @@ export class MemberWork {
     const wasRewound = partitions.some(({ view }) => view.history.rewoundAt >= this.#updatedAt);
     if (!isSameAssignment || wasRewound) this.#restart();
     this.partitions = partitions;
+    const previousLag = this.lag;
     this.lag = partitions.reduce((sum, { measurement }) => sum + (measurement.waiting?.count ?? 0), 0);
     const processed = partitions.reduce((sum, partition) => sum + this.#countProcessed(partition), 0);
+    if (Math.round(this.lag + processed) > previousLag) this.#arrivedAt = now;
     if (processed > 0) this.#addCommit(processed, now);
+    this.rate = measureCommitRate(this.#steps, now - this.#arrivedAt, this.rate?.growingSince);
     this.quietMs = 0;
     for (const partition of partitions) this.#track(partition, now);
-    const isInBurst = !this.hasCommitted && this.quietMs <= burstMs;
-    if (processed > 0 || isInBurst || !isSameAssignment) this.initialLag = this.lag;
+    if (processed > 0 || !isSameAssignment) this.lagAtCommit = this.lag;
     this.#updatedAt = now;
   }
 
@@ -66,7 +66,6 @@ export class MemberWork {
   #restart(): void {
     this.#states.clear();
     this.#steps = [];
-    this.rate = undefined;
     this.hasCommitted = false;
   }
 
@@ -81,34 +80,17 @@ export class MemberWork {
     const reportsFetches = this.partitions[0]?.view.source.reportsFetches;
     const { quietMs } = this;
     const durationMs = quietMs + now - this.#updatedAt;
-    const arrived = Math.max(0, this.lag + processed - this.initialLag);
+    const arrived = Math.max(0, this.lag + processed - this.lagAtCommit);
     // A poll sees a commit late, so it also counts the messages that have arrived since.
     const isBehind = this.lag >= (reportsFetches ? arrived / 2 : arrived);
     // Polls can start in the middle of a batch.
     const isWholeStep = reportsFetches || this.hasCommitted;
-    if (!isBehind) this.#steps = [];
+    const hasOnlyOldMessages = now - this.#arrivedAt > durationMs / 2;
+    if (!isBehind && !hasOnlyOldMessages) this.#steps = [];
     else if (isWholeStep && durationMs > 0)
       addCommitStep(this.#steps, { startedAt: now - durationMs, durationMs, quietMs, processed, arrived });
-    this.#updateRate();
     this.hasCommitted = true;
-    this.commitsWithinBatch = reportsFetches
-      ? this.partitions.some((partition) => this.#hasSplitDelivery(partition))
-      : this.#steps.length >= minRegularSteps;
     this.#creditWaits(now);
-  }
-
-  #updateRate(): void {
-    const growingSince = this.rate?.growingSince;
-    this.rate = measureCommitRate(this.#steps);
-    if (growingSince !== undefined && this.rate?.growingSince !== undefined)
-      this.rate = { ...this.rate, growingSince };
-  }
-
-  #hasSplitDelivery(partition: MeasuredPartition): boolean {
-    const { history } = partition.view;
-    const receivedAt = history.wait?.receivedAt;
-    if (receivedAt === undefined || this.#countProcessed(partition) === 0) return false;
-    return receivedAt === this.#states.get(history)?.receivedAt;
   }
 
   /** A commit explains the waits in the other partitions, unless its messages are newer than theirs. */
@@ -129,20 +111,27 @@ export class MemberWork {
     }
   }
 
-  #track({ view: { history }, measurement: { from, range, waiting } }: MeasuredPartition, now: number): void {
+  #track({ view: { history, readers }, measurement }: MeasuredPartition, now: number): void {
+    const { from, range, waiting, isAmbiguous } = measurement;
     if (from === undefined || range === undefined) return;
     let state = this.#states.get(history);
     if (state === undefined) {
-      state = { start: from, from, messagesPerOffset: 1, receivedAt: undefined, round: undefined };
+      state = { start: from, from, messagesPerOffset: 1, deliveries: new Set(), round: undefined };
       this.#states.set(history, state);
     }
     const { wait } = history;
     state.from = from;
-    state.receivedAt = wait?.receivedAt;
     if (wait === undefined || waiting === undefined) {
       state.round = undefined;
       return;
     }
+    const { deliveries } = state;
+    const latest = isAmbiguous ? undefined : readers.at(-1)?.delivery;
+    if (latest !== undefined && latest.at >= (history.takeover?.at ?? 0) && deliveries.size < maxDeliveries)
+      deliveries.add(latest);
+    for (const item of deliveries) if (item.until <= (waiting.first?.offset ?? from)) deliveries.delete(item);
+    const [oldest] = deliveries;
+    wait.isInDelivery = oldest !== undefined && oldest.offset < from;
     state.messagesPerOffset = waiting.count / Math.max(waiting.count, range.lastStable - from);
     if (state.round === undefined || from >= state.round.end)
       state.round = { since: now, end: range.lastStable };

@@ -1,10 +1,12 @@
 /** The input from which the progress model judges a group's members. */
 import { type GroupState, listSubscribedTopics } from '../clusterState.ts';
+import type { MeasuredPartition } from './measurePartition.ts';
 import type { Departure, MemberIndex } from './memberIndex.ts';
 
 /** The members of one group, at the time of an update. */
 export interface Membership {
   readonly group: GroupState;
+  readonly partitions: readonly MeasuredPartition[];
   readonly index: MemberIndex;
   readonly now: number;
   readonly rebalancingSince: number | undefined;

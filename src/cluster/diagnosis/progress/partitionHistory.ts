@@ -3,6 +3,7 @@
 import type { TopicPartition } from '../../../base/topicPartition.ts';
 import type { MemberState } from '../clusterState.ts';
 import { CommitHistory } from './commitHistory.ts';
+import type { Timeout } from './memberIndex.ts';
 
 export type Consumer = Pick<MemberState, 'memberId' | 'clientId' | 'family'>;
 
@@ -33,7 +34,13 @@ export interface Wait {
   queuedMs?: number;
   /** Counts how often the owner has committed newer messages in other partitions. */
   overtaken?: { readonly count: number; readonly at: number } | undefined;
-  /** True if the wait was too long even for a slow batch. */
+  /** The time for which previous owners have committed nothing. */
+  inheritedMs?: number;
+  /** The latest timeout of an owner that had received the message, and the number of such consumers. */
+  timeout?: Timeout & { readonly count: number };
+  /** True if the owner has committed earlier messages of the same fetch response. */
+  isInDelivery?: boolean;
+  /** True if the message was reported as overdue. Later messages do not make it part of a batch. */
   wasOverdue?: boolean;
   /** The number of later members that received the partition and left. */
   restarts: number;
@@ -99,6 +106,14 @@ export class PartitionHistory implements TopicPartition {
     this.wait = undefined;
   }
 
+  addTimeout(timeout: Timeout): void {
+    const { wait, consumer } = this;
+    if (consumer?.memberId !== timeout.memberId || wait?.receivedAt === undefined || wait.pausedMs > 0)
+      return;
+    const { count = 0, connection } = wait.timeout ?? {};
+    wait.timeout = { ...timeout, count: connection === timeout.connection ? count : count + 1 };
+  }
+
   /** @param hasLeft returns true if a member is no longer in the group */
   setConsumer(consumer: Consumer, at: number, hasLeft: (memberId: string) => boolean): void {
     const previous = this.consumer;
@@ -114,6 +129,8 @@ export class PartitionHistory implements TopicPartition {
       wait.restartedAt = at;
     }
     if (isReplacement && wait.restarts >= minLoopRestarts) return;
+    const explainedMs = wait.overtaken || wait.isInDelivery ? 0 : (wait.queuedMs ?? 0);
+    if (isReplacement) wait.inheritedMs = (wait.inheritedMs ?? 0) + wait.ownedMs - explainedMs;
     wait.ownedMs = 0;
     wait.queuedMs = 0;
     wait.overtaken = undefined;

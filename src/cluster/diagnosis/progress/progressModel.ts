@@ -25,7 +25,6 @@ import { findManualConsumer, hasManualConsumer } from './manualConsumer.ts';
 import { type Measurement, measurePartition, type PartitionView } from './measurePartition.ts';
 import { type Departure, MemberIndex } from './memberIndex.ts';
 import { findCurrentTopics, type Membership } from './membership.ts';
-import { OutputIndex } from './outputIndex.ts';
 import { PartitionHistory } from './partitionHistory.ts';
 import { type OwnerLister, ReaderIndex } from './readerIndex.ts';
 import { summarizeProgress } from './summarizeProgress.ts';
@@ -76,7 +75,6 @@ export class ProgressModel {
   readonly members = new MemberIndex(this.connections);
   readonly readers: ReaderIndex;
   readonly deliveries: DeliveryHistory;
-  readonly #outputs = new OutputIndex(this.connections);
   readonly #groups = new BoundedMap<string, GroupHistory>(maxGroups);
 
   constructor(deliveries = new DeliveryHistory(), listOwners: OwnerLister = () => []) {
@@ -93,9 +91,10 @@ export class ProgressModel {
       return;
     }
     this.readers.observe(activity);
+    if (activity.type === 'leaveSent' || activity.type === 'memberRemoved')
+      this.#addTimeout(activity.memberId);
     if (activity.type === 'memberActive' || activity.type === 'leaveSent')
       this.#getGroup(activity.groupId).lastMemberId = activity.memberId;
-    else if (activity.type === 'batchSent') this.#outputs.add(activity);
     else if (activity.type === 'commitSent') this.#addCommit(activity);
     else if (activity.type === 'topicDeleted') this.#deleteTopic(activity.topic);
   }
@@ -140,6 +139,12 @@ export class ProgressModel {
       addedPartitions.deleteTopic(deleted);
       for (const [key, { topic }] of partitions) if (topic === deleted) partitions.delete(key);
     }
+  }
+
+  #addTimeout(memberId: string): void {
+    const timeout = this.members.findTimeout(memberId);
+    if (timeout === undefined) return;
+    for (const history of this.#getGroup(timeout.groupId).partitions.values()) history.addTimeout(timeout);
   }
 
   #addCommit(activity: CommitSent): void {
@@ -193,8 +198,14 @@ export class ProgressModel {
     this.#adoptManualConsumers(source, history);
     history.addedPartitions.resetIfUnused(group);
     const views = this.#listViews(source, group);
+    const unread = isRebalancing(group.state) ? [] : listUnreadViews(source, group, views);
+    const measurements = [...views, ...unread].map((view) => ({
+      view,
+      measurement: measurePartition(view, this.members),
+    }));
     const membership: Membership = {
       group,
+      partitions: measurements,
       index: this.members,
       now: source.now,
       rebalancingSince: history.rebalancingSince,
@@ -204,11 +215,6 @@ export class ProgressModel {
       advancedAt: views.reduce((latest, view) => Math.max(latest, view.history.advancedAt ?? 0), 0),
       isManual: members.length === 0 && views.some(hasManualConsumer),
     };
-    const unread = isRebalancing(group.state) ? [] : listUnreadViews(source, group, views);
-    const measurements = [...views, ...unread].map((view) => ({
-      view,
-      measurement: measurePartition(view, this.members),
-    }));
     const hasWork = group.kind !== 'share' && views.some((view) => view.owner && view.history.wait);
     history.work = hasWork ? (history.work ?? new GroupWork()) : undefined;
     history.work?.update(measurements, source.now);
@@ -298,7 +304,6 @@ export class ProgressModel {
         readers,
         reportedLag: offset?.lag,
         commitInterval,
-        outputs: this.#outputs,
       });
     }
     return views;
@@ -330,7 +335,8 @@ function getHistory(
 function recordVerdict({ wait }: PartitionHistory, { status, fact }: Verdict): void {
   if (wait === undefined) return;
   if (status === 'retrying') wait.wasRetried = true;
-  if (status === 'not-committing' && fact?.type !== 'slowOrBlocked') wait.wasOverdue = true;
+  const isAboutMessage = fact?.type === 'received' || fact?.type === 'notCommitted';
+  if (status === 'not-committing' && isAboutMessage) wait.wasOverdue = true;
 }
 
 /** A wait that has ended after a restart or an offset reset does not show the interval. */

@@ -63,7 +63,6 @@ function addOtherPartitions(
 const ordinaryWaitTypes: ReadonlySet<ProgressFact['type'] | undefined> = new Set([
   'received',
   'backoff',
-  'publishing',
   'notReconnected',
 ]);
 
@@ -81,7 +80,6 @@ export function compareProgress(a: Progress, b: Progress): number {
     Number(a.isFine) - Number(b.isFine) ||
     Number(a.fact === undefined) - Number(b.fact === undefined) ||
     rankDeparture(b.fact) - rankDeparture(a.fact) ||
-    getLeaveDelayMs(a.fact) - getLeaveDelayMs(b.fact) ||
     // A consumer that is stuck in one partition stops fetching the others.
     Number(isNotFetching(a.fact)) - Number(isNotFetching(b.fact)) ||
     getStallAgeMs(b) - getStallAgeMs(a) ||
@@ -105,12 +103,7 @@ function getStallAgeMs({ fact, oldestAgeMs = 0 }: Progress): number {
 function rankDeparture(fact: ProgressFact | undefined): number {
   if (fact?.type === 'disconnected' && fact.isOrderly) return -1;
   if (fact?.type !== 'departed') return 0;
-  return 2 * Number(isAbruptDeparture(fact)) + Number(namesMessage(fact));
-}
-
-function getLeaveDelayMs(fact: ProgressFact | undefined): number {
-  const message = fact?.type === 'departed' ? fact.lastCommitted : undefined;
-  return message?.elapsedMs ?? Number.MAX_SAFE_INTEGER;
+  return 3 * Number(isAbruptDeparture(fact)) + Number(fact.offset !== undefined) + Number(namesMessage(fact));
 }
 
 function isNotFetching(fact: ProgressFact | undefined): boolean {
@@ -119,6 +112,7 @@ function isNotFetching(fact: ProgressFact | undefined): boolean {
 
 function isGroupFact(fact: ProgressFact): boolean {
   if (isAddedPartitionSkip(fact)) return true;
+  if (fact.type === 'slowOrBlocked') return !fact.isOnePartition;
   return fact.type === 'departed' ? !namesMessage(fact) : groupFactTypes.has(fact.type);
 }
 
@@ -135,8 +129,6 @@ const groupFactTypes: ReadonlySet<ProgressFact['type']> = new Set([
   'disconnected',
   'notConnected',
   'notReconnected',
-  'publishing',
-  'slowOrBlocked',
   'lagGrowing',
   'sharedClientId',
 ]);

@@ -10,9 +10,13 @@ import { keepOnePerGroup } from '../consumers/stalls.ts';
 import { isElectionGroup } from '../isElectionGroup.ts';
 import { getSettingName } from '../libraryTerms.ts';
 import { type Evictions, MemberIndex } from '../progress/memberIndex.ts';
-import type { Rule, Subject } from '../rule.ts';
+import type { WaitingPartition } from '../progress/progressModel.ts';
+import type { Problem, Rule, Subject } from '../rule.ts';
 
-type Evidence = Pick<Evictions, 'count' | 'cause'>;
+interface Evidence extends Pick<Evictions, 'count' | 'cause'> {
+  /** True if `count` different consumers have timed out at the same committed offset. */
+  readonly isSameOffset?: true;
+}
 
 const minEvictions = 2;
 
@@ -26,8 +30,8 @@ export const pollTimeout: Rule<Evidence> = {
     return {
       observe: (activity) => members.observe(activity),
       evaluate: (state, consumers) =>
-        keepOnePerGroup(
-          members
+        keepOnePerGroup<Problem<Evidence>>([
+          ...members
             .listEvictions(state.now)
             .flatMap(({ groupId, client, count: observedCount, cause, topic }) => {
               // Only the shared index excludes the pauses of held clients, but a fault does not reset it.
@@ -39,11 +43,23 @@ export const pollTimeout: Rule<Evidence> = {
               const subject = { role: 'consumer', groupId, topic, clientId, family } as const;
               return [{ key: groupId, subject, evidence: { count, cause } }];
             }),
-        ),
+          ...consumers.waitingPartitions.flatMap(findRepeatedTimeout),
+        ]),
     };
   },
-  explain({ subject, evidence: { count, cause } }, l10n) {
+  explain({ subject, evidence: { count, cause, isSameOffset } }, l10n) {
     const { groupId = '', clientId = '' } = subject;
+    const label = l10n.t('processing takes too long');
+    const fix = describeFix(subject, cause, l10n);
+    if (isSameOffset) {
+      const message = l10n.t(
+        '{0} consumers of group {1} have timed out one after another at the same offset of {2}. The handler hangs on an uncommitted message, or needs too long for the batch.',
+        count,
+        groupId,
+        subject.topic ?? '',
+      );
+      return { label, message, fix: `${l10n.t('Check whether the handler returns.')} ${fix}` };
+    }
     const sentences = [
       cause === 'sessionTimeout'
         ? l10n.t(
@@ -60,13 +76,24 @@ export const pollTimeout: Rule<Evidence> = {
           ),
       l10n.t('If its late commit fails, the group receives the same messages again.'),
     ];
-    return {
-      label: l10n.t('processing takes too long'),
-      message: sentences.join(' '),
-      fix: describeFix(subject, cause, l10n),
-    };
+    return { label, message: sentences.join(' '), fix };
   },
 };
+
+/** A hung consumer never rejoins, so it is evicted only once. The finding ends when it disconnects. */
+function findRepeatedTimeout({ history: { groupId, topic, wait } }: WaitingPartition): Problem<Evidence>[] {
+  if (wait?.timeout === undefined) return [];
+  const { count, cause, client, connection } = wait.timeout;
+  if (count < minEvictions || connection?.isClosed) return [];
+  const subject = {
+    role: 'consumer',
+    groupId,
+    topic,
+    clientId: client.clientId,
+    family: client.family,
+  } as const;
+  return [{ key: groupId, subject, evidence: { count, cause, isSameOffset: true } }];
+}
 
 /** An evicted member has no assignment, so only a group with assigned partitions can be caught up. */
 function isCaughtUp(state: ClusterState, { members, offsets }: GroupState): boolean {

@@ -42,11 +42,11 @@ describe('The departure of a consumer', () => {
 
   it('needs attention after a second stop at one message, until the user skips the message', () => {
     const scenario = createCaughtUp().publish(2).fetch(1).stop();
-    assert.match(showAfter(scenario, 1), /^stopped 2 .*It had received offset 1, and did not commit it/);
+    assert.match(showAfter(scenario, 1), /^stopped 2 .*It had received 2 messages, and did not commit them/);
     scenario.start().fetch(1).stop();
     assert.equal(
       showAfter(scenario, 600),
-      '! stopped 2 orders-0: Left just after receiving offset 1, without committing. It left at 2 s.',
+      '! stopped 2 Left the group at 2 s. It had received 2 messages, and did not commit them.',
     );
     assert.deepEqual(findNotableMessage(readGroups(scenario.cluster)[0]), { ...orders, offset: 1 });
     assert.equal(showAfter(scenario.commit(2), 1), 'stopped 1 Its last member left at 2 s.');
@@ -67,7 +67,7 @@ describe('The departure of a consumer', () => {
     const note = 'Disconnected without leaving the group. Its last heartbeat was at 0 s.';
     assert.equal(showAfter(scenario.remove('sessionTimeout'), 600), `stopped 0 ${note}`);
     assert.equal(showAfter(scenario.publish(1), 1), `! stopped 1 ${note}`);
-    assert.match(showAfter(scenario.start().fetch(1).commit(2).stop(), 1), /^stopped 0 .*Left the group/);
+    assert.match(showAfter(scenario.start().fetch(1).commit(2).stop(), 1), /^stopped 0 Its last member left/);
   });
 
   it('is silence and then a timeout for a frozen process, even if it is killed later', () => {
@@ -156,7 +156,7 @@ describe('A topic to which no member subscribes', () => {
     const scenario = new ConsumerScenario('java').publish(1).start();
     joinOther(scenario);
     setMembers(scenario.fetch(0).stop(), other);
-    assert.match(show(scenario), /^! unassigned 1 orders-0: Left just after receiving offset 0/);
+    assert.match(show(scenario), /^! unassigned 1 orders-0: Left the group .* had received offset 0/);
     assert.deepEqual(listGroupsOfNewMessage(scenario), [groupId]);
   });
 });

@@ -15,7 +15,7 @@ const silentTexts = {
   debugger: /^paused in debugger: reading 3 .*since 0 s/,
   always: /^possibly paused: reading 3 .*since 0 s.*blocked.*--hold-paused-clients/,
 };
-const blockedTexts = { debugger: /^! not committing/, always: /^possibly paused/ };
+const blockedTexts = { debugger: /^slow or blocked/, always: /^possibly paused/ };
 
 /** Returns a consumer that has just received an unusual message, which `stuck-consumer` would blame. */
 function receive(family: ClientFamily, mode: HoldMode): ConsumerScenario {
@@ -125,7 +125,7 @@ describe('A consumer at a breakpoint', () => {
     };
     assert.match(showAfter(rejoin().fetch(10, 10).commit(13), 1), /^! committed after retries/);
     assert.match(showAfter(rejoin().commit(13), 11, 'silent'), /^! no heartbeats/);
-    assert.match(showAfter(rejoin(), 21, 'blocked'), /^! not committing/);
+    assert.match(showAfter(rejoin(), 21, 'blocked'), /^slow or blocked/);
     const scenario = rejoin();
     scenario.run(6);
     assert.doesNotMatch(showAfter(scenario.remove('left', pollTimeoutReason), 1), /pause/);
@@ -211,14 +211,14 @@ describe('A consumer in a process with a debugger', () => {
     assert.match(showAfter(attach('kafkajs'), 20, 'silent'), /^possibly paused.*a debugger may be attached/);
   });
 
-  it('is not committing if its handler blocks without any pause', () => {
-    assert.match(showAfter(attach('java'), 60, 'blocked'), /^! not committing/);
+  it('is slow or blocked if its handler blocks without any pause', () => {
+    assert.match(showAfter(attach('java'), 60, 'blocked'), /^slow or blocked/);
   });
 
-  it('is not committing if its handler blocks after the editor has resumed it', () => {
+  it('is slow or blocked if its handler blocks after the editor has resumed it', () => {
     const scenario = hold(attach('java'), 'debugger');
     scenario.run(30, 'silent');
-    assert.match(showAfter(hold(scenario, 'off'), 60, 'blocked'), /^! not committing/);
+    assert.match(showAfter(hold(scenario, 'off'), 60, 'blocked'), /^slow or blocked/);
   });
 
   it('is possibly paused during quick steps after a breakpoint, but not at a later message', () => {
@@ -324,7 +324,7 @@ describe('Other consumers during a pause', () => {
   it('keep a silence that started long before it', () => {
     const scenario = receive('kafkajs', 'off');
     const before = showAfter(scenario, 25, 'silent');
-    assert.match(before, /^! not committing/);
+    assert.match(before, /^slow or blocked/);
     assert.equal(showAfter(hold(scenario, 'debugger'), 60, 'silent'), before);
   });
 
@@ -343,6 +343,6 @@ describe('Other consumers during a pause', () => {
   });
 
   it('are reported if they keep fetching, and no debugger is known to be paused', () => {
-    assert.match(showAfter(receive('java', 'always'), 20), /^! not committing/);
+    assert.match(showAfter(receive('java', 'always'), 20), /^slow or blocked/);
   });
 });

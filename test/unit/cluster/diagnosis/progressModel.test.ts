@@ -10,12 +10,12 @@ describe('ProgressModel', () => {
   const createScenario = (count: number) => new ConsumerScenario('java').publish(count).start();
 
   it('reports a consumer that has received its first message and commits nothing', () => {
-    const scenario = createScenario(2).fetch(0);
+    const scenario = createScenario(1).fetch(0);
     const note = 'orders-0: Received offset 0 at 0 s, and has committed nothing.';
-    assert.equal(summarizeAfter(scenario, 14, 'blocked'), `reading 2 ${note}`);
-    assert.equal(summarizeAfter(scenario, 1, 'blocked'), `not-committing 2 ${note}`);
-    assert.equal(readGroups(scenario.cluster)[0]?.partitions[0]?.position, 2);
-    assert.equal(summarizeAfter(scenario.commit(2), 0), 'caught-up ✓ 0');
+    assert.equal(summarizeAfter(scenario, 14, 'blocked'), `reading 1 ${note}`);
+    assert.equal(summarizeAfter(scenario, 1, 'blocked'), `not-committing 1 ${note}`);
+    assert.equal(readGroups(scenario.cluster)[0]?.partitions[0]?.position, 1);
+    assert.equal(summarizeAfter(scenario.commit(1), 0), 'caught-up ✓ 0');
   });
 
   it('waits for the longer commit interval of Kafka Streams', () => {
@@ -29,8 +29,7 @@ describe('ProgressModel', () => {
     const scenario = createScenario(5).fetch(0);
     scenario.run(1);
     assert.equal(summarizeAfter(scenario.commit(2), 5), 'reading ✓ 3');
-    const note = 'orders-0: Received offset 2 at 0 s, and has not committed it.';
-    assert.equal(summarizeAfter(scenario, 11), `not-committing 3 ${note}`);
+    assert.match(summarizeAfter(scenario, 11), /^not-committing 3 A consumer has received 3 messages/);
   });
 
   it('counts every attempt at a message in the middle of a batch, and remembers that it was passed', () => {

@@ -20,15 +20,10 @@ function showAfter(...args: Parameters<typeof summarizeAfter>): string {
 }
 
 describe('A consumer that stops', () => {
-  it('names the message that it has committed just before', () => {
-    assert.equal(
-      showAfter(receive(3).commit(3).stop(), 1),
-      'stopped 0 orders-0: Left the group at 0 s, just after receiving offset 2, which it committed.',
-    );
-    assert.match(showAfter(receive(3).commit(1).stop(), 1), /^stopped 2 .*receiving offset 0.*offset 1/);
-    const idle = receive(3).commit(3);
-    idle.run(6);
-    assert.match(showAfter(idle.stop(), 1), /^stopped 0 Its last member left/);
+  it('names only a message that is its single uncommitted one', () => {
+    assert.match(showAfter(receive(3).commit(3).stop(), 1), /^stopped 0 Its last member left/);
+    assert.match(showAfter(receive(3).commit(2).stop(), 1), /^stopped 1 orders-0: .*received offset 2/);
+    assert.match(showAfter(receive(3).commit(1).stop(), 1), /^stopped 2 Left .*received 2 messages/);
   });
 
   it('needs attention after retries or a rejected commit', () => {
@@ -104,6 +99,23 @@ describe('The wait for a commit', () => {
     assert.match(showAfter(scenario, 2), /^! not-committing/);
   });
 
+  it('stays reported if more messages follow a single one', () => {
+    const scenario = receive(1);
+    assert.match(showAfter(scenario, 15, 'blocked'), /^! not-committing 1 .*offset 0/);
+    assert.match(showAfter(scenario.publish(5).fetch(1), 15, 'blocked'), /^! not-committing 6 .*offset 0/);
+  });
+
+  it('continues after a poll timeout, and has a finding when the next consumer also times out', () => {
+    const scenario = receive(80);
+    scenario.run(50, 'blocked');
+    scenario.remove('left', 'consumer poll timeout has expired.').start().fetch(0);
+    assert.match(showAfter(scenario, 50, 'blocked'), /^! not-committing 80 .*max.poll.interval.ms at 50 s/);
+    assert.deepEqual([...scenario.reported], []);
+    const [finding] = scenario.remove('left', 'consumer poll timeout has expired.').run(1);
+    assert.match(finding?.message ?? '', /^2 consumers of group payment have timed out one after another/);
+    assert.deepEqual(scenario.kill().run(1), []);
+  });
+
   it('continues in a crash loop', () => {
     const scenario = receive(1);
     for (let restart = 0; restart < 6; restart++) scenario.stop().start().run(5);
@@ -136,45 +148,10 @@ describe('A partition that its owner releases in a cooperative rebalance', () =>
   });
 });
 
-describe('A consumer in a long batch', () => {
-  function work(scenario: ConsumerScenario, seconds: number, topic = 'labels', clientId = 'app'): string {
-    const batch = { topic, partition: 0, messageCount: 1, sizeBytes: 1, acks: 1, producerId: -1 };
-    for (let elapsed = 0; elapsed < seconds; elapsed += 10) {
-      scenario.cluster.observe({ type: 'batchSent', client: fakeClient(clientId, 'java', 9), ...batch });
-      scenario.run(10);
-    }
-    return showAfter(scenario, 0);
-  }
-
-  it('is reading while it publishes', () => {
-    const scenario = receive(60);
-    assert.equal(
-      work(scenario, 30),
-      'reading 60 Has not committed yet, but its application published at 20 s.',
-    );
-    assert.match(showAfter(scenario, 5), /^not-committing 60 .*slow batch/);
-  });
-
-  it('is not excused by input, dead letters or another client', () => {
-    for (const [topic, clientId] of [['orders'], ['orders-dlt'], ['labels', 'other']])
-      assert.match(work(receive(60), 30, topic, clientId), /^not-committing 60 .*slow batch/);
-  });
-
-  it('is not excused for longer than its messages can take', () => {
-    assert.match(work(receive(1), 20), /^! not-committing/);
-    assert.match(work(receive(60), 310), /^! not-committing/);
-  });
-
-  it('is identified by its process instead of its client ID', () => {
-    for (const [clientId, id, expected] of [
-      ['producer-1', 1, /^reading/],
-      ['app', 2, /^not-committing 60 .*slow batch/],
-    ] as const) {
-      const scenario = receive(60);
-      const producer = fakeClient(clientId, 'java', 9);
-      scenario.cluster.observe({ type: 'processFound', client, process: { id: 1, pid: 1 } });
-      scenario.cluster.observe({ type: 'processFound', client: producer, process: { id, pid: id } });
-      assert.match(work(scenario, 30, 'labels', clientId), expected);
-    }
+describe('A Java consumer that keeps polling without a commit', () => {
+  it('has finished its batch, unless it belongs to Kafka Streams', () => {
+    assert.match(showAfter(receive(60).fetch(60), 15), /^! not-committing 60 .*offset 0/);
+    const streams = Object.assign(receive(60).fetch(60), { kind: 'streams' });
+    assert.match(showAfter(streams, 40), /^not-committing 60 .*slow batch/);
   });
 });

@@ -82,7 +82,7 @@ describe('The retries of a group', () => {
 
   for (const [offset, expected] of [
     [0, /^retrying 2/],
-    [1, /^not-committing 2 .*Has not committed offset 0/],
+    [1, /^not-committing 2 A consumer has 2 waiting messages/],
   ] as const) {
     it(`count with a shared client ID only for an overdue next message (offset ${offset})`, () => {
       const scenario = start(2).commit(0);

@@ -95,14 +95,14 @@ for (const reportsFetches of [true, false])
         'Works through its backlog at 3.3 messages/s. It catches up in about 20 s. More consumers would help, up to 3, one per partition.',
       );
       assert.equal(summarize(backlog.wait(45)), 'reading ✓ 100');
-      assert.equal(showStatus(backlog.wait(6)), '! not committing');
+      assert.equal(showStatus(backlog.wait(6)), 'slow or blocked');
       assert.equal(backlog.wait(0).pace, undefined);
     });
 
-    it('is reported promptly when its automatic commits end', () => {
+    it('is slow or blocked when its automatic commits end', () => {
       const backlog = start(200, 200);
       for (let step = 0; step < 8; step++) assert.ok(backlog.process(0, 15, 5).isFine);
-      assert.equal(showStatus(backlog.wait(15)), '! not committing');
+      assert.equal(showStatus(backlog.wait(15)), 'slow or blocked');
     });
 
     it('is reported for a partition that it keeps skipping', () => {
@@ -118,7 +118,8 @@ for (const reportsFetches of [true, false])
       Object.assign(unusual ?? assert.fail(), { value: Buffer.from('plain text') });
       backlog.process(1, 20, 2);
       for (let step = 0; step < 4; step++) backlog.process(0, 10, 5);
-      assert.partialDeepStrictEqual(backlog.cluster.run(), [{ label: 'slow or blocked' }]);
+      const label = reportsFetches ? 'stuck on a message' : 'slow or blocked';
+      assert.partialDeepStrictEqual(backlog.cluster.run(), [{ label }]);
     });
 
     it('is still reported after a single commit in another partition', () => {
@@ -142,11 +143,18 @@ for (const reportsFetches of [true, false])
   });
 
 describe('A backlog', () => {
-  it('does not explain the wait in another partition of Sarama, which processes them in parallel', () => {
-    const backlog = new Backlog([1_000, 100], { reportsFetches: false });
-    backlog.assign({ sarama: [0, 1] });
+  it('does not explain the wait in a partition that has stopped in the middle of a delivery', () => {
+    const backlog = new Backlog([1_000, 100]);
+    backlog.process(1, 10, 5);
     for (let step = 0; step < 4; step++) backlog.process(0, 10, 5);
-    assert.match(summarize(backlog.wait(0)), /^not-committing 1060 orders-1: /);
+    assert.match(summarize(backlog.wait(0)), /^not-committing 1050 orders-1: /);
+  });
+
+  it('that follows a single message has a rate after its first batch, and no arrivals', () => {
+    const backlog = new Backlog([1]);
+    backlog.wait(4);
+    const { pace } = backlog.publish(0, 600).process(0, 500, 46);
+    assert.partialDeepStrictEqual(pace, { processedPerSecond: 10, arrivingPerSecond: 0 });
   });
 
   it('has no total rate while the rate of a member that is behind is unknown', () => {

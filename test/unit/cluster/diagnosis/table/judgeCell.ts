@@ -1,4 +1,5 @@
 /** Judges the whole timeline of a recording against what really happened. */
+import { namesMessage } from '../../../../../src/cluster/diagnosis/progress/groupProgress.ts';
 import { describeSample, describeTimeline, formatElapsed } from './describeTimeline.ts';
 import { listPhases, type Phase } from './expectations.ts';
 import { formatCell, type Recording } from './recording.ts';
@@ -88,10 +89,10 @@ function hasFalseRate({ at, progress: { pace } }: Sample, truth: Truth): boolean
   return shown < Math.min(...rates) / maxRateFactor || shown > highest * maxRateFactor;
 }
 
-/** After a failure, a note that names the last committed message suggests that it is the cause. */
+/** After a failure, a note that names one message suggests that it is the cause. */
 function suggestsOtherMessage({ progress: { fact, subject } }: Sample, { trap }: Truth): boolean {
-  if (trap === undefined || fact?.type !== 'departed' || fact.lastCommitted === undefined) return false;
-  return `${subject?.partition}@${fact.lastCommitted.offset}` !== trap;
+  if (trap === undefined || fact?.type !== 'departed' || !namesMessage(fact)) return false;
+  return `${subject?.partition}@${fact.offset}` !== trap;
 }
 
 /** Returns the messages that are named as the cause. The oldest uncommitted message is only a position. */
