@@ -4,6 +4,7 @@
  */
 import type { Delivery } from '../history/reader.ts';
 import { addCommitStep, type CommitRate, type CommitStep, measureCommitRate } from './commitRate.ts';
+import { maxCommitDelayMs } from './judgePartition.ts';
 import type { MeasuredPartition } from './measurePartition.ts';
 import { minOvertakes, type PartitionHistory } from './partitionHistory.ts';
 
@@ -107,7 +108,9 @@ export class MemberWork {
       if (isOvertaken) wait.overtaken = { count: count + 1, at: now };
       wait.queuedMs = wait.ownedMs;
       // A message that the member commits promptly must not end the report of a stall in another partition.
-      if (isOvertaken && wait.wasOverdue) wait.overtaken = { count: minOvertakes, at: now };
+      const headStartMs = newestRoundSince - (wait.receivedAt ?? now);
+      const wasStalled = wait.wasOverdue || Math.min(this.quietMs, headStartMs) >= maxCommitDelayMs;
+      if (isOvertaken && wasStalled) wait.overtaken = { count: minOvertakes, at: now };
     }
   }
 

@@ -318,13 +318,13 @@ describe('Other consumers during a pause', () => {
     const scenario = receive('java', 'off');
     scenario.run(20, 'blocked');
     assert.equal(hold(scenario, 'debugger').run(60, 'blocked')[0]?.rule, 'stuck-consumer');
-    assert.match(show(scenario), /^! not committing/);
+    assert.match(show(scenario), /^slow or blocked/);
   });
 
   it('keep a silence that started long before it', () => {
     const scenario = receive('kafkajs', 'off');
     const before = showAfter(scenario, 25, 'silent');
-    assert.match(before, /^slow or blocked/);
+    assert.match(before, /^! not committing/);
     assert.equal(showAfter(hold(scenario, 'debugger'), 60, 'silent'), before);
   });
 

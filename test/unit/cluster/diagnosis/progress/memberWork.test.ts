@@ -157,6 +157,12 @@ describe('A backlog', () => {
     assert.partialDeepStrictEqual(pace, { processedPerSecond: 10, arrivingPerSecond: 0 });
   });
 
+  it('stays slow or blocked if the member commits a much newer message elsewhere', () => {
+    const backlog = new Backlog([0, 100]);
+    backlog.wait(20);
+    assert.equal(showStatus(backlog.publish(0, 1).process(0, 1, 1)), 'slow or blocked');
+  });
+
   it('has no total rate while the rate of a member that is behind is unknown', () => {
     const getRate = (secondCount: number): number | undefined => {
       const backlog = new Backlog([300, secondCount], { reportsFetches: false });
