@@ -24,7 +24,7 @@ describe('ProgressReader on another Kafka', () => {
     assert.deepEqual(await kafka.poll(60_000), {
       ...reading,
       status: 'not-committing',
-      fact: 'notCommitted',
+      fact: 'slowOrBlocked',
     });
     assert.equal(kafka.readCount, 1);
   });
