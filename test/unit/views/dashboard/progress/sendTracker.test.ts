@@ -107,7 +107,10 @@ describe('SendTracker', () => {
   it('shows how a stopped group ended', async () => {
     service.clientId = undefined;
     const fact = { type: 'departed', cause: 'left-uncommitted', offset: 2, at: 0 } as const;
-    assert.match((await progressAt(1, { status: 'stopped', fact })).join(), /^stopped.*Left just after/);
+    assert.match(
+      (await progressAt(1, { status: 'stopped', fact })).join(),
+      /^stopped.*had received offset 2/,
+    );
   });
 
   it('reports a late start, also without a history', async () => {
