@@ -17,7 +17,7 @@ interface PartitionWork {
   messagesPerOffset: number;
   /** The fetch responses that updates have seen, until they are committed. */
   readonly deliveries: Set<Delivery>;
-  /** A round ends when the member has committed all messages that were waiting at its start. */
+  /** A round ends when the member has committed all messages that had arrived by `since`. */
   round: { readonly since: number; readonly end: number } | undefined;
 }
 
@@ -53,7 +53,7 @@ export class MemberWork {
     if (processed > 0) this.#addCommit(processed, now);
     this.rate = measureCommitRate(this.#steps, now - this.#arrivedAt, this.rate?.growingSince);
     this.quietMs = 0;
-    for (const partition of partitions) this.#track(partition, now);
+    for (const partition of partitions) this.#track(partition);
     if (processed > 0 || !isSameAssignment) this.lagAtCommit = this.lag;
     this.#updatedAt = now;
   }
@@ -114,7 +114,7 @@ export class MemberWork {
     }
   }
 
-  #track({ view: { history, readers }, measurement }: MeasuredPartition, now: number): void {
+  #track({ view: { history, readers }, measurement }: MeasuredPartition): void {
     const { from, range, waiting, isAmbiguous } = measurement;
     if (from === undefined || range === undefined) return;
     let state = this.#states.get(history);
@@ -137,7 +137,7 @@ export class MemberWork {
     wait.isInDelivery = oldest !== undefined && oldest.offset < from;
     state.messagesPerOffset = waiting.count / Math.max(waiting.count, range.lastStable - from);
     if (state.round === undefined || from >= state.round.end)
-      state.round = { since: now, end: range.lastStable };
+      state.round = { since: this.#arrivedAt, end: range.lastStable };
     this.quietMs = Math.max(this.quietMs, wait.ownedMs - (wait.queuedMs ?? 0));
   }
 }
