@@ -1,12 +1,18 @@
 /** The properties that the progress of a group must have under any generated traffic. */
 import { findBlockingMessages } from '../../../../../src/client/groups/findBlockingMessages.ts';
-import type { GroupDetail } from '../../../../../src/client/model.ts';
+import type { GroupDetail, TopicInfo } from '../../../../../src/client/model.ts';
 import { needsAttention } from '../../../../../src/cluster/diagnosis/progress/needsAttention.ts';
+import type { PartitionRow } from '../../../../../src/views/dashboard/dashboardProtocol.ts';
+import { createLagSample } from '../../../../../src/views/dashboard/groups/groupTopicSnapshot.ts';
+import { getKnownRate } from '../../../../../webview/groups/describeGroup.ts';
 import { summarize } from '../summarizeGroup.ts';
 import type { Traffic } from './generateTraffic.ts';
+import { topic } from './modelCluster.ts';
 import { playTraffic, type TrafficSample } from './playTraffic.ts';
 
 const drainSeconds = 32;
+/** The dashboard averages over this time, so it includes the idle time before a newer backlog. */
+const rateWindowMs = 3_000;
 /** Five minutes, and the time of the last automatic commit. */
 const maxUnreportedSeconds = 310;
 
@@ -32,6 +38,7 @@ export function findViolations(traffic: Traffic): ReadonlyMap<string, string> {
     if (isFallingBehind) check('a draining group is not falling behind', !isDraining(traffic, second));
     if (cause === undefined) {
       check('a working consumer is not stuck', !isCalledStuck || hasSlowSingle);
+      check('the dashboard shows no rate of 0', hasSlowSingle || !canShowZeroRate(sample));
       continue;
     }
     check(`only the cause of a ${cause.failure} is named`, hasSlowSingle || namesOnlyCause(sample));
@@ -67,6 +74,16 @@ class SingleMessages {
     }
     return hasSlowSingle;
   }
+}
+
+/** Returns true if the dashboard would show 0 messages per second between two commits. */
+function canShowZeroRate({ progress }: TrafficSample): boolean {
+  if ((progress.oldestAgeMs ?? 0) < rateWindowMs) return false;
+  const detail = { partitions: [], progress } as unknown as GroupDetail;
+  const info = { name: topic, partitions: progress.partitions } as unknown as TopicInfo;
+  const { processedPerSecond = 0 } = createLagSample(detail, info, new Map(), 0);
+  const rows = progress.partitions.map((partition) => ({ progress: partition }) as unknown as PartitionRow);
+  return getKnownRate(processedPerSecond, rows) === 0;
 }
 
 function isDraining({ arrivals }: Traffic, second: number): boolean {
