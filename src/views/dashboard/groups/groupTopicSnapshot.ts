@@ -32,7 +32,7 @@ import {
   type PartitionRates,
   sumRates,
 } from './rates.ts';
-import { toStatusText } from './statusText.ts';
+import { toHeadlineText, toStatusText } from './statusText.ts';
 import { sumReceived } from './sumReceived.ts';
 
 export interface SnapshotInput {
@@ -126,6 +126,10 @@ export function buildGroupTopicSnapshot(input: SnapshotInput): GroupTopicSnapsho
   const consumers = buildConsumerRows(detail, topic.name, names, rates, practice);
   const inTopic = progress?.partitions.filter((item) => item.topic === topic.name) ?? [];
   const total = summarizeProgress(inTopic);
+  const received = sumReceived({
+    lags: inTopic.map(({ waiting }) => waiting),
+    received: inTopic.map(({ received }) => received),
+  });
   const totalRates =
     total.pace === undefined
       ? sumRates(rates)
@@ -151,13 +155,10 @@ export function buildGroupTopicSnapshot(input: SnapshotInput): GroupTopicSnapsho
     partitions,
     consumers,
     ...toLagFields(total),
-    received: sumReceived({
-      lags: inTopic.map(({ waiting }) => waiting),
-      received: inTopic.map(({ received }) => received),
-    }),
+    received,
     commitHint: findCommitHint(detail, topic.name, samples, input.l10n) ?? null,
     trend: computeLagTrend(isRateHidden ? noRates : totalRates, total.waiting),
-    progress: progress === undefined ? null : toStatusText(progress, input.l10n),
+    progress: progress === undefined ? null : toHeadlineText(progress, received, input.l10n),
     hold: progress?.hold,
     message: findNotableMessage(progress) ?? null,
     pace: progress === undefined ? null : measurePace(progress, ratedRows, hasOwners),

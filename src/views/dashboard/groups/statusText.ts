@@ -23,6 +23,22 @@ export function toStatusText(
   };
 }
 
+/** Omits the size of an unfinished batch if the headline already shows it among the `received` messages. */
+export function toHeadlineText(
+  progress: GroupProgress,
+  received: number | null,
+  l10n: FormattingLocalizer,
+): StatusText {
+  const text = toStatusText(progress, l10n);
+  const { fact, subject } = progress;
+  if (fact?.type !== 'slowOrBlocked' || !fact.isReceived || subject !== undefined) return text;
+  if (fact.count > (received ?? 0)) return text;
+  return {
+    ...text,
+    note: l10n.t('Until a consumer commits, a slow batch and a blocked handler look the same.'),
+  };
+}
+
 /** The view counts the consumers, and the idle ones, in its status line. */
 function isInStatusLine({ fact }: GroupProgress | PartitionProgress): boolean {
   if (fact?.type === 'noMembers') return fact.at === undefined;

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { englishFormatter } from '../../../../../src/base/formattingLocalizer.ts';
 import { shortClientId } from '../../../../../src/client/groups/members.ts';
 import type { GroupMember } from '../../../../../src/client/model.ts';
 import {
@@ -7,6 +8,7 @@ import {
   listGroupTopics,
 } from '../../../../../src/views/dashboard/groups/groupTopicSnapshot.ts';
 import { diffMembers, toMemberEvent } from '../../../../../src/views/dashboard/groups/memberChanges.ts';
+import { toHeadlineText } from '../../../../../src/views/dashboard/groups/statusText.ts';
 import { detail, sampleGroupTopicSnapshot, topic, topicName } from '../../../webview/fixtures/sampleData.ts';
 import { withProgress } from '../withProgress.ts';
 
@@ -133,6 +135,15 @@ describe('group snapshot', () => {
     const row = sampleGroupTopicSnapshot({ members: [otherTopicMember] }).consumers[0];
     assert.equal(row?.otherTopicPartitions, 2);
     assert.deepEqual(row?.partitions, []);
+  });
+});
+
+describe('toHeadlineText', () => {
+  it('counts the messages of a batch only if the headline does not', () => {
+    const fact = { type: 'slowOrBlocked', count: 50, isReceived: true, isOverdue: false } as const;
+    const progress = withProgress(detail, { status: 'not-committing', fact }).progress ?? assert.fail();
+    assert.match(toHeadlineText(progress, 50, englishFormatter).note, /^Until a consumer commits/);
+    assert.match(toHeadlineText(progress, null, englishFormatter).note, /received 50 messages/);
   });
 });
 
