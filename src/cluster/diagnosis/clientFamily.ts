@@ -85,3 +85,8 @@ export function removeNestJsPostfix(id: string): string {
 export function isEddyClientId(clientId: string): boolean {
   return /^(?:eddy(?:-.+)?|practice-[1-9]\d*)$/.test(clientId);
 }
+
+/** Returns true if the family's consumers limit the time between their polls. */
+export function hasPollTimeout(family: ClientFamily): boolean {
+  return family === 'java' || family === 'librdkafka' || family === 'python';
+}

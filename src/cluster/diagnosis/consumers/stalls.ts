@@ -175,8 +175,8 @@ export function keepOnePerGroup<Item extends { readonly key: string }>(
 
 function findPossibleBatchSize(partition: WaitingPartition): number | undefined {
   const { fact, lag } = partition.work ?? {};
-  if (isQueued(partition)) return lag;
-  if (fact === undefined || fact.isOverdue) return undefined;
+  if (isQueued(partition) || fact?.type === 'publishing') return lag;
+  if (fact?.type !== 'slowOrBlocked' || fact.isOverdue) return undefined;
   // A consumer that stops exactly at an unusual message has probably failed on it.
   const { isInDelivery, wasOverdue } = partition.history.wait ?? {};
   return isInDelivery || wasOverdue || fact.count < minBacklogSize ? undefined : fact.count;

@@ -1,9 +1,7 @@
 /** Learns how long a group normally takes to commit. */
-import type { Wait } from './partitionHistory.ts';
+import { maxBatchMs, type Wait } from './partitionHistory.ts';
 
 const maxCommits = 8;
-/** The default of `max.poll.interval.ms`. A longer wait was a stall. */
-const maxIntervalMs = 5 * 60_000;
 /** Covers the default of `auto.commit.interval.ms`. */
 const maxPromptWaitMs = 6_000;
 
@@ -31,9 +29,9 @@ export class CommitInterval {
   add(wait: Wait, at: number): void {
     const { since, queuedMs = 0, messageAgeMs = 0, wasRetried } = wait;
     const ownedMs = wait.ownedMs - queuedMs;
-    if (wasRetried || ownedMs > maxIntervalMs) return;
+    if (wasRetried || ownedMs > maxBatchMs) return;
     // The first wait has started before the first poll.
-    const usesTimestamp = this.#commits.length === 0 && messageAgeMs <= maxIntervalMs;
+    const usesTimestamp = this.#commits.length === 0 && messageAgeMs <= maxBatchMs;
     const waitedMs = usesTimestamp ? Math.max(ownedMs, messageAgeMs) : ownedMs;
     const latest = this.#commits.at(-1);
     // Overlapping waits in several partitions belong to one interval.

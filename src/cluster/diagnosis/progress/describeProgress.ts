@@ -103,6 +103,8 @@ function describeFact(fact: ProgressFact, l10n: ProgressLocalizer): string {
       );
     case 'slowOrBlocked':
       return describePossibleBatch(fact, l10n);
+    case 'publishing':
+      return l10n.t('Has not committed yet, but its application published at {0}.', l10n.time(fact.at));
     case 'lagGrowing':
       return l10n.t('Commits, but its lag has been growing since {0} or longer.', l10n.time(fact.at));
     case 'redelivered':
@@ -127,14 +129,6 @@ function describeFact(fact: ProgressFact, l10n: ProgressLocalizer): string {
       );
     case 'beyondEnd':
       return l10n.t('Has committed offset {0}, but the partition ends at {1}.', fact.committed, fact.end);
-    case 'noOwner':
-    case 'notConnected':
-    case 'notReconnected':
-    case 'noLeader':
-    case 'notFetching':
-    case 'unknownStart':
-    case 'severalCommitters':
-      return describePlainFact(fact.type, l10n);
     default:
       return describeMembers(fact, l10n);
   }
@@ -298,7 +292,8 @@ type MemberFact = Extract<
       | 'noMembers'
       | 'rebalancing'
       | 'noPartitions'
-      | 'idleMembers';
+      | 'idleMembers'
+      | PlainFactType;
   }
 >;
 
@@ -337,6 +332,8 @@ function describeMembers(fact: MemberFact, l10n: ProgressLocalizer): string {
         : l10n.t('Subscribes to {0}, but its members have no partitions.', listNames(fact.topics));
     case 'idleMembers':
       return l10n.t('Members without a partition: {0} of {1}.', fact.count, fact.memberCount);
+    default:
+      return describePlainFact(fact.type, l10n);
   }
 }
 

@@ -151,6 +151,8 @@ export type ProgressFact =
   /** The next message has an old timestamp, but the group has not been observed for long enough. */
   | { readonly type: 'oldMessage'; readonly offset: number; readonly ageMs: number }
   | BatchFact
+  /** The commit is overdue, but the consumer's application has published at `at`. */
+  | { readonly type: 'publishing'; readonly at: number }
   /** The consumer commits, but has been falling behind since `at` or longer. */
   | { readonly type: 'lagGrowing'; readonly at: number }
   /** `others` are further messages that the group has retried and then committed. */

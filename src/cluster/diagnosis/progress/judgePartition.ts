@@ -143,8 +143,8 @@ export function isQueued(view: PartitionView): boolean {
 export function isNeglected({ group, history: { wait } }: PartitionView): boolean {
   if (wait === undefined) return false;
   if (hasFailed(wait)) return true;
-  const { queuedMs = 0, inheritedMs = 0, overtaken } = wait;
-  if ((overtaken?.count ?? 0) >= minOvertakes || inheritedMs >= getMaxCommitDelayMs(group)) return true;
+  const { queuedMs = 0, hasInheritedStall, overtaken } = wait;
+  if ((overtaken?.count ?? 0) >= minOvertakes || hasInheritedStall) return true;
   // A single thread finishes a delivery before it changes the partition, except in Kafka Streams.
   const isParallel = wait.isInDelivery && !isStreamsApplication(group);
   return queuedMs >= (isParallel ? maxCommitDelayMs : maxQueuedMs);
@@ -209,6 +209,7 @@ function checkCommits(view: PartitionView, measurement: Measurement): Verdict | 
   }
   if (!isOverdue || mayCommitRarely(view)) return undefined;
   const excuse = wait.wasOverdue || hasFailed(wait) ? undefined : view.work?.fact;
+  if (excuse?.type === 'publishing') return { status: 'reading', isFine: false, fact: excuse };
   if (excuse !== undefined) return { status: 'not-committing', isFine: false, fact: excuse };
   const type = source.reportsFetches && !measurement.isAmbiguous ? 'notReceived' : 'notCommitted';
   const fact = findDelivery(view, measurement) ?? { type, offset, at: wait.since };

@@ -1,5 +1,6 @@
 /** Replaces the verdict on a consumer that a debugger has paused, or that left its group during a pause. */
 import { isPracticeClientId } from '../../../base/practiceClientId.ts';
+import { hasPollTimeout } from '../clientFamily.ts';
 import type { MemberState } from '../clusterState.ts';
 import { getSettingName } from '../libraryTerms.ts';
 import type { ProgressFact } from './groupProgress.ts';
@@ -67,8 +68,7 @@ function findSilentPause({ group, index, now }: Membership, member: MemberState)
 
 /** Returns no setting for a client that does not limit the time between its polls. */
 function listPollLimits(member: MemberState): string[] {
-  const hasLimit = ['java', 'librdkafka', 'python'].includes(member.family);
-  return hasLimit ? [getSettingName('pollInterval', member)] : [];
+  return hasPollTimeout(member.family) ? [getSettingName('pollInterval', member)] : [];
 }
 
 function findExit(

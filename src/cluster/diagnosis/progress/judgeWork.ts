@@ -1,12 +1,11 @@
 /** Decides whether a member with waiting messages is working. Its partitions are judged afterwards. */
 import { isRetryName } from '../../../formats/naming/derivedTopics.ts';
-import type { BatchFact } from './groupProgress.ts';
-import { getAllowedDelayMs, isNeglected, isStreamsApplication } from './judgePartition.ts';
+import type { BatchFact, ProgressFact } from './groupProgress.ts';
+import { getAllowedDelayMs, isNeglected, isStreamsApplication, maxCommitDelayMs } from './judgePartition.ts';
 import type { MeasuredPartition, PartitionView, WorkVerdict } from './measurePartition.ts';
 import type { MemberWork } from './memberWork.ts';
+import { maxBatchMs } from './partitionHistory.ts';
 
-/** The default of `max.poll.interval.ms`, which limits the processing of one batch. */
-const maxBatchMs = 5 * 60_000;
 /** A batch may take this much longer than the longest recent one. */
 const batchTolerance = 2;
 /** Fewer messages also wait for a consumer that keeps up. */
@@ -24,7 +23,9 @@ export function judgeWork(work: MemberWork, view: PartitionView): WorkVerdict {
     isWorking,
     lag: work.lag,
     rate: isLimitedBySpeed ? work.rate : undefined,
-    fact: isOverdue ? findPossibleBatch(work.partitions, work.quietMs) : undefined,
+    fact: isOverdue
+      ? (findOutput(work, view) ?? findPossibleBatch(work.partitions, work.quietMs))
+      : undefined,
   };
 }
 
@@ -36,6 +37,14 @@ function isHeldBack({ view }: MeasuredPartition): boolean {
 function estimateBatchMs({ rate }: MemberWork): number {
   const longestMs = rate?.longestQuietMs ?? 0;
   return Math.min(batchTolerance * longestMs, longestMs > maxBatchMs ? Infinity : maxBatchMs);
+}
+
+/** An application can also publish for other reasons, so output excuses only the time of one batch. */
+function findOutput({ partitions, quietMs, lag }: MemberWork, view: PartitionView): ProgressFact | undefined {
+  if (quietMs >= lag * maxCommitDelayMs) return undefined;
+  if (partitions.some((partition) => getStallMs(partition.view, quietMs) >= maxBatchMs)) return undefined;
+  const at = view.owner && view.outputs?.getLatestTime(view.owner);
+  return at && view.source.now - at < getAllowedDelayMs(view) ? { type: 'publishing', at } : undefined;
 }
 
 /** Until its commit, a slow batch looks the same as a blocked handler. */

@@ -6,10 +6,12 @@ import type {
   PartitionRange,
   ProgressSource,
 } from '../clusterState.ts';
+import type { OutputIndex } from '../connections/outputIndex.ts';
+import { countBefore } from '../countBefore.ts';
 import type { Reader } from '../history/reader.ts';
 import type { CommitInterval } from './commitInterval.ts';
 import type { CommitRate } from './commitRate.ts';
-import type { BatchFact, Redelivery } from './groupProgress.ts';
+import type { ProgressFact, Redelivery } from './groupProgress.ts';
 import { findDeliveryTime, listRedeliveries } from './listRedeliveries.ts';
 import type { MemberIndex } from './memberIndex.ts';
 import type { Pace } from './pace.ts';
@@ -27,6 +29,7 @@ export interface PartitionView {
   /** The lag of a share group, which its brokers compute. */
   readonly reportedLag: number | undefined;
   readonly commitInterval?: CommitInterval;
+  readonly outputs?: OutputIndex;
   /** Set after all partitions are measured, if messages wait for the owner. */
   work?: WorkVerdict | undefined;
   pace?: Pace | undefined;
@@ -41,7 +44,7 @@ export interface WorkVerdict {
   /** Set if the member is working, and only its speed causes its backlog. */
   readonly rate: CommitRate | undefined;
   /** A possible harmless reason for an overdue commit. */
-  readonly fact: BatchFact | undefined;
+  readonly fact: ProgressFact | undefined;
 }
 
 export interface MeasuredPartition {
@@ -88,18 +91,9 @@ export function measurePartition(view: PartitionView, members: MemberIndex): Mea
     deliveries.isAmbiguous ? undefined : next,
   ).filter(({ offset }) => !deliveries.isAmbiguous || offset === next);
   advanceWait(view, from, waiting, (since) => measurePause(view, members, redeliveries, since));
-  const { position, isAmbiguous } = deliveries;
-  const receivedCount = countReceived(view, range, waiting?.count ?? 0, position);
-  return {
-    range,
-    from,
-    waiting,
-    receivedCount,
-    redeliveries,
-    start: deliveries.start,
-    position,
-    isAmbiguous,
-  };
+  const receivedUntil = history.wait?.receivedAt === undefined ? undefined : deliveries.position;
+  const receivedCount = countBefore(source, history, waiting, receivedUntil) ?? 0;
+  return { range, from, waiting, receivedCount, redeliveries, ...deliveries };
 }
 
 /** Returns true if the owner is disconnected, or waits for the other members in a rebalance. */
@@ -148,17 +142,6 @@ function countWaiting(
   return unstableCount === 0
     ? stable
     : { ...stable, count: stable.count + unstableCount, isApproximate: true };
-}
-
-function countReceived(
-  { source, history }: PartitionView,
-  range: PartitionRange,
-  lag: number,
-  position?: number,
-): number {
-  if (history.wait?.receivedAt === undefined || position === undefined) return 0;
-  if (position >= range.lastStable) return lag;
-  return Math.max(0, lag - source.countMessages(history, position).count);
 }
 
 function advanceWait(

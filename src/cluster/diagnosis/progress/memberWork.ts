@@ -107,6 +107,7 @@ export class MemberWork {
       const isOvertaken = newestRoundSince > wait.since && newestRoundSince >= at;
       if (isOvertaken) wait.overtaken = { count: count + 1, at: now };
       wait.queuedMs = wait.ownedMs;
+      if (!wait.hasInheritedStall) wait.inheritedMs = 0;
       // A message that the member commits promptly must not end the report of a stall in another partition.
       const headStartMs = newestRoundSince - (wait.receivedAt ?? now);
       const wasStalled = wait.wasOverdue || Math.min(this.quietMs, headStartMs) >= maxCommitDelayMs;

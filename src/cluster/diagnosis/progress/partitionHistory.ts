@@ -1,6 +1,7 @@
 /** The owners and commits of one group in one partition, and how long its next message has waited. */
 
 import type { TopicPartition } from '../../../base/topicPartition.ts';
+import { hasPollTimeout } from '../clientFamily.ts';
 import type { MemberState } from '../clusterState.ts';
 import { CommitHistory } from './commitHistory.ts';
 import type { Timeout } from './memberIndex.ts';
@@ -36,6 +37,8 @@ export interface Wait {
   overtaken?: { readonly count: number; readonly at: number } | undefined;
   /** The time for which previous owners have committed nothing. */
   inheritedMs?: number;
+  /** True if a previous owner has probably hung. Commits in other partitions then do not explain the wait. */
+  hasInheritedStall?: boolean;
   /** The latest timeout of an owner that had received the message, and the number of such consumers. */
   timeout?: Timeout & { readonly count: number };
   /** True if the owner has committed earlier messages of the same fetch response. */
@@ -47,6 +50,8 @@ export interface Wait {
   restartedAt?: number | undefined;
 }
 
+/** The default of `max.poll.interval.ms`, which limits the processing of one batch. */
+export const maxBatchMs = 5 * 60_000;
 /** Fewer restarts without a commit are not a crash loop. */
 export const minLoopRestarts = 2;
 /** A client can process the partitions of one fetch in any order, so one overtake is normal. */
@@ -129,12 +134,19 @@ export class PartitionHistory implements TopicPartition {
       wait.restartedAt = at;
     }
     if (isReplacement && wait.restarts >= minLoopRestarts) return;
-    const explainedMs = wait.overtaken || wait.isInDelivery ? 0 : (wait.queuedMs ?? 0);
-    if (isReplacement) wait.inheritedMs = (wait.inheritedMs ?? 0) + wait.ownedMs - explainedMs;
+    if (isReplacement) inheritWait(wait, previous);
     wait.ownedMs = 0;
     wait.queuedMs = 0;
     wait.overtaken = undefined;
     wait.wasOverdue = false;
     wait.ownedAt = undefined;
   }
+}
+
+function inheritWait(wait: Wait, previous: Consumer): void {
+  const explainedMs = wait.overtaken || wait.isInDelivery ? 0 : (wait.queuedMs ?? 0);
+  wait.inheritedMs = (wait.inheritedMs ?? 0) + wait.ownedMs - explainedMs;
+  // Without a poll timeout, a long wait is the only evidence of a hang.
+  const minStallMs = hasPollTimeout(previous.family) ? maxBatchMs : maxBatchMs / 2;
+  wait.hasInheritedStall ||= wait.wasOverdue || wait.timeout !== undefined || wait.inheritedMs >= minStallMs;
 }

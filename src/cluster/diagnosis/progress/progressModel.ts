@@ -7,6 +7,7 @@ import { BoundedMap } from '../../../base/boundedMap.ts';
 import type { TopicPartition } from '../../../base/topicPartition.ts';
 import { formatPartition, type GroupState, type MemberState, type ProgressSource } from '../clusterState.ts';
 import { ConnectionIndex } from '../connections/connectionIndex.ts';
+import { OutputIndex } from '../connections/outputIndex.ts';
 import { countBefore } from '../countBefore.ts';
 import type { ClientActivity, CommitSent, OffsetRead } from '../events.ts';
 import { DeliveryHistory } from '../history/deliveryHistory.ts';
@@ -75,6 +76,7 @@ export class ProgressModel {
   readonly members = new MemberIndex(this.connections);
   readonly readers: ReaderIndex;
   readonly deliveries: DeliveryHistory;
+  readonly #outputs = new OutputIndex(this.connections);
   readonly #groups = new BoundedMap<string, GroupHistory>(maxGroups);
 
   constructor(deliveries = new DeliveryHistory(), listOwners: OwnerLister = () => []) {
@@ -95,6 +97,7 @@ export class ProgressModel {
       this.#addTimeout(activity.memberId);
     if (activity.type === 'memberActive' || activity.type === 'leaveSent')
       this.#getGroup(activity.groupId).lastMemberId = activity.memberId;
+    else if (activity.type === 'batchSent') this.#outputs.add(activity);
     else if (activity.type === 'commitSent') this.#addCommit(activity);
     else if (activity.type === 'topicDeleted') this.#deleteTopic(activity.topic);
   }
@@ -304,6 +307,7 @@ export class ProgressModel {
         readers,
         reportedLag: offset?.lag,
         commitInterval,
+        outputs: this.#outputs,
       });
     }
     return views;

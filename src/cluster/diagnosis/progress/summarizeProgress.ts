@@ -63,6 +63,7 @@ function addOtherPartitions(
 const ordinaryWaitTypes: ReadonlySet<ProgressFact['type'] | undefined> = new Set([
   'received',
   'backoff',
+  'publishing',
   'notReconnected',
 ]);
 
@@ -129,6 +130,7 @@ const groupFactTypes: ReadonlySet<ProgressFact['type']> = new Set([
   'disconnected',
   'notConnected',
   'notReconnected',
+  'publishing',
   'lagGrowing',
   'sharedClientId',
 ]);

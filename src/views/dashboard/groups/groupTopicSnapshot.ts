@@ -99,7 +99,7 @@ function findBatchRate(partitions: readonly PartitionProgress[]): number | null 
 
 function mayBeInBatch({ status, fact, pace, oldestAgeMs = 0 }: PartitionProgress): boolean {
   if (pace !== undefined) return true;
-  if (fact?.type === 'slowOrBlocked') return true;
+  if (fact?.type === 'slowOrBlocked' || fact?.type === 'publishing') return true;
   return status === 'reading' && fact?.type === 'received' && oldestAgeMs >= minBatchMs;
 }
 

@@ -155,3 +155,66 @@ describe('A Java consumer that keeps polling without a commit', () => {
     assert.match(showAfter(streams, 40), /^not-committing 60 .*slow batch/);
   });
 });
+
+describe('A consumer in a long batch', () => {
+  function work(scenario: ConsumerScenario, seconds: number, topic = 'labels', clientId = 'app'): string {
+    const batch = { topic, partition: 0, messageCount: 1, sizeBytes: 1, acks: 1, producerId: -1 };
+    for (let elapsed = 0; elapsed < seconds; elapsed += 10) {
+      scenario.cluster.observe({ type: 'batchSent', client: fakeClient(clientId, 'java', 9), ...batch });
+      scenario.run(10);
+    }
+    return showAfter(scenario, 0);
+  }
+
+  it('is reading while it publishes', () => {
+    const scenario = receive(60);
+    assert.equal(
+      work(scenario, 30),
+      'reading 60 Has not committed yet, but its application published at 20 s.',
+    );
+    assert.match(showAfter(scenario, 5), /^not-committing 60 .*slow batch/);
+  });
+
+  it('is not excused by input, dead letters or another client', () => {
+    for (const [topic, clientId] of [['orders'], ['orders-dlt'], ['labels', 'other']])
+      assert.match(work(receive(60), 30, topic, clientId), /^not-committing 60 .*slow batch/);
+  });
+
+  it('is not excused for longer than its messages can take', () => {
+    assert.match(work(receive(1), 20), /^! not-committing/);
+    assert.match(work(receive(60), 310), /^! not-committing/);
+  });
+
+  it('is reading after a restart, which does not extend the five minutes', () => {
+    const scenario = receive(60);
+    work(scenario, 200);
+    assert.match(work(scenario.stop().start().fetch(0), 90), /^reading/);
+    assert.match(work(scenario, 20), /^! not-committing/);
+  });
+
+  it('is not called stuck on an unusual first message while it publishes', () => {
+    const scenario = new ConsumerScenario('java').commit(0).poison().publish(60).start().fetch(0);
+    work(scenario, 40);
+    assert.partialDeepStrictEqual(scenario.cluster.run(), [{ label: 'slow or blocked' }]);
+  });
+
+  it('is not excused after a poll timeout', () => {
+    const scenario = receive(60);
+    work(scenario, 50);
+    scenario.remove('left', 'consumer poll timeout has expired.').start().fetch(0);
+    assert.match(work(scenario, 30), /^! not-committing 60 .*max.poll.interval.ms/);
+  });
+
+  it('is identified by its process instead of its client ID', () => {
+    for (const [clientId, id, expected] of [
+      ['producer-1', 1, /^reading/],
+      ['app', 2, /^not-committing 60 .*slow batch/],
+    ] as const) {
+      const scenario = receive(60);
+      const producer = fakeClient(clientId, 'java', 9);
+      scenario.cluster.observe({ type: 'processFound', client, process: { id: 1, pid: 1 } });
+      scenario.cluster.observe({ type: 'processFound', client: producer, process: { id, pid: id } });
+      assert.match(work(scenario, 30, 'labels', clientId), expected);
+    }
+  });
+});

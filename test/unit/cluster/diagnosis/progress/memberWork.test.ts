@@ -1,6 +1,7 @@
 /** Tests one consumer of several partitions: its status, its rate and the advice for its backlog. */
 import assert from 'node:assert/strict';
 import { englishFormatter } from '../../../../../src/base/formattingLocalizer.ts';
+import type { ClientFamily } from '../../../../../src/cluster/diagnosis/clientFamily.ts';
 import { describePace } from '../../../../../src/cluster/diagnosis/progress/describePace.ts';
 import { describeStatus } from '../../../../../src/cluster/diagnosis/progress/describeProgress.ts';
 import type { GroupProgress } from '../../../../../src/cluster/diagnosis/progress/groupProgress.ts';
@@ -32,6 +33,12 @@ class Backlog {
       fakeMember(clientId, ...partitions.map((partition) => ({ topic, partition }))),
     );
     this.cluster.groups = [fakeGroup('billing', members, this.#offsets)];
+  }
+
+  replaceMember(memberId: string, family: ClientFamily): this {
+    const member = { ...fakeMember('app', ...this.#offsets), memberId, family };
+    this.cluster.groups = [fakeGroup('billing', [member], this.#offsets)];
+    return this;
   }
 
   /** Publishes messages, which the consumer fetches immediately. */
@@ -127,6 +134,32 @@ for (const reportsFetches of [true, false])
       backlog.wait(20);
       assert.equal(showStatus(backlog.publish(0, 1).process(0, 1, 1)), '! not committing');
     });
+
+    for (const [family, seconds] of [
+      ['java', 20],
+      ['java', 280],
+      ['kafkajs', 140],
+    ] as const)
+      it(`has a rate after a restart of ${family} that interrupts a batch of ${seconds} s`, () => {
+        const backlog = start(400, 100, 100).replaceMember('first', family);
+        backlog.wait(seconds);
+        backlog.replaceMember('second', family).process(0, 5, 5);
+        for (let step = 0; step < 65; step++) assert.equal(showStatus(backlog.process(0, 5, 5)), 'reading');
+        assert.match(showPace(backlog.wait(0)), / at 1 message/);
+      });
+
+    for (const [family, seconds, count, expected] of [
+      ['java', 300, 100, '! slow or blocked'],
+      ['java', 20, 1, '! not committing'],
+      ['kafkajs', 150, 100, 'slow or blocked'],
+    ] as const)
+      it(`inherits a stall of ${seconds} s from ${family}, although it commits elsewhere`, () => {
+        const backlog = start(0, count).replaceMember('first', family);
+        backlog.wait(seconds);
+        backlog.replaceMember('second', family).publish(0, 100);
+        for (let step = 0; step < 4; step++) backlog.process(0, 5, 5);
+        assert.equal(showStatus(backlog.wait(0)), expected);
+      });
 
     it('falls behind a faster producer, but not after one burst', () => {
       const backlog = start(100);
