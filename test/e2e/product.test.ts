@@ -302,9 +302,7 @@ describe('packaged extension', function () {
     await page.keyboard.press('Enter');
     await page.locator('.quick-input-message', { hasText: 'the two topics would become one' }).waitFor();
     await page.locator('.quick-input-box input').press('Enter');
-    // A Java method has the same name, so the preview opens.
-    await page.locator('.quick-input-list .monaco-list-row', { hasText: 'same text' }).waitFor();
-    await page.locator('.quick-input-box input').press('Enter');
+    // A Java method has the same name, but an identifier needs no preview.
     await page.locator('.view-line', { hasText: 'ecommerce.coupon.event.issued.v1' }).waitFor();
     await page.locator('.notification-list-item', { hasText: 'Renamed in 1 file' }).waitFor();
     await runCommand(page, 'Notifications: Clear All Notifications');
