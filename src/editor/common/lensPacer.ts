@@ -92,8 +92,8 @@ export class LensPacer implements vscode.Disposable {
     if (registration.version !== version) this.#schedule(registration);
     // A lens appears later if it must be resolved. At the end of its line, it then moves no other lens.
     const lastByLine = new Map(lenses.map((lens) => [lens.range.start.line, lens]));
-    const deferred = new Set(lastByLine.values());
-    return lenses.map((lens) => (deferred.has(lens) && hasNumber(lens) ? this.#defer(lens, document) : lens));
+    const deferred = new Set(lenses.filter(hasNumber).map(({ range }) => lastByLine.get(range.start.line)));
+    return lenses.map((lens) => (deferred.has(lens) ? this.#defer(lens, document) : lens));
   }
 
   #recordCall(registration: Registration, document: vscode.TextDocument): void {

@@ -161,6 +161,18 @@ describe('LensPacer', () => {
     assert.equal(editor.text, 'stuck');
   });
 
+  it('observes the display of a number that is not in the last lens of its line', async () => {
+    const lenses = ['10 messages', 'staging'].map(
+      (text) => new CodeLens({ start: { line: 7 } }, { title: text }),
+    );
+    pacer.add('*', { onDidChange: changed.event, provideCodeLenses: () => lenses as never });
+    const response = await providers.at(-1)?.provideCodeLenses(editor.document);
+    assert.deepEqual(
+      response?.map(({ command }) => command?.title),
+      ['10 messages', undefined],
+    );
+  });
+
   it('fires no event for equal lenses', async () => {
     await settle();
     show(title);
