@@ -54,8 +54,12 @@ export async function listDeliveryNotes(
   const notes = [...listGapNotes(records)];
   if (records.some(({ history }) => history?.deliveries.some(({ state }) => state === 'committed')))
     notes.push('A commit does not prove that processing succeeded.');
-  const cluster = withGroupListState(await service.metadata([]), service);
-  const gap = explainIncompleteList('groups', assessLists(cluster).groups, englishLocalizer);
+  // A failure here must not discard the messages that were already read.
+  const completeness = await service.metadata([]).then(
+    (cluster) => assessLists(withGroupListState(cluster, service)).groups,
+    () => 'unavailable' as const,
+  );
+  const gap = explainIncompleteList('groups', completeness, englishLocalizer);
   if (gap !== undefined) notes.push(`Other groups may have received these messages. ${gap}`);
   return notes;
 }

@@ -13,4 +13,10 @@ describe('listDeliveryNotes', () => {
     assert.deepEqual(await list(false, { history }), []);
     assert.deepEqual(await list(true, {}), []);
   });
+
+  it('reports an incomplete list instead of failing if the cluster stops responding', async () => {
+    const service = { metadata: () => Promise.reject(new Error('No broker is reachable.')) };
+    const notes = await listDeliveryNotes(service as never, [{ history: { deliveries: [] } } as never]);
+    assert.match(notes.join(), /^Other groups may have received/);
+  });
 });
