@@ -44,7 +44,7 @@ const minRankedLag = 100;
 /** Findings precede all other rows, except for offline topics. */
 const firstFindingRank = -1_000_000;
 
-/** The rank of all rows outside the focus, so that they do not move when their data arrives. */
+/** The rank of the rows outside the focus, so that they do not move when their data arrives. */
 const outsideRank = 1_000;
 
 export function toReadingKey({ groupId, topic }: FlowReading): string {
@@ -60,7 +60,7 @@ export function listGroupRows(graph: FlowGraph, filter: string, focused = graph)
   return graph.readings
     .map((reading) => ({
       key: toReadingKey(reading),
-      rank: inside.has(reading) ? rankReading(reading) : outsideRank,
+      rank: inside.has(reading) ? rankReading(reading) : rankOutsideFocus(reading),
       reading,
       service: services.get(reading.service),
       topic: topics.get(reading.topic ?? ''),
@@ -148,9 +148,15 @@ function rankReading(reading: FlowReading): number {
   if (needsAttention && status === 'retrying') return 0;
   if (needsAttention) return status === 'reading' || status === 'caught-up' ? 2 : 1;
   if (reading.unreadReason !== undefined) return 101;
-  if (!isWorking(reading)) return waiting > 0 ? 3 : 4;
+  // A stall can be minutes away from its warning, and a shared cluster has pages of stopped groups.
+  if (status === 'not-committing') return 3;
+  if (!isWorking(reading)) return waiting > 0 ? 4 : 5;
   // Each further digit of the lag moves a working group up.
   return waiting < minRankedLag ? 100 : 100 - String(waiting).length;
+}
+
+function rankOutsideFocus({ status }: FlowReading): number {
+  return status === 'not-committing' ? outsideRank - 1 : outsideRank;
 }
 
 function listNodeRows<Node extends ServiceNode | TopicNode>(

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { buildFlowGraph } from '../../../../src/services/flow/buildFlowGraph.ts';
 import type { FlowGroup } from '../../../../src/services/flow/flowInput.ts';
 import { describeFlow } from '../../../../webview/flow/describeFlow.ts';
-import { listTopicRows } from '../../../../webview/flow/flowRows.ts';
+import { listGroupRows, listTopicRows } from '../../../../webview/flow/flowRows.ts';
 import { narrowToFocus } from '../../../../webview/flow/narrowToFocus.ts';
 import { NumberFormatter } from '../../../../webview/format/format.ts';
 import { createGroup, createInput } from '../../services/flow/flowSamples.ts';
@@ -33,6 +33,8 @@ function show(...groups: readonly FlowGroup[]) {
     isResponding: true,
   } as const;
   return {
+    graph,
+    focused,
     names: focused.nodes.map(({ name }) => name).sort(),
     headline: describeFlow(focused, state, new NumberFormatter('en')),
     listRows: (filter: string) => listTopicRows(graph, filter, focused).map(({ node }) => node.name),
@@ -53,6 +55,18 @@ describe('Flow with a focus', () => {
       show(other, createGroup('billing', ['orders'], stuck)).headline.details[0],
       'billing: not committing.',
     );
+  });
+
+  it('lists a slow or blocked group before stopped ones, with and without a focus', () => {
+    const fact = { type: 'slowOrBlocked', count: 5, isReceived: false, isOverdue: false } as const;
+    const { graph, focused } = show(
+      createGroup('archive', ['ads'], { status: 'stopped', waiting: 5 }),
+      createGroup('tracking', ['ads'], { ...stuck, fact }),
+    );
+    for (const shown of [graph, focused]) {
+      const groupIds = listGroupRows(graph, '', shown).map(({ reading }) => reading.groupId);
+      assert.deepEqual(groupIds, ['tracking', 'archive']);
+    }
   });
 
   it('does not report a group that has not been loaded as stopped', () => {
