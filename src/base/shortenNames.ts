@@ -1,0 +1,60 @@
+/** Shortens the names of one list, and keeps the words in which they differ. Pure. */
+import { addTo } from './multimap.ts';
+
+/** A word includes the separators that follow it. */
+const wordBoundary = /(?<=[._\-/ ])(?![._\-/ ])|(?<=[a-z])(?=[A-Z])/;
+
+interface SplitName {
+  readonly name: string;
+  readonly words: readonly string[];
+  /** The indexes of the words that may be omitted, in the order of their omission. */
+  readonly optional: number[];
+}
+
+/**
+ * Returns the label of each name, such as `…order…created.v1`. The most common words are omitted first.
+ * Different names get different labels, and no word is cut, even if a label then exceeds `maxLength`.
+ */
+export function shortenNames(names: Iterable<string>, maxLength: number): ReadonlyMap<string, string> {
+  const splitNames = splitAll(names);
+  for (;;) {
+    const labels = new Map(splitNames.map((split) => [split.name, omitWords(split, maxLength)]));
+    const byLabel = new Map<string | undefined, SplitName[]>();
+    for (const split of splitNames) addTo(byLabel, labels.get(split.name), split);
+    if (byLabel.size === labels.size) return labels;
+    for (const alike of byLabel.values()) if (alike.length > 1) keepDifference(alike);
+  }
+}
+
+function splitAll(names: Iterable<string>): readonly SplitName[] {
+  const splitNames = [...new Set(names)].map((name) => ({ name, words: name.split(wordBoundary) }));
+  const counts = new Map<string | undefined, number>();
+  for (const { words } of splitNames) for (const word of words) counts.set(word, (counts.get(word) ?? 0) + 1);
+  return splitNames.map(({ name, words }) => {
+    const getCount = (index: number): number => counts.get(words[index]) ?? 0;
+    // The last word is often only a version, so the rarest other word stays too.
+    const commonFirst = [...words.keys()].slice(0, -1).sort((a, b) => getCount(b) - getCount(a));
+    return { name, words, optional: commonFirst.slice(0, -1) };
+  });
+}
+
+function omitWords({ name, words, optional }: SplitName, maxLength: number): string {
+  const shown = [...words];
+  let label = name;
+  for (const index of optional) {
+    if (label.length <= maxLength) break;
+    shown[index] = '…';
+    label = shown.join('').replace(/[._\-/ ]?…+/g, '…');
+  }
+  return label;
+}
+
+/** Makes one more word of each name mandatory, so that repeated calls end with the full names. */
+function keepDifference(alike: readonly SplitName[]): void {
+  for (const { words, optional } of alike) {
+    const position = optional.findLastIndex((index) =>
+      alike.some((other) => other.words[index] !== words[index]),
+    );
+    optional.splice(position, 1);
+  }
+}
