@@ -5,7 +5,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CommandEntry, MenuItem } from '../src/views/commands/entry.ts';
-import { paletteClause } from '../src/views/commands/palette.ts';
 import { commandTable, submenuTable } from '../src/views/commands/table.ts';
 import { generateJsonSchemas } from './jsonSchemas.ts';
 
@@ -45,6 +44,14 @@ function buildCommands(): readonly object[] {
     ...(icon !== undefined && { icon: `$(${icon})` }),
     ...(enablement !== undefined && { enablement }),
   }));
+}
+
+/** Returns the `when` clause for the Command Palette, or undefined if the command is always listed. */
+export function paletteClause({ palette, writes }: CommandEntry): string | undefined {
+  if (palette === undefined) return 'false';
+  const writable = '!eddy.cluster.readOnly';
+  if (palette === true) return writes ? writable : undefined;
+  return writes ? `(${palette}) && ${writable}` : palette;
 }
 
 /**

@@ -188,7 +188,8 @@ describe('the Messages view', function () {
     await page.getByText('24 of 24 messages shown').waitFor();
     await button(page, 'List options').click();
     await button(page, 'Export…').click();
-    const [download] = await Promise.all([page.waitForEvent('download'), pickItem(page, 'JSON Lines')]);
+    await pickItem(page, 'JSON Lines');
+    const [download] = await Promise.all([page.waitForEvent('download'), pickItem(page, 'Messages shown')]);
     assert.equal(download.suggestedFilename(), 'payment-orders.jsonl');
     const lines = readFileSync(await download.path(), 'utf8')
       .trimEnd()

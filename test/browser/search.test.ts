@@ -77,7 +77,8 @@ describe('the search of the Messages view', function () {
     await button(page, 'List options').click();
     await button(page, 'Export…').click();
     const download = page.waitForEvent('download');
-    await pickItem(page, /^All matches.*JSON Lines/);
+    await pickItem(page, 'JSON Lines');
+    await pickItem(page, 'All matches');
     const lines = readFileSync(await (await download).path(), 'utf8')
       .trimEnd()
       .split('\n');

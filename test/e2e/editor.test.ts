@@ -13,10 +13,11 @@ import {
   captureTestEnd,
   dashboardFrame,
   joinEditorGroups,
+  openEddy,
   openWorkbench,
-  pickItem,
   repeatUntil,
   runCommand,
+  runSubmenuItem,
   type Workbench,
 } from './workbench.ts';
 
@@ -190,8 +191,8 @@ describe('editor integration', function () {
     await page.keyboard.press('Control+S');
     await page.locator('.tab.dirty').waitFor({ state: 'detached' });
 
-    await runCommand(page, 'Eddy: New .kafka File from Topic');
-    await pickItem(page, 'Select a topic', topic);
+    await openEddy(page);
+    await runSubmenuItem(page, topic, 'More', 'New .kafka File from Topic');
     await line('Based on the recent messages').waitFor();
     await line('key: 3').waitFor();
     await runCommand(page, 'View: Revert and Close Editor');

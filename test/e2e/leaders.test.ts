@@ -95,8 +95,11 @@ describe('leader elections and re-created topics', function () {
 
   it('elects preferred leaders on request and reports the result', async () => {
     const text = /Every partition already has its preferred leader|moved back to their preferred leader/;
-    for (const row of ['Embedded cluster', topic]) {
-      await runContextMenuItem(page, row, 'Elect Preferred Leaders');
+    for (const elect of [
+      () => runContextMenuItem(page, 'Embedded cluster', 'Elect Preferred Leaders'),
+      () => runSubmenuItem(page, topic, 'More', 'Elect Preferred Leaders'),
+    ]) {
+      await elect();
       const notice = page.locator('.notification-toast', { hasText: text });
       await notice.waitFor();
       await page.screenshot({ path: join(screenshotDir, 'elected.png') });
@@ -105,8 +108,8 @@ describe('leader elections and re-created topics', function () {
     }
   });
 
-  it("copies a topic's definition from the Copy As submenu", async () => {
-    await runSubmenuItem(page, topic, 'Copy As', 'Copy as Terraform');
+  it("copies a topic's definition from the More submenu", async () => {
+    await runSubmenuItem(page, topic, 'More', 'Copy as Terraform');
     await page.locator('.statusbar-item', { hasText: 'Copied resource "kafka_topic"' }).waitFor();
   });
 
@@ -126,17 +129,17 @@ describe('leader elections and re-created topics', function () {
     const countMessages = async () =>
       (await client.offsets([topic])).reduce((sum, { low, high }) => sum + Number(high - low), 0);
     const confirm = (name: string) => page.getByRole('dialog').getByRole('button', { name }).click();
-    await runCommand(page, 'Eddy: Save Snapshot');
+    await runSubmenuItem(page, 'Embedded cluster', 'Reset and Snapshots', 'Save Snapshot');
     await page.locator('.quick-input-message', { hasText: 'Snapshot name' }).waitFor();
     // The input box stays open when the focus moves.
     await page.locator('.part.statusbar').focus();
     await fillInputBox(page, 'Snapshot name', 'one order');
     await page.locator('.statusbar-item', { hasText: 'Saved snapshot' }).waitFor();
-    await runCommand(page, 'Eddy: Reset Cluster');
+    await runSubmenuItem(page, 'Embedded cluster', 'Reset and Snapshots', 'Reset Cluster');
     await confirm('Reset');
     await page.locator('.statusbar-item', { hasText: 'The cluster was reset' }).waitFor();
     assert.equal(await countMessages(), 0);
-    await runCommand(page, 'Eddy: Restore Snapshot');
+    await runSubmenuItem(page, 'Embedded cluster', 'Reset and Snapshots', 'Restore Snapshot');
     await pickItem(page, 'Select a snapshot', 'one order');
     await confirm('Restore');
     await page.locator('.notification-toast', { hasText: 'Restart connected applications' }).waitFor();

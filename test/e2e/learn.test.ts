@@ -7,6 +7,7 @@ import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { assertAccessible } from './accessibility.ts';
 import {
   captureTestEnd,
+  clickViewAction,
   dashboardFrame,
   killBroker,
   learnFrame,
@@ -167,7 +168,7 @@ describe('lessons', function () {
   });
 
   it('deletes the topics of the lessons on request', async () => {
-    await runCommand(page, 'Eddy: Show All Lessons');
+    await clickViewAction(page, 'Learn', 'Show All Lessons');
     await learn.getByRole('button', { name: 'Delete them' }).click();
     await learn.getByText('Lesson topics').waitFor({ state: 'detached' });
     await page.getByRole('treeitem', { name: 'learn.order' }).first().waitFor({ state: 'detached' });
@@ -192,7 +193,7 @@ describe('lessons', function () {
     if (isOffered) await click(next);
     else {
       // The previous lesson failed. Open this one from the list so that it is still tested.
-      await runCommand(page, 'Eddy: Show All Lessons');
+      await clickViewAction(page, 'Learn', 'Show All Lessons');
       await learn.getByRole('button', { name: new RegExp(`^${lesson}\\. `) }).click();
     }
     await heading.waitFor();

@@ -5,7 +5,15 @@ import { join } from 'node:path';
 import { Client } from '@modelcontextprotocol/client';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import { cliPath } from '../package/mcpClient.ts';
-import { captureTestEnd, openWorkbench, repeatUntil, runCommand, type Workbench } from './workbench.ts';
+import {
+  captureTestEnd,
+  openEddy,
+  openWorkbench,
+  repeatUntil,
+  runCommand,
+  runViewMenuItem,
+  type Workbench,
+} from './workbench.ts';
 
 describe('MCP server in the editor', function () {
   this.timeout(300_000);
@@ -64,7 +72,8 @@ describe('MCP server in the editor', function () {
   it('starts in another client, from the copied configuration', async () => {
     const { page } = workbench;
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-    await runCommand(page, 'Eddy: Copy MCP Configuration');
+    await openEddy(page);
+    await runViewMenuItem(page, 'Set Up', 'Copy MCP Configuration');
     await page.locator('.notification-list-item', { hasText: 'Copied the MCP configuration' }).waitFor();
     const { mcpServers } = JSON.parse(await page.evaluate(() => navigator.clipboard.readText()));
     const client = new Client({ name: 'test', version: '1.0.0' });

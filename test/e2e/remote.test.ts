@@ -23,6 +23,8 @@ import {
   repeatUntil,
   runCommand,
   runContextMenuItem,
+  runSubmenuItem,
+  runViewMenuItem,
   screenshotDir,
   startEmptyButton,
   type Workbench,
@@ -94,7 +96,7 @@ describe('remote cluster', function () {
   });
 
   it('narrows the tree to the patterns of the focus', async () => {
-    await runCommand(page, 'Eddy: Edit Focus');
+    await runViewMenuItem(page, 'Edit Focus');
     await fillInputBox(page, 'Add topics and groups', 'ecommerce.payment.*');
     await page.getByRole('treeitem', { name: /^Topics · 1 of 1 in focus/ }).waitFor();
   });
@@ -134,7 +136,7 @@ describe('remote cluster', function () {
   });
 
   it('names the cluster on the Publish button and in the result', async () => {
-    await runContextMenuItem(page, topic, 'Publish to Topic');
+    await runContextMenuItem(page, topic, 'Publish Test Message');
     const dashboard = dashboardFrame(page);
     await dashboard.getByRole('button', { name: 'Publish to staging' }).click();
     await dashboard.locator('.result').getByText('staging: Published').waitFor();
@@ -157,7 +159,7 @@ describe('remote cluster', function () {
     await page.locator('.statusbar-item:has(.codicon-lock)', { hasText: 'staging' }).waitFor();
     const readOnlyErrors = page.locator('.notification-list-item', { hasText: 'staging is read-only.' });
     // The Command Palette does not list commands that write.
-    await runContextMenuItem(page, topic, 'Add Partitions');
+    await runSubmenuItem(page, topic, 'More', 'Add Partitions');
     await readOnlyErrors.first().waitFor();
     await runCommand(page, 'Notifications: Clear All Notifications');
     await readOnlyErrors.first().waitFor({ state: 'detached' });
@@ -172,7 +174,7 @@ describe('remote cluster', function () {
     const file = join(workbench?.workspace ?? '', 'client.properties');
     const text = clientProperties(server, join(certificates, 'broker.pem'));
     writeFileSync(file, text);
-    await runCommand(page, 'Eddy: Import Cluster from File');
+    await runViewMenuItem(page, 'Import Cluster from File');
     await pickItem(page, 'Import Cluster', 'client.properties');
     await fillInputBox(page, 'sasl.jaas.config uses STAGING_PASSWORD', password);
     const prompt = page.getByRole('dialog', { name: 'Check these settings of client.properties.' });

@@ -16,6 +16,7 @@ import {
   readStoredState,
   runCommand,
   runContextMenuItem,
+  runSubmenuItem,
   type Workbench,
   waitForMenuResult,
 } from './workbench.ts';
@@ -131,7 +132,7 @@ describe('stock workbench', function () {
 
   it('restores the cluster after a reload, and publishes from an unsaved file', async () => {
     // VS Code for the browser saves all other files automatically.
-    await runContextMenuItem(page, topicRow, 'New .kafka File');
+    await runSubmenuItem(page, topicRow, 'More', 'New .kafka File');
     await waitForMenuResult(page, topic, line('PRODUCER'));
     await line('PRODUCER').click();
     await page.keyboard.press('Control+A');

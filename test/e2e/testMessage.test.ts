@@ -11,9 +11,10 @@ import { parcelFiles, parcelLabel, parcelTopic } from './parcelListener.ts';
 import {
   captureTestEnd,
   dashboardFrame,
+  openEddy,
   openWorkbench,
-  pickItem,
   runCommand,
+  runSubmenuItem,
   type Workbench,
 } from './workbench.ts';
 
@@ -111,8 +112,8 @@ describe('test message for a listener', function () {
   });
 
   it('starts a .kafka file from the same type, and not from the published messages', async () => {
-    await runCommand(page, 'Eddy: New .kafka File from Topic');
-    await pickItem(page, 'Select a topic', parcelTopic);
+    await openEddy(page);
+    await runSubmenuItem(page, parcelTopic, 'More', 'New .kafka File from Topic');
     await line(parcelLabel).waitFor();
     await line('"size": "SMALL"').waitFor();
   });

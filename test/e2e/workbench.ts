@@ -215,30 +215,50 @@ export async function stopCluster(page: Page): Promise<void> {
  * Runs an entry of a tree row's context menu, once. The menu is opened again if the workbench closes it
  * before that.
  */
-export async function runContextMenuItem(page: Page, row: string, entry: string): Promise<void> {
+export async function runContextMenuItem(page: Page, row: string, ...path: readonly string[]): Promise<void> {
   const treeItem = page.getByRole('treeitem', { name: row });
-  const item = page.getByRole('menuitem', { name: entry });
   await treeItem.waitFor();
   await repeatUntil(
     page,
     async () => {
-      if (await page.locator('.monaco-menu').isVisible()) await page.keyboard.press('Escape');
+      if (await page.locator('.monaco-menu').first().isVisible()) await page.keyboard.press('Escape');
       await treeItem.click({ button: 'right', timeout: 10_000 });
     },
-    async () => {
-      // A menu ignores clicks just after it opens, but it accepts keys.
-      await item.hover({ timeout: 5_000 });
-      await item.press('Enter', { timeout: 5_000 });
-    },
+    () => selectMenuItems(page, path),
   );
 }
 
 /** Runs an entry of a submenu in a tree row's context menu. */
 export async function runSubmenuItem(page: Page, row: string, submenu: string, entry: string): Promise<void> {
-  await runContextMenuItem(page, row, submenu);
-  const item = page.getByRole('menuitem', { name: entry });
-  await item.hover();
-  await item.press('Enter');
+  await runContextMenuItem(page, row, submenu, entry);
+}
+
+/** Runs an entry of the Kafka view's `…` menu. The path can start with a submenu. */
+export async function runViewMenuItem(page: Page, ...path: readonly string[]): Promise<void> {
+  await repeatUntil(
+    page,
+    async () => {
+      if (await page.locator('.monaco-menu').first().isVisible()) await page.keyboard.press('Escape');
+      await clickViewAction(page, 'Kafka', 'More Actions');
+    },
+    () => selectMenuItems(page, path),
+  );
+}
+
+/** Clicks a button in the title bar of a view, which shows its buttons under the pointer. */
+export async function clickViewAction(page: Page, view: string, name: string): Promise<void> {
+  const header = page.locator(`.sidebar .pane-header[aria-label^="${view}"]`);
+  await header.hover();
+  await header.getByRole('button', { name }).click();
+}
+
+async function selectMenuItems(page: Page, path: readonly string[]): Promise<void> {
+  for (const name of path) {
+    const item = page.getByRole('menuitem', { name });
+    // A menu ignores clicks just after it opens, but it accepts keys.
+    await item.hover({ timeout: 5_000 });
+    await item.press('Enter', { timeout: 5_000 });
+  }
 }
 
 /** Expands a tree row. A click is lost if the tree redraws the row at the same time. */

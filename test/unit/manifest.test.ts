@@ -2,9 +2,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { generateManifest } from '../../scripts/manifest.ts';
+import { generateManifest, paletteClause } from '../../scripts/manifest.ts';
 import type { CommandEntry } from '../../src/views/commands/entry.ts';
-import { connected, paletteClause } from '../../src/views/commands/palette.ts';
 import { commandTable } from '../../src/views/commands/table.ts';
 
 describe('the manifest', () => {
@@ -36,12 +35,10 @@ describe('the manifest', () => {
     );
   });
 
-  it('lists a command in the palette while its target can exist, unless its entry overrides that', () => {
-    assert.equal(paletteClause({}), undefined);
-    assert.equal(paletteClause({ target: 'topic' }), connected);
-    assert.equal(paletteClause({ target: 'subject' }), 'eddy.cluster.hasRegistry');
-    assert.equal(paletteClause({ target: 'topic', palette: true }), undefined);
-    assert.equal(paletteClause({ target: 'topic', palette: false, writes: true }), 'false');
+  it('lists a command in the palette only if its entry declares that', () => {
+    assert.equal(paletteClause({ target: 'topic', writes: true }), 'false');
+    assert.equal(paletteClause({ palette: true }), undefined);
+    assert.equal(paletteClause({ palette: 'a || b' }), 'a || b');
   });
 
   it('hides the commands that write from the palette of a read-only cluster', () => {

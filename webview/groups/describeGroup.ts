@@ -1,6 +1,7 @@
 /** Builds the sentences that follow a group's status, and the tooltips of its lag. */
 import * as l10n from '@vscode/l10n';
 import type {
+  FindingRow,
   GroupPace,
   GroupTopicSnapshot,
   LagFields,
@@ -10,6 +11,29 @@ import type { NumberFormatter } from '../format/format.ts';
 import { describeRebalanceReason } from '../texts/describeRebalanceReason.ts';
 
 type Sentences = readonly string[];
+
+/** The type of fact that the finding of each rule repeats. */
+const factTypeByRule: Readonly<Record<string, string>> = {
+  'skipped-messages': 'startedLate',
+  'ignored-commits': 'skippedAhead',
+  'open-transaction': 'transaction',
+  'blocked-rebalance': 'rebalancing',
+  'empty-assignment': 'noPartitions',
+  'missing-source-topic': 'noPartitions',
+  'mixed-subscriptions': 'noOwner',
+};
+
+/** A finding about the same message or fact replaces the status, so that the problem appears once. */
+export function explainsStatus(
+  { rule, subject }: FindingRow,
+  { message, progress }: GroupTopicSnapshot,
+): boolean {
+  if (subject.offset !== undefined && message !== null)
+    return subject.topic === message.topic && subject.partition === message.partition;
+  const fact = progress?.fact;
+  if (fact === undefined || fact.type !== factTypeByRule[rule]) return false;
+  return fact.topic === undefined || subject.topic === undefined || fact.topic === subject.topic;
+}
 
 /** Returns what the view knows beyond the status and the note. */
 export function describeGroup(snapshot: GroupTopicSnapshot, numbers: NumberFormatter): string {

@@ -5,7 +5,7 @@ import type { FindingRow, GroupTopicSnapshot } from '../../src/views/dashboard/d
 import { icon } from '../controls/icons.ts';
 import { formatLagCount, type NumberFormatter } from '../format/format.ts';
 import { openMessage } from '../messages/openMessage.ts';
-import { describeGroup, explainLag, showsCheckMark } from './describeGroup.ts';
+import { describeGroup, explainLag, explainsStatus, showsCheckMark } from './describeGroup.ts';
 import { renderHoldNote } from './holdNote.ts';
 import { renderTrend } from './partitionTable.ts';
 
@@ -24,9 +24,9 @@ export function renderSummary(snapshot: GroupTopicSnapshot, input: SummaryInput)
       <h2 class="group-lag" title=${explainLag(snapshot, snapshot.partitions, numbers) || nothing}>${l10n.t('Lag')} <b>${formatLagCount(snapshot, numbers)}</b></h2>
       ${renderCoverage(snapshot)}${isTrendMisleading(snapshot) ? nothing : renderTrend(snapshot.trend, numbers)}
       ${isExplained ? nothing : renderStatus(snapshot, isStale)}
-      ${isExplained ? nothing : renderLagParts(snapshot, numbers)}${renderTimeLag(snapshot, numbers)}
+      ${isExplained && snapshot.message !== null ? nothing : renderLagParts(snapshot, numbers)}${renderTimeLag(snapshot, numbers)}
     </div>
-    <p class="muted">${isExplained ? describeGroup({ ...snapshot, pace: null }, numbers) : renderNote(snapshot, input)}</p>
+    <p class="muted">${isExplained ? describeGroup({ ...snapshot, pace: null, topology: [] }, numbers) : renderNote(snapshot, input)}</p>
     ${isStale ? nothing : renderHoldNote(snapshot)}
   </div>`;
 }
@@ -35,12 +35,6 @@ export function renderSummary(snapshot: GroupTopicSnapshot, input: SummaryInput)
 function isTrendMisleading({ trend, partitions }: GroupTopicSnapshot): boolean {
   if (trend.kind !== 'steady' && trend.kind !== 'stalled') return false;
   return partitions.some((row) => row.progress?.isWarning || row.trend.kind === 'rising');
-}
-
-/** A finding about a message in the same partition replaces the status, so that the problem appears once. */
-function explainsStatus({ subject }: FindingRow, { message }: GroupTopicSnapshot): boolean {
-  if (message === null || subject.offset === undefined) return false;
-  return subject.topic === message.topic && subject.partition === message.partition;
 }
 
 /** The parts are also the legend of the chart's two areas, so they remain while there is no lag. */

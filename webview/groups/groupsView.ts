@@ -94,6 +94,7 @@ function renderContent(input: GroupsInput): TemplateResult {
 function renderMissingGroup(input: GroupsInput): TemplateResult | typeof nothing {
   const { group, failure, watch, cluster } = input;
   if (failure?.name === 'MISSING_SOURCE_TOPICS') {
+    if (input.findings.some(({ rule }) => rule === 'missing-source-topic')) return nothing;
     return renderEmptyState({
       message: l10n.t('Source topics are missing.'),
       detail: l10n.t('Create {0}. The application cannot start processing until then.', failure.message),

@@ -28,7 +28,7 @@ export async function notifyLifecycle(
       return await showNotice(
         'info',
         vscode.l10n.t(
-          'Eddy kept the other saved data as the snapshot "{0}". To use it, run Restore Snapshot.',
+          'Eddy kept the other saved data as the snapshot "{0}". To use it, right-click the cluster, and select Reset and Snapshots > Restore Snapshot.',
           notice.name,
         ),
       );
@@ -97,7 +97,7 @@ export function notifySeedInterrupted(): void {
   void showNotice(
     'warning',
     vscode.l10n.t(
-      'The seed files did not finish before the cluster stopped. Reset Cluster deletes all messages and runs these files again.',
+      'The seed files did not finish before the cluster stopped. In its context menu, Reset and Snapshots > Reset Cluster deletes all messages and runs these files again.',
     ),
   );
 }

@@ -1,8 +1,6 @@
-/** Maintains the context keys with which the Command Palette hides the commands that do not apply. */
+/** Maintains the context keys with which menus and the palette hide the commands that do not apply. */
 
 import * as vscode from 'vscode';
-import { getServiceStatus } from '../../services/clusters/embedded/clusterStatus.ts';
-import { hasAnyFault } from '../../services/clusters/embedded/hasFault.ts';
 import type { Activities } from '../../services/clusters/live/activities.ts';
 import type { RemoteClusters } from '../../services/savedClusters/remoteClusters.ts';
 import type { WindowClusters } from './windowClusters.ts';
@@ -20,8 +18,6 @@ export function trackContextKeys(
     const values = {
       'eddy.cluster.readOnly': clusters.remote?.readOnly === true,
       'eddy.cluster.runsInMemory': status.kind === 'running' && !clusters.local.isPersistent,
-      'eddy.cluster.hasRegistry': clusters.current?.registry !== undefined,
-      'eddy.cluster.hasFaults': hasAnyFault(getServiceStatus(status)),
       'eddy.cluster.canFailRegistry': registry?.url !== undefined && registry.isUnavailable !== true,
       'eddy.cluster.hasSaved': remotes.list.length > 0,
       'eddy.example.isActive': kinds.has('example'),

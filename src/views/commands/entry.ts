@@ -13,11 +13,10 @@ export interface CommandEntry {
   readonly refreshes?: boolean;
   readonly enablement?: string;
   /**
-   * The `when` clause for the Command Palette. By default, a command is listed while its target can exist.
-   * `true` lists it even without a target, and `false` hides it. A command that writes is never listed for a
-   * read-only cluster.
+   * Lists the command in the Command Palette, always or under a `when` clause. Unlike `enablement`, this does
+   * not affect keybindings. A command that writes is never listed for a read-only cluster.
    */
-  readonly palette?: string | boolean;
+  readonly palette?: string | true;
   readonly menus?: readonly MenuItem[];
 }
 
@@ -41,7 +40,7 @@ type BuiltInMenuId =
   | 'explorer/context'
   | 'view/title'
   | 'view/item/context';
-type SubmenuId = 'eddy.topic.copyAs' | 'eddy.cluster.data';
+type SubmenuId = `eddy.${'topic.more' | 'kafkaFile.more' | 'setup' | 'learning' | 'cluster.data'}`;
 
 export type SubmenuTable = Record<SubmenuId, { readonly label: string; readonly menus: readonly MenuItem[] }>;
 

@@ -63,7 +63,7 @@ export class SnapshotStore {
       return l10n.t('Use only letters, digits, spaces, periods, hyphens, and underscores.');
     if (snapshots.length < maxCount || findSnapshot(snapshots, name) !== undefined) return undefined;
     return l10n.t(
-      'A workspace can have {0} snapshots. Enter an existing name, or run Restore Snapshot and delete one from its list.',
+      'A workspace can have {0} snapshots. Enter an existing name, or delete one in Reset and Snapshots > Restore Snapshot.',
       maxCount,
     );
   }
@@ -86,7 +86,7 @@ export class SnapshotStore {
       if (others.reduce((sum, { sizeBytes }) => sum + sizeBytes, size) > maxTotalBytes)
         throw new Error(
           l10n.t(
-            'The snapshot was not saved, because all snapshots would exceed {0}. Run Restore Snapshot and delete one from its list.',
+            'The snapshot was not saved, because all snapshots would exceed {0}. Delete one in Reset and Snapshots > Restore Snapshot.',
             formatSize(maxTotalBytes),
           ),
         );

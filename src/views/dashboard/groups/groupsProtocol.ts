@@ -1,7 +1,11 @@
 /** The messages that the host sends to the Groups view. The view's requests are in `groupsRequests.ts`. */
 import type { GroupKind } from '../../../client/groups/groupKinds.ts';
 import type { PartitionOffset, StreamsTasks, Subtopology } from '../../../client/model.ts';
-import type { GroupHold, ProgressStatus } from '../../../cluster/diagnosis/progress/groupProgress.ts';
+import type {
+  GroupHold,
+  ProgressFact,
+  ProgressStatus,
+} from '../../../cluster/diagnosis/progress/groupProgress.ts';
 import type { ClusterEvent, NodeRequest, RebalanceReason } from '../../../cluster/server/control.ts';
 import type { DisplayedFinding } from '../../../services/clusters/live/displayedFinding.ts';
 import type { PracticeProtocol } from './groupsRequests.ts';
@@ -121,6 +125,8 @@ export interface StatusText {
   readonly label: string;
   /** Empty if there is no note. */
   readonly note: string;
+  /** The fact that a group's note describes, with its topic if the note names one. */
+  readonly fact?: { readonly type: ProgressFact['type']; readonly topic: string | undefined } | undefined;
   readonly isFine: boolean;
   readonly isWarning: boolean;
 }

@@ -29,8 +29,8 @@ export function toHeadlineText(
   received: number | null,
   l10n: FormattingLocalizer,
 ): StatusText {
-  const text = toStatusText(progress, l10n);
   const { fact, subject } = progress;
+  const text = { ...toStatusText(progress, l10n), fact: fact && { type: fact.type, topic: subject?.topic } };
   if (fact?.type !== 'slowOrBlocked' || !fact.isReceived || subject !== undefined) return text;
   if (fact.count > (received ?? 0)) return text;
   return {

@@ -1,10 +1,10 @@
-/** The Command Palette stays short, and the commands that it omits stay available. */
+/** The Command Palette and a topic's menu stay short, and the commands that they omit stay available. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { runInNewContext } from 'node:vm';
+import { runInThisContext } from 'node:vm';
+import { paletteClause } from '../../../../scripts/manifest.ts';
 import type { CommandEntry, MenuItem } from '../../../../src/views/commands/entry.ts';
-import { paletteClause } from '../../../../src/views/commands/palette.ts';
 import { commandTable, submenuTable } from '../../../../src/views/commands/table.ts';
 
 type ContextKeys = Readonly<Record<string, unknown>>;
@@ -13,8 +13,6 @@ const titled = Object.entries<CommandEntry>(commandTable).filter(([, { title }])
 const project = {
   workspaceFolderCount: 1,
   isWorkspaceTrusted: true,
-  editorIsOpen: true,
-  'eddy.cluster.hasRegistry': true,
 };
 const contexts: Readonly<Record<string, ContextKeys>> = {
   embedded: {
@@ -40,7 +38,7 @@ function matches(clause: string | undefined, keys: ContextKeys): boolean {
     if (operator === undefined) return String(Boolean(value));
     return `(${JSON.stringify(value)} ${operator} "${operand}")`;
   });
-  return runInNewContext(expression ?? 'true');
+  return runInThisContext(expression ?? 'true');
 }
 
 /** A button that appears only while the pointer is over a row does not count. */
@@ -49,13 +47,79 @@ function isKeyboardItem({ menu, groups }: MenuItem): boolean {
   return submenu?.menus.some(isKeyboardItem) ?? groups.some((group) => !group.startsWith('inline'));
 }
 
-describe('the Command Palette', () => {
-  for (const [name, keys] of Object.entries(contexts)) {
-    it(`lists at most 35 commands for the ${name} cluster, including the everyday ones`, () => {
-      const listed = titled
-        .filter(([, entry]) => matches(paletteClause(entry), keys) && matches(entry.enablement, keys))
+function listPalette(keys: ContextKeys): readonly string[] {
+  return titled
+    .filter(
+      ([, entry]) => entry.palette && matches(paletteClause(entry), keys) && matches(entry.enablement, keys),
+    )
+    .map(([id]) => id);
+}
+
+function readRootFile(name: string) {
+  return JSON.parse(readFileSync(join(import.meta.dirname, '../../../..', name), 'utf8'));
+}
+
+/** Returns every combination of the context keys that add commands to the palette. */
+function listCrowdedContexts(): readonly ContextKeys[] {
+  const states = ['stopped', 'starting', 'running', 'attached', 'failed', 'gone'];
+  const dimensions: readonly (readonly ContextKeys[])[] = [
+    states.map((state) => ({ 'eddy.cluster.state': state })),
+    [{}, { 'eddy.cluster.remote': true }],
+    [{}, { 'eddy.isActive': true }],
+    [{ 'eddy.cluster.hasSaved': true, 'config.eddy.cluster.securityProtocol': 'SASL_SSL' }],
+    [
+      { editorLangId: 'kafka', resourceLangId: 'kafka' },
+      { resourceLangId: 'json', resourceFilename: 'order.schema.json' },
+      { resourceScheme: 'eddy-audit' },
+    ],
+  ];
+  return dimensions.reduce(
+    (combinations, options) =>
+      combinations.flatMap((keys) => options.map((option) => ({ ...keys, ...option }))),
+    [project],
+  );
+}
+
+describe("a topic's menu", () => {
+  for (const viewItem of ['topic.user', 'topic.user.pinned', 'topic.internal']) {
+    it(`has at most nine entries for ${viewItem}`, () => {
+      const keys = { ...contexts.embedded, view: 'eddy.explorer', viewItem };
+      const isShown = (item: MenuItem): boolean =>
+        item.menu === 'view/item/context' && isKeyboardItem(item) && matches(item.when, keys);
+      const ids = [...titled, ...Object.entries(submenuTable)]
+        .filter(([, { menus = [] }]) => menus.some(isShown))
         .map(([id]) => id);
-      assert.ok(listed.length <= 35, `${listed.length} commands: ${listed.join(', ')}`);
+      assert.ok(ids.includes('eddy.topic.messages'));
+      assert.ok(ids.length <= 9, ids.join(', '));
+    });
+  }
+});
+
+describe('the Command Palette', () => {
+  it('lists at most 30 commands in every state, including those that VS Code generates', () => {
+    const views: readonly { name: string }[] = readRootFile('package.json').contributes.views.eddy;
+    // VS Code adds Show Eddy, and a Focus command for each view. Views with the same name exclude each other.
+    const generatedCount = 1 + new Set(views.map(({ name }) => name)).size;
+    const lists = listCrowdedContexts().map(listPalette);
+    for (const listed of lists) assert.ok(listed.length + generatedCount <= 30, listed.join(', '));
+    const uncounted = titled.filter(([id, { palette }]) => palette && !lists.flat().includes(id));
+    assert.deepEqual(uncounted, [], 'add their context keys to listCrowdedContexts');
+  });
+
+  for (const [file, query] of [
+    ['package.nls.json', /test message/i],
+    ['package.nls.ko.json', /테스트 메시지/],
+  ] as const) {
+    it(`finds "${query.source}", even before the cluster starts`, () => {
+      const titles = readRootFile(file);
+      const found = listPalette({}).filter((id) => query.test(titles[`command.${id}`]));
+      assert.deepEqual(found, ['eddy.topic.publish']);
+    });
+  }
+
+  for (const [name, keys] of Object.entries(contexts)) {
+    it(`lists the everyday commands for the ${name} cluster`, () => {
+      const listed = listPalette(keys);
       for (const id of ['topic.messages', 'topic.publish', 'topic.delete', 'group.watch'])
         assert.ok(listed.includes(`eddy.${id}`), id);
     });
@@ -73,7 +137,7 @@ describe('the Command Palette', () => {
 
   it('omits only commands that the keyboard reaches elsewhere', () => {
     const withoutMenu = titled
-      .filter(([, { palette, menus = [] }]) => palette === false && !menus.some(isKeyboardItem))
+      .filter(([, { palette, menus = [] }]) => palette === undefined && !menus.some(isKeyboardItem))
       .map(([id]) => id);
     // Enter runs these two, on the status bar item and on the last row of a long list.
     assert.deepEqual(withoutMenu, ['eddy.cluster.menu', 'eddy.explorer.showMore']);

@@ -1,4 +1,4 @@
-/** Prompts for the messages to export, the format and the file, and returns a writer for that file. */
+/** Prompts for the format, the messages to export and the file, and returns a writer for that file. */
 
 import type { Localizer } from '../../../../base/localizer.ts';
 import { portableFileName } from '../../../../base/portableFileName.ts';
@@ -6,8 +6,6 @@ import { isTopicList } from '../../../../base/topicList.ts';
 import type { HostDialogs, PickItem } from '../../host/dashboardHost.ts';
 import type { ExportFormat } from '../exportRecords.ts';
 import type { ExportChoices, ExportScope, OpenExport } from '../runExport.ts';
-
-type ExportSelection = Pick<OpenExport, 'scope' | 'format'>;
 
 const formatNames: Readonly<Record<ExportFormat, string>> = { json: 'JSON', jsonl: 'JSON Lines', csv: 'CSV' };
 
@@ -18,21 +16,27 @@ export async function chooseExport(
 ): Promise<OpenExport | undefined> {
   const { l10n } = host;
   const title = l10n.t('Export Messages from {0}', choices.topic);
-  const placeholder = l10n.t('Select what to export and the file format');
-  const selection = await host.pick(exportItems(choices, l10n), { title, placeholder });
-  if (selection === undefined) return undefined;
-  const { format } = selection;
+  const formats: readonly PickItem<ExportFormat>[] = [
+    { label: l10n.t('JSON'), value: 'json' },
+    { label: l10n.t('JSON Lines, one message per line'), value: 'jsonl' },
+    { label: l10n.t('CSV, for spreadsheets'), value: 'csv' },
+  ];
+  const format = await host.pick(formats, { title, placeholder: l10n.t('Select a format') });
+  if (format === undefined) return undefined;
+  const placeholder = l10n.t('Select the messages to export');
+  const scope = await host.pick(listScopes(choices, l10n), { title, placeholder });
+  if (scope === undefined) return undefined;
   const name = portableFileName(`${isTopicList(choices.topic) ? 'messages' : choices.topic}.${format}`);
   const file = await host.saveFile({ title, name, filters: { [formatNames[format]]: [format] } });
   return (
-    file && { ...selection, name: file.name, write: (text) => file.write(text), close: () => file.close() }
+    file && { scope, format, name: file.name, write: (text) => file.write(text), close: () => file.close() }
   );
 }
 
-function exportItems(
+function listScopes(
   { shown, all, selected, hasMoreMatches, canReadTopic, newer }: ExportChoices,
   l10n: Localizer,
-): readonly PickItem<ExportSelection>[] {
+): readonly PickItem<ExportScope>[] {
   const scopes = new Map<ExportScope, string>([['shown', l10n.t('Messages shown ({0})', shown)]]);
   if (newer) scopes.set('shown', l10n.t('Messages shown ({0}), without {1} new', shown, newer));
   if (hasMoreMatches) scopes.set('matches', l10n.t('All matches (searches again)'));
@@ -44,9 +48,5 @@ function exportItems(
       l10n.t('This message: partition {0}, offset {1}', selected.partition, selected.offset),
     );
   }
-  return [...scopes].flatMap(([scope, label]): PickItem<ExportSelection>[] => [
-    { label, description: l10n.t('JSON'), value: { scope, format: 'json' } },
-    { label, description: l10n.t('JSON Lines, one message per line'), value: { scope, format: 'jsonl' } },
-    { label, description: l10n.t('CSV, for spreadsheets'), value: { scope, format: 'csv' } },
-  ]);
+  return [...scopes].map(([value, label]) => ({ label, value }));
 }

@@ -10,20 +10,53 @@ import { ScriptedHost } from '../../host/scriptedHost.ts';
 
 describe('chooseExport', () => {
   it('offers only the scopes that differ, and writes to a file named after the topic', async () => {
-    const host = new ScriptedHost('Messages shown (2)');
+    const host = new ScriptedHost('JSON', 'Messages shown (2)');
     const target = await chooseExport(host, { topic: 'orders', shown: 2, all: 2, selected: undefined });
     await target?.write('[]');
     await target?.close();
-    assert.deepEqual(new Set(host.pickers[0]), new Set(['Messages shown (2)']));
+    assert.deepEqual(host.pickers[1], ['Messages shown (2)']);
     assert.deepEqual([...host.savedFiles], [['orders.json', '[]']]);
   });
 
   it('exports the selected message of several topics to a file with a general name', async () => {
-    const host = new ScriptedHost('This message: partition 1, offset 7');
+    const host = new ScriptedHost('JSON', 'This message: partition 1, offset 7');
     const selected = { partition: 1, offset: 7 };
     const target = await chooseExport(host, { topic: 'a,b', shown: 2, all: 5, selected });
     assert.deepEqual([target?.scope, target?.name], ['selected', 'messages.json']);
-    assert.ok(host.pickers[0]?.includes('All loaded messages (5)'));
+    assert.ok(host.pickers[1]?.includes('All loaded messages (5)'));
+  });
+
+  const choices = {
+    topic: 'orders',
+    shown: 2,
+    all: 5,
+    selected: { partition: 1, offset: 7 },
+    hasMoreMatches: true,
+    canReadTopic: true,
+  };
+
+  it('starts with three choices, and reaches every scope in every format', async () => {
+    const formats = { json: 'JSON', jsonl: 'JSON Lines, one message per line', csv: 'CSV, for spreadsheets' };
+    const scopes = {
+      shown: 'Messages shown (2)',
+      matches: 'All matches (searches again)',
+      all: 'All loaded messages (5)',
+      topic: 'Whole topic, without filters',
+      selected: 'This message: partition 1, offset 7',
+    };
+    for (const [format, formatLabel] of Object.entries(formats)) {
+      for (const [scope, scopeLabel] of Object.entries(scopes)) {
+        const host = new ScriptedHost(formatLabel, scopeLabel);
+        const target = await chooseExport(host, choices);
+        assert.deepEqual([target?.format, target?.scope, target?.name], [format, scope, `orders.${format}`]);
+        assert.deepEqual(host.pickers, [Object.values(formats), Object.values(scopes)]);
+      }
+    }
+  });
+
+  it('opens no file if the user cancels either step', async () => {
+    assert.equal(await chooseExport(new ScriptedHost(), choices), undefined);
+    assert.equal(await chooseExport(new ScriptedHost('JSON'), choices), undefined);
   });
 });
 
