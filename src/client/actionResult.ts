@@ -67,12 +67,12 @@ export function requireDone(result: ActionResult): void {
   throw localError('NOT_COMPLETED', message);
 }
 
-/** Returns the arguments of a notification. */
+/** Returns the arguments of `notify`. A complete success needs only a status line. */
 export function describeActionResult(
   result: ActionResult,
   l10n: Localizer,
-): readonly [severity: 'info' | 'warning', text: string] {
-  if (result.status === 'done') return ['info', result.summary(l10n)];
+): readonly [severity: 'status' | 'warning', text: string] {
+  if (result.status === 'done') return ['status', result.summary(l10n)];
   if (result.status === 'outdated')
     return ['warning', l10n.t('Nothing was changed. {0}', result.reason(l10n))];
   const namesByReason = new Map<string, string[]>();

@@ -21,7 +21,7 @@ export function prefixRemoteName(sentence: string, profile: ClusterProfile | und
   return profile?.isRemote ? `${profile.name}: ${sentence}` : sentence;
 }
 
-/** Returns the arguments of the notification for an action on this cluster. */
+/** Returns the arguments of `notify` for an action on this cluster. */
 export function describeClusterResult(
   result: ActionResult,
   profile: ClusterProfile,

@@ -113,7 +113,8 @@ describe('the Messages view', function () {
     await page.locator('.detail .key').getByText('6.097e-321').waitFor();
     await button(page, 'Send back to pages').click();
     await button(dialog(page), 'Send Back').click();
-    await page.getByText('Messages sent back: 1 to pages.').first().waitFor();
+    await page.locator('.status-line', { hasText: 'Messages sent back: 1 to pages.' }).waitFor();
+    await capture(page, 'messages-sent-back');
     assert.equal(Number((await client.offsets(['pages']))[0]?.high), 2);
   });
 

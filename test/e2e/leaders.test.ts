@@ -95,16 +95,17 @@ describe('leader elections and re-created topics', function () {
 
   it('elects preferred leaders on request and reports the result', async () => {
     const text = /Every partition already has its preferred leader|moved back to their preferred leader/;
+    // The broker that has just started may not be in sync yet, and a partial result is a notification.
+    const notice = page.locator('.statusbar-item, .notification-toast', { hasText: text });
     for (const elect of [
       () => runContextMenuItem(page, 'Embedded cluster', 'Elect Preferred Leaders'),
       () => runSubmenuItem(page, topic, 'More', 'Elect Preferred Leaders'),
     ]) {
+      await notice.waitFor({ state: 'hidden', timeout: 30_000 });
       await elect();
-      const notice = page.locator('.notification-toast', { hasText: text });
       await notice.waitFor();
       await page.screenshot({ path: join(screenshotDir, 'elected.png') });
       await runCommand(page, 'Notifications: Clear All Notifications');
-      await notice.waitFor({ state: 'detached' });
     }
   });
 

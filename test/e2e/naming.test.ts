@@ -177,7 +177,7 @@ describe('topic name linter in the workbench', function () {
     await input.press('Enter');
     await title.getByText(newName).waitFor();
     await input.press('Enter');
-    const offer = page.getByRole('dialog').filter({ hasText: `messages stay in the topic ${renamed}` });
+    const offer = page.locator('.notification-toast', { hasText: `messages stay in the topic ${renamed}` });
     await offer.getByRole('button', { name: 'Create Topic' }).click();
     await title.getByText('Create Topic').waitFor();
     assert.equal(await input.inputValue(), newName);
@@ -225,6 +225,7 @@ describe('topic name linter in the workbench', function () {
       await page.getByRole('button', { name: 'Publish File to Topic' }).click();
       await pickItem(page, 'Publish the whole file to a topic on Embedded cluster', topic);
       await received('o-9001');
+      await page.locator('.statusbar-item', { hasText: `Messages sent to ${topic}: 1` }).waitFor();
       await page.locator('.view-line', { hasText: 'o-9001' }).click();
       for (const key of ['End', 'ArrowLeft', 'ArrowLeft', '7']) await page.keyboard.press(key);
       await page.getByRole('button', { name: 'Publish File Again' }).click();
@@ -262,7 +263,7 @@ describe('topic name linter in the workbench', function () {
     await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Refunds.java:3' }).waitFor();
     await page.locator('.quick-input-box input').press('Enter');
     await page
-      .locator('.notification-toast', { hasText: 'messages stay in the topic refundIssued' })
+      .locator('.statusbar-item, .notification-toast', { hasText: 'messages stay in the topic refundIssued' })
       .waitFor();
     const files = [listener, 'web/refunds.js', 'refund.kafka'];
     const allContain = (text: string) => files.every((file) => read(file).includes(text)) || undefined;
@@ -281,9 +282,7 @@ describe('topic name linter in the workbench', function () {
     const status = page.locator('.statusbar-item', { hasText: 'Topic names incomplete' });
     await status.waitFor();
     // The command ends by focusing Problems, which would close the list.
-    await page
-      .locator('.notification-toast', { hasText: 'Searching for topic names' })
-      .waitFor({ state: 'hidden' });
+    await page.locator('.part.panel:focus-within').waitFor();
     await status.click();
     await page.locator('.quick-input-list', { hasText: 'web/chain.js' }).waitFor();
     await page.screenshot({ path: join(screenshotDir, 'naming-incomplete.png') });

@@ -304,7 +304,7 @@ describe('packaged extension', function () {
     await page.locator('.quick-input-box input').press('Enter');
     // A Java method has the same name, but an identifier needs no preview.
     await page.locator('.view-line', { hasText: 'ecommerce.coupon.event.issued.v1' }).waitFor();
-    await page.locator('.notification-list-item', { hasText: 'Renamed in 1 file' }).waitFor();
+    await page.locator('.statusbar-item, .notification-toast', { hasText: 'Renamed in 1 file' }).waitFor();
     await runCommand(page, 'Notifications: Clear All Notifications');
   });
 

@@ -88,7 +88,9 @@ describe('schemas in the workbench', function () {
     await register.waitFor();
     assert.deepEqual(await queryRegistry('/subjects'), []);
     await register.click();
-    await notification(`Registered order.avsc as ${subject}, version 1`).waitFor();
+    await page
+      .locator('.statusbar-item', { hasText: `Registered order.avsc as ${subject}, version 1` })
+      .waitFor();
     await error.waitFor({ state: 'detached' });
     await publishBlock();
     await lens('offset 0').waitFor();

@@ -66,7 +66,7 @@ describe('embedded cluster security', function () {
       () => restartPrompt.waitFor({ timeout: 5_000 }),
     );
     await restartPrompt.getByRole('button', { name: 'Restart' }).click();
-    await page.locator('.notification-toast', { hasText: 'Clients now connect with SASL_SSL' }).waitFor();
+    await page.locator('.statusbar-item', { hasText: 'Clients now connect with SASL_SSL' }).waitFor();
     // Only the restarted cluster has this row. Until it appears, the tree may still show the topic of the old
     // one.
     await page.getByRole('treeitem', { name: /^ACLs · 0/ }).waitFor();

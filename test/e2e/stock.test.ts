@@ -110,8 +110,8 @@ describe('stock workbench', function () {
     await input.press('Enter');
     await title.getByText(renamed).waitFor();
     await input.press('Enter');
-    const offer = page.getByRole('dialog').filter({ hasText: 'does not exist yet' });
-    await offer.getByRole('button', { name: 'Cancel' }).click();
+    await page.locator('.notification-toast', { hasText: 'does not exist yet' }).waitFor();
+    await runCommand(page, 'Notifications: Clear All Notifications');
     await lens('Topic not found').waitFor();
     await warning().waitFor({ state: 'detached' });
     const listChanges = () => git('--no-optional-locks', 'status', '--porcelain').trimEnd().split('\n');

@@ -74,16 +74,6 @@ describe("a team's own convention in the workbench", function () {
     await page.locator('.quick-input-list .monaco-list-row', { hasText: file }).first().waitFor();
   }
 
-  /** VS Code shows at most three toasts in 800 ms, and the progress of a fast rename can take all of them. */
-  async function waitForNotification(...texts: readonly string[]): Promise<void> {
-    const { page } = workbench;
-    const bell = page.locator('[id="status.notifications"]');
-    await bell.click();
-    for (const text of texts)
-      await page.locator('.notifications-center .notification-list-item', { hasText: text }).waitFor();
-    await bell.click();
-  }
-
   it('renames all new violations in one step, and skips a doubtful place and a topic that is only read', async () => {
     const { page, workspace } = workbench;
     const read = (file: string): Buffer => readFileSync(join(workspace, file));
@@ -96,10 +86,10 @@ describe("a team's own convention in the workbench", function () {
     await previewAdoption('truckArrived · no publisher found here');
     await page.screenshot({ path: join(screenshotDir, 'adopt-preview.png') });
     await page.keyboard.press('Enter');
-    await waitForNotification(
-      'Baseline updated. Added: 1 (truckArrived).',
-      'eddy rename crateOpened crate-opened',
-    );
+    await Promise.all([
+      page.locator('.statusbar-item', { hasText: 'Baseline updated. Added: 1 (truckArrived).' }).waitFor(),
+      page.locator('.notification-toast', { hasText: 'eddy rename crateOpened crate-opened' }).waitFor(),
+    ]);
     const isSaved = () => read('crates.js').includes('crate-') && read('returns.js').includes('return-');
     await eventually('the new names in both files', () => isSaved() || undefined, 30_000);
     assert.equal(String(read('crates.js')), producerSource('crate-opened', 'crate-opened.DLT'));
@@ -118,7 +108,7 @@ describe("a team's own convention in the workbench", function () {
     await page.locator('.view-line', { hasText: 'claimFiled' }).waitFor();
     await previewAdoption('claims.js:3');
     await page.keyboard.press('Enter');
-    await waitForNotification('saving claims.js would damage');
+    await page.locator('.notification-toast', { hasText: 'saving claims.js would damage' }).waitFor();
     assert.deepEqual(readFileSync(path), toKoreanSource('claimFiled'));
   });
 });

@@ -214,7 +214,6 @@ function toFileTarget(host: ScriptedHost, { client, topic, folder }: WayInput): 
     project: { folders: () => [folder] },
     publishedFiles: new PublishedFiles(),
     findPayloads: async () => undefined,
-    showMessages: () => {},
   };
 }
 

@@ -1,4 +1,4 @@
-/** Shows notifications in a corner of the page. They do not take the focus. */
+/** Shows notifications and status lines in a corner of the page. They do not take the focus. */
 import { effect } from '@preact/signals-core';
 import * as l10n from '@vscode/l10n';
 import { html, nothing, render, type TemplateResult } from 'lit-html';
@@ -22,13 +22,10 @@ export function createNoticeArea(): HTMLElement {
 /** Returns the function that closes the notice. Information closes by itself, unless it is in use. */
 export function openNotice(area: HTMLElement, context: DialogContext<NoticeCall>): () => void {
   const { severity, hasProgress } = context.getCall();
-  const element = document.createElement('dialog');
-  element.className = 'notice';
-  element.open = true;
-  element.setAttribute('aria-labelledby', `${context.id}-title`);
+  const element = document.createElement('div');
   const stopRendering = effect(() => void render(renderNotice(context), element));
   area.append(element);
-  const isTransient = severity === 'info' && !hasProgress;
+  const isTransient = (severity === 'info' || severity === 'status') && !hasProgress;
   const expire = (): void => {
     if (!element.matches(':hover, :focus-within')) context.finish({});
   };
@@ -42,11 +39,16 @@ export function openNotice(area: HTMLElement, context: DialogContext<NoticeCall>
 
 function renderNotice({ id, getCall, finish }: DialogContext<NoticeCall>): TemplateResult {
   const { severity, message, actions, hasProgress, progress } = getCall();
+  if (severity === 'status') {
+    const text = message || progress?.message;
+    return html`<p class="status-line">${hasProgress ? nothing : icon('check')}${text}</p>`;
+  }
   const dismiss = (): void => finish({});
   const buttons = hasProgress
     ? [dialogButton(l10n.t('Cancel'), dismiss)]
     : actions.map((action, index) => dialogButton(action, () => finish({ indexes: [index] }), index === 0));
-  return html`<div class="notice-text">
+  return html`<dialog class="notice" open aria-labelledby="${id}-title">
+    <div class="notice-text">
       ${icon(severity, severityClasses[severity])}<span id="${id}-title" class="grow">${message}</span>
       ${hasProgress ? nothing : iconButton({ icon: 'close', label: l10n.t('Dismiss'), onPress: dismiss })}
     </div>
@@ -56,5 +58,6 @@ function renderNotice({ id, getCall, finish }: DialogContext<NoticeCall>): Templ
           <p class="muted" aria-live="off">${progress?.message}</p>`
         : nothing
     }
-    ${buttons.length === 0 ? nothing : html`<div class="dialog-buttons">${buttons}</div>`}`;
+    ${buttons.length === 0 ? nothing : html`<div class="dialog-buttons">${buttons}</div>`}
+  </dialog>`;
 }

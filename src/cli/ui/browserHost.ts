@@ -17,13 +17,14 @@ import type {
   FileWriter,
   InputOptions,
   MessageDiff,
+  NoticeSeverity,
   OpenedFile,
   PickEntry,
   PickOptions,
   Progress,
   PromptOptions,
-  Severity,
 } from '../../views/dashboard/host/dashboardHost.ts';
+import { longWorkMs } from '../../views/dashboard/host/progress.ts';
 import { inputInPage, pickInPage } from './browserPrompts.ts';
 import { PageCalls } from './pageCalls.ts';
 
@@ -105,7 +106,7 @@ export class BrowserHost implements DashboardHost {
   }
 
   async notify(
-    severity: Severity,
+    severity: NoticeSeverity,
     message: string,
     ...actions: readonly string[]
   ): Promise<string | undefined> {
@@ -119,11 +120,12 @@ export class BrowserHost implements DashboardHost {
   ): Promise<Result> {
     const call = this.#calls.start({
       kind: 'notice',
-      severity: 'info',
+      severity: 'status',
       message: title,
       actions: [],
       hasProgress: true,
     });
+    const timer = setTimeout(() => call.change({ severity: 'info' }), longWorkMs);
     const controller = new AbortController();
     let isRunning = true;
     let percent = 0;
@@ -137,6 +139,7 @@ export class BrowserHost implements DashboardHost {
       });
     } finally {
       isRunning = false;
+      clearTimeout(timer);
       call.end();
     }
   }

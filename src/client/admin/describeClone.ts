@@ -64,13 +64,14 @@ export function describeCloneResult(
   result: CloneResult,
   topic: string,
   l10n: FormattingLocalizer,
-): { readonly severity: 'info' | 'warning'; readonly text: string } {
+): { readonly severity: 'status' | 'info' | 'warning'; readonly text: string } {
   const sentences = [describeOutcome(result, topic, l10n)];
   if (result.registeredSubjects.length > 0)
     sentences.push(l10n.t('Schemas were registered in {0}.', formatList(result.registeredSubjects)));
   if (result.kind === 'notCreated') return { severity: 'warning', text: sentences.join(' ') };
   const hasProblem = result.kind === 'partial' || result.warnings.length > 0;
-  return { severity: hasProblem ? 'warning' : 'info', text: [...sentences, ...result.warnings].join(' ') };
+  if (hasProblem) return { severity: 'warning', text: [...sentences, ...result.warnings].join(' ') };
+  return { severity: result.kind === 'complete' ? 'status' : 'info', text: sentences.join(' ') };
 }
 
 function describeOutcome(result: CloneResult, topic: string, l10n: FormattingLocalizer): string {

@@ -17,6 +17,7 @@ import type { TargetOf } from '../commands/targets.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { withViewProgress } from '../common/progress.ts';
 import { showQuickPick } from '../common/prompts.ts';
+import { copyWithStatus } from '../common/showNotice.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import { brokerCommands } from './brokerCommands.ts';
 import { clusterSection, readConfiguredPlace } from './settings.ts';
@@ -168,8 +169,7 @@ async function showMenu(clusters: WindowClusters): Promise<void> {
 
 async function copyBootstrapServers({ service }: TargetOf<'cluster'>): Promise<void> {
   const servers = service.profile.bootstrapServers.join(',');
-  await vscode.env.clipboard.writeText(servers);
-  vscode.window.setStatusBarMessage(vscode.l10n.t('Copied {0}', servers), 3_000);
+  await copyWithStatus(servers);
 }
 
 /**

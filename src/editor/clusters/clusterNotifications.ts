@@ -4,11 +4,8 @@ import * as vscode from 'vscode';
 import type { DataStatus } from '../../services/clusters/embedded/clusterStatus.ts';
 import type { LifecycleNotice } from '../../services/clusters/embedded/lifecycleHost.ts';
 import { runCommand } from '../commands/runCommand.ts';
-import { showNotice } from '../common/showNotice.ts';
+import { showNotice, showStatus } from '../common/showNotice.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
-
-/** How long the status bar shows that the cluster was restored. */
-const restoredMessageMs = 10_000;
 
 export async function notifyLifecycle(
   notice: LifecycleNotice,
@@ -90,7 +87,7 @@ function describeExit(reason: string, { hasLostChanges, savedData }: DataStatus)
 
 export function notifyRestored(log: vscode.LogOutputChannel): void {
   log.info('restored the topics, messages and offsets from when the cluster was stopped');
-  vscode.window.setStatusBarMessage(vscode.l10n.t('Kafka cluster restored'), restoredMessageMs);
+  showStatus(vscode.l10n.t('Kafka cluster restored'));
 }
 
 export function notifySeedInterrupted(): void {

@@ -222,7 +222,7 @@ async function testConnection(
   log: vscode.LogOutputChannel,
 ): Promise<TestSummary> {
   const title = vscode.l10n.t('Connecting to {0}…', saved.name);
-  const options = { location: vscode.ProgressLocation.Notification, title };
+  const options = { location: vscode.ProgressLocation.Window, title };
   const probe = createProbe(clusters.current?.service.profile);
   const findings = await vscode.window.withProgress(options, () =>
     testCluster(() => remotes.loadProfile(saved, draft?.secrets, vscode.l10n), probe),

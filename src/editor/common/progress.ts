@@ -1,16 +1,50 @@
-/** Helpers that show a cancellable progress notification for long-running work. */
+/** Shows the progress of work. Only long work that can be cancelled gets a notification. */
 import * as vscode from 'vscode';
 import type { Progress } from '../../views/dashboard/host/dashboardHost.ts';
+import { longWorkMs } from '../../views/dashboard/host/progress.ts';
 
+/** The progress starts in the status bar, and moves to a notification after `longWorkMs`. */
 export async function withProgress<Result>(
   title: string,
   work: (signal: AbortSignal, progress: Progress) => Promise<Result>,
 ): Promise<Result> {
+  const controller = new AbortController();
+  let indicator: vscode.Progress<{ message: string; increment?: number }> | undefined;
+  let total = { message: '', increment: 0 };
+  // An increment of 0 would stop the animation of a bar whose length is unknown.
+  const display: Progress['report'] = (step) =>
+    indicator?.report(total.increment > 0 ? step : { message: step.message });
+  const task = work(controller.signal, {
+    report(step) {
+      total = { message: step.message, increment: total.increment + step.increment };
+      display(step);
+    },
+  });
+  const isLong = await vscode.window.withProgress(
+    { location: vscode.ProgressLocation.Window, title },
+    (progress) => {
+      indicator = progress;
+      display(total);
+      return takesLong(task);
+    },
+  );
+  if (!isLong) return await task;
   const options = { location: vscode.ProgressLocation.Notification, title, cancellable: true };
   return await vscode.window.withProgress(options, (progress, token) => {
-    const controller = new AbortController();
     token.onCancellationRequested(() => controller.abort());
-    return work(controller.signal, progress);
+    indicator = progress;
+    display(total);
+    return task;
+  });
+}
+
+function takesLong(task: Promise<unknown>): Promise<boolean> {
+  return new Promise((resolve) => {
+    const timer = setTimeout(resolve, longWorkMs, true);
+    void Promise.allSettled([task]).then(() => {
+      clearTimeout(timer);
+      resolve(false);
+    });
   });
 }
 

@@ -1,7 +1,7 @@
-/** Shows a notification so that its point is visible without a click. */
+/** Shows a result in the status bar, or in a notification whose point is visible without a click. */
 import { sep } from 'node:path';
 import * as vscode from 'vscode';
-import type { Severity } from '../../views/dashboard/host/dashboardHost.ts';
+import type { NoticeSeverity, Severity } from '../../views/dashboard/host/dashboardHost.ts';
 
 export const showMessage = {
   info: 'showInformationMessage',
@@ -11,17 +11,29 @@ export const showMessage = {
 
 /** The approximate capacity of one line. Bytes account for the greater width of Korean characters. */
 const maxLineBytes = 55;
+const statusLifetimeMs = 10_000;
+
+/** Reports a complete success that needs no further step. */
+export function showStatus(message: string): void {
+  vscode.window.setStatusBarMessage(`$(check) ${message}`, statusLifetimeMs);
+}
+
+export async function copyWithStatus(text: string): Promise<void> {
+  await vscode.env.clipboard.writeText(text);
+  showStatus(vscode.l10n.t('Copied {0}', text.replace(/\n.*/s, ' …')));
+}
 
 /**
  * Resolves with the selected action. VS Code cuts a notification without buttons after one line, so a longer
  * one gets a Close button. An error does not, because with a button it would never disappear by itself.
  */
 export async function showNotice<Action extends string>(
-  severity: Severity,
+  severity: NoticeSeverity,
   message: string,
   ...actions: readonly Action[]
 ): Promise<Action | undefined> {
   const text = removeWorkspacePath(message);
+  if (severity === 'status') return void showStatus(text);
   const needsButton = actions.length === 0 && severity !== 'error' && Buffer.byteLength(text) > maxLineBytes;
   const buttons = needsButton ? [vscode.l10n.t('Close')] : actions;
   const choice = await vscode.window[showMessage[severity]](text, ...buttons);

@@ -9,7 +9,7 @@ import {
 } from '../../services/admin/aclDeletion.ts';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
 import type { Handlers } from '../commands/register.ts';
-import { showNotice } from '../common/showNotice.ts';
+import { showNotice, showStatus } from '../common/showNotice.ts';
 import { promptForAcl } from './aclWizard.ts';
 
 export function aclActions(clusters: WindowClusters) {
@@ -21,10 +21,7 @@ export function aclActions(clusters: WindowClusters) {
       const acl = await promptForAcl(user, profile);
       if (acl === undefined) return;
       await admin.createAcls(acl, acl.operations);
-      void showNotice(
-        'info',
-        prefixRemoteName(vscode.l10n.t('Created the ACL of {0}.', acl.principal), profile),
-      );
+      showStatus(prefixRemoteName(vscode.l10n.t('Created the ACL of {0}.', acl.principal), profile));
     },
     async 'eddy.acl.delete'({ service: { admin, profile }, acl, l10n }) {
       if (acl === undefined) return;

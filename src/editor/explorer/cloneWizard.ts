@@ -16,6 +16,7 @@ import {
   upperBound,
 } from '../../views/sidebar/messageCounts.ts';
 import type { BorrowedService, ClusterAccess } from '../clusters/clusterAccess.ts';
+import { withProgress } from '../common/progress.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { promptChoice, promptText } from '../common/wizard.ts';
 
@@ -109,7 +110,7 @@ async function promptForName(
 /** Returns undefined if the user cancels. */
 function planWithProgress(options: CloneOptions): Promise<ClonePlan | undefined> {
   const { source, l10n } = options;
-  return runCancellable(l10n.t('Checking the messages of {0}', source.topic), async (signal) => {
+  return withProgress(l10n.t('Checking the messages of {0}', source.topic), async (signal) => {
     const plan = await planClone({ ...options, signal });
     return signal.aborted ? undefined : plan;
   });
@@ -129,7 +130,7 @@ function copyWithProgress(
   l10n: FormattingLocalizer,
 ): Promise<CloneResult> {
   const total = plan.ranges.reduce((sum, { offset, until }) => sum + until - offset, 0);
-  return runCancellable(l10n.t('Copying {0}', options.source.topic), (signal, progress) => {
+  return withProgress(l10n.t('Copying {0}', options.source.topic), (signal, progress) => {
     let reported = 0;
     const onProgress = (copied: number): void => {
       progress.report({
@@ -139,20 +140,5 @@ function copyWithProgress(
       reported = copied;
     };
     return cloneTopic(plan, { ...options, signal, onProgress });
-  });
-}
-
-async function runCancellable<Result>(
-  title: string,
-  task: (
-    signal: AbortSignal,
-    progress: vscode.Progress<{ message: string; increment: number }>,
-  ) => Promise<Result>,
-): Promise<Result> {
-  const options = { location: vscode.ProgressLocation.Notification, title, cancellable: true };
-  return await vscode.window.withProgress(options, (progress, token) => {
-    const controller = new AbortController();
-    token.onCancellationRequested(() => controller.abort());
-    return task(controller.signal, progress);
   });
 }

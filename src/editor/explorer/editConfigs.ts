@@ -117,7 +117,7 @@ async function promptForChange(
 ): Promise<ConfigChange | undefined> {
   if (entry.readOnly) {
     const message = l10n.t('{0} cannot be changed while the broker runs.', entry.name);
-    return void (await vscode.window.showInformationMessage(message, { modal: true }));
+    return void showNotice('info', message);
   }
   const position = { title: entry.name, step: 1, total: 1 };
   if (entry.source === owner.resource.source) {

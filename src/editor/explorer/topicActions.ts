@@ -22,11 +22,10 @@ import { topicConfigOwner } from '../../views/sidebar/configOwner.ts';
 import { electionSummary } from '../../views/sidebar/electionSummary.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import type { Handlers } from '../commands/register.ts';
-import { runCommand } from '../commands/runCommand.ts';
 import type { TargetOf } from '../commands/targets.ts';
 import { showTextDocument } from '../common/openEditor.ts';
 import { withViewProgress } from '../common/progress.ts';
-import { showNotice } from '../common/showNotice.ts';
+import { copyWithStatus, showNotice } from '../common/showNotice.ts';
 import { promptText } from '../common/wizard.ts';
 import type { WorkspacePayloads } from '../naming/workspacePayloads.ts';
 import { createWorkspaceScope } from '../schemas/encoders.ts';
@@ -53,7 +52,6 @@ export function topicActions(
         ...target,
         ...createWorkspaceScope(),
         registry: clusters.current?.registry,
-        showMessages: (topic) => runCommand('eddy.topic.messages', { topic }),
         findPayloads: (topic) => payloads.find(topic),
         openLine,
         publishedFiles,
@@ -62,13 +60,13 @@ export function topicActions(
     async 'eddy.topic.copyAsCommand'(target) {
       const { profile } = target.service;
       const definition = await readDefinition(target);
-      await copyText(kafkaTopicsCommand(definition, profile), target.l10n);
+      await copyWithStatus(kafkaTopicsCommand(definition, profile));
       notifyCommandLimitations(definition, clientProperties(profile.security ?? {}), target.l10n);
     },
     'eddy.topic.copyAsStrimzi': async (target) =>
-      copyText(strimziTopic(await readDefinition(target), target.service.profile.name), target.l10n),
+      copyWithStatus(strimziTopic(await readDefinition(target), target.service.profile.name)),
     'eddy.topic.copyAsTerraform': async (target) =>
-      copyText(terraformTopic(await readDefinition(target)), target.l10n),
+      copyWithStatus(terraformTopic(await readDefinition(target))),
     'eddy.topic.cancelMoves': cancelMoves,
     'eddy.broker.editConfigs': editBrokerConfigs,
     'eddy.cluster.electLeaders': electLeaders,
@@ -79,7 +77,7 @@ export function topicActions(
 async function electLeaders({ service, topic, l10n }: TargetOf<'cluster'>): Promise<void> {
   const results = await withViewProgress(() => service.admin.electPreferredLeaders(topic));
   const { text, isWarning } = electionSummary(results, l10n);
-  void showNotice(isWarning ? 'warning' : 'info', prefixRemoteName(text, service.profile));
+  void showNotice(isWarning ? 'warning' : 'status', prefixRemoteName(text, service.profile));
 }
 
 async function addPartitions({ service, topic, l10n }: TopicTarget): Promise<void> {
@@ -127,11 +125,6 @@ async function readPartitions(service: ClusterService, topic: string) {
   return (await service.metadata()).topics.find(({ name }) => name === topic)?.partitions ?? [];
 }
 
-async function copyText(text: string, l10n: FormattingLocalizer): Promise<void> {
-  await vscode.env.clipboard.writeText(text);
-  vscode.window.setStatusBarMessage(l10n.t('Copied {0}', text.split('\n')[0] ?? ''), 3_000);
-}
-
 /** Lists the settings that the user must add by hand to make the copied command work. */
 function notifyCommandLimitations(
   topic: TopicDefinition,
@@ -152,7 +145,7 @@ function notifyCommandLimitations(
           ),
         ]),
   ];
-  for (const message of messages) void showNotice('info', message);
+  if (messages.length > 0) void showNotice('info', messages.join('. '));
 }
 
 async function openLine(file: string, line: number): Promise<void> {

@@ -16,7 +16,7 @@ import { runCommand } from '../commands/runCommand.ts';
 import { pickTopic, type TargetOf } from '../commands/targets.ts';
 import { withViewProgress } from '../common/progress.ts';
 import { createInputBox } from '../common/prompts.ts';
-import { showNotice } from '../common/showNotice.ts';
+import { copyWithStatus, showNotice } from '../common/showNotice.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import { promptText } from '../common/wizard.ts';
 import type { Explorer } from './explorer.ts';
@@ -164,7 +164,5 @@ async function confirmByTyping(
 }
 
 async function copyNames(names: readonly string[]): Promise<void> {
-  if (names.length > 0) {
-    await vscode.env.clipboard.writeText(names.join('\n'));
-  }
+  if (names.length > 0) await copyWithStatus(names.join('\n'));
 }

@@ -2,12 +2,9 @@
 
 import { posix } from 'node:path';
 import * as vscode from 'vscode';
-import type { HostDialogs } from '../../views/dashboard/host/dashboardHost.ts';
-import { withDelayedProgress } from '../../views/dashboard/host/progress.ts';
 import type { FileDialogTarget } from '../../views/dashboard/publish/publishFile.ts';
 import { publishText } from '../../views/dashboard/publish/publishText.ts';
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
-import { runCommand } from '../commands/runCommand.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import { createWorkspaceScope } from '../schemas/encoders.ts';
@@ -28,12 +25,6 @@ interface EditorText {
   /** True to use the choices with which the file was last published. */
   readonly repeats: boolean;
 }
-
-/** Most texts are small, so a progress notification would only flash. */
-const host: HostDialogs = {
-  ...vsCodeDialogs,
-  withProgress: (title, work) => withDelayedProgress(vsCodeDialogs, title, work),
-};
 
 export async function produceSelection(services: PublishServices): Promise<void> {
   const editor = vscode.window.activeTextEditor;
@@ -67,7 +58,7 @@ async function publishEditorText(services: PublishServices, source: EditorText):
   const { fileTargets } = services;
   const { document, selections, repeats } = source;
   const isWholeFile = selections.length === 0;
-  await publishText(host, {
+  await publishText(vsCodeDialogs, {
     name: isWholeFile ? posix.basename(document.uri.path) : vscode.l10n.t('Selected text'),
     texts: isWholeFile ? [document.getText()] : selections.map((range) => document.getText(range)),
     last: repeats ? fileTargets.get(document.uri) : undefined,
@@ -89,13 +80,11 @@ async function chooseTarget(
   if (topic === undefined) return undefined;
   return {
     ...createWorkspaceScope(),
-    host,
     service: connection.service,
     registry: connection.registry,
     topic,
     publishedFiles,
     findPayloads: () => payloads.find(topic),
-    showMessages: () => runCommand('eddy.topic.messages', { topic }),
   };
 }
 

@@ -26,13 +26,14 @@ import {
 } from '../../services/run/publishBlock.ts';
 import { summarizeSent } from '../../services/run/sentSummary.ts';
 import { unknownTopicFailure } from '../../services/savedClusters/failure.ts';
-import { createCountReporter, withDelayedProgress } from '../../views/dashboard/host/progress.ts';
+import { createCountReporter } from '../../views/dashboard/host/progress.ts';
 import { confirmMany } from '../../views/dashboard/publish/confirmMany.ts';
 import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
 import { checkWritable } from '../commands/checkWritable.ts';
 import { type BlockReference, blockId } from '../common/blocks.ts';
 import { type OpenBlock, openBlock, revealProblem } from '../common/openBlock.ts';
-import { showNotice } from '../common/showNotice.ts';
+import { withProgress } from '../common/progress.ts';
+import { showNotice, showStatus } from '../common/showNotice.ts';
 import { showsUtc, timeZoneOptions } from '../common/timeZone.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
@@ -123,8 +124,7 @@ export class Producers implements vscode.Disposable {
     const topic = prepared.plan.topic.text;
     this.#updateState(reference, { sending: true, lastResult: undefined, messagesLocation: undefined });
     try {
-      const { failure } = await withDelayedProgress(
-        vsCodeDialogs,
+      const { failure } = await withProgress(
         vscode.l10n.t('Publishing to {0}', describeTarget(prepared)),
         (signal, progress) => {
           const total = count * (prepared.rows?.length ?? 1);
@@ -341,10 +341,7 @@ export class Producers implements vscode.Disposable {
         });
       const heading = vscode.l10n.t('{0} on {1}: {2}', topic, profile.name, lastResult);
       this.#appendLog(`${heading}\n${formatPublishedMessages(result, showsUtc(), vscode.l10n)}`);
-      vscode.window.setStatusBarMessage(
-        `$(check) ${vscode.l10n.t('Published to {0}: {1}', describeTarget(prepared), lastResult)}`,
-        5000,
-      );
+      showStatus(vscode.l10n.t('Published to {0}: {1}', describeTarget(prepared), lastResult));
       const warning = describeMisspeltTopic(topic, topicNames, vscode.l10n) ?? result.warnings[0];
       if (warning !== undefined && !this.#warnedBlocks.has(prepared)) {
         this.#warnedBlocks.add(prepared);

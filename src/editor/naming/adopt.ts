@@ -7,7 +7,7 @@ import { type BaselineUpdate, mayHideNames, updateBaseline } from '../../formats
 import { getVerdict } from '../../formats/naming/check.ts';
 import { addToIgnoreList, readTeamConfig, teamConfigPath } from '../../formats/naming/teamConfig.ts';
 import { showTextDocument } from '../common/openEditor.ts';
-import { showNotice } from '../common/showNotice.ts';
+import { showNotice, showStatus } from '../common/showNotice.ts';
 import { offerRenameAll } from './offerRenameAll.ts';
 import { pickConvention } from './pickConvention.ts';
 import type { RenameSources } from './runRename.ts';
@@ -67,7 +67,7 @@ export async function adoptConvention(sources: RenameSources, resource: unknown)
   await writeWorkspaceText(file, update.text);
   await conventions.refresh(file);
   await showTextDocument(file);
-  void showNotice('info', baseline.size === 0 ? describeAdoption(update) : describeUpdate(update));
+  showStatus(baseline.size === 0 ? describeAdoption(update) : describeUpdate(update));
 }
 
 async function showInvalidConfig(file: vscode.Uri): Promise<void> {
@@ -82,9 +82,8 @@ function describeAdoption({ added }: BaselineUpdate): string {
   if (added.length === 0)
     return vscode.l10n.t('Naming convention adopted. Commit {0} to share it with your team.', teamConfigPath);
   return vscode.l10n.t(
-    'Naming convention adopted. It applies to new names only (existing names excluded: {0}). Commit {1} to share it with your team.',
+    'Naming convention adopted. It applies to new names only (existing names excluded: {0}).',
     added.length,
-    teamConfigPath,
   );
 }
 

@@ -14,8 +14,9 @@ import type { NamingPolicy } from '../../formats/naming/policy.ts';
 import type { Handlers } from '../commands/register.ts';
 import type { TargetOf } from '../commands/targets.ts';
 import { showTextDocument } from '../common/openEditor.ts';
+import { withProgress } from '../common/progress.ts';
 import { showQuickPick } from '../common/prompts.ts';
-import { showNotice } from '../common/showNotice.ts';
+import { showNotice, showStatus } from '../common/showNotice.ts';
 import { showsUtc, timeZoneOptions } from '../common/timeZone.ts';
 import type { Conventions } from './conventions.ts';
 
@@ -133,14 +134,13 @@ function auditWithProgress(
   names: readonly string[],
   rules: NamingPolicy,
   cluster: string,
-): Thenable<NamingAudit | undefined> {
+): Promise<NamingAudit | undefined> {
   const title = vscode.l10n.t('Checking topic names on {1} ({0} in total)', names.length, cluster);
-  const options = { location: vscode.ProgressLocation.Notification, title, cancellable: true };
-  return vscode.window.withProgress(options, async (progress, token) => {
+  return withProgress(title, async (signal, progress) => {
     const task = auditNames(names, rules);
     // The audit takes two steps for each name.
     const increment = 100 / (2 * Math.max(1, names.length));
-    while (!token.isCancellationRequested) {
+    while (!signal.aborted) {
       const deadline = performance.now() + sliceMs;
       let steps = 0;
       while (performance.now() < deadline) {
@@ -148,7 +148,7 @@ function auditWithProgress(
         if (step.done === true) return step.value;
         steps += 1;
       }
-      progress.report({ increment: steps * increment });
+      progress.report({ message: '', increment: steps * increment });
       await yieldToEventLoop();
     }
     return undefined;
@@ -164,9 +164,10 @@ async function save(text: string, format: AuditFormat, cluster: string): Promise
   });
   if (uri === undefined) return;
   await vscode.workspace.fs.writeFile(uri, new TextEncoder().encode(text));
+  showStatus(vscode.l10n.t('Saved {0}', vscode.workspace.asRelativePath(uri)));
 }
 
 async function copy(text: string, nameCount: number): Promise<void> {
   await vscode.env.clipboard.writeText(text);
-  vscode.window.setStatusBarMessage(vscode.l10n.t('Topic names copied: {0}', nameCount), 3_000);
+  showStatus(vscode.l10n.t('Topic names copied: {0}', nameCount));
 }

@@ -37,8 +37,8 @@ export async function offerRenameAll(
     void showNotice('warning', text);
   }
   if (renames.size === 0) return false;
-  const outcome = await runRename(sources, renames, { skipsOnlyRead: true });
-  return outcome !== 'aborted' && (await scanWorkspace(sources.names));
+  const isFinished = await runRename(sources, renames, { skipsOnlyRead: true });
+  return isFinished && (await scanWorkspace(sources.names));
 }
 
 async function promptForRename(): Promise<boolean | undefined> {

@@ -4,7 +4,6 @@ import { findPlaceholder } from '../../formats/naming/validity.ts';
 import { showInputBox, showQuickPick } from '../common/prompts.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { confirmSuggestion } from './confirmSuggestion.ts';
-import { offerNewTopic } from './offerNewTopic.ts';
 import { type RenameSources, runRename } from './runRename.ts';
 import { scanWorkspace } from './scanWithProgress.ts';
 import { findingText } from './settings.ts';
@@ -39,8 +38,7 @@ export async function renameEverywhere(
   const isFinal = isAccepted && findPlaceholder(suggested) === undefined && !otherNames.has(suggested);
   const newName = isFinal ? suggested : await promptForNewName(sources, match, suggested, otherNames);
   if (newName === undefined || newName === oldName) return;
-  const outcome = await runRename(sources, new Map([[oldName, newName]]), { isAccepted });
-  if (outcome === 'renamed') await offerNewTopic(sources.topics, oldName, newName);
+  await runRename(sources, new Map([[oldName, newName]]), { isAccepted });
 }
 
 /** Returns undefined if the user cancels the scan. */

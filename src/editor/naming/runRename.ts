@@ -14,6 +14,7 @@ import {
 } from '../../services/rename/renamePlan.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { confirmWarnings, previewEdits } from './confirmRename.ts';
+import { reportRename } from './reportRename.ts';
 import { runCancellable } from './scanWithProgress.ts';
 import type { NameSources } from './topicOccurrences.ts';
 import { findFolder, relativePath, toFileUri } from './workspaceFiles.ts';
@@ -30,22 +31,21 @@ interface RenameMode {
   readonly skipsOnlyRead?: boolean;
 }
 
-/** Call `scanWorkspace` first. */
+/** Call `scanWorkspace` first. Returns false if the user cancels, or the rename fails. */
 export async function runRename(
   sources: RenameSources,
   renames: Renames,
   { isAccepted = false, skipsOnlyRead = false }: RenameMode,
-): Promise<'renamed' | 'nothingSelected' | 'aborted'> {
+): Promise<boolean> {
   const title = vscode.l10n.t('Searching all files for the old name');
   const plan = await runCancellable(title, (signal) => planInWorkspace(sources, renames, signal));
-  if (plan === undefined || !(await confirmWarnings([...plan.sideEffects, ...plan.warnings])))
-    return 'aborted';
+  if (plan === undefined || !(await confirmWarnings([...plan.sideEffects, ...plan.warnings]))) return false;
   const edits =
     isAccepted && isComplete(plan) ? plan.certain : await previewEdits(renames, plan, skipsOnlyRead);
-  if (edits === undefined) return 'aborted';
+  if (edits === undefined) return false;
   if (edits.length === 0) {
     void showNotice('info', vscode.l10n.t('Nothing was renamed, because no change was selected.'));
-    return 'nothingSelected';
+    return true;
   }
   const misread = await findMisreadFile(edits);
   if (misread !== undefined) {
@@ -54,7 +54,7 @@ export async function runRename(
       vscode.workspace.asRelativePath(misread),
     );
     void showNotice('error', text);
-    return 'aborted';
+    return false;
   }
   const documents = await applyEdits(edits);
   if (documents === undefined) {
@@ -64,11 +64,10 @@ export async function runRename(
         'Nothing was renamed, because a file has changed or is read-only. Check it and try again.',
       ),
     );
-    return 'aborted';
+    return false;
   }
-  void reportRename(renames, documents);
-  void reportOtherEnds(renames, plan, edits);
-  return 'renamed';
+  void reportRename(sources.topics, renames, documents.length, listOtherEndCommands(renames, plan, edits));
+  return true;
 }
 
 async function planInWorkspace(
@@ -126,41 +125,13 @@ async function applyEdits(edits: readonly RenameEdit[]): Promise<readonly vscode
   return isApplied ? [...documents] : undefined;
 }
 
-/** VS Code saves a refactoring only if it changes several files and `files.refactoring.autoSave` is on. */
-async function reportRename(renames: Renames, documents: readonly vscode.TextDocument[]): Promise<void> {
-  const unsaved = documents.filter(({ isDirty }) => isDirty);
-  const actions = unsaved.length === 0 ? [] : [vscode.l10n.t('Save Changed Files')];
-  if ((await showNotice('info', describeResult(renames, documents.length), ...actions)) === undefined) return;
-  await Promise.all(unsaved.filter(({ isClosed }) => !isClosed).map((document) => document.save()));
-}
-
-async function reportOtherEnds(
+/** Returns the commands that repeat the rename, if a changed topic may be used in another repository. */
+function listOtherEndCommands(
   renames: Renames,
   { otherEnds }: RenamePlan,
   edits: readonly RenameEdit[],
-): Promise<void> {
+): readonly string[] {
   const changedNames = new Set(edits.map(({ oldName }) => oldName));
-  if (!otherEnds.some(({ name }) => changedNames.has(name))) return;
-  const commands = formatRenameCommands(new Map([...renames].filter(([name]) => changedNames.has(name))));
-  const [first] = commands;
-  if (first === undefined) return;
-  const isSingle = commands.length === 1;
-  const text = vscode.l10n.t(
-    'The other end may be in another repository. Run this there: {0}',
-    isSingle ? first : `${first} …`,
-  );
-  const action = isSingle
-    ? vscode.l10n.t('Copy Command')
-    : vscode.l10n.t('Copy {0} Commands', commands.length);
-  if ((await showNotice('warning', text, action)) !== undefined)
-    await vscode.env.clipboard.writeText(commands.join('\n'));
-}
-
-function describeResult(renames: Renames, fileCount: number): string {
-  if (renames.size > 1)
-    return vscode.l10n.t('Changed files: {0}. Existing messages stay in the old topics.', fileCount);
-  const [oldName = ''] = renames.keys();
-  if (fileCount === 1)
-    return vscode.l10n.t('Renamed in 1 file. Existing messages stay in the topic {0}.', oldName);
-  return vscode.l10n.t('Renamed in {0} files. Existing messages stay in the topic {1}.', fileCount, oldName);
+  if (!otherEnds.some(({ name }) => changedNames.has(name))) return [];
+  return formatRenameCommands(new Map([...renames].filter(([name]) => changedNames.has(name))));
 }

@@ -1,5 +1,7 @@
-/** Scans workspace folders with a cancellable progress notification. */
+/** Scans workspace folders with cancellable progress. */
 import * as vscode from 'vscode';
+import type { Progress } from '../../views/dashboard/host/dashboardHost.ts';
+import { withProgress } from '../common/progress.ts';
 import type { WorkspaceNames } from './workspaceNames.ts';
 
 /** Returns false if the user cancels. */
@@ -11,7 +13,8 @@ export async function scanWithProgress(
   const isScanned = await runCancellable(title, async (signal, progress) => {
     await names.scan(folder, {
       signal,
-      progress: (fileCount) => progress.report({ message: vscode.l10n.t('{0} files', fileCount) }),
+      progress: (fileCount) =>
+        progress.report({ message: vscode.l10n.t('{0} files', fileCount), increment: 0 }),
     });
     return true;
   });
@@ -30,16 +33,13 @@ export async function scanWorkspace(names: WorkspaceNames): Promise<boolean> {
 /** Returns undefined if the user cancels. */
 export async function runCancellable<Result>(
   title: string,
-  task: (signal: AbortSignal, progress: vscode.Progress<{ message: string }>) => Promise<Result>,
+  task: (signal: AbortSignal, progress: Progress) => Promise<Result>,
 ): Promise<Result | undefined> {
-  const options = { location: vscode.ProgressLocation.Notification, title, cancellable: true };
-  return await vscode.window.withProgress(options, async (progress, token) => {
-    const controller = new AbortController();
-    token.onCancellationRequested(() => controller.abort());
+  return await withProgress(title, async (signal, progress) => {
     try {
-      return await task(controller.signal, progress);
+      return await task(signal, progress);
     } catch (error) {
-      if (controller.signal.aborted) return undefined;
+      if (signal.aborted) return undefined;
       throw error;
     }
   });

@@ -11,8 +11,7 @@ import type { LocalCluster } from '../clusters/localCluster.ts';
 import { findProjectFile, loadProjectFile, notifyFileError } from '../clusters/projectFile.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { withViewProgress } from '../common/progress.ts';
-
-const statusMessageMs = 5_000;
+import { showStatus } from '../common/showNotice.ts';
 
 export async function applyPendingChanges(local: LocalCluster, log: vscode.LogOutputChannel): Promise<void> {
   await local.pendingStart;
@@ -28,7 +27,7 @@ export async function applyPendingChanges(local: LocalCluster, log: vscode.LogOu
     if (!(await withViewProgress(() => applyComparison(local, file, comparison, vscode.l10n)))) return;
     for (const { text } of comparison.changes) log.info(`applied ${clusterFilePath}: ${text}`);
     const message = vscode.l10n.t('Applied {0} (changes: {1})', clusterFilePath, comparison.changes.length);
-    vscode.window.setStatusBarMessage(message, statusMessageMs);
+    showStatus(message);
   } catch (error) {
     if (path === undefined) throw error;
     void notifyFileError(error, path, log, (reason) =>
@@ -47,8 +46,9 @@ async function confirmChanges(comparison: FileComparison, isPersistent: boolean)
     );
   const paragraphs = [formatPendingChanges(comparison, vscode.l10n)];
   if (changes.length === 0) {
-    const options = { modal: notes.length > 0, detail: paragraphs.join() };
-    void vscode.window.showInformationMessage(vscode.l10n.t('No pending changes'), options);
+    const message = vscode.l10n.t('No pending changes');
+    if (notes.length === 0) showStatus(message);
+    else void vscode.window.showInformationMessage(message, { modal: true, detail: paragraphs.join() });
     return false;
   }
   if (restart === 'brokers')

@@ -7,10 +7,8 @@ import { runCommand } from '../commands/runCommand.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { withViewProgress } from '../common/progress.ts';
 import { showInputBox } from '../common/prompts.ts';
-import { showNotice } from '../common/showNotice.ts';
+import { showNotice, showStatus } from '../common/showNotice.ts';
 import { pickSnapshot } from './pickSnapshot.ts';
-
-const statusMessageMs = 5_000;
 
 export function clusterDataCommands(clusters: WindowClusters, store: SnapshotStore) {
   const embeddedOnly =
@@ -48,7 +46,7 @@ async function reset({ local }: WindowClusters): Promise<void> {
     );
     return void showNotice('info', message);
   }
-  vscode.window.setStatusBarMessage(vscode.l10n.t('The cluster was reset'), statusMessageMs);
+  showStatus(vscode.l10n.t('The cluster was reset'));
 }
 
 async function saveSnapshot({ local }: WindowClusters, store: SnapshotStore): Promise<void> {
@@ -71,7 +69,7 @@ async function saveSnapshot({ local }: WindowClusters, store: SnapshotStore): Pr
   // In memory, the held bytes include the unused parts of buffers.
   const minSizeBytes = local.isPersistent && status.kind === 'running' ? status.memory?.heldBytes : undefined;
   await withViewProgress(() => store.save(name, (path) => local.saveSnapshot(path), minSizeBytes));
-  vscode.window.setStatusBarMessage(vscode.l10n.t('Saved snapshot "{0}"', name.trim()), statusMessageMs);
+  showStatus(vscode.l10n.t('Saved snapshot "{0}"', name.trim()));
 }
 
 async function restoreSnapshot({ local }: WindowClusters, store: SnapshotStore): Promise<void> {

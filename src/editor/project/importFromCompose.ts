@@ -6,7 +6,7 @@ import { runCommand } from '../commands/runCommand.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { withViewProgress } from '../common/progress.ts';
 import { showQuickPick } from '../common/prompts.ts';
-import { showNotice } from '../common/showNotice.ts';
+import { copyWithStatus, showNotice } from '../common/showNotice.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
 import { pickCodeTopics } from './pickCodeTopics.ts';
 import {
@@ -46,7 +46,6 @@ export async function importFromCompose(names: WorkspaceNames, resource: unknown
   await showClusterFile(source.folder);
   const report = project.describeImport(root, result, vscode.l10n);
   void notifyImported(report);
-  void notifyWarnings(report);
   await startCluster(source.folder);
 }
 
@@ -91,27 +90,25 @@ function confirmReplace(paths: readonly string[]): Promise<boolean> {
 /** VS Code shows `[text](command:…)` as a link, and the texts contain names from the project. */
 const joinSentences = (sentences: readonly string[]) => sentences.join(' ').replaceAll('](', '] (');
 
-async function notifyImported({ summary, instructions, command }: ImportReport): Promise<void> {
-  if (command === undefined) return void showNotice('info', joinSentences([summary, ...instructions]));
-  const message = joinSentences([
-    summary,
-    ...instructions,
-    vscode.l10n.t('Start your services with: {0}', command),
-  ]);
-  const copy = vscode.l10n.t('Copy Command');
-  if ((await vscode.window.showInformationMessage(message, copy)) !== copy) return;
-  await vscode.env.clipboard.writeText(command);
-  vscode.window.setStatusBarMessage(vscode.l10n.t('Copied {0}', command), 3_000);
-}
-
 /** A notification is too small for a list, so it has the first warning, and a dialog has all of them. */
-async function notifyWarnings({ warnings }: ImportReport): Promise<void> {
-  const [first] = warnings;
-  if (first === undefined) return;
+async function notifyImported({ summary, instructions, command, warnings }: ImportReport): Promise<void> {
+  const sentences = [summary, ...instructions];
   const title = vscode.l10n.t('Warnings from the import ({0}):', warnings.length);
-  const showAll = vscode.l10n.t('Show All');
-  if ((await vscode.window.showWarningMessage(joinSentences([title, first]), showAll)) === showAll)
-    await vscode.window.showWarningMessage(title, { modal: true, detail: warnings.join('\n\n') });
+  const [copy, showAll] = [vscode.l10n.t('Copy Command'), vscode.l10n.t('Show All')];
+  const actions = command === undefined ? [] : [copy];
+  const [warning] = warnings;
+  if (warning !== undefined) sentences.push(title, warning);
+  if (command !== undefined) sentences.push(vscode.l10n.t('Start your services with: {0}', command));
+  const severity = warning === undefined ? 'info' : 'warning';
+  const buttons = warnings.length > 1 ? [showAll, ...actions] : actions;
+  let choice = await showNotice(severity, joinSentences(sentences), ...buttons);
+  if (choice === showAll)
+    choice = await vscode.window.showWarningMessage(
+      title,
+      { modal: true, detail: warnings.join('\n\n') },
+      ...actions,
+    );
+  if (choice === copy && command !== undefined) await copyWithStatus(command);
 }
 
 async function startCluster(folder: vscode.WorkspaceFolder): Promise<void> {

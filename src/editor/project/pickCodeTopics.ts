@@ -3,10 +3,9 @@ import * as vscode from 'vscode';
 import { errorMessage } from '../../base/errors.ts';
 import type { ClusterFile } from '../../services/project/clusterFile.ts';
 import type { CodeTopics } from '../../services/project/compose/findCodeTopics.ts';
-import { withDelayedProgress } from '../../views/dashboard/host/progress.ts';
+import { withProgress } from '../common/progress.ts';
 import { showQuickPick } from '../common/prompts.ts';
 import { showNotice } from '../common/showNotice.ts';
-import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
 
 /** Returns the selected topics. There are none if the user cancels the scan or the selection. */
@@ -42,19 +41,15 @@ export async function pickCodeTopics(
 
 /** The import continues after a failure. */
 function scanFolder(names: WorkspaceNames, folder: vscode.WorkspaceFolder): Promise<void> {
-  return withDelayedProgress(
-    vsCodeDialogs,
-    vscode.l10n.t('Searching the code for topics'),
-    async (signal) => {
-      try {
-        await names.scan(folder, { signal, progress: () => {} });
-      } catch (error) {
-        if (signal.aborted) return;
-        void showNotice(
-          'warning',
-          vscode.l10n.t('The code could not be searched for topics: {0}', errorMessage(error)),
-        );
-      }
-    },
-  );
+  return withProgress(vscode.l10n.t('Searching the code for topics'), async (signal) => {
+    try {
+      await names.scan(folder, { signal, progress: () => {} });
+    } catch (error) {
+      if (signal.aborted) return;
+      void showNotice(
+        'warning',
+        vscode.l10n.t('The code could not be searched for topics: {0}', errorMessage(error)),
+      );
+    }
+  });
 }

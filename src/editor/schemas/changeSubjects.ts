@@ -10,7 +10,7 @@ import {
 } from '../../services/admin/schemaDeletion.ts';
 import type { TargetOf } from '../commands/targets.ts';
 import { showQuickPick } from '../common/prompts.ts';
-import { showNotice } from '../common/showNotice.ts';
+import { showNotice, showStatus } from '../common/showNotice.ts';
 import { formatSubjectVersion } from './findSchema.ts';
 
 /** Sets the level of a subject, or the registry's default if no subject is given. */
@@ -39,7 +39,7 @@ export async function setLevel({ service, registry, selector }: TargetOf<'regist
   const picked = await showQuickPick(items, { title });
   if (picked === undefined || picked.level === currentLevel) return;
   await registry.setLevel(subject, picked.level);
-  void showNotice('info', `${title}: ${picked.label}`);
+  showStatus(`${title}: ${picked.label}`);
 }
 
 export async function softDelete(target: TargetOf<'subject'>): Promise<void> {

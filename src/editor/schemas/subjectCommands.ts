@@ -9,6 +9,7 @@ import type { RegistryWatcher } from '../../services/clusters/live/registryWatch
 import type { WindowClusters } from '../clusters/windowClusters.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
+import { copyWithStatus } from '../common/showNotice.ts';
 import { deletePermanently, setLevel, softDelete } from './changeSubjects.ts';
 import { SchemaDocuments } from './schemaDocuments.ts';
 import { generateBlocks, saveSchema } from './schemaToFile.ts';
@@ -46,6 +47,5 @@ export function registerSubjectCommands(
 }
 
 async function copyUrl({ url }: RegistryAdmin): Promise<void> {
-  await vscode.env.clipboard.writeText(url);
-  vscode.window.setStatusBarMessage(vscode.l10n.t('Copied {0}', url), 3_000);
+  await copyWithStatus(url);
 }

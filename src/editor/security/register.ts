@@ -18,6 +18,7 @@ import type { WindowClusters } from '../clusters/windowClusters.ts';
 import type { Handlers } from '../commands/register.ts';
 import { showTextDocument } from '../common/openEditor.ts';
 import { showInputBox, showQuickPick } from '../common/prompts.ts';
+import { showStatus } from '../common/showNotice.ts';
 import { ClientSetups } from './clientSetups.ts';
 
 /**
@@ -35,7 +36,7 @@ export function registerSecurity(
   keys: KeyStore,
 ) {
   const setups = new ClientSetups(clusters, keys);
-  const offerRestart = createRestartPrompt(clusters, keys, () => setups.show());
+  const offerRestart = createRestartPrompt(clusters, keys);
   subscriptions.push(
     setups,
     vscode.workspace.onDidChangeConfiguration((event) =>
@@ -63,11 +64,7 @@ export function registerSecurity(
  * automatically, because applications may be connected. VS Code replaces an earlier notification that has
  * the same text.
  */
-function createRestartPrompt(
-  clusters: WindowClusters,
-  keys: KeyStore,
-  showSetup: () => Promise<void>,
-): () => Promise<void> {
+function createRestartPrompt(clusters: WindowClusters, keys: KeyStore): () => Promise<void> {
   return async () => {
     if (clusters.local.status.kind !== 'running') return;
     // If this fails, the next start reports the error.
@@ -81,12 +78,7 @@ function createRestartPrompt(
     if (choice !== restart) return;
     await clusters.local.restartOnSamePorts();
     if (clusters.local.status.kind !== 'running') return;
-    const show = vscode.l10n.t('Show Client Configuration');
-    const restartedMessage = vscode.l10n.t(
-      'Clients now connect with {0}.',
-      clusters.local.security.settings.protocol,
-    );
-    if ((await vscode.window.showInformationMessage(restartedMessage, show)) === show) await showSetup();
+    showStatus(vscode.l10n.t('Clients now connect with {0}.', clusters.local.security.settings.protocol));
   };
 }
 

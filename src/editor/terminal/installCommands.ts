@@ -3,7 +3,7 @@ import { existsSync, realpathSync } from 'node:fs';
 import { delimiter, isAbsolute, join } from 'node:path';
 import * as vscode from 'vscode';
 import type { Handlers } from '../commands/register.ts';
-import { showNotice } from '../common/showNotice.ts';
+import { showNotice, showStatus } from '../common/showNotice.ts';
 import type { LauncherFolder } from './launcherFolder.ts';
 
 const isWindows = process.platform === 'win32';
@@ -25,8 +25,7 @@ export function installCommands(folder: LauncherFolder, environment = process.en
       void reportInstallation(folder.path, environment);
     },
     async 'eddy.commandLine.uninstall'() {
-      void showNotice(
-        'info',
+      showStatus(
         (await folder.remove())
           ? vscode.l10n.t("Removed the 'eddy' command from {0}.", folder.path)
           : vscode.l10n.t("This extension has not installed an 'eddy' command in {0}.", folder.path),
@@ -46,8 +45,7 @@ async function reportInstallation(
     .slice(0, index)
     .flatMap((entry) => programNames.map((name) => join(entry, name)))
     .find(existsSync);
-  if (other === undefined)
-    void showNotice('info', vscode.l10n.t("Installed the 'eddy' command in {0}.", folder));
+  if (other === undefined) showStatus(vscode.l10n.t("Installed the 'eddy' command in {0}.", folder));
   else
     void showNotice(
       'warning',

@@ -90,7 +90,10 @@ function hostDependencies(host: DashboardHost) {
     problemText: (problem) => localizeProblem(problem, l10n),
     formatFault: (fault) => describeFault(fault, l10n),
     noProducerText: l10n.t('The clipboard does not contain a PRODUCER block.'),
-    copyText: (text) => host.copyText(text),
+    async copyText(text) {
+      await host.copyText(text);
+      void host.notify('status', l10n.t('Copied to the clipboard'));
+    },
     readClipboard: async () => await requireMember(host, 'readClipboard').readClipboard(),
     openCode: async (location) => await requireMember(host, 'code').code.openLocation(location),
     openJson: async (data) =>

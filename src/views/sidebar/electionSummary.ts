@@ -1,4 +1,4 @@
-/** Summarizes the result of a preferred leader election for a notification. */
+/** Summarizes the result of a preferred leader election. */
 
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { TopicPartition } from '../../base/topicPartition.ts';

@@ -160,7 +160,7 @@ describe('cloneTopic', () => {
   it('does not warn about a binary UUID that starts with a zero byte', async () => {
     await publish({ key: Buffer.from('005c9e1b7a3d4f20b1c2d3e4f5061728', 'hex'), value });
     const { confirmation, severity } = await clone();
-    assert.deepEqual([confirmation, severity], ['', 'info']);
+    assert.deepEqual([confirmation, severity], ['', 'status']);
   });
 
   it("maps a corrupt value that has the ID of the topic's schema", async () => {

@@ -81,7 +81,10 @@ export const window = withStubs({
     treeProviders.set(id, options.treeDataProvider);
     return withStubs({ visible: user.hasSideBarOpen });
   },
-  withProgress: (_options: unknown, run: () => unknown) => run(),
+  withProgress: (_options: unknown, run: (progress: never, token: never) => unknown) => run(stub, stub),
+  setStatusBarMessage(text: string): void {
+    if (text.startsWith('$(check)')) user.messages.push(text.replace('$(check)', 'status:'));
+  },
   showErrorMessage: showMessage('error'),
   showWarningMessage: showMessage('warning'),
   showInformationMessage: showMessage('information'),

@@ -58,8 +58,8 @@ export async function importFromFile(
   const messages = notes.map((note) => formatImportNote(note, l10n, locateNote(note, candidate)));
   for (const sentence of messages) log.info(`${file}: ${sentence}`);
   const isFullyImported = notes.every(({ kind }) => kind === 'notConnection');
-  if (isFullyImported) for (const sentence of messages) void showNotice('info', sentence);
-  else if (!(await confirmNotes(file, messages))) return undefined;
+  if (!isFullyImported && !(await confirmNotes(file, messages))) return undefined;
+  if (isFullyImported && messages.length > 0) void showNotice('info', messages.join(' '));
   return { saved: { ...defaults, ...connection, name }, secrets, stored: new Set() };
 }
 

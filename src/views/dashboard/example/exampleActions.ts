@@ -10,7 +10,7 @@ export async function runExampleAction(
   { host, cluster, show }: ActionInputs,
   action: ExampleAction,
 ): Promise<unknown> {
-  // The editor's commands also start the cluster, and report in the status bar.
+  // The editor's commands also start the cluster.
   if (host.runCommand !== undefined) {
     return await host.runCommand(
       action === 'connect' ? 'eddy.cluster.copyBootstrapServers' : `eddy.example.${action}`,
@@ -30,12 +30,12 @@ export async function runExampleAction(
     case 'stop':
       return example?.stop();
     case 'remove':
-      return example && void host.notify('info', await removeExample(example, host.l10n));
+      return example && void host.notify('status', await removeExample(example, host.l10n));
     case 'connect': {
       const servers = access.current?.service.profile.bootstrapServers.join(',');
       if (servers === undefined) return undefined;
       await host.copyText(servers);
-      return void host.notify('info', host.l10n.t('Copied {0}', servers));
+      return void host.notify('status', host.l10n.t('Copied {0}', servers));
     }
   }
 }

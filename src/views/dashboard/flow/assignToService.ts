@@ -53,7 +53,10 @@ async function assignTarget(
       editServicesFile(service.root, (text) => withService(text, service.folder));
     if (current !== undefined && current.root !== service?.root)
       saveAssignment(current.root, current, undefined);
-    void host.notify('info', l10n.t('Updated {0}. Commit it to share it with your team.', servicesFilePath));
+    void host.notify(
+      'status',
+      l10n.t('Updated {0}. Commit it to share it with your team.', servicesFilePath),
+    );
   } catch (error) {
     void host.notify(
       'error',

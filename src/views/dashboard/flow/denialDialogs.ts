@@ -34,11 +34,7 @@ export async function denyClaims(
 }
 
 export function addDenials(host: HostDialogs, denials: readonly WorkspaceDenial[]): void {
-  if (denials.length === 0 || !saveDenials(host, denials, true)) return;
-  const undo = host.l10n.t('Undo');
-  void notifySaved(host, undo).then((action) => {
-    if (action === undo) saveDenials(host, denials, false);
-  });
+  if (denials.length > 0) saveDenials(host, denials, true);
 }
 
 export async function restoreDenials(
@@ -64,7 +60,7 @@ export async function restoreDenials(
     placeholder: l10n.t('Select the statements to restore'),
   });
   if (selected === undefined || selected.length === 0) return;
-  if (saveDenials(host, selected, false)) void notifySaved(host);
+  saveDenials(host, selected, false);
 }
 
 /** Reads the file, because the model contains a new denial only after the next scan. */
@@ -94,13 +90,7 @@ function describeClaim({ l10n }: HostDialogs, claim: Claim): string {
   return l10n.t('{0} uses {1}', service, topic);
 }
 
-function notifySaved(host: HostDialogs, ...actions: readonly string[]): Promise<string | undefined> {
-  const message = host.l10n.t('Updated {0}. Commit it to share it with your team.', servicesFilePath);
-  return host.notify('info', message, ...actions);
-}
-
-/** Returns false after it has shown an error. */
-function saveDenials(host: HostDialogs, denials: readonly WorkspaceDenial[], isDenied: boolean): boolean {
+function saveDenials(host: HostDialogs, denials: readonly WorkspaceDenial[], isDenied: boolean): void {
   try {
     for (const root of new Set(denials.map((denial) => denial.root))) {
       const own = denials.filter((denial) => denial.root === root);
@@ -108,12 +98,14 @@ function saveDenials(host: HostDialogs, denials: readonly WorkspaceDenial[], isD
         own.reduce((text, denial) => withDenial(text, denial, isDenied), original),
       );
     }
-    return true;
+    void host.notify(
+      'status',
+      host.l10n.t('Updated {0}. Commit it to share it with your team.', servicesFilePath),
+    );
   } catch (error) {
     void host.notify(
       'error',
       host.l10n.t('The correction was not saved. Fix this problem first: {0}', errorMessage(error)),
     );
-    return false;
   }
 }

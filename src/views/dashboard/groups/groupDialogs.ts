@@ -63,8 +63,7 @@ export async function removeMember(
     const message = l10n.t(
       'Kafka does not remove members of this kind of group. Stop the application instead.',
     );
-    await host.confirm({ severity: 'warning', message, actions: [] });
-    return;
+    return void host.notify('warning', message);
   }
   const items = members.map((value) => ({
     label: getMemberName(value),

@@ -63,7 +63,8 @@ async function previewAndReset(
   if (result === undefined || result.status === 'outdated') return result?.status;
   const [severity, text] = describeClusterResult(result, service.profile, l10n);
   // The result already names the partitions without a leader.
-  void host.notify(severity, [text, ...describeOmissions(host, { ...plan, leaderless: [] })].join(' '));
+  const notes = describeOmissions(host, { ...plan, leaderless: [] });
+  void host.notify(notes.length > 0 ? 'warning' : severity, [text, ...notes].join(' '));
   return result.status;
 }
 

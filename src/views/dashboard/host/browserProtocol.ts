@@ -4,7 +4,13 @@
  */
 import * as z from 'zod/mini';
 import { anyObject, type Infer, integer, request, requestUnion, text } from '../requestSchema.ts';
-import type { ConfirmOptions, InputMessage, InputOptions, MessageDiff, Severity } from './dashboardHost.ts';
+import type {
+  ConfirmOptions,
+  InputMessage,
+  InputOptions,
+  MessageDiff,
+  NoticeSeverity,
+} from './dashboardHost.ts';
 
 export const maxResultLength = 16 * 1024 * 1024;
 const maxTypedLength = 64 * 1024;
@@ -59,7 +65,7 @@ export interface DiffCall extends Omit<MessageDiff, 'texts'> {
 
 export interface NoticeCall {
   readonly kind: 'notice';
-  readonly severity: Severity;
+  readonly severity: NoticeSeverity;
   readonly message: string;
   readonly actions: readonly string[];
   /** The notice has a progress bar, and closing it cancels the work. */
@@ -119,4 +125,5 @@ export type CallChange =
   | Pick<PickCall, 'rows' | 'isBusy'>
   | Pick<PickCall, 'typed'>
   | Pick<InputCall, 'message' | 'isBusy'>
+  | Pick<NoticeCall, 'severity'>
   | Pick<NoticeCall, 'progress'>;

@@ -13,9 +13,13 @@ export interface HostDialogs {
   readonly l10n: FormattingLocalizer;
   /** Shows a modal dialog with a Cancel button. Returns the action that the user selects. */
   confirm(options: ConfirmOptions): Promise<string | undefined>;
-  /** Shows a notification. Returns the action that the user selects, so it may never resolve. */
-  notify(severity: Severity, message: string, ...actions: readonly string[]): Promise<string | undefined>;
-  /** Shows a notification while the work runs. Its Cancel button aborts the signal. */
+  /** Shows a result. Returns the action that the user selects, so it may never resolve. */
+  notify(
+    severity: NoticeSeverity,
+    message: string,
+    ...actions: readonly string[]
+  ): Promise<string | undefined>;
+  /** Shows a status line, and after `longWorkMs` a notification whose Cancel button aborts the signal. */
   withProgress<Result>(
     title: string,
     work: (signal: AbortSignal, progress: Progress) => Promise<Result>,
@@ -98,6 +102,12 @@ export interface FieldDifference {
 }
 
 export type Severity = 'info' | 'warning' | 'error';
+
+/**
+ * `status` is for a complete success that needs no further step. It is a transient line without buttons. The
+ * other severities show a notification.
+ */
+export type NoticeSeverity = Severity | 'status';
 
 export interface ConfirmOptions {
   readonly severity: Severity;

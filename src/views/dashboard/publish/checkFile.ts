@@ -18,8 +18,6 @@ export interface FileTarget extends PublishScope {
   readonly registry: RegistryService | undefined;
   readonly topic: string;
   readonly publishedFiles: PublishedFiles;
-  /** Opens the topic in the Messages view. */
-  showMessages(topic: string): unknown;
 }
 
 export interface FileSettings {

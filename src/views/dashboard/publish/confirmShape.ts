@@ -10,7 +10,6 @@ import {
   loadMessageFixer,
   type MessageFixer,
 } from '../../../services/run/fixMessages.ts';
-import { withDelayedProgress } from '../host/progress.ts';
 import { createEncoderContext, type PublishScope } from './publishScope.ts';
 import { readTopicShape, type ShapeSource } from './readTopicShape.ts';
 
@@ -31,7 +30,7 @@ export async function confirmShape(
   const { host } = scope;
   const { l10n } = host;
   const title = l10n.t('Comparing with the recent messages in {0}…', topic);
-  const { warnings, fixed, isCancelled } = await withDelayedProgress(host, title, async (signal) => {
+  const { warnings, fixed, isCancelled } = await host.withProgress(title, async (signal) => {
     const shape = await readTopicShape(scope, source, topic);
     const found = shape === undefined ? [] : compareFirstMessages(messages, shape);
     if (shape === undefined || found.length === 0) return { warnings: found, isCancelled: signal.aborted };

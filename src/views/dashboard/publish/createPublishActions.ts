@@ -55,7 +55,7 @@ async function register(
 }
 
 async function pickTopicAndPublish(
-  { host, project, show, cluster: { publishedFiles } }: ActionInputs,
+  { host, project, cluster: { publishedFiles } }: ActionInputs,
   { service, registry }: DashboardConnection,
   knownTopic: string | undefined,
 ): Promise<void> {
@@ -68,7 +68,6 @@ async function pickTopicAndPublish(
     topic = await host.pick(items, { title: host.l10n.t('Select a topic') });
   }
   if (topic === undefined) return;
-  const showMessages = (name: string) => show({ type: 'show', view: 'messages', topic: name });
   const findPayloads = (name: string) => project.findPayloads(name);
-  await publishFile({ host, project, service, registry, topic, showMessages, publishedFiles, findPayloads });
+  await publishFile({ host, project, service, registry, topic, publishedFiles, findPayloads });
 }

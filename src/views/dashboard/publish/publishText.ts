@@ -106,7 +106,8 @@ async function publishValues(
   };
   const summary = await checkFile(target, input);
   if (summary === undefined) return;
-  for (const { text } of summary.warnings) void host.notify('warning', text);
+  if (summary.warnings.length > 0)
+    void host.notify('warning', summary.warnings.map(({ text }) => text).join(' '));
   await saveChoices({ topic, layout: kind, key });
   await sendFile(target, input, summary.messageCount);
 }

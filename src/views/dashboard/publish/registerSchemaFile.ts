@@ -36,6 +36,6 @@ export async function registerSchemaFile(
   }
   const registered = await registerSource(registry, subject, source);
   const version = l10n.t('{0}, version {1}', registered.subject, registered.version);
-  void host.notify('info', prefixRemoteName(l10n.t('Registered {0} as {1}.', name, version), profile));
+  void host.notify('status', prefixRemoteName(l10n.t('Registered {0} as {1}.', name, version), profile));
   return true;
 }

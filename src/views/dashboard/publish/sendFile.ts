@@ -1,4 +1,4 @@
-/** Sends the messages of a file, and reports the result in a notification and in the publish history. */
+/** Sends the messages of a file, and reports the result to the user and in the publish history. */
 
 import { randomUUID } from 'node:crypto';
 import { monotonicNow } from '../../../base/clock.ts';
@@ -121,13 +121,8 @@ function notifyResult(
       sentText,
       l10n.count(tombstoneCount),
     );
-    void offerToViewMessages(text, target);
+    void host.notify('status', text);
   } else {
-    void offerToViewMessages(l10n.t('Messages sent to {0}: {1}', topic, sentText), target);
+    void host.notify('status', l10n.t('Messages sent to {0}: {1}', topic, sentText));
   }
-}
-
-async function offerToViewMessages(text: string, { host, topic, showMessages }: FileTarget): Promise<void> {
-  const viewLabel = host.l10n.t('View Messages');
-  if ((await host.notify('info', text, viewLabel)) === viewLabel) await showMessages(topic);
 }

@@ -8,7 +8,7 @@ import { getKeptLabel } from '../../../formats/messages/shape/keptMessage.ts';
 import type { ConfirmOptions, DashboardHost } from '../host/dashboardHost.ts';
 import { TestMessageFile } from './testMessageFile.ts';
 
-type Host = Pick<DashboardHost, 'notify' | 'confirm' | 'input' | 'saveFile' | 'openDocument' | 'code'> & {
+type Host = Pick<DashboardHost, 'notify' | 'confirm' | 'input' | 'saveFile' | 'openDocument'> & {
   readonly l10n: Localizer;
 };
 
@@ -28,7 +28,7 @@ export class TestMessageActions {
 
   /**
    * Returns the name of the saved message.
-   * @param showConfirmation Replaces the notification about a saved message.
+   * @param showConfirmation Replaces the status line about a saved message.
    */
   async keep(message: ProducerText, showConfirmation?: (text: string) => void): Promise<string | undefined> {
     const { l10n } = this.#host;
@@ -38,7 +38,7 @@ export class TestMessageActions {
       const notice = isNew
         ? l10n.t('Saved the test message "{0}" in {1}.', saved.label, keptMessagesPath)
         : l10n.t('This message is already saved as "{0}" in {1}.', saved.label, keptMessagesPath);
-      if (showConfirmation === undefined) this.#offerNextSteps(notice, saved).catch(reportError);
+      if (showConfirmation === undefined) void this.#host.notify('status', notice);
       else showConfirmation(notice);
       return saved.label;
     } catch (error) {
@@ -120,17 +120,6 @@ export class TestMessageActions {
       void this.#host.notify('error', l10n.t('The test message was not changed. {0}', errorMessage(error)));
       return false;
     }
-  }
-
-  async #offerNextSteps(notice: string, saved: SavedMessage): Promise<void> {
-    const { l10n, code } = this.#host;
-    const renameAction = l10n.t('Rename…');
-    const openAction = l10n.t('Open File');
-    const actions = code === undefined ? [renameAction] : [renameAction, openAction];
-    const choice = await this.#host.notify('info', notice, ...actions);
-    if (choice === openAction)
-      await code?.openOneOf(saved.label, [{ file: this.#getFile().path, line: saved.site.line }]);
-    if (choice === renameAction) await this.rename(saved);
   }
 
   /** A tombstone or a large value cannot be a test message, but it is still a valid block. */

@@ -14,6 +14,9 @@ export async function createTopic(
   const topic = await promptForTopic(host, { service, rules: project.nameRules.rules(), defaults, name });
   if (topic === undefined) return false;
   await service.createTopic(topic);
-  void host.notify('info', prefixRemoteName(host.l10n.t('Created topic {0}.', topic.name), service.profile));
+  void host.notify(
+    'status',
+    prefixRemoteName(host.l10n.t('Created topic {0}.', topic.name), service.profile),
+  );
   return true;
 }

@@ -173,7 +173,7 @@ describe("the dashboard's actions without an editor", () => {
     );
     await user.promptForTopic();
     assert.match(user.shown[0] ?? '', /^error: .*retention\.ms/);
-    assert.equal(user.shown[1], 'info: Created topic invoices.');
+    assert.equal(user.shown[1], 'status: Created topic invoices.');
     assert.equal((await eventually('the topic', () => readTopic('invoices'))).partitions.length, 4);
   });
 
@@ -186,7 +186,7 @@ describe("the dashboard's actions without an editor", () => {
     const picked = (await formSchemas.pick('orders', 'value', registry)) ?? assert.fail('no schema');
     const { failure } = await formSchemas.load({ ...picked, topic: 'orders', side: 'value' }, registry);
     await formSchemas.register(failure?.toRegister ?? assert.fail('nothing to register'));
-    assert.deepEqual(shown, ['info: Registered order.avsc as orders-value, version 1.']);
+    assert.deepEqual(shown, ['status: Registered order.avsc as orders-value, version 1.']);
 
     const user = asUser('orders', 'Publish', 'Publish Anyway');
     const upload = Buffer.from('{"id":1}\n');
@@ -197,7 +197,7 @@ describe("the dashboard's actions without an editor", () => {
       },
     });
     await user.publishFile(undefined);
-    assert.equal(user.shown.at(-1), 'info: Messages sent to orders: 1');
+    assert.equal(user.shown.at(-1), 'status: Messages sent to orders: 1');
     assert.equal((await client.offsets(['orders']))[0]?.high, 4);
   });
 

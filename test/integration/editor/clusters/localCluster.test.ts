@@ -72,7 +72,10 @@ describe('LocalCluster', function () {
     user.settings = { ...user.settings, 'eddy.cluster.port': port + 1 };
     const second = openWindow();
     await second.start();
-    assert.deepEqual([second.embedded?.nodes[0]?.port, user.messages], [port, []]);
+    assert.deepEqual(
+      [second.embedded?.nodes[0]?.port, user.messages],
+      [port, ['status: Kafka cluster restored']],
+    );
   });
 
   for (const command of ['stop', 'restart'] as const) {
@@ -87,7 +90,8 @@ describe('LocalCluster', function () {
       await eventually('the start', () => local.embedded, 60_000);
       await eventually('the first seed message', async () => (await client.read('orders'))[0]);
       await local[command]();
-      assert.match(user.messages.join('\n'), /^warning: The seed files did not finish.*$/);
+      const notifications = user.messages.filter((message) => !message.startsWith('status:'));
+      assert.match(notifications.join('\n'), /^warning: The seed files did not finish.*$/);
       await local.start();
       assert.deepEqual(await client.read('orders'), ['0:a']);
     });

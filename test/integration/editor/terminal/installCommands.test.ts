@@ -51,7 +51,7 @@ describe('the installed eddy command', () => {
 
   it('passes the arguments, the standard input and the exit code', async () => {
     await install();
-    assert.deepEqual(user.messages, [`information: Installed the 'eddy' command in ${bin}.`]);
+    assert.deepEqual(user.messages, [`status: Installed the 'eddy' command in ${bin}.`]);
     const args = ['exec', '--', '{"city": "서울"}', "it's", '', '$HOME *'];
     const { status, stdout } = run(args, '부산\n');
     assert.deepEqual([status, JSON.parse(stdout)], [7, [args, '부산\n', '1']]);

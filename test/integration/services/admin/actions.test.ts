@@ -115,7 +115,7 @@ describe('admin actions', () => {
     await client.produce([{ topic: 'busy', partition: 0, value }]);
     await executePurge(client, limitPurge(plan, 1, 1));
     assert.deepEqual(await countMessages('busy'), [2, 0, 1]);
-    assert.equal(toText(await executePurge(client, plan)), 'info: Deleted the messages from busy.');
+    assert.equal(toText(await executePurge(client, plan)), 'status: Deleted the messages from busy.');
     assert.deepEqual(await countMessages('busy'), [1, 0, 0]);
   });
 
@@ -136,7 +136,7 @@ describe('admin actions', () => {
     await createTopic('again');
     const purge = await planPurge(client, 'again');
     const deletion = await planTopicDeletion(client, ['again']);
-    assert.equal(toText(await executeTopicDeletion(client, deletion)), 'info: Deleted again.');
+    assert.equal(toText(await executeTopicDeletion(client, deletion)), 'status: Deleted again.');
     await createTopic('again');
     const results = [
       await executePurge(client, purge),
@@ -208,7 +208,7 @@ describe('admin actions', () => {
     for (const mode of ['soft', 'permanent'] as const) {
       const plan = await planSchemaDeletion(registry, { subject: 'counts', mode });
       assert.deepEqual(plan.versions, [1, 2]);
-      assert.equal(toText(await executeSchemaDeletion(registry, plan)), 'info: Deleted counts.');
+      assert.equal(toText(await executeSchemaDeletion(registry, plan)), 'status: Deleted counts.');
     }
     assert.deepEqual(await registry.versions('counts', true), []);
   });
@@ -285,7 +285,7 @@ describe('admin actions', () => {
     it('adds partitions and deletes a topic, which need no leader', async () => {
       const topic = identifyTopic(await client.metadata(), 'grown');
       const result = await executeTopicChange(client, { topic, partitionCount: 4 });
-      assert.equal(toText(result), 'info: grown now has 4 partitions.');
+      assert.equal(toText(result), 'status: grown now has 4 partitions.');
       assert.equal((await executeTopicDeletion(client, [topic])).status, 'done');
     });
 

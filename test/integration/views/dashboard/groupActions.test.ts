@@ -87,8 +87,8 @@ describe('group actions', () => {
       await deleteGroup(host, target);
       assert.equal((await service.describeGroup(group)).state, 'Dead');
       assert.deepEqual(host.messages.slice(1), [
-        'info: Deleted the offsets of billing for topic orders.',
-        'info: Deleted consumer group billing.',
+        'status: Deleted the offsets of billing for topic orders.',
+        'status: Deleted consumer group billing.',
       ]);
     });
   }

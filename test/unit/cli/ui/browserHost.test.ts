@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict';
+import { mock } from 'node:test';
 import { setImmediate as settle } from 'node:timers/promises';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { BrowserHost } from '../../../../src/cli/ui/browserHost.ts';
 import type { BrowserUpdate, CallResult } from '../../../../src/views/dashboard/host/browserProtocol.ts';
+import { longWorkMs } from '../../../../src/views/dashboard/host/progress.ts';
 
 /** Creates a host, and the functions with which a test plays its page. */
 function createPage() {
@@ -82,6 +84,18 @@ describe('the browser host', () => {
     assert.equal(await work, true);
     assert.equal(await host.input({}), undefined);
     await assert.rejects(host.copyText('a'), /tab was closed/);
+  });
+
+  it('moves the progress from the status line to a notification if the work is long', async () => {
+    const { host, sent, lastChange } = createPage();
+    mock.timers.enable({ apis: ['setTimeout'] });
+    try {
+      await host.withProgress('Sending', async () => mock.timers.tick(longWorkMs));
+    } finally {
+      mock.timers.reset();
+    }
+    assert.partialDeepStrictEqual(sent, [{ call: { severity: 'status' } }]);
+    assert.deepEqual(lastChange(), { severity: 'info' });
   });
 
   it('adds up the progress, and does not abort work that has finished', async () => {

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { mock } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 import type * as vscode from 'vscode';
+import { longWorkMs } from '../../../../src/views/dashboard/host/progress.ts';
 import { debug, EventEmitter, resetUser, stub, user, window, withStubs } from '../fakeVscode.ts';
 
 const { registerDebugging } = await import('../../../../src/editor/debug/register.ts');
@@ -37,7 +38,7 @@ describe('a debug launch while the cluster starts', () => {
   }
 
   beforeEach(resetUser);
-  afterEach(() => mock.restoreAll());
+  afterEach(() => mock.reset());
 
   it('waits for the variables', async () => {
     const { result, local, ended } = await launch(true);
@@ -61,7 +62,10 @@ describe('a debug launch while the cluster starts', () => {
 
   for (const event of ['cancelled', 'stopped'] as const) {
     it(`ends when it is ${event}`, async () => {
+      mock.timers.enable({ apis: ['setTimeout'] });
       const pending = await launch(true);
+      mock.timers.tick(longWorkMs);
+      await setImmediate();
       pending[event].fire();
       assert.equal(await pending.result, undefined);
     });

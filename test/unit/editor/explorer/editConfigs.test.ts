@@ -48,7 +48,7 @@ describe('editConfigs', () => {
   ] as const) {
     it(`raises ${entry.name} without a prompt, and lowers it only after confirmation`, async () => {
       assert.equal(await edit(entry, source, '7200000'), 1);
-      assert.deepEqual(user.messages, [`information: Changed ${entry.name}.`]);
+      assert.deepEqual(user.messages, [`status: Changed ${entry.name}.`]);
       assert.equal(await edit(entry, source, '6'), 0);
       user.selects = 'Apply Anyway';
       assert.equal(await edit(entry, source, '6'), 1);

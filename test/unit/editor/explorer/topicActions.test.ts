@@ -47,7 +47,7 @@ describe('Delete Messages', () => {
   it('empties every partition after one confirmation', async () => {
     const expected = partitions.map((partition) => ({ ...partition, offset: 5 }));
     assert.deepEqual(await deleteMessages('Delete All'), expected);
-    assert.deepEqual(user.messages.slice(1), ['information: Deleted the messages from orders.']);
+    assert.deepEqual(user.messages.slice(1), ['status: Deleted the messages from orders.']);
     assert.match(user.messages.join(), /6 messages of orders\?/);
   });
 

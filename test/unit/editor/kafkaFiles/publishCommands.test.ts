@@ -27,11 +27,9 @@ const loan: DeclaredPayload = {
 };
 
 describe('publishing from the editor to a topic with a schema', () => {
-  const { withProgress } = window;
-
   beforeEach(resetUser);
   after(() => {
-    Object.assign(window, { withProgress, showOpenDialog: stub });
+    Object.assign(window, { showOpenDialog: stub });
     Object.assign(workspace, { fs: stub });
   });
 
@@ -49,7 +47,6 @@ describe('publishing from the editor to a topic with a schema', () => {
     }) as never;
     Object.assign(window, {
       showOpenDialog: async () => [{ path: text.startsWith('{') ? '/orders.jsonl' : '/rows.csv' }],
-      withProgress: (_: unknown, run: (...args: unknown[]) => unknown) => run(stub, stub),
     });
     Object.assign(workspace, {
       fs: { stat: async () => ({ size: 1 }), readFile: async () => Buffer.from(text) },
@@ -62,7 +59,6 @@ describe('publishing from the editor to a topic with a schema', () => {
       topic,
       findPayloads: async () => ({ payloads: [loan], useCount: 1, unreadCount: 0 }),
       publishedFiles: new PublishedFiles(),
-      showMessages: stub,
     });
     return sent.map(({ value }) => value);
   }

@@ -166,7 +166,7 @@ describe('the project commands', () => {
       user.selects = 'Reset';
       for (const topics of [[], ['configs', 'offsets']])
         await createHandlers({}, topics).handlers['eddy.cluster.reset']();
-      const notices = user.messages.filter((message) => message.includes('was reset'));
+      const notices = user.messages.filter((message) => message.startsWith('information:'));
       assert.equal(notices.length, 1);
       assert.match(notices.join(), /Kafka Connect was kept in these topics: configs, offsets\.$/);
     });
@@ -184,7 +184,7 @@ describe('the project commands', () => {
       user.types = 'demo';
       await handlers['eddy.cluster.saveSnapshot']();
       await handlers['eddy.cluster.saveSnapshot']();
-      assert.deepEqual(user.messages, ['warning: Replace snapshot "demo"?']);
+      assert.deepEqual(user.messages, ['status: Saved snapshot "demo"', 'warning: Replace snapshot "demo"?']);
       assert.equal(local.saveSnapshot.mock.callCount(), 1);
     });
   });

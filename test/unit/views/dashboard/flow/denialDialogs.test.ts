@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import { existsSync, linkSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setImmediate } from 'node:timers/promises';
 import { parseServicesFile } from '../../../../../src/analysis/workspace/model/parseServicesFile.ts';
 import {
   buildWorkspaceModel,
@@ -67,12 +66,10 @@ describe('the dialogs for corrections', () => {
     assert.deepEqual(Object.keys(JSON.parse(readText()).ignore).sort(), ['publishes', 'reads']);
   });
 
-  it('offers Undo', async () => {
-    const host = Object.assign(new ScriptedHost('OK'), { notify: async () => 'Undo' });
+  it('names the changed file without a notification', async () => {
+    const host = new ScriptedHost('OK');
     await denyClaims(host, readModel(), [arrow]);
-    await setImmediate();
-    assert.ok(existsSync(file));
-    assert.deepEqual(readModel().denials, []);
+    assert.match(host.messages.join(), /^status: Updated \.eddy/);
   });
 
   it('selects none of several statements', async () => {

@@ -53,7 +53,7 @@ export class ScriptedHost implements Host.DashboardHost {
     return label;
   }
 
-  async notify(severity: Host.Severity, message: string): Promise<string | undefined> {
+  async notify(severity: Host.NoticeSeverity, message: string): Promise<string | undefined> {
     this.messages.push(`${severity}: ${message}`);
     return undefined;
   }

@@ -49,7 +49,6 @@ class OpenFile {
         project: { folders: () => [] },
         publishedFiles: new PublishedFiles(),
         findPayloads: async () => undefined,
-        showMessages: () => {},
       }),
       saveChoices: async (choices) => {
         this.last = JSON.parse(JSON.stringify(choices));

@@ -1,11 +1,12 @@
-/** Tests the offer to create a topic after its name was changed in the code. */
+/** Tests the result that is shown after a topic was renamed in the code. */
 import assert from 'node:assert/strict';
 import type { KnownTopics } from '../../../../src/editor/naming/knownTopics.ts';
-import { commands, type Disposable, resetUser, user } from '../fakeVscode.ts';
+import { commands, type Disposable, env, resetUser, user } from '../fakeVscode.ts';
 
-const { offerNewTopic } = await import('../../../../src/editor/naming/offerNewTopic.ts');
+const { reportRename } = await import('../../../../src/editor/naming/reportRename.ts');
 
-describe('offerNewTopic', () => {
+describe('reportRename', () => {
+  const renames = new Map([['old', 'new']]);
   let requests: unknown[][];
   let command: Disposable;
 
@@ -33,13 +34,29 @@ describe('offerNewTopic', () => {
     return topics as unknown as KnownTopics;
   }
 
+  it('shows no notification if no step remains', async () => {
+    await reportRename(createTopics([]), new Map([['unused', 'new']]), 2, []);
+    assert.deepEqual(user.messages, [
+      'status: Renamed in 2 files. Existing messages stay in the topic unused.',
+    ]);
+  });
+
+  it('lists all remaining steps in one notification', async () => {
+    user.selects = 'Copy Command';
+    await reportRename(createTopics([]), renames, 1, ['eddy rename old new']);
+    const [notification = '', ...others] = user.messages;
+    assert.match(notification, /^warning: Renamed in 1 file.*new does not exist.*eddy rename old new$/);
+    assert.deepEqual(others, ['status: Copied eddy rename old new']);
+    assert.equal(await env.clipboard.readText(), 'eddy rename old new');
+  });
+
   it('opens Create Topic with the partition count of the old topic', async () => {
-    await offerNewTopic(createTopics([]), 'old', 'new');
+    await reportRename(createTopics([]), renames, 1, []);
     assert.deepEqual(requests, [['new', 2]]);
   });
 
   it('skips Create Topic if a client has created the topic during the prompt', async () => {
-    await offerNewTopic(createTopics(['new']), 'old', 'new');
+    await reportRename(createTopics(['new']), renames, 1, []);
     assert.deepEqual(requests, []);
   });
 });

@@ -1,0 +1,65 @@
+/** Shows the one result of a rename. It is a notification only if a step remains for the user. */
+import * as vscode from 'vscode';
+import type { Renames } from '../../services/rename/renamePlan.ts';
+import { runCommand } from '../commands/runCommand.ts';
+import { copyWithStatus, showNotice, showStatus } from '../common/showNotice.ts';
+import type { KnownTopics } from './knownTopics.ts';
+
+/** @param commands the commands that repeat the rename in another repository */
+export async function reportRename(
+  topics: KnownTopics,
+  renames: Renames,
+  fileCount: number,
+  commands: readonly string[],
+): Promise<void> {
+  const result = describeResult(renames, fileCount);
+  const missing = await findMissingTopic(topics, renames);
+  const [command] = commands;
+  if (missing === undefined && command === undefined) return showStatus(result);
+  const sentences = [result];
+  const actions: string[] = [];
+  const create = vscode.l10n.t('Create Topic…');
+  if (missing !== undefined) {
+    sentences.push(vscode.l10n.t('The topic {0} does not exist yet.', missing.name));
+    actions.push(create);
+  }
+  if (command !== undefined) {
+    const isSingle = commands.length === 1;
+    const preview = isSingle ? command : `${command} …`;
+    sentences.push(vscode.l10n.t('The other end may be in another repository. Run this there: {0}', preview));
+    actions.push(
+      isSingle ? vscode.l10n.t('Copy Command') : vscode.l10n.t('Copy {0} Commands', commands.length),
+    );
+  }
+  const choice = await showNotice(
+    command === undefined ? 'info' : 'warning',
+    sentences.join(' '),
+    ...actions,
+  );
+  if (choice === undefined) return;
+  if (choice !== create) return await copyWithStatus(commands.join('\n'));
+  // A service that restarts with the new name can auto-create the topic while the notification is open.
+  await topics.refresh(true);
+  if (missing !== undefined && topics.topic(missing.name) === undefined)
+    await runCommand('eddy.topic.create', missing.name, missing.partitionCount);
+}
+
+/** Returns the new topic of a single rename, if the cluster has only the old one. */
+async function findMissingTopic(topics: KnownTopics, renames: Renames) {
+  const [rename] = renames;
+  if (rename === undefined || renames.size > 1) return undefined;
+  const [oldName, name] = rename;
+  await topics.refresh();
+  const oldTopic = topics.topic(oldName);
+  if (oldTopic === undefined || topics.topic(name) !== undefined) return undefined;
+  return { name, partitionCount: oldTopic.partitions.length };
+}
+
+function describeResult(renames: Renames, fileCount: number): string {
+  if (renames.size > 1)
+    return vscode.l10n.t('Changed files: {0}. Existing messages stay in the old topics.', fileCount);
+  const [oldName = ''] = renames.keys();
+  if (fileCount === 1)
+    return vscode.l10n.t('Renamed in 1 file. Existing messages stay in the topic {0}.', oldName);
+  return vscode.l10n.t('Renamed in {0} files. Existing messages stay in the topic {1}.', fileCount, oldName);
+}
