@@ -192,7 +192,7 @@ describe('editor integration', function () {
     await page.locator('.tab.dirty').waitFor({ state: 'detached' });
 
     await openEddy(page);
-    await runSubmenuItem(page, topic, 'More', 'New .kafka File from Topic');
+    await runSubmenuItem(page, `${topic} ·`, 'More', 'New .kafka File from Topic');
     await line('Based on the recent messages').waitFor();
     await line('key: 3').waitFor();
     await runCommand(page, 'View: Revert and Close Editor');

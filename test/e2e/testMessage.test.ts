@@ -113,7 +113,7 @@ describe('test message for a listener', function () {
 
   it('starts a .kafka file from the same type, and not from the published messages', async () => {
     await openEddy(page);
-    await runSubmenuItem(page, parcelTopic, 'More', 'New .kafka File from Topic');
+    await runSubmenuItem(page, `${parcelTopic} ·`, 'More', 'New .kafka File from Topic');
     await line(parcelLabel).waitFor();
     await line('"size": "SMALL"').waitFor();
   });
