@@ -23,7 +23,6 @@ const connected = `(${state} =~ /^(running|attached)$/ || eddy.cluster.remote)`;
 const running = `${state} == running`;
 const embedded = `${running} && !eddy.cluster.remote`;
 const inMemory = 'eddy.cluster.runsInMemory';
-const usesTls = 'config.eddy.cluster.securityProtocol =~ /SSL$/';
 const hasFolder = 'workspaceFolderCount > 0 && !virtualWorkspace';
 const hasProject = `${hasFolder} && isWorkspaceTrusted`;
 const hasSchedule = 'eddy.kafkaFile.hasSchedule';
@@ -76,12 +75,10 @@ export const commandTable = {
   'eddy.learn.remove': { title: 'Delete Lesson Topics', enablement: running,
     menus: [onlyIf('eddy.learn.hasTopics', submenuItem('eddy.learning', '2_lessons@2'))] },
   'eddy.cluster.saveAndStop': { title: 'Stop Cluster', icon: 'debug-stop', enablement: `${state} != stopped`,
-    palette: running,
-    menus: [toolbarItem('explorer', '1_cluster@3', running),
+    palette: running, menus: [toolbarItem('explorer', '1_cluster@3', running),
       rowItem(/^cluster\.running/, 'inline@2', '9_cluster@2')] },
   'eddy.cluster.detach': { title: 'Detach from Cluster', icon: 'debug-disconnect',
-    palette: `${state} == attached`,
-    menus: [toolbarItem('explorer', '1_cluster@3', `${state} == attached`),
+    palette: `${state} == attached`, menus: [toolbarItem('explorer', '1_cluster@3', `${state} == attached`),
       rowItem(/^cluster\.attached/, 'inline@2', '9_cluster@2'), rowItem('failure.read.attached', 'inline@2')] },
   'eddy.cluster.saveAndRestart': { title: 'Restart Cluster', icon: 'debug-restart',
     palette: `${running} || ${state} == failed`,
@@ -97,16 +94,15 @@ export const commandTable = {
     menus: [toolbarItem('explorer', '1_cluster@1', connected), rowItem(/^cluster/, 'inline@1', '1_cluster@1')] },
   'eddy.cluster.start': { title: 'Start Cluster', icon: 'play',
     enablement: `${state} != running && ${state} != attached && ${state} != starting`,
-    palette: `${state} != running && ${state} != attached`, menus: [rowItem(/^cluster\.stopped/, 'inline@1')] },
+    palette: true, menus: [rowItem(/^cluster\.stopped/, 'inline@1')] },
   'eddy.cluster.showClientSetup': { title: 'Show Client Configuration…', icon: 'code', target: 'user',
-    palette: true,
-    menus: [rowItem(/^cluster\.(running|attached)/, '1_cluster@1'),
+    palette: true, menus: [rowItem(/^cluster\.(running|attached)/, '1_cluster@1'),
       rowItem(/^security\.(user|certified)$/, 'inline@1', '1_user@1')] },
   'eddy.cluster.setPassword': { title: 'Set Password…', icon: 'key', target: 'user',
     palette: 'config.eddy.cluster.securityProtocol =~ /^SASL/',
     menus: [rowItem('security.user', 'inline@2', '1_user@2')] },
   'eddy.cluster.openCertificate': { title: 'Open CA Certificate',
-    menus: [onlyIf(usesTls, submenuItem('eddy.setup', '2_clients@2'))] },
+    menus: [onlyIf('config.eddy.cluster.securityProtocol =~ /SSL$/', submenuItem('eddy.setup', '2_clients@2'))] },
   'eddy.cluster.openSettings': { title: 'Open Cluster Settings', icon: 'gear',
     menus: [toolbarItem('explorer', '3_more@1')] },
   'eddy.cluster.showLog': { title: 'Show Log', icon: 'output', palette: true,

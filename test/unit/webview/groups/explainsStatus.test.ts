@@ -37,7 +37,7 @@ function createFinding(rule: string, location: Partial<FindingRow['subject']>): 
 describe('explainsStatus', () => {
   for (const [{ id }, fact] of [
     [skippedMessages, skip],
-    [ignoredCommits, { type: 'skippedAhead', offset: 9, committed: 2, count: 7 }],
+    [ignoredCommits, { type: 'skippedAhead', offset: 9, committed: 2, count: 7, at: 0 }],
     [openTransaction, { type: 'transaction', transactionalId: 'shop', at: 0 }],
     [blockedRebalance, { type: 'rebalancing', at: 0 }],
     [emptyAssignment, { type: 'noPartitions', topics: ['orders'] }],

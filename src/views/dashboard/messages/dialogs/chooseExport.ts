@@ -7,8 +7,6 @@ import type { HostDialogs, PickItem } from '../../host/dashboardHost.ts';
 import type { ExportFormat } from '../exportRecords.ts';
 import type { ExportChoices, ExportScope, OpenExport } from '../runExport.ts';
 
-const formatNames: Readonly<Record<ExportFormat, string>> = { json: 'JSON', jsonl: 'JSON Lines', csv: 'CSV' };
-
 /** Returns undefined if the user cancels. */
 export async function chooseExport(
   host: HostDialogs,
@@ -27,7 +25,7 @@ export async function chooseExport(
   const scope = await host.pick(listScopes(choices, l10n), { title, placeholder });
   if (scope === undefined) return undefined;
   const name = portableFileName(`${isTopicList(choices.topic) ? 'messages' : choices.topic}.${format}`);
-  const file = await host.saveFile({ title, name, filters: { [formatNames[format]]: [format] } });
+  const file = await host.saveFile({ title, name, filters: { [format.toUpperCase()]: [format] } });
   return (
     file && { scope, format, name: file.name, write: (text) => file.write(text), close: () => file.close() }
   );
