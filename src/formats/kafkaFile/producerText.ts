@@ -12,7 +12,7 @@ import {
   type TextSpan,
   type ValueOrProblem,
 } from './syntax.ts';
-import { parseTemplate, renderTemplate, type TemplateFunctions } from './template.ts';
+import { parseTemplate, type TemplateFunctions } from './template.ts';
 import { readHeaders } from './values.ts';
 
 /**
@@ -220,11 +220,7 @@ function valueLines({ value, valueFormat, valueSchema }: ProducerText): readonly
   if (isSafeValue(value)) {
     return [...format, ...(hasStrayLines(value) ? [''] : []), value];
   }
-  // A value that the parser would misread is written as base64, which other tools also support. A template
-  // cannot be written as base64, so it becomes a `@value` pragma.
-  const bytes =
-    isPlainFormat(valueFormat) && value !== '' && !isTemplate(value) ? renderToBytes(value) : undefined;
-  if (bytes !== undefined) return ['value-format: string(base64)', base64(bytes)];
+  // A JSON string preserves the line endings, even if Git or an editor converts those of the file.
   return [...format, formatTextPragma('value', value)];
 }
 
@@ -235,10 +231,6 @@ function valueLines({ value, valueFormat, valueSchema }: ProducerText): readonly
 function hasStrayLines(value: string): boolean {
   const [item] = parseKafkaFile(`PRODUCER\ntopic: a\n${value}`).blocks;
   return item?.block.kind === 'producer' && strayLineProblems(item.block).length > 0;
-}
-
-function renderToBytes(value: string): Uint8Array {
-  return new TextEncoder().encode(renderTemplate(parseTemplate(value), 0));
 }
 
 function propertyLine(name: string, value = ''): readonly string[] {
@@ -259,10 +251,6 @@ export const emptyText: ProducerText = {
   every: '',
 };
 
-function base64(bytes: Uint8Array): string {
-  return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
-}
-
 export function fitsOnLine(text: string): boolean {
   return text === text.trim() && !/[\r\n]/.test(text);
 }
@@ -276,10 +264,6 @@ function isSafeValue(text: string): boolean {
   return (
     text !== '' && text === text.trim() && !looksLikeSyntax && !/^###/m.test(text) && !text.includes('\r')
   );
-}
-
-function isPlainFormat(format: string): boolean {
-  return format === '' || format === 'string' || format === 'string(utf8)';
 }
 
 function toTextSpan(text: string): TextSpan {

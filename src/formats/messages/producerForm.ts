@@ -31,10 +31,7 @@ export function toProducerText({ topic, key, value, headers, decoded }: Message)
       : key.length === 0
         ? { text: '', format: emptyFormat }
         : (toDecodedField(key, decoded?.key) ?? toSingleLineField(key));
-  const valueField =
-    value === null
-      ? emptyField
-      : (toDecodedField(value, decoded?.value) ?? toField(value, hasUniformLineEndings));
+  const valueField = value === null ? emptyField : (toDecodedField(value, decoded?.value) ?? toField(value));
   return {
     topic,
     key: keyField.text,
@@ -99,13 +96,8 @@ function toSingleLineField(bytes: Uint8Array): Field {
   return toField(bytes, (text) => !/[\r\n]/.test(text));
 }
 
-/** A multi-line field preserves line endings only if the text uses one kind of line ending. */
-function hasUniformLineEndings(text: string): boolean {
-  return !text.includes('\r') || text.split('\r\n').every((line) => !/[\r\n]/.test(line));
-}
-
 /** Returns text with template syntax escaped, or base64 for anything else. */
-function toField(bytes: Uint8Array, fits: (text: string) => boolean): Field {
+function toField(bytes: Uint8Array, fits: (text: string) => boolean = () => true): Field {
   const text = decodeLosslessText(bytes);
   return text !== undefined && fits(text)
     ? { text: escapeTemplate(text), format: '' }

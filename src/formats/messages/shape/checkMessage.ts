@@ -48,7 +48,9 @@ export function checkMessage(
   ];
 }
 
-function repeats({ field, values }: ShapeWarning, declared: ShapeWarning): boolean {
+function repeats({ field, template, values }: ShapeWarning, declared: ShapeWarning): boolean {
+  if ([template, declared.template].every((text) => text.startsWith('The value is not valid JSON')))
+    return true;
   const [subject = ''] = declared.values;
   return declared.field === field && (field === 'key' || values.includes(subject));
 }

@@ -1,10 +1,14 @@
 /** Edits the PRODUCER blocks in the text of `test-messages.kafka`. The rest of the text never changes. */
 import { LineIndex } from '../../../base/lineIndex.ts';
 import { parseKafkaFile } from '../../kafkaFile/parse.ts';
-import { type ProducerText, writeProducerText } from '../../kafkaFile/producerText.ts';
+import { emptyFormat, type ProducerText, writeProducerText } from '../../kafkaFile/producerText.ts';
 import { findProperty, type PositionedBlock } from '../../kafkaFile/syntax.ts';
+import type { SavedMessage } from './declaredPayload.ts';
+import { readTypeName } from './messageTypes.ts';
 
 export const maxKeptFileBytes = 1_000_000;
+/** A short line without templates or JSON objects. */
+const readableKey = /^[^{\p{Cc}]{1,40}$/u;
 
 /** Returns the label of the topic's default test message. */
 export function getKeptLabel(topic: string): string {
@@ -20,11 +24,28 @@ export function listProducerLabels(content: string, topic: string): readonly str
     .map(({ block }) => block.label.text);
 }
 
-export function findUnusedLabel(content: string, topic: string): string {
-  const labels = new Set(listProducerLabels(content, topic));
-  let label = getKeptLabel(topic);
-  for (let count = 2; labels.has(label); count++) label = `${getKeptLabel(topic)}-${count}`;
+/** Returns the name that the user sees. The default message has a fixed label, which does not describe it. */
+export function getDisplayName({ kind, label, text }: SavedMessage): string {
+  return kind === 'kept' ? suggestName(text) : label;
+}
+
+/** The message becomes the default if the topic has none. */
+export function findUnusedLabel(message: ProducerText, usedNames: readonly string[]): string {
+  const defaultLabel = getKeptLabel(message.topic);
+  if (!usedNames.includes(defaultLabel)) return defaultLabel;
+  const name = suggestName(message);
+  let label = name;
+  for (let count = 2; usedNames.includes(label); count++)
+    label = name === defaultLabel ? `${name}-${count}` : `${name} (${count})`;
   return label;
+}
+
+function suggestName(message: ProducerText): string {
+  const key = message.key.trim();
+  const typeName = readTypeName(message);
+  const isReadable = readableKey.test(key) && ![emptyFormat, 'string(base64)'].includes(message.keyFormat);
+  // Without the prefix, the block would replace its type in the list of message types.
+  return isReadable && key !== typeName ? key : `kept-${typeName ?? message.topic}`;
 }
 
 export function appendKeptBlock(content: string, message: ProducerText, label: string): string {

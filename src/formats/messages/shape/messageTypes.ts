@@ -45,10 +45,8 @@ export function listMessageTypes(
     types.set(name, { ...type, name });
   };
   const addSaved = (message: SavedMessage): void => {
-    const content = toContent(message.text);
-    const code = recognise(content);
-    const name =
-      message.label || (code?.name ?? groupByTrafficType([content])[0]?.name ?? getFileName(message));
+    const code = recognise(toContent(message.text));
+    const name = message.label || (code?.name ?? readTypeName(message.text) ?? getFileName(message));
     add({ name, origin: 'user', payloads: code?.payloads ?? [], saved: message });
   };
   for (const message of saved) if (message.kind === 'kept') addSaved(message);
@@ -66,6 +64,11 @@ export function listMessageTypes(
     return type.payloads.some(({ role }) => role === 'reads') ? 0 : 1;
   };
   return [...types.values()].sort((a, b) => rank(a) - rank(b));
+}
+
+/** Returns the type that a header or a field of the message declares. */
+export function readTypeName(text: ProducerText): string | undefined {
+  return groupByTrafficType([toContent(text)])[0]?.name;
 }
 
 function isUnnamedTest({ kind, label }: SavedMessage): boolean {

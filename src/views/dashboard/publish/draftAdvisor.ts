@@ -38,7 +38,7 @@ import { PublishedValues } from './publishedValues.ts';
 import type { DraftWarning } from './publishProtocol.ts';
 import type { Draft, PlacedId, SendRequest } from './publishRequests.ts';
 import {
-  describeType,
+  listTypeChoices,
   type SourcedSuggestion,
   suggestFromMessages,
   suggestFromSaved,
@@ -339,7 +339,7 @@ export class DraftAdvisor {
       typeName,
     });
     const choices = {
-      types: selected.types.map((type) => ({ name: type.name, label: describeType(type, l10n) })),
+      types: listTypeChoices(selected.types, l10n),
       typeName: selected.type?.name,
       noted: selected.noted,
     };

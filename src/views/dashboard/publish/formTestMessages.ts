@@ -62,14 +62,10 @@ export class FormTestMessages {
     await this.#advisor.refreshSaved(isRemoved);
   }
 
-  /**
-   * The form replaces its input with the test message only if both are equal. They differ if the block stores
-   * the value as base64, for example because of a final line break.
-   */
   #postSaved(name: string, draft: Draft, blocks: readonly SavedMessage[] | undefined): void {
     const saved = findSaved(blocks, name);
     if (saved?.text.topic !== draft.topic) return;
-    this.#frame.post({ type: 'testMessageSaved', name, draft: { ...draft, value: saved.text.value } });
+    this.#frame.post({ type: 'testMessageSaved', name, draft });
   }
 
   /** Returns the version that the form has received, so that an action never discards a newer one. */

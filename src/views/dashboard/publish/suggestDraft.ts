@@ -6,6 +6,7 @@
 
 import { basename } from 'node:path';
 import type { Localizer } from '../../../base/localizer.ts';
+import { shortenNames } from '../../../base/shortenNames.ts';
 import type { TopicEncoder } from '../../../client/schemas/encoder.ts';
 import { schemaExampleText } from '../../../formats/kafkaFile/schemaExample.ts';
 import type { ShapeText } from '../../../formats/messages/shape/compareShape.ts';
@@ -14,6 +15,7 @@ import type {
   ConfiguredSerializers,
   SavedMessage,
 } from '../../../formats/messages/shape/declaredPayload.ts';
+import { getDisplayName } from '../../../formats/messages/shape/keptMessage.ts';
 import { typeIdHeader } from '../../../formats/messages/shape/listeners.ts';
 import type { MessageType } from '../../../formats/messages/shape/messageTypes.ts';
 import type { PayloadSample } from '../../../formats/messages/shape/payloadSample.ts';
@@ -37,7 +39,20 @@ export interface SourcedSuggestion extends Omit<DraftSuggestion, 'canOpen'> {
 /** The form cannot edit a longer text. */
 export const maxTextLengths = { key: 64 * 1024, value: 256 * 1024 };
 
-export function describeType({ name, origin }: MessageType, l10n: Localizer): string {
+/** The number of characters that the type picker shows beside an editor. */
+const maxTypeNameLength = 22;
+
+export function listTypeChoices(types: readonly MessageType[], l10n: Localizer) {
+  const getName = ({ name, saved }: MessageType) => (saved?.kind === 'kept' ? getDisplayName(saved) : name);
+  const shortNames = shortenNames(types.map(getName), maxTypeNameLength);
+  return types.map((type) => ({
+    name: type.name,
+    label: describeType(type, shortNames.get(getName(type)) ?? type.name, l10n),
+  }));
+}
+
+function describeType({ origin, saved }: MessageType, name: string, l10n: Localizer): string {
+  if (saved?.kind === 'kept') return l10n.t('{0} · default', name);
   if (origin === 'user') return l10n.t('{0} · saved', name);
   return origin === 'traffic' ? l10n.t('{0} · from messages', name) : l10n.t('{0} · from code', name);
 }

@@ -4,7 +4,7 @@ import type { Localizer } from '../../../base/localizer.ts';
 import { keptMessagesPath } from '../../../base/projectPaths.ts';
 import { type ProducerText, writeProducerText } from '../../../formats/kafkaFile/producerText.ts';
 import type { SavedMessage } from '../../../formats/messages/shape/declaredPayload.ts';
-import { getKeptLabel } from '../../../formats/messages/shape/keptMessage.ts';
+import { getDisplayName, getKeptLabel } from '../../../formats/messages/shape/keptMessage.ts';
 import type { ConfirmOptions, DashboardHost } from '../host/dashboardHost.ts';
 import { TestMessageFile } from './testMessageFile.ts';
 
@@ -36,8 +36,8 @@ export class TestMessageActions {
     try {
       const { saved, isNew } = await this.#getFile().add(message);
       const notice = isNew
-        ? l10n.t('Saved the test message "{0}" in {1}.', saved.label, keptMessagesPath)
-        : l10n.t('This message is already saved as "{0}" in {1}.', saved.label, keptMessagesPath);
+        ? l10n.t('Saved the test message "{0}" in {1}.', getDisplayName(saved), keptMessagesPath)
+        : l10n.t('This message is already saved as "{0}" in {1}.', getDisplayName(saved), keptMessagesPath);
       if (showConfirmation === undefined) void this.#host.notify('status', notice);
       else showConfirmation(notice);
       return saved.label;
@@ -50,7 +50,8 @@ export class TestMessageActions {
   /** Returns true if the message was replaced. */
   update(target: SavedMessage, message: ProducerText): Promise<boolean> {
     const { l10n } = this.#host;
-    const question = l10n.t('Replace the test message "{0}" with the message in the form?', target.label);
+    const name = getDisplayName(target);
+    const question = l10n.t('Replace the test message "{0}" with the message in the form?', name);
     const detail = l10n.t(
       'This replaces its whole block in {0}, including options and comments.',
       target.site.path,
@@ -63,7 +64,8 @@ export class TestMessageActions {
   /** Returns true if the message was removed. */
   remove(target: SavedMessage): Promise<boolean> {
     const { l10n } = this.#host;
-    const question = l10n.t('Remove the test message "{0}" from {1}?', target.label, target.site.path);
+    const name = getDisplayName(target);
+    const question = l10n.t('Remove the test message "{0}" from {1}?', name, target.site.path);
     return this.#confirmEdit({ message: question, actions: [l10n.t('Remove')] }, () =>
       this.#getFile(target.keptFolder).remove(target),
     );

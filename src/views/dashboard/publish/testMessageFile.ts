@@ -4,6 +4,7 @@ import { isAbsolute, join } from 'node:path';
 import type { Localizer } from '../../../base/localizer.ts';
 import { keptMessagesPath } from '../../../base/projectPaths.ts';
 import { readFile, writeFile } from '../../../base/retryingFs.ts';
+import { TaskQueue } from '../../../base/taskQueue.ts';
 import { readFormat } from '../../../formats/kafkaFile/formats.ts';
 import {
   type ProducerText,
@@ -16,6 +17,7 @@ import { findSavedMessages } from '../../../formats/messages/shape/findSavedMess
 import {
   appendKeptBlock,
   findUnusedLabel,
+  getDisplayName,
   listProducerLabels,
   maxKeptFileBytes,
   removeKeptBlock,
@@ -28,7 +30,7 @@ import { toDisplayPath } from '../host/projectPaths.ts';
 const maxNameLength = 300;
 
 /** Edits run one at a time, because each page of `eddy ui` can edit the same file. */
-let lastEdit: Promise<unknown> = Promise.resolve();
+const editQueue = new TaskQueue();
 
 /** The methods reject with localized errors. */
 export class TestMessageFile {
@@ -46,9 +48,10 @@ export class TestMessageFile {
   add(message: ProducerText): Promise<{ readonly saved: SavedMessage; readonly isNew: boolean }> {
     return this.#edit((previous) => {
       const { topic } = message;
-      const label = findUnusedLabel(previous, topic);
-      const text = this.#prepare(message, label);
       const existing = listMessages(previous, topic);
+      const usedNames = [...listProducerLabels(previous, topic), ...existing.map(getDisplayName)];
+      const label = findUnusedLabel(message, usedNames);
+      const text = this.#prepare(message, label);
       const identical = existing.find((saved) => saved.label !== '' && isSameText(saved.text, text));
       if (identical !== undefined) return { content: previous, saved: identical, isNew: false };
       const content = appendKeptBlock(previous, text, label);
@@ -115,9 +118,7 @@ export class TestMessageFile {
   }
 
   #edit<Result extends { readonly content: string }>(change: (previous: string) => Result): Promise<Result> {
-    const result = lastEdit.then(() => rewriteFile(this.path, change, this.#l10n));
-    lastEdit = result.catch(() => undefined);
-    return result;
+    return editQueue.run(() => rewriteFile(this.path, change, this.#l10n));
   }
 }
 

@@ -74,6 +74,25 @@ describe('TestMessageActions', () => {
     assert.match(await keep(order), /already saved as "kept-orders"/);
   });
 
+  it('names a message by its key or type, and leaves the first one as the default', async () => {
+    assert.match(await keep({ ...order, key: 'o-1' }), /"o-1"/);
+    for (const key of ['o-1', ' o-2\n', '{{string.uuid}}'])
+      await keep({ ...order, key, value: '{"type":"Paid"}' });
+    const labels = (await findPayloads()).saved?.map(({ label }) => label);
+    assert.deepEqual(labels, ['kept-orders', 'o-1 (2)', 'o-2', 'kept-Paid']);
+    assert.equal(await getSample(), '{"key":"o-1","value":{"id":1}}');
+  });
+
+  for (const newline of ['\n', '\r\n'])
+    it(`keeps text readable and exact in a file with ${JSON.stringify(newline)}`, async () => {
+      for (const value of ['{\n "city": "대구"\n}\n', '[\r\n"대구"\r\n]\r\n', ' 대구\r\n###\n\r']) {
+        folder.write({ 'test-messages.kafka': newline });
+        await keep(toProducerText({ topic: 'orders', key: null, value: Buffer.from(value), headers: [] }));
+        assert.match(readFileSync(getFile(), 'utf8'), /대구/);
+        assert.equal((await getSaved('kept-orders')).text.value, value);
+      }
+    });
+
   it('renames a message, unless the name is empty or in use', async () => {
     folder.write({ 'test-messages.kafka': ownBlock });
     await keep(order);
