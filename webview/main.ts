@@ -41,18 +41,18 @@ function connectBrowser(root: HTMLElement): void {
   followAddress(views, (message) => channel.deliver(message));
 }
 
-/** F6 always moves to the next region. Other keys go to the active view, unless a control has the focus. */
+/** F6 always moves to the next region. Other keys go to the active view. */
 function onKey(event: KeyboardEvent): void {
-  if (event.key === 'F6') {
+  const view = views.find(({ id }) => id === state.view.value);
+  const isInDialog = event.composedPath().some((target) => target instanceof HTMLDialogElement);
+  const isShortcut = (event.ctrlKey || event.metaKey) && !isInDialog;
+  if (event.key === 'F6') focusRegion(event.shiftKey ? -1 : 1);
+  if (event.key === 'F6' || (isShortcut && view?.onShortcut?.(event))) {
     event.preventDefault();
-    // Otherwise, VS Code would also handle F6 and move the focus out of the dashboard.
+    // Otherwise, VS Code would also run its own command for the key.
     event.stopPropagation();
-    focusRegion(event.shiftKey ? -1 : 1);
-  } else if (!isControl(event.target)) {
-    const view = views.find(({ id }) => id === state.view.value);
-    if (view?.onKey?.(event) === true) {
-      event.preventDefault();
-    }
+  } else if (!isControl(event.target) && view?.onKey?.(event)) {
+    event.preventDefault();
   }
 }
 

@@ -276,16 +276,16 @@ describe('the Publish view', function () {
     await openView(page, 'Publish');
     await selectTopic(page, 'loans');
     await fillValue(page, '{"weight": 302}');
+    await field('Key').fill('loan-1');
     await runAction('Keep as test message');
-    await page.getByText('Saved the test message "kept-loans"').first().waitFor();
+    await page.getByText('Saved the test message "loan-1"').first().waitFor();
     assert.equal(await button(page, 'Rename…').count(), 0);
     await page.getByText('Suggested from test-messages.kafka').waitFor();
     assert.equal(await readValue(page), '{"weight": 302}');
     const picker = page.locator('.type-picker .selected-value');
     await fillValue(page, '{"weight": 900}\n');
     await runAction('Keep as test message');
-    await picker.getByText('kept-loans-2').waitFor();
-    // The block stores a value with a final line break as base64.
+    await picker.getByText('loan-1 (2)').waitFor();
     assert.equal(await readValue(page), '{"weight": 900}\n');
     await runAction('Rename test message…');
     await page.locator('dialog input').fill('heavy');

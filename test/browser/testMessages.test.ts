@@ -45,4 +45,15 @@ describe('the test messages of the Publish form', () => {
     await button(page, 'Publish').click();
     await status.getByText('Published to partition').waitFor();
   });
+
+  it('publishes with Ctrl+Enter after a click on the button or on the tab', async () => {
+    const waitForOffset = (offset: number) => page.locator('.result').getByText(`offset ${offset}`).waitFor();
+    await page.keyboard.press('ControlOrMeta+Enter');
+    await waitForOffset(2);
+    await openView(page, 'Messages');
+    await page.keyboard.press('ControlOrMeta+Enter');
+    await openView(page, 'Publish');
+    await page.keyboard.press('ControlOrMeta+Enter');
+    await waitForOffset(3);
+  });
 });

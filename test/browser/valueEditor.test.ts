@@ -80,11 +80,25 @@ describe('the value editor', () => {
     assert.equal(await page.locator('#value:focus').count(), 0);
   });
 
-  it('keeps the Undo history across tabs, but not across topics', async () => {
+  it('reports invalid JSON in one line', async () => {
+    const lines = page.getByRole('form').getByText(/valid JSON/);
+    await fillValue(page, 'plain');
+    await page.getByText('cannot be read as Parcel').waitFor();
+    await fillValue(page, '{"st"}');
+    assert.deepEqual(await lines.allInnerTexts(), [
+      'Invalid JSON at line 1, column 6. You can still publish it.',
+    ]);
+  });
+
+  it('keeps the Undo history across tabs and reloads, but not across topics', async () => {
     await fillValue(page, 'first');
     await fillValue(page, 'second');
+    await fillValue(page, 'third');
     await openView(page, 'Cluster');
     await openView(page, 'Publish');
+    await pressKeys('ControlOrMeta+z');
+    assert.equal(await readValue(page), 'second');
+    await page.reload();
     await valueEditor(page).press('ControlOrMeta+z');
     assert.equal(await readValue(page), 'first');
     await selectTopic(page, 'notes');
@@ -117,12 +131,16 @@ describe('the value editor', () => {
     assert.ok((await readValue(page)) === `${lines}1`);
   });
 
-  it('never restores the preview of a large value', async () => {
-    await fillValue(page, 'small');
-    await fillValue(page, 'line\n'.repeat(60_000));
+  it('undoes a large paste and the edits before it, and can restore the large value', async () => {
+    for (const value of ['tiny', 'small', 'line\n'.repeat(100_000)]) await fillValue(page, value);
+    for (const value of ['small', 'tiny']) {
+      await pressKeys('ControlOrMeta+z');
+      assert.equal(await readValue(page), value);
+    }
+    await button(page, 'Restore earlier text').click();
+    await page.getByText('500,000 characters').waitFor();
     await button(page, 'Remove value').click();
-    await valueEditor(page).press('ControlOrMeta+z');
-    assert.equal(await readValue(page), 'small');
+    assert.equal(await readValue(page), 'tiny');
   });
 
   it('completes the fields of the first message that the form has published to a topic', async () => {

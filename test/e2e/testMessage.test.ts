@@ -74,8 +74,9 @@ describe('test message for a listener', function () {
     await assertAccessible(dashboardFrame(page), 'Publish for a listener');
   });
 
-  it('starts the cluster, creates the topic and publishes with one click', async () => {
-    await button('Start cluster and publish').click();
+  it('starts the cluster, creates the topic and publishes with Ctrl+Enter', async () => {
+    await button('Start cluster and publish').waitFor();
+    await page.keyboard.press('ControlOrMeta+Enter');
     await dashboardFrame(page).getByRole('tabpanel').getByText('Published to partition').waitFor();
     const [message] = await sampleTopic(client ?? assert.fail('no client'), parcelTopic, {
       readTimeoutMs: 30_000,
@@ -98,6 +99,17 @@ describe('test message for a listener', function () {
     assert.equal(await readValue(dashboard), 'ab');
     await page.keyboard.type(' {{string.uu');
     await dashboard.getByRole('option', { name: 'string.uuid' }).waitFor();
+  });
+
+  it('keeps the Undo history while another editor hides the dashboard', async () => {
+    const dashboard = dashboardFrame(page);
+    for (const value of ['{"st"}', 'second']) await fillValue(dashboard, value);
+    await runCommand(page, 'File: New Untitled Text File');
+    await page.locator('iframe.webview').waitFor({ state: 'detached' });
+    await page.getByRole('tab', { name: 'Eddy: Kafka' }).click();
+    await valueEditor(dashboard).getByText('second').waitFor();
+    await page.keyboard.press('ControlOrMeta+z');
+    assert.equal(await readValue(dashboard), '{"st"}');
   });
 
   it('opens the class from the label, which still names it after an edit', async () => {

@@ -13,14 +13,13 @@ import {
   getSuggestion,
   getSuggestionNotes,
   getWarnings,
-  hasEarlierEdits,
   isAwaitingSuggestion,
   isFixCurrent,
   openSuggestionSource,
   selectType,
   showsCopiedMessage,
 } from './adviceState.ts';
-import { applyFix, editCopy, focusValue } from './publishActions.ts';
+import { applyFix, focusValue } from './publishActions.ts';
 import * as state from './publishState.ts';
 import { canUndo, undoReplacement } from './replacedDrafts.ts';
 import { hasStoredEdits } from './typeEdits.ts';
@@ -62,25 +61,19 @@ export function renderSuggestionSource(): TemplateResult | typeof nothing {
     ? l10n.t('Reset to saved message')
     : l10n.t('Reset to suggestion');
   const link = html`<button type="button" class="link" title=${l10n.t('Replaces the key, the value and the headers, and sets the count to 1')} @click=${acceptSuggestion}>${resetLabel}</button>`;
-  if (showsCopiedMessage() && !hasEarlierEdits()) return link;
+  if (showsCopiedMessage()) return link;
   return html`<span class="fact source">${icon('info')}${label}</span>
-    ${hasEarlierEdits() ? html`<span>${l10n.t('Your earlier edits were kept.')}</span>` : nothing}
     ${differsFromSuggestion() || state.draft.value.copies > 1 ? link : nothing}`;
 }
 
 /** Renders the link to input that the form no longer shows. */
 export function renderEarlierInput(): TemplateResult | typeof nothing {
-  if (canUndo()) {
-    const undo = (): void => {
-      undoReplacement();
-      focusValue();
-    };
-    return html`<button type="button" class="link" @click=${undo}>${l10n.t('Restore replaced text')}</button>`;
-  }
-  const left = state.leftDraft.value;
-  const { topic } = state.draft.value;
-  if (left === null || left.topic === topic || state.editedFields.value.size > 0) return nothing;
-  return html`<button type="button" class="link" title=${left.topic} @click=${() => editCopy({ ...left, topic })}>${l10n.t('Use the previous draft here')}</button>`;
+  if (!canUndo()) return nothing;
+  const undo = (): void => {
+    undoReplacement();
+    focusValue();
+  };
+  return html`<button type="button" class="link" @click=${undo}>${l10n.t('Restore earlier text')}</button>`;
 }
 
 export function renderSuggestionNotes(): TemplateResult | typeof nothing {

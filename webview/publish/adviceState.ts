@@ -19,6 +19,7 @@ import { readKeyField } from './readKeyField.ts';
 import { rememberInput } from './replacedDrafts.ts';
 import { mergeSuggestedIds } from './suggestedIds.ts';
 import { formType, loadTopicEdits, pickedType, switchType } from './typeEdits.ts';
+import { classifyDraft } from './valueHint.ts';
 
 const checkDebounceMs = 250;
 
@@ -65,6 +66,7 @@ export function selectType(name: string): void {
     // A copied message has no type, so it must not be stored as an edit of the selected one.
     if (showsCopiedMessage()) acceptSuggestion();
     if (isSelected) return;
+    state.draft.value = { ...state.draft.value, copies: 1 };
     pickedType.value = { topic: state.draft.value.topic, name };
     state.suggestedTopic.value = '';
   });
@@ -105,11 +107,6 @@ export function showsCopiedMessage(): boolean {
   return isCopied && state.sampleTopic.value === '' && differsFromSuggestion();
 }
 
-/** Returns true if the form shows older input in place of the suggestion. */
-export function hasEarlierEdits(): boolean {
-  return state.hadEdits.value && differsFromSuggestion();
-}
-
 /** Replaces the key, the value and the headers, even if edited. Resets the count and the tombstone option. */
 export function acceptSuggestion(): void {
   rememberInput(getSuggestedFields());
@@ -124,7 +121,13 @@ export function getWarnings(field: DraftWarning['field']): readonly DraftWarning
   const last = checked.value;
   const { topic, value } = state.draft.value;
   if (last?.draft.topic !== topic || isLarge(value)) return [];
-  return last.warnings.filter((warning) => warning.field === field);
+  const warnings = last.warnings.filter((warning) => warning.field === field);
+  if (field !== 'value' || warnings.length === 0) return warnings;
+  // The form reports a syntax error itself, with its position.
+  const isBroken = [last.draft, state.draft.value].some(
+    (draft) => classifyDraft(draft)?.kind === 'brokenJson',
+  );
+  return isBroken ? warnings.filter(({ fix }) => fix?.change.valueFormat) : warnings;
 }
 
 /** Returns the IDs that get a new value in each copy, or undefined until the message has been checked. */
@@ -225,7 +228,6 @@ function applySuggestion(): void {
   const draft = state.draft.value;
   state.suggestedTopic.value = draft.topic;
   const edited = state.editedFields.value;
-  state.hadEdits.value = edited.size > 0;
   state.appliedSuggestion.value = edited.size === 0 ? getSuggestion() : null;
   state.problems.value = [];
   // An edited value, or a text with a selected format, retains IDs that the sample's other fields repeat.
@@ -234,6 +236,8 @@ function applySuggestion(): void {
   const suggested = getSuggestedFields();
   state.sampleTopic.value = suggested.value === state.initialDraft.value ? '' : draft.topic;
   const merged = mergeSuggestion(draft, suggested, edited);
-  state.draft.value = mergeSuggestedIds(merged, getSuggestion()?.ids ?? [], edited);
+  // The count was entered for another message.
+  const copies = getSuggestion()?.isTestMessage && merged.value !== draft.value ? 1 : draft.copies;
+  state.draft.value = mergeSuggestedIds({ ...merged, copies }, getSuggestion()?.ids ?? [], edited);
   if (edited.has('value') && !edited.has('key')) followField(getFollowedField());
 }

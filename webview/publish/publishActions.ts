@@ -37,11 +37,12 @@ import {
   restoreTypeEdits,
   saveTypeEdits,
 } from './typeEdits.ts';
+import { restoreUndoSteps, savedUndoSteps } from './undoSteps.ts';
 import { handleCompletionMessage } from './valueCompletions.ts';
 import { withValueEditor } from './valueEditor.ts';
 
 const inspectDebounceMs = 120;
-/** The content of the value field before a large value replaced it. */
+/** The form's last value that was not large. */
 const smallValue = pageLifetime.variable('');
 
 export const publishModel: ViewModel = {
@@ -55,7 +56,8 @@ export const publishModel: ViewModel = {
     suggestWhileShown();
     warnWhileTyping();
     effect(() => {
-      const { topic } = state.draft.value;
+      const { topic, value } = state.draft.value;
+      if (!isLarge(value)) smallValue.value = value;
       if (!frame.hasTopic(topic)) return;
       state.existingTopic.value = topic;
       inputTopic.value = topic;
@@ -78,6 +80,7 @@ export const publishModel: ViewModel = {
       lastListener: state.lastListener.value,
       types: saveTypeEdits(),
       replaced: saveReplacedDrafts(),
+      undo: savedUndoSteps.value,
     };
   }),
   debouncesSave: true,
@@ -88,6 +91,7 @@ export const publishModel: ViewModel = {
     state.lastListener.value = parseListener(lastListener);
     restoreTypeEdits(asFields(saved).types);
     restoreReplacedDrafts(asFields(saved).replaced);
+    restoreUndoSteps(asFields(saved).undo);
     // Older versions did not track edits.
     const edited = Array.isArray(editedFields)
       ? editedFields
@@ -102,8 +106,6 @@ export const publishModel: ViewModel = {
 };
 
 export function changeDraft(change: Partial<Draft>): void {
-  const { value } = state.draft.value;
-  if (change.value !== undefined && isLarge(change.value) && !isLarge(value)) smallValue.value = value;
   const changed = { ...state.draft.value, ...change };
   const edited = [...findDifferences(state.draft.value, changed)];
   const keyField = edited.includes('value') && !edited.includes('key') ? getFollowedField() : undefined;
@@ -133,10 +135,16 @@ export function changeTopic(topic: string): void {
 }
 
 export function applyFix(change: Partial<Draft>): void {
-  if (change.value !== undefined) rememberInput();
-  changeDraft(change);
-  if (change.value !== undefined) state.copiedDraft.value = state.draft.value;
+  if (change.value === undefined) changeDraft(change);
+  else replaceText(change);
   if (change.key !== undefined) state.isKeyCopied.value = true;
+}
+
+/** Inserts generated text. The user can restore the input that it replaces. */
+function replaceText(change: Partial<Draft>): void {
+  rememberInput();
+  changeDraft(change);
+  state.copiedDraft.value = state.draft.value;
 }
 
 /** Follows the topic of the other views, unless the form has a draft for a topic that was not deleted. */
@@ -331,6 +339,7 @@ function handleMessage(message: DashboardUpdate): void {
   followTestMessage(message, withoutEmptyHeaders(state.draft.value));
   const change = handleSchemaMessage(message);
   if (change !== undefined) changeDraft(change);
+  if (message.type === 'schemaExample') replaceText({ [message.side]: message.text });
   if (message.type === 'largeValue') {
     markSynced(message.value);
     changeDraft({ value: message.value });

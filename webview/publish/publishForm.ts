@@ -34,7 +34,7 @@ import { emptyFormat } from './formats.ts';
 import { renderHeaders, renderLiteralHint } from './headerLines.ts';
 import { truncateForDisplay } from './largeValue.ts';
 import { renderNameHint, renderNameProblem } from './nameProblem.ts';
-import { changeDraft, changeTopic, createTopic, getSetUpStep, runPrimaryAction } from './publishActions.ts';
+import { changeDraft, changeTopic, createTopic, getSetUpStep } from './publishActions.ts';
 import { renderFooter } from './publishFooter.ts';
 import { renderPublishMenu } from './publishMenu.ts';
 import { renderOptions } from './publishOptions.ts';
@@ -69,12 +69,6 @@ export function renderPublishForm({ draft, ...others }: FormInput): TemplateResu
     aria-label=${l10n.t('Publish message')}
     data-region
     @submit=${(event: Event) => event.preventDefault()}
-    @keydown=${(event: KeyboardEvent) => {
-      if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) {
-        event.preventDefault();
-        if (!event.repeat) runPrimaryAction();
-      }
-    }}
   >
     ${renderTopicField(input)}${renderKeyField(input)}
     <div class="value-area">${renderValueField(input, draft.value)}${renderTopicNotes(input)}</div>

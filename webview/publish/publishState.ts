@@ -43,8 +43,6 @@ export const suggestedTopic = pageLifetime.signal('');
 export const sampleTopic = pageLifetime.signal('');
 /** The suggestion that has filled all fields. null if the form kept or received other content. */
 export const appliedSuggestion = pageLifetime.signal<DraftSuggestion | null>(null);
-/** True if the user edited the message before the suggestion came, for example for another listener. */
-export const hadEdits = pageLifetime.signal(false);
 /** The content that an action such as "Edit and resend" has put into the form. */
 export const copiedDraft = pageLifetime.signal<Draft | null>(null);
 /** True if the key was filled in by an action, and the user has not changed it. */
@@ -103,7 +101,6 @@ export function fill(content: Draft, edited: readonly TrackedField[]): void {
   editedFields.value = new Set(edited);
   sampleTopic.value = '';
   appliedSuggestion.value = null;
-  hadEdits.value = false;
   copiedDraft.value = content;
   isKeyCopied.value = true;
   draft.value = content;

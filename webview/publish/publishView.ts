@@ -2,34 +2,18 @@
 
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type {
-  GroupTopicSnapshot,
-  PracticeProtocol,
-  PracticeStatus,
-  ProtocolSupport,
-  PublishResult,
-  WatchTarget,
-} from '../../src/views/dashboard/dashboardProtocol.ts';
+import type { GroupTopicSnapshot } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { formatLagCount } from '../format/format.ts';
-import { getPracticeCount, setPracticeConsumers } from '../practice/practiceActions.ts';
+import { getPracticeCount, getPracticeTarget, setPracticeConsumers } from '../practice/practiceActions.ts';
 import { getEffectiveProtocol, getRunningConsumers, renderPracticeBar } from '../practice/practiceBar.ts';
+import { practice, protocol, support } from '../practice/practiceState.ts';
+import { live } from '../practice/watchedGroup.ts';
 import { openView } from '../state/actions.ts';
 import { type FormInput, renderPublishForm } from './publishForm.ts';
-import { renderPublishHistory } from './publishHistory.ts';
+import { type HistoryInput, renderPublishHistory } from './publishHistory.ts';
 import { showsPractice } from './publishState.ts';
 
-export interface PublishInput extends FormInput {
-  readonly sends: readonly PublishResult[];
-  readonly onlyThisTopic: boolean;
-  readonly practice: PracticeStatus;
-  readonly protocol: PracticeProtocol;
-  readonly support: ProtocolSupport | undefined;
-  /** The group and topic for practice consumers that are started from this view. */
-  readonly target: WatchTarget;
-  readonly snapshot: GroupTopicSnapshot | undefined;
-}
-
-export function renderPublishView(input: PublishInput): TemplateResult {
+export function renderPublishView(input: FormInput & HistoryInput): TemplateResult {
   const isPracticeShown = input.isPracticeTopic || showsPractice.value;
   return html`<div class="main two" id="view" role="tabpanel" aria-labelledby="tab-publish">
     ${renderPublishForm(input)}
@@ -40,10 +24,12 @@ export function renderPublishView(input: PublishInput): TemplateResult {
   </div>`;
 }
 
-function renderPractice(input: PublishInput): TemplateResult {
-  const { numbers, cluster, draft, practice, target, snapshot } = input;
+function renderPractice(input: FormInput): TemplateResult {
+  const { numbers, cluster, draft } = input;
+  const target = getPracticeTarget(draft.topic);
+  const snapshot = live.value?.snapshot;
   const topic = cluster.topics.find((candidate) => candidate.name === draft.topic);
-  const running = getRunningConsumers(practice, target);
+  const running = getRunningConsumers(practice.value, target);
   const watchedGroup =
     snapshot?.group === target.group && snapshot.topic === target.topic ? snapshot : undefined;
   return renderPracticeBar(
@@ -56,9 +42,9 @@ function renderPractice(input: PublishInput): TemplateResult {
       target,
       partitions: topic?.partitions ?? 0,
       snapshot: watchedGroup,
-      protocol: getEffectiveProtocol(practice, running, input.protocol),
-      support: input.support,
-      elsewhere: running.length === 0 && practice.consumers.length > 0 ? practice : undefined,
+      protocol: getEffectiveProtocol(practice.value, running, protocol.value),
+      support: support.value,
+      elsewhere: running.length === 0 && practice.value.consumers.length > 0 ? practice.value : undefined,
     },
     renderGroupsLink(watchedGroup, input),
   );
@@ -66,7 +52,7 @@ function renderPractice(input: PublishInput): TemplateResult {
 
 function renderGroupsLink(
   watchedGroup: GroupTopicSnapshot | undefined,
-  { numbers }: PublishInput,
+  { numbers }: FormInput,
 ): TemplateResult {
   const lag =
     watchedGroup === undefined || watchedGroup.lag === null ? null : formatLagCount(watchedGroup, numbers);

@@ -49,9 +49,13 @@ export function restoreReplacedDrafts(saved: unknown): void {
   replaced.value = drafts.slice(-maxDrafts).map((draft) => parseDraft(draft, state.initialDraft));
 }
 
+/** An unedited form also offers the input of the previous topic, which may have been the wrong one. */
 function findReplaced(): Draft | undefined {
   const current = state.draft.value;
-  return replaced.value.findLast(
+  const left = state.leftDraft.value;
+  const isMovable = left !== null && left.topic !== current.topic && state.editedFields.value.size === 0;
+  const moved = isMovable ? [{ ...left, topic: current.topic }] : [];
+  return [...moved, ...replaced.value].findLast(
     (draft) => draft.topic === current.topic && findDifferences(draft, current).length > 0,
   );
 }

@@ -14,13 +14,7 @@ import { getWarnings } from './adviceState.ts';
 import { parseSchemaFormat } from './formats.ts';
 import { changeDraft } from './publishActions.ts';
 import type { FormInput } from './publishForm.ts';
-import {
-  createFormatChange,
-  getSchemaStatus,
-  getTextBeforeExample,
-  runSchemaAction,
-  type SchemaSide,
-} from './schemaState.ts';
+import { createFormatChange, getSchemaStatus, runSchemaAction, type SchemaSide } from './schemaState.ts';
 import { withValueEditor } from './valueEditor.ts';
 
 type Rendered = TemplateResult | typeof nothing;
@@ -34,14 +28,12 @@ export function renderSchemaSection(side: SchemaSide, { draft, isReadOnly }: For
   }
   const { resolved, failure, problems = [] } = status ?? {};
   const label = resolved?.label ?? (draft[`${side}Schema`] || l10n.t('Select a schema'));
-  const replacedText = getTextBeforeExample(side);
   return html`<div class="schema" role="group" aria-label=${side === 'key' ? l10n.t('Key schema') : l10n.t('Value schema')}>
       <button type="button" class="picker" title=${label} aria-haspopup="listbox" @click=${() => runSchemaAction('pick', side)}>
         <span class="cut">${label}</span>${icon('chevron-down')}
       </button>
       ${resolved ? renderSchemaDetail(resolved.detail, side) : nothing}
       <span class="examples">
-        ${replacedText ? renderLink(l10n.t('Undo'), () => changeDraft({ [side]: replacedText })) : nothing}
         ${button({ label: l10n.t('Example'), disabled: !resolved, onPress: () => runSchemaAction('example', side) })}
         ${button({ label: l10n.t('Random data'), tooltip: l10n.t('An example with templates for fields such as id, email, and createdAt'), disabled: !resolved, onPress: () => runSchemaAction('random', side) })}
       </span>

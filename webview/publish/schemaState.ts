@@ -8,7 +8,7 @@ import type {
   SchemaStatus,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { post } from '../page/host.ts';
-import { clusterLifetime, pageLifetime } from '../page/lifetime.ts';
+import { clusterLifetime } from '../page/lifetime.ts';
 import { parseSchemaFormat } from './formats.ts';
 import { isLarge } from './largeValue.ts';
 import * as state from './publishState.ts';
@@ -21,7 +21,6 @@ const checkDebounceMs = 200;
 const responses = clusterLifetime.signal<BySide<Extract<DashboardUpdate, { readonly type: 'schemaStatus' }>>>(
   {},
 );
-const replacedTexts = pageLifetime.signal<BySide<{ readonly typed: string; readonly example: string }>>({});
 
 /** Returns undefined until the host has responded for the form's current schema. */
 export function getSchemaStatus(side: SchemaSide): SchemaStatus | undefined {
@@ -31,15 +30,6 @@ export function getSchemaStatus(side: SchemaSide): SchemaStatus | undefined {
     (name) => response?.about[name] === field[name],
   );
   return isCurrent ? response?.status : undefined;
-}
-
-/**
- * Returns the text that the field had before a generated example replaced it. Returns undefined once the user
- * has edited the example.
- */
-export function getTextBeforeExample(side: SchemaSide): string | undefined {
-  const last = replacedTexts.value[side];
-  return last?.example === state.draft.value[side] ? last.typed : undefined;
 }
 
 export function runSchemaAction(action: SchemaAction, side: SchemaSide): void {
@@ -58,13 +48,8 @@ export function createFormatChange(side: SchemaSide, format: string, schema?: st
 export function handleSchemaMessage(message: DashboardUpdate): Partial<Draft> | undefined {
   if (message.type === 'schemaStatus')
     responses.value = { ...responses.value, [message.about.side]: message };
-  if (message.type === 'schemaPicked')
-    return createFormatChange(message.side, message.format, message.schema);
-  if (message.type !== 'schemaExample') return undefined;
-  const { side, text: example } = message;
-  const typed = getTextBeforeExample(side) ?? state.draft.value[side];
-  replacedTexts.value = { ...replacedTexts.value, [side]: { typed, example } };
-  return { [side]: example };
+  if (message.type !== 'schemaPicked') return undefined;
+  return createFormatChange(message.side, message.format, message.schema);
 }
 
 /**

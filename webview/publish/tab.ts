@@ -3,14 +3,13 @@
 import * as l10n from '@vscode/l10n';
 import { html } from 'lit-html';
 import { example } from '../example/exampleState.ts';
-import { getPracticeTarget } from '../practice/practiceActions.ts';
-import { practice, protocol, support } from '../practice/practiceState.ts';
-import { live } from '../practice/watchedGroup.ts';
+import { practice } from '../practice/practiceState.ts';
 import * as frame from '../state/state.ts';
 import type { View } from '../state/view.ts';
-import { publishModel } from './publishActions.ts';
+import { publishModel, runPrimaryAction } from './publishActions.ts';
 import * as state from './publishState.ts';
 import { renderPublishView } from './publishView.ts';
+import { withValueEditor } from './valueEditor.ts';
 
 /** The start of `learnTopic` in `src/views/learn/lesson.ts`, which the webview cannot import. */
 const lessonTopicPrefix = 'learn.order.';
@@ -34,15 +33,19 @@ export const publishTab: View = {
       isReadOnly: frame.isReadOnly.value,
       onlyThisTopic: state.onlyThisTopic.value,
       sends: state.sends.value,
-      practice: practice.value,
       isPracticeTopic: isPracticeTopic(state.draft.value.topic),
-      protocol: protocol.value,
-      support: support.value,
-      target: getPracticeTarget(state.draft.value.topic),
-      snapshot: live.value?.snapshot,
       publishKey,
     }),
   status: () => html``,
+  onShortcut(event) {
+    if (frame.cluster.value.status === 'loading') return false;
+    // A text field has its own Undo.
+    const isUndo =
+      event.key === 'z' && !event.shiftKey && !(event.composedPath()[0] instanceof HTMLInputElement);
+    if (isUndo) withValueEditor((editor) => editor.undo());
+    if (event.key === 'Enter' && !event.repeat) runPrimaryAction();
+    return isUndo || event.key === 'Enter';
+  },
 };
 
 /** Returns true for the topics of the example and the lessons, and for one that practice consumers read. */

@@ -21,6 +21,10 @@ export interface ValueEditorOptions {
   readonly invalid: boolean;
   readonly problems: SchemaStatus['problems'];
   readonly onInput: (value: string) => void;
+  /** Called for Undo while the editor shows the read-only preview of a large value. */
+  readonly onUndoPreview: () => void;
+  readonly readUndoSteps: (historyKey: string) => readonly string[];
+  readonly saveUndoSteps: (historyKey: string, values: readonly string[]) => void;
   readonly complete: (text: string, offset: number) => Promise<ValueCompletions>;
 }
 
@@ -28,6 +32,7 @@ export interface ValueEditor {
   readonly element: HTMLElement;
   update(options: ValueEditorOptions): void;
   focus(): void;
+  undo(): void;
   /** Replaces the selection, and adds quotes where JSON requires them. */
   insertTemplate(template: string): void;
   /** Selects a range and scrolls to it. */

@@ -1,5 +1,6 @@
 /** Renders the value field with its size, its JSON status and the template menu. */
 
+import { computed } from '@preact/signals-core';
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Draft } from '../../src/views/dashboard/dashboardProtocol.ts';
@@ -7,7 +8,7 @@ import { button } from '../controls/controls.ts';
 import { icon } from '../controls/icons.ts';
 import { menuItem, moreMenu } from '../controls/moreMenu.ts';
 import { byteLength, type NumberFormatter } from '../format/format.ts';
-import { clusters } from '../state/state.ts';
+import { clusterId } from '../state/state.ts';
 import { renderWarnings } from './adviceLines.ts';
 import { renderFieldProblems } from './draftProblems.ts';
 import { countEncodedBytes, parseSchemaFormat } from './formats.ts';
@@ -15,12 +16,16 @@ import { renderLiteralHint } from './headerLines.ts';
 import { isLarge } from './largeValue.ts';
 import { changeDraft, removeLargeValue, saveKafka } from './publishActions.ts';
 import type { FormInput } from './publishForm.ts';
+import * as state from './publishState.ts';
 import { renderSchemaSection } from './schemaLines.ts';
 import { getSchemaStatus } from './schemaState.ts';
 import { findFieldWithLiteral, templateChoices, unescapeLiterals } from './templates.ts';
+import { readUndoSteps, saveUndoSteps } from './undoSteps.ts';
 import { requestCompletions } from './valueCompletions.ts';
 import { renderValueEditor, withValueEditor } from './valueEditor.ts';
-import { classifyValue } from './valueHint.ts';
+import { classifyDraft } from './valueHint.ts';
+
+const valueHint = computed(() => classifyDraft(state.draft.value));
 
 /** @param fullValue The complete value, of which the form may show only the start. */
 export function renderValueField(input: FormInput, fullValue: string): TemplateResult {
@@ -29,7 +34,7 @@ export function renderValueField(input: FormInput, fullValue: string): TemplateR
   const schemaProblems = getSchemaStatus('value')?.problems ?? [];
   const isTruncated = isLarge(fullValue);
   return html`${renderValueEditor({
-    historyKey: JSON.stringify([clusters.value.selected, draft.topic]),
+    historyKey: JSON.stringify([clusterId.value, draft.topic]),
     label: l10n.t('Value'),
     value: draft.value,
     disabled: draft.tombstone,
@@ -39,11 +44,24 @@ export function renderValueField(input: FormInput, fullValue: string): TemplateR
     complete: requestCompletions,
     placeholder: l10n.t('JSON or any text'),
     onInput: (value) => changeDraft({ value }),
+    onUndoPreview: removeLargeValue,
+    readUndoSteps,
+    saveUndoSteps,
   })}
     ${isTruncated ? html`<div class="hint problem">${l10n.t('Only the beginning is shown. To edit the value, select Save as .kafka.')}</div>` : nothing}
     ${renderLiteralHint(findFieldWithLiteral(draft) === 'value')}
-    ${renderFieldProblems(problems, 'value', 'valueFormat', 'valueSchema')}
+    ${renderFieldProblems(problems, 'value', 'valueFormat', 'valueSchema')}${isInvalid ? nothing : renderSyntaxError()}
     ${renderSchemaSection('value', input)}${renderWarnings('value')}`;
+}
+
+function renderSyntaxError(): TemplateResult | typeof nothing {
+  if (valueHint.value?.kind !== 'brokenJson') return nothing;
+  const { at } = valueHint.value;
+  const text =
+    at === undefined
+      ? l10n.t('Invalid JSON. You can still publish it.')
+      : l10n.t('Invalid JSON at line {0}, column {1}. You can still publish it.', at.line, at.column);
+  return html`<div class="differences"><div><span class="fact">${icon('warning', 'warn')}<span>${text}</span></span></div></div>`;
 }
 
 /** Renders the value's status and size, and the action that fits the value. */
@@ -73,11 +91,9 @@ function renderLargeValueSize(value: string, numbers: NumberFormatter): Template
   return html`<span>${l10n.t('{0} characters', numbers.count(value.length))}</span>`;
 }
 
-/** Renders nothing while the status is unknown. */
 function renderSchemaStatus(numbers: NumberFormatter): TemplateResult | typeof nothing {
   const { bytes = null, problems = [] } = getSchemaStatus('value') ?? {};
-  if (problems.length > 0) return html`<span>${l10n.t('problems: {0}', problems.length)}</span>`;
-  if (bytes === null) return nothing;
+  if (bytes === null || problems.length > 0) return nothing;
   return html`<span class="fact ok">${icon('check')}${l10n.t('Matches the schema')}</span>
     <span>${l10n.t('{0} B', numbers.count(bytes))}</span>`;
 }
@@ -88,21 +104,14 @@ function renderValueInfo(draft: Draft, numbers: NumberFormatter): TemplateResult
   const length = html`<span>${l10n.t('{0} B', numbers.count(bytes ?? byteLength(unescapeLiterals(value))))}</span>`;
   if (bytes !== undefined) return length;
   if (parseSchemaFormat(valueFormat) !== undefined) return html`${renderSchemaStatus(numbers)}`;
-  const hint = classifyValue(value);
-  switch (hint.kind) {
+  switch (valueHint.value?.kind) {
     case 'json':
       return html`<span class="fact ok">${icon('check')}JSON</span>${length}`;
     case 'text':
       return html`<span>${l10n.t('plain text')}</span>${length}`;
     case 'empty':
       return html`<span>${l10n.t('Empty value (0 bytes), not a tombstone')}</span>`;
-    case 'brokenJson': {
-      const { at } = hint;
-      const text =
-        at === undefined
-          ? l10n.t('Invalid JSON. You can still publish it.')
-          : l10n.t('Invalid JSON at line {0}, column {1}. You can still publish it.', at.line, at.column);
-      return html`<span class="fact warn" title=${text}>${icon('warning')}<span class="cut">${text}</span></span>${length}`;
-    }
+    default:
+      return length;
   }
 }

@@ -1,5 +1,8 @@
 /** Classifies the text in the value field. The result is only a hint, and any text can be sent. */
 import { LineIndex } from '../../src/base/lineIndex.ts';
+import type { Draft } from '../../src/views/dashboard/dashboardProtocol.ts';
+import { parseSchemaFormat } from './formats.ts';
+import { isLarge } from './largeValue.ts';
 import { maskTemplates } from './templates.ts';
 
 export type ValueHint =
@@ -11,6 +14,12 @@ export type ValueHint =
 export interface TextPosition {
   readonly line: number;
   readonly column: number;
+}
+
+/** Returns undefined if the value is not sent, is too large to check, or is checked against a schema. */
+export function classifyDraft({ value, valueFormat, tombstone }: Draft): ValueHint | undefined {
+  if (tombstone || isLarge(value) || parseSchemaFormat(valueFormat) !== undefined) return undefined;
+  return classifyValue(value);
 }
 
 export function classifyValue(value: string): ValueHint {

@@ -48,4 +48,6 @@ export interface View extends ViewModel {
   stoppedStatus?(): TemplateResult | undefined;
   /** Handles a key that no control has used. Returns true if it was handled. */
   onKey?(event: KeyboardEvent): boolean;
+  /** Handles a key with Ctrl or Cmd, even if a control has the focus. Returns true if it was handled. */
+  onShortcut?(event: KeyboardEvent): boolean;
 }

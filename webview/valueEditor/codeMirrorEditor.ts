@@ -1,11 +1,11 @@
 /** Keeps a CodeMirror view and the value of the Publish form equal. */
 import { autocompletion, closeBrackets } from '@codemirror/autocomplete';
-import { history, isolateHistory, undoDepth } from '@codemirror/commands';
+import { history, isolateHistory, undo, undoDepth } from '@codemirror/commands';
 import { bracketMatching, foldGutter, indentOnInput } from '@codemirror/language';
 import { linter } from '@codemirror/lint';
 import { search } from '@codemirror/search';
 import { Compartment, EditorState, type Extension, type Transaction } from '@codemirror/state';
-import { EditorView, highlightSpecialChars, lineNumbers, placeholder } from '@codemirror/view';
+import { EditorView, highlightSpecialChars, keymap, lineNumbers, placeholder } from '@codemirror/view';
 import type { EditorPhrases } from '../publish/editorPhrases.ts';
 import { quoteTemplate } from '../publish/templates.ts';
 import type { ValueEditor, ValueEditorOptions } from '../publish/valueEditor.ts';
@@ -18,6 +18,7 @@ import { valueLanguage } from './valueLanguage.ts';
 
 const lintDebounceMs = 400;
 const settings = new Compartment();
+const separateStep = { annotations: isolateHistory.of('full') };
 
 export class CodeMirrorEditor implements ValueEditor {
   readonly element = document.createElement('div');
@@ -38,7 +39,7 @@ export class CodeMirrorEditor implements ValueEditor {
       state: this.#createState(),
       dispatchTransactions: (transactions) => this.#apply(transactions),
     });
-    takeOverHostCommands(this.#view);
+    takeOverHostCommands(this.#view, () => this.undo());
   }
 
   update(options: ValueEditorOptions): void {
@@ -52,14 +53,21 @@ export class CodeMirrorEditor implements ValueEditor {
       view.setState(this.#createState());
       return;
     }
-    if (isReplaced)
-      view.dispatch(replaceExactValue(view.state, options.value), { annotations: isolateHistory.of('full') });
+    if (isReplaced) view.dispatch(replaceExactValue(view.state, options.value), separateStep);
     if (printSettings(options) !== printSettings(previous))
       view.dispatch({ effects: settings.reconfigure(this.#createSettings()) });
   }
 
   focus(): void {
     this.#view.focus();
+  }
+
+  undo(): boolean {
+    if (this.#options.disabled) return false;
+    this.focus();
+    if (this.#options.readOnly) this.#options.onUndoPreview();
+    else undo(this.#view);
+    return true;
   }
 
   insertTemplate(template: string): void {
@@ -80,17 +88,41 @@ export class CodeMirrorEditor implements ValueEditor {
   #apply(transactions: readonly Transaction[]): void {
     this.#view.update(transactions);
     if (!transactions.some(({ docChanged }) => docChanged)) return;
+    for (const transaction of transactions) this.#saveUndoStep(transaction);
     const value = readExactValue(this.#view.state);
     if (value === this.#options.value) return;
     this.#options = { ...this.#options, value };
     this.#options.onInput(value);
   }
 
+  /** CodeMirror can serialize its history, but that would lose the line endings. */
+  #saveUndoStep(transaction: Transaction): void {
+    const { startState, state } = transaction;
+    if (undoDepth(state) === undoDepth(startState)) return;
+    const { historyKey, readUndoSteps, saveUndoSteps } = this.#options;
+    const steps = readUndoSteps(historyKey);
+    if (transaction.isUserEvent('undo')) saveUndoSteps(historyKey, steps.slice(0, -1));
+    else saveUndoSteps(historyKey, [...steps, readExactValue(startState)]);
+  }
+
+  /** Replays the saved steps to build the Undo history. */
   #createState(): EditorState {
-    return createExactState(this.#options.value, [
+    const { value, readOnly, historyKey, readUndoSteps, saveUndoSteps } = this.#options;
+    const steps = readOnly ? [] : [...readUndoSteps(historyKey)];
+    if (steps.at(-1) === value) steps.pop();
+    if (!readOnly) saveUndoSteps(historyKey, steps);
+    const [oldest = value, ...later] = [...steps, value];
+    let state = createExactState(oldest, this.#createExtensions());
+    for (const text of later) state = state.update(replaceExactValue(state, text), separateStep).state;
+    return state;
+  }
+
+  #createExtensions(): Extension {
+    return [
       settings.of(this.#createSettings()),
       valueLanguage,
       editorTheme,
+      keymap.of([{ key: 'Mod-z', run: () => this.undo() }]),
       editorKeys,
       EditorView.lineWrapping,
       lineNumbers(),
@@ -110,7 +142,7 @@ export class CodeMirrorEditor implements ValueEditor {
         delay: lintDebounceMs,
         needsRefresh: ({ transactions }) => transactions.some(({ reconfigured }) => reconfigured),
       }),
-    ]);
+    ];
   }
 
   #createSettings(): Extension {

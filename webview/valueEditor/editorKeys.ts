@@ -1,13 +1,13 @@
 /** The keys of the value editor, and their separation from VS Code's own commands. */
 import { acceptCompletion, closeBracketsKeymap } from '@codemirror/autocomplete';
-import { defaultKeymap, historyKeymap, redo, selectAll, undo } from '@codemirror/commands';
+import { defaultKeymap, historyKeymap, redo, selectAll } from '@codemirror/commands';
 import { foldKeymap } from '@codemirror/language';
 import { nextDiagnostic } from '@codemirror/lint';
 import { searchKeymap } from '@codemirror/search';
 import type { Extension } from '@codemirror/state';
 import { type Command, type EditorView, keymap } from '@codemirror/view';
 
-/** Tab accepts an open suggestion. Otherwise, it moves the focus. The form handles Ctrl+Enter. */
+/** Tab accepts an open suggestion. Otherwise, it moves the focus. The tab handles Ctrl+Enter. */
 export const editorKeys: Extension = keymap.of([
   ...closeBracketsKeymap,
   ...searchKeymap,
@@ -19,9 +19,8 @@ export const editorKeys: Extension = keymap.of([
   { key: 'F8', run: nextDiagnostic },
 ]);
 
-const menuCommands: Readonly<Record<string, Command>> = { undo, redo, selectAll };
-
-export function takeOverHostCommands(view: EditorView): void {
+export function takeOverHostCommands(view: EditorView, undo: Command): void {
+  const menuCommands: Readonly<Record<string, Command>> = { undo, redo, selectAll };
   // VS Code runs its own command for every key that reaches the window, even if the key was handled. The
   // clipboard keys must reach it, and they have no binding here.
   view.dom.addEventListener('keydown', (event) => {

@@ -96,7 +96,7 @@ export class DashboardPage {
   }
 
   async restoreReplacedText(): Promise<void> {
-    await button(this.#page, 'Restore replaced text').click();
+    await button(this.#page, 'Restore earlier text').click();
     await this.#focusedValue.waitFor();
   }
 

@@ -68,6 +68,8 @@ async function checkList(model: Model, { dashboard }: System): Promise<void> {
 
 async function checkForm(model: Model, { dashboard }: System): Promise<void> {
   const shown = { ...(await dashboard.readForm()), topic: await dashboard.readTopic() };
+  // The form resets the count when it loads a test message.
+  if (model.keptValues.length > 0 && shown.count === 1) model.current.count = undefined;
   const { form, count = shown.count } = model.current;
   assert.deepEqual(shown, { ...shown, ...form.copied, ...form.typed, count, topic: model.topic });
 }

@@ -63,8 +63,7 @@ export class FormTestMessages {
   }
 
   #postSaved(name: string, draft: Draft, blocks: readonly SavedMessage[] | undefined): void {
-    const saved = findSaved(blocks, name);
-    if (saved?.text.topic !== draft.topic) return;
+    if (findSaved(blocks, name)?.text.topic !== draft.topic) return;
     this.#frame.post({ type: 'testMessageSaved', name, draft });
   }
 

@@ -24,7 +24,6 @@ import { live, pausedGroup, watch, watchGroup } from '../../../../webview/practi
 import {
   acceptSuggestion,
   getWarnings,
-  hasEarlierEdits,
   isFixCurrent,
   selectType,
 } from '../../../../webview/publish/adviceState.ts';
@@ -238,6 +237,7 @@ describe('dashboard actions', () => {
       lastListener: null,
       types: { form: null, picked: null, topic: topicName, edits: [] },
       replaced: [],
+      undo: { key: '', values: [] },
     });
     publishing.publishModel.restore(page.savedState.publish);
     assert.deepEqual([draft.value, keptNames.value], [typed, new Set(['orderCreated'])]);
@@ -434,10 +434,9 @@ describe('dashboard actions', () => {
       assert.deepEqual(content(), ['15', 'long', '{"id":15}']);
     });
 
-    it('reports edits that a new suggestion has kept, but not edits of the suggestion', () => {
+    it('keeps an edited value when a lens requests a new suggestion', () => {
       suggest('14');
       publishing.changeDraft({ value: '{"broken"' });
-      assert.equal(hasEarlierEdits(), false);
       page.receive({
         type: 'show',
         view: 'publish',
@@ -445,9 +444,7 @@ describe('dashboard actions', () => {
         listener: { path: 'Orders.java', line: 8 },
       });
       suggest('15');
-      assert.deepEqual([draft.value.value, hasEarlierEdits()], ['{"broken"', true]);
-      acceptSuggestion();
-      assert.equal(hasEarlierEdits(), false);
+      assert.equal(draft.value.value, '{"broken"');
     });
 
     it("fills the form for a listener, keeps typed text, and sets up only the listener's topic", () => {
@@ -488,7 +485,6 @@ describe('dashboard actions', () => {
         assert.deepEqual([selectLens('loans'), draft.value.key, draft.value.tombstone], ['loans', '', false]);
         publishing.publishModel.restore(page.savedState.publish);
         assert.deepEqual([selectLens('orders', typesAfter), draft.value.key], ['typed', 'k']);
-        assert.equal(hasEarlierEdits(), true);
       });
     }
 
@@ -568,7 +564,7 @@ describe('dashboard actions', () => {
       publishing.changeDraft({ value: 'typed' });
       page.receive({ type: 'draft', draft: { ...initialDraft, topic: topicName, value: 'copy' } });
       suggest('2', '', topicName);
-      assert.deepEqual([draft.value.value, hasEarlierEdits()], ['copy', false]);
+      assert.equal(draft.value.value, 'copy');
       publishing.changeTopic('orders');
       suggest('14');
       assert.equal(draft.value.value, 'typed');
@@ -613,7 +609,8 @@ describe('dashboard actions', () => {
 
     it('restores replaced text, also after a reload', () => {
       const resend = (): void => page.receive({ type: 'draft', draft: { ...initialDraft, topic: 'orders' } });
-      for (const replace of [resend, acceptSuggestion, publishing.clearForm]) {
+      const example = (): void => page.receive({ type: 'schemaExample', side: 'value', text: '{}' });
+      for (const replace of [resend, example, acceptSuggestion, publishing.clearForm]) {
         publishing.changeDraft({ value: replace.name });
         replace();
         replace();
@@ -631,6 +628,26 @@ describe('dashboard actions', () => {
         undoReplacement();
         assert.equal(draft.value.value, 'typed');
       });
+
+    it('restores the text that was typed for the wrong topic, and keeps it there too', () => {
+      publishing.changeDraft({ value: 'misplaced' });
+      publishing.changeTopic(topicName);
+      undoReplacement();
+      assert.deepEqual([draft.value.topic, draft.value.value], [topicName, 'misplaced']);
+      publishing.changeTopic('orders');
+      assert.equal(draft.value.value, 'misplaced');
+    });
+
+    it('resets the count when a test message is loaded or selected, but not when it is renewed', () => {
+      const suggestion = { ...label, isTestMessage: true, fields: { value: 'kept' } };
+      const load = (): void => page.receive({ type: 'suggestion', topic: 'orders', suggestion });
+      const counts = [load, load, () => selectType('other')].map((action) => {
+        publishing.changeDraft({ copies: 50 });
+        action();
+        return draft.value.copies;
+      });
+      assert.deepEqual(counts, [1, 50, 1]);
+    });
 
     it('opens the drafts that version 0.4.0 saved', () => {
       const stored = {
