@@ -127,6 +127,19 @@ describe('the Groups view', function () {
     assert.deepEqual(await getOffsets('invoices'), [1, 2, 1]);
   });
 
+  it('shows and skips the first message that a crashed consumer has received', async () => {
+    const crash = () => Promise.reject(new TypeError('No buyer.'));
+    await startConsumerAtEnd(clean, { brokers, topic, groupId: 'receipts', clientId: 'receipts' }, crash);
+    const [before = 0] = await getOffsets('receipts');
+    await client.produce(['bad', 'good'].map((text) => ({ topic, partition: 0, value: Buffer.from(text) })));
+    await openGroup('receipts');
+    await button(page, 'Skip message…').click();
+    await dialog(page).getByText('Value: bad').waitFor();
+    await dialog(page).getByText('received other messages').waitFor();
+    await button(dialog(page), 'Skip This Message').click();
+    await button(page, `Show the message at offset ${before + 1}`).waitFor();
+  });
+
   it('splits the lag into received and not yet received messages', async () => {
     const handler = createDeferred();
     const options = { brokers, topic, groupId: 'labels', clientId: 'labels' };

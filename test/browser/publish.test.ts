@@ -73,6 +73,7 @@ describe('the Publish view', function () {
     await page.getByRole('button', { name: /^Stop \((?![01] sent)\d+ sent\)$/ }).click();
     await page.getByRole('button', { name: 'Start (every 1s)' }).waitFor();
     await page.getByText(/^\d+ messages$/).waitFor();
+    await page.locator('.sends summary').first().click();
     await page.getByText('ISR 3 of 3').first().waitFor();
     await selectOption(page, 'Schedule', 'every 200ms');
     await page.getByRole('textbox', { name: 'Max sends' }).fill('3');
@@ -86,6 +87,7 @@ describe('the Publish view', function () {
     await page.getByRole('button', { name: 'Publish', exact: true }).click();
     const unconfirmed = 'Messages sent: 1. With acks=0, delivery is not confirmed.';
     await page.getByRole('tabpanel').getByText(unconfirmed).waitFor();
+    await page.locator('.sends summary').first().click();
     await page.getByText('offset unknown').waitFor();
     await selectOption(page, 'Schedule', 'every 1s');
     await page.getByRole('textbox', { name: 'Key', exact: true }).fill('{{no.such}}');
@@ -237,6 +239,7 @@ describe('the Publish view', function () {
     await page.getByRole('button', { name: 'Cancel' }).waitFor();
     await page.getByText('no leader can be elected. Start a stopped broker').first().waitFor();
     // Checks the duration shown in the publish history, because the page may render slowly.
+    await page.locator('.sends summary').first().click();
     await page.getByText(/^[12],\d{3} ms$/).waitFor();
     await capture(page, 'publish-no-majority');
     for (const id of [2, 3]) eddy.control(`start ${id}`);

@@ -187,6 +187,35 @@ describe('dead letters', () => {
     assert.match(stdout, /this or an identical message has a dead letter in pots-dlt, partition 0, offset 0/);
   });
 
+  it('pairs identical messages and their dead letters in order', async () => {
+    await start();
+    let time = Date.now();
+    for (const count of [1, 1, 2])
+      for (const topic of ['pots', 'pots-dlt'])
+        await client.produce(
+          Array.from({ length: count }, () => ({ topic, value: vase, timestamp: ++time })),
+        );
+    const originals = await Promise.all([4, 5, 6, 7].map((offset) => readHistory('pots', offset)));
+    assert.deepEqual(
+      originals.map(({ deadLetters }) => deadLetters?.map(({ offset }) => offset)),
+      [[0], [1], [2], [3]],
+    );
+  });
+
+  it('links a dead letter to the message that was not committed yet, even with another value', async () => {
+    await start();
+    await consume('kiln');
+    await client.admin.alterGroupOffsets('kiln', [{ topic: 'pots', partition: 0, offset: 3 }]);
+    const letter = { topic: 'pots-dlt', value, timestamp: Date.now() + 5_000 };
+    await client.produce([letter, { ...letter, value: vase }]);
+    const { deadLetters } = await readHistory('pots', 3);
+    assert.deepEqual(
+      deadLetters?.map(({ inferredFrom }) => inferredFrom),
+      ['value', 'time'],
+    );
+    assert.equal((await readHistory('pots', 2)).possibleDeadLetter, undefined);
+  });
+
   it('reports a gap if the original of a copy can be older than the searched messages', async () => {
     await start();
     const flood = Array.from({ length: maxSearchedMessages }, () => ({ topic: 'pots', value }));

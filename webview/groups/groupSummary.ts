@@ -5,7 +5,9 @@ import type { FindingRow, GroupTopicSnapshot } from '../../src/views/dashboard/d
 import { icon } from '../controls/icons.ts';
 import { formatLagCount, type NumberFormatter } from '../format/format.ts';
 import { openMessage } from '../messages/openMessage.ts';
+import { isReadOnly } from '../state/state.ts';
 import { describeGroup, explainLag, explainsStatus, showsCheckMark } from './describeGroup.ts';
+import { runGroupAction } from './groupsActions.ts';
 import { renderHoldNote } from './holdNote.ts';
 import { renderTrend } from './partitionTable.ts';
 
@@ -72,7 +74,7 @@ function renderStatus(snapshot: GroupTopicSnapshot, isStale: boolean): TemplateR
 
 function renderNote(
   snapshot: GroupTopicSnapshot,
-  { numbers, isStale, isDiagnosisPaused }: SummaryInput,
+  { numbers, findings, isStale, isDiagnosisPaused }: SummaryInput,
 ): TemplateResult {
   const { progress, state } = snapshot;
   if (isStale)
@@ -85,12 +87,17 @@ function renderNote(
     isDiagnosisPaused && progress.isWarning
       ? l10n.t('The diagnosis is paused during a fault or broker failure, and shortly after it.')
       : '';
-  return html`${progress.note} ${description} ${snapshot.commitHint} ${pausedText} ${renderMessageLink(snapshot)}`;
+  return html`${progress.note} ${description} ${snapshot.commitHint} ${pausedText} ${renderMessageLink(snapshot)}${snapshot.canSkipMessage ? renderSkipLink(findings) : nothing}`;
 }
 
 function renderStatusIcon(snapshot: GroupTopicSnapshot): TemplateResult {
   if (showsCheckMark(snapshot)) return icon('pass', 'ok');
   return snapshot.progress?.isWarning ? icon('warning', 'warn') : icon('circle-large', 'muted');
+}
+
+function renderSkipLink(findings: readonly FindingRow[]): TemplateResult | typeof nothing {
+  if (isReadOnly.value || findings.some(({ actions }) => actions.includes('skipMessage'))) return nothing;
+  return html` · <button type="button" class="link" @click=${() => runGroupAction('skipMessage')}>${l10n.t('Skip message…')}</button>`;
 }
 
 function renderMessageLink({ message }: GroupTopicSnapshot): TemplateResult | typeof nothing {

@@ -136,6 +136,7 @@ function describeState(delivery: NamedDelivery): string {
 function describeException(history: NamedHistory): string | undefined {
   const [copy] = history.deadLetters ?? [];
   if (copy !== undefined) return copy.kind === 'deadLetter' ? l10n.t('dead-lettered') : l10n.t('forwarded');
+  if (history.possibleDeadLetter !== undefined) return l10n.t('possibly dead-lettered');
   const delivery = history.deliveries.find(({ isExceptional }) => isExceptional);
   if (delivery === undefined) return undefined;
   const { state, count = 0 } = delivery;

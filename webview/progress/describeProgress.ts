@@ -11,6 +11,12 @@ export function describeProgress(
 ): { readonly text: string; readonly note: string } {
   const { state, elapsedMs, note } = progress;
   if (state === 'skipped') return { text: l10n.t('skipped it'), note: '' };
+  if (state === 'forwarded')
+    return {
+      text: isSingleMessage ? l10n.t('could not process it') : l10n.t('could not process all of them'),
+      note,
+    };
+  if (state === 'uncertain') return { text: l10n.t('committed, but may have failed'), note };
   if (state === 'stopped' || state === 'interrupted')
     return { text: l10n.t('has no running consumers'), note };
   if (state === 'missed')
@@ -19,7 +25,7 @@ export function describeProgress(
       note,
     };
   // The time of a commit is an upper bound, so it is rounded up. The time without a commit is rounded down.
-  if (['committed', 'retried', 'repeated', 'forwarded'].includes(state)) {
+  if (['committed', 'retried', 'repeated'].includes(state)) {
     const time =
       elapsedMs < 1_000 ? numbers.elapsed(elapsedMs) : numbers.seconds(Math.ceil(elapsedMs / 1_000));
     const text = describeCommitted(progress, isSingleMessage, time);

@@ -21,6 +21,7 @@ const stateIcons: Readonly<Record<MessageProgress['state'], readonly [IconName, 
   retried: ['warning', 'warn'],
   repeated: ['warning', 'warn'],
   forwarded: ['warning', 'warn'],
+  uncertain: ['info', 'muted'],
   missed: ['info', 'muted'],
   stopped: ['circle-slash', 'muted'],
   interrupted: ['warning', 'warn'],
@@ -82,12 +83,10 @@ function renderSkipButton(
   skip: SkipStatus | undefined,
 ): TemplateResult | typeof nothing {
   const isWaiting = skip?.state === 'waiting';
-  const message = isReadOnly.value || isWaiting ? undefined : blocking;
-  if (message === undefined && !isWaiting) return nothing;
+  if (!isWaiting && (blocking === undefined || isReadOnly.value)) return nothing;
   return html`<button
     type="button"
     class="link"
-    title=${message === undefined ? nothing : l10n.t('Commits offset {0} of partition {1} for {2}, after its consumers have stopped. The message stays in the topic.', message.offset + 1, message.partition, group)}
     @click=${() => post({ type: isWaiting ? 'cancelSkip' : 'skipMessage', id, group })}
   >${isWaiting ? l10n.t('Cancel') : l10n.t('Skip message…')}</button>`;
 }

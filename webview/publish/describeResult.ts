@@ -6,9 +6,11 @@ import type { NumberFormatter } from '../format/format.ts';
 import { hasDeadLetter, listGroups } from '../progress/progressState.ts';
 import { remoteName } from '../state/state.ts';
 
+type PublishError = NonNullable<PublishResult['error']>;
+
 /**
  * Returns the colour and icon. A send with retries, warnings, or a stuck or retrying group is a warning, and
- * an acks=0 send is neutral because it is unconfirmed.
+ * an unconfirmed (acks=0), skipped or blocked send is neutral.
  */
 export function getResultStyle(result: PublishResult): {
   readonly className: 'bad' | 'warn' | 'muted' | 'ok';
@@ -18,7 +20,8 @@ export function getResultStyle(result: PublishResult): {
   const hasTrouble = describeTrouble(result.id) !== undefined;
   if (result.retries.count > 0 || result.warnings !== undefined || hasTrouble)
     return { className: 'warn', iconName: 'warning' };
-  return result.acks === '0'
+  const unprocessed = [...listGroups(result.id, 'skipped'), ...listGroups(result.id, 'stuckEarlier')];
+  return result.acks === '0' || unprocessed.length > 0
     ? { className: 'muted', iconName: 'send' }
     : { className: 'ok', iconName: 'pass' };
 }
@@ -31,22 +34,7 @@ export function describePublishResult(result: PublishResult, numbers: NumberForm
 
 function describeSend(result: PublishResult, numbers: NumberFormatter): string {
   const sent = countSent(result);
-  if (result.error !== null) {
-    const shortage = describeIsrShortage(result);
-    const reason =
-      describeClientError(result.error) ??
-      `${result.error.name}: ${shortage === '' ? result.error.message : shortage}`;
-    const cause = withFailedPartitions(reason, result);
-    if (result.error.possiblyStored) return `${cause} ${describeOutcomes(result, numbers)}`;
-    return result.copies > 1
-      ? l10n.t(
-          'Published {0} of {1}, then failed: {2}',
-          numbers.count(sent),
-          numbers.count(result.copies),
-          cause,
-        )
-      : cause;
-  }
+  if (result.error !== null) return describeFailure(result, result.error, numbers);
   if (result.acks === '0')
     return l10n.t('Messages sent: {0}. With acks=0, delivery is not confirmed.', numbers.count(sent));
   // In a narrow window, the history is below the visible area.
@@ -56,6 +44,14 @@ function describeSend(result: PublishResult, numbers: NumberFormatter): string {
   const line = result.retries.count === 0 ? success : `${success}, ${describeRetries(result, numbers)}`;
   const committed = listGroups(result.id, 'committed');
   return committed.length === 0 ? line : l10n.t('{0}. Committed by {1}', line, committed.join(', '));
+}
+
+function describeFailure(result: PublishResult, error: PublishError, numbers: NumberFormatter): string {
+  const cause = withFailedPartitions(describeError(error), result);
+  if (error.possiblyStored) return `${cause} ${describeOutcomes(result, numbers)}`;
+  if (result.copies <= 1) return cause;
+  const sent = numbers.count(countSent(result));
+  return l10n.t('Published {0} of {1}, then failed: {2}', sent, numbers.count(result.copies), cause);
 }
 
 /** Names the partitions that did not acknowledge their messages, if a send had several messages. */
@@ -92,16 +88,14 @@ function describeTrouble(sendId: string): string | undefined {
   return l10n.t('Published, but {0} received a message more than once. See the publish history.', repeated);
 }
 
-/**
- * Describes an error that comes from Eddy's own client. Omits the error name, because it is not a Kafka
- * error.
- */
-function describeClientError({ name }: NonNullable<PublishResult['error']>): string | undefined {
+/** Omits the name of an error that comes from Eddy's own client, because it is not a Kafka error. */
+function describeError({ name, message, isrShortage }: PublishError): string {
   if (name === 'NO_MAJORITY')
     return l10n.t('No majority: no leader can be elected. Start a stopped broker, then try again.');
-  return name === 'CANCELLED'
-    ? l10n.t('Cancelled. Messages that were not confirmed may still have arrived.')
-    : undefined;
+  if (name === 'CANCELLED')
+    return l10n.t('Cancelled. Messages that were not confirmed may still have arrived.');
+  if (isrShortage === undefined) return `${name}: ${message}`;
+  return `${name}: ${l10n.t('ISR {0}, min {1}', isrShortage.inSync, isrShortage.needed)}`;
 }
 
 function describeSuccess(result: PublishResult, sent: number, numbers: NumberFormatter): string {
@@ -120,32 +114,25 @@ function describeSuccess(result: PublishResult, sent: number, numbers: NumberFor
       );
 }
 
-/** Returns the start of a history entry's second line: the error, the retries, or the topic. */
-export function describeHistoryDetail(result: PublishResult, numbers: NumberFormatter): string {
-  if (result.error !== null) {
-    const message = withFailedPartitions(describeClientError(result.error) ?? result.error.message, result);
-    if (result.error.possiblyStored)
-      return `${message} (${result.topic}) ${describeOutcomes(result, numbers)}`;
-    return result.error.isrShortage === undefined ? `${message} (${result.topic})` : result.topic;
-  }
-  if (result.retries.count > 0) return describeRetries(result, numbers);
-  return result.topic;
+/** Returns the error or the retries, and the warnings. A history entry always shows them. */
+export function listSendProblems(result: PublishResult, numbers: NumberFormatter): readonly string[] {
+  const { error, retries, warnings = [] } = result;
+  if (error !== null) return [describeFailure(result, error, numbers), ...warnings];
+  return retries.count > 0 ? [describeRetries(result, numbers), ...warnings] : warnings;
 }
 
-/**
- * Returns `ISR 2 of 3`, or `ISR 1, min 2` after a rejection for too few replicas. Returns an empty string for
- * an unconfirmed send.
- */
-export function describeReplicas(result: PublishResult): string {
-  if (result.error !== null) return describeIsrShortage(result);
-  return result.replicas === null || result.acks === '0'
-    ? ''
-    : l10n.t('ISR {0} of {1}', result.replicas.inSync, result.replicas.all);
-}
-
-function describeIsrShortage({ error }: PublishResult): string {
-  const shortage = error?.isrShortage;
-  return shortage === undefined ? '' : l10n.t('ISR {0}, min {1}', shortage.inSync, shortage.needed);
+/** Returns the lines of an expanded history entry: the duration with the lowest ISR, and the offsets. */
+export function listSendDetails(result: PublishResult, numbers: NumberFormatter): readonly string[] {
+  const { replicas, acks, error, partitions } = result;
+  const facts = [formatSendDuration(result, numbers)];
+  if (replicas !== null && acks !== '0' && error === null)
+    facts.push(l10n.t('ISR {0} of {1}', replicas.inSync, replicas.all));
+  const ranges = partitions.map(({ partition, first, last }) => {
+    if (acks === '0') return `${l10n.t('partition {0}', partition)}: ${l10n.t('offset unknown')}`;
+    if (first === last) return l10n.t('partition {0}: offset {1}', partition, first);
+    return l10n.t('partition {0}: offsets {1}–{2}', partition, first, last);
+  });
+  return [facts.join(' · '), ...ranges];
 }
 
 function describeRetries({ retries }: PublishResult, numbers: NumberFormatter): string {
@@ -153,17 +140,8 @@ function describeRetries({ retries }: PublishResult, numbers: NumberFormatter): 
 }
 
 /** Formats the duration as `4 ms` or `1,342 ms`. */
-export function formatSendDuration(result: PublishResult, numbers: NumberFormatter): string {
+function formatSendDuration(result: PublishResult, numbers: NumberFormatter): string {
   return l10n.t('{0} ms', numbers.count(result.durationMs));
-}
-
-/** Returns one range per partition, such as `partition 0: offsets 18912–18914`. */
-export function formatOffsetRanges(result: PublishResult): readonly string[] {
-  return result.partitions.map(({ partition, first, last }) =>
-    first === last
-      ? l10n.t('partition {0}: offset {1}', partition, first)
-      : l10n.t('partition {0}: offsets {1}–{2}', partition, first, last),
-  );
 }
 
 export function countSent(result: PublishResult): number {

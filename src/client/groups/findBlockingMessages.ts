@@ -1,4 +1,4 @@
-/** Finds the messages that block a group, which are the only ones that a skip can help with. */
+/** Finds the messages that block a group, and the one that the user can skip. */
 import {
   isAbruptDeparture,
   namesMessage,
@@ -15,14 +15,40 @@ const minAgeDifferenceMs = 1_000;
  */
 export function findBlockingMessages({ type, progress }: GroupDetail): readonly PartitionOffset[] {
   if (type === 'share' || progress === undefined) return [];
-  const suspects = progress.partitions.filter(isSuspect);
+  return selectOldest(preferRetried(progress.partitions.filter(isSuspect))).flatMap(toNextMessage);
+}
+
+/**
+ * Returns the blocking message, or else the oldest uncommitted one that a stopped or stuck group received.
+ * That one may not have failed: KafkaJS leaves its group in the same way after a crash and after a stop.
+ */
+export function findSkippableMessage(group: GroupDetail): PartitionOffset | undefined {
+  if (group.type === 'share' || group.progress === undefined) return undefined;
+  const received = preferRetried(group.progress.partitions.filter(hasHaltedAfterDelivery));
+  const [oldest] = received.toSorted((a, b) => (b.oldestAgeMs ?? 0) - (a.oldestAgeMs ?? 0));
+  return findBlockingMessages(group)[0] ?? (oldest && toNextMessage(oldest)[0]);
+}
+
+/** Returns an upper bound of the messages that the group has received and not committed. */
+export function countUncommitted({ position = 0, next = position, waiting = 0 }: PartitionProgress): number {
+  return Math.max(0, Math.min(position - next, waiting));
+}
+
+function hasHaltedAfterDelivery(progress: PartitionProgress): boolean {
+  const { fact } = progress;
+  if (fact?.type === 'departed') return fact.offset !== undefined;
+  return (fact?.type === 'disconnected' || isSuspect(progress)) && countUncommitted(progress) > 0;
+}
+
+function preferRetried(suspects: readonly PartitionProgress[]): readonly PartitionProgress[] {
   const retried = suspects.filter(({ fact }) => fact?.type === 'redelivered');
-  const blocked = selectOldest(retried.length > 0 ? retried : suspects);
-  return blocked.flatMap(({ topic, partition, next, fact }) => {
-    if (next === undefined) return [];
-    const retriesLaterMessage = fact?.type === 'redelivered' && fact.offset > next;
-    return retriesLaterMessage ? [] : { topic, partition, offset: next };
-  });
+  return retried.length > 0 ? retried : suspects;
+}
+
+function toNextMessage({ topic, partition, next, fact }: PartitionProgress): readonly PartitionOffset[] {
+  if (next === undefined) return [];
+  const retriesLaterMessage = fact?.type === 'redelivered' && fact.offset > next;
+  return retriesLaterMessage ? [] : [{ topic, partition, offset: next }];
 }
 
 function isSuspect({ status, fact }: PartitionProgress): boolean {

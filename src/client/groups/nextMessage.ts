@@ -3,6 +3,7 @@
  * transaction markers, aborted messages and compacted messages also occupy offsets.
  */
 import { pause } from '../../base/retry.ts';
+import type { StoredRecord } from '../../formats/messages/message.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { type KafkaError, localError } from '../errors.ts';
 import type { PartitionOffset } from '../model.ts';
@@ -13,14 +14,14 @@ const timeoutMs = 3_000;
 const maxPartitionBytes = 16 * 1024;
 
 /**
- * Returns the offset of the first committed message from `offset` up to, but not including, `until`. Returns
+ * Returns the first committed message from `offset` up to, but not including, `until`. Returns
  * `none` if there is no message, and `openTransaction` if an open transaction hides the rest of the range.
  * @throws {KafkaError} if the partition cannot be read in time
  */
 export async function findNextMessage(
   service: MessageLookup,
   { topic, partition, offset, until }: PartitionOffset & { readonly until: number },
-): Promise<number | 'none' | 'openTransaction'> {
+): Promise<StoredRecord | 'none' | 'openTransaction'> {
   const isolation = 'read_committed';
   const stable = (await service.offsets([topic], { isolation })).find((item) => item.partition === partition);
   const timeoutError = localError('NETWORK', `Cannot read partition ${partition} of "${topic}". Try again.`);
@@ -34,12 +35,12 @@ export async function findNextMessage(
   const notFound = stable.high < until ? 'openTransaction' : 'none';
   if (range.offset >= range.until) return notFound;
   const finished = new AbortController();
-  const result: { offset?: number | undefined; error?: KafkaError } = {};
+  const result: { record?: StoredRecord | undefined; error?: KafkaError } = {};
   const reading = await service.read(
     { ranges: [range], isolation, maxPartitionBytes },
     {
       onRecords([first]) {
-        result.offset ??= first?.offset;
+        result.record ??= first;
         if (first !== undefined) finished.abort();
       },
       onError(error) {
@@ -53,5 +54,5 @@ export async function findNextMessage(
   await reading.close();
   // After an error, an unreadable batch may have been skipped, so a later message is not the next one.
   if (result.error !== undefined || isTimedOut) throw result.error ?? timeoutError;
-  return result.offset ?? notFound;
+  return result.record ?? notFound;
 }

@@ -74,8 +74,8 @@ async function trySkip(
   const after = message.offset + 1;
   if (position < message.offset) {
     const next = await findNextMessage(service, { ...message, offset: position, until: after });
-    if (typeof next === 'number' && next < message.offset) return 'behind';
-    if (next !== message.offset) return 'moved';
+    if (typeof next === 'string') return 'moved';
+    if (next.offset < message.offset) return 'behind';
     // A consumer may have joined, committed and left during the read. Kafka has no conditional commit.
     if (getPosition(await service.describeGroup(groupId), message) !== position) return undefined;
   }

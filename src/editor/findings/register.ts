@@ -5,7 +5,7 @@ import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
 import type { LiveFindings } from '../../services/clusters/live/liveFindings.ts';
 import type { CommandId } from '../../views/commands/table.ts';
 import type { LiveFlow } from '../../views/dashboard/flow/liveFlow.ts';
-import { skipFindingMessage } from '../../views/dashboard/groups/skipDialogs.ts';
+import { confirmAndSkip } from '../../views/dashboard/groups/skipDialogs.ts';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
 import { goToCode } from '../code/findInCode.ts';
 import type { Handlers } from '../commands/register.ts';
@@ -54,7 +54,7 @@ export function registerFindings(
       const { topic, partition, offset } = find(row).subject;
       return runCommand('eddy.panel.open', { view: 'messages', topic, partition, offset });
     },
-    'eddy.finding.skipMessage': (row) => skipFindingMessage(vsCodeDialogs, row.service, find(row).subject),
+    'eddy.finding.skipMessage': (row) => confirmAndSkip(vsCodeDialogs, row.service, find(row).subject),
     'eddy.finding.resetOffsets': (row) => {
       const { groupId, topic } = find(row).subject;
       return runCommand('eddy.group.resetOffsets', { group: groupId, topic });

@@ -27,7 +27,8 @@ describe('skipping a message', () => {
       return (await findNextMessage(client, { ...at(7), until: 8 })) === 'none' || undefined;
     });
     assert.equal(await findNextMessage(client, { ...at(1), until: 4 }), 'none');
-    assert.equal(await findNextMessage(client, { ...at(1), until: 8 }), 4);
+    const next = await findNextMessage(client, { ...at(1), until: 8 });
+    assert.equal(typeof next === 'string' ? next : next.offset, 4);
 
     const groupId = unique('skip');
     await client.admin.alterGroupOffsets(groupId, [at(1)]);

@@ -3,9 +3,10 @@ import type { TopicPartition } from '../../../base/topicPartition.ts';
 
 /**
  * The evidence for an inferred link. `position`: the dead letter has a partition and an offset, but no topic.
- * `value`: it has no position, and one earlier message has the same value.
+ * `value`: it has no position, and an earlier message has the same value. `time`: no message has its value,
+ * and the groups were processing only one message with its key.
  */
-export type LinkEvidence = 'position' | 'value';
+export type LinkEvidence = 'position' | 'value' | 'time';
 
 interface OriginalLink extends TopicPartition {
   readonly offset: number;

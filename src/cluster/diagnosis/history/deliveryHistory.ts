@@ -12,11 +12,12 @@ import type {
   ObservedClient,
   OffsetRead,
 } from '../events.ts';
-import { DeliveryLog, type Usage } from './deliveryLog.ts';
+import { DeliveryLog, historyResolutionMs, type Usage } from './deliveryLog.ts';
 import { DeliveryRecorder, type MessageFinder } from './deliveryRecorder.ts';
 import { Handovers } from './handovers.ts';
 import type { Reader } from './reader.ts';
 import type { Seek, SeekRound } from './seek.ts';
+import { findSpan } from './spans.ts';
 
 interface RecordedPartition extends TopicPartition {
   readonly recorders: Map<DeliveryRecorder['owner'], DeliveryRecorder>;
@@ -60,6 +61,28 @@ export class DeliveryHistory {
 
   find({ topic, partition }: TopicPartition): RecordedPartition | undefined {
     return this.#topics.get(topic)?.get(partition);
+  }
+
+  /**
+   * Returns true if a group had received the message at the time of an event, and had not committed it yet.
+   * @param getDelayMs returns the time from that event to a recorded time
+   */
+  wasProcessing(
+    message: TopicPartition & { readonly offset: number },
+    getDelayMs: (at: number) => number,
+  ): boolean {
+    const recorders = this.find(message)?.recorders;
+    const wasUncommitted = (groupId: string): boolean => {
+      const commit = findSpan(recorders?.get(groupId)?.log.commits ?? [], message.offset);
+      return commit === undefined || getDelayMs(commit.at) >= -historyResolutionMs;
+    };
+    return [...(recorders?.values() ?? [])].some(({ owner, log, reader }) => {
+      const receipt = findSpan(log.received, message.offset);
+      if (receipt === undefined || (receipt.isExact && getDelayMs(receipt.at) > historyResolutionMs))
+        return false;
+      const groupIds = typeof owner === 'string' ? [owner] : reader?.connection.groupIds;
+      return groupIds?.some(wasUncommitted);
+    });
   }
 
   observe(activity: ClientActivity): void {

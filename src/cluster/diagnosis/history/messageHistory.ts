@@ -1,7 +1,7 @@
 /** The history of one message, as JSON data. Every front end formats it, and none judges it again. */
 
 import type { ClientProcess } from '../connections/clientProcess.ts';
-import type { DeadLetterLinks } from './deadLetterLinks.ts';
+import type { DeadLetterLink, DeadLetterLinks } from './deadLetterLinks.ts';
 import type { ReaderDelivery } from './standaloneReader.ts';
 
 export interface MessagePublisher {
@@ -97,3 +97,13 @@ export interface PartitionExceptions extends PartitionSpans {
 
 /** The limit of the offsets in one `readHistory` request. */
 export const maxHistoryOffsets = 1_000;
+
+/** If a copy does not name its group, the group is known only if no other can have received the message. */
+export function listFailedGroups(
+  copies: readonly DeadLetterLink[],
+  deliveries: readonly GroupDelivery[],
+): readonly string[] {
+  const [receiver, other] = deliveries.filter(({ count }) => count !== 0);
+  const onlyReceiver = other === undefined && receiver?.count !== undefined ? receiver.group : undefined;
+  return copies.flatMap(({ group }) => group ?? onlyReceiver ?? []);
+}

@@ -116,7 +116,9 @@ export class ClusterMonitor {
 
   constructor(host: MonitorHost) {
     this.#host = host;
-    this.#deadLetters = new DeadLetterIndex(host.inspector);
+    this.#deadLetters = new DeadLetterIndex(host.inspector, (message, at) =>
+      this.groups.deliveries.wasProcessing(message, (time) => this.groups.clock.convert(time) - at),
+    );
     this.#connect = new ConnectMonitor({
       inspector: host.inspector,
       publishers: this.#publishers,

@@ -23,17 +23,19 @@ import type { Partition } from '../../broker/replica/partition.ts';
 import { formatPartition } from '../../diagnosis/clusterState.ts';
 import type { DeadLetterLink, DeadLetterLinks } from '../../diagnosis/history/deadLetterLinks.ts';
 import type { MessagePosition } from '../control.ts';
-import { type Origin, OriginalFinder } from './originalFinder.ts';
+import { type Match, OriginalFinder, type ProcessingCheck } from './originalFinder.ts';
+import { pairInOrder } from './pairInOrder.ts';
 
 interface Letter {
   readonly link: DeadLetterLink;
-  readonly original: MessagePosition;
-  /** The original's timestamp is at most this. A later message at its position is in a recreated topic. */
-  readonly maxTimestamp: number;
-  /** True after such a message was found, which needs decoding. */
-  isReplaced?: boolean;
-  /** Set if several messages, including `original`, match equally well. None of them is linked. */
-  readonly possibleOriginals: readonly FailureOrigin[] | undefined;
+  readonly timestamp: number;
+  /** Several messages can match equally well. None of them is then linked. */
+  readonly originals: readonly FailureOrigin[];
+}
+
+interface Pair {
+  readonly letter: Letter;
+  readonly original: FailureOrigin;
 }
 
 interface Scan {
@@ -67,58 +69,64 @@ const maxClockSkewMs = 1_000;
 
 export class DeadLetterIndex {
   readonly #inspector: ClusterInspector;
+  readonly #wasProcessing: ProcessingCheck;
+  /** The originals whose position has a later message, in a recreated topic. Finding one needs decoding. */
+  readonly #replaced = new WeakSet<FailureOrigin>();
   #scans = new Map<string, Scan>();
   #remainingBytes = 0;
 
-  constructor(inspector: ClusterInspector) {
+  constructor(inspector: ClusterInspector, wasProcessing: ProcessingCheck) {
     this.#inspector = inspector;
+    this.#wasProcessing = wasProcessing;
   }
 
   read(): DeadLetterView {
     const hasGap = !this.#scanAll();
-    const copies = new Map<string, Map<number, Letter[]>>();
-    const all = [...this.#scans.values()].flatMap(({ letters }) => letters);
-    const possibleCopies = indexPossibleCopies(all);
+    const all = pairInOrder([...this.#scans.values()].flatMap(({ letters }) => letters));
+    const byPosition = new Map(all.map((letter) => [formatPosition(letter.link), letter]));
+    const copies = new Map<string, Map<number, Pair[]>>();
     for (const letter of all) {
-      if (letter.possibleOriginals !== undefined) continue;
-      const name = formatPartition(letter.original);
-      const byOffset = copies.get(name) ?? new Map<number, Letter[]>();
-      copies.set(name, byOffset);
-      addTo(byOffset, letter.original.offset, letter);
+      for (const original of letter.originals) {
+        const name = formatPartition(original);
+        const byOffset = copies.get(name) ?? new Map<number, Pair[]>();
+        copies.set(name, byOffset);
+        addTo(byOffset, original.offset, { letter, original });
+      }
     }
-    const hasOriginal = (letter: Letter): boolean => !this.#isOriginalDeleted(letter);
+    const hasOriginal = (pair: Pair): boolean => !this.#isOriginalDeleted(pair);
+    const isLinked = (pair: Pair): boolean => pair.letter.originals.length === 1 && hasOriginal(pair);
+    const isPossible = (pair: Pair): boolean => pair.letter.originals.length > 1 && hasOriginal(pair);
     // The request needs no permission to read the topic, so it must not reveal the text of a header.
     const hidden = this.#inspector.hasAuthorizer ? { group: undefined, reason: undefined } : {};
     return {
       hasGap,
       findLinks: (position) => {
-        const name = formatPartition(position);
-        const links = (copies.get(name)?.get(position.offset) ?? [])
-          .filter(hasOriginal)
-          .map(({ link }) => ({ ...link, ...hidden }));
+        const pairs = copies.get(formatPartition(position))?.get(position.offset) ?? [];
+        const links = pairs.filter(isLinked).map(({ letter }) => ({ ...letter.link, ...hidden }));
         links.sort((a, b) => Number(b.kind === 'deadLetter') - Number(a.kind === 'deadLetter'));
-        const own = this.#scans.get(name)?.letters.find(({ link }) => link.offset === position.offset);
-        const linked = own?.possibleOriginals === undefined ? own : undefined;
-        const possible = possibleCopies.get(`${name} ${position.offset}`);
-        const copy = possible && hasOriginal(possible) ? possible.link : undefined;
+        const copy = links[0]?.kind === 'deadLetter' ? undefined : pairs.find(isPossible)?.letter.link;
         return {
           deadLetters: links.length === 0 ? undefined : links.slice(0, maxLinksPerMessage),
           hasDeadLetterGap: hasGap || undefined,
-          possibleOriginalCount: own?.possibleOriginals?.length,
           possibleDeadLetter: copy && { topic: copy.topic, partition: copy.partition, offset: copy.offset },
-          original: linked && {
-            ...linked.original,
-            isDeleted: !hasOriginal(linked),
-            inferredFrom: linked.link.inferredFrom,
-          },
+          ...this.#linkOriginal(byPosition.get(formatPosition(position))),
         };
       },
       listOriginals: (partition) =>
         [...(copies.get(formatPartition(partition)) ?? [])]
-          .filter(([, letters]) => letters.some(hasOriginal))
+          .filter(([, pairs]) => pairs.some(isLinked))
           .map(([offset]) => offset)
           .sort((a, b) => a - b),
     };
+  }
+
+  #linkOriginal(letter: Letter | undefined): DeadLetterLinks {
+    const original = letter?.originals[0];
+    if (letter === undefined || original === undefined) return {};
+    if (letter.originals.length > 1) return { possibleOriginalCount: letter.originals.length };
+    const { topic, partition, offset } = original;
+    const isDeleted = this.#isOriginalDeleted({ letter, original });
+    return { original: { topic, partition, offset, isDeleted, inferredFrom: letter.link.inferredFrom } };
   }
 
   /** Returns true if no link is known to be missing. */
@@ -126,7 +134,7 @@ export class DeadLetterIndex {
     const previous = this.#scans;
     this.#scans = new Map();
     this.#remainingBytes = maxBytesPerRequest;
-    const finder = new OriginalFinder(this.#inspector);
+    const finder = new OriginalFinder(this.#inspector, this.#wasProcessing);
     let isComplete = true;
     for (const { name: topic, partitionCount } of this.#inspector.listTopics()) {
       const hasFailureName = isDeadLetterName(topic) || isRetryName(topic);
@@ -201,8 +209,9 @@ export class DeadLetterIndex {
     return hasRemoved;
   }
 
-  #isOriginalDeleted(letter: Letter): boolean {
-    const { original, maxTimestamp } = letter;
+  #isOriginalDeleted({ letter, original }: Pair): boolean {
+    if (this.#replaced.has(original)) return true;
+    const maxTimestamp = original.timestamp ?? letter.timestamp + maxClockSkewMs;
     const { topic, partition, offset } = original;
     const leader = this.#inspector.findLeader(original);
     if (leader === undefined) return partition >= this.#inspector.countPartitions(topic);
@@ -212,29 +221,18 @@ export class DeadLetterIndex {
     if (batch === undefined || readBaseOffset(batch, 0) > offset) return true;
     // A batch that is this old is not in a recreated topic, so it need not be decoded.
     if (readBaseTimestamp(batch, 0) <= maxTimestamp) return false;
-    letter.isReplaced ||= readMinTimestamp(batch) > maxTimestamp;
-    return letter.isReplaced;
+    if (readMinTimestamp(batch) > maxTimestamp) this.#replaced.add(original);
+    return this.#replaced.has(original);
   }
 }
 
-/** Returns the first dead letter of each message that may be its original, by position. */
-function indexPossibleCopies(letters: readonly Letter[]): ReadonlyMap<string, Letter> {
-  const copies = new Map<string, Letter>();
-  for (const letter of letters) {
-    for (const original of letter.possibleOriginals ?? []) {
-      const key = `${formatPartition(original)} ${original.offset}`;
-      const maxTimestamp = original.timestamp ?? letter.maxTimestamp;
-      // A later timestamp at the same position belongs to a recreated topic.
-      if (maxTimestamp > (copies.get(key)?.maxTimestamp ?? Number.NEGATIVE_INFINITY))
-        copies.set(key, { ...letter, original, maxTimestamp });
-    }
-  }
-  return copies;
+function formatPosition(position: MessagePosition): string {
+  return `${formatPartition(position)} ${position.offset}`;
 }
 
-function getWeight({ original, possibleOriginals = [], link: { group = '', reason = '' } }: Letter): number {
-  const length = original.topic.length + group.length + reason.length;
-  return 1 + Math.floor(length / charactersPerLetter + possibleOriginals.length / possibleOriginalsPerLetter);
+function getWeight({ originals, link: { group = '', reason = '' } }: Letter): number {
+  const length = (originals[0]?.topic.length ?? 0) + group.length + reason.length;
+  return 1 + Math.floor(length / charactersPerLetter + (originals.length - 1) / possibleOriginalsPerLetter);
 }
 
 function resumeScan(scan: Scan | undefined, { log, lastStableOffset }: Partition): Scan {
@@ -268,27 +266,17 @@ function toLetter(
   record: DecodedRecord,
   finder: OriginalFinder,
 ): Letter | 'gap' | undefined {
-  const { offset } = record;
+  const { offset, timestamp } = record;
   const headers = isDeadLetterName(topic) ? withEnvelopeHeaders(record) : record.headers;
-  let origin: Origin | 'gap' | undefined = readFailureOrigin(topic, headers);
-  if (isDeadLetterName(topic)) origin ??= finder.find({ ...record, topic, headers });
-  if (origin === undefined || origin === 'gap') return origin;
-  const { timestamp, inferredFrom, alternatives, ...original } = origin;
+  const origin = readFailureOrigin(topic, headers);
+  let match: Match | 'gap' | undefined = origin && { originals: [origin] };
+  if (isDeadLetterName(topic)) match ??= finder.find({ ...record, topic, headers });
+  if (match === undefined || match === 'gap') return match;
+  const { originals, inferredFrom } = match;
   const kind = getKind(topic, record);
-  return {
-    link: {
-      topic,
-      partition,
-      offset,
-      kind,
-      group: readFailedGroup(headers),
-      reason: readFailureReason(headers),
-      inferredFrom,
-    },
-    original,
-    possibleOriginals: alternatives && [{ ...original, timestamp }, ...alternatives],
-    maxTimestamp: timestamp ?? record.timestamp + maxClockSkewMs,
-  };
+  const group = readFailedGroup(headers);
+  const reason = readFailureReason(headers);
+  return { link: { topic, partition, offset, kind, group, reason, inferredFrom }, timestamp, originals };
 }
 
 function getKind(topic: string, record: DecodedRecord): DeadLetterLink['kind'] {

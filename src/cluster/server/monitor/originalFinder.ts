@@ -1,6 +1,7 @@
 /** Infers the original of a dead letter that does not contain its complete position. */
 import { createHash } from 'node:crypto';
 import { addTo } from '../../../base/multimap.ts';
+import { partitionPoint } from '../../../base/partitionPoint.ts';
 import type { TopicPartition } from '../../../base/topicPartition.ts';
 import { codecs } from '../../../formats/compression/codecs.ts';
 import type { ReceivedRecord } from '../../../formats/messages/message.ts';
@@ -11,21 +12,27 @@ import { RecordError } from '../../../formats/protocol/recordBatch.ts';
 import { type ClusterInspector, readCommittedRecords } from '../../broker/clusterInspector.ts';
 import type { LinkEvidence } from '../../diagnosis/history/deadLetterLinks.ts';
 
-export interface Origin extends FailureOrigin {
+export interface Match {
+  /** The messages that match equally well, oldest first. */
+  readonly originals: readonly FailureOrigin[];
   readonly inferredFrom?: LinkEvidence;
-  /** The other messages that match equally well. The original is then not known. */
-  readonly alternatives?: readonly FailureOrigin[];
 }
+
+/** Returns true if a group had received the message at this time, and had not committed it yet. */
+export type ProcessingCheck = (message: FailureOrigin, at: number) => boolean;
+
+type Letter = Pick<ReceivedRecord, 'topic' | 'key' | 'value' | 'headers' | 'timestamp'>;
 
 interface Candidate extends FailureOrigin {
   readonly timestamp: number;
   readonly keyHash: string;
 }
 
-/** The newest messages of a topic. */
+/** The newest messages of a topic. The lists are sorted by time. */
 interface Candidates {
   readonly byPosition: Map<string, Candidate>;
   readonly byValueHash: Map<string, Candidate[]>;
+  readonly byKeyHash: Map<string, Candidate[]>;
   hasOlderMessages: boolean;
 }
 
@@ -33,27 +40,27 @@ interface Candidates {
 export const maxSearchedMessages = 1_000;
 const maxSearchedBytes = 16 * 1024 * 1024;
 const minBytesPerMessage = 1024;
-/** A more frequent value does not identify a message. */
-const maxEqualValues = 100;
+/** The limit of the messages with an equal value or key that are compared with one dead letter. */
+const maxEqualMessages = 100;
 
 /** Serves one request, and reads each original topic at most once. */
 export class OriginalFinder {
   readonly #inspector: ClusterInspector;
+  readonly #wasProcessing: ProcessingCheck;
   readonly #candidates = new Map<string, Candidates | undefined>();
   #derivedTopics: ReadonlyMap<string, DerivedTopic> | undefined;
   #remainingBytes = maxSearchedBytes;
 
-  constructor(inspector: ClusterInspector) {
+  constructor(inspector: ClusterInspector, wasProcessing: ProcessingCheck) {
     this.#inspector = inspector;
+    this.#wasProcessing = wasProcessing;
   }
 
   /**
    * Returns `gap` if the original can be among the messages that were not searched.
    * @param letter a message in a dead-letter topic, with the fields of its envelope as headers
    */
-  find(
-    letter: Pick<ReceivedRecord, 'topic' | 'key' | 'value' | 'headers' | 'timestamp'>,
-  ): Origin | 'gap' | undefined {
+  find(letter: Letter): Match | 'gap' | undefined {
     // A link would reveal to a client without read permission that two keys or values are equal.
     if (this.#inspector.hasAuthorizer || !letter.value?.length) return undefined;
     const topic = findDeadLetterOwner(letter, this.#getDerivedTopics())?.topic;
@@ -69,20 +76,35 @@ export class OriginalFinder {
       if (match === undefined) return notFound;
       // The consumers of several topics can share a dead-letter topic.
       if (letter.key !== null && match.keyHash !== keyHash) return undefined;
-      return match.timestamp <= letter.timestamp ? toOrigin(match, 'position') : undefined;
+      return match.timestamp <= letter.timestamp
+        ? { originals: [match], inferredFrom: 'position' }
+        : undefined;
     }
-    const equal = candidates.byValueHash.get(hashBytes(letter.value)) ?? [];
-    if (equal.length > maxEqualValues) return 'gap';
-    let matches = equal.filter(({ timestamp }) => timestamp <= letter.timestamp);
-    // An application can drop or replace the key, so it is compared only if the value can be ambiguous.
-    const isAmbiguous = matches.length > 1 || candidates.hasOlderMessages;
-    if (isAmbiguous && letter.key !== null) {
-      const sameKey = matches.filter((match) => match.keyHash === keyHash);
-      if (sameKey.length > 0 || candidates.hasOlderMessages) matches = sameKey;
-    }
-    const [match, ...alternatives] = matches.map((candidate) => toOrigin(candidate, 'value'));
-    if (match === undefined) return notFound;
-    return alternatives.length === 0 ? match : { ...match, alternatives };
+    const sameValue = listEarlier(candidates.byValueHash.get(hashBytes(letter.value)), letter);
+    if (sameValue.length > 0) return this.#selectAmongEqual(sameValue, letter, candidates);
+    // An application can wrap the value, or serialize it again.
+    const sameKey = listEarlier(candidates.byKeyHash.get(keyHash), letter);
+    const originals = sameKey.filter((message) => this.#wasProcessing(message, letter.timestamp));
+    return originals.length === 1 ? { originals, inferredFrom: 'time' } : notFound;
+  }
+
+  #selectAmongEqual(
+    equal: readonly Candidate[],
+    letter: Letter,
+    { hasOlderMessages }: Candidates,
+  ): Match | 'gap' {
+    const keyHash = hashBytes(letter.key);
+    const isTruncated = equal.length === maxEqualMessages;
+    const hasKey = (message: Candidate): boolean => letter.key === null || message.keyHash === keyHash;
+    // An application can replace the key, but a message with this key can also be among the older ones.
+    if ((hasOlderMessages || isTruncated) && !equal.some(hasKey)) return 'gap';
+    const keyed = prefer(equal, hasKey);
+    const originals = prefer(
+      keyed,
+      // A copy can retain the timestamp of its original.
+      (message) => message.timestamp === letter.timestamp || this.#wasProcessing(message, letter.timestamp),
+    );
+    return isTruncated && originals[0] === equal[0] ? 'gap' : { originals, inferredFrom: 'value' };
   }
 
   #getDerivedTopics(): ReadonlyMap<string, DerivedTopic> {
@@ -95,7 +117,12 @@ export class OriginalFinder {
 
   /** Returns undefined unless it can read every partition, because a match must be the only one. */
   #readTopic(topic: string): Candidates | undefined {
-    const candidates: Candidates = { byPosition: new Map(), byValueHash: new Map(), hasOlderMessages: false };
+    const candidates: Candidates = {
+      byPosition: new Map(),
+      byValueHash: new Map(),
+      byKeyHash: new Map(),
+      hasOlderMessages: false,
+    };
     try {
       for (let partition = 0; partition < this.#inspector.countPartitions(topic); partition++)
         if (!this.#readPartition({ topic, partition }, candidates)) return undefined;
@@ -103,6 +130,8 @@ export class OriginalFinder {
       if (error instanceof RecordError) return undefined;
       throw error;
     }
+    for (const list of [...candidates.byValueHash.values(), ...candidates.byKeyHash.values()])
+      list.sort((a, b) => a.timestamp - b.timestamp);
     return candidates;
   }
 
@@ -118,6 +147,7 @@ export class OriginalFinder {
       const candidate = { topic, partition, offset, timestamp, keyHash: hashBytes(key) };
       candidates.byPosition.set(`${partition} ${offset}`, candidate);
       addTo(candidates.byValueHash, hashBytes(value), candidate);
+      addTo(candidates.byKeyHash, candidate.keyHash, candidate);
     }
     return true;
   }
@@ -127,6 +157,15 @@ function hashBytes(bytes: Uint8Array | null): string {
   return bytes === null ? '' : createHash('sha256').update(bytes).digest('base64');
 }
 
-function toOrigin({ topic, partition, offset, timestamp }: Candidate, inferredFrom: LinkEvidence): Origin {
-  return { topic, partition, offset, timestamp, inferredFrom };
+function listEarlier(messages: readonly Candidate[] | undefined, letter: Letter): readonly Candidate[] {
+  if (messages === undefined) return [];
+  const end = partitionPoint(messages, ({ timestamp }) => timestamp <= letter.timestamp);
+  return messages.slice(Math.max(0, end - maxEqualMessages), end);
+}
+
+function prefer(
+  messages: readonly Candidate[],
+  matches: (message: Candidate) => boolean,
+): readonly Candidate[] {
+  return messages.some(matches) ? messages.filter(matches) : messages;
 }

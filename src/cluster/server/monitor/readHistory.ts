@@ -12,6 +12,7 @@ import {
 } from '../../diagnosis/history/groupRecord.ts';
 import {
   type GroupDelivery,
+  listFailedGroups,
   type MessageHistory,
   type MessagePublisher,
   maxHistoryOffsets,
@@ -148,18 +149,14 @@ function listStuck({ stuck, deliveries }: HistorySource, name: TopicPartition): 
   });
 }
 
-/** If a copy does not name its group, the group is known only if no other can have received the message. */
 function markFailedGroups(
   deliveries: readonly GroupDelivery[],
   { deadLetters }: DeadLetterLinks,
 ): readonly GroupDelivery[] {
   if (deadLetters === undefined) return deliveries;
-  const [receiver, other] = deliveries.filter(({ count }) => count !== 0);
-  const isOnlyReceiver = other === undefined && receiver?.count !== undefined;
-  const failed = new Set(deadLetters.map(({ group }) => group));
-  if (isOnlyReceiver && failed.has(undefined)) failed.add(receiver.group);
+  const failed = listFailedGroups(deadLetters, deliveries);
   return deliveries.map((delivery) => {
-    if (!failed.has(delivery.group)) return delivery;
+    if (!failed.includes(delivery.group)) return delivery;
     // The copy proves that this message has failed.
     const repeat = delivery.repeat && { ...delivery.repeat, isShared: undefined };
     return { ...delivery, repeat, isExceptional: true };

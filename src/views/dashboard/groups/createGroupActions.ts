@@ -1,5 +1,7 @@
 /** The actions of the Groups view: the dialogs of a group, and the actions of its findings. */
 
+import type { ClusterService } from '../../../client/clusterService.ts';
+import { findSkippableMessage } from '../../../client/groups/findBlockingMessages.ts';
 import { type HoldChange, holdConsumers } from '../../../client/groups/holdConsumers.ts';
 import type { SkipPlan } from '../../../client/groups/skipMessage.ts';
 import { appendRemoteName } from '../../../client/remoteName.ts';
@@ -11,7 +13,7 @@ import { deleteGroup, removeMember } from './groupDialogs.ts';
 import type { GroupAction } from './groupsRequests.ts';
 import type { GroupTarget } from './groupTarget.ts';
 import { resetOffsets } from './resetOffsets.ts';
-import { confirmSkip, skipFindingMessage } from './skipDialogs.ts';
+import { confirmAndSkip, confirmSkip } from './skipDialogs.ts';
 
 export function createGroupActions(inputs: ActionInputs) {
   const { host } = inputs;
@@ -24,6 +26,8 @@ export function createGroupActions(inputs: ActionInputs) {
   return {
     async groupAction(action: GroupAction, group: string): Promise<void> {
       if (action === 'goToCode') return void (await host.runCommand?.('eddy.topic.findInCode', { group }));
+      if (action === 'skipMessage')
+        return await runDirectWrite(inputs, ({ service }) => skipNextMessage(inputs, service, group));
       await runWrite(inputs, [`eddy.group.${action}`, { group }], ({ service }) =>
         groupDialogs[action](host, { service, group }),
       );
@@ -31,7 +35,7 @@ export function createGroupActions(inputs: ActionInputs) {
     holdConsumers: (change: HoldChange) =>
       runDirectWrite(inputs, ({ service }) => holdConsumers(service, change)),
     findingAction: (action: FindingAction, id: string) => runFindingAction(inputs, action, id),
-    confirmSkip: (plan: SkipPlan) => confirmSkip(host, plan),
+    confirmSkip: (service: ClusterService, plan: SkipPlan) => confirmSkip(host, service, plan),
     confirmJoinGroup: (group: string, totalLag: number) =>
       confirmJoinGroup(
         host,
@@ -39,6 +43,13 @@ export function createGroupActions(inputs: ActionInputs) {
         totalLag,
       ),
   };
+}
+
+async function skipNextMessage({ host, cluster }: ActionInputs, service: ClusterService, groupId: string) {
+  const message = findSkippableMessage(await cluster.live.describeGroup(groupId));
+  if (message === undefined)
+    throw new Error(host.l10n.t('Nothing was skipped, because the group is no longer at this message.'));
+  await confirmAndSkip(host, service, { groupId, ...message });
 }
 
 async function runFindingAction(inputs: ActionInputs, action: FindingAction, id: string): Promise<void> {
@@ -50,7 +61,7 @@ async function runFindingAction(inputs: ActionInputs, action: FindingAction, id:
     return inputs.show({ type: 'show', view: 'messages', topic, start: { partition, offset } });
   }
   await runWrite(inputs, [`eddy.finding.${action}`, { finding: id }], async ({ service }) => {
-    if (action === 'skipMessage') return await skipFindingMessage(host, service, subject);
+    if (action === 'skipMessage') return await confirmAndSkip(host, service, subject);
     if (action === 'resetOffsets' && groupId !== undefined) {
       return await resetOffsets(host, { service, group: groupId, topic });
     }

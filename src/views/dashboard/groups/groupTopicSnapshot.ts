@@ -7,6 +7,7 @@ import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
 import { isPracticeClientId } from '../../../base/practiceClientId.ts';
 import type { TopicPartition } from '../../../base/topicPartition.ts';
 import { defaultSessionTimeoutMs } from '../../../client/consume/groupReader.ts';
+import { findSkippableMessage } from '../../../client/groups/findBlockingMessages.ts';
 import { listUnsubscribedTopics } from '../../../client/groups/groupsOfTopic.ts';
 import { getMemberName, isRemovable } from '../../../client/groups/members.ts';
 import type { GroupDetail, GroupMember, TopicInfo } from '../../../client/model.ts';
@@ -137,6 +138,7 @@ export function buildGroupTopicSnapshot(input: SnapshotInput): GroupTopicSnapsho
   const isRateHidden = samples.at(-1)?.processedPerSecond === null;
   const hasOwners = detail.type !== 'share' && detail.members.length > 0;
   const ratedRows = partitions.map((row, index) => ({ ...row, ...(rates[index] ?? noRates) }));
+  const skippable = findSkippableMessage(detail);
   return {
     group: detail.groupId,
     topic: topic.name,
@@ -160,7 +162,8 @@ export function buildGroupTopicSnapshot(input: SnapshotInput): GroupTopicSnapsho
     trend: computeLagTrend(isRateHidden ? noRates : totalRates, total.waiting),
     progress: progress === undefined ? null : toHeadlineText(progress, received, input.l10n),
     hold: progress?.hold,
-    message: findNotableMessage(progress) ?? null,
+    message: skippable ?? findNotableMessage(progress) ?? null,
+    canSkipMessage: skippable !== undefined,
     pace: progress === undefined ? null : measurePace(progress, ratedRows, hasOwners),
     sessionTimeoutMs: input.sessionTimeoutMs ?? defaultSessionTimeoutMs,
     isLagRecorded: input.isLagRecorded,

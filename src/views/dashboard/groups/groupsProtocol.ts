@@ -99,6 +99,7 @@ export interface GroupTopicSnapshot extends LagFields {
   readonly hold?: GroupHold | undefined;
   /** The message to inspect if the group is not fine. It can be in another topic. */
   readonly message: PartitionOffset | null;
+  readonly canSkipMessage?: boolean;
   readonly pace: GroupPace | null;
   /** The time after which a killed practice consumer loses its partitions. */
   readonly sessionTimeoutMs: number;

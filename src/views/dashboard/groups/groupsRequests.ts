@@ -14,7 +14,7 @@ export type PracticeProtocol = Infer<typeof protocol>;
 const protocol = z.enum(['classic', 'consumer']);
 
 export type GroupAction = Infer<typeof groupAction>;
-const groupAction = z.enum(['resetOffsets', 'removeMember', 'delete', 'goToCode']);
+const groupAction = z.enum(['skipMessage', 'resetOffsets', 'removeMember', 'delete', 'goToCode']);
 
 const findingAction = z.enum([
   'openMessage',

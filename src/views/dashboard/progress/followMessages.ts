@@ -1,6 +1,6 @@
 /** Summarizes a group's progress and the cluster's history for one send. It sends no requests. */
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
-import { findBlockingMessages } from '../../../client/groups/findBlockingMessages.ts';
+import { findBlockingMessages, findSkippableMessage } from '../../../client/groups/findBlockingMessages.ts';
 import { findCommittedOffset } from '../../../client/history/inferHistories.ts';
 import type { GroupDetail, PartitionOffset } from '../../../client/model.ts';
 import { isSamePartition } from '../../../cluster/diagnosis/clusterState.ts';
@@ -10,7 +10,11 @@ import {
   describeDeliveryState,
   describeInference,
 } from '../../../cluster/diagnosis/history/describeDelivery.ts';
-import type { GroupDelivery, MessageHistory } from '../../../cluster/diagnosis/history/messageHistory.ts';
+import {
+  type GroupDelivery,
+  listFailedGroups,
+  type MessageHistory,
+} from '../../../cluster/diagnosis/history/messageHistory.ts';
 import { describeNote } from '../../../cluster/diagnosis/progress/describeProgress.ts';
 import { findIdleReason, type ProgressFact } from '../../../cluster/diagnosis/progress/groupProgress.ts';
 import { isConnectSink, isStreamsApplication } from '../../../cluster/diagnosis/progress/judgePartition.ts';
@@ -72,7 +76,7 @@ export function followMessages(
   const observedMs = final?.elapsedMs ?? common.elapsedMs;
   // The broker's clock can differ from this one, and it records one time for commits that are close together.
   const elapsedMs = recordedMs > 0 ? Math.min(recordedMs + historyResolutionMs, observedMs) : observedMs;
-  return { ...common, elapsedMs, ...describePassed(deliveries, l10n) };
+  return { ...common, elapsedMs, ...describePassed(group.groupId, samples, l10n) };
 }
 
 /** Describes the latest dead letter of the messages, or else their latest copy in a retry topic. */
@@ -84,7 +88,10 @@ export function describeCopy(
     (sample.history.deadLetters ?? []).map((link) => ({ ...sample, link })),
   );
   const copy = copies.findLast(({ link }) => link.kind === 'deadLetter') ?? copies.at(-1);
-  if (copy === undefined) return undefined;
+  if (copy === undefined) {
+    const [possible] = samples.flatMap(({ history }) => history.possibleDeadLetter ?? []);
+    return possible && l10n.t('This message or an identical one was forwarded to {0}.', possible.topic);
+  }
   const { offset, partition, link } = copy;
   const target = link.topic + describeInference(link, l10n);
   const sentence = l10n.t('Offset {0} of partition {1} was forwarded to {2}.', offset, partition, target);
@@ -139,10 +146,13 @@ function hasPassed(group: GroupDetail, range: SentRange): boolean {
 
 /** Describes the most serious exception among the messages. */
 function describePassed(
-  deliveries: readonly SampledDelivery[],
+  groupId: string,
+  samples: readonly SampledMessage[],
   l10n: FormattingLocalizer,
 ): Pick<MessageProgress, 'state' | 'note'> {
-  for (const state of ['forwarded', 'skipped', 'retried', 'repeated', 'missed'] as const) {
+  if (samples.some(({ history }) => hasForwarded(groupId, history))) return { state: 'forwarded', note: '' };
+  const deliveries = listDeliveries(groupId, samples);
+  for (const state of ['skipped', 'retried', 'repeated', 'missed'] as const) {
     const sample = deliveries.findLast((item) => classify(item) === state);
     if (sample === undefined) continue;
     const { offset, partition, delivery } = sample;
@@ -154,12 +164,22 @@ function describePassed(
     );
     return { state, note: `${summary} ${describeDelivery(delivery, l10n)}`.trimEnd() };
   }
-  return { state: 'committed', note: '' };
+  if (samples.some(({ history }) => hasUnattributedCopy(history))) return { state: 'uncertain', note: '' };
+  const hasGap = samples.some(({ history }) => history.hasDeadLetterGap);
+  const note = hasGap ? l10n.t('Not all dead letters were searched for this message.') : '';
+  return { state: 'committed', note };
 }
 
-function classify({ delivery, history }: SampledDelivery): MessageProgress['state'] {
-  const { group, state, count, isExceptional, repeat } = delivery;
-  if (history.deadLetters?.some((link) => link.group === group)) return 'forwarded';
+function hasForwarded(groupId: string, { deadLetters = [], deliveries }: MessageHistory): boolean {
+  return listFailedGroups(deadLetters, deliveries).includes(groupId);
+}
+
+function hasUnattributedCopy({ deadLetters = [], possibleDeadLetter }: MessageHistory): boolean {
+  return possibleDeadLetter !== undefined || deadLetters.some(({ group }) => group === undefined);
+}
+
+function classify({ delivery }: SampledDelivery): MessageProgress['state'] {
+  const { state, count, isExceptional, repeat } = delivery;
   if (state === 'skipped') return count === 0 ? 'missed' : 'skipped';
   if (!isExceptional || repeat === undefined) return 'committed';
   return repeat.reason === 'seek' ? 'retried' : 'repeated';
@@ -184,7 +204,9 @@ function describeWait(
   }
   const progress = pending.find((range) => range.progress?.fact !== undefined)?.progress;
   const { status = 'stopped', fact } = progress ?? group.progress ?? {};
-  if (group.members.length === 0 && status === 'stopped') {
+  // A consumer whose process has ended remains a member until its session expires.
+  const hasEnded = group.progress?.partitions.every((item) => item.fact?.type === 'disconnected');
+  if ((group.members.length === 0 || hasEnded) && status === 'stopped') {
     const hasReason = findIdleReason(fact) !== undefined;
     return { state: 'stopped', fact: hasReason ? fact : undefined };
   }
@@ -206,11 +228,11 @@ function findBlockingSent(
   pending: readonly SentRange[],
   previous: MessageProgress | undefined,
 ): PartitionOffset | undefined {
-  const candidates = [...findBlockingMessages(group)];
+  const candidates = [findSkippableMessage(group)];
   // Stopping the consumers removes the evidence, but not the message.
   const hasStopped = group.progress?.status === 'stopped';
-  if (hasStopped && previous?.blocking !== undefined) candidates.unshift(previous.blocking);
-  return candidates.find((message) => pending.some((range) => isNextSent(range, message)));
+  if (hasStopped) candidates.unshift(previous?.blocking);
+  return candidates.find((message) => message && pending.some((range) => isNextSent(range, message)));
 }
 
 function isNextSent(range: SentRange, message: PartitionOffset): boolean {

@@ -27,12 +27,14 @@ export interface MessageProgress {
    * another reason. `missed` is past a message without having received it. `stuck` is on one of the messages,
    * and `stuckEarlier` is on a message before them. `forwarded` has published a dead letter or a retry.
    * `interrupted` has stopped after it reached one of the messages, and before it committed them.
+   * `uncertain` has committed a message, and a dead letter can belong to this group and message or to others.
    */
   readonly state:
     | 'committed'
     | 'retried'
     | 'repeated'
     | 'forwarded'
+    | 'uncertain'
     | 'skipped'
     | 'missed'
     | 'waiting'
@@ -47,7 +49,7 @@ export interface MessageProgress {
   readonly elapsedMs: number;
   /** The message that a stuck group may be on. */
   readonly next?: PartitionOffset | undefined;
-  /** The message of this send that blocks the group. No other message can be skipped. */
+  /** The message of this send at which the group is stuck or has stopped. No other one can be skipped. */
   readonly blocking?: PartitionOffset | undefined;
   /** The localized note of the progress model or the history. Empty if there is none. */
   readonly note: string;

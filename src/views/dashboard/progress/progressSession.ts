@@ -5,6 +5,7 @@
  */
 
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
+import type { ClusterService } from '../../../client/clusterService.ts';
 import { toKafkaError } from '../../../client/errors.ts';
 import { createGroupPlan } from '../../../client/groups/groupPlan.ts';
 import { type SkipPlan, skipMessage } from '../../../client/groups/skipMessage.ts';
@@ -25,7 +26,7 @@ export interface ProgressDependencies {
   /** Returns undefined unless the embedded cluster is selected. */
   embedded(): object | undefined;
   readonly programs?: ProgramNames;
-  confirmSkip(plan: SkipPlan): Promise<boolean>;
+  confirmSkip(service: ClusterService, plan: SkipPlan): Promise<boolean>;
 }
 
 const embeddedPolling = { sampleDelaysMs: [5, 15, 30, 50, 100, 200, 400], skipIntervalMs: 250 };
@@ -177,7 +178,7 @@ export class ProgressSession implements ViewSession {
     const plan = { ...createGroupPlan(service, group), message };
     try {
       skip.isConfirming = true;
-      const isConfirmed = await this.#deps.confirmSkip(plan).finally(() => {
+      const isConfirmed = await this.#deps.confirmSkip(service, plan).finally(() => {
         skip.isConfirming = false;
       });
       if (!isConfirmed || skip.controller.signal.aborted) return this.#endSkip(skip);

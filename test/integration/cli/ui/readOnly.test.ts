@@ -33,6 +33,7 @@ const writes: Readonly<Record<string, object>> = {
   sendBack: { type: 'sendBack', position },
   practice: { type: 'practice', watch, count: 1, protocol: 'classic' },
   resetOffsets: { type: 'groupAction', action: 'resetOffsets', group: 'billing' },
+  skipMessage: { type: 'groupAction', action: 'skipMessage', group: 'billing' },
   removeMember: { type: 'groupAction', action: 'removeMember', group: 'billing' },
   'hold a consumer': { type: 'holdConsumers', groupId: 'billing', clientIds: ['app'], isHeld: true },
   'delete a group': { type: 'groupAction', action: 'delete', group: 'billing' },

@@ -1,5 +1,8 @@
 import assert from 'node:assert/strict';
-import { findBlockingMessages } from '../../../../src/client/groups/findBlockingMessages.ts';
+import {
+  findBlockingMessages,
+  findSkippableMessage,
+} from '../../../../src/client/groups/findBlockingMessages.ts';
 import type { PartitionProgress } from '../../../../src/cluster/diagnosis/progress/groupProgress.ts';
 import { summarizeProgress } from '../../../../src/cluster/diagnosis/progress/summarizeProgress.ts';
 import { withProgress } from '../../views/dashboard/withProgress.ts';
@@ -21,6 +24,28 @@ const retried = (offset: number, isShared?: true): Change => ({
 const departed = (cause: 'left' | 'disconnected'): Change => ({
   status: 'stopped',
   fact: { type: 'departed', cause, ...message },
+});
+
+function createGroup(changes: readonly Change[]) {
+  const { group } = new FakeGroupService();
+  const partitions = changes.flatMap(
+    (change, partition) => withProgress(group, { ...change, partition }).progress?.partitions ?? [],
+  );
+  return { ...group, progress: { groupId: group.groupId, ...summarizeProgress(partitions), partitions } };
+}
+
+describe('findSkippableMessage', () => {
+  const fetched = { position: 3, waiting: 1 };
+  const killed: Change = { status: 'stopped', fact: { type: 'disconnected', at: 0 }, ...fetched };
+  const cases: readonly (readonly [string, readonly Change[], number | undefined])[] = [
+    ['finds the message of a consumer that has left', [{ status: 'stopped' }, departed('left')], 1],
+    ['finds the message of a killed member', [{ ...killed, position: 2 }, killed], 1],
+    ['finds the oldest of several', [20_000, 20_005].map((ageMs) => ({ ...received(ageMs), ...fetched })), 1],
+    ['ignores a working group', [fetched], undefined],
+    ['ignores the message before a retried one', [{ ...retried(3), ...fetched }], undefined],
+  ];
+  for (const [title, changes, expected] of cases)
+    it(title, () => assert.equal(findSkippableMessage(createGroup(changes))?.partition, expected));
 });
 
 describe('findBlockingMessages', () => {
@@ -45,13 +70,8 @@ describe('findBlockingMessages', () => {
   ];
   for (const [title, changes, expected] of cases) {
     it(title, () => {
-      const { group } = new FakeGroupService();
-      const partitions = changes.flatMap(
-        (change, partition) => withProgress(group, { ...change, partition }).progress?.partitions ?? [],
-      );
-      const progress = { groupId: group.groupId, ...summarizeProgress(partitions), partitions };
       assert.deepEqual(
-        findBlockingMessages({ ...group, progress }).map(({ partition }) => partition),
+        findBlockingMessages(createGroup(changes)).map(({ partition }) => partition),
         expected,
       );
     });

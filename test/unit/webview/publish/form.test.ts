@@ -2,11 +2,10 @@ import assert from 'node:assert/strict';
 import { NumberFormatter } from '../../../../webview/format/format.ts';
 import { progress } from '../../../../webview/progress/progressState.ts';
 import {
-  describeHistoryDetail,
   describePublishResult,
-  describeReplicas,
-  formatOffsetRanges,
   getResultStyle,
+  listSendDetails,
+  listSendProblems,
 } from '../../../../webview/publish/describeResult.ts';
 import { convertFormat, countEncodedBytes } from '../../../../webview/publish/formats.ts';
 import { editRow, removeRow, withEmptyRow } from '../../../../webview/publish/headerRows.ts';
@@ -135,12 +134,11 @@ describe('publish result descriptions', () => {
     assert.equal(describePublishResult(many, numbers), 'Published 10 messages to 3 partitions in 9 ms');
     const toOne = { ...many, copies: 3, partitions: many.partitions.slice(0, 1) };
     assert.equal(describePublishResult(toOne, numbers), 'Published 3 messages to partition 0 in 9 ms');
-    assert.deepEqual(formatOffsetRanges(many), [
+    assert.deepEqual(listSendDetails(many, numbers).slice(1), [
       'partition 0: offsets 18912–18914',
       'partition 1: offsets 18818–18821',
       'partition 2: offsets 18867–18869',
     ]);
-    assert.deepEqual(formatOffsetRanges(single), ['partition 0: offset 20288']);
   });
 
   it('uses specific messages for a lost majority and a cancellation', () => {
@@ -156,9 +154,9 @@ describe('publish result descriptions', () => {
   });
 
   it('shows the ISR size and retries', () => {
-    assert.equal(describeReplicas(single), 'ISR 2 of 3');
+    assert.deepEqual(listSendDetails(single, numbers), ['4 ms · ISR 2 of 3', 'partition 0: offset 20288']);
     const retried = { ...single, retries: { count: 2, reasons: ['NOT_LEADER_OR_FOLLOWER'] } };
-    assert.equal(describeHistoryDetail(retried, numbers), 'retries: 2 (NOT_LEADER_OR_FOLLOWER)');
+    assert.equal(listSendProblems(retried, numbers).join(), 'retries: 2 (NOT_LEADER_OR_FOLLOWER)');
     assert.equal(
       describePublishResult(retried, numbers),
       'Published to partition 0, offset 20288, in 4 ms, retries: 2 (NOT_LEADER_OR_FOLLOWER)',
@@ -177,24 +175,21 @@ describe('publish result descriptions', () => {
     const line = 'Messages sent: 10. With acks=0, delivery is not confirmed.';
     assert.equal(describePublishResult({ ...many, acks: '0' }, numbers), line);
     assert.equal(getResultStyle({ ...many, acks: '0' }).className, 'muted');
-    assert.equal(describeHistoryDetail({ ...many, acks: '0' }, numbers), many.topic);
-    assert.equal(describeReplicas({ ...single, acks: '0' }), '');
+    assert.deepEqual(listSendDetails({ ...single, acks: '0' }, numbers), [
+      '4 ms',
+      'partition 0: offset unknown',
+    ]);
   });
 
   it('names the partitions that did not acknowledge their messages', () => {
     const error = { name: 'NETWORK', message: 'Lost', retriable: true, failedPartitions: [0, 2] };
-    for (const format of [describePublishResult, describeHistoryDetail])
-      assert.match(format({ ...many, error }, numbers), /Lost\. Affected partitions: 0, 2\./);
+    for (const format of [describePublishResult, listSendProblems])
+      assert.match(String(format({ ...many, error }, numbers)), /Lost\. Affected partitions: 0, 2\./);
   });
 
   it("shows the error's name and cause, and how many messages were published", () => {
     assert.equal(describePublishResult(failed, numbers), 'NOT_ENOUGH_REPLICAS: ISR 1, min 2');
-    assert.deepEqual(
-      [describeHistoryDetail(failed, numbers), describeReplicas(failed)],
-      ['ecommerce.coupon.event.issued.v1', 'ISR 1, min 2'],
-    );
-    const unexplained = { ...failed, error: { name: 'NETWORK', message: 'gone', retriable: true } };
-    assert.equal(describeHistoryDetail(unexplained, numbers), 'gone (ecommerce.coupon.event.issued.v1)');
+    assert.deepEqual(listSendProblems(failed, numbers), ['NOT_ENOUGH_REPLICAS: ISR 1, min 2']);
     const partial = { ...failed, copies: 1_000, partitions: many.partitions };
     assert.equal(
       describePublishResult(partial, numbers),

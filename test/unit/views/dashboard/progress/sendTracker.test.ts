@@ -235,7 +235,7 @@ describe('SendTracker with the history of an Eddy cluster', () => {
     assert.match(tracker.progress[0]?.deadLetterNote ?? '', /^At least 2 messages were forwarded\. Offset/);
   });
 
-  it('reports a dead letter, and attributes it only to the group that it names', async () => {
+  it('reports a dead letter, and attributes it to the group that it names or to the only receiver', async () => {
     const link = {
       topic: 'orders-dlt',
       partition: 0,
@@ -244,10 +244,23 @@ describe('SendTracker with the history of an Eddy cluster', () => {
       reason: 'No stock',
     } as const;
     recorded = new Map([[2, { deadLetters: [{ ...link, group: undefined }] }]]);
-    assert.equal((await progressAt(1))[0], 'committed');
+    assert.equal((await progressAt(1))[0], 'forwarded');
     assert.match(tracker.progress[0]?.deadLetterNote ?? '', /forwarded to orders-dlt\. No stock/);
-    recorded.set(2, { deadLetters: [{ ...link, group: 'stock' }] });
-    assert.equal((await progressAt(2))[0], 'forwarded');
+    const deliveries = [committed, { ...committed, group: 'audit' }];
+    for (const [group, state] of [
+      ['stock', 'forwarded'],
+      ['audit', 'committed'],
+      [undefined, 'uncertain'],
+    ]) {
+      recorded.set(2, { deliveries, deadLetters: [{ ...link, group }] });
+      assert.equal((await progressAt(2))[0], state);
+    }
+  });
+
+  it('reports no plain commit if a dead letter can belong to the message', async () => {
+    recorded = new Map([[2, { possibleDeadLetter: { topic: 'dlt', partition: 0, offset: 0 } }]]);
+    assert.equal((await progressAt(1))[0], 'uncertain');
+    assert.match(tracker.progress[0]?.deadLetterNote ?? '', /or an identical one was forwarded to dlt/);
   });
 });
 
