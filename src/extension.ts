@@ -196,7 +196,7 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
       workspaceState,
     }),
     ...registerSubjectCommands(context, clusters, explorer.registry),
-    ...topicCommands({ clusters, explorer, recreationNotice, nameRules: () => naming.rules() }),
+    ...topicCommands({ clusters, explorer, recreationNotice, index: names.index, naming }),
     ...topicActions(clusters, publishedFiles, payloads),
     ...groupActions(liveFlow.programs),
     ...exampleCommands(example, clusters),

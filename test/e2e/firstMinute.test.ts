@@ -5,24 +5,29 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { findFreePortRange, waitForFreePort } from '../../scripts/codeServer.ts';
+import { ClusterClient } from '../../src/client/clusterClient.ts';
 import { eventually } from '../conformance/support.ts';
 import { assertAccessible } from './accessibility.ts';
 import {
   captureTestEnd,
   createTopic,
   dashboardFrame,
+  expand,
   learnFrame,
   openEddy,
   openWorkbench,
+  pickItem,
   readStoredState,
   runCommand,
+  showAllRows,
   stopCluster,
   type Workbench,
 } from './workbench.ts';
 
 const topic = 'ecommerce.order.event.created.v1';
+const couponTopic = 'ecommerce.coupon.event.issued.v1';
 
 describe('first-run experience', function () {
   this.timeout(300_000);
@@ -84,12 +89,44 @@ describe('first-run experience', function () {
     const row = page.getByRole('treeitem', { name: topic, selected: true });
     // `runCommand` presses Escape, which would clear the selection.
     const topics = page.getByRole('treeitem', { name: /^Topics/ });
-    await row.getByText(topic, { exact: true }).waitFor();
     await topics.hover();
-    await topics.getByRole('button', { name: 'View as Tree' }).click();
-    await row.getByText('created.v1', { exact: true }).waitFor();
     await topics.getByRole('button', { name: 'View as List' }).click();
     await row.getByText(topic, { exact: true }).waitFor();
+    await topics.getByRole('button', { name: 'View as Tree' }).click();
+    await row.getByText('…order.event.created.v1', { exact: true }).waitFor();
+  });
+
+  it('offers a missing topic of the code, and selects it in its new folder', async () => {
+    await runCommand(page, 'Eddy: Create Topic');
+    await pickItem(page, 'Create Topic', couponTopic);
+    await pickItem(page, '2/2', 'Partitions: 3');
+    await page.getByRole('treeitem', { name: couponTopic, selected: true }).waitFor();
+  });
+
+  it('shows distinct names, counts and offsets at the default width', async () => {
+    await publish(port, { [topic]: 1_234, [couponTopic]: 12, [`${topic}.dlq`]: 3 });
+    await showAllRows(page);
+    const row = (name: string) => page.getByRole('treeitem', { name });
+    await row(`${topic}.dlq · 3 messages`).waitFor();
+    for (const name of [`${couponTopic} · 12 messages`, `${topic} · 1,234 messages`])
+      await expand(page, name);
+    await row('end offset 1234').waitFor();
+    // The buttons of a selected or hovered row cover its end.
+    await page.getByRole('treeitem', { name: /^Brokers/ }).click();
+    const sideBar = await page.locator('.part.sidebar').boundingBox();
+    assert.ok(sideBar !== null && sideBar.width <= 300);
+    const rows = page.getByRole('treeitem', { name: /^(ecommerce\.|Partition 0)/ });
+    assert.deepEqual(
+      (await readUncutRows(rows)).map((text) => text.replace(/leader \d/, 'leader N')),
+      [
+        'ecommerce',
+        'coupon.event.issued.v1 12',
+        'P0 offsets 0–11 · leader N',
+        'order.event.created.v1 1.2k',
+        'P0 offsets 0–1233 · leader N',
+        '↳ .dlq 3',
+      ],
+    );
   });
 
   it('starts the cluster automatically only when the window uses Eddy', async () => {
@@ -125,6 +162,34 @@ describe('first-run experience', function () {
     assert.equal(await lesson.evaluate((element) => getComputedStyle(element).wordBreak), 'keep-all');
   });
 });
+
+/** Publishes a number of messages to the first partition of each topic. */
+async function publish(port: number, counts: Readonly<Record<string, number>>): Promise<void> {
+  const profile = { id: 'shop', name: 'shop', bootstrapServers: [`127.0.0.1:${port}`] };
+  const client = new ClusterClient({ profile, clientId: 'shop' });
+  try {
+    for (const [name, length] of Object.entries(counts))
+      await client.produce(
+        Array.from({ length }, () => ({ topic: name, partition: 0, value: Buffer.from('{}') })),
+      );
+  } finally {
+    await client.close();
+  }
+}
+
+/** Returns the label and description of the rows whose text is completely visible. */
+function readUncutRows(rows: Locator): Promise<string[]> {
+  return rows.locator('.monaco-icon-label-container').evaluateAll((labels) =>
+    labels
+      .filter((label) => label.scrollWidth <= label.clientWidth)
+      .map((label) =>
+        [...label.children]
+          .map((part) => part.textContent)
+          .join(' ')
+          .trim(),
+      ),
+  );
+}
 
 /** Registers an empty language pack. After a reload, only extensions are in Korean. */
 function selectKorean(root: string): void {

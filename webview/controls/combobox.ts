@@ -6,6 +6,7 @@
 import { type Signal, signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
+import { shortenNames } from '../../src/base/shortenNames.ts';
 import { isPattern } from '../../src/base/wildcard.ts';
 import { type FilteredOptions, filterListOptions, filterOptions, splitLastEntry } from './filterOptions.ts';
 import { type IconName, icon } from './icons.ts';
@@ -43,6 +44,8 @@ interface OpenState {
   readonly typedText: string | undefined;
   readonly activeIndex: number;
 }
+
+const monospaceWidthEm = 0.6;
 
 export class Combobox {
   readonly #id: string;
@@ -98,6 +101,7 @@ export class Combobox {
 
   #renderList(open: OpenState | undefined, options: ComboboxOptions): TemplateResult {
     const { shown, more } = findMatches(options, open?.typedText ?? '');
+    const labels = open && shortenNames(shown, this.#countColumns());
     return html`<ul id="${this.#id}-list" class="options" role="listbox" aria-label=${options.label} ?hidden=${open === undefined}>
       ${
         open === undefined
@@ -108,16 +112,24 @@ export class Combobox {
                 role="option"
                 class="mono cut"
                 title=${option}
+                aria-label=${option}
                 aria-selected=${index === open.activeIndex ? 'true' : 'false'}
                 @mousedown=${(event: MouseEvent) => event.preventDefault()}
                 @click=${() => this.#choose(this.#complete(option, options), options)}
-              >${option}</li>`,
+              >${labels?.get(option)}</li>`,
             )
       }
       ${open !== undefined && shown.length === 0 ? html`<li class="muted none">${options.noMatch}</li>` : nothing}
       ${more > 0 ? html`<li class="muted none">${options.more(more)}</li>` : nothing}
       ${open === undefined || options.listHint === undefined ? nothing : html`<li class="muted none list-hint">${options.listHint}</li>`}
     </ul>`;
+  }
+
+  /** Returns the number of characters that fit the field, and therefore its list with a scroll bar. */
+  #countColumns(): number {
+    const field = document.getElementById(this.#id);
+    if (field === null) return Number.POSITIVE_INFINITY;
+    return field.clientWidth / (Number.parseFloat(getComputedStyle(field).fontSize) * monospaceWidthEm);
   }
 
   /** The first click selects the whole text, so that typing replaces it. The next click places the caret. */

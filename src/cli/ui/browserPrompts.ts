@@ -18,7 +18,7 @@ export async function pickInPage<Value>(
 ): Promise<Value[] | undefined> {
   let entries = initial;
   const getTypedItems = (text: string) =>
-    text.trim() === '' ? [] : (options.itemsForText?.(text.trim()) ?? []);
+    (text.trim() === '' ? options.itemsWithoutText : options.itemsForText?.(text.trim())) ?? [];
   const toTyped = (text: string) => ({ text, rows: getTypedItems(text).map(toRow) });
   const call = calls.start(
     {

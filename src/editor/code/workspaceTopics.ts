@@ -10,7 +10,7 @@ import { type ServiceTopic, serviceTopics } from '../../analysis/workspace/model
 import { DisposableStore } from '../../base/disposable.ts';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { LiveFlow } from '../../views/dashboard/flow/liveFlow.ts';
-import { getShownLayout, groupTopicRows } from '../../views/sidebar/topicFolders.ts';
+import { groupTopicRows } from '../../views/sidebar/topicFolders.ts';
 import { defaultViewOptions, type TopicLayout } from '../../views/sidebar/viewOptions.ts';
 import { type TopicReference, workspaceTopicsTree } from '../../views/sidebar/workspaceTopicsTree.ts';
 import type { Handlers } from '../commands/register.ts';
@@ -121,13 +121,8 @@ export class WorkspaceTopics implements vscode.Disposable {
     const clusterTopics = new Set(topics.current);
     const rows = workspaceTopicsTree(this.#listReferences(), (topic) => clusterTopics.has(topic), this.#l10n);
     const { layout } = this.#explorer;
-    const groupedRows = groupTopicRows(rows, { ...defaultViewOptions, layout }, this.#l10n);
-    this.#pane.show(groupedRows);
-    void vscode.commands.executeCommand(
-      'setContext',
-      `${viewId}.layout`,
-      getShownLayout(layout, groupedRows),
-    );
+    this.#pane.show(groupTopicRows(rows, { ...defaultViewOptions, layout }, this.#l10n));
+    void vscode.commands.executeCommand('setContext', `${viewId}.layout`, layout);
     const count = rows.filter(({ target }) => target.topic !== undefined).length;
     this.#pane.setDescription(count === 0 ? '' : this.#l10n.count(count));
   }

@@ -9,6 +9,7 @@ import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { assessLists, withGroupListState } from '../../client/assessLists.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
+import { isUserTopic } from '../../formats/naming/derivedTopics.ts';
 import type { SavedCluster } from '../../services/savedClusters/savedCluster.ts';
 import type { ConnectedTarget, TargetType } from '../../views/commands/entry.ts';
 import type { Target } from '../../views/sidebar/tree.ts';
@@ -126,7 +127,7 @@ function requireBlockAtCursor(): ReturnType<typeof blockAtCursor> {
 
 export async function pickTopic(service: ClusterService): Promise<string | undefined> {
   const cluster = await service.metadata();
-  const names = cluster.topics.filter(({ internal }) => !internal).map(({ name }) => name);
+  const names = cluster.topics.filter(isUserTopic).map(({ name }) => name);
   const gap = explainIncompleteList('topics', assessLists(cluster).topics, vscode.l10n);
   const hint =
     gap === undefined

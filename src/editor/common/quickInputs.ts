@@ -30,7 +30,7 @@ export async function pick<Value>(
   let text = options.value?.trim() ?? '';
   let typed: readonly PickItem<Value>[] = [];
   const showItems = (): void => {
-    typed = text === '' ? [] : (options.itemsForText?.(text) ?? []);
+    typed = (text === '' ? options.itemsWithoutText : options.itemsForText?.(text)) ?? [];
     picker.items = [...items, ...typed.map(toItem)];
   };
   picker.value = options.value ?? '';

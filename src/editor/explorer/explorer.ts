@@ -28,8 +28,7 @@ import { problemsText } from '../../views/sidebar/findingItems.ts';
 import { groupsTree } from '../../views/sidebar/groupsTree.ts';
 import { schemasNodeId } from '../../views/sidebar/schemaItems.ts';
 import { findStreamsTopics, type StreamsTopics } from '../../views/sidebar/streamsTopics.ts';
-import { getShownLayout } from '../../views/sidebar/topicFolders.ts';
-import type { Target, TreeNode } from '../../views/sidebar/tree.ts';
+import type { Target } from '../../views/sidebar/tree.ts';
 import { getTreeDemand } from '../../views/sidebar/treeDemand.ts';
 import {
   defaultViewOptions,
@@ -84,7 +83,6 @@ export class Explorer implements vscode.Disposable {
   #polling: Disposable | undefined;
   #showInternal: boolean;
   #viewOptions: TreeViewOptions;
-  #shownLayout: TopicLayout | undefined;
   #streamsTopics: StreamsTopics = new Map();
   /** The loaded configs, by the ID of their Configs row. */
   readonly #configs = new Map<string, ConfigsResult>();
@@ -145,6 +143,7 @@ export class Explorer implements vscode.Disposable {
     );
     void vscode.commands.executeCommand('setContext', showInternalKey, this.#showInternal);
     void vscode.commands.executeCommand('setContext', sortKey, this.#viewOptions.sort);
+    void vscode.commands.executeCommand('setContext', layoutKey, this.layout);
     this.#render();
     this.#updatePolling();
   }
@@ -233,6 +232,7 @@ export class Explorer implements vscode.Disposable {
   async setLayout(layout: TopicLayout): Promise<void> {
     const [selected, ...others] = this.#clusterPane.view.selection;
     await this.#globalState.update(layoutKey, layout);
+    await vscode.commands.executeCommand('setContext', layoutKey, layout);
     this.#viewOptions = { ...this.#viewOptions, layout };
     this.#render();
     this.#layoutChanged.fire();
@@ -354,14 +354,6 @@ export class Explorer implements vscode.Disposable {
     void this.#updateViewOptions({ revealed: new Set(this.#viewOptions.revealed).add(topic) });
   }
 
-  #updateLayoutKey(roots: readonly TreeNode[]): void {
-    const topics = roots.flatMap(({ children }) => children).find(({ id }) => id === 'topics');
-    const layout = getShownLayout(this.layout, topics?.children ?? []);
-    if (layout === this.#shownLayout) return;
-    this.#shownLayout = layout;
-    void vscode.commands.executeCommand('setContext', layoutKey, layout);
-  }
-
   #render(): void {
     const { snapshot } = this.#live;
     if (snapshot !== undefined)
@@ -395,9 +387,7 @@ export class Explorer implements vscode.Disposable {
       usesConvention: (allTopics) => this.#naming.usesConvention(allTopics),
       getNamingWarning: (topic, allTopics) => this.#naming.getWarning(topic, allTopics),
     };
-    const roots = clusterTree(state, this.#l10n);
-    this.#clusterPane.show(roots);
-    this.#updateLayoutKey(roots);
+    this.#clusterPane.show(clusterTree(state, this.#l10n));
     const { rows, description } = groupsTree(state, this.#l10n);
     this.#groupPane.show(rows);
     this.#groupPane.setDescription(description);

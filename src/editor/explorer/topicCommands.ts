@@ -4,12 +4,12 @@
  */
 
 import * as vscode from 'vscode';
+import type { WorkspaceModel } from '../../analysis/workspace/model/workspaceModel.ts';
 import { createFormattingLocalizer, type FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { forgetDenials } from '../../client/connection/denialMemory.ts';
 import { describeClusterResult, prefixRemoteName } from '../../client/remoteName.ts';
 import { executeTopicDeletion, planTopicDeletion } from '../../services/admin/topicDeletion.ts';
 import { promptForTopic } from '../../views/dashboard/topics/promptForTopic.ts';
-import type { NameRules } from '../../views/sidebar/nameChoices.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
@@ -19,6 +19,7 @@ import { createInputBox } from '../common/prompts.ts';
 import { copyWithStatus, showNotice } from '../common/showNotice.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import { promptText } from '../common/wizard.ts';
+import type { TopicNaming } from '../naming/topicNaming.ts';
 import type { Explorer } from './explorer.ts';
 import type { TopicRecreationNotice } from './topicRecreationNotice.ts';
 
@@ -27,8 +28,8 @@ export interface TopicCommandDependencies {
   readonly explorer: Explorer;
   /** Receives the names of the topics that these commands delete. */
   readonly recreationNotice: Pick<TopicRecreationNotice, 'trackDeletion'>;
-  /** Returns the current rules for new topic names. */
-  nameRules(): Omit<NameRules, 'existing'>;
+  readonly index: { readonly model: WorkspaceModel };
+  readonly naming: Pick<TopicNaming, 'rules'>;
 }
 
 export function topicCommands(dependencies: TopicCommandDependencies) {
@@ -89,14 +90,15 @@ async function promptForFilter(explorer: Explorer, l10n: FormattingLocalizer): P
 
 /** Returns the name of the new topic, or undefined if the user cancels. */
 async function createTopic(
-  { clusters, explorer, nameRules }: TopicCommandDependencies,
+  { clusters, explorer, index, naming }: TopicCommandDependencies,
   { service }: TargetOf<'cluster'>,
   name: string,
   partitions: unknown,
 ): Promise<string | undefined> {
   const defaults = { ...clusters.topicDefaults };
   if (typeof partitions === 'number') defaults.partitions = partitions;
-  const topic = await promptForTopic(vsCodeDialogs, { service, rules: nameRules(), defaults, name });
+  const options = { service, rules: naming.rules(), defaults, code: index.model, name };
+  const topic = await promptForTopic(vsCodeDialogs, options);
   if (topic === undefined) return undefined;
   await withViewProgress(() => service.createTopic(topic));
   // The tree must contain the topic before it can be revealed.

@@ -152,7 +152,7 @@ function indexParents(roots: readonly TreeNode[]): ReadonlyMap<string, string> {
 }
 
 function toTreeItem({ id, view }: TreeNode, command: vscode.Command | undefined): vscode.TreeItem {
-  const item = new vscode.TreeItem(view.label, collapsibleStates[view.collapsible]);
+  const item = new vscode.TreeItem(view.shortLabel ?? view.label, collapsibleStates[view.collapsible]);
   item.id = id;
   if (view.icon !== undefined) {
     const color = view.color === undefined ? undefined : new vscode.ThemeColor(view.color);

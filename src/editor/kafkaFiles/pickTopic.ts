@@ -3,6 +3,7 @@
  * and a name that follows the convention is suggested. The caller creates the topic.
  */
 import * as vscode from 'vscode';
+import { isUserTopic } from '../../formats/naming/derivedTopics.ts';
 import { findPlaceholder } from '../../formats/naming/validity.ts';
 import { completeName } from '../../views/dashboard/topics/completeName.ts';
 import { createQuickPick } from '../common/prompts.ts';
@@ -76,16 +77,10 @@ async function showPicker(
 function existingItems(topics: KnownTopics): readonly TopicItem[] {
   return topics.current.flatMap((name) => {
     const topic = topics.topic(name);
+    if (!isUserTopic({ name, internal: topic?.internal === true })) return [];
     const count = topic?.partitions.length ?? 0;
-    return topic?.internal === true
-      ? []
-      : [
-          {
-            label: name,
-            description: count === 1 ? vscode.l10n.t('1 partition') : vscode.l10n.t('{0} partitions', count),
-            choice: { topic: name, isNew: false },
-          },
-        ];
+    const description = count === 1 ? vscode.l10n.t('1 partition') : vscode.l10n.t('{0} partitions', count);
+    return { label: name, description, choice: { topic: name, isNew: false } };
   });
 }
 

@@ -23,6 +23,11 @@ export function isHiddenTopic(name: string): boolean {
   return hiddenTopic.test(name);
 }
 
+/** Returns false for a topic that trees and pickers treat as internal. Kafka flags only its own topics. */
+export function isUserTopic(topic: { readonly name: string; readonly internal: boolean }): boolean {
+  return !topic.internal && !isHiddenTopic(topic.name);
+}
+
 /** Returns true for the name of a changelog or repartition topic, whichever application owns it. */
 export function isStreamsTopic(name: string): boolean {
   return streamsSuffix.test(name) || quixTopic.test(name);

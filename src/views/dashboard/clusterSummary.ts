@@ -6,6 +6,7 @@
 import { assessLists } from '../../client/assessLists.ts';
 import type { ClusterInfo, TopicInfo } from '../../client/model.ts';
 import { isElectionGroup } from '../../cluster/diagnosis/isElectionGroup.ts';
+import { isUserTopic } from '../../formats/naming/derivedTopics.ts';
 import type { PolledGroup } from '../../services/clusters/live/clusterSnapshot.ts';
 import type { ClusterChoices, ClusterSummary, WatchTarget } from './dashboardProtocol.ts';
 import { listGroupTopics } from './groups/groupTopicSnapshot.ts';
@@ -77,7 +78,5 @@ function listWatchTargets(group: PolledGroup): readonly WatchTarget[] {
 
 /** Returns the topics sorted by name, without internal ones, which users do not publish to or watch. */
 function visibleTopics(cluster: ClusterInfo): readonly TopicInfo[] {
-  return cluster.topics
-    .filter((topic) => !topic.internal && !topic.name.startsWith('__'))
-    .sort((a, b) => (a.name < b.name ? -1 : 1));
+  return cluster.topics.filter(isUserTopic).sort((a, b) => (a.name < b.name ? -1 : 1));
 }

@@ -6,6 +6,7 @@ import type { AclResource, AclRule } from '../../client/adminService.ts';
 import { KafkaError } from '../../client/errors.ts';
 import { commaList, joinLabels } from './labels.ts';
 import { noticeNode } from './notices.ts';
+import { shortenRows } from './shortenRows.ts';
 import type { TreeNode } from './tree.ts';
 
 /** The ACLs of a cluster, or the read error. Undefined if they are not loaded or there is no authorizer. */
@@ -35,7 +36,10 @@ export function aclsNodes(acls: AclsState, l10n: FormattingLocalizer): readonly 
       },
       children: hasFailed
         ? [noticeNode('acls', { label: acls.message, icon: 'warning' })]
-        : acls.map((resource) => resourceNode(resource, l10n)),
+        : shortenRows(
+            acls.map((resource) => resourceNode(resource, l10n)),
+            'tree',
+          ),
     },
   ];
 }
@@ -51,12 +55,8 @@ export function deniedTopicNodes(topics: readonly string[], l10n: FormattingLoca
     icon: 'lock',
     collapsible: 'collapsed',
   });
-  return [
-    {
-      ...row,
-      children: topics.map((label) => noticeNode(`denied topic ${label}`, { label, icon: 'layers' })),
-    },
-  ];
+  const topicRows = topics.map((label) => noticeNode(`denied topic ${label}`, { label, icon: 'layers' }));
+  return [{ ...row, children: shortenRows(topicRows, 'tree') }];
 }
 
 function resourceNode(resource: AclResource, l10n: FormattingLocalizer): TreeNode {

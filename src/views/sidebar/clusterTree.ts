@@ -8,6 +8,7 @@ import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { KafkaErrorFields } from '../../client/errors.ts';
 import type { ClientSummary } from '../../cluster/diagnosis/clientList.ts';
 import type { NodeStatus } from '../../cluster/server/control.ts';
+import { isUserTopic } from '../../formats/naming/derivedTopics.ts';
 import { type ClusterStatus, getServiceStatus } from '../../services/clusters/embedded/clusterStatus.ts';
 import { formatFullLabel, formatMemoryUsage } from '../../services/clusters/embedded/describeUsage.ts';
 import type { SecuritySettings } from '../../services/clusters/embedded/embeddedSecurity.ts';
@@ -242,7 +243,9 @@ function clusterChildren(
 ): readonly TreeNode[] {
   const { cluster, offsets, messageCounts, groups, reassignments, transactions } = snapshot;
   const names = cluster.topics.map((topic) => topic.name);
-  const shownTopics = cluster.topics.filter((topic) => state.showInternal || !topic.internal);
+  const shownTopics = cluster.topics
+    .map((topic) => ({ ...topic, internal: !isUserTopic(topic) }))
+    .filter(({ internal }) => state.showInternal || !internal);
   const rowSources = [
     topicPublisherNodes(state.clients ?? [], l10n, state.programs),
     topicSubjectNodes(state.registry, l10n),

@@ -7,6 +7,7 @@ import type { DisplayedFinding } from '../../services/clusters/live/displayedFin
 import type { FindingsState } from '../../services/clusters/live/liveFindings.ts';
 import { commaList, joinLabels } from './labels.ts';
 import { noticeNode } from './notices.ts';
+import { shortenRows } from './shortenRows.ts';
 import type { ItemView, TreeNode } from './tree.ts';
 
 /** The maximum number of findings that the tooltip of a group or topic explains. */
@@ -116,7 +117,7 @@ function problemsNodes(
     collapsible: 'expanded',
     accessibilityLabel: joinLabels([label, description]),
   };
-  return [{ id: 'problems', target: {}, view, children: findings.map(findingNode) }];
+  return [{ id: 'problems', target: {}, view, children: shortenRows(findings.map(findingNode), 'tree') }];
 }
 
 function findingNode(finding: DisplayedFinding): TreeNode {

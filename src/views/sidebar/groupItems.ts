@@ -1,6 +1,7 @@
 /** Builds the consumer group rows, with their members, assigned partitions and lag. */
 
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { shortenNames } from '../../base/shortenNames.ts';
 import { listUnsubscribedTopics, narrowProgress } from '../../client/groups/groupsOfTopic.ts';
 import { getMemberName } from '../../client/groups/members.ts';
 import type { GroupDetail, GroupMember, GroupPartition } from '../../client/model.ts';
@@ -28,7 +29,11 @@ import {
   progressTooltipLines,
   shortProgressTexts,
 } from './lagLabels.ts';
+import { withShortLabel } from './shortenRows.ts';
 import type { TreeNode } from './tree.ts';
+
+/** Leaves room for the partition and its lag at the side bar's default width. */
+const maxTopicLength = 18;
 
 export function groupNode(group: PolledGroup, l10n: FormattingLocalizer): TreeNode {
   if (group.isPending) return pendingGroupNode(group, l10n);
@@ -75,7 +80,7 @@ export function groupNode(group: PolledGroup, l10n: FormattingLocalizer): TreeNo
     children: [
       ...groupLinkNodes(group, l10n),
       ...members.toSorted(compareMembers).map((member) => memberNode(group, member, l10n)),
-      ...unassignedPartitions.map((partition) => lagNode(group, partition, l10n)),
+      ...lagNodes(group, unassignedPartitions, l10n),
       ...oldOffsetNodes(group, oldTopics, l10n),
     ],
   };
@@ -148,7 +153,7 @@ function oldOffsetNodes(
         collapsible: 'collapsed',
         accessibilityLabel: summary,
       },
-      children: partitions.map((partition) => lagNode(group, partition, l10n)),
+      children: lagNodes(group, partitions, l10n),
     },
   ];
 }
@@ -238,7 +243,7 @@ function memberNode(group: GroupDetail, member: GroupMember, l10n: FormattingLoc
       collapsible: assignedPartitions.length === 0 ? 'none' : 'collapsed',
       accessibilityLabel: joinLabels([l10n.t('consumer {0}', getMemberName(member)), ...descriptionParts]),
     },
-    children: assignedPartitions.map((partition) => lagNode(group, partition, l10n)),
+    children: lagNodes(group, assignedPartitions, l10n),
   };
 }
 
@@ -259,6 +264,22 @@ function memberDescription(
   return [...lagTexts, partitions];
 }
 
+/** The rows name their topics only if the group has several. */
+function lagNodes(
+  group: GroupDetail,
+  partitions: readonly GroupPartition[],
+  l10n: FormattingLocalizer,
+): readonly TreeNode[] {
+  const topicLabels = shortenNames(
+    group.partitions.map(({ topic }) => topic),
+    maxTopicLength,
+  );
+  return partitions.map((partition) => {
+    const prefix = topicLabels.size > 1 ? `${topicLabels.get(partition.topic)} ` : '';
+    return withShortLabel(lagNode(group, partition, l10n), `${prefix}P${partition.partition}`);
+  });
+}
+
 function lagNode(group: GroupDetail, partition: GroupPartition, l10n: FormattingLocalizer): TreeNode {
   const { topic, end } = partition;
   const position = partition.committed ?? partition.startOffset;
@@ -274,14 +295,13 @@ function lagNode(group: GroupDetail, partition: GroupPartition, l10n: Formatting
     position === undefined || end === undefined
       ? offsetTexts.slice(0, 2)
       : [l10n.t('at offset {0} of {1}', String(position), String(end))];
-  const hasOtherTopics = group.partitions.some((other) => other.topic !== topic);
   const label = l10n.t('Partition {0}', partition.partition);
   return {
     id: `lag ${group.groupId} ${topic}/${partition.partition}`,
     target: { group: group.groupId, topic, partition: partition.partition },
     view: {
       label,
-      description: joinLabels([...lagTexts, ...descriptionParts, hasOtherTopics ? topic : undefined]),
+      description: joinLabels([...lagTexts, ...descriptionParts]),
       tooltip: [
         `${topic}, ${label}`,
         joinLabels(progressRowTexts(progress, [], l10n)),

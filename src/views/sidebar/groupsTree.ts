@@ -12,6 +12,7 @@ import { groupNode } from './groupItems.ts';
 import { asOfText, joinLabels } from './labels.ts';
 import { dimNode, emptyListNodes, markGroupAge, noticeNode, pollFailureText } from './notices.ts';
 import { moreNodes, rowCountText } from './pagingItems.ts';
+import { shortenRows } from './shortenRows.ts';
 import type { TreeNode } from './tree.ts';
 import { arrangeGroups } from './viewOptions.ts';
 
@@ -45,7 +46,8 @@ export function groupsTree(
   const groupRows = arranged.visible.map((group) =>
     markGroupAge(groupNode(group, l10n), snapshot, group, l10n),
   );
-  const rows = [...markFindings(groupRows, diagnosis.findings, l10n), ...moreNodes('groups', arranged, l10n)];
+  const markedRows = markFindings(groupRows, diagnosis.findings, l10n);
+  const rows = [...shortenRows(markedRows, viewOptions.layout), ...moreNodes('groups', arranged, l10n)];
   if (groups.length === 0) rows.push(...emptyListNodes('groups', snapshot, l10n));
   const { totalCount } = arranged;
   const totalText = totalCount === 1 ? l10n.t('1 group') : l10n.t('{0} groups', l10n.count(totalCount));

@@ -41,16 +41,20 @@ export function messagesByTopic(partitions: readonly CountedPartition[]): Readon
 }
 
 /** An approximate count includes offsets that were not read, so it is an upper bound. */
-export function messagesText(messages: MessageCount, l10n: FormattingLocalizer): string {
-  const { count, isApproximate } = messages;
-  if (!isApproximate) return shortMessagesText(messages, l10n);
+export function messagesText({ count, isApproximate }: MessageCount, l10n: FormattingLocalizer): string {
+  if (!isApproximate) return count === 1 ? l10n.t('1 message') : l10n.t('{0} messages', l10n.count(count));
   return count === 1 ? l10n.t('up to 1 message') : l10n.t('up to {0} messages', l10n.count(count));
 }
 
-/** The short form of `messagesText`, for tree rows. */
-export function shortMessagesText({ count, isApproximate }: MessageCount, l10n: FormattingLocalizer): string {
-  if (count === 1 && !isApproximate) return l10n.t('1 message');
-  return l10n.t('{0} messages', `${isApproximate ? '~' : ''}${l10n.count(count)}`);
+/** Returns the count for a topic's row, such as `12`, `1.2k` or `~35M`. It is rounded down. */
+export function shortCountText({ count, isApproximate }: MessageCount): string {
+  const units = ['', 'k', 'M', 'B', 'T'];
+  const exponent = Math.max(
+    0,
+    units.findLastIndex((_, index) => count >= 1_000 ** index),
+  );
+  const value = Math.floor((count * 10) / 1_000 ** exponent) / 10;
+  return `${isApproximate ? '~' : ''}${value < 10 ? value : Math.floor(value)}${units[exponent]}`;
 }
 
 /** Returns a line for a tooltip if the partitions are known to have more offsets than messages. */

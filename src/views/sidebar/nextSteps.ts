@@ -2,7 +2,7 @@
 
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { TopicInfo } from '../../client/model.ts';
-import { schemasTopic } from '../../services/clusters/live/registryWatcher.ts';
+import { isUserTopic } from '../../formats/naming/derivedTopics.ts';
 import { joinLabels } from './labels.ts';
 import type { ItemView, TreeNode } from './tree.ts';
 
@@ -26,7 +26,7 @@ export function nextStepNodes(
           command: 'eddy.cluster.copyBootstrapServers',
         }),
   });
-  if (topics.some(({ name, internal }) => !internal && name !== schemasTopic)) {
+  if (topics.some(isUserTopic)) {
     // The row must not flash while the clients are still unknown.
     return hasSeenApplication === false ? [connectStep] : [];
   }

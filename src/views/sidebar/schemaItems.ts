@@ -9,6 +9,7 @@ import { schemaKindNames } from '../../formats/schema/schema.ts';
 import type { RegistrySnapshot, VersionSnapshot } from '../../services/clusters/live/registryWatcher.ts';
 import { joinLabels } from './labels.ts';
 import { dimNode, noticeNode } from './notices.ts';
+import { shortenRows } from './shortenRows.ts';
 import type { ItemView, Target, TreeNode } from './tree.ts';
 import { createNameFilter, type TreeViewOptions } from './viewOptions.ts';
 
@@ -19,20 +20,21 @@ const warningIcon = { icon: 'warning', color: 'list.warningForeground' } as cons
 
 export function schemasNode(
   registry: RegistrySnapshot,
-  { filter, maxRows }: TreeViewOptions,
+  { filter, maxRows, layout }: TreeViewOptions,
   l10n: FormattingLocalizer,
 ): TreeNode {
   const { url, list, failure } = registry;
   const { subjects = [], deleted = [], level } = list ?? {};
   const matchingSubjects = subjects.filter(createNameFilter(filter));
   const names = [...matchingSubjects, ...deleted.filter(createNameFilter(filter))];
-  const rows = names
+  const subjectRows = names
     .slice(0, maxRows)
     .map((subject, index) =>
       index < matchingSubjects.length
         ? subjectNode(subject, registry, l10n)
         : deletedNode(`subject ${subject}`, { subject }, subject, l10n),
     );
+  const rows = shortenRows(subjectRows, layout);
   const countText =
     matchingSubjects.length === subjects.length
       ? l10n.count(subjects.length)

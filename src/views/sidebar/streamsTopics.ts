@@ -7,6 +7,7 @@
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { GroupDetail, TopicInfo } from '../../client/model.ts';
 import { joinLabels } from './labels.ts';
+import { shortenRows } from './shortenRows.ts';
 import type { TreeNode } from './tree.ts';
 import type { TreeViewOptions } from './viewOptions.ts';
 
@@ -115,10 +116,6 @@ function applicationNode(
       collapsible: 'collapsed',
       accessibilityLabel: joinLabels([application, description]),
     },
-    // The parent row shows the prefix. Without it, a narrow side bar has room for the part that differs.
-    children: rows.map((row) => ({
-      ...row,
-      view: { ...row.view, label: row.view.label.slice(application.length + 1) },
-    })),
+    children: shortenRows(rows, 'tree', `${application}-`),
   };
 }

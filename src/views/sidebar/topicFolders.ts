@@ -5,27 +5,32 @@
 
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { addTo } from '../../base/multimap.ts';
-import { isHiddenTopic, removeFailureSuffix } from '../../formats/naming/derivedTopics.ts';
+import { findDerivedTopics, isHiddenTopic, removeFailureSuffix } from '../../formats/naming/derivedTopics.ts';
 import { joinLabels } from './labels.ts';
+import { shortenRows, withShortLabel } from './shortenRows.ts';
 import type { ItemView, TreeNode } from './tree.ts';
-import type { TopicLayout, TreeViewOptions } from './viewOptions.ts';
+import type { TreeViewOptions } from './viewOptions.ts';
 
-/** A longer label hides the message count at the side bar's default width. */
-const maxLabelLength = 20;
-/** The `auto` layout shows full names up to this number of rows, which fit a laptop's side bar. */
-const maxFlatRows = 10;
+/** Longer names get a folder, which is easier to read than a shortened name. */
+const maxUngroupedLength = 20;
+/** A list up to this length fits a laptop's side bar, and has only one level of folders. */
+const maxShortListLength = 10;
 /** With more topics, the folders start collapsed. */
 const maxExpandedTopics = 50;
 
 interface FolderOptions extends Pick<TreeViewOptions, 'layout' | 'filter' | 'pinned'> {
   /** The topics that match the filter but have no row. */
   readonly omittedTopics?: readonly string[];
+  /** The name of a dead-letter topic can contain the ID of a group. */
+  readonly groupIds?: readonly string[];
 }
 
 interface Entry {
   readonly row: TreeNode;
   /** The segments that can become folders. */
   readonly path: readonly string[];
+  /** The rows of the topic's retry and dead-letter topics. */
+  readonly derivedRows: readonly TreeNode[];
 }
 
 interface FolderContext {
@@ -39,56 +44,40 @@ interface FolderContext {
 /** A folder takes the position of its first topic. Pinned topics and other rows stay at the top level. */
 export function groupTopicRows(
   rows: readonly TreeNode[],
-  { layout, filter, pinned, omittedTopics = [] }: FolderOptions,
+  { layout, filter, pinned, omittedTopics = [], groupIds = [] }: FolderOptions,
   l10n: FormattingLocalizer,
 ): readonly TreeNode[] {
   if (layout === 'list') return rows;
-  if (layout === 'auto' && rows.length <= maxFlatRows) return rows;
-  const pinnedEndings = countByEnding(
-    rows.flatMap(({ target }) => target.topic ?? []).filter((topic) => pinned.has(topic)),
-  );
-  const entries = rows.map((row): Entry => {
-    const { topic } = row.target;
-    if (topic === undefined) return { row, path: [] };
-    const entry = { row, path: getFolderPath(topic) };
-    return pinned.has(topic) ? { row: shortenPinnedRow(entry, pinnedEndings), path: [] } : entry;
+  const derivedByOwner = findDerivedRows(rows, pinned, groupIds);
+  const derivedIds = new Set([...derivedByOwner.values()].flat().map(({ id }) => id));
+  const ownRows = rows.filter(({ id }) => !derivedIds.has(id));
+  const maxDepth = ownRows.length <= maxShortListLength ? 1 : undefined;
+  const entries = ownRows.map((row): Entry => {
+    const { topic = '' } = row.target;
+    const path = pinned.has(topic) ? [] : getFolderPath(topic).slice(0, maxDepth);
+    return { row, path, derivedRows: derivedByOwner.get(topic) ?? [] };
   });
   const isExpanded = rows.length <= maxExpandedTopics;
   return buildLevel(entries, [], { filter, isExpanded, omittedCounts: countByPrefix(omittedTopics), l10n });
 }
 
-/** Returns the layout that the result of `groupTopicRows` has, so that a view can offer the other one. */
-export function getShownLayout(layout: TopicLayout, rows: readonly TreeNode[]): Exclude<TopicLayout, 'auto'> {
-  if (layout !== 'auto') return layout;
-  return rows.some(({ view }) => view.context === 'folder') ? 'tree' : 'list';
-}
-
-/**
- * Moves the prefix to the description, like the folder of a file in VS Code's Open Editors view. The side bar
- * often cuts the description, so the label alone must distinguish the pinned topics.
- */
-function shortenPinnedRow({ row, path }: Entry, endingCounts: ReadonlyMap<string, number>): TreeNode {
-  if (!needsFolder([{ row, path }], [])) return row;
-  for (let depth = path.length; depth > 0; depth -= 1) {
-    const folder = path.slice(0, depth);
-    const label = row.view.label.slice(toPrefix(folder).length);
-    if (endingCounts.get(label) !== 1) continue;
-    const description = joinLabels([row.view.description, folder.join('.')]);
-    return { ...row, view: { ...row.view, label, description } };
+/** Returns rows such as `↳ .dlq` by the topic that they follow. That topic must have a row. */
+function findDerivedRows(
+  rows: readonly TreeNode[],
+  pinned: ReadonlySet<string>,
+  groupIds: readonly string[],
+): ReadonlyMap<string, readonly TreeNode[]> {
+  const topics = new Set(rows.flatMap(({ target }) => target.topic ?? []));
+  const derivedTopics = findDerivedTopics(topics, new Set(groupIds));
+  const rowsByOwner = new Map<string, TreeNode[]>();
+  for (const row of rows) {
+    const { topic = '' } = row.target;
+    const derived = derivedTopics.get(topic);
+    if (derived === undefined || derived.kind === 'streams' || pinned.has(topic)) continue;
+    const difference = topic.replace(derived.owner, topic.startsWith(derived.owner) ? '' : '…');
+    addTo(rowsByOwner, derived.owner, withShortLabel(row, `↳ ${difference}`));
   }
-  return row;
-}
-
-function countByEnding(topics: readonly string[]): ReadonlyMap<string, number> {
-  const counts = new Map<string, number>();
-  for (const topic of topics) {
-    const segments = topic.split('.');
-    for (const index of segments.keys()) {
-      const ending = segments.slice(index).join('.');
-      counts.set(ending, (counts.get(ending) ?? 0) + 1);
-    }
-  }
-  return counts;
+  return rowsByOwner;
 }
 
 /** A version or a failure suffix does not identify a topic, so the segment before it stays in the label. */
@@ -119,16 +108,23 @@ function buildLevel(
   context: FolderContext,
 ): readonly TreeNode[] {
   const depth = parent.length;
-  const prefixLength = toPrefix(parent).length;
   const bySegment = new Map<string | undefined, Entry[]>();
   for (const entry of entries) addTo(bySegment, entry.path[depth], entry);
   for (const [segment, members] of bySegment) {
     if (segment === undefined || !needsFolder(members, parent)) bySegment.delete(segment);
   }
-  return entries.flatMap(({ row, path }) => {
+  // A label must also differ from the names in the folders next to it.
+  const hasTopicRows = entries.some(({ path }) => !bySegment.has(path[depth]));
+  const shortRows = hasTopicRows
+    ? shortenRows(
+        entries.map(({ row }) => row),
+        'tree',
+        toPrefix(parent),
+      )
+    : [];
+  return entries.flatMap(({ row, path, derivedRows }, index) => {
     const members = bySegment.get(path[depth]);
-    if (members === undefined)
-      return { ...row, view: { ...row.view, label: row.view.label.slice(prefixLength) } };
+    if (members === undefined) return [shortRows[index] ?? row, ...derivedRows];
     if (members[0]?.row !== row) return [];
     const folderPath = findCommonPath(path, members);
     const isExpanded = context.isExpanded || members.length === entries.length;
@@ -136,7 +132,7 @@ function buildLevel(
       // VS Code remembers a collapsed row by its ID. With a new ID, the matches of a filter are visible.
       id: `folder ${toPrefix(folderPath)} ${context.filter}`,
       target: {},
-      view: folderView(folderPath, depth, members.length, { ...context, isExpanded }),
+      view: folderView(folderPath, depth, members, { ...context, isExpanded }),
       children: buildLevel(members, folderPath, context),
     };
   });
@@ -144,7 +140,7 @@ function buildLevel(
 
 /** A single topic is worth an extra row only if that removes several segments from its label. */
 function needsFolder(members: readonly Entry[], parent: readonly string[]): boolean {
-  const maxNameLength = toPrefix(parent).length + maxLabelLength;
+  const maxNameLength = toPrefix(parent).length + maxUngroupedLength;
   if (members.every(({ row }) => row.view.label.length <= maxNameLength)) return false;
   return members.length > 1 || members.some(({ path }) => path.length > parent.length + 1);
 }
@@ -162,19 +158,21 @@ function toPrefix(path: readonly string[]): string {
 function folderView(
   path: readonly string[],
   depth: number,
-  listedCount: number,
+  members: readonly Entry[],
   { omittedCounts, isExpanded, l10n }: FolderContext,
 ): ItemView {
   const prefix = toPrefix(path);
   const omittedCount = omittedCounts.get(prefix) ?? 0;
-  let description = l10n.count(listedCount);
-  if (omittedCount > 0)
-    description = l10n.t('{0} of {1}', description, l10n.count(listedCount + omittedCount));
-  const lines = [`${prefix}*`, l10n.t('Topics: {0}', description)];
+  const listedCount = members.reduce((sum, { derivedRows }) => sum + 1 + derivedRows.length, 0);
+  let countText = l10n.count(listedCount);
+  if (omittedCount > 0) countText = l10n.t('{0} of {1}', countText, l10n.count(listedCount + omittedCount));
+  // A bare number would look like the message count of a topic.
+  const description = l10n.t('Topics: {0}', countText);
+  const lines = [`${prefix}*`, description];
   if (omittedCount > 0) lines.push(l10n.t('This folder shows only the problems of its listed topics.'));
   return {
     label: path.slice(depth).join('.'),
-    description,
+    description: isExpanded && omittedCount === 0 ? '' : description,
     tooltip: lines.join('\n'),
     icon: 'symbol-folder',
     context: 'folder',

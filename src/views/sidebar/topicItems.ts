@@ -30,7 +30,7 @@ import {
   explainGaps,
   messagesByTopic,
   messagesText,
-  shortMessagesText,
+  shortCountText,
   sumMessages,
 } from './messageCounts.ts';
 import { getNamingAction, namingIssuesText } from './namingSummary.ts';
@@ -90,7 +90,8 @@ export function topicsNode(input: TopicsInput, l10n: FormattingLocalizer): TreeN
   );
   const foldedRows = foldStreamsTopics(rows, input.streamsTopics, input.viewOptions, l10n);
   const omittedTopics = arranged.omitted.map(({ name }) => name);
-  const children = groupTopicRows(foldedRows, { ...input.viewOptions, omittedTopics }, l10n);
+  const groupIds = input.groups.map(({ groupId }) => groupId);
+  const children = groupTopicRows(foldedRows, { ...input.viewOptions, omittedTopics, groupIds }, l10n);
   const label = l10n.t('Topics');
   const misnamedCount = visible.filter(
     ({ name, internal }) => !internal && input.namingWarning(name) !== undefined,
@@ -149,10 +150,8 @@ function topicNode(topic: TopicInfo, input: TopicContext, l10n: FormattingLocali
     l10n,
   );
   const visibleWarning = topic.internal ? undefined : warning;
-  const formatSize = (text: string) => sizeText(text, knownRanges.length, partitions.length, l10n);
-  const shortMessages = shortMessagesText(messageCount, l10n);
-  const shortSize = knownRanges.length === partitions.length ? shortMessages : formatSize(shortMessages);
-  const fullSize = formatSize(messagesText(messageCount, l10n));
+  const fullSize = sizeText(messagesText(messageCount, l10n), knownRanges.length, partitions.length, l10n);
+  const shortSize = knownRanges.length === partitions.length ? shortCountText(messageCount) : fullSize;
   const accessibilityParts = [
     isPinned ? l10n.t('pinned') : undefined,
     topic.internal ? l10n.t('internal') : undefined,
@@ -295,7 +294,7 @@ function partitionNode(
   const isrText = isr.length === 0 ? undefined : l10n.t('ISR {0}', commaList(isr));
   const offsets = range && offsetRangeText(range.low, range.high, l10n);
   const messages = range === undefined ? undefined : messagesText(range, l10n);
-  const shortSize = range && shortMessagesText(range, l10n);
+  const stored = range && storedOffsetsText(range, l10n);
   const label = l10n.t('Partition {0}', partition.partition);
   const healthLabel = health?.label === leader ? undefined : health?.label;
   return {
@@ -305,7 +304,7 @@ function partitionNode(
       // The full word "Partition" would leave no room for the numbers in a narrow side bar. If the partition
       // has a problem, its leader is shown first.
       label: `P${partition.partition}`,
-      description: joinLabels(health === undefined ? [shortSize, leader] : [leader, healthLabel, shortSize]),
+      description: joinLabels(health === undefined ? [stored, leader] : [leader, healthLabel, stored]),
       tooltip: [
         `${topic}, ${label}`,
         ...(offsets === undefined ? [] : [joinLabels([offsets, messages])]),
@@ -323,6 +322,13 @@ function partitionNode(
     },
     children: [],
   };
+}
+
+/** The range includes its last offset, unlike the end offset in the tooltip. */
+function storedOffsetsText({ low, high }: CountedPartition, l10n: FormattingLocalizer): string {
+  if (high <= low) return joinLabels([l10n.t('empty'), l10n.t('end offset {0}', String(high))]);
+  if (high === low + 1) return l10n.t('offset {0}', String(low));
+  return l10n.t('offsets {0}–{1}', String(low), String(high - 1));
 }
 
 interface HealthProblem {

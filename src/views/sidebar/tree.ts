@@ -36,6 +36,8 @@ export interface Target {
 /** The appearance and behavior of a row. */
 export interface ItemView {
   readonly label: string;
+  /** Replaces `label` in the tree, where the surrounding rows provide the context. */
+  readonly shortLabel?: string | undefined;
   readonly description?: string;
   readonly tooltip?: string;
   /** The name of a codicon. Without an icon, the label starts where the icon would be. */
@@ -123,6 +125,7 @@ function sameView(before: ItemView, after: ItemView): boolean {
 
 const viewFields = [
   'label',
+  'shortLabel',
   'description',
   'tooltip',
   'icon',

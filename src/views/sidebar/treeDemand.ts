@@ -1,5 +1,6 @@
 /** Declares the data that the Kafka and Consumer Groups views show. */
 import type { GroupDetail, TopicInfo } from '../../client/model.ts';
+import { isUserTopic } from '../../formats/naming/derivedTopics.ts';
 import type { ClusterFocus } from '../../services/clusters/live/clusterFocus.ts';
 import type { Demand } from '../../services/clusters/live/demand.ts';
 import { schemasTopic } from '../../services/clusters/live/registryWatcher.ts';
@@ -27,7 +28,7 @@ export function getTreeDemand(
   }: ShownTrees = {},
 ): Demand {
   const options = { ...viewOptions, focus: focus.select(topics, groups) };
-  const candidates = topics.filter(({ internal }) => showsInternal || !internal);
+  const candidates = showsInternal ? topics : topics.filter(isUserTopic);
   const sortsAll = options.sort === 'records' && options.focus === undefined;
   const topicRows = sortsAll ? candidates : arrangeTopics(candidates, options, () => undefined).visible;
   const registryTopics = topics.filter(({ name }) => showsSchemas && name === schemasTopic);

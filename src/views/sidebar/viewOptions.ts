@@ -1,13 +1,14 @@
 /** Filters, sorts and limits the topics and groups that the trees show. */
 import type { TopicInfo } from '../../client/model.ts';
 import { needsAttention } from '../../cluster/diagnosis/progress/needsAttention.ts';
+import { isUserTopic } from '../../formats/naming/derivedTopics.ts';
 import type { PolledGroup } from '../../services/clusters/live/clusterSnapshot.ts';
 import { type FocusSelection, remotePageSize } from '../../services/clusters/live/selectFocus.ts';
 
 export type PagedList = 'topics' | 'groups';
 
-/** `tree` groups long topic names in folders. `auto` does so only in a long list. */
-export type TopicLayout = 'auto' | 'tree' | 'list';
+/** `tree` groups and shortens long names. `list` shows them in full. */
+export type TopicLayout = 'tree' | 'list';
 
 export interface TreeViewOptions {
   readonly layout: TopicLayout;
@@ -29,7 +30,7 @@ export interface TreeViewOptions {
 export const topicPageSize = 1_000;
 
 export const defaultViewOptions: TreeViewOptions = {
-  layout: 'auto',
+  layout: 'tree',
   filter: '',
   sort: 'name',
   pinned: new Set(),
@@ -59,8 +60,8 @@ export function arrangeTopics(
 ): ArrangedRows<TopicInfo> {
   const { pinned, sort, maxRows, focus, revealed } = options;
   const matchesFilter = createNameFilter(options.filter);
-  const isPreferred = ({ name, internal }: TopicInfo): boolean =>
-    internal || revealed.has(name) || focus?.topics.has(name) === true;
+  const isPreferred = (topic: TopicInfo): boolean =>
+    !isUserTopic(topic) || revealed.has(topic.name) || focus?.topics.has(topic.name) === true;
   const isPaged = focus !== undefined && (focus.isNarrowed || topics.length > remotePageSize);
   const rank = (topic: TopicInfo): number => {
     if (pinned.has(topic.name)) return 0;

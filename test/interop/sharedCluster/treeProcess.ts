@@ -10,6 +10,7 @@ import { resolveUiProfile } from '../../../src/cli/ui/connectProfile.ts';
 import { openFolderServices } from '../../../src/cli/ui/folderServices.ts';
 import { Activities } from '../../../src/services/clusters/live/activities.ts';
 import { LintThread } from '../../../src/services/threads/lintThread.ts';
+import type { Target } from '../../../src/views/sidebar/tree.ts';
 import { TreeItemCollapsibleState, treeProviders, user, withStubs } from '../../unit/editor/fakeVscode.ts';
 
 const { Explorer } = await import('../../../src/editor/explorer/explorer.ts');
@@ -57,7 +58,9 @@ function listRows(): readonly string[] {
       provider.getChildren(parent).flatMap((row) => {
         const { label, description = '', collapsibleState } = provider.getTreeItem(row);
         const children = collapsibleState === TreeItemCollapsibleState.Expanded ? listChildren(row) : [];
-        return [`${label} ${description}`, ...children];
+        // The label can be shortened.
+        const { group, topic } = row as Target;
+        return [`${group ?? topic ?? label} ${description}`, ...children];
       });
     return listChildren();
   });

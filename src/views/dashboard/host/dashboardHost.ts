@@ -142,6 +142,8 @@ export interface PickOptions<Value> extends PromptOptions {
   readonly value?: string;
   /** Returns the items for the typed text, which is trimmed and not empty. They are shown last. */
   itemsForText?(text: string): readonly PickItem<Value>[];
+  /** Replaces the result of `itemsForText` while the text is empty. */
+  readonly itemsWithoutText?: readonly PickItem<Value>[];
 }
 
 export type PickEntry<Value> = PickItem<Value> | { readonly separator: string };

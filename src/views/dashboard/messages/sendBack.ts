@@ -7,6 +7,7 @@ import type { Localizer } from '../../../base/localizer.ts';
 import { hasErrorHeaders, toRedeliveryMessage } from '../../../formats/messages/deadLetter.ts';
 import type { MessageToSend, StoredRecord } from '../../../formats/messages/message.ts';
 import { byAge } from '../../../formats/messages/recordList.ts';
+import { isUserTopic } from '../../../formats/naming/derivedTopics.ts';
 import type { SessionConnection } from '../viewSession.ts';
 import { createTargetFinder, type TargetFinder } from './createTargetFinder.ts';
 import { type DeadLetterReport, publishDeadLetters } from './publishDeadLetters.ts';
@@ -180,7 +181,5 @@ async function sendAll(
 
 async function fetchPartitionCounts(service: Service): Promise<ReadonlyMap<string, number>> {
   const { topics } = await service.metadata();
-  return new Map(
-    topics.filter(({ internal }) => !internal).map(({ name, partitions }) => [name, partitions.length]),
-  );
+  return new Map(topics.filter(isUserTopic).map(({ name, partitions }) => [name, partitions.length]));
 }

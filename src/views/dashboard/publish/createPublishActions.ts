@@ -6,6 +6,7 @@
 import type { ClusterProfile } from '../../../client/model.ts';
 import { loadEncoder, type RegistrationHint } from '../../../client/schemas/encoder.ts';
 import { readSchemaFile } from '../../../client/schemas/schemaFile.ts';
+import { isUserTopic } from '../../../formats/naming/derivedTopics.ts';
 import { type ActionInputs, runWrite } from '../actionInputs.ts';
 import type { DashboardConnection } from '../dashboardInputs.ts';
 import { openSchema } from '../host/openSchema.ts';
@@ -62,9 +63,7 @@ async function pickTopicAndPublish(
   let topic = knownTopic;
   if (topic === undefined) {
     const { topics } = await service.metadata();
-    const items = topics
-      .filter(({ internal }) => !internal)
-      .map(({ name }) => ({ label: name, value: name }));
+    const items = topics.filter(isUserTopic).map(({ name }) => ({ label: name, value: name }));
     topic = await host.pick(items, { title: host.l10n.t('Select a topic') });
   }
   if (topic === undefined) return;

@@ -11,7 +11,9 @@ export async function createTopic(
   name: string,
 ): Promise<boolean> {
   const defaults = cluster.access.topicDefaults;
-  const topic = await promptForTopic(host, { service, rules: project.nameRules.rules(), defaults, name });
+  const rules = project.nameRules.rules();
+  const code = project.flowCode.getModel();
+  const topic = await promptForTopic(host, { service, rules, defaults, code, name });
   if (topic === undefined) return false;
   await service.createTopic(topic);
   void host.notify(

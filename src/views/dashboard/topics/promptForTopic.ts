@@ -3,12 +3,14 @@
  * factor and configs. The caller creates the topic.
  */
 
+import type { WorkspaceModel } from '../../../analysis/workspace/model/workspaceModel.ts';
 import { formatConfigs, parseConfigs } from '../../../client/admin/configText.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { toKafkaError } from '../../../client/errors.ts';
 import type { NewTopic } from '../../../client/model.ts';
 import { appendRemoteName } from '../../../client/remoteName.ts';
 import { findPlaceholder } from '../../../formats/naming/validity.ts';
+import { joinLabels } from '../../sidebar/labels.ts';
 import { type NameChoice, type NameRules, nameChoices } from '../../sidebar/nameChoices.ts';
 import type { HostDialogs, PickItem } from '../host/dashboardHost.ts';
 import {
@@ -21,12 +23,14 @@ import {
   type WizardStep,
 } from '../host/wizard.ts';
 import { completeName } from './completeName.ts';
+import { listMissingTopics, type MissingTopics } from './listMissingTopics.ts';
 
 export interface CreateTopicOptions {
   readonly service: Pick<ClusterService, 'profile' | 'metadata' | 'createTopic'>;
   readonly rules: Omit<NameRules, 'existing'>;
   readonly defaults: Pick<NewTopic, 'partitions' | 'replicationFactor'>;
-  /** The initial value of the name field. */
+  readonly code: WorkspaceModel;
+  /** The initial value of the name field. If it is empty, the code's missing topics are offered. */
   readonly name: string;
 }
 
@@ -34,18 +38,29 @@ interface TopicDraft extends NewTopic {
   readonly hasMoreOptions: boolean;
 }
 
+interface NameStepRules extends NameRules {
+  readonly missing: MissingTopics;
+}
+
 const maxPartitions = 1_000;
+const maxOfferedTopics = 50;
 
 /** Returns undefined if the user cancels. */
 export async function promptForTopic(
   host: HostDialogs,
-  { service, rules, defaults, name }: CreateTopicOptions,
+  { service, rules, defaults, code, name }: CreateTopicOptions,
 ): Promise<NewTopic | undefined> {
-  const { brokers, topics } = await service.metadata();
+  const cluster = await service.metadata();
+  const { brokers, topics } = cluster;
+  const missing = name === '' ? listMissingTopics(code, cluster, host.l10n) : new Map();
   const { partitions } = defaults;
   const replicationFactor = Math.min(defaults.replicationFactor, brokers.length);
   const steps = [
-    nameStep(host, { ...rules, existing: topics.map((topic) => topic.name) }),
+    nameStep(
+      host,
+      { ...rules, existing: topics.map((topic) => topic.name), missing },
+      { partitions, replicationFactor },
+    ),
     partitionsStep(host),
     replicasStep(host, brokers.length),
     configsStep(host, service),
@@ -62,10 +77,19 @@ export async function promptForTopic(
   return topic;
 }
 
-function nameStep(host: HostDialogs, rules: NameRules): WizardStep<TopicDraft> {
+/** A topic of the code starts with its declared values, which must not carry over to another name. */
+function nameStep(
+  host: HostDialogs,
+  rules: NameStepRules,
+  defaults: CreateTopicOptions['defaults'],
+): WizardStep<TopicDraft> {
+  const { missing } = rules;
   return {
-    run: async ({ name }, position) =>
-      mapStepResult(await promptForName(host, name, rules, position), (newName) => ({ name: newName })),
+    run: async ({ name: previous }, position) =>
+      mapStepResult(await promptForName(host, previous, rules, position), (name) => {
+        if (name === previous || !(missing.has(name) || missing.has(previous))) return { name };
+        return { name, ...defaults, configs: {}, ...missing.get(name) };
+      }),
   };
 }
 
@@ -151,7 +175,7 @@ function configsStep(host: HostDialogs, service: CreateTopicOptions['service']):
 async function promptForName(
   host: HostDialogs,
   initialName: string,
-  rules: NameRules,
+  rules: NameStepRules,
   position: StepHeader,
 ): Promise<StepResult<string>> {
   const result: StepResult<string> =
@@ -168,12 +192,34 @@ async function promptForName(
 function pickName(
   host: HostDialogs,
   value: string,
-  rules: NameRules,
+  rules: NameStepRules,
   position: StepHeader,
 ): Promise<StepResult<string>> {
   const placeholder = host.l10n.t('Topic name, for example ecommerce.order.event.created.v1');
-  const itemsForText = (text: string) => nameChoices(text, rules, host.l10n).map(toItem);
-  return promptStep(position, (header) => host.pick([], { ...header, placeholder, value, itemsForText }));
+  const itemsWithoutText = listMissingItems(host, '', rules);
+  // The typed name is first, so that Enter does not select a longer name that contains it.
+  const itemsForText = (text: string) => {
+    const typed = nameChoices(text, rules, host.l10n).map(toItem);
+    const others = listMissingItems(host, text, rules);
+    return [...typed, ...others.filter(({ label }) => !typed.some((item) => item.label === label))];
+  };
+  return promptStep(position, (header) =>
+    host.pick([], { ...header, placeholder, value, itemsWithoutText, itemsForText }),
+  );
+}
+
+function listMissingItems(
+  { l10n }: HostDialogs,
+  text: string,
+  rules: NameStepRules,
+): readonly PickItem<string>[] {
+  const matches = [...rules.missing].filter(([name]) => name.includes(text));
+  return matches.slice(0, maxOfferedTopics).flatMap(([name, { configs = {} }]) => {
+    const choice = nameChoices(name, rules, l10n).find((candidate) => candidate.name === name);
+    if (choice?.action !== 'take') return [];
+    const description = joinLabels([l10n.t('only in the code'), formatConfigs(configs)]);
+    return { ...toItem(choice), description, alwaysShow: false };
+  });
 }
 
 function toItem({ action, name, icon, description, detail }: NameChoice): PickItem<string> {

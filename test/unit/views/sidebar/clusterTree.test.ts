@@ -113,10 +113,7 @@ describe('cluster tree', () => {
       const transactions = { at: 0, open: [], blockedPartitions: [{ ...heldPartition, ageSeconds }] };
       return node(`topic ${orders}`, buildTree({ snapshot: createSnapshot({ transactions }) })).view;
     };
-    assert.match(
-      view(47).description ?? '',
-      /^3,003 messages · blocked by transaction of billing-1, open for 40 s$/,
-    );
+    assert.match(view(47).description ?? '', /^3k · blocked by transaction of billing-1, open for 40 s$/);
     assert.match(view(200).description ?? '', /open for 3 min$/);
     assert.equal(view(47).icon, 'watch');
   });
@@ -387,16 +384,24 @@ describe('cluster tree', () => {
 
   it("shows a partition's messages, offsets and leader, with a full label for screen readers", () => {
     const { label, description, accessibilityLabel } = node(`partition ${orders}/1`).view;
-    assert.deepEqual([label, description], ['P1', '1,001 messages · leader 2']);
+    assert.deepEqual([label, description], ['P1', 'offsets 0–1000 · leader 2']);
     assert.equal(
       accessibilityLabel,
       'Partition 1 · leader 2 · ISR 1, 2, 3 · start offset 0 · end offset 1001 · 1,001 messages',
     );
   });
 
+  it('shows no range for a partition with one offset or none', () => {
+    const descriptions = [349, 350].map((high) => {
+      const snapshot = createSnapshot({ offsets: [{ topic: orders, partition: 0, low: 349, high }] });
+      return indexTree(buildTree({ snapshot })).get(`partition ${orders}/0`)?.view.description;
+    });
+    assert.deepEqual(descriptions, ['empty · end offset 349 · leader 1', 'offset 349 · leader 1']);
+  });
+
   it('sums the messages of a topic', () => {
     const { description, tooltip } = node(`topic ${orders}`).view;
-    assert.equal(description, '3,003 messages');
+    assert.equal(description, '3k');
     assert.match(node(`topic ${orders}`).view.tooltip ?? '', /^3,003 messages · 3 partitions$/m);
     assert.match(tooltip ?? '', /\n3,003 messages/);
   });
@@ -415,7 +420,7 @@ describe('cluster tree', () => {
     const roots = buildTree({ snapshot: createSnapshot({ cluster }) });
     assert.match(
       node(`partition ${orders}/0`, roots).view.description ?? '',
-      /^leader 1 · under-replicated · 1,000 messages/,
+      /^leader 1 · under-replicated · offsets 0–999/,
     );
     assert.match(node(`partition ${orders}/1`, roots).view.description ?? '', /^no leader · 1,001 messages/);
     assert.match(node(`topic ${orders}`, roots).view.description ?? '', / messages · no leader$/);
@@ -426,7 +431,7 @@ describe('cluster tree', () => {
     const mark = { label: 'naming', explanation: 'The version is missing.', suggestion: 'a.b.event.c.v1' };
     const roots = buildTree({ getNamingWarning: () => mark, showInternal: true });
     const { view } = node(`topic ${orders}`, roots);
-    assert.deepEqual([view.icon, view.description], ['layers', '3,003 messages']);
+    assert.deepEqual([view.icon, view.description], ['layers', '3k']);
     assert.match(view.tooltip ?? '', /The version is missing\.\nSuggested: a\.b\.event\.c\.v1/);
     const topics = node('topics', roots).view;
     assert.deepEqual([topics.description, topics.context], ['2 · 1 naming issue', 'topics.misnamed']);

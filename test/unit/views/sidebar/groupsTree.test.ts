@@ -167,8 +167,8 @@ describe('groups tree', () => {
     const { view, children } = node('group billing', { groups });
     assert.deepEqual([view.icon, view.description], ['pass', 'lag 2 · 1 idle']);
     assert.deepEqual(
-      children.at(-1)?.children.map((child) => child.view.description),
-      ['not subscribed · lag 4 · at offset 0 of 9 · legacy'],
+      children.at(-1)?.children.map((child) => `${child.view.shortLabel}: ${child.view.description}`),
+      ['legacy P0: not subscribed · lag 4 · at offset 0 of 9'],
     );
   });
 

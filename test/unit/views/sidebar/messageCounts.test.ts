@@ -4,7 +4,7 @@ import {
   addMessageCounts,
   explainGaps,
   messagesText,
-  shortMessagesText,
+  shortCountText,
   sumMessages,
 } from '../../../../src/views/sidebar/messageCounts.ts';
 import { l10n } from './support.ts';
@@ -23,7 +23,14 @@ describe('message counts', () => {
     const total = (high: number) =>
       sumMessages(addMessageCounts([first, { ...first, partition: 1, high }], counts));
     assert.equal(messagesText(total(1_000), l10n), 'up to 1,004 messages');
-    assert.equal(shortMessagesText(total(1_000), l10n), '~1,004 messages');
+    assert.equal(shortCountText(total(1_000)), '~1k');
     assert.equal(messagesText(total(0), l10n), '4 messages');
+  });
+
+  it('rounds a short count down to at most four characters', () => {
+    const texts = [0, 999, 1_299, 12_900, 999_999, 2_300_000].map((count) =>
+      shortCountText({ count, isApproximate: false }),
+    );
+    assert.deepEqual(texts, ['0', '999', '1.2k', '12k', '999k', '2.3M']);
   });
 });

@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import type { TopicInfo } from '../../../../src/client/model.ts';
 import type { DisplayedFinding } from '../../../../src/services/clusters/live/displayedFinding.ts';
 import { noFindings } from '../../../../src/services/clusters/live/liveFindings.ts';
-import { getShownLayout } from '../../../../src/views/sidebar/topicFolders.ts';
 import { diffTrees, indexTree, type TreeNode } from '../../../../src/views/sidebar/tree.ts';
 import { defaultViewOptions, type TreeViewOptions } from '../../../../src/views/sidebar/viewOptions.ts';
 import { buildTree } from './buildTree.ts';
@@ -21,7 +20,7 @@ function build(
   const topics = items.map((item) => (typeof item === 'string' ? topic(item, [partition(0)]) : item));
   const roots = buildTree({
     snapshot: createSnapshot({ cluster: { ...createSnapshot().cluster, topics } }),
-    viewOptions: { ...defaultViewOptions, layout: 'tree', ...options },
+    viewOptions: { ...defaultViewOptions, ...options },
     diagnosis: { ...noFindings, findings },
   });
   return indexTree(roots).get('topics')?.children ?? [];
@@ -29,28 +28,50 @@ function build(
 
 function outline(rows: readonly TreeNode[]): string {
   const format = ({ view, children }: TreeNode): string =>
-    view.context === 'folder' ? `${view.label}(${outline(children)})` : view.label;
+    view.context === 'folder' ? `${view.label}(${outline(children)})` : (view.shortLabel ?? view.label);
   return rows.map(format).join(' ');
 }
 
+/** Returns the rows of these topics in a list that is long enough for nested folders. */
+function buildLong(items: readonly (string | TopicInfo)[], findings: readonly DisplayedFinding[] = []) {
+  return build([...'0123456789', ...items], {}, findings).slice(10);
+}
+
 describe('topic folders', () => {
-  it('groups long names under compact folders', () => {
-    assert.equal(outline(build([created])), 'shop.order.event(created.v1)');
+  it('gives a short list one open folder for each shared service word', () => {
+    const rows = build([created, `${created}.dlq`, shipped, 'audit', 'warehouse.stock.event.counted.v1']);
     assert.equal(
-      outline(build([refund, shipped, created, 'audit'])),
-      'audit shop(order.event(created.v1 shipped.v1) payment.command(refund.v1))',
+      outline(rows),
+      'audit shop(order.event.created.v1 ↳ .dlq order.event.shipped.v1) …stock…counted.v1',
+    );
+    assert.deepEqual([rows[1]?.view.collapsible, rows[1]?.view.description], ['expanded', '']);
+  });
+
+  it('groups a long list under compact folders', () => {
+    assert.equal(
+      outline(buildLong([refund, shipped, created, `${created}.dlq`, 'shop.order.event.created.v2'])),
+      'shop(order.event(created.v1 ↳ .dlq created.v2 shipped.v1) payment.command(refund.v1))',
     );
   });
 
-  it('keeps versions, retry topics and dead-letter topics next to each other', () => {
-    assert.equal(
-      outline(build([created, `${created}.billing.dlq`, 'shop.order.event.created.v2'])),
-      'shop.order.event(created.v1 created.v1.billing.dlq created.v2)',
-    );
-    assert.equal(
-      outline(build(['warehouse.reservations', 'warehouse.reservations.retry.5m'])),
-      'warehouse(reservations reservations.retry.5m)',
-    );
+  it('lists retry and dead-letter topics directly after their topic', () => {
+    const names = ['dlq.orders', 'orders', 'orders-archive', 'orders-retry-0', 'orders.retry.5m'];
+    assert.equal(outline(build(names)), 'orders ↳ dlq.… ↳ -retry-0 ↳ .retry.5m orders-archive');
+  });
+
+  it('names a dead-letter topic that does not follow its topic', () => {
+    const names = ['audit', 'orders', 'orders.dlq'];
+    assert.equal(outline(build(['audit', `${created}.dlq`])), 'audit …event.created.v1.dlq');
+    assert.equal(outline(build(names, { filter: 'dlq' })), 'orders.dlq');
+    assert.equal(outline(build(names, { pinned: new Set(['orders.dlq']) })), 'orders.dlq audit orders');
+    assert.equal(outline(build(names, { pinned: new Set(['orders']) })), 'orders ↳ .dlq audit');
+  });
+
+  it('lists _schemas only with the internal topics', () => {
+    assert.equal(outline(build(['_schemas', '_own'])), '_own');
+    const cluster = { ...createSnapshot().cluster, topics: [topic('_schemas', [partition(0)])] };
+    const roots = buildTree({ snapshot: createSnapshot({ cluster }), showInternal: true });
+    assert.equal(indexTree(roots).get('topic _schemas')?.view.context, 'topic.internal');
   });
 
   it('leaves short, unrelated and malformed names flat', () => {
@@ -61,56 +82,32 @@ describe('topic folders', () => {
       'a.b.d',
       'warehouse.reservations',
     ];
-    assert.equal(outline(build(names)), names.join(' '));
+    assert.deepEqual(
+      build(names).map(({ view }) => view.label),
+      names,
+    );
   });
 
   it('lists a topic whose name is also a folder', () => {
-    assert.equal(outline(build(['shop', 'shop.order', created])), 'shop shop(order order.event(created.v1))');
-  });
-
-  it('groups names by default only if the list has more than 10 rows', () => {
-    const { layout } = defaultViewOptions;
-    const names = [...'abcdefghijk'].map((letter) => `shop.order.event.${letter}-sent.v1`);
-    const short = build(names.slice(0, 10), { layout });
-    assert.equal(outline(short), names.slice(0, 10).join(' '));
-    assert.equal(getShownLayout(layout, short), 'list');
-    const long = build(names, { layout });
-    assert.match(outline(long), /^shop\.order\.event\(a-sent\.v1 /);
-    assert.equal(getShownLayout(layout, long), 'tree');
-    assert.equal(outline(build(names, { layout, filter: 'k-sent' })), 'shop.order.event.k-sent.v1');
-  });
-
-  it('reports a selected tree layout even if no name needs a folder', () => {
-    assert.equal(getShownLayout('tree', build(['audit'])), 'tree');
+    assert.equal(outline(build(['shop', 'shop.order', created])), 'shop shop(order order.event.created.v1)');
   });
 
   it('shows full names in the list layout', () => {
     assert.equal(outline(build([created, shipped], { layout: 'list' })), `${created} ${shipped}`);
   });
 
-  it('lists a pinned topic first, with its folder in the description', () => {
-    const rows = build([created, shipped], { pinned: new Set([shipped]) });
-    assert.equal(outline(rows), 'shipped.v1 shop.order.event(created.v1)');
-    assert.equal(rows[0]?.view.description, '1 partition · shop.order.event');
-  });
-
-  it('starts the labels of pinned topics with the segment that distinguishes them', () => {
-    const names = ['mall.order.event.created.v1', created, shipped, 'shop.user.event.created.v1'];
-    assert.deepEqual(
-      build(names, { pinned: new Set(names) }).map(({ view }) => [view.label, view.description]),
-      [
-        ['mall.order.event.created.v1', '1 partition'],
-        [created, '1 partition'],
-        ['shipped.v1', '1 partition · shop.order.event'],
-        ['user.event.created.v1', '1 partition · shop'],
-      ],
+  it('lists a pinned topic first, with the words that distinguish it from the topics in folders', () => {
+    const pinned = 'mall.order.event.created.v1';
+    assert.match(
+      outline(build([created, shipped, pinned], { pinned: new Set([pinned]) })),
+      /^mall…event\.created\.v1 shop\(/,
     );
   });
 
-  it('changes only the label of a topic row, and gives commands no topic for a folder', () => {
+  it('changes only the displayed label of a topic row, and gives commands no topic for a folder', () => {
     const [flat] = build([created], { layout: 'list' });
-    const [folder] = build([created]);
-    assert.deepEqual(folder?.children, [{ ...flat, view: { ...flat?.view, label: 'created.v1' } }]);
+    const [folder] = buildLong([created]);
+    assert.deepEqual(folder?.children, [{ ...flat, view: { ...flat?.view, shortLabel: 'created.v1' } }]);
     assert.deepEqual(folder?.target, {});
   });
 
@@ -130,10 +127,10 @@ describe('topic folders', () => {
       shipped,
       topic(refund, [partition(0, { leader: -1 })]),
     ];
-    const [shop] = build(topics, {}, [finding]);
+    const [shop] = buildLong(topics, [finding]);
     assert.deepEqual(
       [shop, ...(shop?.children ?? [])].map((row) => `${row?.view.icon}: ${row?.view.description}`),
-      ['error: no leader · 3', 'warning: stuck · 2', 'error: no leader · 1'],
+      ['error: no leader', 'warning: stuck', 'error: no leader'],
     );
     assert.ok(shop?.view.tooltip?.includes(`${refund}: no leader`));
   });
@@ -155,15 +152,15 @@ describe('topic folders', () => {
       const rows = build(names);
       assert.deepEqual(
         rows.slice(0, -1).map(({ view }) => `${view.collapsible} ${view.description}`),
-        ['collapsed 625', 'collapsed 375 of 625'],
+        ['collapsed Topics: 625', 'collapsed Topics: 375 of 625'],
       );
       assert.equal(rows.at(-1)?.view.label, 'More topics: 9,000');
     });
 
     it('expands the matches of a filter, even in a folder that was collapsed', () => {
-      const rows = build(names, { filter: 'team0 step16.' });
-      assert.equal(outline(rows), 'team0.order.event(step16.v1)');
-      assert.deepEqual([rows[0]?.view.collapsible, rows[0]?.view.description], ['expanded', '1']);
+      const rows = build(names, { filter: 'team0 step1' });
+      assert.match(outline(rows), /^team0\.order\.event\(step1008\.v1 /);
+      assert.equal(rows[0]?.view.collapsible, 'expanded');
       assert.notEqual(rows[0]?.id, build(names)[0]?.id);
     });
 

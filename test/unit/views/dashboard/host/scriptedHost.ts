@@ -66,7 +66,8 @@ export class ScriptedHost implements Host.DashboardHost {
     options: Host.PickOptions<Value>,
   ): Promise<Value | undefined> {
     const input = this.#next();
-    const typed = input?.types === undefined ? [] : (options.itemsForText?.(input.types) ?? []);
+    const typed =
+      (input?.types === undefined ? options.itemsWithoutText : options.itemsForText?.(input.types)) ?? [];
     const all = [...entries, ...((await options.moreEntries) ?? []), ...typed];
     this.pickers.push(all.map((entry) => ('separator' in entry ? `-- ${entry.separator}` : entry.label)));
     if (input === undefined) return undefined;
