@@ -210,4 +210,24 @@ describe('the Messages view', function () {
     await button(page, 'Edit and resend').waitFor({ state: 'detached' });
     await messageRows(page).first().waitFor({ state: 'detached' });
   });
+
+  it('shortens only the topics that do not fit the list, and keeps their difference', async () => {
+    const short = 'depot.order.event.created.v1';
+    const long = 'depot.international.warehouse.reservation.event.confirmed.v1';
+    for (const name of [short, long, `${long}.dlq`])
+      await client.createTopic({ name, partitions: 1, replicationFactor: 1 });
+    await page.setViewportSize({ width: 500, height: 420 });
+    await page.goto(new URL(`#/messages?topic=${short}`, page.url()).href);
+    await page.getByTitle(short, { exact: true }).first().waitFor();
+    await topicBox(page).fill('depot');
+    const options = page.getByRole('option', { name: /^depot\./ });
+    await options.nth(2).waitFor();
+    const uncut = await options.evaluateAll((items) =>
+      items.filter((item) => item.scrollWidth <= item.clientWidth).map((item) => item.textContent),
+    );
+    assert.match(
+      uncut.join(' '),
+      /^…\S+confirmed\.v1 …\S+confirmed\.v1\.dlq depot\.order\.event\.created\.v1$/,
+    );
+  });
 });

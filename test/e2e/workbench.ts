@@ -267,7 +267,7 @@ export async function expand(page: Page, name: string | RegExp): Promise<void> {
   await page.getByRole('treeitem', { name }).waitFor();
   await repeatUntil(
     page,
-    () => collapsed.click({ timeout: 5_000 }),
+    () => collapsed.locator('.monaco-tl-twistie').click({ timeout: 5_000 }),
     () => page.getByRole('treeitem', { name, expanded: true }).waitFor({ timeout: 5_000 }),
   );
 }

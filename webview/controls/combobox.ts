@@ -46,6 +46,8 @@ interface OpenState {
 }
 
 const monospaceWidthEm = 0.6;
+/** The borders, the padding and the scroll bar. */
+const listInsetPx = 34;
 
 export class Combobox {
   readonly #id: string;
@@ -125,11 +127,14 @@ export class Combobox {
     </ul>`;
   }
 
-  /** Returns the number of characters that fit the field, and therefore its list with a scroll bar. */
+  /** Returns the number of characters that fit an option. The list may still be hidden, and have no size. */
   #countColumns(): number {
     const field = document.getElementById(this.#id);
-    if (field === null) return Number.POSITIVE_INFINITY;
-    return field.clientWidth / (Number.parseFloat(getComputedStyle(field).fontSize) * monospaceWidthEm);
+    const list = document.getElementById(`${this.#id}-list`);
+    if (field === null || !list?.parentElement) return Number.POSITIVE_INFINITY;
+    const minWidthPx = Number.parseFloat(getComputedStyle(list).minWidth) || 0;
+    const widthPx = Math.max(list.parentElement.clientWidth, minWidthPx) - listInsetPx;
+    return widthPx / (Number.parseFloat(getComputedStyle(field).fontSize) * monospaceWidthEm);
   }
 
   /** The first click selects the whole text, so that typing replaces it. The next click places the caret. */
