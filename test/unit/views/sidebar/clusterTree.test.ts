@@ -89,7 +89,7 @@ describe('cluster tree', () => {
         viewOptions: { ...defaultViewOptions, ...options },
       });
     const labels = (id: string, roots: readonly TreeNode[]) =>
-      node(id, roots).children.map(({ view }) => view.label);
+      node(id, roots).children.map(({ view }) => view.shortLabel ?? view.label);
 
     it('folds them under a row that follows the other topics and shows their failures', () => {
       assert.deepEqual(labels('topics', build()), ['z', 'shop']);
@@ -422,8 +422,8 @@ describe('cluster tree', () => {
       node(`partition ${orders}/0`, roots).view.description ?? '',
       /^leader 1 · under-replicated · offsets 0–999/,
     );
-    assert.match(node(`partition ${orders}/1`, roots).view.description ?? '', /^no leader · 1,001 messages/);
-    assert.match(node(`topic ${orders}`, roots).view.description ?? '', / messages · no leader$/);
+    assert.match(node(`partition ${orders}/1`, roots).view.description ?? '', /^no leader · offsets 0–1000/);
+    assert.match(node(`topic ${orders}`, roots).view.description ?? '', /^\S+k · no leader$/);
     assert.equal(node(`topic ${orders}`, roots).view.icon, 'error');
   });
 

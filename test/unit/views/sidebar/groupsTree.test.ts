@@ -168,7 +168,7 @@ describe('groups tree', () => {
     assert.deepEqual([view.icon, view.description], ['pass', 'lag 2 · 1 idle']);
     assert.deepEqual(
       children.at(-1)?.children.map((child) => `${child.view.shortLabel}: ${child.view.description}`),
-      ['legacy P0: not subscribed · lag 4 · at offset 0 of 9'],
+      ['legacy P1: not subscribed · lag 4 · at offset 0 of 9'],
     );
   });
 
