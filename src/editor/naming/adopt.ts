@@ -82,14 +82,14 @@ function describeAdoption({ added }: BaselineUpdate): string {
   if (added.length === 0)
     return vscode.l10n.t('Naming convention adopted. Commit {0} to share it with your team.', teamConfigPath);
   return vscode.l10n.t(
-    'Naming convention adopted. It applies to new names only (existing names excluded: {0}).',
+    'Naming convention adopted for new names (existing names excluded: {0}).',
     added.length,
   );
 }
 
 function describeUpdate({ added, removed }: BaselineUpdate): string {
   return vscode.l10n.t(
-    'Baseline updated. Added: {0}. Removed because no file uses them: {1}.',
+    'Baseline updated. Added: {0}. Removed as unused: {1}.',
     summarizeNames(added),
     summarizeNames(removed),
   );
