@@ -148,7 +148,20 @@ export async function captureTestEnd(
   // The suffix keeps a second run of the file from overwriting the picture of the failure.
   const suffix = test?.state === 'failed' ? '-failed' : '';
   await workbench?.page.screenshot({ path: join(screenshotDir, `${name}${suffix}.png`) });
-  if (test?.state === 'failed') process.stdout.write(`${workbench?.host.log().slice(-2_000)}\n`);
+  if (workbench === undefined || test?.state !== 'failed') return;
+  process.stdout.write(`${workbench.host.log().slice(-2_000)}\n`);
+  for (const text of await readNotificationCenter(workbench.page))
+    process.stdout.write(`Notification: ${text}\n`);
+}
+
+/** A toast disappears before a test times out, so the picture of a failure does not show it. */
+async function readNotificationCenter(page: Page): Promise<string[]> {
+  const bell = page.locator('[id="status.notifications"] a');
+  if (!(await bell.isVisible())) return [];
+  await bell.dispatchEvent('click');
+  const texts = await page.locator('.notifications-center .notification-list-item-message').allTextContents();
+  await bell.dispatchEvent('click');
+  return texts;
 }
 
 /** Opens the side bar. A click can miss, because the Testing icon appears late and moves Eddy's icon. */
