@@ -2,10 +2,12 @@
  * Moves a group past one message. Kafka accepts a commit from a non-member only while the group is empty, so
  * the skip waits for the consumers to stop.
  */
+import { isSamePartition } from '../../cluster/diagnosis/clusterState.ts';
 import type { AdminService } from '../adminService.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { localError } from '../errors.ts';
 import type { GroupDetail, PartitionOffset } from '../model.ts';
+import { queryEddy } from '../queryEddy.ts';
 import {
   changeEmptyGroup,
   type EmptyGroupService,
@@ -59,7 +61,8 @@ function checkPosition(group: GroupDetail, message: PartitionOffset): 'moved' | 
       'A share group skips a message itself when it reaches the delivery limit.',
     );
   }
-  return group.state === 'Dead' || getPosition(group, message) > message.offset ? 'moved' : undefined;
+  const position = getPosition(group, message) ?? 0;
+  return group.state === 'Dead' || position > message.offset ? 'moved' : undefined;
 }
 
 /** Returns undefined if the group has changed in the meantime. */
@@ -72,13 +75,14 @@ async function trySkip(
   const { groupId } = group;
   const position = getPosition(group, message);
   const after = message.offset + 1;
-  if (position < message.offset) {
-    const next = await findNextMessage(service, { ...message, offset: position, until: after });
+  const offset = position ?? (await findConsumerStart(service, groupId, message));
+  if (offset < message.offset) {
+    const next = await findNextMessage(service, { ...message, offset, until: after });
     if (typeof next === 'string') return 'moved';
     if (next.offset < message.offset) return 'behind';
-    // A consumer may have joined, committed and left during the read. Kafka has no conditional commit.
-    if (getPosition(await service.describeGroup(groupId), message) !== position) return undefined;
   }
+  // A consumer may have joined, committed and left during these requests. Kafka has no conditional commit.
+  if (getPosition(await service.describeGroup(groupId), message) !== position) return undefined;
   if (signal.aborted) return 'cancelled';
   const [failure] = (await service.admin.alterGroupOffsets(groupId, [{ ...message, offset: after }]))
     .failures;
@@ -86,8 +90,18 @@ async function trySkip(
   throw failure.error;
 }
 
-/** Without a committed offset, every message in the partition counts as unread. */
-function getPosition({ partitions }: GroupDetail, { topic, partition }: PartitionOffset): number {
-  const item = partitions.find((other) => other.topic === topic && other.partition === partition);
-  return item?.committed === undefined ? 0 : Math.max(item.committed, item.start ?? 0);
+/** Returns undefined if the group has no committed offset in the message's partition. */
+function getPosition({ partitions }: GroupDetail, message: PartitionOffset): number | undefined {
+  const item = partitions.find((other) => isSamePartition(other, message));
+  return item?.committed === undefined ? undefined : Math.max(item.committed, item.start ?? 0);
+}
+
+/** Only an Eddy cluster reports where a consumer has started. Elsewhere, every message counts as unread. */
+async function findConsumerStart(
+  service: SkipService,
+  groupId: string,
+  message: PartitionOffset,
+): Promise<number> {
+  const response = await queryEddy(service, { type: 'readProgress', groupId }, 'progress');
+  return response?.groups[0]?.partitions.find((other) => isSamePartition(other, message))?.from ?? 0;
 }

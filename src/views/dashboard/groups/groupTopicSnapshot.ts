@@ -174,13 +174,15 @@ export function buildGroupTopicSnapshot(input: SnapshotInput): GroupTopicSnapsho
 }
 
 /**
- * Returns the topics on which the group has an assignment or a committed offset, sorted by name. The source
+ * Returns the topics on which the group has an assignment, a commit or progress, sorted by name. The source
  * topics of a Kafka Streams application come first, and the topics with old offsets come last.
  */
 export function listGroupTopics(detail: GroupDetail): readonly string[] {
   const assigned = detail.members.flatMap((member) => member.assignment.map((entry) => entry.topic));
   const sources = detail.topology?.flatMap((subtopology) => subtopology.sourceTopics) ?? [];
-  const others = [...assigned, ...detail.partitions.map((entry) => entry.topic)];
+  // A consumer that has left without a commit appears only in the progress.
+  const partitions = [...detail.partitions, ...(detail.progress?.partitions ?? [])];
+  const others = [...assigned, ...partitions.map((entry) => entry.topic)];
   const oldTopics = listUnsubscribedTopics(detail);
   const current = others.filter((topic) => !oldTopics.includes(topic));
   return [...new Set([...sources.toSorted(), ...current.sort(), ...oldTopics.toSorted()])];

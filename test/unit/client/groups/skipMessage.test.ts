@@ -44,6 +44,17 @@ describe('skipMessage', () => {
     assert.deepEqual(await skip(), ['skipped', 3]);
   });
 
+  it('ignores the messages before the start of a consumer that has never committed', async () => {
+    stopConsumer();
+    service.committed = undefined;
+    const started = { topic, partition: 0, from: 1 };
+    const partitions = [{ topic, partition: 1, from: 2 }, started];
+    Object.assign(service, { eddy: async () => ({ request: async () => ({ groups: [{ partitions }] }) }) });
+    assert.deepEqual(await skip(), ['behind', undefined]);
+    started.from = 2;
+    assert.deepEqual(await skip(), ['skipped', 3]);
+  });
+
   it('changes nothing after cancellation or the timeout', async () => {
     assert.deepEqual(await skip({ timeoutMs: 0 }), ['timedOut', 2]);
     stopConsumer();

@@ -221,4 +221,9 @@ describe('group members', () => {
     const other = { ...member('x', 'x'), assignment: [{ topic: 'a.first', partitions: [0] }] };
     assert.deepEqual(listGroupTopics({ ...detail, members: [other] }), ['a.first', topicName]);
   });
+
+  it('lists the topic of a consumer that has crashed before its first commit', () => {
+    const crashed = { ...withProgress(detail), members: [], partitions: [] };
+    assert.deepEqual(listGroupTopics(crashed), [topicName]);
+  });
 });
