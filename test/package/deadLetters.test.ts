@@ -183,8 +183,8 @@ describe('dead letters', () => {
     );
     assert.deepEqual(await new HistoryReader(client).listExceptions(['pots']), []);
     const { stdout } = await runEddy('read', 'pots*', '--deliveries');
-    assert.match(stdout, /original not known: 4 messages have the same value/);
-    assert.match(stdout, /this or an identical message has a dead letter in pots-dlt, partition 0, offset 0/);
+    assert.match(stdout, /original not known: 4 messages match/);
+    assert.match(stdout, /this or another message has a dead letter in pots-dlt, partition 0, offset 0/);
   });
 
   it('pairs identical messages and their dead letters in order', async () => {
@@ -214,6 +214,19 @@ describe('dead letters', () => {
       ['value', 'time'],
     );
     assert.equal((await readHistory('pots', 2)).possibleDeadLetter, undefined);
+  });
+
+  it('marks all uncommitted messages that a dead letter with another value and no key can belong to', async () => {
+    await start();
+    await client.produce([{ topic: 'pots', key: Buffer.from('lid'), value }]);
+    await consume('kiln');
+    await client.admin.alterGroupOffsets('kiln', [{ topic: 'pots', partition: 0, offset: 3 }]);
+    const letter = { topic: 'pots-dlt', value: vase, timestamp: Date.now() + 5_000 };
+    await client.produce([letter]);
+    assert.equal((await readHistory('pots', 3)).deadLetters, undefined);
+    assert.equal((await readHistory('pots', 4)).possibleDeadLetter?.offset, 0);
+    await client.produce([letter]);
+    assert.equal((await readHistory('pots', 4)).deadLetters?.[0]?.offset, 1);
   });
 
   it('reports a gap if the original of a copy can be older than the searched messages', async () => {

@@ -31,9 +31,9 @@ export function renderFailure({ failure }: RecordDetail, links: DeadLetterLinks 
 
 function renderAmbiguity({ possibleOriginalCount, possibleDeadLetter }: DeadLetterLinks): Part {
   if (possibleOriginalCount !== undefined)
-    return html`<p class="muted">${l10n.t('The original is not known, because {0} messages have the same value.', possibleOriginalCount)}</p>`;
+    return html`<p class="muted">${l10n.t('The original is not known, because {0} messages match.', possibleOriginalCount)}</p>`;
   if (possibleDeadLetter === undefined) return nothing;
-  return html`<p class="muted">${l10n.t('Dead letter of this or an identical message')}: ${renderLink(possibleDeadLetter)}</p>`;
+  return html`<p class="muted">${l10n.t('Dead letter of this or another message')}: ${renderLink(possibleDeadLetter)}</p>`;
 }
 
 function renderReason(reason: string | undefined): Part {

@@ -78,6 +78,9 @@ function describeTrouble(sendId: string): string | undefined {
   const interrupted = listGroups(sendId, 'interrupted').join(', ');
   if (interrupted !== '')
     return l10n.t('Published, but {0} stopped before it committed. See the publish history.', interrupted);
+  const uncertain = listGroups(sendId, 'uncertain').join(', ');
+  if (uncertain !== '' && listGroups(sendId, 'forwarded').length === 0)
+    return l10n.t('Published, but {0} may have failed. See the publish history.', uncertain);
   if (hasDeadLetter(sendId))
     return l10n.t('Published, but a consumer could not process a message. See the publish history.');
   const retried = listGroups(sendId, 'retried').join(', ');

@@ -105,10 +105,10 @@ function listLinkLines(history: MessageHistory): readonly HistoryLine[] {
   });
   if (possibleDeadLetter !== undefined)
     lines.push({
-      text: `this or an identical message has a dead letter in ${formatLink(possibleDeadLetter)}`,
+      text: `this or another message has a dead letter in ${formatLink(possibleDeadLetter)}`,
     });
   if (possibleOriginalCount !== undefined)
-    lines.push({ text: `original not known: ${possibleOriginalCount} messages have the same value` });
+    lines.push({ text: `original not known: ${possibleOriginalCount} messages match` });
   if (original === undefined) return lines;
   const note = original.isDeleted ? ' (not in this cluster)' : '';
   return [{ text: `original in ${formatLink(original)}${note}` }, ...lines];

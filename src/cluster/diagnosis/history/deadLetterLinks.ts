@@ -4,7 +4,7 @@ import type { TopicPartition } from '../../../base/topicPartition.ts';
 /**
  * The evidence for an inferred link. `position`: the dead letter has a partition and an offset, but no topic.
  * `value`: it has no position, and an earlier message has the same value. `time`: no message has its value,
- * and the groups were processing only one message with its key.
+ * and a group was processing a message with its key. A dead letter without a key matches any key.
  */
 export type LinkEvidence = 'position' | 'value' | 'time';
 
@@ -35,7 +35,7 @@ export interface DeadLetterLinks {
   readonly original?: OriginalLink | undefined;
   /** Set instead of `original` if several of the searched messages match this dead letter. */
   readonly possibleOriginalCount?: number | undefined;
-  /** A dead letter of this message or of an identical one. It does not make the message exceptional. */
+  /** A dead letter that matches this message and others. It does not make the message exceptional. */
   readonly possibleDeadLetter?: (TopicPartition & { readonly offset: number }) | undefined;
 }
 

@@ -108,6 +108,6 @@ export function describeInference(
 ): string {
   if (inferredFrom === undefined) return '';
   if (inferredFrom === 'value') return ` (${l10n.t('inferred from an identical value')})`;
-  if (inferredFrom === 'time') return ` (${l10n.t('inferred from its key and time')})`;
+  if (inferredFrom === 'time') return ` (${l10n.t('inferred from its time')})`;
   return ` (${l10n.t('topic inferred from its name')})`;
 }

@@ -85,7 +85,8 @@ export class OriginalFinder {
     // An application can wrap the value, or serialize it again.
     const sameKey = listEarlier(candidates.byKeyHash.get(keyHash), letter);
     const originals = sameKey.filter((message) => this.#wasProcessing(message, letter.timestamp));
-    return originals.length === 1 ? { originals, inferredFrom: 'time' } : notFound;
+    if (originals.length === maxEqualMessages) return 'gap';
+    return originals.length > 0 ? { originals, inferredFrom: 'time' } : notFound;
   }
 
   #selectAmongEqual(
@@ -147,7 +148,9 @@ export class OriginalFinder {
       const candidate = { topic, partition, offset, timestamp, keyHash: hashBytes(key) };
       candidates.byPosition.set(`${partition} ${offset}`, candidate);
       addTo(candidates.byValueHash, hashBytes(value), candidate);
-      addTo(candidates.byKeyHash, candidate.keyHash, candidate);
+      // An application can drop the key, so a dead letter without one matches every message.
+      addTo(candidates.byKeyHash, hashBytes(null), candidate);
+      if (key !== null) addTo(candidates.byKeyHash, candidate.keyHash, candidate);
     }
     return true;
   }

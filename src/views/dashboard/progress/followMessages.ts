@@ -90,7 +90,7 @@ export function describeCopy(
   const copy = copies.findLast(({ link }) => link.kind === 'deadLetter') ?? copies.at(-1);
   if (copy === undefined) {
     const [possible] = samples.flatMap(({ history }) => history.possibleDeadLetter ?? []);
-    return possible && l10n.t('This message or an identical one was forwarded to {0}.', possible.topic);
+    return possible && l10n.t('This message or another one was forwarded to {0}.', possible.topic);
   }
   const { offset, partition, link } = copy;
   const target = link.topic + describeInference(link, l10n);

@@ -198,7 +198,7 @@ describe('publish result descriptions', () => {
   });
 });
 
-describe('the result of a send to a group without consumers', () => {
+describe('the result of a send that a group has not clearly processed', () => {
   afterEach(() => {
     progress.value = { sends: [], skips: [] };
   });
@@ -212,5 +212,17 @@ describe('the result of a send to a group without consumers', () => {
       return getResultStyle(send).className;
     });
     assert.deepEqual(classNames, ['ok', 'warn']);
+  });
+
+  it('claims neither a success nor a failure if the dead letter can belong to another message', () => {
+    const send = sends.find(({ error, copies }) => error === null && copies === 1);
+    assert.ok(send);
+    const groups = [
+      { groupId: 'stock', kind: 'consumer', state: 'uncertain', elapsedMs: 1, note: '' },
+    ] as const;
+    const followed = { id: send.id, groups, omittedGroups: 0, isFollowed: true, deadLetterNote: 'note' };
+    progress.value = { sends: [followed], skips: [] };
+    assert.match(describePublishResult(send, new NumberFormatter('en')), /stock may have failed/);
+    assert.equal(getResultStyle(send).className, 'warn');
   });
 });

@@ -260,7 +260,7 @@ describe('SendTracker with the history of an Eddy cluster', () => {
   it('reports no plain commit if a dead letter can belong to the message', async () => {
     recorded = new Map([[2, { possibleDeadLetter: { topic: 'dlt', partition: 0, offset: 0 } }]]);
     assert.equal((await progressAt(1))[0], 'uncertain');
-    assert.match(tracker.progress[0]?.deadLetterNote ?? '', /or an identical one was forwarded to dlt/);
+    assert.match(tracker.progress[0]?.deadLetterNote ?? '', /or another one was forwarded to dlt/);
   });
 });
 

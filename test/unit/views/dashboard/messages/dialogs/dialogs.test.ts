@@ -55,7 +55,9 @@ describe('chooseExport', () => {
   });
 
   it('opens no file if the user cancels either step', async () => {
-    assert.equal(await chooseExport(new ScriptedHost(), choices), undefined);
+    const host = new ScriptedHost();
+    assert.equal(await chooseExport(host, choices), undefined);
+    assert.equal(host.pickers.length, 1);
     assert.equal(await chooseExport(new ScriptedHost('JSON'), choices), undefined);
   });
 });
