@@ -16,20 +16,28 @@ export async function assertAccessible(webview: FrameLocator | Page, name: strin
   // The page's content security policy blocks foreign scripts, so axe is evaluated through the DevTools
   // protocol.
   await frame.evaluate(axe.source);
-  // axe throws if it generates the selector of an element that has moved during the check.
-  const { violations } = await frame.evaluate(() =>
-    (globalThis as unknown as { readonly axe: typeof axe }).axe.run({ selectors: false }),
-  );
-  // A view is dimmed on purpose while the cluster does not respond, which can begin during the check.
-  const isDimmed = (await frame.locator('.old > :is(.flow-view, .groups, .cluster-view)').count()) > 0;
+  const { violations } = await frame.evaluate(runWithoutDimming);
   const problems = violations
-    .filter(({ id, impact }) => reportedImpacts.has(impact) && !(isDimmed && id === 'color-contrast'))
+    .filter(({ impact }) => reportedImpacts.has(impact))
     .map((violation) => ({
       ...violation,
       nodes: violation.nodes.filter((node) => !isIntentional(violation.id, node.html)),
     }))
     .flatMap(({ id, nodes }) => nodes.map(({ html, failureSummary }) => `${id}: ${html}\n${failureSummary}`));
   assert.deepEqual(problems, [], `the ${name} view`);
+}
+
+/** Runs in the page. A view is dimmed on purpose after a failed poll, which can happen during the check. */
+async function runWithoutDimming(): Promise<axe.AxeResults> {
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync('.old > :is(.flow-view, .groups, .cluster-view) { opacity: 1; }');
+  document.adoptedStyleSheets.push(sheet);
+  try {
+    // axe throws if it generates the selector of an element that has moved during the check.
+    return await (globalThis as unknown as { readonly axe: typeof axe }).axe.run({ selectors: false });
+  } finally {
+    sheet.disabled = true;
+  }
 }
 
 /**
