@@ -229,6 +229,30 @@ describe('dead letters', () => {
     assert.equal((await readHistory('pots', 4)).deadLetters?.[0]?.offset, 1);
   });
 
+  for (const copy of [vase, Buffer.from('broken vase')])
+    it(`marks the newest of too many identical messages as a possible original of "${copy}"`, async () => {
+      await start();
+      await client.produce(Array.from({ length: 100 }, () => ({ topic: 'pots', value: vase })));
+      await consume('kiln');
+      await client.admin.alterGroupOffsets('kiln', [{ topic: 'pots', partition: 0, offset: 4 }]);
+      await client.produce(Array.from({ length: 100 }, () => ({ topic: 'pots-dlt', value: copy })));
+      const { deadLetters, possibleDeadLetter, hasDeadLetterGap } = await readHistory('pots', 103);
+      assert.deepEqual([deadLetters, possibleDeadLetter?.offset, hasDeadLetterGap], [undefined, 0, true]);
+      assert.equal((await readHistory('pots-dlt', 0)).possibleOriginalCount, undefined);
+    });
+
+  for (const empty of [null, Buffer.alloc(0)])
+    it(`links ${empty ? 'an empty value' : 'a tombstone'} only if a group was processing it`, async () => {
+      await start();
+      const message = { key: Buffer.from('lid'), value: empty };
+      for (const topic of ['pots', 'pots-dlt']) await client.produce([{ ...message, topic }]);
+      assert.equal((await readHistory('pots', 4)).deadLetters, undefined);
+      await consume('kiln');
+      await client.admin.alterGroupOffsets('kiln', [{ topic: 'pots', partition: 0, offset: 4 }]);
+      await client.produce([{ ...message, topic: 'pots-dlt' }]);
+      assert.equal((await readHistory('pots', 4)).deadLetters?.[0]?.offset, 1);
+    });
+
   it('reports a gap if the original of a copy can be older than the searched messages', async () => {
     await start();
     const flood = Array.from({ length: maxSearchedMessages }, () => ({ topic: 'pots', value }));

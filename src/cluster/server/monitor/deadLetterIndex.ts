@@ -31,6 +31,7 @@ interface Letter {
   readonly timestamp: number;
   /** Several messages can match equally well. None of them is then linked. */
   readonly originals: readonly FailureOrigin[];
+  readonly isPartial: boolean;
 }
 
 interface Pair {
@@ -122,7 +123,7 @@ export class DeadLetterIndex {
 
   #linkOriginal(letter: Letter | undefined): DeadLetterLinks {
     const original = letter?.originals[0];
-    if (letter === undefined || original === undefined) return {};
+    if (letter === undefined || original === undefined || letter.isPartial) return {};
     if (letter.originals.length > 1) return { possibleOriginalCount: letter.originals.length };
     const { topic, partition, offset } = original;
     const isDeleted = this.#isOriginalDeleted({ letter, original });
@@ -169,8 +170,8 @@ export class DeadLetterIndex {
         if (record.offset < from) continue;
         this.#remainingBytes -= Math.max(record.storedSize, minBytesPerMessage);
         const letter = toLetter(partition, record, finder);
-        if (letter === 'gap') missedUntil = record.offset + 1;
-        else if (letter !== undefined) scan.letters.push(letter);
+        if (letter === 'gap' || letter?.isPartial) missedUntil = record.offset + 1;
+        if (typeof letter === 'object') scan.letters.push(letter);
         scan.hasFailures ||= letter !== undefined;
         if (!scan.hasFailures) break;
         if (this.#remainingBytes > 0) continue;
@@ -272,11 +273,12 @@ function toLetter(
   let match: Match | 'gap' | undefined = origin && { originals: [origin] };
   if (isDeadLetterName(topic)) match ??= finder.find({ ...record, topic, headers });
   if (match === undefined || match === 'gap') return match;
-  const { originals, inferredFrom } = match;
+  const { originals, inferredFrom, isPartial = false } = match;
   const kind = getKind(topic, record);
   const group = readFailedGroup(headers);
   const reason = readFailureReason(headers);
-  return { link: { topic, partition, offset, kind, group, reason, inferredFrom }, timestamp, originals };
+  const link = { topic, partition, offset, kind, group, reason, inferredFrom };
+  return { link, timestamp, originals, isPartial };
 }
 
 function getKind(topic: string, record: DecodedRecord): DeadLetterLink['kind'] {

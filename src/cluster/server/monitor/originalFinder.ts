@@ -16,6 +16,8 @@ export interface Match {
   /** The messages that match equally well, oldest first. */
   readonly originals: readonly FailureOrigin[];
   readonly inferredFrom?: LinkEvidence;
+  /** True if older messages can match too. */
+  readonly isPartial?: boolean;
 }
 
 /** Returns true if a group had received the message at this time, and had not committed it yet. */
@@ -42,6 +44,7 @@ const maxSearchedBytes = 16 * 1024 * 1024;
 const minBytesPerMessage = 1024;
 /** The limit of the messages with an equal value or key that are compared with one dead letter. */
 const maxEqualMessages = 100;
+const maxPartialOriginals = 10;
 
 /** Serves one request, and reads each original topic at most once. */
 export class OriginalFinder {
@@ -62,7 +65,7 @@ export class OriginalFinder {
    */
   find(letter: Letter): Match | 'gap' | undefined {
     // A link would reveal to a client without read permission that two keys or values are equal.
-    if (this.#inspector.hasAuthorizer || !letter.value?.length) return undefined;
+    if (this.#inspector.hasAuthorizer) return undefined;
     const topic = findDeadLetterOwner(letter, this.#getDerivedTopics())?.topic;
     if (topic === undefined) return undefined;
     if (!this.#candidates.has(topic)) this.#candidates.set(topic, this.#readTopic(topic));
@@ -81,12 +84,15 @@ export class OriginalFinder {
         : undefined;
     }
     const sameValue = listEarlier(candidates.byValueHash.get(hashBytes(letter.value)), letter);
-    if (sameValue.length > 0) return this.#selectAmongEqual(sameValue, letter, candidates);
+    // An empty value identifies no message, and a tombstone can also delete an earlier dead letter.
+    if (letter.value?.length && sameValue.length > 0)
+      return this.#selectAmongEqual(sameValue, letter, candidates);
     // An application can wrap the value, or serialize it again.
     const sameKey = listEarlier(candidates.byKeyHash.get(keyHash), letter);
     const originals = sameKey.filter((message) => this.#wasProcessing(message, letter.timestamp));
-    if (originals.length === maxEqualMessages) return 'gap';
-    return originals.length > 0 ? { originals, inferredFrom: 'time' } : notFound;
+    if (originals.length === maxEqualMessages) return toPartialMatch(originals);
+    if (originals.length > 0) return { originals, inferredFrom: 'time' };
+    return letter.value?.length ? notFound : undefined;
   }
 
   #selectAmongEqual(
@@ -105,7 +111,8 @@ export class OriginalFinder {
       // A copy can retain the timestamp of its original.
       (message) => message.timestamp === letter.timestamp || this.#wasProcessing(message, letter.timestamp),
     );
-    return isTruncated && originals[0] === equal[0] ? 'gap' : { originals, inferredFrom: 'value' };
+    if (isTruncated && originals[0] === equal[0]) return toPartialMatch(originals);
+    return { originals, inferredFrom: 'value' };
   }
 
   #getDerivedTopics(): ReadonlyMap<string, DerivedTopic> {
@@ -154,6 +161,12 @@ export class OriginalFinder {
     }
     return true;
   }
+}
+
+/** Retains the newest possible originals, so that their send does not look successful. */
+function toPartialMatch(originals: readonly Candidate[]): Match | 'gap' {
+  // A single original would count as a link.
+  return originals.length > 1 ? { originals: originals.slice(-maxPartialOriginals), isPartial: true } : 'gap';
 }
 
 function hashBytes(bytes: Uint8Array | null): string {

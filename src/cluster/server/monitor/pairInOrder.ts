@@ -7,6 +7,8 @@ interface Copy {
   readonly timestamp: number;
   /** The possible originals, oldest first. */
   readonly originals: readonly FailureOrigin[];
+  /** True if `originals` is incomplete, so the order proves nothing. */
+  readonly isPartial: boolean;
 }
 
 /** Returns the copies with their remaining originals. A copy that still has several is ambiguous. */
@@ -15,6 +17,7 @@ export function pairInOrder<Item extends Copy>(copies: readonly Item[]): readonl
   const paired = new Set<string>();
   const rivalsByOldest = new Map<string, Item[]>();
   for (const copy of copies.toSorted((a, b) => a.timestamp - b.timestamp)) {
+    if (copy.isPartial) continue;
     // Each group can have its own dead-letter topic. The timestamp distinguishes a recreated topic.
     const toKey = ({ topic, partition, offset, timestamp }: FailureOrigin): string =>
       `${copy.link.topic} ${topic} ${partition} ${offset} ${timestamp}`;
