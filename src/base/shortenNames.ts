@@ -3,6 +3,8 @@ import { addTo } from './multimap.ts';
 
 /** A word includes the separators that follow it. */
 const wordBoundary = /(?<=[._\-/ ])(?![._\-/ ])|(?<=[a-z])(?=[A-Z])/;
+/** The work can grow with the cube of a name's word count, and a group ID can have 32,767 characters. */
+const maxWords = 24;
 
 interface SplitName {
   readonly name: string;
@@ -27,7 +29,7 @@ export function shortenNames(names: Iterable<string>, maxLength: number): Readon
 }
 
 function splitAll(names: Iterable<string>): readonly SplitName[] {
-  const splitNames = [...new Set(names)].map((name) => ({ name, words: name.split(wordBoundary) }));
+  const splitNames = [...new Set(names)].map((name) => ({ name, words: splitWords(name) }));
   const counts = new Map<string | undefined, number>();
   for (const { words } of splitNames) for (const word of words) counts.set(word, (counts.get(word) ?? 0) + 1);
   return splitNames.map(({ name, words }) => {
@@ -36,6 +38,12 @@ function splitAll(names: Iterable<string>): readonly SplitName[] {
     const commonFirst = [...words.keys()].slice(0, -1).sort((a, b) => getCount(b) - getCount(a));
     return { name, words, optional: commonFirst.slice(0, -1) };
   });
+}
+
+function splitWords(name: string): readonly string[] {
+  const words = name.split(wordBoundary);
+  if (words.length <= maxWords) return words;
+  return [words.slice(0, -maxWords).join(''), ...words.slice(-maxWords)];
 }
 
 function omitWords({ name, words, optional }: SplitName, maxLength: number): string {

@@ -32,6 +32,8 @@ import {
 import { withShortLabel } from './shortenRows.ts';
 import type { TreeNode } from './tree.ts';
 
+type LagNodeBuilder = (partitions: readonly GroupPartition[]) => readonly TreeNode[];
+
 /** Leaves room for the partition and its lag at the side bar's default width. */
 const maxTopicLength = 18;
 
@@ -56,6 +58,7 @@ export function groupNode(group: PolledGroup, l10n: FormattingLocalizer): TreeNo
       : [unknownMembersText(failure, l10n)];
   const notableState = notableStateText(group, l10n);
   const unassignedPartitions = partitions.filter((partition) => partition.memberId === undefined);
+  const lagNodes = createLagNodeBuilder(group, l10n);
   return {
     id: `group ${groupId}`,
     target: { group: groupId },
@@ -79,9 +82,9 @@ export function groupNode(group: PolledGroup, l10n: FormattingLocalizer): TreeNo
     },
     children: [
       ...groupLinkNodes(group, l10n),
-      ...members.toSorted(compareMembers).map((member) => memberNode(group, member, l10n)),
-      ...lagNodes(group, unassignedPartitions, l10n),
-      ...oldOffsetNodes(group, oldTopics, l10n),
+      ...members.toSorted(compareMembers).map((member) => memberNode(group, member, lagNodes, l10n)),
+      ...lagNodes(unassignedPartitions),
+      ...oldOffsetNodes(group, oldTopics, lagNodes, l10n),
     ],
   };
 }
@@ -133,6 +136,7 @@ function pendingGroupNode(group: PolledGroup, l10n: FormattingLocalizer): TreeNo
 function oldOffsetNodes(
   group: GroupDetail,
   topics: readonly string[],
+  lagNodes: LagNodeBuilder,
   l10n: FormattingLocalizer,
 ): readonly TreeNode[] {
   if (topics.length === 0) return [];
@@ -153,7 +157,7 @@ function oldOffsetNodes(
         collapsible: 'collapsed',
         accessibilityLabel: summary,
       },
-      children: lagNodes(group, partitions, l10n),
+      children: lagNodes(partitions),
     },
   ];
 }
@@ -218,7 +222,12 @@ function compareMembers(a: GroupMember, b: GroupMember): number {
   return a.clientId === b.clientId ? (a.memberId < b.memberId ? -1 : 1) : a.clientId < b.clientId ? -1 : 1;
 }
 
-function memberNode(group: GroupDetail, member: GroupMember, l10n: FormattingLocalizer): TreeNode {
+function memberNode(
+  group: GroupDetail,
+  member: GroupMember,
+  lagNodes: LagNodeBuilder,
+  l10n: FormattingLocalizer,
+): TreeNode {
   const assignedPartitions = group.partitions.filter((partition) => isAssignedTo(member, partition));
   const isMemberIdle = isIdle(group, member);
   const measured = group.progress?.partitions.filter((partition) => isAssignedTo(member, partition));
@@ -243,7 +252,7 @@ function memberNode(group: GroupDetail, member: GroupMember, l10n: FormattingLoc
       collapsible: assignedPartitions.length === 0 ? 'none' : 'collapsed',
       accessibilityLabel: joinLabels([l10n.t('consumer {0}', getMemberName(member)), ...descriptionParts]),
     },
-    children: lagNodes(group, assignedPartitions, l10n),
+    children: lagNodes(assignedPartitions),
   };
 }
 
@@ -264,20 +273,17 @@ function memberDescription(
   return [...lagTexts, partitions];
 }
 
-/** The rows name their topics only if the group has several. */
-function lagNodes(
-  group: GroupDetail,
-  partitions: readonly GroupPartition[],
-  l10n: FormattingLocalizer,
-): readonly TreeNode[] {
+/** The rows name their topics only if the group has several. The names are shortened once for all members. */
+function createLagNodeBuilder(group: GroupDetail, l10n: FormattingLocalizer): LagNodeBuilder {
   const topicLabels = shortenNames(
     group.partitions.map(({ topic }) => topic),
     maxTopicLength,
   );
-  return partitions.map((partition) => {
-    const prefix = topicLabels.size > 1 ? `${topicLabels.get(partition.topic)} ` : '';
-    return withShortLabel(lagNode(group, partition, l10n), `${prefix}P${partition.partition}`);
-  });
+  return (partitions) =>
+    partitions.map((partition) => {
+      const prefix = topicLabels.size > 1 ? `${topicLabels.get(partition.topic)} ` : '';
+      return withShortLabel(lagNode(group, partition, l10n), `${prefix}P${partition.partition}`);
+    });
 }
 
 function lagNode(group: GroupDetail, partition: GroupPartition, l10n: FormattingLocalizer): TreeNode {

@@ -35,6 +35,12 @@ describe('shortenNames', () => {
     assert.deepEqual(shorten(names, 8).slice(0, 2), ['shop…paid.v1', 'mall…paid.v1']);
   });
 
+  it('treats the start of a name with very many words as one word', () => {
+    const start = 'ab-'.repeat(5_000);
+    assert.deepEqual(shorten([`${start}paid.v1`, `${start}sent.v1`], 8), ['…paid.v1', '…sent.v1']);
+    assert.equal(new Set(shorten([`${start}v1`, `${start}ab-v1`], 8)).size, 2);
+  });
+
   it('gives different names different labels at every length', () => {
     const extend = (names: readonly string[]) =>
       names.flatMap((name) => ['', 'a.', 'a-', 'bb.', '…'].map((word) => name + word));
