@@ -163,6 +163,19 @@ describe('the message types of a topic', () => {
     assert.deepEqual(checkMessage(message, undefined, [...handlers, audit]), []);
   });
 
+  it('warn once about a value that is not JSON, and separately about such a key', () => {
+    const shape = { ...traffic('opened'), sampleSize: 2, encodings: { key: 'json', value: 'json' } as const };
+    const message = { key: Buffer.from('plain'), value: Buffer.from('plain') };
+    const payloads = [listener('Desk.java', object('Loan', { kind: text }))];
+    assert.deepEqual(
+      checkMessage(message, shape, payloads).map(({ template }) => template),
+      [
+        'The value is not valid JSON, so it cannot be read as {0}.',
+        'The key is not valid JSON, but the last {0} keys are.',
+      ],
+    );
+  });
+
   it('warn about the encoding of a type that is not in the traffic', () => {
     const shape = {
       ...traffic('opened'),
