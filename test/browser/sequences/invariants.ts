@@ -69,7 +69,9 @@ async function checkList(model: Model, { dashboard }: System): Promise<void> {
 async function checkForm(model: Model, { dashboard }: System): Promise<void> {
   const shown = { ...(await dashboard.readForm()), topic: await dashboard.readTopic() };
   // The form resets the count when it loads a test message.
-  if (model.keptValues.length > 0 && shown.count === 1) model.current.count = undefined;
+  const { valueAtCount } = model.current;
+  const hasLoadedKept = model.keptValues.includes(shown.value) && shown.value !== valueAtCount;
+  if (hasLoadedKept && shown.count === 1) model.current.count = undefined;
   const { form, count = shown.count } = model.current;
   assert.deepEqual(shown, { ...shown, ...form.copied, ...form.typed, count, topic: model.topic });
 }

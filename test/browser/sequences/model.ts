@@ -36,6 +36,8 @@ interface TopicModel {
   replaced?: FormContent | undefined;
   /** Undefined if the user has no reason to expect a certain count. */
   count: number | undefined;
+  /** The form's value when the user entered the count. */
+  valueAtCount?: string;
 }
 
 export const uneditedForm: FormContent = { typed: {}, copied: {}, hasNewText: false };

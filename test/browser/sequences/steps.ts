@@ -96,6 +96,7 @@ const setCount = (count: number): Step => ({
   async run(model, { dashboard }) {
     await dashboard.setCount(count);
     model.current.count = count;
+    model.current.valueAtCount = (await dashboard.readForm()).value;
   },
 });
 

@@ -83,6 +83,8 @@ describe('group snapshot', () => {
     assert.deepEqual([progress?.label, progress?.isWarning, pace], ['retrying', true, null]);
     assert.match(progress?.note ?? '', /Received offset 7 repeatedly \(10 times\)/);
     assert.deepEqual([message, partitions[0]?.position], [{ topic: topicName, partition: 0, offset: 7 }, 9]);
+    assert.equal(sampleGroupTopicSnapshot({}, failing).canSkipMessage, true);
+    assert.equal(snapshot.canSkipMessage, false);
   });
 
   it('leads to a message that the group has retried and then committed', () => {
