@@ -8,9 +8,11 @@ import { remoteName } from '../state/state.ts';
 
 type PublishError = NonNullable<PublishResult['error']>;
 
+const unprocessedStates = ['skipped', 'stuckEarlier', 'stopped'] as const;
+
 /**
  * Returns the colour and icon. A send with retries, warnings, or a stuck or retrying group is a warning, and
- * an unconfirmed (acks=0), skipped or blocked send is neutral.
+ * an unconfirmed (acks=0) or unprocessed send is neutral.
  */
 export function getResultStyle(result: PublishResult): {
   readonly className: 'bad' | 'warn' | 'muted' | 'ok';
@@ -20,7 +22,7 @@ export function getResultStyle(result: PublishResult): {
   const hasTrouble = describeTrouble(result.id) !== undefined;
   if (result.retries.count > 0 || result.warnings !== undefined || hasTrouble)
     return { className: 'warn', iconName: 'warning' };
-  const unprocessed = [...listGroups(result.id, 'skipped'), ...listGroups(result.id, 'stuckEarlier')];
+  const unprocessed = unprocessedStates.flatMap((state) => listGroups(result.id, state));
   return result.acks === '0' || unprocessed.length > 0
     ? { className: 'muted', iconName: 'send' }
     : { className: 'ok', iconName: 'pass' };

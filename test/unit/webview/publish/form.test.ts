@@ -203,7 +203,7 @@ describe('the result of a send that a group has not clearly processed', () => {
     progress.value = { sends: [], skips: [] };
   });
 
-  it('is a warning only if the group was interrupted', () => {
+  it('is neutral if the group has stopped, and a warning if it was interrupted', () => {
     const send = sends.find(({ error, copies }) => error === null && copies === 1);
     assert.ok(send);
     const classNames = (['stopped', 'interrupted'] as const).map((state) => {
@@ -211,7 +211,7 @@ describe('the result of a send that a group has not clearly processed', () => {
       progress.value = { sends: [{ id: send.id, groups, omittedGroups: 0, isFollowed: true }], skips: [] };
       return getResultStyle(send).className;
     });
-    assert.deepEqual(classNames, ['ok', 'warn']);
+    assert.deepEqual(classNames, ['muted', 'warn']);
   });
 
   it('claims neither a success nor a failure if the dead letter can belong to another message', () => {
