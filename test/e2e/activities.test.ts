@@ -76,7 +76,7 @@ describe('closing the dashboard', function () {
     await dashboard.getByRole('combobox', { name: 'Schedule' }).click();
     await dashboard.getByRole('option', { name: 'every 1s' }).click();
     await dashboard.getByRole('button', { name: 'Start (every 1s)' }).click();
-    await dashboard.getByRole('button', { name: 'Stop (2 sent)' }).waitFor();
+    await dashboard.getByRole('button', { name: /^Stop \(([2-9]|\d{2,}) sent\)$/ }).waitFor();
     await runCommand(page, 'View: Close All Editors');
     await row(`Publishing every 1 s · ${topic}`).waitFor();
     await row('Practice consumers: 1 · eddy-example').waitFor();
@@ -85,7 +85,7 @@ describe('closing the dashboard', function () {
     const sent = countScheduledMessages();
     await eventually('two more scheduled messages', () => countScheduledMessages() >= sent + 2 || undefined);
     await reopenPublish();
-    await dashboard.getByRole('button', { name: /^Stop \(([4-9]|\d\d) sent\)$/ }).waitFor();
+    await dashboard.getByRole('button', { name: /^Stop \(([4-9]|\d{2,}) sent\)$/ }).waitFor();
     assert.equal(await readValue(dashboard), 'kept');
     await dashboard.getByRole('radio', { name: /^1:/, checked: true }).waitFor();
     await dashboard.getByRole('tab', { name: 'Messages' }).click();

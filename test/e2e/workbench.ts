@@ -274,13 +274,13 @@ async function selectMenuItems(page: Page, path: readonly string[]): Promise<voi
   }
 }
 
-/** Expands a tree row. A click is lost if the tree redraws the row at the same time. */
+/** Expands a tree row. A redraw reuses the elements, so the pointer could arrive at another row. */
 export async function expand(page: Page, name: string | RegExp): Promise<void> {
   const collapsed = page.getByRole('treeitem', { name, expanded: false });
   await page.getByRole('treeitem', { name }).waitFor();
   await repeatUntil(
     page,
-    () => collapsed.locator('.monaco-tl-twistie').click({ timeout: 5_000 }),
+    () => collapsed.locator('.monaco-tl-twistie').dispatchEvent('click', {}, { timeout: 5_000 }),
     () => page.getByRole('treeitem', { name, expanded: true }).waitFor({ timeout: 5_000 }),
   );
 }
