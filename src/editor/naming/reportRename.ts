@@ -9,15 +9,19 @@ import type { KnownTopics } from './knownTopics.ts';
 export async function reportRename(
   topics: KnownTopics,
   renames: Renames,
-  fileCount: number,
+  documents: readonly vscode.TextDocument[],
   commands: readonly string[],
 ): Promise<void> {
-  const result = describeResult(renames, fileCount);
+  const result = describeResult(renames, documents.length);
   const missing = await findMissingTopic(topics, renames);
   const [command] = commands;
-  if (missing === undefined && command === undefined) return showStatus(result);
+  // VS Code saves a refactoring only if it changes several files and `files.refactoring.autoSave` is on.
+  const unsaved = documents.filter(({ isDirty }) => isDirty);
+  const hasUnseenChange = unsaved.some((document) => document !== vscode.window.activeTextEditor?.document);
+  if (missing === undefined && command === undefined && !hasUnseenChange) return showStatus(result);
   const sentences = [result];
-  const actions: string[] = [];
+  const save = vscode.l10n.t('Save Changed Files');
+  const actions = hasUnseenChange ? [save] : [];
   const create = vscode.l10n.t('Create Topic…');
   if (missing !== undefined) {
     sentences.push(vscode.l10n.t('The topic {0} does not exist yet.', missing.name));
@@ -37,6 +41,10 @@ export async function reportRename(
     ...actions,
   );
   if (choice === undefined) return;
+  if (choice === save) {
+    await Promise.all(unsaved.filter(({ isClosed }) => !isClosed).map((document) => document.save()));
+    return;
+  }
   if (choice !== create) return await copyWithStatus(commands.join('\n'));
   // A service that restarts with the new name can auto-create the topic while the notification is open.
   await topics.refresh(true);

@@ -66,7 +66,7 @@ export async function runRename(
     );
     return false;
   }
-  void reportRename(sources.topics, renames, documents.length, listOtherEndCommands(renames, plan, edits));
+  void reportRename(sources.topics, renames, documents, listOtherEndCommands(renames, plan, edits));
   return true;
 }
 

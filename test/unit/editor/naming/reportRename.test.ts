@@ -1,5 +1,7 @@
 /** Tests the result that is shown after a topic was renamed in the code. */
 import assert from 'node:assert/strict';
+import { mock } from 'node:test';
+import type { TextDocument } from 'vscode';
 import type { KnownTopics } from '../../../../src/editor/naming/knownTopics.ts';
 import { commands, type Disposable, env, resetUser, user } from '../fakeVscode.ts';
 
@@ -7,6 +9,7 @@ const { reportRename } = await import('../../../../src/editor/naming/reportRenam
 
 describe('reportRename', () => {
   const renames = new Map([['old', 'new']]);
+  const saved = { isDirty: false } as TextDocument;
   let requests: unknown[][];
   let command: Disposable;
 
@@ -35,15 +38,23 @@ describe('reportRename', () => {
   }
 
   it('shows no notification if no step remains', async () => {
-    await reportRename(createTopics([]), new Map([['unused', 'new']]), 2, []);
+    await reportRename(createTopics([]), new Map([['unused', 'new']]), [saved, saved], []);
     assert.deepEqual(user.messages, [
       'status: Renamed in 2 files. Existing messages stay in the topic unused.',
     ]);
   });
 
+  it('offers to save a changed file that the user does not see', async () => {
+    user.selects = 'Save Changed Files';
+    const save = mock.fn(async () => true);
+    const unsaved = { ...saved, isDirty: true, save };
+    await reportRename(createTopics([]), new Map([['unused', 'new']]), [saved, unsaved], []);
+    assert.equal(save.mock.callCount(), 1);
+  });
+
   it('lists all remaining steps in one notification', async () => {
     user.selects = 'Copy Command';
-    await reportRename(createTopics([]), renames, 1, ['eddy rename old new']);
+    await reportRename(createTopics([]), renames, [saved], ['eddy rename old new']);
     const [notification = '', ...others] = user.messages;
     assert.match(notification, /^warning: Renamed in 1 file.*new does not exist.*eddy rename old new$/);
     assert.deepEqual(others, ['status: Copied eddy rename old new']);
@@ -51,12 +62,12 @@ describe('reportRename', () => {
   });
 
   it('opens Create Topic with the partition count of the old topic', async () => {
-    await reportRename(createTopics([]), renames, 1, []);
+    await reportRename(createTopics([]), renames, [saved], []);
     assert.deepEqual(requests, [['new', 2]]);
   });
 
   it('skips Create Topic if a client has created the topic during the prompt', async () => {
-    await reportRename(createTopics(['new']), renames, 1, []);
+    await reportRename(createTopics(['new']), renames, [saved], []);
     assert.deepEqual(requests, []);
   });
 });
