@@ -112,6 +112,7 @@ describe('the Publish view', function () {
     await fillValue(page, 'refund');
     await page.getByRole('button', { name: 'Publish', exact: true }).click();
     const progress = page.locator('.group-row', { hasText: 'refunds' }).first();
+    await progress.getByText('committed, but may have dropped a message').waitFor();
     await progress.getByText(/committed after \d+ deliveries.*after a seek/).waitFor();
     await page.locator('.result').getByText('refunds may have dropped a message').waitFor();
     await consumer.disconnect();

@@ -17,6 +17,7 @@ export function describeProgress(
       note,
     };
   if (state === 'uncertain') return { text: l10n.t('committed, but may have failed'), note };
+  if (state === 'retried') return { text: l10n.t('committed, but may have dropped a message'), note };
   if (state === 'stopped' || state === 'interrupted')
     return { text: l10n.t('has no running consumers'), note };
   if (state === 'missed')
@@ -25,7 +26,7 @@ export function describeProgress(
       note,
     };
   // The time of a commit is an upper bound, so it is rounded up. The time without a commit is rounded down.
-  if (['committed', 'retried', 'repeated'].includes(state)) {
+  if (state === 'committed' || state === 'repeated') {
     const time =
       elapsedMs < 1_000 ? numbers.elapsed(elapsedMs) : numbers.seconds(Math.ceil(elapsedMs / 1_000));
     const text = describeCommitted(progress, isSingleMessage, time);
@@ -43,7 +44,6 @@ function describeCommitted({ kind }: MessageProgress, isSingleMessage: boolean, 
 }
 
 function explainCommit({ state, note }: MessageProgress): string {
-  if (state === 'retried') return `${note} ${l10n.t('It may have dropped the message. Check its log.')}`;
   if (state === 'repeated') return `${note} ${l10n.t('It may have processed the message more than once.')}`;
   return note;
 }

@@ -8,7 +8,7 @@ import { remoteName } from '../state/state.ts';
 
 type PublishError = NonNullable<PublishResult['error']>;
 
-const unprocessedStates = ['skipped', 'stuckEarlier', 'stopped'] as const;
+const unprocessedStates = ['waiting', 'missed', 'skipped', 'stuckEarlier', 'stopped'] as const;
 
 /**
  * Returns the colour and icon. A send with retries, warnings, or a stuck or retrying group is a warning, and

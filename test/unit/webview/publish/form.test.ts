@@ -203,15 +203,15 @@ describe('the result of a send that a group has not clearly processed', () => {
     progress.value = { sends: [], skips: [] };
   });
 
-  it('is neutral if the group has stopped, and a warning if it was interrupted', () => {
+  it('is neutral if the group has not read it, and a warning if it was interrupted', () => {
     const send = sends.find(({ error, copies }) => error === null && copies === 1);
     assert.ok(send);
-    const classNames = (['stopped', 'interrupted'] as const).map((state) => {
+    const classNames = (['waiting', 'missed', 'stopped', 'interrupted'] as const).map((state) => {
       const groups = [{ groupId: 'stock', kind: 'consumer', state, elapsedMs: 1, note: '' }] as const;
       progress.value = { sends: [{ id: send.id, groups, omittedGroups: 0, isFollowed: true }], skips: [] };
       return getResultStyle(send).className;
     });
-    assert.deepEqual(classNames, ['muted', 'warn']);
+    assert.deepEqual(classNames, ['muted', 'muted', 'muted', 'warn']);
   });
 
   it('claims neither a success nor a failure if the dead letter can belong to another message', () => {
