@@ -157,7 +157,8 @@ describe('first-run experience', function () {
     selectKorean(workbench?.root ?? assert.fail('no workbench'));
     await page.reload();
     await page.locator('.statusbar-item', { hasText: 'Kafka' }).first().waitFor();
-    await runCommand(page, 'Eddy: 레슨 열기');
+    await runCommand(page, 'Eddy: 대시보드 열기');
+    await runCommand(page, 'Focus on 배우기 View');
     const lesson = learnFrame(page).getByText('1. 파티션과 오프셋').first();
     assert.equal(await lesson.evaluate((element) => getComputedStyle(element).wordBreak), 'keep-all');
   });
