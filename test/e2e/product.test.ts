@@ -91,8 +91,7 @@ describe('packaged extension', function () {
   });
 
   it('shows messages as they arrive, filters them and shows their details', async () => {
-    await page.getByRole('treeitem', { name: topic }).hover();
-    await page.getByRole('treeitem', { name: topic }).getByRole('button', { name: 'View Messages' }).click();
+    await page.getByRole('treeitem', { name: topic }).click();
     await joinEditorGroups(page);
     const dashboard = dashboardFrame(page);
     const rows = dashboard.locator('.records .rows .tr');

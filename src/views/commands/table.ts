@@ -235,7 +235,7 @@ export const commandTable = {
   'eddy.topic.renameInCode': { title: 'Rename in Code…', target: 'row',
     menus: [onlyIf(hasFolder, rowItem(userTopic, '1_topic@5'))] },
   'eddy.topic.messages': { title: 'View Messages', icon: 'list-flat', target: 'topic', palette: connected,
-    menus: [rowItem(anyTopic, 'inline@0', '1_topic@0')] },
+    menus: [rowItem(anyTopic, '1_topic@0')] },
   'eddy.topic.publish': { title: 'Publish Test Message', icon: 'send', target: 'topic', palette: true,
     menus: [rowItem(userTopic, 'inline@1', '1_topic@1')] },
   'eddy.topic.publishFile': { title: 'Publish Messages from a File…', target: 'topic', writes: true,
