@@ -274,15 +274,25 @@ async function selectMenuItems(page: Page, path: readonly string[]): Promise<voi
   }
 }
 
-/** Expands a tree row. A redraw reuses the elements, so the pointer could arrive at another row. */
+/**
+ * Expands a tree row. A redraw reuses the elements, so the pointer could arrive at another row. It also
+ * collapses a row again whose children have not arrived yet.
+ */
 export async function expand(page: Page, name: string | RegExp): Promise<void> {
   const collapsed = page.getByRole('treeitem', { name, expanded: false });
   await page.getByRole('treeitem', { name }).waitFor();
   await repeatUntil(
     page,
     () => collapsed.locator('.monaco-tl-twistie').dispatchEvent('click', {}, { timeout: 5_000 }),
-    () => page.getByRole('treeitem', { name, expanded: true }).waitFor({ timeout: 5_000 }),
+    () => waitForFirstChild(page.getByRole('treeitem', { name, expanded: true })),
   );
+}
+
+async function waitForFirstChild(row: Locator): Promise<void> {
+  const options = { timeout: 5_000 };
+  const index = Number(await row.getAttribute('data-index', options));
+  const level = Number(await row.getAttribute('aria-level', options));
+  await row.locator(`xpath=../*[@data-index=${index + 1} and @aria-level=${level + 1}]`).waitFor(options);
 }
 
 /** Shows the rows of the brokers, which follow the topics and start collapsed. */
