@@ -125,18 +125,23 @@ export async function openPage(browser: Browser): Promise<Page> {
 
 /**
  * Runs in the page. VS Code creates its parts, such as welcome views, in idle callbacks. If the browser grants
- * no idle time, each timeout creates only one part, and the start takes over a minute.
+ * no idle time, each timeout creates only one part, and the start takes over a minute. The callback that
+ * stores the layout has no timeout, and would never run.
  */
 function extendOverdueIdleCallbacks(): void {
   if (window !== window.top) return;
   const sliceMs = 15;
+  const defaultTimeoutMs = 3_000;
   const request = window.requestIdleCallback.bind(window);
   window.requestIdleCallback = (callback, options) =>
-    request((deadline) => {
-      const endMs = performance.now() + sliceMs;
-      const extended = { didTimeout: true, timeRemaining: () => Math.max(0, endMs - performance.now()) };
-      callback(deadline.didTimeout ? extended : deadline);
-    }, options);
+    request(
+      (deadline) => {
+        const endMs = performance.now() + sliceMs;
+        const extended = { didTimeout: true, timeRemaining: () => Math.max(0, endMs - performance.now()) };
+        callback(deadline.didTimeout ? extended : deadline);
+      },
+      { timeout: options?.timeout ?? defaultTimeoutMs },
+    );
 }
 
 /** Takes a screenshot at the end of a test. If the test failed, also prints the end of the server log. */
