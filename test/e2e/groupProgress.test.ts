@@ -7,6 +7,7 @@ import { findFreePortRange } from '../../scripts/codeServer.ts';
 import {
   captureTestEnd,
   dashboardFrame,
+  expand,
   openEddy,
   openWorkbench,
   repeatUntil,
@@ -97,9 +98,7 @@ describe('progress of groups in the workbench', function () {
 
   it('leads from a group that does not commit to its message and its listener', async () => {
     await row(/^group shipping.*not committing · lag 2 · time lag.*has committed nothing/).waitFor();
-    await row(/^group shipping/)
-      .locator('.monaco-tl-twistie')
-      .click();
+    await expand(page, /^group shipping/);
     await row(/^Open Message · offset 0/).click();
     await dashboardFrame(page).getByLabel('Message at partition 0, offset 0').waitFor();
     await page.locator('.tab.active', { hasText: 'orders.kafka' }).waitFor();

@@ -82,12 +82,8 @@ describe('packaged extension', function () {
   it('publishes a message from a CodeLens in a .kafka file', async () => {
     await clickLens(page, firstBlock, 'Publish message');
     const partition = page.getByRole('treeitem', { name: /Partition \d.* · 1 message/ }).first();
-    // A click toggles the row, but it is lost if the row is being redrawn.
-    await repeatUntil(
-      page,
-      () => page.getByRole('treeitem', { name: topic }).locator('.monaco-tl-twistie').click(),
-      () => partition.waitFor({ timeout: 10_000 }),
-    );
+    await expand(page, topic);
+    await partition.waitFor();
   });
 
   it('shows messages as they arrive, filters them and shows their details', async () => {
