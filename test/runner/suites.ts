@@ -147,7 +147,7 @@ function mochaJob(suite: Suite, kind: Job['kind'], pattern: string): Job {
   return { suite, kind, title: `test/${pattern}`, files: findTests(pattern) };
 }
 
-function scriptJob(suite: Suite, script: string): Job {
+export function scriptJob(suite: Suite, script: string): Job {
   return { suite, kind: 'computing', title: `npm run ${script}`, script, files: [] };
 }
 
