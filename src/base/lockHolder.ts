@@ -11,6 +11,7 @@ import { execFileSync } from 'node:child_process';
 import { closeSync, openSync, readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { errorCode } from './errors.ts';
+import { getProcessState } from './processState.ts';
 import { readFile, stat } from './retryingFs.ts';
 
 export interface LockHolder {
@@ -64,7 +65,7 @@ export async function readLockHolder(path: string): Promise<LockHolder | undefin
  * process's own PID, the lock is stale, because a process never acquires a lock twice.
  */
 export function isRunningLocally({ path, modifiedMs, pid, stamp }: LockHolder): boolean {
-  if (pid === process.pid || !exists(pid)) return false;
+  if (pid === process.pid || getProcessState(pid) === 'ended') return false;
   if (stamp === undefined) return true;
   if (process.platform === 'win32') return stamp !== heldOpenStamp || isHeldOpen(path);
   const startTime = readStartTime(pid);
@@ -83,15 +84,6 @@ export function isRunningLocally({ path, modifiedMs, pid, stamp }: LockHolder): 
 function getHostName(): string | undefined {
   if (process.platform === 'darwin') return 'localhost';
   return process.platform === 'linux' ? hostname() : undefined;
-}
-
-function exists(pid: number): boolean {
-  try {
-    process.kill(pid, 0);
-    return true;
-  } catch (error) {
-    return errorCode(error) === 'EPERM';
-  }
 }
 
 function isHeldOpen(path: string): boolean {

@@ -8,6 +8,7 @@ import { chmod, mkdir, readdir, readFile, realpath, rm, stat, writeFile } from '
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { containsPath } from '../../base/containsPath.ts';
+import { isOwnProcess } from '../../base/processState.ts';
 import { getUserStateFolder } from '../../base/userStateFolder.ts';
 import { ClusterClient } from '../../client/clusterClient.ts';
 import type { ClusterSecurity } from '../../client/model.ts';
@@ -111,15 +112,6 @@ async function listFiles(): Promise<readonly { readonly path: string; readonly p
     const pid = fileNamePattern.exec(name)?.[1];
     return pid === undefined ? [] : [{ path: join(directory, name), pid: Number(pid) }];
   });
-}
-
-/** Returns false if the process has ended or belongs to another user. */
-function isOwnProcess(pid: number): boolean {
-  try {
-    return process.kill(pid, 0);
-  } catch {
-    return false;
-  }
 }
 
 /** Skips the files that are damaged or incomplete. */

@@ -5,6 +5,7 @@
 
 import { BoundedMap } from '../../../base/boundedMap.ts';
 import { errorStack } from '../../../base/errors.ts';
+import { isOwnProcess } from '../../../base/processState.ts';
 import type { RequestHeader } from '../../../formats/protocol/frames.ts';
 import { apiVersionsApi } from '../../../formats/protocol/messages/apiVersions.ts';
 import { metadataApi } from '../../../formats/protocol/messages/metadata.ts';
@@ -37,7 +38,6 @@ import type { DiagnosisReport } from '../../diagnosis/report.ts';
 import type { Finding, Rule } from '../../diagnosis/rule.ts';
 import { rules } from '../../diagnosis/ruleTable.ts';
 import type { MessagePosition } from '../control.ts';
-import { isOwnProcess } from '../processes/isOwnProcess.ts';
 import { ProcessTracker } from '../processes/processTracker.ts';
 import { selectProcessSource } from '../processes/selectProcessSource.ts';
 import { ClientRegistry } from './clientRegistry.ts';
