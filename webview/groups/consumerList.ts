@@ -10,7 +10,6 @@ import { icon } from '../controls/icons.ts';
 import { groupPracticeFailures } from '../practice/failures.ts';
 import { killPractice } from '../practice/practiceActions.ts';
 import { type PracticeInput, renderRateDropdown } from '../practice/practiceBar.ts';
-import { getKnownRate } from './describeGroup.ts';
 import { isIdle, splitConsumers } from './links.ts';
 import { renderPartitionMarker } from './partitionStyles.ts';
 
@@ -83,9 +82,7 @@ function renderNoConsumers({
 
 function renderConsumerRow(consumer: ConsumerRow, input: ConsumersInput): TemplateResult {
   const { numbers } = input;
-  const { partitions, messagesPerSecond } = consumer;
-  const ownedRows = partitions.flatMap((partition) => input.snapshot.partitions[partition] ?? []);
-  const perSecond = getKnownRate(consumer.perSecond, ownedRows);
+  const { partitions, perSecond, messagesPerSecond } = consumer;
   const idle = isIdle(consumer);
   const markedPartitions = partitions.slice(0, maxPartitionMarkers);
   const text = formatAssignment(consumer);

@@ -152,10 +152,3 @@ function describePace(
 function roundEstimate(seconds: number): number {
   return seconds < 10 ? Math.max(1, Math.round(seconds)) : Math.round(seconds / 5) * 5;
 }
-
-/** Returns null instead of a zero that only means that the next commit of these partitions is not due yet. */
-export function getKnownRate(perSecond: number | null, partitions: readonly PartitionRow[]): number | null {
-  if (perSecond !== 0) return perSecond;
-  const isWorking = partitions.some(({ progress }) => progress?.status === 'reading' && progress.isFine);
-  return isWorking ? null : 0;
-}

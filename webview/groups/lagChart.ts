@@ -19,7 +19,6 @@ import {
   renderYLabel,
   toPercent,
 } from './chartLabels.ts';
-import { getKnownRate } from './describeGroup.ts';
 import type { ChartSpan, LagUnit } from './groupsState.ts';
 import { getHighlightedPartition } from './highlightedPartition.ts';
 import { getPartitionStyle, renderPartitionMarker } from './partitionStyles.ts';
@@ -204,10 +203,9 @@ export class LagChart {
     frame: ChartFrame,
     { group, numbers }: ChartInput,
   ): readonly TemplateResult[] {
-    const processed = getKnownRate(last?.consumed ?? null, group.snapshot.partitions);
     const labels = [
       { label: l10n.t('published'), line: 'produced', value: last?.produced ?? null },
-      { label: l10n.t('processed'), line: 'consumed', value: processed },
+      { label: l10n.t('processed'), line: 'consumed', value: group.snapshot.processedPerSecond },
     ];
     const height = this.#sizes.value.rate;
     const tops = spreadLabels(

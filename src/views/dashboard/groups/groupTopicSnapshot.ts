@@ -11,9 +11,8 @@ import { findSkippableMessage } from '../../../client/groups/findBlockingMessage
 import { listUnsubscribedTopics } from '../../../client/groups/groupsOfTopic.ts';
 import { getMemberName, isRemovable } from '../../../client/groups/members.ts';
 import type { GroupDetail, GroupMember, TopicInfo } from '../../../client/model.ts';
-import type { PartitionProgress, Progress } from '../../../cluster/diagnosis/progress/groupProgress.ts';
+import type { Progress } from '../../../cluster/diagnosis/progress/groupProgress.ts';
 import { findNotableMessage } from '../../../cluster/diagnosis/progress/needsAttention.ts';
-import { sumPaces } from '../../../cluster/diagnosis/progress/pace.ts';
 import { summarizeProgress } from '../../../cluster/diagnosis/progress/summarizeProgress.ts';
 import type {
   ConsumerRow,
@@ -26,6 +25,7 @@ import { findCommitHint } from './findCommitHint.ts';
 import { buildSubtopologyRows, getTypeSpecificFields } from './groupKindRows.ts';
 import type { LagHistory, LagSample } from './lagHistory.ts';
 import { measurePace } from './pace.ts';
+import { findBatchRate, findProcessedRate } from './processedRate.ts';
 import {
   buildLagPoints,
   computeLagTrend,
@@ -65,9 +65,6 @@ export interface PracticeConsumerInfo {
   readonly killed: boolean;
 }
 
-/** A shorter wait for a commit does not distort the sampled rates. */
-const minBatchMs = 3_000;
-
 /** Converts a group's offsets and progress into one sample, indexed by partition number. */
 export function createLagSample(
   detail: GroupDetail,
@@ -89,19 +86,6 @@ export function createLagSample(
     ages: rows.map(({ progress }) => progress && getAgeMs(progress)),
     processedPerSecond: findBatchRate(rows.flatMap(({ progress }) => progress ?? [])),
   };
-}
-
-/** Returns the rate across whole batches, null if it is still unknown, and undefined without a backlog. */
-function findBatchRate(partitions: readonly PartitionProgress[]): number | null | undefined {
-  const pace = sumPaces(partitions);
-  if (pace !== undefined) return pace.processedPerSecond;
-  return partitions.some(mayBeInBatch) ? null : undefined;
-}
-
-function mayBeInBatch({ status, fact, pace, oldestAgeMs = 0 }: PartitionProgress): boolean {
-  if (pace !== undefined) return true;
-  if (fact?.type === 'slowOrBlocked' || fact?.type === 'publishing') return true;
-  return status === 'reading' && fact?.type === 'received' && oldestAgeMs >= minBatchMs;
 }
 
 function findPartition({ partitions, progress }: GroupDetail, topic: string, partition: number) {
@@ -135,6 +119,7 @@ export function buildGroupTopicSnapshot(input: SnapshotInput): GroupTopicSnapsho
     total.pace === undefined
       ? sumRates(rates)
       : { producedPerSecond: total.pace.arrivingPerSecond, consumedPerSecond: total.pace.processedPerSecond };
+  const [lastPoint] = buildLagPoints(samples, samples.at(-2)?.at ?? Number.NEGATIVE_INFINITY);
   const isRateHidden = samples.at(-1)?.processedPerSecond === null;
   const hasOwners = detail.type !== 'share' && detail.members.length > 0;
   const ratedRows = partitions.map((row, index) => ({ ...row, ...(rates[index] ?? noRates) }));
@@ -158,6 +143,7 @@ export function buildGroupTopicSnapshot(input: SnapshotInput): GroupTopicSnapsho
     consumers,
     ...toLagFields(total),
     received,
+    processedPerSecond: findProcessedRate(inTopic, lastPoint?.consumed),
     commitHint: findCommitHint(detail, topic.name, samples, input.l10n) ?? null,
     trend: computeLagTrend(isRateHidden ? noRates : totalRates, total.waiting),
     progress: progress === undefined ? null : toHeadlineText(progress, received, input.l10n),
@@ -277,9 +263,9 @@ function buildConsumerRows(
   const measured = new Map(inTopic?.map((item) => [item.partition, item]));
   const rows = members.map((member): ConsumerRow => {
     const partitions = getAssignedPartitions(member, topic);
-    const batchRate = findBatchRate(partitions.flatMap((partition) => measured.get(partition) ?? []));
+    const owned = partitions.flatMap((partition) => measured.get(partition) ?? []);
     const sampled = sumRates(partitions.map((partition) => rates[partition] ?? noRates));
-    const consumed = batchRate === undefined ? sampled.consumedPerSecond : batchRate;
+    const consumed = isShare ? null : findProcessedRate(owned, sampled.consumedPerSecond);
     return {
       name: names.get(member.memberId) ?? member.clientId,
       clientId: member.clientId,
@@ -287,7 +273,7 @@ function buildConsumerRows(
       host: member.host.replace(/^\//, ''),
       partitions,
       ...getTypeSpecificFields(member, topic),
-      perSecond: partitions.length === 0 ? 0 : isShare ? null : (consumed ?? null),
+      perSecond: partitions.length === 0 ? 0 : consumed,
       otherTopicPartitions:
         member.assignment.reduce((sum, entry) => sum + entry.partitions.length, 0) - partitions.length,
       messagesPerSecond: practice.get(member.clientId)?.messagesPerSecond ?? null,

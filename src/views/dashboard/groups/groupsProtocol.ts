@@ -90,6 +90,7 @@ export interface GroupTopicSnapshot extends LagFields {
   readonly partitions: readonly PartitionRow[];
   readonly consumers: readonly ConsumerRow[];
   readonly trend: LagTrend;
+  readonly processedPerSecond: number | null;
   /** The part of `lag` that consumers have received. null if it is unknown, as on a remote cluster. */
   readonly received: number | null;
   /** A localized sentence on how to commit more often, while a long batch hides the progress. */

@@ -1,12 +1,7 @@
 import assert from 'node:assert/strict';
 import type { GroupTopicSnapshot, PartitionRow } from '../../../../src/views/dashboard/dashboardProtocol.ts';
 import { formatLagCount, NumberFormatter } from '../../../../webview/format/format.ts';
-import {
-  describeGroup,
-  explainLag,
-  getKnownRate,
-  showsCheckMark,
-} from '../../../../webview/groups/describeGroup.ts';
+import { describeGroup, explainLag, showsCheckMark } from '../../../../webview/groups/describeGroup.ts';
 import { sampleGroupTopicSnapshot } from '../fixtures/sampleData.ts';
 
 const numbers = new NumberFormatter('en');
@@ -94,17 +89,5 @@ describe('explainLag', () => {
   it('marks an approximate lag', () => {
     assert.match(explain({ isApproximate: true }), /approximate/);
     assert.equal(formatLagCount({ ...row, isApproximate: true }, numbers), '~12');
-  });
-});
-
-describe('getKnownRate', () => {
-  it('has no rate while a reading consumer has yet to commit its batch', () => {
-    assert.equal(getKnownRate(0, sample.partitions), null);
-    assert.equal(getKnownRate(8, sample.partitions), 8);
-  });
-
-  it('keeps the zero of a consumer that is idle or stuck', () => {
-    for (const status of ['caught-up', 'not-committing'] as const)
-      assert.equal(getKnownRate(0, sampleGroupTopicSnapshot({}, { status }).partitions), 0);
   });
 });

@@ -1,13 +1,10 @@
 /** The properties that the progress of a group must have under any generated traffic. */
 import { findBlockingMessages } from '../../../../../src/client/groups/findBlockingMessages.ts';
-import type { GroupDetail, TopicInfo } from '../../../../../src/client/model.ts';
+import type { GroupDetail } from '../../../../../src/client/model.ts';
 import { needsAttention } from '../../../../../src/cluster/diagnosis/progress/needsAttention.ts';
-import type { PartitionRow } from '../../../../../src/views/dashboard/dashboardProtocol.ts';
-import { createLagSample } from '../../../../../src/views/dashboard/groups/groupTopicSnapshot.ts';
-import { getKnownRate } from '../../../../../webview/groups/describeGroup.ts';
+import { findProcessedRate } from '../../../../../src/views/dashboard/groups/processedRate.ts';
 import { summarize } from '../summarizeGroup.ts';
 import type { Traffic } from './generateTraffic.ts';
-import { topic } from './modelCluster.ts';
 import { playTraffic, type TrafficSample } from './playTraffic.ts';
 
 const drainSeconds = 32;
@@ -79,11 +76,7 @@ class SingleMessages {
 /** Returns true if the dashboard would show 0 messages per second between two commits. */
 function canShowZeroRate({ progress }: TrafficSample): boolean {
   if ((progress.oldestAgeMs ?? 0) < rateWindowMs) return false;
-  const detail = { partitions: [], progress } as unknown as GroupDetail;
-  const info = { name: topic, partitions: progress.partitions } as unknown as TopicInfo;
-  const { processedPerSecond = 0 } = createLagSample(detail, info, new Map(), 0);
-  const rows = progress.partitions.map((partition) => ({ progress: partition }) as unknown as PartitionRow);
-  return getKnownRate(processedPerSecond, rows) === 0;
+  return findProcessedRate(progress.partitions, 0) === 0;
 }
 
 function isDraining({ arrivals }: Traffic, second: number): boolean {
