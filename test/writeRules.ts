@@ -50,7 +50,7 @@ const callersByMethod: Record<Exclude<Member, ReadingMember | CompleteAction>, r
   alterTopicConfigs: ['services/admin/configChange'],
   cancelReassignments: ['services/admin/moveCancellation'],
   createAcls: ['editor/explorer/aclActions', applyClusterFile],
-  createPartitions: ['services/admin/topicChange', applyClusterFile],
+  createPartitions: ['services/admin/topicChange'],
   delete: ['services/admin/schemaDeletion'],
   deleteAcls: ['services/admin/aclDeletion'],
   deleteGroupOffsets: ['client/groups/deleteOffsets'],
@@ -97,6 +97,8 @@ const restrictions: readonly { readonly pattern: RegExp; readonly files: readonl
     files,
   })),
   { pattern: new RegExp(`\\b(?:${writingApis.join('|')})Api\\b`, 'i'), files: requestSenders },
+  // This step skips the check for an outdated plan.
+  { pattern: /\bincreasePartitions\(/, files: ['services/admin/topicChange', applyClusterFile] },
   { pattern: /\bnew StreamPublisher\b/, files: ['client/produce/publishPipeline'] },
 ];
 

@@ -8,6 +8,7 @@ import { requireDone } from '../../client/actionResult.ts';
 import { registerSource } from '../../client/schemas/registerSource.ts';
 import { getRegistrationStatus } from '../../client/schemas/registrationStatus.ts';
 import { type ConfigPlan, executeConfigChange, validateConfigChange } from '../admin/configChange.ts';
+import { increasePartitions } from '../admin/topicChange.ts';
 import type { ClusterFile } from './clusterFile.ts';
 import {
   ApplyError,
@@ -130,7 +131,7 @@ async function applyChange(
       return await service.createTopic({ name, partitions, replicationFactor, configs }, { validateOnly });
     }
     case 'addPartitions':
-      return await service.admin.createPartitions(change.topic, change.to, { validateOnly });
+      return await increasePartitions(service.admin, change.topic, change.to, { validateOnly });
     case 'setTopicConfigs': {
       const plan: ConfigPlan = {
         resource: { source: 'dynamic-topic', topic: change.topic },
