@@ -48,20 +48,20 @@ describe('a long configuration', () => {
 describe('a text with unclosed delimiters', () => {
   const sizeBytes = (isShortRun ? 8 : 256) * 1024;
   const texts: readonly (readonly [path: string, first: string, mark: string])[] = [
-    ['chart.yml', 'topic: orders', 'x{{ '],
+    ['chart.yml', 'kafka:\n  topic: orders', 'x{{ '],
     ['main.tf', 'resource "kafka_topic" "a" {\n  name = "orders"\n}', '\\"'],
     ['create.sh', 'kafka-topics.sh --create --topic orders', '<<END\n'],
     ['create.sh', 'kafka-topics.sh --create --topic orders', '$' + '{A '],
     ['Dockerfile', 'RUN kafka-topics.sh --create --topic orders', '\n'],
     ['notes.md', '`kcat -t orders`', '`'],
-    ['app.toml', 'topic = "orders"\na = ', 'kafka'],
+    ['app.toml', '[kafka]\ntopic = "orders"\na = ', 'kafka'],
     ['main.tf', 'resource "kafka_topic" "a" {\n  name = "orders"\n}\nresource "', 'topic'],
     ['read.sh', 'kafka-topics.sh --create --topic orders\nkcat', ' -G a'],
-    ['app.toml', 'topic = "orders"', '"""\n"""a" '],
-    ['app.toml', 'topic = "orders"', '/* '],
-    ['app.toml', 'topic = "orders"', 'a = [{ '],
-    ['app.toml', 'topic = "orders"', 'a b '],
-    ['app.ini', 'topic = orders', '\n  a'],
+    ['app.toml', '[kafka]\ntopic = "orders"', '"""\n"""a" '],
+    ['app.toml', '[kafka]\ntopic = "orders"', '/* '],
+    ['app.toml', '[kafka]\ntopic = "orders"', 'a = [{ '],
+    ['app.toml', '[kafka]\ntopic = "orders"', 'a b '],
+    ['app.ini', '[kafka]\ntopic = orders', '\n  a'],
     ['app.xml', '<kafka topic="orders"/>', '<!-'],
     ['app.xml', '<kafka topic="orders"/>', '<!--'],
     ['app.xml', '<kafka topic="orders"/>', '<a '],
@@ -71,15 +71,18 @@ describe('a text with unclosed delimiters', () => {
     ['main.tf', 'resource "kafka_topic" "a" {\n  name = "orders"\n}', '/* '],
     ['load.sql', "CREATE STREAM a WITH (KAFKA_TOPIC='orders');", '/* '],
     ['load.sql', "CREATE STREAM a WITH (KAFKA_TOPIC='orders');", 'KAFKA BROKER '],
-    ['create.ps1', '$topic = "orders"', '$topics = @(\n'],
+    ['create.ps1', '# kafka\n$topic = "orders"', '$topics = @(\n'],
     ['register.sh', '"connector.class": "a", "topics": "orders"', '"a'],
-    ['app.yml', 'a: "', '\\ '],
-    ['app.yml', 'topic: orders\nb: "', '\n '],
+    ['app.yml', 'kafka:\n  topic: orders\na: "', '\\ '],
+    ['app.yml', 'kafka:\n  topic: orders\nb: "', '\n '],
   ];
   for (const [path, first, delimiter] of texts) {
     it(`is scanned in linear time: ${JSON.stringify(delimiter)} in ${path}`, () => {
-      const text = `kafka:\n${first}\n${delimiter.repeat(sizeBytes / delimiter.length)}`;
-      assert.ok(namesInText(path, text).length <= 1);
+      const text = `${first}\n${delimiter.repeat(sizeBytes / delimiter.length)}`;
+      assert.deepEqual(
+        namesInText(path, text).map(({ name }) => name),
+        ['orders'],
+      );
     });
   }
 });
