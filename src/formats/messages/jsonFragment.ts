@@ -1,5 +1,5 @@
 /**
- * Recognizes a search text that was copied from formatted JSON, such as `"status": "PAID",`. Its whitespace
+ * Recognizes a search text that was copied from displayed JSON, such as `"status": "PAID",`. Its whitespace
  * comes from the display, so it must match a message that has other whitespace between the same tokens.
  */
 
@@ -19,14 +19,15 @@ const quoted = String.raw`"(?:[^"\\]|\\.)*"?`;
 const scalar = String.raw`(?:-?\d[\d.e+-]*|true|false|null|nan|-?infinity)(?=\s*(?:[,\]}]|$))`;
 const tokenPattern = new RegExp(String.raw`\s+|[{}[\],:]|${endOfName}|${quoted}|${scalar}`, 'giuy');
 
-/** Returns undefined unless the text consists of JSON tokens, and is indented or has spaces between them. */
+/** Returns undefined unless the text consists of JSON tokens, and is formatted or has a field name. */
 export function parseJsonFragment(text: string): JsonFragment | undefined {
   // Without a quote, a bracket or indentation, a text such as "1, 2" is not evidently JSON.
   if (text.length > maxLength || !/["{}[\]]|^ {2}/.test(text)) return undefined;
   const parts: readonly string[] = text.match(tokenPattern) ?? [];
   const tokens = parts.filter((part) => part.trim() !== '');
   const isFormatted = text.startsWith('  ') || tokens.join('') !== text.trim();
-  if (parts.join('') !== text || !isFormatted) return undefined;
+  const hasName = tokens.some((token, index) => token.endsWith('"') && tokens[index + 1] === ':');
+  if (parts.join('') !== text || !(isFormatted || hasName)) return undefined;
   // The stored field can be the last one: Messages displays the payload of an envelope before its schema.
   const hasComma = tokens.at(-1) === ',';
   const exactTokens = hasComma ? tokens.slice(0, -1) : tokens;

@@ -82,7 +82,7 @@ function listDisplayedLines(text: string): readonly string[] {
   const lines = Array.from(prettyLines(movePayloadFirst(text)), ({ tokens }) =>
     tokens.map((token) => token.text).join(''),
   );
-  return [...new Set(lines.flatMap((line) => [line, line.trim()]))];
+  return [...new Set(lines.flatMap((line) => [line, line.trim(), line.trim().replace(/^("\w+":) /, '$1')]))];
 }
 
 describe('Search and Trace, with and without their prefilters', () => {
@@ -128,9 +128,22 @@ describe('Search and Trace, with and without their prefilters', () => {
       '"note": "a.b',
       'b: c',
       '12 ',
-      '"id":12',
+      '"id":1,',
     ])
       assert.deepEqual(select(`--search=${text}`).select([message]), [], text);
+  });
+
+  it('find a compact field in JSON with any spacing, also inside a string', () => {
+    const spaced = '{ "state" : "SENT",\n  "id": 7 }';
+    for (const value of ['{"state":"SENT","id":7}', spaced, { body: spaced }])
+      for (const text of ['"state":"SENT"', 'state":"SE', '"id":7', '{"state":"SENT","id":7}'])
+        assertRead(createMessage({ value }), `--search=${text}`);
+  });
+
+  it('skip another value of a compact field before it is decoded', () => {
+    const message = createMessage({ value: '{"state": "OPEN"}' });
+    const prefilter = select('--search="state":"SENT"').createPrefilter(() => undefined);
+    assert.equal(passes(message, prefilter?.(message.topic, message.batch)), false);
   });
 
   it('find a long line, and a text with thousands of tokens', () => {
