@@ -1,5 +1,12 @@
 /** The parser for every time that a user writes: in fields, options, filters and files. */
 import { parseDuration } from './duration.ts';
+import {
+  findTimeProblem,
+  findUnrelatedWord,
+  maxTimeLength,
+  monthNames,
+  normalizePastedTime,
+} from './pastedTime.ts';
 import { splitTime } from './timeParts.ts';
 
 export interface TimeOptions {
@@ -22,19 +29,21 @@ export function parseTime(text: string, options: TimeOptions): number | undefine
   if (exportedTimePattern.test(text)) return parseExistingDate(text);
   if (options.hasUtcDates && isoDatePattern.test(text)) return parseExistingDate(text);
   const trimmed = text.trim();
-  if (trimmed.length > maxLength || !/\d/.test(trimmed)) return undefined;
+  if (trimmed.length > maxTimeLength || !/\d/.test(trimmed)) return undefined;
   if (/^\d+$/.test(trimmed)) return parseDigits(trimmed, options);
   const agoMs = parseDuration(trimmed.replace(/^-/, '').replace(/(?<=\d)\s+(?=[a-z])/, ''));
   if (agoMs !== undefined)
     return options.now === undefined ? undefined : Math.max(minDateMs, options.now - agoMs);
   // Files with the placeholder `0001-01-01 00:00` stay valid, because `Date.parse` reads that year as 2001.
   if (options.hasUtcDates && trimmed.startsWith('00')) return parseOtherNotation(text, options);
-  const match = isoLikePattern.exec(trimmed);
-  return match === null ? parseOtherNotation(trimmed, options) : parseIsoLike(match, options);
+  const normalized = isoLikePattern.test(trimmed) ? trimmed : normalizePastedTime(trimmed);
+  const match = isoLikePattern.exec(normalized);
+  return match === null ? parseOtherNotation(normalized, options) : parseIsoLike(match, options);
 }
 
 /** Parses the text of a field that displays the resulting time, in the zone of that display. */
 export function parseTimeField(text: string, now: number, isUtc: boolean): number | undefined {
+  if (findTimeProblem(text) !== undefined) return undefined;
   return parseTime(text, { zone: isUtc ? 'utc' : 'local', now, allowsAmbiguous: true });
 }
 
@@ -49,7 +58,6 @@ export function differsFromLocalDate(text: string): boolean {
   return isoDatePattern.test(text) && parseExistingDate(text) !== parseTime(text, { zone: 'local' });
 }
 
-const maxLength = 100;
 /** The earliest time that a `Date` can represent. */
 const minDateMs = -8.64e15;
 /** The notation of exports needs no normalization, which matters for files with millions of rows. */
@@ -83,9 +91,6 @@ function pad(part: string | number): string {
 }
 
 const yearPattern = /\b\d{4}\b|^\d\d?[-/.]\d\d?[-/.]\d\d\b/;
-const monthNames =
-  'jan|january|feb|february|mar|march|apr|april|may|jun|june|jul|july|aug|august|' +
-  'sep|sept|september|oct|october|nov|november|dec|december';
 /** Matches a month that cannot be mistaken for a day, because it follows the year or has a name. */
 const clearMonthPattern = new RegExp(
   String.raw`^\d{4}(?:-\d\d|[-/.]\d\d?[-/.]\d)|\b(?:${monthNames})(?![a-z])`,
@@ -98,6 +103,8 @@ const zonePattern = /z$|gmt|utc?\b|\b[ecmp][sd]t\b|:\d\d[\d.\sapm]*[+-]\d/i;
 function parseOtherNotation(text: string, { zone, allowsAmbiguous }: TimeOptions): number | undefined {
   const hasMonth = clearMonthPattern.test(text) || (allowsAmbiguous && ambiguousMonthPattern.test(text));
   if (!hasMonth || !yearPattern.test(text)) return undefined;
+  // `may-orders-2026` is a name, but scripts may rely on `Date: 4 Mar 2026`.
+  if (!text.includes(' ') && findUnrelatedWord(text) !== undefined) return undefined;
   // `Date.parse` ignores a text in parentheses, even if it is the only zone.
   if (zonePattern.test(text.replace(/\(.*\)/, ''))) return parseExistingDate(text);
   if (zonePattern.test(text)) return parseExistingDate(text.replace(/[()]/g, ' '));

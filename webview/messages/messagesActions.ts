@@ -1,5 +1,7 @@
 /** The user's actions in the Messages view. Each function updates the state and notifies the host. */
+
 import { computed, effect } from '@preact/signals-core';
+import * as l10n from '@vscode/l10n';
 import { parseOffset } from '../../src/base/parseOffset.ts';
 import type {
   DashboardUpdate,
@@ -20,7 +22,7 @@ import * as state from './messagesState.ts';
 import { parseSavedState } from './savedState.ts';
 import { editSearch, overrideSearch, replaceSearch } from './searchFilter.ts';
 import { acceptSubmittedSuggestion } from './submitFilter.ts';
-import { parseDashboardTime } from './timeFormat.ts';
+import { describeInvalidTime, parseDashboardTime } from './timeFormat.ts';
 import { switchFilter, watchFilter } from './topicFilters.ts';
 
 export const messagesModel: ViewModel = {
@@ -136,13 +138,13 @@ export function submitStartPosition(text: string): void {
   const { from } = state.query.value;
   if (from.kind === 'offset') {
     const offset = parseOffset(text);
-    state.startInputError.value = offset === undefined ? 'offset' : null;
+    state.startInputError.value = offset === undefined ? l10n.t('Enter an offset of 0 or higher') : null;
     if (offset !== undefined) {
       changeQuery({ from: { kind: 'offset', offset } });
     }
   } else if (from.kind === 'time') {
     const at = parseDashboardTime(text, Date.now());
-    state.startInputError.value = at === undefined || at < 0 ? 'time' : null;
+    state.startInputError.value = at === undefined || at < 0 ? describeInvalidTime(text) : null;
     if (at !== undefined && at >= 0) {
       changeQuery({ from: { kind: 'time', at, until: null } });
     }

@@ -103,7 +103,7 @@ export const widths = pageLifetime.signal<Partial<Readonly<Record<ColumnName, nu
 /** The time range that is selected in the histogram, while the user is still changing the selection. */
 export const pendingRange = topicLifetime.signal<TimeRange | null>(null);
 /** Set if the entered start offset or time is invalid. */
-export const startInputError = queryLifetime.signal<'offset' | 'time' | null>(null);
+export const startInputError = queryLifetime.signal<string | null>(null);
 
 /**
  * True while the user edits the start time in its input field. Otherwise, the time is shown as a chip (a

@@ -36,7 +36,7 @@ export interface MessagesInput {
   readonly cluster: ClusterSummary;
   readonly query: MessagesQuery;
   readonly filter: MessageFilter;
-  readonly startInputError: 'offset' | 'time' | null;
+  readonly startInputError: string | null;
   readonly isEditingTime: boolean;
   readonly records: MessagesState | null;
   readonly trace: TraceState | null;

@@ -20,7 +20,7 @@ export interface StatusInput {
   readonly numbers: NumberFormatter;
   readonly records: MessagesState | null;
   readonly result: MessagesActionResult | null;
-  readonly startInputError: 'offset' | 'time' | null;
+  readonly startInputError: string | null;
 }
 
 export function renderStatusLine(input: StatusInput): TemplateResult {
@@ -28,8 +28,7 @@ export function renderStatusLine(input: StatusInput): TemplateResult {
   if (records === null || records.query.topic === '') {
     return html``;
   }
-  const error =
-    startInputError === null ? describeFilterError(records) : describeStartInputError(startInputError);
+  const error = startInputError ?? describeFilterError(records);
   return html`${renderCounts(input, records)}${renderTopics(input, records)}
     ${error === undefined ? nothing : html`<span class="bad" role="alert">${icon('error')}<span class="cut">${error}</span></span>`}
     ${records.filterError ? renderTextSearchButton() : nothing}
@@ -175,12 +174,6 @@ function describeFilterError({ filterError }: MessagesState): string | undefined
     case 'result':
       return l10n.t('The expression must return true or false, but it returns {0}', filterError.detail);
   }
-}
-
-function describeStartInputError(error: 'offset' | 'time'): string {
-  return error === 'offset'
-    ? l10n.t('Enter an offset of 0 or higher')
-    : l10n.t('Enter a time such as 14:05, 10m (10 minutes ago), or 2026-11-22 14:05');
 }
 
 export function renderResult({

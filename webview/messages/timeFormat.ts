@@ -2,12 +2,20 @@
 
 import * as l10n from '@vscode/l10n';
 import { parseTimeField } from '../../src/base/parseTime.ts';
+import { findTimeProblem } from '../../src/base/pastedTime.ts';
 import { formatClock, type NumberFormatter } from '../format/format.ts';
 import { isUtc, toTimeParts } from '../format/timeZone.ts';
 
 /** Parses the text of a time field in the dashboard's time zone. */
 export function parseDashboardTime(text: string, now: number): number | undefined {
   return parseTimeField(text, now, isUtc.value);
+}
+
+export function describeInvalidTime(text: string): string {
+  return (
+    findTimeProblem(text)?.(l10n) ??
+    l10n.t('Enter a time such as 14:05, 10m (10 minutes ago), or 2026-11-22 14:05')
+  );
 }
 
 /** Formats a time as `14:07:21.047`. */

@@ -33,7 +33,7 @@ export interface ToolbarInput {
   readonly query: MessagesQuery;
   readonly filter: MessageFilter;
   readonly records: MessagesState | null;
-  readonly startInputError: 'offset' | 'time' | null;
+  readonly startInputError: string | null;
   readonly isEditingTime: boolean;
 }
 

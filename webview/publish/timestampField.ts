@@ -2,6 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { parseAbsoluteTime } from '../../src/base/parseTime.ts';
+import { findTimeProblem } from '../../src/base/pastedTime.ts';
 import { textField } from '../controls/controls.ts';
 import { formatTimestamp } from '../format/format.ts';
 import { isUtc } from '../format/timeZone.ts';
@@ -32,8 +33,10 @@ function renderResult(timestamp: string): TemplateResult | typeof nothing {
 
 function describeTimestamp(timestamp: string): string {
   const at = parseAbsoluteTime(timestamp);
+  const problem = findTimeProblem(timestamp)?.(l10n);
   if (at === undefined || Number.isNaN(new Date(at).getTime()))
-    return l10n.t('Enter a time such as 14:05, 10m (10 minutes ago), or 2026-11-22 14:05');
-  const time = formatTimestamp(at);
-  return isUtc.value ? `${time} UTC` : time;
+    return problem ?? l10n.t('Enter a time such as 14:05, 10m (10 minutes ago), or 2026-11-22 14:05');
+  const time = isUtc.value ? `${formatTimestamp(at)} UTC` : formatTimestamp(at);
+  // The draft can come from a `.kafka` file, in which such a time remains valid.
+  return problem === undefined ? time : `${time} · ${problem}`;
 }

@@ -3,7 +3,7 @@
 import { UsageError } from '../../base/errors.ts';
 import { isPattern } from '../../base/wildcard.ts';
 import type { ReadScope } from '../../client/consume/readPlan.ts';
-import { parseReadPosition } from '../../client/consume/readPosition.ts';
+import { listTimeWarnings, parseReadPosition } from '../../client/consume/readPosition.ts';
 import type { SelectionQuery } from '../../client/search/messageSelection.ts';
 import type { RecordTest } from '../../formats/messages/filter.ts';
 import { compileFilter, type MessageFilter } from '../../formats/messages/filter.ts';
@@ -82,7 +82,7 @@ export function parseReadArguments(args: readonly string[], now: number): ReadAr
   const search = values.search?.at(-1);
   return {
     cluster: values,
-    warnings: describeRepeatedOptions(values),
+    warnings: [...describeRepeatedOptions(values), ...listTimeWarnings(values.from, values.to)],
     topics,
     isMultiTopic: topics.length > 1 || topics.some(isPattern),
     from: parseReadPosition(values.from, '--from', now),

@@ -2,7 +2,7 @@
 import { UsageError } from '../../base/errors.ts';
 import { errorCodes } from '../../formats/protocol/errors.ts';
 import type { ClusterService } from '../clusterService.ts';
-import { parseReadPosition, rejectEpochSeconds } from '../consume/readPosition.ts';
+import { createPositionError, parseReadPosition, rejectEpochSeconds } from '../consume/readPosition.ts';
 import { brokerError } from '../errors.ts';
 import type { ResetTarget } from '../groups/offsetReset.ts';
 import { planOffsetReset, type ResetPlan, type ResetRequest } from '../groups/resetOffsets.ts';
@@ -18,8 +18,10 @@ export function parseResetTarget(text: string, option: string, now: number): Res
     // The error of `read` also offers -100 for the newest messages, which is not a target of a reset.
     if (!(error instanceof UsageError)) throw error;
   }
-  throw new UsageError(
-    `${option} ${text}: expected earliest, latest, an offset, or a time such as 2026-11-22T14:05, 14:05 or 10m`,
+  throw createPositionError(
+    text,
+    option,
+    'earliest, latest, an offset, or a time such as 2026-11-22T14:05, 14:05 or 10m',
   );
 }
 

@@ -3,7 +3,9 @@
  */
 
 import { UsageError } from '../../base/errors.ts';
+import { englishLocalizer } from '../../base/localizer.ts';
 import { parseTime } from '../../base/parseTime.ts';
+import { findTimeProblem } from '../../base/pastedTime.ts';
 
 export type ReadPosition =
   | { readonly kind: 'earliest' | 'latest' }
@@ -24,9 +26,27 @@ export function parseReadPosition(text: string, option: string, now: number): Re
   // `1500-10` is more likely a calculated offset than October of the year 1500.
   const isSubtraction = /^\d+-\d+$/.test(text) && !/^20\d\d-\d\d$/.test(text);
   if (time !== undefined && !isSubtraction) return { kind: 'time', time };
-  throw new UsageError(
-    `${option} ${text}: expected an offset, a time such as 2026-11-22T14:05, 14:05 or -10m, or earliest, latest or -100`,
+  throw createPositionError(
+    text,
+    option,
+    'an offset, a time such as 2026-11-22T14:05, 14:05 or -10m, or earliest, latest or -100',
   );
+}
+
+export function createPositionError(text: string, option: string, expected: string): UsageError {
+  const message = `${option} ${text}: expected ${expected}`;
+  const problem = findTimeProblem(text)?.(englishLocalizer);
+  return new UsageError(problem === undefined ? message : `${message}. ${problem}`);
+}
+
+/** Warns about the times that a field rejects. Options accept them, because scripts may rely on them. */
+export function listTimeWarnings(...texts: readonly (string | undefined)[]): readonly string[] {
+  return texts.flatMap((text = '') => {
+    const problem = findTimeProblem(text)?.(englishLocalizer);
+    const time = parseTime(text, { zone: 'local' });
+    if (problem === undefined || time === undefined) return [];
+    return `${text} is read as ${new Date(time).toISOString()}. ${problem}`;
+  });
 }
 
 const yearMs = 365 * 86_400_000;

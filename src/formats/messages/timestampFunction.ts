@@ -1,5 +1,7 @@
 /** Implements `timestamp()` of filter expressions with the parser that fields and options use. */
+import { englishLocalizer } from '../../base/localizer.ts';
 import { parseExistingDate, parseTime } from '../../base/parseTime.ts';
+import { findTimeProblem } from '../../base/pastedTime.ts';
 
 const invalidDateMessage = 'timestamp() requires a date such as 2026-11-22 or 2026-11-22 14:05';
 
@@ -15,12 +17,13 @@ export function createTimestampFunction(
   const parse = (text: string): unknown => {
     const time = parseTime(text, { zone: 'local' });
     if (time !== undefined) return new Date(time);
+    const message = findTimeProblem(text)?.(englishLocalizer) ?? invalidDateMessage;
     // The library reads February 30 as a day in March.
-    if (parseExistingDate(text) === undefined) throw new Error(invalidDateMessage);
+    if (parseExistingDate(text) === undefined) throw new Error(message);
     try {
       return callLibrary(text);
     } catch (cause) {
-      throw new Error(invalidDateMessage, { cause });
+      throw new Error(message, { cause });
     }
   };
   return (argument) => {

@@ -2,7 +2,7 @@
 
 import { z } from 'zod';
 import { describeBlocked, planRead } from '../../client/consume/readPlan.ts';
-import { parseReadPosition } from '../../client/consume/readPosition.ts';
+import { listTimeWarnings, parseReadPosition } from '../../client/consume/readPosition.ts';
 import type { BoundedRange } from '../../client/consume/readRanges.ts';
 import { MessageSelection } from '../../client/search/messageSelection.ts';
 import { type Page, readPage } from '../../client/search/readPage.ts';
@@ -102,6 +102,7 @@ export const readTool = defineTool({
       ...problems,
       decoder.schemaProblem,
       ...[...selection.takeFieldWarnings(), ...selection.filterWarnings()].map(toArgumentNames),
+      ...listTimeWarnings(args.from, args.to),
       describeBlocked(plan),
       ...(await listDeliveryNotes(cluster.service, records)),
       ...leaderless.map((missing) => `Partition ${missing.partition} has no leader, and was not read.`),

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { UsageError } from '../../../src/base/errors.ts';
 import { englishFormatter } from '../../../src/base/formattingLocalizer.ts';
 import { parseResetTarget } from '../../../src/client/admin/groupOffsets.ts';
-import { parseReadPosition } from '../../../src/client/consume/readPosition.ts';
+import { listTimeWarnings, parseReadPosition } from '../../../src/client/consume/readPosition.ts';
 import { readTimestamp } from '../../../src/formats/kafkaFile/values.ts';
 import { compileSelector } from '../../../src/formats/messages/expression.ts';
 import type { StoredRecord } from '../../../src/formats/messages/message.ts';
@@ -35,6 +35,16 @@ function listSpellings({ winter, summer, today }: (typeof zones)[number]): reado
     ['zoned', '2026-12-30 14:05 (UTC)', '2026-12-30T14:05Z'],
     ['zoned', '2026-12-30 14:05 GMT+0900 (Korean Standard Time)', '2026-12-30T05:05Z'],
     ['zoned', '1795356300000', '2026-11-22T14:05Z'],
+    ['zoned', '2026-03-04T14:05+09:00[Asia/Seoul]', '2026-03-04T05:05Z'],
+    ['zoned', '2026-03-04T14:05:00.5Z[UTC]', '2026-03-04T14:05:00.500Z'],
+    ['zoned', '2026-03-04 14:05:00,123 KST', '2026-03-04T05:05:00.123Z'],
+    ['zoned', '2026-03-04 KST', '2026-03-03T15:00Z'],
+    ['zoned', '2026-03-04 14:05 (KST)', '2026-03-04T05:05Z'],
+    ['zoned', '2026-03-04 14:05:00 +0800 CST', '2026-03-04T06:05Z'],
+    ['local', '2026-03-04 14:05:00,123', `2026-03-04T14:05:00.123${winter}`],
+    ['otherNotation', '2026. 3. 4. 오후 2:05:00', `2026-03-04T14:05${winter}`],
+    ['otherNotation', '2026. 3. 4. 오전 12:05', `2026-03-04T00:05${winter}`],
+    ['otherNotation', '2026년 3월 4일 수요일 오후 12:05', `2026-03-04T12:05${winter}`],
     ['date', '2026-12-30', `2026-12-30T00:00${winter}`],
     ['date', '2024-02-29', `2024-02-29T00:00${winter}`],
     ['date', '2026-07', `2026-07-01T00:00${summer}`],
@@ -69,6 +79,9 @@ const invalidTexts = [
   '25:00',
   'order 2026',
   'marketing-2026',
+  'may-orders-2026',
+  '2026-03-04 14:05 IST',
+  '2026. 2. 30. 오후 2:05',
   '1000-2000',
   'T',
 ];
@@ -119,6 +132,27 @@ for (const zone of zones) {
     });
   });
 }
+
+describe('a pasted time', () => {
+  it('can have KST before the year', () =>
+    assert.equal(parseDashboardTime('Wed Mar 04 14:05:00 KST 2026', now), Date.parse('2026-03-04T05:05Z')));
+
+  it('is rejected with the reason', () => {
+    for (const parse of [parseReadPosition, parseResetTarget]) {
+      assert.throws(() => parse('may-orders-2026', '--to', now), /"orders" is not part of a date/);
+      assert.throws(() => parse('2026-03-04 14:05 IST', '--to', now), /IST is ambiguous/);
+    }
+  });
+
+  it('keeps a doubtful meaning in an option, with a warning, but not in a field', () => {
+    for (const text of ['Wed Mar 04 14:05:00 CST 2026', 'Date: 4 Mar 2026 20:05 GMT']) {
+      assert.equal(parseOption(parseReadPosition, text), Date.parse('2026-03-04T20:05Z'));
+      assert.match(listTimeWarnings(text).join(), /is read as 2026-03-04T20:05/);
+      assert.equal(parseDashboardTime(text, now), undefined);
+    }
+    assert.deepEqual(listTimeWarnings('latest', '10m', undefined, 'Sat, 3 OCT 2026 14:05 EST'), []);
+  });
+});
 
 describe('an option that also takes an offset', () => {
   it('does not read a subtraction as a year and a month', () => {

@@ -2,6 +2,7 @@
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
 import { parseOffset } from '../../../base/parseOffset.ts';
 import { parseTimeField } from '../../../base/parseTime.ts';
+import { findTimeProblem } from '../../../base/pastedTime.ts';
 import type { ResetTarget } from '../../../client/groups/offsetReset.ts';
 import type { HostDialogs, InputMessage, PickItem } from '../host/dashboardHost.ts';
 import { mapStepResult, promptStep, promptText, type StepHeader, type StepResult } from '../host/wizard.ts';
@@ -87,7 +88,7 @@ async function promptForTime(host: HostDialogs, position: StepHeader): Promise<S
   const prompt = l10n.t('Enter a time such as 14:05, 10m (10 minutes ago), or 2026-11-22 14:05');
   const validate = (text: string): InputMessage => {
     const time = parseResetTime(text, now, l10n);
-    if (time === undefined) return { severity: 'error', message: prompt };
+    if (time === undefined) return { severity: 'error', message: findTimeProblem(text)?.(l10n) ?? prompt };
     return { severity: 'info', message: describeTime(time, now, l10n) };
   };
   return await promptStep<ResetTarget>(position, async (header) => {

@@ -827,7 +827,7 @@ describe('dashboard actions', () => {
       page.posted = [];
       records.startFrom('offset');
       records.submitStartPosition('many');
-      assert.deepEqual([page.posted, list.startInputError.value], [[], 'offset']);
+      assert.deepEqual([page.posted, list.startInputError.value], [[], 'Enter an offset of 0 or higher']);
       records.submitStartPosition('18000');
       assert.deepEqual(list.query.value.from, { kind: 'offset', offset: 18_000 });
       assert.ok(page.last('readRecords') !== undefined);
