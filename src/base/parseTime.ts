@@ -1,6 +1,7 @@
 /** The parser for every time that a user writes: in fields, options, filters and files. */
 import { parseDuration } from './duration.ts';
 import {
+  expandCompactTime,
   findTimeProblem,
   findUnrelatedWord,
   maxTimeLength,
@@ -70,6 +71,8 @@ const isoLikePattern = new RegExp(String.raw`^(?:${datePart})?(?:[T ]|^|$)\s*(?:
 function parseDigits(digits: string, options: TimeOptions): number | undefined {
   if (digits.length === 13) return Number(digits);
   if (!options.allowsAmbiguous) return undefined;
+  const expanded = expandCompactTime(digits);
+  if (expanded !== undefined) return parseTime(expanded, options);
   if (digits.length === 4) return parseTime(`${digits}-01-01`, options);
   return digits.length >= 11 && digits.length <= 14 ? Number(digits) : undefined;
 }

@@ -47,3 +47,12 @@ export function findTimeProblem(text: string): LocalizableText | undefined {
   return (l10n) =>
     l10n.t('The time zone {0} is ambiguous or not supported. Use an offset such as +08:00.', zone);
 }
+
+/** Returns `2026-12-30T14:05` for `202612301405`. The date in the result does not have to exist. */
+export function expandCompactTime(digits: string): string | undefined {
+  const match = /^(20\d\d)(\d\d)(\d\d)(?:(\d\d)(\d\d)(\d\d)?)?$/.exec(digits);
+  if (match === null) return undefined;
+  const date = match.slice(1, 4).join('-');
+  const clock = match.slice(4).filter(Boolean).join(':');
+  return clock === '' ? date : `${date}T${clock}`;
+}

@@ -1,6 +1,7 @@
 /** The `group` command: describes or deletes one consumer group, or resets or deletes its offsets. */
 
 import { UsageError } from '../../base/errors.ts';
+import { englishLocalizer } from '../../base/localizer.ts';
 import { escapeUnprintable } from '../../base/textWidth.ts';
 import { requireDone } from '../../client/actionResult.ts';
 import { parseResetTarget, planGroupReset, requireNoMembers } from '../../client/admin/groupOffsets.ts';
@@ -139,6 +140,8 @@ async function resetOffsets(service: ClusterService, request: GroupRequest): Pro
     const note = row.clamped ? ' (limited to the available offsets)' : '';
     printPreview(`${topic}-${row.partition}: ${row.from ?? 'none'} -> ${row.to}${note}, lag ${row.lag}\n`);
   }
+  const endWarning = plan.describeWarning(englishLocalizer);
+  if (endWarning !== undefined) printPreview(`${endWarning}\n`);
   if (!(await confirm(`Reset the offsets of ${group}?`, request.yes))) return 1;
   requireDone(await executeOffsetReset(service, plan));
   await printResult(

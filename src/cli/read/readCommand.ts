@@ -50,6 +50,7 @@ async function read(
   const service = query.uncommitted ? withUncommitted(cluster) : cluster;
   const plan = await planRead(service, query);
   const { ranges, leaderless, skippedTopics } = plan;
+  for (const positionHint of plan.hints) printError(positionHint);
   if (skippedTopics.length > 0)
     printError(`internal topics and changelogs are read only by name: ${skippedTopics.join(', ')}`);
   const topics = [...new Set(ranges.map(({ topic }) => topic))];

@@ -1,9 +1,11 @@
 /** Determines the partitions and offset ranges to read. */
 
 import { UsageError } from '../../base/errors.ts';
+import { englishLocalizer } from '../../base/localizer.ts';
 import { type TopicPartition, toPartitionKey } from '../../base/topicPartition.ts';
 import { isPattern } from '../../base/wildcard.ts';
 import type { ClusterService } from '../clusterService.ts';
+import { describeOffsetBeyondEnd, describeTimeBeyondEnd, findSpelledDate } from '../describeBeyondEnd.ts';
 import { explainDeniedPatterns, explainDeniedTopics } from '../explainDeniedTopics.ts';
 import type { PartitionOffsets, TopicInfo } from '../model.ts';
 import { findNewestOffsets } from './newestOffsets.ts';
@@ -31,6 +33,8 @@ export interface ReadPlan {
   readonly skippedTopics: readonly string[];
   /** The partitions whose requested range ends early, at an open transaction. */
   readonly blocked: readonly TopicPartition[];
+  /** The notes about a position that is after the last message. */
+  readonly hints: readonly string[];
 }
 
 export type ReadService = Pick<ClusterService, 'admin' | 'metadata' | 'offsets' | 'offsetsForTime' | 'read'>;
@@ -74,7 +78,21 @@ export async function planRead(service: ReadService, query: ReadScope): Promise<
     (item) => item.high < Math.min(requestedEnd, watermarks.get(toPartitionKey(item)) ?? 0),
   );
   const partitionCounts = new Map(selected.map((topic) => [topic.name, topic.partitions.length]));
-  return { ranges, partitionCounts, leaderless, skippedTopics: skipped, blocked };
+  const ends = offsets.map((item) => watermarks.get(toPartitionKey(item)) ?? item.high);
+  const hints = leaderless.length === 0 ? listPositionHints(query, ends) : [];
+  return { ranges, partitionCounts, leaderless, skippedTopics: skipped, blocked, hints };
+}
+
+function listPositionHints({ from, to }: ReadScope, ends: readonly number[]): readonly string[] {
+  const offsets = from.kind === 'offset' ? [from.offset] : [];
+  // A large end offset is a normal way to read everything.
+  if (to.kind === 'offset' && findSpelledDate(to.offset) !== undefined) offsets.push(to.offset);
+  const hints = offsets
+    .filter((offset) => ends.every((end) => offset > end))
+    .map((offset) => describeOffsetBeyondEnd(offset, englishLocalizer));
+  if (from.kind === 'time' && from.time > Date.now())
+    hints.push(describeTimeBeyondEnd(from.time, englishLocalizer));
+  return hints;
 }
 
 /** Returns a note about the partitions that end at an open transaction, if there are any. */

@@ -1,4 +1,6 @@
 /** Computes the new offset of each partition for a group offset reset, without changing anything. */
+import type { Localizer } from '../../base/localizer.ts';
+import { describeOffsetBeyondEnd, describeTimeBeyondEnd } from '../describeBeyondEnd.ts';
 
 /** The same targets as in `kafka-consumer-groups.sh --reset-offsets`. */
 export type ResetTarget =
@@ -49,6 +51,26 @@ export function planReset(partitions: readonly ResetPartition[], target: ResetTa
       };
     })
     .sort((a, b) => (a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1));
+}
+
+/** Returns a warning if an offset or a time is after the last message of every partition. */
+export function describeMoveToEnd(
+  partitions: readonly ResetPartition[],
+  target: ResetTarget,
+  l10n: Localizer,
+): string | undefined {
+  let reason: string | undefined;
+  if (target.kind === 'offset' && partitions.every(({ high }) => target.offset > high))
+    reason = describeOffsetBeyondEnd(target.offset, l10n);
+  if (target.kind === 'time' && partitions.every(({ atTime }) => atTime === undefined))
+    reason = describeTimeBeyondEnd(target.timestamp, l10n);
+  if (reason === undefined) return undefined;
+  // The count is an upper limit, because offsets include transaction markers and compacted messages.
+  let count = 0;
+  for (const { low, high, committed = low } of partitions)
+    count += Math.max(0, high - Math.max(low, committed));
+  if (count === 0) return `${reason} ${l10n.t('The group moves to the end, and skips no messages.')}`;
+  return `${reason} ${l10n.t('The group moves to the end. Messages skipped: up to {0}.', count)}`;
 }
 
 function resolveTargetOffset({ low, high, committed, atTime }: ResetPartition, target: ResetTarget): number {

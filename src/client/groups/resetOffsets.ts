@@ -1,4 +1,5 @@
 /** Plans and executes a reset of a group's offsets in one topic. */
+import type { Localizer } from '../../base/localizer.ts';
 import { type ActionResult, LeaderlessError } from '../actionResult.ts';
 import type { PartitionFailure } from '../adminService.ts';
 import type { ClusterService } from '../clusterService.ts';
@@ -11,7 +12,7 @@ import {
   getTopicOffsets,
   toOffsetsResult,
 } from './groupPlan.ts';
-import { planReset, type ResetRow, type ResetTarget } from './offsetReset.ts';
+import { describeMoveToEnd, planReset, type ResetRow, type ResetTarget } from './offsetReset.ts';
 
 export interface ResetRequest {
   readonly topic: TopicInfo;
@@ -28,6 +29,8 @@ export interface ResetPlan extends GroupPlan {
   readonly leaderless: readonly number[];
   /** The partitions that a shift leaves out, because they have no offset to start from. */
   readonly uncommitted: readonly number[];
+  /** Returns the reason and the number of skipped messages, if the target is beyond the end. */
+  readonly describeWarning: (l10n: Localizer) => string | undefined;
 }
 
 /** @throws {KafkaError} if the lookup of a time fails, because that partition would be moved to its end */
@@ -54,6 +57,7 @@ export async function planOffsetReset(
     rows: rows.filter(canMove),
     leaderless: [...requested].filter((partition) => !available.has(partition)),
     uncommitted: rows.filter((row) => !canMove(row)).map(({ partition }) => partition),
+    describeWarning: (l10n) => describeMoveToEnd(positions, target, l10n),
   };
 }
 

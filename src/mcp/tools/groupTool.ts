@@ -1,6 +1,7 @@
 /** The `group` tool: resets or deletes a group's offsets in one topic of the embedded cluster. */
 
 import { z } from 'zod';
+import { englishLocalizer } from '../../base/localizer.ts';
 import { requireDone } from '../../client/actionResult.ts';
 import { parseResetTarget, planGroupReset } from '../../client/admin/groupOffsets.ts';
 import { findTopicInfo } from '../../client/connection/metadata.ts';
@@ -57,6 +58,7 @@ export const groupTool = defineTool({
       isNewGroup: detail.state === 'Dead' || undefined,
       offsets: plan.rows,
       unshiftedPartitions,
+      warning: plan.describeWarning(englishLocalizer),
     };
   },
 });

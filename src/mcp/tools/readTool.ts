@@ -103,6 +103,7 @@ export const readTool = defineTool({
       decoder.schemaProblem,
       ...[...selection.takeFieldWarnings(), ...selection.filterWarnings()].map(toArgumentNames),
       ...listTimeWarnings(args.from, args.to),
+      ...plan.hints,
       describeBlocked(plan),
       ...(await listDeliveryNotes(cluster.service, records)),
       ...leaderless.map((missing) => `Partition ${missing.partition} has no leader, and was not read.`),

@@ -154,6 +154,20 @@ describe('a pasted time', () => {
   });
 });
 
+describe('a date without separators', () => {
+  useTimeZone('Asia/Seoul');
+
+  it('is a local time in a field, and an offset in an option', () => {
+    for (const name of ['Messages', 'Publish', 'Reset Offsets']) {
+      const times = ['20261230', '202612301405', '20261230140530'].map((text) => places[name]?.parse(text));
+      const expected = ['00:00', '14:05', '14:05:30'].map((clock) => Date.parse(`2026-12-30T${clock}+09:00`));
+      assert.deepEqual(times, expected, name);
+      assert.equal(places[name]?.parse('202613301405'), undefined, name);
+    }
+    assert.equal(parseReadPosition('202612301405', '--to', now).kind, 'offset');
+  });
+});
+
 describe('an option that also takes an offset', () => {
   it('does not read a subtraction as a year and a month', () => {
     for (const text of ['1500-10', '5000-1', '2000-1']) {

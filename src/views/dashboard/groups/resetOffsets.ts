@@ -50,7 +50,7 @@ async function previewAndReset(
   }
   const rows = await confirmReset(host, plan.rows, {
     title: `${prompt.title} · ${plan.cluster}`,
-    placeholder: [...omissions, prompt.placeholder].join(' '),
+    placeholder: [plan.describeWarning(l10n), ...omissions, prompt.placeholder].filter(Boolean).join(' '),
   });
   if (rows === undefined) return undefined;
   if (rows.length === 0) {

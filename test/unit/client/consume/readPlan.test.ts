@@ -79,6 +79,17 @@ describe('planRead', () => {
     assert.equal((await plan({ from: position })).ranges[0]?.offset, position.offset);
   });
 
+  it('has a hint for a date that is read as an offset, and for a start in the future', async () => {
+    const hint = async (change: Partial<ReadArguments>): Promise<string> => (await plan(change)).hints.join();
+    for (const name of ['from', 'to'])
+      assert.match(await hint({ [name]: { kind: 'offset', offset: 20_261_230 } }), /write 2026-12-30/);
+    assert.match(await hint({ from: { kind: 'time', time: Date.now() + 60_000 } }), /in the future/);
+    assert.equal(
+      await hint({ from: { kind: 'offset', offset: 10 }, to: { kind: 'offset', offset: 99 } }),
+      '',
+    );
+  });
+
   it('rejects an unknown topic or partition', async () => {
     await assert.rejects(plan({ topics: ['orders', 'missing'] }), /topic not found: missing/);
     await assert.rejects(

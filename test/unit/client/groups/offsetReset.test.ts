@@ -1,7 +1,9 @@
 /** Tests the target offsets of a reset, which must stay within the log. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
+import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import {
+  describeMoveToEnd,
   planReset,
   type ResetPartition,
   type ResetTarget,
@@ -54,5 +56,25 @@ describe('planReset', () => {
         assert.deepEqual(keys, keys.toSorted());
       }),
     );
+  });
+});
+
+describe('describeMoveToEnd', () => {
+  const warn = (target: ResetTarget, ...changes: readonly Partial<ResetPartition>[]): string => {
+    const partitions = changes.map((change) => ({ ...partition, atTime: undefined, ...change }));
+    return describeMoveToEnd(partitions, target, englishLocalizer) ?? '';
+  };
+
+  it('reports the reason, and counts the unread messages that still exist', () => {
+    assert.match(warn({ kind: 'offset', offset: 20_261_230 }, {}), /write 2026-12-30.*up to 60/);
+    assert.match(warn({ kind: 'offset', offset: 20_269_999 }, { committed: 120 }), /end\. The.*no messages/);
+    assert.match(warn({ kind: 'time', timestamp: 9e12 }, {}, { committed: undefined }), /future.*up to 150/);
+    assert.match(warn({ kind: 'time', timestamp: 1 }, { committed: 0 }), /no message since.*up to 90/);
+  });
+
+  it('returns nothing if the end was requested, or one partition has the position', () => {
+    assert.equal(warn({ kind: 'latest' }, {}), '');
+    assert.equal(warn({ kind: 'offset', offset: 100 }, {}, { high: 50 }), '');
+    assert.equal(warn({ kind: 'time', timestamp: 1 }, {}, { atTime: 70 }), '');
   });
 });
