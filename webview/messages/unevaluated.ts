@@ -4,9 +4,11 @@
  */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { describeFilterWarning, describeOperand } from '../../src/formats/messages/describeFilterWarning.ts';
+import {
+  describeEvaluationFailure,
+  describeFilterWarning,
+} from '../../src/formats/messages/describeFilterWarning.ts';
 import type {
-  EvaluationFailure,
   FilterWarning,
   MessagesState,
   UnevaluatedRecords,
@@ -43,14 +45,10 @@ export function describeUnevaluated(
   { count, reasons }: UnevaluatedRecords,
   numbers: NumberFormatter,
 ): string {
-  const reasonList = reasons.map((reason) => describeReason(reason)).join('; ');
+  const reasonList = reasons.map((reason) => describeEvaluationFailure(reason, l10n)).join('; ');
   return l10n.t('{0} could not be evaluated: {1}', numbers.count(count), reasonList);
 }
 
 export function describeWarnings(warnings: readonly FilterWarning[]): string {
   return warnings.map((warning) => describeFilterWarning(warning, l10n)).join(' ');
-}
-
-function describeReason({ parts, reason }: EvaluationFailure): string {
-  return parts.length === 0 ? reason : parts.map((part) => describeOperand(part, l10n)).join(', ');
 }

@@ -4,7 +4,10 @@
  */
 import { englishLocalizer } from '../../base/localizer.ts';
 import { escapeUnprintable } from '../../base/textWidth.ts';
-import { describeFilterWarning } from '../../formats/messages/describeFilterWarning.ts';
+import {
+  describeEvaluationFailure,
+  describeFilterWarning,
+} from '../../formats/messages/describeFilterWarning.ts';
 import type { EvaluationFailure, FilterWarning } from '../../formats/messages/evaluationFailure.ts';
 import type { MessageFilter, RecordTest } from '../../formats/messages/filter.ts';
 import { FilterWarningCollector } from '../../formats/messages/filterWarnings.ts';
@@ -155,8 +158,9 @@ export class MessageSelection {
 
   #countFailure(failure: EvaluationFailure): void {
     const counts = this.#filterErrorCounts;
-    const hasOwnCount = counts.has(failure.reason) || counts.size < maxReasons;
-    const reason = hasOwnCount ? failure.reason : 'for other reasons';
+    const text = failure.suggestion ? describeEvaluationFailure(failure, englishLocalizer) : failure.reason;
+    const hasOwnCount = counts.has(text) || counts.size < maxReasons;
+    const reason = hasOwnCount ? text : 'for other reasons';
     counts.set(reason, (counts.get(reason) ?? 0) + 1);
   }
 }

@@ -1,6 +1,6 @@
 /** The texts of filter warnings, for all front ends and the webview. */
 import type { Localizer } from '../../base/localizer.ts';
-import type { FilterWarning, TypedOperand } from './evaluationFailure.ts';
+import type { EvaluationFailure, FilterWarning, TypedOperand } from './evaluationFailure.ts';
 
 /** Describes the problem. The caller adds how to select a format, which differs between the front ends. */
 export function describeFilterWarning(warning: FilterWarning, l10n: Localizer): string {
@@ -21,7 +21,15 @@ export function describeFilterWarning(warning: FilterWarning, l10n: Localizer): 
   }
 }
 
-export function describeOperand({ part, type }: TypedOperand, l10n: Localizer): string {
+export function describeEvaluationFailure(
+  { parts, reason, suggestion }: EvaluationFailure,
+  l10n: Localizer,
+): string {
+  const text = parts.length === 0 ? reason : parts.map((part) => describeOperand(part, l10n)).join(', ');
+  return suggestion === undefined ? text : l10n.t('{0}. Did you mean {1}?', text, suggestion);
+}
+
+function describeOperand({ part, type }: TypedOperand, l10n: Localizer): string {
   const descriptions = {
     null: l10n.t('{0} is null', part),
     text: l10n.t('{0} is a string', part),

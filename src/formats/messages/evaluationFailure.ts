@@ -21,6 +21,8 @@ export interface EvaluationFailure {
   readonly reason: string;
   /** The operands with unexpected types. Empty for other errors, such as a division by zero. */
   readonly parts: readonly TypedOperand[];
+  /** The whole expression with a correction. */
+  readonly suggestion?: string;
 }
 
 /** A probable mistake in an expression that shows only after reading messages. */
@@ -60,8 +62,14 @@ export class WrongTypeError extends Error {
   }
 }
 
+/** Wraps an evaluation error as its cause. The message is the corrected expression. */
+export class CorrectableError extends Error {}
+
 /** `expression` is the source text that was being evaluated. */
 export function explainEvaluationError(error: unknown, expression: string): EvaluationFailure {
+  if (error instanceof CorrectableError) {
+    return { ...explainEvaluationError(error.cause, expression), suggestion: error.message };
+  }
   if (error instanceof WrongTypeError) {
     return toFailure([error.part]);
   }

@@ -21,6 +21,7 @@ import {
   RecordFields,
   valueAsArgument,
 } from './recordFields.ts';
+import { suggestTimestampCall } from './timestampFunction.ts';
 
 const maxCachedPatterns = 20;
 const maxCachedReasons = 100;
@@ -85,7 +86,7 @@ function compile(
     instrument?.(evaluate.ast as unknown as CelNode);
     return checked.valid
       ? { type: checked.type ?? '', evaluate: createEvaluator((fields) => evaluate(fields as object)) }
-      : toFilterError(checked.error);
+      : toFilterError(checked.error, correctTimeLiteral(text, checked.error));
   } catch (error) {
     return toFilterError(error);
   }
@@ -208,7 +209,19 @@ function matchesPattern(text: string, pattern: string): boolean {
 /**
  * Keeps only the first line of the library's message. The other lines only mark the position of the error.
  */
-function toFilterError(error: unknown): { readonly error: FilterError } {
-  const message = errorMessage(error);
-  return { error: { kind: 'expression', detail: message.split('\n')[0] ?? '' } };
+function toFilterError(error: unknown, suggestion?: string): { readonly error: FilterError } {
+  const [message = ''] = errorMessage(error).split('\n');
+  const detail = suggestion === undefined ? message : `${message}. Did you mean ${suggestion}?`;
+  return { error: { kind: 'expression', detail } };
+}
+
+/** Corrects a comparison that the type check rejects, such as `timestamp(value.day) > "2026-11-22"`. */
+function correctTimeLiteral(text: string, error: unknown): string | undefined {
+  if (!/Timestamp [<>=!]|[<>=] google\.protobuf\.Timestamp/.test(errorMessage(error))) return undefined;
+  const literal = childNodes((error as { readonly node?: CelNode }).node?.args).find(
+    ({ op }) => op === 'value',
+  );
+  if (literal === undefined) return undefined;
+  const call = suggestTimestampCall(text.slice(literal.start, literal.end), literal.args);
+  return call && text.slice(0, literal.start) + call + text.slice(literal.end);
 }

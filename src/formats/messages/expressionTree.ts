@@ -12,11 +12,11 @@
  *   `value.orders.all(o, o.items.all(…))`.
  */
 
-import { WrongTypeError } from './evaluationFailure.ts';
+import { CorrectableError, WrongTypeError } from './evaluationFailure.ts';
 import type { StoredTimes } from './formats/findStoredTimes.ts';
 import { isInexact, unquoteNumbers } from './json.ts';
 import { everyHeader, headersAsNumbers, keyAsJson, keyAsNumber, valueAsArgument } from './recordFields.ts';
-import { createTimestampFunction } from './timestampFunction.ts';
+import { createTimestampFunction, suggestTimestampCall } from './timestampFunction.ts';
 
 /** An AST node of the CEL library. `meta` and `handle` are library internals that evaluate the node. */
 export interface CelNode {
@@ -88,7 +88,7 @@ export function rewriteAst(
   } else if (op === 'call' && Array.isArray(args) && args[0] === 'has') {
     replaceHas(node);
   } else if (op === 'call' && Array.isArray(args) && args[0] === 'timestamp') {
-    replaceTimestamp(node);
+    replaceTimestamp(node, expression);
   } else if (op === 'rcall' && Array.isArray(args)) {
     rewriteMethodCall(args, expression, variables);
     return;
@@ -296,7 +296,7 @@ function replaceHas(node: CelNode): void {
 }
 
 /** Replaces the library's `timestamp()`, which rejects a date, and most times without a zone. */
-function replaceTimestamp(node: CelNode): void {
+function replaceTimestamp(node: CelNode, expression: string): void {
   const [argument] = childNodes(node.args);
   if (argument === undefined) return;
   // The handler of a call has other parameters than that of an operator.
@@ -304,7 +304,17 @@ function replaceTimestamp(node: CelNode): void {
   let toTimestamp: ((value: unknown) => unknown) | undefined;
   const evaluate: Evaluate = (evaluator, _node, context) => {
     toTimestamp ??= createTimestampFunction((value) => call.handle([value], node, evaluator));
-    return toTimestamp(evaluator.run(argument, context));
+    const time = evaluator.run(argument, context);
+    try {
+      return toTimestamp(time);
+    } catch (cause) {
+      const corrected = suggestTimestampCall(expression.slice(argument.start, argument.end), time);
+      if (corrected === undefined) throw cause;
+      throw new CorrectableError(
+        expression.replaceAll(expression.slice(node.start, node.end), () => corrected),
+        { cause },
+      );
+    }
   };
   node.setMeta('evaluate', evaluate);
 }

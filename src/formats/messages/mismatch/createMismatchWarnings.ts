@@ -8,6 +8,7 @@ import {
 import { compileExpression } from '../expression.ts';
 import { type CelNode, childNodes } from '../expressionTree.ts';
 import { unquoteNumbers } from '../json.ts';
+import { suggestTimestampCall } from '../timestampFunction.ts';
 import {
   type ComparedValues,
   type Comparison,
@@ -27,6 +28,10 @@ export function createMismatchWarnings(
   mismatches: readonly ComparedValues[],
 ): readonly FilterWarning[] {
   if (mismatches.length === 0) return [];
+  const findEdits = (mismatch: ComparedValues): readonly Edit[] => {
+    const edits = findScalarEdits(mismatch);
+    return edits.length > 0 ? edits : findTimeEdits(expression, mismatch);
+  };
   const corrected = applyEdits(expression, mismatches.flatMap(findEdits));
   const isValid = 'test' in compileExpression(corrected);
   return mismatches.flatMap((mismatch) => {
@@ -44,7 +49,24 @@ export function createMismatchWarnings(
   });
 }
 
-function findEdits(mismatch: ComparedValues): readonly Edit[] {
+/** Converts both operands to timestamps, if both are times in some notation. */
+function findTimeEdits(
+  expression: string,
+  { comparison, fieldValue, otherValue }: ComparedValues,
+): readonly Edit[] {
+  if (comparison.node.op === 'in') return [];
+  const edits: Edit[] = [];
+  for (const node of [comparison.field, comparison.other]) {
+    const value = node === comparison.field ? fieldValue : otherValue;
+    if (value instanceof Date) continue;
+    const call = suggestTimestampCall(expression.slice(node.start, node.end), value);
+    if (call === undefined) return [];
+    edits.push({ node, replace: () => call });
+  }
+  return edits;
+}
+
+function findScalarEdits(mismatch: ComparedValues): readonly Edit[] {
   const { comparison, fieldValue, otherValue } = mismatch;
   const { field, other } = comparison;
   if (typeof fieldValue === 'object' || typeof otherValue === 'object') return [];

@@ -184,3 +184,41 @@ describe('warnings about binary data', () => {
     assert.deepEqual(warn('key == 3', ...Array.from({ length: 1500 }, () => long), withKey('4')), []);
   });
 });
+
+describe('suggestions for times', () => {
+  const value = { ms: 1_790_000_000_123, seconds: 1_790_000_000, day: '2026-02-01' };
+  const message = record(0, { timestamp: value.ms, value });
+
+  function suggest(expression: string): string | undefined {
+    const compiled = compileExpression(expression);
+    if ('error' in compiled) return /Did you mean (.*)\?/.exec(compiled.error.detail)?.[1];
+    const result = compiled.test(message);
+    if (typeof result === 'object' && result.suggestion) return result.suggestion;
+    return warn(expression, message)[0]?.replace(/^typeMismatch \S+ /, '');
+  }
+
+  for (const [expression, corrected] of Object.entries({
+    'timestamp > "2026-01-01"': 'timestamp > timestamp("2026-01-01")',
+    '1790000000000 < timestamp': 'timestamp("1790000000000") < timestamp',
+    'timestamp > 20260101 && timestamp < 1800000000':
+      'timestamp > timestamp("2026-01-01") && timestamp < timestamp(1800000000)',
+    'timestamp == value.ms': 'timestamp == timestamp(string(int(value.ms)))',
+    'value.day < timestamp': 'timestamp(value.day) < timestamp',
+    'value.ms > "2026-01-01"': 'timestamp(string(int(value.ms))) > timestamp("2026-01-01")',
+    'timestamp(value.ms) == timestamp': 'timestamp(string(int(value.ms))) == timestamp',
+    'timestamp(value.seconds) < timestamp': 'timestamp(int(value.seconds)) < timestamp',
+    'timestamp > timestamp(1790000000000)': 'timestamp > timestamp("1790000000000")',
+    'timestamp(value.day) > "2026-01-01"': 'timestamp(value.day) > timestamp("2026-01-01")',
+  })) {
+    it(`corrects ${expression}`, () => {
+      assert.equal(suggest(expression), corrected);
+      const compiled = compileExpression(corrected);
+      assert.equal('test' in compiled && compiled.test(message), true);
+    });
+  }
+
+  it('suggests nothing for a text that is not a time, or if another condition matches', () => {
+    assert.equal(suggest('timestamp > "soon"'), undefined);
+    assert.equal(suggest('timestamp(value.ms) > timestamp || offset == 0'), undefined);
+  });
+});
