@@ -1,5 +1,6 @@
 /** The parser for every time that a user writes: in fields, options, filters and files. */
 import { parseDuration } from './duration.ts';
+import type { Localizer } from './localizer.ts';
 import {
   expandCompactTime,
   findTimeProblem,
@@ -52,6 +53,15 @@ export function parseTimeField(text: string, now: number, isUtc: boolean): numbe
 export function parseAbsoluteTime(text: string): number | undefined {
   if (!/^\d+$/.test(text)) return parseTime(text, { zone: 'required', hasUtcDates: true });
   return Number.isSafeInteger(Number(text)) ? Number(text) : undefined;
+}
+
+/** Warns about a time that a field rejects. Options and files accept it, because scripts may rely on it. */
+export function describeDoubtfulTime(text: string, l10n: Localizer): string | undefined {
+  const problem = findTimeProblem(text);
+  if (problem === undefined) return undefined;
+  const time = parseTime(text, { zone: 'local' });
+  if (time === undefined) return undefined;
+  return `${l10n.t('{0} is read as {1}.', text, new Date(time).toISOString())} ${problem(l10n)}`;
 }
 
 /** Returns true if `hasUtcDates` gives the text another meaning than the local zone does. */

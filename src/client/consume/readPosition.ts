@@ -4,7 +4,7 @@
 
 import { UsageError } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
-import { parseTime } from '../../base/parseTime.ts';
+import { describeDoubtfulTime, parseTime } from '../../base/parseTime.ts';
 import { findTimeProblem } from '../../base/pastedTime.ts';
 
 export type ReadPosition =
@@ -39,14 +39,8 @@ export function createPositionError(text: string, option: string, expected: stri
   return new UsageError(problem === undefined ? message : `${message}. ${problem}`);
 }
 
-/** Warns about the times that a field rejects. Options accept them, because scripts may rely on them. */
 export function listTimeWarnings(...texts: readonly (string | undefined)[]): readonly string[] {
-  return texts.flatMap((text = '') => {
-    const problem = findTimeProblem(text)?.(englishLocalizer);
-    const time = parseTime(text, { zone: 'local' });
-    if (problem === undefined || time === undefined) return [];
-    return `${text} is read as ${new Date(time).toISOString()}. ${problem}`;
-  });
+  return texts.flatMap((text = '') => describeDoubtfulTime(text, englishLocalizer) ?? []);
 }
 
 const yearMs = 365 * 86_400_000;

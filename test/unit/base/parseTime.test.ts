@@ -185,6 +185,11 @@ describe('a duration beyond the range of dates', () => {
 });
 
 describe('a message file', () => {
+  it('causes a warning if it has an ambiguous zone', async () => {
+    const { warnings } = await readCsv('2026-03-04 14:05 GMT', '2026-03-04 14:05 CST');
+    assert.match(warnings.join(), /^Line 3: .* is read as 2026-03-04T20:05.*CST is ambiguous/);
+  });
+
   it('can have the minimum date of a database as its timestamp', async () => {
     assert.equal((await readCsv('0001-01-01 00:00:00')).error, '');
   });
