@@ -178,9 +178,9 @@ Exit codes: 0 success, also without a match, 2 invalid arguments, 3 a cluster re
 or plain lines. If any message in the file is invalid or too large, nothing is sent. On standard input, each line
 is a value, unless the input is formatted JSON, the JSON or CSV output of eddy read, or another tool's export.
 
-  --format json|csv|text|values|kcat|rpk|kaf|kafkactl|kafbat|akhq|redpanda-console|confluent
-                            input format; text sends each line unchanged as a value, and values sends each
-                            object or row whole; default: detected
+  --format json|csv|text|values|whole|kcat|rpk|kaf|kafkactl|kafbat|akhq|redpanda-console|confluent
+                            input format; text sends each line unchanged as a value, values sends each
+                            object or row as a value, and whole sends all bytes as one value; default: detected
   --key TEXT                use this key for each message
   --key-field PATH          take the key from this JSON field or CSV column, such as customer.id
   --key-separator TEXT      split each line into key and value, as Kafka's console tools do; '\\t' is a tab
@@ -208,6 +208,7 @@ ${exitCodes}`,
     examples: [
       'orders orders.jsonl',
       'orders orders.csv --key-format long',
+      'orders order.bin --format whole --key 7',
       'orders rows.csv --key-field id --header source=test',
       'orders orders.jsonl --value-schema order.avsc',
     ],

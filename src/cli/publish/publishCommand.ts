@@ -12,6 +12,7 @@ import { englishLocalizer } from '../../base/localizer.ts';
 import { escapeUnprintable } from '../../base/textWidth.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { describeOutcomeLines, describeOutcomes } from '../../client/produce/describeOutcomes.ts';
+import { notTextError } from '../../client/produce/inputText.ts';
 import {
   type LineMessage,
   type MessageReaderOptions,
@@ -187,6 +188,8 @@ function formatLineError(error: LineError, { format }: MessageReaderOptions): st
   if (error instanceof MissingEncoderError)
     return `${reason} To encode it only this time, add --${error.side}-schema or --${error.side}-format.`;
   const mayBeText = error instanceof FileSyntaxError && format === undefined;
+  if (mayBeText && error.message === notTextError().message)
+    return `${reason} To send it as one message, add --format whole. To send each line unchanged, add --format text.`;
   return mayBeText ? `${reason} To send each line unchanged, add --format text.` : reason;
 }
 
@@ -194,7 +197,8 @@ async function* readInput({ file, reading, interrupt }: Publishing): AsyncIterab
   const input = file === undefined ? process.stdin : createReadStream(file);
   interrupt.signal.addEventListener('abort', () => input.destroy());
   const terminal = file === undefined && process.stdin.isTTY ? readTerminal(input) : undefined;
-  if (terminal !== undefined) printError(`enter one message per line; press ${terminal.endKeys} to finish`);
+  const expected = reading.format === 'whole' ? 'the message' : 'one message per line';
+  if (terminal !== undefined) printError(`enter ${expected}; press ${terminal.endKeys} to finish`);
   for await (const batch of readMessageBatches(terminal?.chunks ?? input, reading)) {
     yield batch;
     // A document is parsed without asynchronous I/O, which would block the timer of `limitYoungGeneration`.

@@ -3,6 +3,7 @@ import type { Localizer } from '../../base/localizer.ts';
 import { truncateText } from '../../formats/kafkaFile/syntax.ts';
 import { isConsumerOutput } from '../../formats/messages/consoleLineReader.ts';
 import { findMessageTable } from '../../formats/messages/csvRow.ts';
+import { detectPayloadKind, type PayloadKind } from '../../formats/messages/detectPayloadKind.ts';
 import {
   areKeyedMessages,
   detectFileLayout,
@@ -35,7 +36,10 @@ export interface LayoutOptions {
   readonly fileName: string | undefined;
   /** If undefined, the format is detected. With `json`, each item must be in the message format. */
   readonly format?: InputFormat | undefined;
-  /** If false, a file that is neither JSON nor CSV is rejected. Otherwise, each of its lines is a value. */
+  /**
+   * If true, each line of a file that is neither JSON nor CSV is a value. If false, binary data or an XML
+   * document is one value, and other text is rejected.
+   */
   readonly allowsText: boolean;
   /** True if the user confirms the detected format. A script keeps the format of earlier releases. */
   readonly hasPreview?: boolean | undefined;
@@ -53,6 +57,23 @@ export function findToolOfLines(sample: string | undefined, options: LayoutOptio
   return isToolFormat(format) && detectFileLayout(sample, 'json') !== 'json' ? format : undefined;
 }
 
+/** Returns undefined if the options, the name or the content indicate a list of messages. */
+export function findPayloadKind(
+  head: Buffer,
+  sample: string | undefined,
+  options: LayoutOptions,
+): PayloadKind | undefined {
+  if (sample === undefined || options.format !== undefined) return undefined;
+  const kind = detectPayloadKind(head, sample);
+  return kind !== undefined && detectLayout(sample, options.fileName) === 'text' ? kind : undefined;
+}
+
+function detectLayout(sample: string, fileName: string | undefined): FileLayout {
+  return fileName === undefined
+    ? detectStreamLayout(sample)
+    : detectFileLayout(sample, formatOfName(fileName));
+}
+
 /** @param sample undefined if the input cannot be text */
 export function chooseLayout(sample: string | undefined, options: LayoutOptions): FileLayout {
   const { fileName, format, allowsText, l10n, onWarning } = options;
@@ -66,8 +87,7 @@ export function chooseLayout(sample: string | undefined, options: LayoutOptions)
     const detected = detectFileLayout(sample, nameFormat);
     return detected === 'json' || detected === 'csv' ? detected : 'valueLines';
   }
-  const layout =
-    fileName === undefined ? detectStreamLayout(sample) : detectFileLayout(sample, formatOfName(fileName));
+  const layout = detectLayout(sample, fileName);
   if (layout !== 'text' && layout !== 'valueLines') return layout;
   const [first = ''] = /\S[^\n]*/.exec(sample) ?? [];
   const firstItem = { line: sample.slice(0, sample.indexOf(first)).split('\n').length, json: first };

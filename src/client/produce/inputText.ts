@@ -20,6 +20,8 @@ const sampleBytes = 32 * 1024;
 const maxSampleBytes = 32 * 2 ** 20;
 /** A document can be one line, which is stored in parts of this size. */
 const documentCutBytes = 256 * 1024;
+/** Kafka's default limit for a request, `socket.request.max.bytes`. */
+const maxWholeMb = 100;
 const utf8Bom = Buffer.from('\uFEFF');
 /** The first bytes of gzip, ZIP (also .xlsx), .xls, Avro container files and Parquet. */
 const archiveSignature = /^(?:1f8b08|504b0304|d0cf11e0|4f626a01|5041523115)/;
@@ -90,8 +92,30 @@ export class InputText {
     return shortenSample(decoded?.text ?? this.#head.toString('utf8', 0, maxBytes));
   }
 
+  /** The bytes of the sample. */
+  get head(): Buffer {
+    return this.#head;
+  }
+
   get hasUtf16Bom(): boolean {
     return /^(?:fffe|feff)/.test(this.#head.toString('hex', 0, 2));
+  }
+
+  /** Returns all bytes unchanged. It needs no sample. */
+  async readWhole(): Promise<Buffer> {
+    this.#cutBytes = documentCutBytes;
+    const blocks = [this.#head];
+    let sizeBytes = this.#head.length;
+    for await (const block of this.#blocks) {
+      sizeBytes += block.length;
+      if (sizeBytes > maxWholeMb * 2 ** 20) {
+        const template =
+          'The input is larger than {0} MB, which is the limit for one message. Split it first.';
+        throw new LineError(1, template, maxWholeMb);
+      }
+      blocks.push(block);
+    }
+    return Buffer.concat(blocks);
   }
 
   /** Yields blocks of lines unchanged, except for a UTF-8 byte order mark. */

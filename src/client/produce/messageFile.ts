@@ -1,4 +1,4 @@
-/** Reads a JSON or CSV file for the publish pipeline, and collects the facts that a preview shows. */
+/** Reads a file for the publish pipeline, and collects the facts that a preview shows. */
 import { setImmediate as turn } from 'node:timers/promises';
 import { asBuffer, trimPartialCharacter } from '../../formats/messages/bytes.ts';
 import type { InputFormat } from '../../formats/messages/inputFormat.ts';
@@ -64,12 +64,14 @@ export class MessageFile {
     let hasMessages = false;
     try {
       for await (const batch of this.#readBatches(readStartBytes(this.#readChunks()))) {
+        // The start of a single message cannot be checked.
+        if (this.format === 'whole') break;
         hasMessages ||= batch.length > 0;
         yield batch;
       }
     } catch (error) {
       // The cut may have caused the error. Otherwise, reading the whole file reports it.
-      if (!(error instanceof FileSyntaxError)) throw error;
+      if (!(error instanceof FileSyntaxError) && this.format !== 'whole') throw error;
     }
     if (!hasMessages) yield* this.read();
   }

@@ -9,7 +9,7 @@ import { findObjectTable } from '../../formats/messages/csvObjects.ts';
 import { findMessageTable, listUnknownColumns, readCsvMessages } from '../../formats/messages/csvRow.ts';
 import type { CsvTable } from '../../formats/messages/csvText.ts';
 import { inferTypes, type RowType, type TypedTable } from '../../formats/messages/csvTypes.ts';
-import { formatOfName } from '../../formats/messages/fileLayout.ts';
+import { formatOfName, layoutFormats } from '../../formats/messages/fileLayout.ts';
 import { KeyFieldError } from '../../formats/messages/findKeyField.ts';
 import {
   type InputFormat,
@@ -36,6 +36,7 @@ import { describeMessageUtcDate } from '../../formats/messages/utcDateNote.ts';
 import {
   chooseLayout,
   detectItemFormat,
+  findPayloadKind,
   findToolOfLines,
   formatFields,
   type LayoutOptions,
@@ -48,6 +49,7 @@ import { OverridingEncoder } from './overridingEncoder.ts';
 import { encodeMessage, encodeValue, type PayloadEncoders } from './payloadEncoders.ts';
 import { readRowValues } from './readRowValues.ts';
 import { toRowType } from './rowTypes.ts';
+import { SplitWarner } from './splitWarner.ts';
 
 export interface LineMessage extends MessageToSend {
   /** The first line of the message, starting at 1. */
@@ -85,8 +87,6 @@ type WarningKind =
   | 'utcDate'
   | `tool: ${string}`;
 
-const layoutFormats = { text: 'text', csv: 'csv', valueLines: 'values', messageLines: 'json' } as const;
-
 /**
  * Yields the messages in batches.
  * @throws {LineError} after it has yielded the messages before the invalid line
@@ -121,6 +121,7 @@ class MessageReader {
   readonly #exportedSchemas: ExportedSchemas | undefined;
   readonly #warnings = new Set<WarningKind>();
   readonly #ignoredFields = new Set<string>();
+  #splitWarner: SplitWarner | undefined;
 
   constructor(chunks: AsyncIterable<Buffer>, options: MessageReaderOptions) {
     const { fileName, l10n, onWarning, encoders, overrides = {} } = options;
@@ -139,26 +140,38 @@ class MessageReader {
   /** Yields the messages of each block. Each result must be consumed before the next one is requested. */
   async *read(): AsyncGenerator<Iterable<PendingMessage>> {
     const input = this.#input;
-    const { overrides = {} } = this.#options;
+    const { overrides = {}, format, allowsText } = this.#options;
     try {
       if (splitsLines(overrides)) return yield* this.#readConsoleLines(overrides);
-      const sample = await input.readSample(this.#options.format !== 'text');
+      if (format === 'whole') return yield await this.#readWhole();
+      const sample = await input.readSample(format !== 'text');
       const tool = findToolOfLines(sample, this.#options);
       if (tool !== undefined) {
         this.#options.onFormat?.(tool);
         for await (const block of input.readUtf8(tool === 'kcat')) yield this.#readToolLines(block, tool);
         return;
       }
+      const payloadKind = findPayloadKind(input.head, sample, this.#options);
+      if (payloadKind !== undefined && !allowsText) return yield await this.#readWhole();
       const layout = chooseLayout(sample, this.#options);
       if (layout === 'json') return yield* this.#readDocument(yield* input.readAll());
       this.#options.onFormat?.(layoutFormats[layout]);
       if (layout === 'csv') return yield* this.#readCsv(yield* input.readAll());
-      const isRaw = this.#options.format === 'text' || (layout === 'text' && !input.hasUtf16Bom);
-      for await (const block of isRaw ? input.readBytes() : input.readUtf8())
+      this.#splitWarner = payloadKind && new SplitWarner(payloadKind, this.#options);
+      const isRaw = format === 'text' || (layout === 'text' && !input.hasUtf16Bom);
+      for await (const block of isRaw ? input.readBytes() : input.readUtf8()) {
+        this.#splitWarner?.check(block);
         yield layout === 'messageLines' ? this.#readMessageLines(block) : this.#readValues(block, layout);
+      }
     } finally {
       await input.close();
     }
+  }
+
+  async #readWhole(): Promise<readonly LineMessage[]> {
+    this.#options.onFormat?.('whole');
+    const value = await this.#input.readWhole();
+    return value.length === 0 ? [] : [this.#toValueMessage(value, 1)];
   }
 
   *#readToolLines(block: Buffer, tool: ToolFormat): Generator<PendingMessage> {
@@ -220,7 +233,7 @@ class MessageReader {
       if (skipsBlank && cursor.isBlank()) continue;
       const value = block.subarray(cursor.start, cursor.end);
       if (layout === 'valueLines' && !isValidated) this.#checkJson(value, line);
-      if (checksEncoding) this.#checkEncoding(value, line);
+      if (checksEncoding && !this.#splitWarner?.hasWarned) this.#checkEncoding(value, line);
       if (isUnchanged) yield { line, value };
       else if (value.length > 0 || !encoders.has('value')) yield this.#toValueMessage(value, line);
     }
@@ -236,7 +249,7 @@ class MessageReader {
     const { encoders, l10n } = this.#options;
     if (this.#warnings.has('encoding') || encoders?.has('value') || isUtf8(value)) return;
     const template =
-      'Line {0} is not UTF-8, and its bytes are sent unchanged. If it is text, save the input as UTF-8. Otherwise, add --format text.';
+      'Line {0} is not UTF-8, and its bytes are sent unchanged. If it is text, save the input as UTF-8. Otherwise, add --format text, or --format whole for one message.';
     this.#warn('encoding', l10n.t(template, line));
   }
 

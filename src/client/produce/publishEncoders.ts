@@ -16,6 +16,8 @@ type EncoderOptions = {
   readonly [Name in `${RecordSide}-${'format' | 'schema' | 'message'}`]?: string | undefined;
 } & {
   readonly 'no-schema-id': boolean;
+  /** The input format. With `whole`, the topic's format does not apply to the value. */
+  readonly format?: string | undefined;
   /**
    * Set if no option has selected the registry. A schema file then needs no subject, and this function
    * receives a note on whether a schema ID is sent.
@@ -40,7 +42,8 @@ export async function loadPublishEncoders(
   const encoders = new Map<RecordSide, PayloadEncoder>();
   for (const side of ['key', 'value'] as const) {
     const isExplicit = (options[`${side}-format`] ?? options[`${side}-schema`]) !== undefined;
-    const format = isExplicit ? parseFormatOption(options, side) : findTopicFormat(choices, topic, side);
+    const ignoresTopic = isExplicit || (side === 'value' && options.format === 'whole');
+    const format = ignoresTopic ? parseFormatOption(options, side) : findTopicFormat(choices, topic, side);
     const requested = chooseSchema(options, side, format, registry !== undefined);
     if (requested === undefined) {
       if (format !== undefined) encoders.set(side, { format, isExplicit });

@@ -16,6 +16,13 @@ import { detectTool } from './tools/toolLayouts.ts';
  */
 export type FileLayout = 'text' | 'valueLines' | 'messageLines' | 'json' | 'csv';
 
+export const layoutFormats = {
+  text: 'text',
+  csv: 'csv',
+  valueLines: 'values',
+  messageLines: 'json',
+} as const;
+
 /** Returns the format that the extension of a file name indicates. */
 export function formatOfName(name: string): 'json' | 'jsonl' | 'csv' | undefined {
   if (/\.[ct]sv$/i.test(name)) return 'csv';

@@ -97,3 +97,9 @@ start_empty
 eddy publish loans loans.jsonl --read-only
 EDDY_READ_ONLY=1 eddy publish loans loans.jsonl
 bytes loans
+
+## publish a file and standard input as one message each (since 0.7.0)
+start_empty
+printf '\x0a\x03A-7\x10\x0a' > parcel.bin
+eddy publish loans parcel.bin --format whole --key A-7 --header source=test
+printf '<parcel>\r\n</parcel>\n' | eddy publish loans --format whole --key A-7; bytes loans

@@ -194,6 +194,7 @@ function describeInputFormat(format: InputFormat, l10n: Localizer): string {
     values: l10n.t('JSON values, each sent whole'),
     csv: 'CSV',
     text: l10n.t('Text, one message per line'),
+    whole: l10n.t('The whole file as one message'),
   };
   return labels[format];
 }

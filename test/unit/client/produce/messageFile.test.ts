@@ -35,6 +35,42 @@ describe('MessageFile', () => {
     ['a.jsonl', 'utf16', messages.map((message) => JSON.stringify(message)).join('\n')],
   ] as const;
 
+  const payloads = {
+    'small.bin': Buffer.from('0a03412d37100a', 'hex'),
+    'large.bin': Buffer.alloc(700_000, '0a03ff000d0a', 'hex'),
+    'line.xml': Buffer.from('<a>1</a>\n'),
+    'large.xml': Buffer.from(`<a>\n${'<b>1</b>\r\n'.repeat(70_000)}</a>`),
+    'long.xml': Buffer.from(`<?xml version="1.0"?>\n<a>${'<b>1</b>'.repeat(70_000)}</a>`),
+    'utf16.xml': iconv.encode('<a>\n<b>주문</b>\n</a>\n', 'utf16'),
+  };
+  for (const [name, bytes] of Object.entries(payloads))
+    it(`previews all of ${name} as one message`, async () => {
+      const { file } = open(name, bytes);
+      const matches: boolean[] = [];
+      for await (const batch of file.readStart())
+        matches.push(...batch.map(({ value }) => value !== null && bytes.equals(value)));
+      assert.deepEqual(
+        [matches, file.format, file.isComplete, file.warnings.size],
+        [[true], 'whole', true, 0],
+      );
+    });
+
+  it('does not join lines that are XML documents', async () => {
+    for (const count of [1, 20_000]) {
+      const { file } = open('a.xml', Buffer.from(`<a>${'<b/>'.repeat(count)}</a>\n`.repeat(3)));
+      await listValues(file.read()).catch(() => []);
+      assert.notEqual(file.format, 'whole');
+    }
+  });
+
+  it('rejects a workbook and a damaged CSV file, instead of sending them whole', async () => {
+    for (const { file } of [
+      open('a.xlsx', Buffer.from('PK\x03\x04\0')),
+      open('a.csv', Buffer.from('id\n\0\0')),
+    ])
+      await assert.rejects(listValues(file.read()), /not a text file/);
+  });
+
   for (const [name, encoding, text] of files)
     it(`previews only the start of a large ${name} in ${encoding}, and then reads all of it`, async () => {
       const { file, progress } = open(name, iconv.encode(text, encoding));

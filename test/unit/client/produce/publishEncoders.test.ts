@@ -160,7 +160,8 @@ describe('eddy publish in a project', () => {
   const files = {
     'order.avsc': orderSchema,
     'changed.avsc': orderSchema.replace('Order', 'Changed'),
-    '.eddy/schemas.json': '{"topics":[{"topic":"counts","key":{"format":"short"}}]}',
+    '.eddy/schemas.json':
+      '{"topics":[{"topic":"counts","key":{"format":"short"}},{"topic":"packed","value":"msgpack"}]}',
   };
 
   /** Returns the bytes of one value. */
@@ -186,6 +187,12 @@ describe('eddy publish in a project', () => {
       createProject(files),
     );
     assert.deepEqual([...encoders], [['key', { format: { name: 'short' }, isExplicit: false }]]);
+  });
+
+  it('encodes a whole input only if an option selects the format', async () => {
+    assert.equal(await encode('packed', {}), '81a2696401');
+    assert.equal(await encode('packed', { format: 'whole' }), hex(Buffer.from('{"id":1}')));
+    assert.equal(await encode('packed', { format: 'whole', 'value-format': 'msgpack' }), '81a2696401');
   });
 
   it('writes the ID of a schema file, unless there is no registry or --no-schema-id is set', async () => {

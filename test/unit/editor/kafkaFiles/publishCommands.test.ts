@@ -34,7 +34,12 @@ describe('publishing from the editor to a topic with a schema', () => {
   });
 
   /** Returns the values that were sent. */
-  async function publish(text: string, button: string, topic = 'orders'): Promise<readonly unknown[]> {
+  async function publish(
+    text: string,
+    button: string,
+    topic = 'orders',
+    path = '/rows.csv',
+  ): Promise<readonly unknown[]> {
     const sent: RecordToSend[] = [];
     const service = withStubs({
       profile: { name: 'local' },
@@ -46,7 +51,7 @@ describe('publishing from the editor to a topic with a schema', () => {
       },
     }) as never;
     Object.assign(window, {
-      showOpenDialog: async () => [{ path: text.startsWith('{') ? '/orders.jsonl' : '/rows.csv' }],
+      showOpenDialog: async () => [{ path: text.startsWith('{') ? '/orders.jsonl' : path }],
     });
     Object.assign(workspace, {
       fs: { stat: async () => ({ size: 1 }), readFile: async () => Buffer.from(text) },
@@ -65,6 +70,12 @@ describe('publishing from the editor to a topic with a schema', () => {
 
   it('encodes a file', async () => {
     assert.deepEqual(await publish('{"id":1}\n', 'Publish'), [encodedOrder]);
+  });
+
+  it('sends binary data or an XML document as one message', async () => {
+    for (const text of ['\n\x03A-7\x10\n', '<parcel>\r\n<id>7</id>\r\n</parcel>\r\n']) {
+      assert.deepEqual(await publish(text, 'Publish', 'loans', '/parcel'), [Buffer.from(text)]);
+    }
   });
 
   it('replaces the schema ID of another registry', async () => {

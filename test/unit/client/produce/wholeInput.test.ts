@@ -1,0 +1,93 @@
+/** Tests the format `whole`, and the warning for one payload that is split into lines. */
+import assert from 'node:assert/strict';
+import { gzipSync } from 'node:zlib';
+import iconv from 'iconv-lite';
+import { type Input, readInput } from './readInput.ts';
+
+const protobuf = Buffer.from('0a03412d37100a', 'hex');
+const xml = '<?xml version="1.0"?>\n<parcel>\n  <id>7</id>\n</parcel>\n';
+
+describe('the format whole', () => {
+  const format = 'whole';
+
+  it('keeps every byte', async () => {
+    const inputs = [
+      protobuf,
+      gzipSync(xml),
+      iconv.encode(xml, 'utf16'),
+      Buffer.from('\uFEFF{"value":1}\r\n'),
+      Buffer.alloc(600_000, 0xe0),
+    ];
+    for (const value of inputs) {
+      const result = await readInput([value.subarray(0, 2), value.subarray(2)], { format });
+      assert.deepEqual(result, { messages: [{ line: 1, value }], warnings: [], error: '' });
+    }
+  });
+
+  it('sends nothing for an empty input', async () => {
+    assert.deepEqual((await readInput('', { format })).messages, []);
+  });
+
+  it('applies the key, the headers and the partition', async () => {
+    const headers = [{ key: 'source', value: Buffer.from('test') }];
+    const value = Buffer.from('{\n  "id": 7\n}\n');
+    for (const key of [{ key: '7' }, { keyField: 'id' }]) {
+      const { messages } = await readInput(value, { format, overrides: { ...key, headers, partition: 2 } });
+      assert.deepEqual(messages, [
+        { line: 1, key: Buffer.from('7'), value, headers, partition: 2, timestamp: undefined },
+      ]);
+    }
+  });
+
+  it('rejects an input above the limit', async () => {
+    const { messages, error } = await readInput([...Array(100).fill(Buffer.alloc(2 ** 20, '\n')), 'x'], {
+      format,
+    });
+    assert.equal(messages.length, 0);
+    assert.match(error, /^1 The input is larger than 100 MB/);
+  });
+});
+
+describe('the warning for a split payload', () => {
+  const payloads: Readonly<Record<string, Input>> = {
+    'binary Protobuf': protobuf,
+    'binary Protobuf with only a string': `\n$${'a'.repeat(36)}`,
+    'binary data that is not UTF-8': Buffer.from('0000000007ff0afe', 'hex'),
+    'binary data that ends with a line feed': '\x10\n',
+    'XML with a declaration': xml,
+    'XML that arrives line by line': ['<a>\n', '<b/>\n', '</a>\n'],
+    'XML with a nested root name': '<a\n x="/>">\n<a>1</a>\n<![CDATA[</a>]]></a>\n<!-- end -->',
+    'XML with a document type': '<!DOCTYPE a [<!ENTITY b "c">]>\n<a>&b;</a>',
+  };
+  for (const [name, input] of Object.entries(payloads))
+    it(`appears once for ${name}, and changes no message`, async () => {
+      for (const fileName of [undefined, 'parcel']) {
+        const { messages, warnings } = await readInput(input, { fileName });
+        assert.match(warnings.join('\n'), new RegExp(`^.* ${name.split(' ')[0]} .*--format whole\\.$`));
+        assert.deepEqual(await readInput(input, { fileName, format: 'text' }), {
+          messages,
+          warnings: [],
+          error: '',
+        });
+      }
+    });
+
+  const others: Readonly<Record<string, Input>> = {
+    'one XML document per line': ['<a>1</a>\n', '<a>2</a>\n'],
+    'a declaration in each line': '<?xml version="1.0"?><a/>\n'.repeat(2),
+    'an incomplete first document': '<a><b>\n<a><b/></a>\n',
+    'one line of XML': '<a>1</a>\n\n',
+    'binary data without a line feed': '\x08\x07',
+    'a log with tags and colours': '<info> started\n<warn> \x1b[31mslow\n',
+    'FIX messages': '8=FIX.4.4\x0135=D\x01\n'.repeat(2),
+    'EUC-KR': iconv.encode('서울\n부산\n', 'euckr'),
+    'Windows-1252': iconv.encode('café\r\n€5\r\n\x1a', 'windows1252'),
+    'UTF-16': iconv.encode('서울\n부산\n', 'utf16'),
+    'UTF-16 without a byte order mark': iconv.encode('one\ntwo\n', 'utf16le'),
+  };
+  for (const [name, input] of Object.entries(others))
+    it(`does not appear for ${name}`, async () => {
+      for (const fileName of [undefined, 'parcel'])
+        assert.doesNotMatch((await readInput(input, { fileName })).warnings.join(), /seems to be/);
+    });
+});
