@@ -97,8 +97,6 @@ const restrictions: readonly { readonly pattern: RegExp; readonly files: readonl
     files,
   })),
   { pattern: new RegExp(`\\b(?:${writingApis.join('|')})Api\\b`, 'i'), files: requestSenders },
-  // This step skips the check for an outdated plan.
-  { pattern: /\bincreasePartitions\(/, files: ['services/admin/topicChange', applyClusterFile] },
   { pattern: /\bnew StreamPublisher\b/, files: ['client/produce/publishPipeline'] },
 ];
 

@@ -111,7 +111,7 @@ function formatText({ changes, notes }: ClusterPlan, seeds: readonly string[], s
 
 function formatJson({ changes, notes }: ClusterPlan, seeds: readonly string[]): string {
   const rows = [
-    ...changes.map((change) => ({ ...change, source: undefined })),
+    ...changes.map((change) => ({ ...change, source: undefined, plannedTopic: undefined })),
     ...seeds.map((file) => ({ kind: 'seed', file })),
     ...notes.map((message) => ({ kind: 'note', message })),
   ];

@@ -1,7 +1,6 @@
 /** The action that adds partitions to a topic, changes its configs, or both. */
 
 import type { ActionResult } from '../../client/actionResult.ts';
-import type { AdminService } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { toKafkaError } from '../../client/errors.ts';
 import {
@@ -26,7 +25,7 @@ export async function validateTopicChange(
 ): Promise<void> {
   if (configs !== undefined) await validateConfigChange(admin, configs.resource, configs.change);
   if (partitionCount !== topic.partitions.length)
-    await increasePartitions(admin, topic.name, partitionCount, { validateOnly: true });
+    await admin.createPartitions(topic.name, partitionCount, { validateOnly: true });
 }
 
 export async function executeTopicChange(
@@ -41,7 +40,7 @@ export async function executeTopicChange(
     if (result.status !== 'done' || !addsPartitions) return result;
   }
   try {
-    if (addsPartitions) await increasePartitions(service.admin, topic.name, partitionCount);
+    if (addsPartitions) await service.admin.createPartitions(topic.name, partitionCount);
   } catch (error) {
     const completed = listChangedConfigs(configs?.change ?? {});
     return { status: 'incomplete', completed, failures: [{ name: topic.name, error: toKafkaError(error) }] };
@@ -50,12 +49,4 @@ export async function executeTopicChange(
     status: 'done',
     summary: (l10n) => l10n.t('{0} now has {1} partitions.', topic.name, partitionCount),
   };
-}
-
-/** Does not check the topic's ID, because a cluster file applies to any topic with the declared name. */
-export async function increasePartitions(
-  admin: AdminService,
-  ...request: Parameters<AdminService['createPartitions']>
-): Promise<void> {
-  await admin.createPartitions(...request);
 }

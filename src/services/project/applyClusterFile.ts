@@ -8,7 +8,7 @@ import { requireDone } from '../../client/actionResult.ts';
 import { registerSource } from '../../client/schemas/registerSource.ts';
 import { getRegistrationStatus } from '../../client/schemas/registrationStatus.ts';
 import { type ConfigPlan, executeConfigChange, validateConfigChange } from '../admin/configChange.ts';
-import { increasePartitions } from '../admin/topicChange.ts';
+import { executeTopicChange, validateTopicChange } from '../admin/topicChange.ts';
 import type { ClusterFile } from './clusterFile.ts';
 import {
   ApplyError,
@@ -130,8 +130,11 @@ async function applyChange(
       } = change;
       return await service.createTopic({ name, partitions, replicationFactor, configs }, { validateOnly });
     }
-    case 'addPartitions':
-      return await increasePartitions(service.admin, change.topic, change.to, { validateOnly });
+    case 'addPartitions': {
+      const plan = { topic: change.plannedTopic, partitionCount: change.to };
+      if (validateOnly) return await validateTopicChange(service, plan);
+      return requireDone(await executeTopicChange(service, plan));
+    }
     case 'setTopicConfigs': {
       const plan: ConfigPlan = {
         resource: { source: 'dynamic-topic', topic: change.topic },

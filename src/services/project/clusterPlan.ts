@@ -5,6 +5,7 @@ import type { AclTarget } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
 import type { SchemaSource } from '../../formats/schema/schema.ts';
+import type { PlannedTopic } from '../admin/plannedTopics.ts';
 import type { ConfigValues } from './clusterFile.ts';
 
 export interface TargetCluster {
@@ -30,7 +31,13 @@ export type ClusterChange =
       readonly replicationFactor: number | undefined;
       readonly configs: Readonly<Record<string, string>>;
     }
-  | { readonly kind: 'addPartitions'; readonly topic: string; readonly from: number; readonly to: number }
+  | {
+      readonly kind: 'addPartitions';
+      readonly topic: string;
+      readonly from: number;
+      readonly to: number;
+      readonly plannedTopic: PlannedTopic;
+    }
   | {
       readonly kind: 'setTopicConfigs';
       readonly topic: string;

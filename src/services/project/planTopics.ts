@@ -2,8 +2,8 @@
 import type { Localizer } from '../../base/localizer.ts';
 import type { ConfigEntry } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
-import type { TopicInfo } from '../../client/model.ts';
 import { planConfigChange } from '../admin/configChange.ts';
+import type { PlannedTopic } from '../admin/plannedTopics.ts';
 import type { ClusterFile, ClusterFileTopic, ConfigValues } from './clusterFile.ts';
 import type { ClusterChange, ClusterPlan } from './clusterPlan.ts';
 
@@ -14,7 +14,8 @@ export async function planTopics(
   applied: ClusterFile | undefined,
   l10n: Localizer,
 ): Promise<readonly ClusterPlan[]> {
-  const existing = new Map((await service.metadata()).topics.map((topic) => [topic.name, topic]));
+  const cluster = await service.metadata();
+  const existing = new Map(cluster.topics.map((topic) => [topic.name, topic]));
   const names = Object.keys(topics).filter((name) => existing.has(name));
   const { values, errors } = await service.admin.describeTopicConfigs(names);
   // A topic without configs in the file must not require the permission DescribeConfigs.
@@ -24,7 +25,7 @@ export async function planTopics(
     if (current !== undefined) {
       const appliedConfigs = applied && (applied.topics?.[name]?.configs ?? {});
       return [
-        planPartitions(topic, current, l10n),
+        planPartitions(topic, { ...current, clusterId: cluster.clusterId }, l10n),
         planConfigs(name, topic, values.get(name) ?? [], appliedConfigs),
       ];
     }
@@ -39,13 +40,14 @@ export async function planTopics(
 
 function planPartitions(
   declared: ClusterFileTopic,
-  { name: topic, partitions }: TopicInfo,
+  plannedTopic: PlannedTopic,
   l10n: Localizer,
 ): ClusterPlan {
+  const { name: topic, partitions } = plannedTopic;
   const changes: ClusterChange[] = [];
   const notes: string[] = [];
   const [from, to] = [partitions.length, declared.partitions ?? partitions.length];
-  if (to > from) changes.push({ kind: 'addPartitions', topic, from, to });
+  if (to > from) changes.push({ kind: 'addPartitions', topic, from, to, plannedTopic });
   if (to < from)
     notes.push(
       l10n.t(

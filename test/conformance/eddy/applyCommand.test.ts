@@ -34,6 +34,7 @@ describe('apply', () => {
     assert.match(preview.stderr, /Add --yes/);
     const kinds = outputLines(preview).map((line) => JSON.parse(line).kind);
     assert.deepEqual(kinds, ['addPartitions', 'setTopicConfigs', 'createTopic']);
+    assert.deepEqual(Object.keys(JSON.parse(outputLines(preview)[0] ?? '')), ['kind', 'topic', 'from', 'to']);
 
     const applied = await run([...args, '--yes', '--seed']);
     assert.equal(applied.code, 0);

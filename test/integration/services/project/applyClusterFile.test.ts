@@ -82,6 +82,16 @@ describe('a cluster file', () => {
     await rm(root, { recursive: true });
   });
 
+  it('adds no partitions to a topic that was recreated since the plan was made', async () => {
+    const original = { topics: { orders: { partitions: 1 } } };
+    await provision(original);
+    const outdated = await plan({ topics: { orders: { partitions: 2 } } });
+    await target.service.deleteTopics(['orders']);
+    await provision(original);
+    await assert.rejects(applyPlan(outdated, target), /orders was deleted or recreated/);
+    assert.deepEqual(await plan(original), emptyPlan);
+  });
+
   it('rejects a config change that can delete messages only since the plan was made', async () => {
     const withRetention = (retentionMs: number) => ({
       topics: { orders: { configs: { 'retention.ms': retentionMs } } },
