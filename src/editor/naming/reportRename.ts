@@ -35,16 +35,15 @@ export async function reportRename(
       isSingle ? vscode.l10n.t('Copy Command') : vscode.l10n.t('Copy {0} Commands', commands.length),
     );
   }
-  const choice = await showNotice(
-    command === undefined ? 'info' : 'warning',
-    sentences.join(' '),
-    ...actions,
-  );
-  if (choice === undefined) return;
+  const severity = command === undefined ? 'info' : 'warning';
+  let choice = await showNotice(severity, sentences.join(' '), ...actions);
   if (choice === save) {
     await Promise.all(unsaved.filter(({ isClosed }) => !isClosed).map((document) => document.save()));
-    return;
+    if (actions.length === 1) return;
+    // The button has closed the notification, which also listed the other steps.
+    choice = await showNotice(severity, sentences.slice(1).join(' '), ...actions.slice(1));
   }
+  if (choice === undefined) return;
   if (choice !== create) return await copyWithStatus(commands.join('\n'));
   // A service that restarts with the new name can auto-create the topic while the notification is open.
   await topics.refresh(true);

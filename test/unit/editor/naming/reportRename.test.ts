@@ -52,6 +52,16 @@ describe('reportRename', () => {
     assert.equal(save.mock.callCount(), 1);
   });
 
+  it('still offers the other steps after saving', async () => {
+    user.selects = 'Save Changed Files';
+    const save = async (): Promise<boolean> => {
+      user.selects = 'Create Topic…';
+      return true;
+    };
+    await reportRename(createTopics([]), renames, [{ ...saved, isDirty: true, save }], []);
+    assert.deepEqual(requests, [['new', 2]]);
+  });
+
   it('lists all remaining steps in one notification', async () => {
     user.selects = 'Copy Command';
     await reportRename(createTopics([]), renames, [saved], ['eddy rename old new']);
