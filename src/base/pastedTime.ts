@@ -10,16 +10,23 @@ const dayNames = '(?:mon|tues?|wed|wednes|thu|thurs?|fri|sat|satur|sun)(?:day)?'
 const clearZones = 'gmt|utc?|[emp][sd]t|cdt';
 const knownWordPattern = new RegExp(`^(?:${monthNames}|${dayNames}|${clearZones}|t)$`, 'i');
 
-const decimalComma = /^([\d/T -]+:\d\d:\d\d),(?=\d)/;
+const decimalComma = /^((?:\d\d? [A-Z][a-z]{2} \d{4})?[\d/T -]+:\d\d:\d\d),(?=\d)/;
 /** Java and Go print the name of the zone after its offset. */
 const nameAfterOffset = /(:\d\d[\d. ]*(?:Z|(?:GMT)?[+-]\d\d:?\d\d)) ?(?:\[[\w/+:-]+\]|\(?[A-Z]{2,3}T\)?)$/;
+/** After an offset, the name of a zone in parentheses is only a comment. */
+const commentAfterOffset = /(:\d\d[\d. ]*(?:[AP]M )?(?:GMT|UTC)?[+-][\d:]+) ?\(.*\)$/;
 const koreanDate = /^(\d{4})(?:\. |년 ?)(\d\d?)(?:\. |월 ?)(\d\d?)(?!\d)[.일]?(?: .요일| ?\(.\))?/;
+const koreanClockUnits = /시 ?(\d\d?)분(?: ?(\d\d?)초)?/;
 const koreanClock = /(오전|오후)\s?(0?\d|1[0-2])(?=:)/;
 
 /** Rewrites the notations of Logback, Java and the Korean locale. Other texts do not change. */
 export function normalizePastedTime(text: string): string {
   return text
     .replace(koreanDate, '$1-$2-$3')
+    .replace(
+      koreanClockUnits,
+      (_, minute: string, second = '0') => `:${minute.padStart(2, '0')}:${second.padStart(2, '0')}`,
+    )
     .replace(koreanClock, (_, half: string, hour: string) =>
       String((Number(hour) % 12) + (half === '오후' ? 12 : 0)),
     )
@@ -38,7 +45,9 @@ export function findUnrelatedWord(text: string): string | undefined {
 
 /** Returns the reason why a text has no certain meaning. Fields reject every such text. */
 export function findTimeProblem(text: string): LocalizableText | undefined {
-  const normalized = normalizePastedTime(text.trim().slice(0, maxTimeLength));
+  const normalized = normalizePastedTime(
+    text.trim().slice(0, maxTimeLength).replace(commentAfterOffset, '$1'),
+  );
   const word = findUnrelatedWord(normalized);
   if (word !== undefined) return (l10n) => l10n.t('"{0}" is not part of a date or time.', word);
   const zones = normalized.match(/(?<=\d.*)\b(?:[A-Z]{2,3}T|cst|[A-Z][a-z]+\/[A-Z][\w/]+)\b/g);

@@ -19,9 +19,9 @@ export function describeMessageUtcDate(
   { message, members }: ParsedMessage,
   l10n: Localizer,
 ): string | undefined {
-  // Files can have millions of rows, so only the sources of whole seconds are examined.
-  if (message.timestamp === undefined || message.timestamp % 1_000 !== 0) return undefined;
+  if (message.timestamp === undefined) return undefined;
   const source = members.get('timestamp') ?? 'null';
+  // Files can have millions of rows, so a source is parsed again only at midnight UTC or with a zone name.
   if (message.timestamp % dayMs !== 0 && !/[a-z]t\b/i.test(source)) return undefined;
   return describeUtcDate(String(JSON.parse(source)), l10n);
 }

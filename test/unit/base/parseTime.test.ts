@@ -41,6 +41,12 @@ function listSpellings({ winter, summer, today }: (typeof zones)[number]): reado
     ['zoned', '2026-03-04 KST', '2026-03-03T15:00Z'],
     ['zoned', '2026-03-04 14:05 (KST)', '2026-03-04T05:05Z'],
     ['zoned', '2026-03-04 14:05:00 +0800 CST', '2026-03-04T06:05Z'],
+    ['zoned', '2026-03-04 14:05 GMT+8 (CST)', '2026-03-04T06:05Z'],
+    ['zoned', '2026-03-04 14:05 UTC+01:00 (CET)', '2026-03-04T13:05Z'],
+    ['zoned', '2026-03-04 14:05 +09:00 (Asia/Seoul)', '2026-03-04T05:05Z'],
+    ['otherNotation', '04 Mar 2026 14:05:00,123', `2026-03-04T14:05:00.123${winter}`],
+    ['otherNotation', '2026. 3. 4. 14시 5분 7초', `2026-03-04T14:05:07${winter}`],
+    ['otherNotation', '2026년 3월 4일 오후 2시 5분', `2026-03-04T14:05${winter}`],
     ['local', '2026-03-04 14:05:00,123', `2026-03-04T14:05:00.123${winter}`],
     ['otherNotation', '2026. 3. 4. 오후 2:05:00', `2026-03-04T14:05${winter}`],
     ['otherNotation', '2026. 3. 4. 오전 12:05', `2026-03-04T00:05${winter}`],
@@ -186,8 +192,10 @@ describe('a duration beyond the range of dates', () => {
 
 describe('a message file', () => {
   it('causes a warning if it has an ambiguous zone', async () => {
-    const { warnings } = await readCsv('2026-03-04 14:05 GMT', '2026-03-04 14:05 CST');
-    assert.match(warnings.join(), /^Line 3: .* is read as 2026-03-04T20:05.*CST is ambiguous/);
+    for (const clock of ['14:05', '14:05:00.123']) {
+      const { warnings } = await readCsv('2026-03-04 14:05 GMT', `2026-03-04 ${clock} CST`);
+      assert.match(warnings.join(), /^Line 3: .* is read as 2026-03-04T20:05.*CST is ambiguous/);
+    }
   });
 
   it('can have the minimum date of a database as its timestamp', async () => {
