@@ -39,6 +39,8 @@ const node = {
 
 /** These modules take a fifth of the startup time of a cluster, and most clusters never need them. */
 const rareModules = ['node:crypto', 'node:tls', 're2js'];
+/** Only filter expressions, MessagePack and some text files need these libraries. */
+const formatLibraries = ['@marcbachmann/cel-js', '@msgpack/msgpack', 'iconv-lite'];
 const unusedAtActivation = ['node:child_process', 'node:dgram', 'node:dns/promises', 'node:net', 'node:tls'];
 
 /** The esbuild options of each name that `--only` accepts. */
@@ -48,7 +50,7 @@ export const builds = {
     entryPoints: { extension: 'src/extensionLauncher.ts', extensionMain: 'src/extension.ts' },
     plugins: [
       lazyBundles(),
-      lazyModules('@marcbachmann/cel-js', '@msgpack/msgpack', 'iconv-lite', 're2js', ...unusedAtActivation),
+      lazyModules('re2js', ...formatLibraries, ...unusedAtActivation),
       sharedLibraries(),
       sharedVscodeImport(),
       asciiOutput(),
@@ -104,29 +106,25 @@ export const builds = {
       'import.meta.main': 'true',
       'process.env.EDDY_VERSION': JSON.stringify(version),
     },
-    // Include the encodings, so that the code cache covers them.
-    plugins: [lazyBundles(), withoutUnusedEncodings(), lazyModules(...rareModules), asciiOutput()],
+    // Every command reads this whole bundle at its start, so large libraries must stay outside.
+    plugins: [
+      lazyBundles(),
+      lazyModules(...rareModules, ...formatLibraries),
+      sharedLibraries(),
+      asciiOutput(),
+    ],
   },
-  mcp: {
+  mcpLibraries: { ...node, entryPoints: { mcpLibraries: 'src/mcp/mcpLibraries.ts' } },
+  servers: {
     ...node,
-    entryPoints: { mcp: 'src/mcp/serveMcp.ts' },
-    plugins: [lazyBundles(), sharedLibraries()],
-  },
-  ui: {
-    ...node,
-    entryPoints: { ui: 'src/cli/ui/serveUi.ts' },
+    entryPoints: { servers: 'scripts/build/servers.mjs' },
     // `ws` would otherwise load optional native modules from the folders above the bundle.
     define: {
       ...node.define,
       'process.env.WS_NO_BUFFER_UTIL': 'true',
       'process.env.WS_NO_UTF_8_VALIDATE': 'true',
     },
-    plugins: [
-      lazyBundles(),
-      lazyModules('@marcbachmann/cel-js', '@msgpack/msgpack', 'iconv-lite', 're2js'),
-      sharedLibraries(),
-      asciiOutput(),
-    ],
+    plugins: [lazyBundles(), lazyModules('re2js', ...formatLibraries), sharedLibraries(), asciiOutput()],
   },
   package: {
     ...node,

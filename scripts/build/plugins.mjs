@@ -11,8 +11,7 @@ const lazyChunks = [
   { chunk: 'javaStores', filter: /\/javaStores\.ts$/ },
   { chunk: 'project', filter: /\/projectBundle\.ts$/ },
   { chunk: 'settings', filter: /\/settingsBundle\.ts$/ },
-  { chunk: 'mcp', filter: /\/serveMcp\.ts$/ },
-  { chunk: 'ui', filter: /\/serveUi\.ts$/ },
+  { chunk: 'servers', filter: /\/serve(Mcp|Ui)\.ts$/ },
   { chunk: 'package/client', filter: /\/clientBundle\.ts$/ },
 ];
 
@@ -25,9 +24,11 @@ export function lazyBundles(...names) {
     setup(build) {
       const chunks = lazyChunks.filter(({ chunk }) => names.length === 0 || names.includes(chunk));
       for (const { chunk, filter } of chunks) {
-        build.onResolve({ filter }, ({ kind, path }) => {
+        build.onResolve({ filter }, ({ importer, kind, path }) => {
           if (kind === 'entry-point') return undefined;
           if (kind === 'dynamic-import') {
+            // A bundle does not load itself.
+            if (importer.endsWith(`${chunk}.mjs`)) return undefined;
             return externalBundle(build, chunk);
           }
           return { errors: [{ text: `${path} belongs to a lazy bundle: import it with import()` }] };
@@ -43,11 +44,12 @@ const sharedChunks = [
   { chunk: 're2', filter: /^re2js$/ },
   { chunk: 'cel', filter: /^@marcbachmann\/cel-js$/ },
   { chunk: 'messagePack', filter: /^@msgpack\/msgpack$/ },
+  { chunk: 'mcpLibraries', filter: /\/mcpLibraries\.ts$/ },
 ];
 
 /**
- * Keeps these libraries in separate bundles, so that they are shipped only once. They are not loaded lazily,
- * unless `lazyModules` also lists them.
+ * Keeps these libraries in separate bundles, so that they are shipped only once. Each one loads with the
+ * first module that imports it, or on its first use if `lazyModules` also lists it.
  */
 export function sharedLibraries() {
   return {

@@ -1,12 +1,12 @@
 /**
- * The entry point of the MCP server's bundle. Only plain data and functions cross to and from the command
- * line's bundle, because each bundle has its own copy of the error classes.
+ * Runs the MCP server. Only plain data and functions cross to and from the command line's bundle, because
+ * each bundle has its own copy of the error classes.
  */
 import { Console } from 'node:console';
-import { McpServer, type StandardSchemaWithJSON } from '@modelcontextprotocol/server';
-import { serveStdio } from '@modelcontextprotocol/server/stdio';
+import type { StandardSchemaWithJSON } from '@modelcontextprotocol/server';
 import { callTool } from './callTool.ts';
 import { type ClusterSources, McpClusters } from './mcpClusters.ts';
+import { McpServer, serveStdio } from './mcpLibraries.ts';
 import { Secrets } from './secrets.ts';
 import { tools } from './tools.ts';
 

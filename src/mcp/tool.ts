@@ -1,7 +1,8 @@
 /** The definition of an MCP tool, and the arguments that several tools share. */
 import type { ToolAnnotations } from '@modelcontextprotocol/server';
-import { z } from 'zod';
+import type * as zod from 'zod';
 import type { McpClusters } from './mcpClusters.ts';
+import { z } from './mcpLibraries.ts';
 import type { Secrets } from './secrets.ts';
 
 export interface ToolContext {
@@ -14,7 +15,7 @@ export interface ToolContext {
   readonly secrets: Secrets;
 }
 
-export interface Tool<Input extends z.ZodType = z.ZodType> {
+export interface Tool<Input extends zod.ZodType = zod.ZodType> {
   readonly name: string;
   readonly description: string;
   readonly input: Input;
@@ -24,11 +25,11 @@ export interface Tool<Input extends z.ZodType = z.ZodType> {
    * lists the fields for names, which are never masked.
    * @throws {Error} with a message that explains how to correct the call
    */
-  run(args: z.output<Input>, context: ToolContext): Promise<object>;
+  run(args: zod.output<Input>, context: ToolContext): Promise<object>;
 }
 
 /** Infers the type of the arguments from the input schema. */
-export function defineTool<Input extends z.ZodType>(tool: Tool<Input>): Tool {
+export function defineTool<Input extends zod.ZodType>(tool: Tool<Input>): Tool {
   return tool;
 }
 

@@ -96,6 +96,15 @@ await startCluster({ startTimeoutMs: 1 }).catch((error) => console.log(error.mes
     await assertCompleteNotices(notices, [...sharedEntryPoints, 'src/package/startCluster.ts']);
   });
 
+  it('keeps the libraries of "mcp" and "ui" out of the bundle that every command reads', () => {
+    const bundles = globSync('*.cjs', { cwd: installed('dist') });
+    const findBundles = (text: string): string[] =>
+      bundles.filter((name) => readFileSync(installed(`dist/${name}`)).includes(text));
+    assert.deepEqual(findBundles('"ZodString"'), ['mcpLibraries.cjs']);
+    assert.deepEqual(findBundles('"tools/list"'), ['mcpLibraries.cjs']);
+    assert.deepEqual(findBundles('Sec-WebSocket-Accept'), ['servers.cjs']);
+  });
+
   it('contains exactly the bundles that its entry points load, and has no dependencies', () => {
     const bundles = globSync('dist/**/*.cjs', { cwd: installed('.') });
     const loaded = new Set(['cli.cjs', 'index.cjs']);

@@ -63,7 +63,7 @@ describe('eddy ui', () => {
       '/icon.png',
     ])
       assert.equal((await httpRequest(link, path)).status, 200, path);
-    assert.equal((await httpRequest(link, '/ui.cjs')).status, 404);
+    assert.equal((await httpRequest(link, '/servers.cjs')).status, 404);
   });
 
   it('sends each tab the texts of its language', async () => {

@@ -1,4 +1,4 @@
-/** The entry point of the lazy bundle of `eddy ui`. It connects the server to the cluster and the folder. */
+/** Starts the server of `eddy ui`, and connects it to the cluster and the folder. */
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';

@@ -2,7 +2,7 @@
 import type { Agent, IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 
-/** The socket carries the function, because the bundles of `ui` and `mcp` share no modules with the agent. */
+/** The socket carries the function, because the bundle of `ui` and `mcp` shares no modules with the agent. */
 export interface ProxiedSocket extends Socket {
   /** Present on a connection through the proxy. Returns undefined if a direct request cannot help. */
   findDirectAgent?(status: number): Promise<Agent | undefined>;

@@ -1,5 +1,5 @@
 /** The `cluster` tool: starts, describes and resets the embedded cluster. */
-import { z } from 'zod';
+
 import type { EddyControl } from '../../client/eddyControl.ts';
 import { formatFault } from '../../formats/faults/faultSyntax.ts';
 import { getClusterVariables } from '../../services/project/clusterVariables.ts';
@@ -7,6 +7,7 @@ import { describeIgnoredFiles } from '../../services/project/describeIgnoredFile
 import { findEditorCluster } from '../../services/project/editorCluster.ts';
 import { resetCluster } from '../../services/project/resetCluster.ts';
 import type { ClusterHandle, EmbeddedCluster, McpClusters } from '../mcpClusters.ts';
+import { z } from '../mcpLibraries.ts';
 import { defineTool } from '../tool.ts';
 
 export const clusterTool = defineTool({

@@ -1,5 +1,5 @@
 /** The `describe` tool: the cluster, one topic, one group or one subject, or the check of a topic name. */
-import { z } from 'zod';
+
 import { explainIncompleteList, type ListCompleteness } from '../../base/completeness.ts';
 import { errorMessage } from '../../base/errors.ts';
 import { englishFormatter } from '../../base/formattingLocalizer.ts';
@@ -19,6 +19,7 @@ import { NameLinter } from '../../formats/naming/nameLinter.ts';
 import { getFolderIndex } from '../../services/lint/folderIndexes.ts';
 import { findNearestConfig, toLintConfig } from '../../services/lint/namingConfig.ts';
 import type { ClusterHandle } from '../mcpClusters.ts';
+import { z } from '../mcpLibraries.ts';
 import { clusterArgument, defineTool } from '../tool.ts';
 import { describeSample } from './describeSample.ts';
 import { nameArgument } from './messageSupport.ts';

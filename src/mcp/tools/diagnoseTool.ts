@@ -1,7 +1,6 @@
 /** The `diagnose` tool: returns the findings of a cluster, with their locations in the code. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { z } from 'zod';
 import { locateFinding } from '../../analysis/workspace/model/locateFinding.ts';
 import { emptyModel } from '../../analysis/workspace/model/workspaceModel.ts';
 import { englishFormatter } from '../../base/formattingLocalizer.ts';
@@ -14,6 +13,7 @@ import type { FindingsReport } from '../../client/diagnosis/findingsReader.ts';
 import { toPlainFinding } from '../../cluster/diagnosis/plainFinding.ts';
 import { checkServicesFile, getFolderIndex } from '../../services/lint/folderIndexes.ts';
 import type { ClusterHandle } from '../mcpClusters.ts';
+import { z } from '../mcpLibraries.ts';
 import { clusterArgument, defineTool } from '../tool.ts';
 
 const pollIntervalMs = 1_000;

@@ -1,9 +1,10 @@
 /** The `fault` tool: applies a fault step of the `.kafka` language, or moves the embedded cluster's clock. */
-import { z } from 'zod';
+
 import { englishLocalizer } from '../../base/localizer.ts';
 import { readStep } from '../../formats/kafkaFile/steps.ts';
 import { RunFaults } from '../../services/run/faults.ts';
 import { connectBrokerControl } from '../../services/run/remoteBrokers.ts';
+import { z } from '../mcpLibraries.ts';
 import { defineTool } from '../tool.ts';
 import { describeFaults, getControl } from './clusterTool.ts';
 

@@ -1,6 +1,5 @@
 /** The `group` tool: resets or deletes a group's offsets in one topic of the embedded cluster. */
 
-import { z } from 'zod';
 import { englishLocalizer } from '../../base/localizer.ts';
 import { requireDone } from '../../client/actionResult.ts';
 import { parseResetTarget, planGroupReset } from '../../client/admin/groupOffsets.ts';
@@ -9,6 +8,7 @@ import { explainDeniedTopics } from '../../client/explainDeniedTopics.ts';
 import { executeOffsetDeletion, planOffsetDeletion } from '../../client/groups/deleteOffsets.ts';
 import type { ResetTarget } from '../../client/groups/offsetReset.ts';
 import { executeOffsetReset } from '../../client/groups/resetOffsets.ts';
+import { z } from '../mcpLibraries.ts';
 import { defineTool } from '../tool.ts';
 import { nameArgument } from './messageSupport.ts';
 

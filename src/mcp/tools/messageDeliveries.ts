@@ -1,11 +1,12 @@
 /** The `deliveries` argument of `read` and `trace`. */
-import { z } from 'zod';
+
 import { explainIncompleteList } from '../../base/completeness.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
 import { assessLists, withGroupListState } from '../../client/assessLists.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { listGapNotes, type RecordWithHistory, toHistoryJson } from '../../client/history/historyJson.ts';
 import { HistoryReader, type HistoryService } from '../../client/history/historyReader.ts';
+import { z } from '../mcpLibraries.ts';
 
 interface PageOptions {
   readonly deliveries?: boolean | undefined;

@@ -1,9 +1,11 @@
 /** Returns a long field of a message in parts, for the `read` tool. */
-import { z } from 'zod';
+
+import type * as zod from 'zod';
 import { asBuffer } from '../../formats/messages/bytes.ts';
 import { decodedText } from '../../formats/messages/decoded.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
 import { maxPreviewTextLength, sliceText, toBytesData } from '../../formats/messages/messagePreview.ts';
+import { z } from '../mcpLibraries.ts';
 
 export const partArgument = z.strictObject({
   offset: z.int().min(0),
@@ -11,7 +13,7 @@ export const partArgument = z.strictObject({
   start: z.int().min(0).default(0),
 });
 
-type PartRequest = z.output<typeof partArgument>;
+type PartRequest = zod.output<typeof partArgument>;
 type Mask = (text: string) => string;
 
 /**

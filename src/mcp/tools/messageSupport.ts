@@ -1,6 +1,5 @@
 /** The arguments, decoding and wording that the message tools share. */
 
-import { z } from 'zod';
 import { englishLocalizer as l10n } from '../../base/localizer.ts';
 import { createTopicDecoder } from '../../client/formats/createTopicDecoder.ts';
 import { compressionChoices } from '../../client/produce/batchCompression.ts';
@@ -9,6 +8,7 @@ import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
 import { compileConditions } from '../../formats/messages/conditions.ts';
 import { parseReadFormat } from '../../formats/messages/formats/readFormats.ts';
 import type { ClusterHandle } from '../mcpClusters.ts';
+import { z } from '../mcpLibraries.ts';
 
 export const filterExample = 'key == 13 && value.status == "PAID" && headers["source"] == "web"';
 export const nameArgument = z.string().min(1).max(249);

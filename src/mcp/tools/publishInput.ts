@@ -1,5 +1,6 @@
 /** Converts the messages of the `publish` tool to bytes. It accepts the messages of `read` and of exports. */
-import { z } from 'zod';
+
+import type * as zod from 'zod';
 import { englishLocalizer as l10n } from '../../base/localizer.ts';
 import { ExportedSchemas } from '../../client/produce/exportedSchemas.ts';
 import type { LineMessage } from '../../client/produce/messageReader.ts';
@@ -15,6 +16,7 @@ import { hasCutPart, hasUnsafeInteger, isCut } from '../../formats/messages/mess
 import { type ParsedMessage, readJsonText } from '../../formats/messages/readJsonLine.ts';
 import { describeMessageUtcDate } from '../../formats/messages/utcDateNote.ts';
 import type { RecordSide } from '../../formats/schema/wire.ts';
+import { z } from '../mcpLibraries.ts';
 
 /** The other fields are validated later, so that the tool's schema stays short. */
 export const messageArgument = z.looseObject({
@@ -24,7 +26,7 @@ export const messageArgument = z.looseObject({
   partition: z.int().min(0).max(1e6).optional(),
 });
 
-type InputMessage = z.output<typeof messageArgument>;
+type InputMessage = zod.output<typeof messageArgument>;
 
 interface PublishInput {
   readonly topic: string;

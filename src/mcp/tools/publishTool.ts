@@ -1,6 +1,5 @@
 /** The `publish` tool: validates all messages, and then sends them. */
 
-import { z } from 'zod';
 import { errorMessage } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
 import type { SentRecord } from '../../client/model.ts';
@@ -11,6 +10,7 @@ import { createSendSettings } from '../../client/produce/sendSettings.ts';
 import type { StreamPublishFailure } from '../../client/produce/streamPublisher.ts';
 import { suggestCompression } from '../../client/produce/topicLimits.ts';
 import { LineError } from '../../formats/messages/lineError.ts';
+import { z } from '../mcpLibraries.ts';
 import { clusterArgument, defineTool } from '../tool.ts';
 import { nameArgument, sendArguments, toArgumentNames } from './messageSupport.ts';
 import { encodeInput, messageArgument } from './publishInput.ts';

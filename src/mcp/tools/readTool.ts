@@ -1,6 +1,5 @@
 /** The `read` tool: returns one page of a topic's messages. */
 
-import { z } from 'zod';
 import { describeBlocked, planRead } from '../../client/consume/readPlan.ts';
 import { listTimeWarnings, parseReadPosition } from '../../client/consume/readPosition.ts';
 import type { BoundedRange } from '../../client/consume/readRanges.ts';
@@ -11,6 +10,7 @@ import { compileFilter, type RecordTest } from '../../formats/messages/filter.ts
 import { exactFieldNames } from '../../formats/messages/jsonLine.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
 import { hasCutPart, previewMessage } from '../../formats/messages/messagePreview.ts';
+import { z } from '../mcpLibraries.ts';
 import { secretPlaceholder } from '../secrets.ts';
 import { clusterArgument, defineTool } from '../tool.ts';
 import {

@@ -1,12 +1,12 @@
 /** The `run` tool: runs a `.kafka` file of the workspace. */
 
-import { z } from 'zod';
 import { englishLocalizer } from '../../base/localizer.ts';
 import { createSendSettings } from '../../client/produce/sendSettings.ts';
 import { resultText } from '../../services/run/outcome.ts';
 import { readRunInput } from '../../services/run/readRunInput.ts';
 import { connectBrokerControl } from '../../services/run/remoteBrokers.ts';
 import { runFile } from '../../services/run/runFile.ts';
+import { z } from '../mcpLibraries.ts';
 import { rejectMaskedText } from '../secrets.ts';
 import { clusterArgument, defineTool } from '../tool.ts';
 import { resolveWorkspacePath } from '../workspacePath.ts';

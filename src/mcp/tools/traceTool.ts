@@ -1,11 +1,12 @@
 /** The `trace` tool: follows one value through all topics. */
-import { z } from 'zod';
+
 import { englishLocalizer } from '../../base/localizer.ts';
 import { HistoryReader } from '../../client/history/historyReader.ts';
 import { describeTraceGaps } from '../../client/trace/describeTraceGaps.ts';
 import { maxTraceValueLength, type TraceOrigin, traceValue } from '../../client/trace/traceValue.ts';
 import { listDecodingWarnings } from '../../formats/messages/decoded.ts';
 import { previewMessage } from '../../formats/messages/messagePreview.ts';
+import { z } from '../mcpLibraries.ts';
 import { clusterArgument, defineTool } from '../tool.ts';
 import { deliveriesArgument, listDeliveryNotes, previewHistory } from './messageDeliveries.ts';
 import { loadDecoders, nameArgument } from './messageSupport.ts';

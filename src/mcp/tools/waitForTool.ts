@@ -1,5 +1,6 @@
 /** The `wait_for` tool: waits for a message or a group. A timeout is a result that explains the state. */
-import { z } from 'zod';
+
+import type * as zod from 'zod';
 import { errorMessage } from '../../base/errors.ts';
 import { englishLocalizer as l10n } from '../../base/localizer.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
@@ -12,6 +13,7 @@ import { MatchCounter } from '../../services/run/expectations/matchCounter.ts';
 import { isRetriable } from '../../services/run/expectations/topicOffsets.ts';
 import { TopicWatch } from '../../services/run/expectations/topicWatch.ts';
 import type { ClusterHandle } from '../mcpClusters.ts';
+import { z } from '../mcpLibraries.ts';
 import { clusterArgument, defineTool, type ToolContext } from '../tool.ts';
 import { readFindings } from './diagnoseTool.ts';
 import {
@@ -40,7 +42,7 @@ const input = z.strictObject({
   // Many clients cancel a call after 60 s. The last read and the findings also need time.
   timeoutSeconds: z.number().min(0).max(40).default(15),
 });
-type Arguments = z.infer<typeof input>;
+type Arguments = zod.infer<typeof input>;
 
 export const waitForTool = defineTool({
   name: 'wait_for',
