@@ -15,7 +15,7 @@ import type {
   NodeStatus,
   ServerOptions,
 } from '../cluster/server/control.ts';
-import { waitForBroker } from '../cluster/server/waitForBroker.ts';
+import { waitForBroker } from '../cluster/server/requests/waitForBroker.ts';
 import { ControlChannel } from '../services/threads/controlChannel.ts';
 import { waitForGroup } from '../services/threads/waitForGroup.ts';
 import { toFaultRequest, toHealRequest } from './faultRequests.ts';

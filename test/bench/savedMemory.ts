@@ -5,8 +5,8 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { MemoryFileStore } from '../../src/cluster/server/memoryFileStore.ts';
 import { startCluster } from '../../src/cluster/server/startCluster.ts';
+import { MemoryFileStore } from '../../src/cluster/server/storage/memoryFileStore.ts';
 import { zeroUuid } from '../../src/formats/protocol/bytes.ts';
 import { metadataApi } from '../../src/formats/protocol/messages/metadata.ts';
 import { produceApi } from '../../src/formats/protocol/messages/produce.ts';

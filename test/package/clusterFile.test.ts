@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { Kafka, logLevel } from 'kafkajs';
 import type { Cluster, startCluster as StartCluster } from '../../src/package/index.d.cts';
 import type { ClusterFile } from '../../src/services/project/clusterFile.ts';
-import { temporaryDirectory } from '../unit/cluster/server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../unit/cluster/server/storage/temporaryDirectory.ts';
 
 const dist = join(import.meta.dirname, '..', '..', 'dist');
 const cli = join(dist, 'cli.cjs');

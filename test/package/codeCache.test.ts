@@ -4,7 +4,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { temporaryDirectory } from '../unit/cluster/server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../unit/cluster/server/storage/temporaryDirectory.ts';
 import { cliPath } from './mcpClient.ts';
 
 describe('code cache of the command line', () => {

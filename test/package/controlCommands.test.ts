@@ -15,7 +15,7 @@ import { mergeServerOptions } from '../../src/services/project/mergeServerOption
 import { waitForResult } from '../conformance/eddy/waitForResult.ts';
 import { eventually } from '../conformance/support.ts';
 import { FakeBroker } from '../unit/client/fakeBroker.ts';
-import { temporaryDirectory } from '../unit/cluster/server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../unit/cluster/server/storage/temporaryDirectory.ts';
 import { cliPath } from './mcpClient.ts';
 
 const { startCluster }: { readonly startCluster: typeof StartCluster } = createRequire(import.meta.url)(

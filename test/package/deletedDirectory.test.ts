@@ -6,7 +6,7 @@ import { mkdirSync, renameSync, rmdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
-import { temporaryDirectory } from '../unit/cluster/server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../unit/cluster/server/storage/temporaryDirectory.ts';
 
 const cliPath = join(import.meta.dirname, '../../dist/cli.cjs');
 

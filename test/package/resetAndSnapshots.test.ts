@@ -7,7 +7,7 @@ import { Kafka, logLevel, Partitioners } from 'kafkajs';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
 import type { Cluster, startCluster as StartCluster } from '../../src/package/index.d.cts';
 import type { ClusterFile } from '../../src/services/project/clusterFile.ts';
-import { temporaryDirectory } from '../unit/cluster/server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../unit/cluster/server/storage/temporaryDirectory.ts';
 
 const { startCluster }: { readonly startCluster: typeof StartCluster } = createRequire(import.meta.url)(
   join(import.meta.dirname, '..', '..', 'dist', 'package', 'index.cjs'),

@@ -10,7 +10,7 @@ import { Kafka, logLevel } from 'kafkajs';
 import type { Cluster, startCluster as StartCluster } from '../../src/package/index.d.cts';
 import { createCertificate } from '../../src/services/savedClusters/certificate.ts';
 import { eventually } from '../conformance/support.ts';
-import { temporaryDirectory } from '../unit/cluster/server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../unit/cluster/server/storage/temporaryDirectory.ts';
 
 const entry = join(import.meta.dirname, '..', '..', 'dist', 'package', 'index.cjs');
 const loadEntry = (file: string): { readonly startCluster: typeof StartCluster } =>

@@ -1,7 +1,7 @@
 /** Starts an in-process cluster on a data directory and free ports, in the same way as the extension does. */
 import type { ServerOptions } from '../../src/cluster/server/control.ts';
-import type { MemoryFileStore } from '../../src/cluster/server/memoryFileStore.ts';
 import { startCluster } from '../../src/cluster/server/startCluster.ts';
+import type { MemoryFileStore } from '../../src/cluster/server/storage/memoryFileStore.ts';
 import { RawClient } from './rawClient.ts';
 
 export interface StoredCluster {

@@ -9,9 +9,9 @@ import type {
   ServerOptions,
   StorageLoss,
 } from '../../cluster/server/control.ts';
-import { runControlCommand } from '../../cluster/server/controlCommands.ts';
 import { NamingGuard } from '../../cluster/server/namingGuard.ts';
-import { StorageError } from '../../cluster/server/storageError.ts';
+import { runControlCommand } from '../../cluster/server/requests/controlCommands.ts';
+import { StorageError } from '../../cluster/server/storage/storageError.ts';
 import { defaultConvention } from '../../formats/naming/convention.ts';
 import { addFileListeners } from '../../services/project/addFileListeners.ts';
 import { withDiskLimit } from '../../services/project/diskLimit.ts';

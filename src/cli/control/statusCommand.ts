@@ -1,6 +1,6 @@
 /** The `status` command: prints the brokers, faults and memory use of an Eddy cluster, or its clients. */
 import { UsageError } from '../../base/errors.ts';
-import { formatDiskUsage, formatStatus, toStatusJson } from '../../cluster/server/formatStatus.ts';
+import { formatDiskUsage, formatStatus, toStatusJson } from '../../cluster/server/requests/formatStatus.ts';
 import { printResult } from '../admin/subcommands.ts';
 import { parseClusterArguments } from '../common/clusterCommand.ts';
 import { parseFormat } from '../common/formats.ts';

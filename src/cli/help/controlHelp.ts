@@ -1,5 +1,5 @@
 /** The help of `reset`, `fault` and `status`, which control a running Eddy cluster. */
-import { faultCommandHelp } from '../../cluster/server/controlCommands.ts';
+import { faultCommandHelp } from '../../cluster/server/requests/controlCommands.ts';
 import { brokerOnlyOptions, type CommandHelp, yesOption } from './commandHelp.ts';
 
 const failureCodes = '2 invalid arguments or not an Eddy cluster, 3 a cluster request failed.';

@@ -1,7 +1,7 @@
 /** The text of `--help`: the list of commands, and the options and examples of each command. */
 
 import { findSimilarName } from '../../base/findSimilarName.ts';
-import { controlCommandHelp } from '../../cluster/server/controlCommands.ts';
+import { controlCommandHelp } from '../../cluster/server/requests/controlCommands.ts';
 import { groupHelp, schemaHelp, topicHelp } from './adminHelp.ts';
 import { applyHelp } from './applyHelp.ts';
 import {

@@ -3,8 +3,8 @@
  */
 import type { Disposable } from '../../base/disposable.ts';
 import { Emitter } from '../../base/emitter.ts';
-import { handleClusterRequest } from '../../cluster/server/clusterRequests.ts';
-import { EventBatcher } from '../../cluster/server/eventBatcher.ts';
+import { EventBatcher } from '../../cluster/server/events/eventBatcher.ts';
+import { handleClusterRequest } from '../../cluster/server/requests/clusterRequests.ts';
 import type { KafkaServer } from '../../cluster/server/server.ts';
 import type { ServerHost } from '../../cluster/server/serverHost.ts';
 import type { ClusterControl } from '../../services/clusters/embedded/clusterControl.ts';

@@ -2,7 +2,7 @@
 import { errorMessage, UsageError } from '../../base/errors.ts';
 import type { ClusterSecurity } from '../../client/model.ts';
 import type { ServerOptions } from '../../cluster/server/control.ts';
-import { PortUnavailableError } from '../../cluster/server/portUnavailableError.ts';
+import { PortUnavailableError } from '../../cluster/server/network/portUnavailableError.ts';
 import type { KafkaServer } from '../../cluster/server/server.ts';
 import { startCluster } from '../../cluster/server/startCluster.ts';
 import { validateBrokerConfig, validateTopicConfig } from '../../cluster/server/validateConfigs.ts';

@@ -5,7 +5,7 @@
 import { errorStack } from '../../base/errors.ts';
 import type { ClusterSecurity } from '../../client/model.ts';
 import type { FindingHistory } from '../../cluster/server/monitor/findingHistory.ts';
-import { applyNodeRequest } from '../../cluster/server/nodeRequests.ts';
+import { applyNodeRequest } from '../../cluster/server/requests/nodeRequests.ts';
 import type { BrokerControl } from '../../services/run/faults.ts';
 import { printError, printErrorLines } from '../common/output.ts';
 import { launchCluster, mergeArguments, selectClusterFile } from './launchCluster.ts';

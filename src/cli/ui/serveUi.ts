@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { errorMessage, errorStack } from '../../base/errors.ts';
 import { getUserStateFolder } from '../../base/userStateFolder.ts';
-import { PortUnavailableError } from '../../cluster/server/portUnavailableError.ts';
+import { PortUnavailableError } from '../../cluster/server/network/portUnavailableError.ts';
 import { printError as log } from '../common/output.ts';
 import type { RunningUi, UiAddress } from '../launch/uiArguments.ts';
 import { loadSecret } from './accessToken.ts';

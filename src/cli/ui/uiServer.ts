@@ -16,7 +16,7 @@ import type { Duplex } from 'node:stream';
 import { type WebSocket, WebSocketServer } from 'ws';
 import { monotonicNow } from '../../base/clock.ts';
 import { errorMessage, errorStack } from '../../base/errors.ts';
-import { listenOnLoopback } from '../../cluster/server/loopback.ts';
+import { listenOnLoopback } from '../../cluster/server/network/loopback.ts';
 import { deriveToken, isSameToken } from './accessToken.ts';
 import type { Asset } from './assets.ts';
 import { type PageHandler, PageSocket } from './pageSocket.ts';

@@ -4,7 +4,6 @@ import { errorMessage, errorStack } from '../../base/errors.ts';
 import { type SaveSummary, writeSaveSummary } from '../../base/saveSummary.ts';
 import { TaskQueue } from '../../base/taskQueue.ts';
 import { schemasTopic } from '../../formats/schema/schemasTopic.ts';
-import { handleClusterRequest } from './clusterRequests.ts';
 import type {
   ClusterRequest,
   ClusterResponse,
@@ -12,17 +11,18 @@ import type {
   ControlMessage,
   ServerOptions,
 } from './control.ts';
-import { convertSavedData } from './convertSavedData.ts';
-import { EventBatcher } from './eventBatcher.ts';
-import { type InitialDisks, type LogFunction, MemoryFileStore } from './memoryFileStore.ts';
+import { EventBatcher } from './events/eventBatcher.ts';
 import { NamingGuard } from './namingGuard.ts';
-import { PortUnavailableError } from './portUnavailableError.ts';
-import { prepareRestore } from './prepareRestore.ts';
+import { PortUnavailableError } from './network/portUnavailableError.ts';
+import { handleClusterRequest } from './requests/clusterRequests.ts';
 import type { KafkaServer } from './server.ts';
-import { writeSnapshot } from './snapshotFile.ts';
 import { startCluster } from './startCluster.ts';
 import { isDisturbed } from './status.ts';
-import { StorageError } from './storageError.ts';
+import { convertSavedData } from './storage/convertSavedData.ts';
+import { type InitialDisks, type LogFunction, MemoryFileStore } from './storage/memoryFileStore.ts';
+import { prepareRestore } from './storage/prepareRestore.ts';
+import { writeSnapshot } from './storage/snapshotFile.ts';
+import { StorageError } from './storage/storageError.ts';
 
 const notRunningReason = 'The cluster is not running.';
 /** A series of deletions causes one save, when the brokers have executed them. */

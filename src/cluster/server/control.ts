@@ -23,20 +23,24 @@ import type {
 import type { LagPeriod } from '../diagnosis/lag/lagSeries.ts';
 import type { GroupProgress } from '../diagnosis/progress/groupProgress.ts';
 import type { DiagnosisReport } from '../diagnosis/report.ts';
-import type { AdditionalListener, ContainerListenerOptions } from './listenerOptions.ts';
-import type { ListenerSecurity } from './listenerSecurity.ts';
+import type { AdditionalListener, ContainerListenerOptions } from './network/listenerOptions.ts';
+import type { ListenerSecurity } from './security/listenerSecurity.ts';
 
 export type { Fault, FaultableApi, FaultEffect } from '../../formats/faults/fault.ts';
 export type { ErrorName } from '../../formats/protocol/errors.ts';
 export type { RequestTrace } from '../broker/clusterObserver.ts';
 export type { GroupEvent, RebalanceReason } from '../broker/group/groupEvents.ts';
-export type { AdditionalListener, ContainerListenerOptions, ContainerPort } from './listenerOptions.ts';
+export type {
+  AdditionalListener,
+  ContainerListenerOptions,
+  ContainerPort,
+} from './network/listenerOptions.ts';
 export type {
   AuthorizerSettings,
   ListenerSecurity,
   SaslMechanismName,
   TokenSettings,
-} from './listenerSecurity.ts';
+} from './security/listenerSecurity.ts';
 
 /**
  * When files are flushed to disk. `os` leaves it to the operating system, as Kafka does; data survives a

@@ -17,8 +17,8 @@ import type { HandlerResult } from '../registry/handlerContext.ts';
 import type { RegistryRecord } from '../registry/records.ts';
 import { RegistryApiError } from '../registry/registryApiError.ts';
 import { RegistryStore } from '../registry/registryStore.ts';
-import { findActiveController } from './clusterEventLog.ts';
 import { createMissingTopics } from './createMissingTopics.ts';
+import { findActiveController } from './events/clusterEventLog.ts';
 
 /**
  * The timeout of a registry request. It is long enough for several leader elections, and shorter than the

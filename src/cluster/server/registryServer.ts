@@ -11,9 +11,9 @@ import { RegistryApiError } from '../registry/registryApiError.ts';
 import { handleRegistryRequest, needsSchemaTools, type RegistryRequest } from '../registry/routes.ts';
 import type { SchemaTools } from '../registry/schemaInspector.ts';
 import type { ContainerListenerOptions, RegistryStatus } from './control.ts';
-import { ipv6LoopbackHost, type ListenContext, loopbackHost } from './loopback.ts';
-import { type OpenPort, openAdditionalPort, openPort } from './openPort.ts';
-import { PortUnavailableError } from './portUnavailableError.ts';
+import { ipv6LoopbackHost, type ListenContext, loopbackHost } from './network/loopback.ts';
+import { type OpenPort, openAdditionalPort, openPort } from './network/openPort.ts';
+import { PortUnavailableError } from './network/portUnavailableError.ts';
 import { RegistryLog, type RegistryLogHost } from './registryLog.ts';
 
 const maxBodyBytes = 4 * 1024 * 1024;

@@ -12,8 +12,6 @@ import { BrokerConfigs } from '../broker/config/configs.ts';
 import { FaultInjectingNetwork } from '../broker/faultInjectingNetwork.ts';
 import type { HoldMode } from '../diagnosis/events.ts';
 import { Alarm } from './alarm.ts';
-import { ClientSockets } from './clientSockets.ts';
-import { ClusterEventLog, findActiveController } from './clusterEventLog.ts';
 import type {
   BrokerAddress,
   Fault,
@@ -23,26 +21,25 @@ import type {
   ServerOptions,
 } from './control.ts';
 import { createMissingTopics } from './createMissingTopics.ts';
-import { createObserver } from './createObserver.ts';
-import { parseClockAdvance } from './duration.ts';
-import { emptyUserTopics } from './emptyUserTopics.ts';
+import { ClusterEventLog, findActiveController } from './events/clusterEventLog.ts';
+import { createObserver } from './events/createObserver.ts';
+import { MemoryMonitor } from './events/memoryMonitor.ts';
 import { HoldSelector } from './holdSelector.ts';
+import { ClusterMonitor } from './monitor/clusterMonitor.ts';
+import { ClientSockets } from './network/clientSockets.ts';
 import {
   closeListener,
   listClientIds,
   type NodeListener,
   openListeners,
   reopenListener,
-} from './listener.ts';
-import { loopbackHost } from './loopback.ts';
-import type { ClosedCluster, ExportedCluster } from './memoryFileStore.ts';
-import { MemoryMonitor } from './memoryMonitor.ts';
-import { ClusterMonitor } from './monitor/clusterMonitor.ts';
-import { describeListeners, listLoopbackPorts } from './nodeRoutes.ts';
-import { Persistence } from './persistence.ts';
-import { serveControlRequest } from './serveControlRequest.ts';
+} from './network/listener.ts';
+import { loopbackHost } from './network/loopback.ts';
+import { describeListeners, listLoopbackPorts } from './network/nodeRoutes.ts';
+import { parseClockAdvance } from './requests/duration.ts';
+import { emptyUserTopics } from './requests/emptyUserTopics.ts';
+import { serveControlRequest } from './requests/serveControlRequest.ts';
 import type { ServerHost } from './serverHost.ts';
-import { exportRunningCluster } from './snapshotFile.ts';
 import {
   getMemoryStatus,
   getNodeState,
@@ -51,6 +48,9 @@ import {
   noRegistryReason,
   readyNodeIds,
 } from './status.ts';
+import type { ClosedCluster, ExportedCluster } from './storage/memoryFileStore.ts';
+import { Persistence } from './storage/persistence.ts';
+import { exportRunningCluster } from './storage/snapshotFile.ts';
 import { toClusterOptions } from './toClusterOptions.ts';
 
 export class KafkaServer {

@@ -16,8 +16,8 @@ import type {
   StorageLoss,
   StorageOptions,
 } from './control.ts';
-import type { InitialDisks } from './memoryFileStore.ts';
 import type { RegistryServer } from './registryServer.ts';
+import type { InitialDisks } from './storage/memoryFileStore.ts';
 
 export interface ServerHost {
   readonly configs: Readonly<Record<string, string>>;

@@ -4,8 +4,8 @@
  */
 import { hostname, platform } from 'node:os';
 import type { ServerOptions } from './control.ts';
-import { loopbackHost } from './loopback.ts';
-import { checkListenerPorts } from './nodeRoutes.ts';
+import { loopbackHost } from './network/loopback.ts';
+import { checkListenerPorts } from './network/nodeRoutes.ts';
 import type { RegistryServer } from './registryServer.ts';
 import { KafkaServer } from './server.ts';
 import type { ServerHost } from './serverHost.ts';

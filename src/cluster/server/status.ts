@@ -2,7 +2,7 @@
 import type { Cluster } from '../broker/cluster.ts';
 import type { FaultInjectingNetwork } from '../broker/faultInjectingNetwork.ts';
 import type { MemoryStatus, NodeState, NodeStatus, RegistryStatus } from './control.ts';
-import type { NodeListener } from './listener.ts';
+import type { NodeListener } from './network/listener.ts';
 
 export const noRegistryReason = 'The cluster has no schema registry. Start the cluster with a registry.';
 

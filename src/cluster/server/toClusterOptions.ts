@@ -2,12 +2,12 @@
 import { codecs } from '../../formats/compression/codecs.ts';
 import type { ClusterOptions } from '../broker/clusterOptions.ts';
 import { newClusterId } from './clusterId.ts';
-import { toDiskBudgetOptions } from './diskSpace.ts';
-import type { NodeListener } from './listener.ts';
-import { loopbackHost } from './loopback.ts';
-import type { InitialDisks } from './memoryFileStore.ts';
-import { createSaslOptions } from './saslOptions.ts';
+import type { NodeListener } from './network/listener.ts';
+import { loopbackHost } from './network/loopback.ts';
+import { createSaslOptions } from './security/saslOptions.ts';
 import type { ServerHost } from './serverHost.ts';
+import { toDiskBudgetOptions } from './storage/diskSpace.ts';
+import type { InitialDisks } from './storage/memoryFileStore.ts';
 
 export function toClusterOptions(
   host: ServerHost,

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { temporaryDirectory } from '../../unit/cluster/server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../../unit/cluster/server/storage/temporaryDirectory.ts';
 
 const moduleUrl = new URL('../../../src/base/codeCache.ts', import.meta.url);
 

@@ -9,7 +9,7 @@ import { readSmallFile } from '../../../src/base/readSmallFile.ts';
 import { readClientConfig } from '../../../src/cli/common/clientConfig.ts';
 import { readAwsProfiles } from '../../../src/client/auth/awsProfiles.ts';
 import { planPortMoves } from '../../../src/services/clusters/embedded/planPortMoves.ts';
-import { temporaryDirectory } from '../../unit/cluster/server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../../unit/cluster/server/storage/temporaryDirectory.ts';
 
 describe('a UTF-16 file from PowerShell', () => {
   const directory = temporaryDirectory();

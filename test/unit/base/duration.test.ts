@@ -1,7 +1,7 @@
 /** Every place that accepts a duration uses the same syntax, with its own limits. */
 import assert from 'node:assert/strict';
 import { parseReadPosition } from '../../../src/client/consume/readPosition.ts';
-import { parseClockAdvance } from '../../../src/cluster/server/duration.ts';
+import { parseClockAdvance } from '../../../src/cluster/server/requests/duration.ts';
 import { readDuration, readStep } from '../../../src/formats/kafkaFile/steps.ts';
 import { readInterval } from '../../../src/formats/kafkaFile/values.ts';
 import { parseDashboardTime } from '../../../webview/messages/timeFormat.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { mock } from 'node:test';
 import { walkFiles } from '../../../src/analysis/workspace/files/walk.ts';
 import { readFolder } from '../../../src/base/readFolder.ts';
-import { temporaryDirectory } from '../cluster/server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../cluster/server/storage/temporaryDirectory.ts';
 
 describe('a folder in OneDrive', () => {
   const directory = temporaryDirectory();

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { replaceFile, replaceFileSync } from '../../../src/base/replaceFile.ts';
-import { temporaryDirectory } from '../cluster/server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../cluster/server/storage/temporaryDirectory.ts';
 import { useFileSystemDoubles } from '../fileSystemDoubles.ts';
 
 for (const replace of [replaceFile, replaceFileSync]) {

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { mock } from 'node:test';
 import { printError } from '../../../src/cli/common/output.ts';
 import type { StatusResponse } from '../../../src/cluster/server/control.ts';
-import { formatStatus } from '../../../src/cluster/server/formatStatus.ts';
+import { formatStatus } from '../../../src/cluster/server/requests/formatStatus.ts';
 import { parseFault } from '../../../src/formats/faults/faultSyntax.ts';
 
 describe('line breaks in output', () => {

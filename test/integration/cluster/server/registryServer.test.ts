@@ -7,13 +7,13 @@ import { json } from 'node:stream/consumers';
 import { ClusterClient } from '../../../../src/client/clusterClient.ts';
 import type { JsonFields } from '../../../../src/cluster/registry/model.ts';
 import type { ServerOptions } from '../../../../src/cluster/server/control.ts';
-import { MemoryFileStore } from '../../../../src/cluster/server/memoryFileStore.ts';
 import type { KafkaServer } from '../../../../src/cluster/server/server.ts';
 import { startCluster } from '../../../../src/cluster/server/startCluster.ts';
+import { MemoryFileStore } from '../../../../src/cluster/server/storage/memoryFileStore.ts';
 import { defaultConvention } from '../../../../src/formats/naming/convention.ts';
 import { findViolation } from '../../../../src/formats/naming/policy.ts';
 import { findRegistry } from '../../../../src/services/clusters/embedded/probe.ts';
-import { temporaryDirectory } from '../../../unit/cluster/server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../../../unit/cluster/server/storage/temporaryDirectory.ts';
 
 describe('the embedded schema registry', () => {
   const opened: { close(): Promise<unknown> }[] = [];

@@ -5,7 +5,7 @@ import { type Consumer, Kafka, logLevel } from 'kafkajs';
 import type { ServerOptions } from '../../../../src/cluster/server/control.ts';
 import type { KafkaServer } from '../../../../src/cluster/server/server.ts';
 import { startCluster } from '../../../../src/cluster/server/startCluster.ts';
-import { temporaryDirectory } from '../../../unit/cluster/server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../../../unit/cluster/server/storage/temporaryDirectory.ts';
 
 const host = {
   onFailure: (error: unknown) => {

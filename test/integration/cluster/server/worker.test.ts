@@ -6,7 +6,7 @@ import type { ServerOptions } from '../../../../src/cluster/server/control.ts';
 import { EmbeddedCluster } from '../../../../src/services/clusters/embedded/embeddedCluster.ts';
 import { createClusterWorker } from '../../../../src/services/threads/controlChannel.ts';
 import { RawClient } from '../../../storedData/rawClient.ts';
-import { temporaryDirectory } from '../../../unit/cluster/server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../../../unit/cluster/server/storage/temporaryDirectory.ts';
 
 const worker = join(import.meta.dirname, '../../../../src/cluster/server/worker.ts');
 

@@ -7,7 +7,7 @@ import { resolveDataPaths } from '../../../../src/services/clusters/embedded/dat
 import { noSecurity } from '../../../../src/services/clusters/embedded/embeddedSecurity.ts';
 import { cleanUp, eventually } from '../../../conformance/support.ts';
 import { RawClient } from '../../../storedData/rawClient.ts';
-import { temporaryDirectory } from '../../../unit/cluster/server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../../../unit/cluster/server/storage/temporaryDirectory.ts';
 import { resetUser, stub, user, workspace } from '../../../unit/editor/fakeVscode.ts';
 
 const { LocalCluster } = await import('../../../../src/editor/clusters/localCluster.ts');

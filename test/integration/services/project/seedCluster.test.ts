@@ -7,7 +7,7 @@ import { ClusterClient } from '../../../../src/client/clusterClient.ts';
 import type { KafkaServer } from '../../../../src/cluster/server/server.ts';
 import { startCluster } from '../../../../src/cluster/server/startCluster.ts';
 import { reseedCluster, seedCluster } from '../../../../src/services/project/seedCluster.ts';
-import { temporaryDirectory } from '../../../unit/cluster/server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../../../unit/cluster/server/storage/temporaryDirectory.ts';
 
 const textBlock = 'PRODUCER first\ntopic: orders\nhello\n';
 const createAvroBlock = (id: string) =>

@@ -4,7 +4,7 @@ import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../../../../src/base/errors.ts';
 import { readClientConfig } from '../../../../src/cli/common/clientConfig.ts';
-import { temporaryDirectory } from '../../cluster/server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../../cluster/server/storage/temporaryDirectory.ts';
 import { fixture } from '../../services/savedClusters/keyStore/support.ts';
 
 describe('readClientConfig', () => {

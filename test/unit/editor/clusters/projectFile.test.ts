@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { temporaryDirectory } from '../../cluster/server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../../cluster/server/storage/temporaryDirectory.ts';
 import { resetUser, stub, user, workspace } from '../fakeVscode.ts';
 
 const { findProjectFile } = await import('../../../../src/editor/clusters/projectFile.ts');

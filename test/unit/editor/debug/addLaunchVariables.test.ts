@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { addLaunchVariables } from '../../../../src/editor/debug/addLaunchVariables.ts';
 import { getClusterVariables } from '../../../../src/services/project/clusterVariables.ts';
-import { temporaryDirectory } from '../../cluster/server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../../cluster/server/storage/temporaryDirectory.ts';
 
 describe('addLaunchVariables', () => {
   const directory = temporaryDirectory();

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { mock } from 'node:test';
-import { temporaryDirectory } from '../../cluster/server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../../cluster/server/storage/temporaryDirectory.ts';
 import { useFakeClock } from '../../fakeClock.ts';
 import { stub, withStubs, workspace } from '../fakeVscode.ts';
 

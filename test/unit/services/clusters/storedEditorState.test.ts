@@ -11,7 +11,7 @@ import { SavedFilters } from '../../../../src/views/dashboard/messages/savedFilt
 import { parseSavedState } from '../../../../webview/messages/savedState.ts';
 import { globalStates, secrets, workspaceState } from '../../../storedData/editorState.ts';
 import { unpack } from '../../../storedData/packed.ts';
-import { temporaryDirectory } from '../../cluster/server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../../cluster/server/storage/temporaryDirectory.ts';
 
 describe('editor state of earlier versions', () => {
   const directory = temporaryDirectory();

@@ -10,7 +10,7 @@ import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { toNodeTlsOptions } from '../../../../src/client/auth/tlsOptions.ts';
 import { loadTlsOptions } from '../../../../src/services/savedClusters/loadTlsOptions.ts';
 import type { ClusterSecrets, SavedAccess } from '../../../../src/services/savedClusters/savedCluster.ts';
-import { temporaryDirectory } from '../../cluster/server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../../cluster/server/storage/temporaryDirectory.ts';
 import { fixture } from './keyStore/support.ts';
 
 const load = (saved: SavedAccess, secrets: ClusterSecrets = {}) =>

@@ -17,7 +17,7 @@ import {
 } from '../../../../../src/services/clusters/embedded/preparation.ts';
 import type { RestartReason } from '../../../../../src/services/clusters/embedded/startPlan.ts';
 import type { ClusterFile } from '../../../../../src/services/project/clusterFile.ts';
-import { temporaryDirectory } from '../../../../unit/cluster/server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../../../../unit/cluster/server/storage/temporaryDirectory.ts';
 
 const options = {
   ports: [0],

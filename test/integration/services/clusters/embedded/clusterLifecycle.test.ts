@@ -21,7 +21,7 @@ import {
 } from '../../../../../src/services/clusters/embedded/savedDataStore.ts';
 import { readAppliedFile, writeAppliedFile } from '../../../../../src/services/project/appliedFile.ts';
 import { unpack } from '../../../../storedData/packed.ts';
-import { temporaryDirectory } from '../../../../unit/cluster/server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../../../../unit/cluster/server/storage/temporaryDirectory.ts';
 import { useFileSystemDoubles } from '../../../../unit/fileSystemDoubles.ts';
 import { LifecycleFaults } from './lifecycleFaults.ts';
 import { TestWindow } from './testWindow.ts';

@@ -10,7 +10,7 @@ import {
   requestHandOver,
   serveClusterRequests,
 } from '../../../../../src/services/clusters/embedded/handOver.ts';
-import { temporaryDirectory } from '../../../../unit/cluster/server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../../../../unit/cluster/server/storage/temporaryDirectory.ts';
 import { useFakeClock } from '../../../../unit/fakeClock.ts';
 
 const never = new Promise<void>(() => {});

@@ -6,7 +6,7 @@
  */
 import assert from 'node:assert/strict';
 import { seededRandom } from '../../../../simulation/seededRandom.ts';
-import { temporaryDirectory } from '../../../../unit/cluster/server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../../../../unit/cluster/server/storage/temporaryDirectory.ts';
 import { useFileSystemDoubles } from '../../../../unit/fileSystemDoubles.ts';
 import { LifecycleFaults } from './lifecycleFaults.ts';
 import { TestWindow } from './testWindow.ts';

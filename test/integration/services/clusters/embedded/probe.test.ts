@@ -11,7 +11,7 @@ import {
 } from '../../../../../src/services/clusters/embedded/embeddedSecurity.ts';
 import { KeyStore } from '../../../../../src/services/clusters/embedded/keyStore.ts';
 import { isThisMachine, probeCluster } from '../../../../../src/services/clusters/embedded/probe.ts';
-import { temporaryDirectory } from '../../../../unit/cluster/server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../../../../unit/cluster/server/storage/temporaryDirectory.ts';
 
 describe('probeCluster', () => {
   const directory = temporaryDirectory();

@@ -9,7 +9,7 @@ import {
   listCandidateDirectories,
   resolveDataPaths,
 } from '../../../../../src/services/clusters/embedded/dataPaths.ts';
-import { temporaryDirectory } from '../../../cluster/server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../../../cluster/server/storage/temporaryDirectory.ts';
 
 describe('workspace data directories', () => {
   const root = temporaryDirectory();

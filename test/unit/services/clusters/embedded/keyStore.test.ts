@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { sanitizeSecuritySettings } from '../../../../../src/services/clusters/embedded/embeddedSecurity.ts';
 import { KeyStore } from '../../../../../src/services/clusters/embedded/keyStore.ts';
-import { temporaryDirectory } from '../../../cluster/server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../../../cluster/server/storage/temporaryDirectory.ts';
 import { useFileSystemDoubles } from '../../../fileSystemDoubles.ts';
 
 describe('KeyStore', () => {

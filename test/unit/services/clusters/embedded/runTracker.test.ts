@@ -12,7 +12,7 @@ import {
   RunTracker,
   removeExpiredMemoryFiles,
 } from '../../../../../src/services/clusters/embedded/runTracker.ts';
-import { temporaryDirectory } from '../../../cluster/server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../../../cluster/server/storage/temporaryDirectory.ts';
 
 const hourSeconds = 60 * 60;
 const options: ServerOptions = {

@@ -14,7 +14,7 @@ import {
   readStoredAppliedFile,
 } from '../../../../../src/services/clusters/embedded/storedData.ts';
 import { writeAppliedFile } from '../../../../../src/services/project/appliedFile.ts';
-import { temporaryDirectory } from '../../../cluster/server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../../../cluster/server/storage/temporaryDirectory.ts';
 
 const applied = { content: { brokers: 2 } };
 

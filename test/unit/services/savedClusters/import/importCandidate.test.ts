@@ -8,7 +8,7 @@ import {
   importCandidate,
   locateNote,
 } from '../../../../../src/services/savedClusters/import/importCandidate.ts';
-import { temporaryDirectory } from '../../../cluster/server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../../../cluster/server/storage/temporaryDirectory.ts';
 
 const placeholder = (name: string): string => `\${${name}}`;
 const login = (password: string): readonly string[] => [

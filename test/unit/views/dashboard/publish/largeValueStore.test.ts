@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createLargeValueStore } from '../../../../../src/views/dashboard/publish/largeValueStore.ts';
-import { temporaryDirectory } from '../../../cluster/server/temporaryDirectory.ts';
+import { temporaryDirectory } from '../../../cluster/server/storage/temporaryDirectory.ts';
 
 describe('large value store', () => {
   const directory = temporaryDirectory();

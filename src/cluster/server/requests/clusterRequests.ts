@@ -1,0 +1,85 @@
+/** Executes the requests that a running cluster accepts from its host and through its Kafka ports. */
+import type { ClusterRequest, ClusterResponse, NodeRequest } from '../control.ts';
+import type { EventBatcher } from '../events/eventBatcher.ts';
+import type { KafkaServer } from '../server.ts';
+import { applyNodeRequest } from './nodeRequests.ts';
+
+type Timeline = Pick<EventBatcher, 'addEvent' | 'removeEvent'>;
+
+/** @throws RangeError if the request is invalid, or PortUnavailableError if a node cannot start */
+export async function handleClusterRequest(
+  server: KafkaServer,
+  request: ClusterRequest,
+  timeline?: Timeline,
+): Promise<ClusterResponse> {
+  switch (request.type) {
+    case 'checkGroup':
+      return { type: 'groupChecked', obstacle: server.monitor.groups.findObstacle(request.condition) };
+    case 'listStoppedMembers':
+      return { type: 'stoppedMembers', memberIds: server.monitor.groups.listStoppedMembers(request.groupId) };
+    case 'readProgress':
+      return { type: 'progress', groups: server.monitor.groups.readProgress(request.groupId) };
+    case 'readLag': {
+      const { recorder } = server.monitor.groups.lag;
+      return {
+        type: 'lag',
+        periods: recorder.read(request.groupId, request.topic, request.spanMs, Date.now()),
+      };
+    }
+    case 'countMessages':
+      return { type: 'messageCounts', counts: server.monitor.groups.countMessages(request.topics) };
+    case 'listOwnRanges':
+      return { type: 'ownRanges', ranges: server.monitor.listOwnRanges(request.topic) };
+    case 'readHistory':
+      return { type: 'history', histories: server.monitor.readHistory(request.partitions) };
+    case 'listExceptions':
+      return { type: 'exceptions', partitions: server.monitor.listExceptions(request.topics) };
+    case 'diagnose':
+      return { type: 'diagnosis', report: server.monitor.diagnose() };
+    case 'listClients':
+      return { type: 'clients', list: server.monitor.listClients() };
+    case 'listPublishers':
+      return {
+        type: 'topicPublishers',
+        publishers: server.monitor.listPublishers(),
+        members: server.monitor.groups.listMemberProcesses(),
+        readers: server.monitor.readStandaloneReaders().list(),
+      };
+    case 'findPublishers':
+      return {
+        type: 'publishers',
+        clientIds: request.positions.map((position) => server.monitor.findPublisher(position)),
+      };
+    case 'status': {
+      const { nodes, isReady, readyNodeIds, memory, requests, clients, schemaRegistry } = server;
+      return { type: 'status', nodes, isReady, readyNodeIds, memory, requests, clients, schemaRegistry };
+    }
+    case 'advance':
+      server.advance(request.by);
+      return { type: 'done' };
+    case 'holdConsumer':
+      server.holds.setConsumer(request);
+      return { type: 'done' };
+    case 'reset':
+      return { type: 'done', keptTopics: await server.resetMessages() };
+    default:
+      await changeNode(server, request, timeline);
+      return { type: 'done' };
+  }
+}
+
+async function changeNode(
+  server: KafkaServer,
+  request: NodeRequest,
+  timeline: Timeline | undefined,
+): Promise<void> {
+  // Add the event first, so that the timeline shows the cause before its effects.
+  const event = { type: 'nodeAction', at: Date.now(), request } as const;
+  timeline?.addEvent(event);
+  try {
+    await applyNodeRequest(server, request);
+  } catch (error) {
+    timeline?.removeEvent(event);
+    throw error;
+  }
+}

@@ -1,0 +1,250 @@
+/**
+ * Performs the queued file operations, one step at a time. If the process dies, the files therefore reflect a
+ * single point in the cluster's history. This class does not decide what is written.
+ */
+
+import { writevSync } from 'node:fs';
+import type { FileHandle } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { errorCode } from '../../../base/errors.ts';
+import { makeDirectory } from '../../../base/makeDirectory.ts';
+import { open, rename, rm, truncate } from '../../../base/retryingFs.ts';
+import { retryWhileBusy } from '../../../base/retryWhileBusy.ts';
+import type { FileOperation, StorageQueue, StorageStep } from '../../broker/storage/storageQueue.ts';
+import type { FlushPolicy } from '../control.ts';
+import { UnsyncedFiles } from './unsyncedFiles.ts';
+
+/** The number of files that stay open between appends. */
+const maxOpenFiles = 200;
+/** The number of files that are opened or flushed concurrently. */
+const maxConcurrentFiles = 4;
+/** The suffix of the temporary file that atomically replaces another. */
+export const temporarySuffix = '.tmp';
+
+export interface FileStorageHost {
+  /** All operations up to this queue position are written, and flushed if the policy requires it. */
+  onWritten(position: number): void;
+  /** A write failed. No further writes are attempted. */
+  onError(error: unknown): void;
+}
+
+export class FileStorage {
+  readonly #root: string;
+  readonly #queue: StorageQueue;
+  readonly #flush: FlushPolicy;
+  readonly #host: FileStorageHost;
+  /** The files that are open for appending. */
+  readonly #handles = new Map<string, FileHandle>();
+  readonly #unsynced = new UnsyncedFiles();
+  #draining: Promise<void> | undefined;
+  #hasFailed = false;
+  #onProgress: (() => void) | undefined;
+
+  constructor(root: string, queue: StorageQueue, flush: FlushPolicy, host: FileStorageHost) {
+    this.#root = root;
+    this.#queue = queue;
+    this.#flush = flush;
+    this.#host = host;
+  }
+
+  /** Starts processing the queue, unless that is already in progress. */
+  drain(): void {
+    if (this.#draining !== undefined || this.#hasFailed || this.#queue.isEmpty) return;
+    this.#draining = this.#drain()
+      .catch((error: unknown) => {
+        this.#hasFailed = true;
+        this.#host.onError(error);
+      })
+      .finally(() => {
+        this.#draining = undefined;
+        this.drain();
+      });
+  }
+
+  /**
+   * Writes the remaining operations and closes the files.
+   * @param onProgress called after each operation, and after each flushed file
+   */
+  async close(onProgress?: () => void): Promise<void> {
+    this.#onProgress = onProgress;
+    await this.#draining;
+    this.drain();
+    await this.#draining;
+    for (const handle of this.#handles.values()) await handle.close();
+    this.#handles.clear();
+  }
+
+  async #drain(): Promise<void> {
+    while (!this.#queue.isEmpty) {
+      const { operationCount } = this.#queue;
+      for (const step of this.#queue.take()) {
+        await this.#performStep(step);
+        // Flush after each step, so that a power failure cannot persist a step without the previous one.
+        if (this.#flush === 'always') await this.#sync();
+      }
+      this.#host.onWritten(operationCount);
+    }
+  }
+
+  async #performStep(step: StorageStep): Promise<void> {
+    await forEachConcurrently(maxConcurrentFiles, step, async (sequence) => {
+      for (const operation of sequence) await this.#performOperation(operation);
+      if (this.#handles.size > maxOpenFiles) for (const { path } of sequence) await this.#close(path);
+    });
+    // Otherwise, closed segments would keep all handles, and each append would open its file again.
+    const [oldest] = this.#handles.keys();
+    if (oldest !== undefined && this.#handles.size >= maxOpenFiles) await this.#close(oldest);
+  }
+
+  async #performOperation(operation: FileOperation): Promise<void> {
+    const { path } = operation;
+    switch (operation.kind) {
+      case 'append':
+        await this.#append(path, operation.parts);
+        break;
+      case 'truncate':
+        await truncate(join(this.#root, path), operation.size);
+        this.#unsynced.fileChanged(path);
+        break;
+      case 'replace':
+        await this.#replace(path, operation.bytes);
+        break;
+      case 'remove':
+        await this.#closeWithin(path);
+        this.#unsynced.remove(path);
+        await rm(join(this.#root, path), { recursive: true, force: true });
+        this.#unsynced.directoryChanged(dirname(path));
+        break;
+      case 'rename':
+        await this.#closeWithin(path);
+        await rename(join(this.#root, path), join(this.#root, operation.to));
+        this.#unsynced.renamed(path, operation.to);
+        break;
+      case 'sync':
+        await this.#sync();
+        break;
+    }
+    this.#onProgress?.();
+  }
+
+  async #append(path: string, parts: readonly Buffer[]): Promise<void> {
+    const handle = await this.#open(path);
+    this.#unsynced.fileChanged(path);
+    await writeFully(handle, parts);
+  }
+
+  /** Writes a temporary file and renames it, as Kafka does for checkpoints. */
+  async #replace(path: string, bytes: Buffer): Promise<void> {
+    await this.#close(path);
+    const temporaryPath = `${path}${temporarySuffix}`;
+    const handle = await this.#create(temporaryPath, 'w');
+    try {
+      await writeFully(handle, [bytes]);
+      if (this.#flush === 'always') await handle.sync();
+    } finally {
+      await handle.close();
+    }
+    await rename(join(this.#root, temporaryPath), join(this.#root, path));
+    if (this.#flush === 'always') this.#unsynced.remove(path);
+    else this.#unsynced.fileChanged(path);
+    this.#unsynced.directoryChanged(dirname(path));
+  }
+
+  async #open(path: string): Promise<FileHandle> {
+    const openHandle = this.#handles.get(path);
+    if (openHandle !== undefined) return openHandle;
+    const handle = await this.#create(path, 'a');
+    this.#handles.set(path, handle);
+    this.#unsynced.directoryChanged(dirname(path));
+    return handle;
+  }
+
+  async #create(path: string, flags: 'a' | 'w'): Promise<FileHandle> {
+    const file = join(this.#root, path);
+    try {
+      return await open(file, flags);
+    } catch (error) {
+      if (errorCode(error) !== 'ENOENT') throw error;
+      await makeDirectory(dirname(file));
+      this.#unsynced.directoryChanged(dirname(dirname(path)));
+      return await open(file, flags);
+    }
+  }
+
+  /** Closes the file, or all files in the directory, before it is removed or renamed. */
+  async #closeWithin(path: string): Promise<void> {
+    const isWithin = (name: string): boolean => name === path || name.startsWith(`${path}/`);
+    for (const name of [...this.#handles.keys()].filter(isWithin)) await this.#close(name);
+  }
+
+  async #close(path: string): Promise<void> {
+    await this.#handles.get(path)?.close();
+    this.#handles.delete(path);
+  }
+
+  /** Flushes all changes to disk, so that they survive a power failure. */
+  async #sync(): Promise<void> {
+    await this.#syncPaths(this.#unsynced.files, 'r+');
+    // Windows cannot flush a directory.
+    const directories = process.platform === 'win32' ? [] : this.#unsynced.directories;
+    await this.#syncPaths(directories, 'r');
+    this.#unsynced.clear();
+  }
+
+  async #syncPaths(paths: readonly string[], flags: 'r' | 'r+'): Promise<void> {
+    await forEachConcurrently(maxConcurrentFiles, paths, async (path) => {
+      await this.#syncPath(path, flags);
+      this.#onProgress?.();
+    });
+  }
+
+  async #syncPath(path: string, flags: 'r' | 'r+'): Promise<void> {
+    const openHandle = this.#handles.get(path);
+    if (openHandle !== undefined) {
+      await openHandle.datasync();
+      return;
+    }
+    const handle = await open(join(this.#root, path), flags);
+    try {
+      await handle.sync();
+    } finally {
+      await handle.close();
+    }
+  }
+}
+
+/**
+ * Writes synchronously, because a copy to the page cache costs less than a round trip to the thread pool. The
+ * responses wait for the write in either case.
+ *
+ * Only a single call is retried. Repeating all calls would duplicate the bytes that are already written.
+ */
+async function writeFully(handle: FileHandle, parts: readonly Buffer[]): Promise<void> {
+  let remaining = parts;
+  while (remaining.length > 0) {
+    const writtenBytes = await retryWhileBusy(() => writevSync(handle.fd, remaining));
+    remaining = skipBytes(remaining, writtenBytes);
+  }
+}
+
+function skipBytes(parts: readonly Buffer[], count: number): readonly Buffer[] {
+  let offset = count;
+  for (const [index, part] of parts.entries()) {
+    if (offset < part.length) return [part.subarray(offset), ...parts.slice(index + 1)];
+    offset -= part.length;
+  }
+  return [];
+}
+
+/** Runs `action` for each item, with at most `concurrency` calls in progress. */
+async function forEachConcurrently<Item>(
+  concurrency: number,
+  items: readonly Item[],
+  action: (item: Item) => Promise<void>,
+): Promise<void> {
+  const iterator = items.values();
+  const runWorker = async (): Promise<void> => {
+    for (const item of iterator) await action(item);
+  };
+  await Promise.all(Array.from({ length: Math.min(concurrency, items.length) }, runWorker));
+}

@@ -1,0 +1,49 @@
+/**
+ * Does every step of a snapshot's restore that can be rejected, while the cluster is still running. The
+ * caller then closes the cluster and starts the next one.
+ */
+import type { ServerOptions } from '../control.ts';
+import type { KafkaServer } from '../server.ts';
+import type { InitialDisks } from './memoryFileStore.ts';
+import { readSnapshot, type SnapshotTarget, streamSnapshot } from './snapshotFile.ts';
+import { stageRestore } from './stagedRestore.ts';
+
+/** The arguments of the next start. */
+export interface PreparedRestore {
+  readonly options: ServerOptions;
+  /** Undefined for a stored cluster, which reads the snapshot's files from its directory. */
+  readonly disks: InitialDisks | undefined;
+}
+
+/**
+ * The cluster retains its ID, because connected clients and the marker of a seeded cluster refer to it.
+ * @param startOptions the options with which `server` was started
+ * @throws RangeError or StorageError; the cluster is then unchanged
+ */
+export async function prepareRestore(
+  path: string,
+  server: KafkaServer,
+  startOptions: ServerOptions,
+  log: SnapshotTarget['log'],
+): Promise<PreparedRestore> {
+  const { clusterId, listening, memory } = server;
+  const nodeIds = listening.map(({ nodeId }) => nodeId);
+  const target = { nodeIds, limitBytes: memory.limitBytes, log };
+  // The initial topics are not created, so that the cluster has exactly the topics of the snapshot.
+  const options = { ...withAssignedPorts(startOptions, server), topics: [] };
+  const { storage } = options;
+  if (storage === undefined) return { options, disks: { ...readSnapshot(path, target), clusterId } };
+  await streamSnapshot(path, target, (nodes) => stageRestore(storage, nodes, clusterId));
+  return { options, disks: undefined };
+}
+
+/** Replaces port 0 with the ports that the system has assigned. */
+function withAssignedPorts(options: ServerOptions, server: KafkaServer): ServerOptions {
+  const registryUrl = server.schemaRegistry?.url;
+  return {
+    ...options,
+    ports: server.listening.map(({ port }) => port),
+    ...(options.schemaRegistryPort === 0 &&
+      registryUrl !== undefined && { schemaRegistryPort: Number(new URL(registryUrl).port) }),
+  };
+}

@@ -1,0 +1,138 @@
+/**
+ * Saves a running cluster to a snapshot, and checks a snapshot before it replaces the cluster's data. A
+ * snapshot is a memory file with checksums that contains all messages.
+ */
+
+import { closeSync, mkdirSync, openSync, statSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { errorCode, errorMessage } from '../../../base/errors.ts';
+import { retryWhileBusySync } from '../../../base/retryWhileBusy.ts';
+import type { Cluster } from '../../broker/cluster.ts';
+import { metadataDirectory } from '../../broker/storage/nodeDirectory.ts';
+import { metaPropertiesName } from '../../broker/storage/nodeFiles.ts';
+import type { StoredFiles } from '../../broker/storage/storage.ts';
+import type { StorageLoss } from '../control.ts';
+import { listMemoryFile, type MemoryFileContents, readMemoryFile, saveCompleteFile } from './memoryFile.ts';
+import {
+  type ExportedCluster,
+  exportCluster,
+  type InitialDisks,
+  recoverMemoryFile,
+} from './memoryFileStore.ts';
+import { requireWithinLimit } from './requireWithinLimit.ts';
+
+/** The cluster that a snapshot must fit. */
+export interface SnapshotTarget {
+  readonly nodeIds: readonly number[];
+  readonly limitBytes: number;
+  log(message: string, loss?: StorageLoss): void;
+}
+
+/**
+ * Internal topics may exceed the limit, so a snapshot can be larger than its own cluster's limit. Scripts can
+ * rely on this ratio for user topics too.
+ */
+const maxSizeToLimitRatio = 2;
+const mebibyte = 1024 * 1024;
+/** A file in a broker's directory or one level below it. */
+const nodeFilePath = /^(?!\.\.\/)([\w.-]+\/)?(?!\.\.$)[\w.-]+$/;
+
+/** Returns the files that a clean shutdown would leave now. Write them before the brokers run again. */
+export function exportRunningCluster(cluster: Cluster): ExportedCluster {
+  const brokerEpochs = new Map<number, number>();
+  for (const nodeId of cluster.nodeIds) {
+    const broker = cluster.broker(nodeId);
+    broker?.replicas.checkpointAll();
+    if (broker !== undefined && broker.brokerEpoch !== -1) brokerEpochs.set(nodeId, broker.brokerEpoch);
+  }
+  return exportCluster(cluster, brokerEpochs);
+}
+
+/**
+ * Blocks the brokers, so the state is consistent.
+ * @throws RangeError if the file cannot be written; an existing file is then unchanged
+ */
+export function writeSnapshot(path: string, nodes: ExportedCluster): void {
+  try {
+    mkdirSync(dirname(path), { recursive: true });
+    saveCompleteFile(path, nodes);
+  } catch (cause) {
+    throw new RangeError(`The snapshot ${path} was not saved: ${errorMessage(cause)}`, { cause });
+  }
+}
+
+/**
+ * Loads a snapshot for a cluster in memory.
+ * @throws RangeError if the snapshot is missing or damaged, or does not fit the cluster
+ */
+export function readSnapshot(path: string, target: SnapshotTarget): InitialDisks {
+  return rejectOnError(path, () => {
+    const sizeBytes = measureFile(path);
+    if (sizeBytes > target.limitBytes * maxSizeToLimitRatio)
+      throw new Error(
+        `Its ${Math.ceil(sizeBytes / mebibyte)} MiB exceed the memory limit. Start the cluster with a higher limit.`,
+      );
+    const contents = retryWhileBusySync(() => readMemoryFile(path));
+    return recoverMemoryFile(validate(contents, target), target.nodeIds, target.log);
+  });
+}
+
+/**
+ * Checks a snapshot for a cluster on disk, and passes its files to `copy` without loading them.
+ * @throws RangeError if the snapshot is missing or damaged, or does not fit the cluster
+ */
+export async function streamSnapshot(
+  path: string,
+  target: SnapshotTarget,
+  copy: (nodes: MemoryFileContents['nodes']) => Promise<void>,
+): Promise<void> {
+  const file = rejectOnError(path, () => {
+    measureFile(path);
+    return retryWhileBusySync(() => openSync(path, 'r'));
+  });
+  try {
+    const { nodes, missing } = rejectOnError(path, () => validate(listMemoryFile(file), target));
+    // Unusable metadata would fail the start, after the current data has been replaced.
+    const metadata = new Map(Array.from(nodes, ([nodeId, files]) => [nodeId, selectMetadata(files)]));
+    rejectOnError(path, () => recoverMemoryFile({ nodes: metadata, missing }, target.nodeIds, target.log));
+    await copy(nodes);
+  } finally {
+    closeSync(file);
+  }
+}
+
+function selectMetadata(files: StoredFiles): StoredFiles {
+  return new Map(
+    [...files].filter(([name]) => name === metaPropertiesName || name.startsWith(`${metadataDirectory}/`)),
+  );
+}
+
+function rejectOnError<Result>(path: string, action: () => Result): Result {
+  try {
+    return action();
+  } catch (error) {
+    const reason = errorCode(error) === 'ENOENT' ? 'The file does not exist.' : errorMessage(error);
+    throw new RangeError(`The snapshot ${path} was not restored, and the cluster is unchanged. ${reason}`);
+  }
+}
+
+function measureFile(path: string): number {
+  const stats = statSync(path);
+  if (!stats.isFile()) throw new Error('The path is not a file.');
+  return stats.size;
+}
+
+function validate(
+  contents: MemoryFileContents | undefined,
+  { nodeIds, limitBytes }: SnapshotTarget,
+): MemoryFileContents {
+  const paths = [...(contents?.nodes.values() ?? [])].flatMap((files) => [...files.keys()]);
+  if (contents === undefined || !paths.every((name) => nodeFilePath.test(name)))
+    throw new Error('The file is damaged or is not a snapshot. Use another snapshot.');
+  if (contents.nodes.size !== nodeIds.length || !nodeIds.every((nodeId) => contents.nodes.has(nodeId)))
+    throw new Error(
+      `Its broker count is ${contents.nodes.size}, not ${nodeIds.length}. Start the cluster with the same count.`,
+    );
+  requireWithinLimit(contents.nodes, limitBytes, maxSizeToLimitRatio);
+  return contents;
+}

@@ -1,0 +1,72 @@
+/**
+ * Replaces the brokers' directories in a data directory with the files of a snapshot. The files are written
+ * next to the current data first. Renaming their folder commits the restore, and the next start completes it.
+ * A full disk or a crash therefore leaves either the old data or the snapshot.
+ */
+
+import { existsSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { makeDirectory } from '../../../base/makeDirectory.ts';
+import { readdir, rename, rm, utimes, writeFile } from '../../../base/retryingFs.ts';
+import { randomUuid } from '../../broker/randomUuid.ts';
+import { metaPropertiesName, writeMetaProperties } from '../../broker/storage/nodeFiles.ts';
+import { fileParts, fileSize, type StoredFiles } from '../../broker/storage/storage.ts';
+import type { StorageOptions } from '../control.ts';
+import { nodeDirectoryName } from './dataDirectory.ts';
+import { DirectoryAliases } from './directoryAliases.ts';
+import { requireRoomForCopy } from './diskSpace.ts';
+import { StorageError } from './storageError.ts';
+
+const incompleteName = '.eddy-restore.tmp';
+const committedName = '.eddy-restore';
+const recursively = { recursive: true, force: true };
+
+/**
+ * Writes and commits the files. The caller holds the directory's lock.
+ * @throws StorageError if the files do not fit or cannot be written; the current data is then unchanged
+ */
+export async function stageRestore(
+  { directory, flush }: StorageOptions,
+  nodes: ReadonlyMap<number, StoredFiles>,
+  clusterId: string,
+): Promise<void> {
+  const incomplete = join(directory, incompleteName);
+  try {
+    const allFiles = [...nodes.values()].flatMap((files) => [...files.values()]);
+    requireRoomForCopy(
+      directory,
+      allFiles.reduce((sum, file) => sum + fileSize(file), 0),
+    );
+    for (const [nodeId, files] of nodes) {
+      const properties = writeMetaProperties({ clusterId, nodeId, directoryId: randomUuid(Math.random) });
+      const aliases = new DirectoryAliases(directory);
+      for (const [name, file] of files) {
+        const path = join(incomplete, nodeDirectoryName(nodeId), aliases.resolve(name));
+        await makeDirectory(dirname(path));
+        // A retry needs a new iterator.
+        const parts = { [Symbol.iterator]: () => fileParts(file) };
+        await writeFile(path, name === metaPropertiesName ? properties : parts, {
+          flush: flush === 'always',
+        });
+        // Retention uses this time for segments without timestamps.
+        await utimes(path, new Date(file.modified), new Date(file.modified));
+      }
+    }
+    await rename(incomplete, join(directory, committedName));
+  } catch (error) {
+    await rm(incomplete, recursively);
+    throw StorageError.from(directory, error);
+  }
+}
+
+/** Completes a committed restore and discards an incomplete one. It can be repeated after a crash. */
+export async function completeRestore(directory: string): Promise<void> {
+  await rm(join(directory, incompleteName), recursively);
+  const committed = join(directory, committedName);
+  if (!existsSync(committed)) return;
+  for (const name of await readdir(committed)) {
+    await rm(join(directory, name), recursively);
+    await rename(join(committed, name), join(directory, name));
+  }
+  await rm(committed, recursively);
+}

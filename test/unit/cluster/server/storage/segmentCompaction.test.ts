@@ -1,0 +1,119 @@
+/** Tests the compaction of logs that read their batches from real files. */
+import assert from 'node:assert/strict';
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { findCleanableRange } from '../../../../../src/cluster/broker/log/cleanableRange.ts';
+import { CleaningRound } from '../../../../../src/cluster/broker/log/cleaningRound.ts';
+import { FileSegment } from '../../../../../src/cluster/broker/log/fileSegment.ts';
+import type { Log } from '../../../../../src/cluster/broker/log/log.ts';
+import { defaultLogConfig, type LogConfig } from '../../../../../src/cluster/broker/log/logConfig.ts';
+import { segmentName } from '../../../../../src/cluster/broker/storage/segmentFiles.ts';
+import { Persistence } from '../../../../../src/cluster/server/storage/persistence.ts';
+import { isControl } from '../../../../../src/formats/protocol/recordBatch.ts';
+import { encodeBatch } from '../../../../../src/formats/protocol/records.ts';
+import { smallCacheEnvironment } from '../../../../smallCache.ts';
+import {
+  allBatches,
+  append,
+  endTransaction,
+  formatRecords,
+  noon,
+  sequencedBatch,
+} from '../../broker/log/batches.ts';
+import { temporaryDirectory } from './temporaryDirectory.ts';
+
+/** The recovery treats this topic as compacted without any metadata. */
+const topic = { id: 'KhO9arq8kuLj1Hsp48vkng', name: '__consumer_offsets' };
+const producer = { id: 1, transactional: true };
+const configs: LogConfig = {
+  ...defaultLogConfig,
+  cleanupPolicy: ['compact', 'delete'],
+  segmentBytes: 400_000,
+  minCleanableDirtyRatio: 0,
+};
+
+describe('the compaction of a log on disk', () => {
+  let persistence: Persistence;
+  afterEach(async () => {
+    for (const name of Object.keys(smallCacheEnvironment)) delete process.env[name];
+    await persistence.close();
+  });
+  const directory = temporaryDirectory();
+  const log = (): Log => persistence.disk(1).log(topic.id, 0) ?? assert.fail();
+  const firstFile = (suffix: string): string =>
+    join(directory(), 'node-1', `${topic.name}-0`, `${segmentName(0)}.${suffix}`);
+  const readRecords = (): readonly string[] =>
+    formatRecords(allBatches(log()).filter((batch) => !isControl(batch, 0))).map((text) => text.trimEnd());
+
+  async function open(): Promise<void> {
+    persistence = await Persistence.open({ directory: directory(), flush: 'os' }, [1], () => {});
+    persistence.disk(1).openLog(topic, 0, configs);
+  }
+
+  function write(): Promise<void> {
+    persistence.startWriting();
+    return persistence.written();
+  }
+
+  async function compact(afterStep?: (stepCount: number) => void): Promise<void> {
+    await write();
+    const range = findCleanableRange(log(), log().logEndOffset, noon) ?? assert.fail();
+    const round = new CleaningRound(log(), range, noon);
+    for (let stepCount = 1; round.step(); stepCount++) {
+      afterStep?.(stepCount);
+      await write();
+    }
+    await write();
+  }
+
+  beforeEach(async () => {
+    Object.assign(process.env, smallCacheEnvironment);
+    await open();
+  });
+
+  for (const deletionStep of [1, 2, 3, 4]) {
+    it(`retains committed records if retention deletes an abort marker after step ${deletionStep}`, async () => {
+      append(log(), createLargeBatch('a'), sequencedBatch(producer, 0));
+      endTransaction(log(), producer, 'abort');
+      append(log(), createLargeBatch('b'), sequencedBatch(producer, 1));
+      endTransaction(log(), producer, 'commit');
+      append(log(), sequencedBatch(producer, 2));
+      endTransaction(log(), producer, 'abort');
+      append(log(), createLargeBatch('c'));
+      await compact((stepCount) => {
+        if (stepCount === deletionStep) log().advanceLogStartOffset(3);
+      });
+      assert.deepEqual(readRecords(), ['3:b', '4:s1', '8:c']);
+    });
+  }
+
+  it('ignores the summary of a segment that an older release has compacted to the same size', async () => {
+    append(log(), ...['first', 'a', 'a'].map(createLargeBatch));
+    const compactIntoOneSegment = async (): Promise<void> => {
+      log().updateConfigs({ ...configs, segmentBytes: 2_000_000 });
+      await compact();
+      log().updateConfigs(configs);
+    };
+    await compactIntoOneSegment();
+    const summary = readFileSync(firstFile('summary'));
+    const { size } = statSync(firstFile('log'));
+    append(log(), createLargeBatch('b'));
+    await compactIntoOneSegment();
+    assert.equal(statSync(firstFile('log')).size, size);
+    await persistence.close();
+    // A copy of the directory can make the outdated summary newer than its segment.
+    writeFileSync(firstFile('summary'), summary);
+    await open();
+    assert.deepEqual(readRecords(), ['0:first', '2:a', '3:b']);
+    await persistence.close();
+    await open();
+    const [first] = log().segments;
+    assert.ok(first instanceof FileSegment && first.hasSummaryFile, 'the rebuilt summary is trusted');
+  });
+});
+
+/** The batch fills one step of a cleaning round, and more than half of a segment. */
+function createLargeBatch(key: string): Buffer {
+  const value = Buffer.from(key.padEnd(300_000));
+  return encodeBatch({ records: [{ key: Buffer.from(key), value, timestamp: noon }] });
+}
