@@ -241,7 +241,7 @@ const sharedTexts = [
   'src/cluster/diagnosis/progress/describeProgress.ts',
   'src/cluster/diagnosis/history/describeDelivery.ts',
   'src/cluster/diagnosis/history/describeReader.ts',
-  'src/formats/messages/describeFilterWarning.ts',
+  'src/formats/messages/filter/describeFilterWarning.ts',
 ];
 
 /** Files whose types, but not values, may be imported from the given folders. */

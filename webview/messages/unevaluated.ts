@@ -7,7 +7,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import {
   describeEvaluationFailure,
   describeFilterWarning,
-} from '../../src/formats/messages/describeFilterWarning.ts';
+} from '../../src/formats/messages/filter/describeFilterWarning.ts';
 import type {
   FilterWarning,
   MessagesState,

@@ -31,7 +31,7 @@ import {
   inputFormats,
   isToolFormat,
   toolNames,
-} from '../../formats/messages/inputFormat.ts';
+} from '../../formats/messages/input/inputFormat.ts';
 import { FileSyntaxError, LineError } from '../../formats/messages/lineError.ts';
 import { describeKafkaError } from '../../services/savedClusters/failure.ts';
 import { isUnreachable, parseClusterArguments, withCluster } from '../common/clusterCommand.ts';

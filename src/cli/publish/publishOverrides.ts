@@ -4,7 +4,7 @@ import {
   type MessageOverrides,
   parseHeaderOption,
   splitsLines,
-} from '../../formats/messages/messageOverrides.ts';
+} from '../../formats/messages/input/messageOverrides.ts';
 
 export const overrideOptions = {
   key: { type: 'string' },

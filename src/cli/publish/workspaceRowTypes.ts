@@ -6,7 +6,7 @@ import { englishLocalizer } from '../../base/localizer.ts';
 import { createRowTypeFinder } from '../../client/produce/rowTypes.ts';
 import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
-import type { RowType } from '../../formats/messages/csvTypes.ts';
+import type { RowType } from '../../formats/messages/csv/csvTypes.ts';
 import { isProject } from '../../services/project/findProjectFolder.ts';
 
 /** @throws {UsageError} if the workspace is not a folder */

@@ -17,7 +17,7 @@ import {
   describeReaderName,
 } from '../../cluster/diagnosis/history/describeReader.ts';
 import type { GroupDelivery, MessageHistory } from '../../cluster/diagnosis/history/messageHistory.ts';
-import { escapeUnsafeCharacters, writeJsonLine } from '../../formats/messages/jsonLine.ts';
+import { escapeUnsafeCharacters, writeJsonLine } from '../../formats/messages/jsonLines/jsonLine.ts';
 import { findProgramName } from '../../services/flow/program.ts';
 import type {
   NamedDelivery,

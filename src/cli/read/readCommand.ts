@@ -14,9 +14,9 @@ import {
   toCsvCell,
   writeCsvRow,
   writeDecodedCsvRow,
-} from '../../formats/messages/csvRow.ts';
-import { getUncommittedStatus, toJsonString } from '../../formats/messages/jsonLine.ts';
-import { JsonLinesWriter } from '../../formats/messages/jsonLines.ts';
+} from '../../formats/messages/csv/csvRow.ts';
+import { getUncommittedStatus, toJsonString } from '../../formats/messages/jsonLines/jsonLine.ts';
+import { JsonLinesWriter } from '../../formats/messages/jsonLines/jsonLines.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
 import { withCluster } from '../common/clusterCommand.ts';
 import { limitYoungGeneration } from '../common/limitYoungGeneration.ts';

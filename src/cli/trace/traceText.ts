@@ -3,7 +3,7 @@
 import { escapeUnprintable } from '../../base/textWidth.ts';
 import { measureElapsedMs } from '../../client/trace/measureElapsedMs.ts';
 import type { TraceStep } from '../../client/trace/traceValue.ts';
-import { toJsonString } from '../../formats/messages/jsonLine.ts';
+import { toJsonString } from '../../formats/messages/jsonLines/jsonLine.ts';
 import type { TerminalInfo } from '../common/output.ts';
 import { formatTimeSpan } from '../common/table.ts';
 import { writeJsonWithHistory } from '../read/historyText.ts';

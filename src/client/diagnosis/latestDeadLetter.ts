@@ -1,8 +1,8 @@
 /** Finds the dead-letter topics of any Kafka by their names, and reads the reason of the newest message. */
 
 import type { LatestDeadLetter } from '../../cluster/diagnosis/history/deadLetterLinks.ts';
-import { withEnvelopeHeaders } from '../../formats/messages/failureEnvelope.ts';
-import { readFailureReason } from '../../formats/messages/readFailure.ts';
+import { withEnvelopeHeaders } from '../../formats/messages/deadLetters/failureEnvelope.ts';
+import { readFailureReason } from '../../formats/messages/deadLetters/readFailure.ts';
 import { findDerivedTopics, isDeadLetterName } from '../../formats/naming/derivedTopics.ts';
 import { findDeadLetterOwner } from '../../formats/naming/findDeadLetterOwner.ts';
 import type { ClusterService } from '../clusterService.ts';

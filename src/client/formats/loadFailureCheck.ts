@@ -1,6 +1,6 @@
 /** Finds the messages on which a consumer has failed, because a copy would probably fail too. */
 import type { PartitionProgress } from '../../cluster/diagnosis/progress/groupProgress.ts';
-import { isDeadLetterOf, isErrorHeader } from '../../formats/messages/deadLetter.ts';
+import { isDeadLetterOf, isErrorHeader } from '../../formats/messages/deadLetters/deadLetter.ts';
 import type { ReceivedRecord } from '../../formats/messages/message.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { findTopicInfo } from '../connection/metadata.ts';

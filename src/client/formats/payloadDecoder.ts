@@ -22,7 +22,7 @@ import {
   splitWindowedKey,
   type WindowKind,
 } from '../../formats/messages/formats/windowedKey.ts';
-import { base64Json } from '../../formats/messages/jsonLine.ts';
+import { base64Json } from '../../formats/messages/jsonLines/jsonLine.ts';
 import type { ReceivedRecord } from '../../formats/messages/message.ts';
 import { parseJson, printJson } from '../../formats/schema/exactJson.ts';
 import type { RecordSide } from '../../formats/schema/wire.ts';

@@ -1,9 +1,9 @@
 /** Chooses how an input is read, from the options and its start. Warns if that choice may lose keys. */
 import type { Localizer } from '../../base/localizer.ts';
 import { truncateText } from '../../formats/kafkaFile/syntax.ts';
-import { isConsumerOutput } from '../../formats/messages/consoleLineReader.ts';
-import { findMessageTable } from '../../formats/messages/csvRow.ts';
-import { detectPayloadKind, type PayloadKind } from '../../formats/messages/detectPayloadKind.ts';
+import { findMessageTable } from '../../formats/messages/csv/csvRow.ts';
+import { isConsumerOutput } from '../../formats/messages/input/consoleLineReader.ts';
+import { detectPayloadKind, type PayloadKind } from '../../formats/messages/input/detectPayloadKind.ts';
 import {
   areKeyedMessages,
   detectFileLayout,
@@ -16,18 +16,22 @@ import {
   isMessageArray,
   isToolArray,
   maxSampleLines,
-} from '../../formats/messages/fileLayout.ts';
+} from '../../formats/messages/input/fileLayout.ts';
 import {
   type InputFormat,
   isToolFormat,
   type ToolFormat,
   toolNames,
-} from '../../formats/messages/inputFormat.ts';
-import { isJson, type JsonItem } from '../../formats/messages/jsonDocument.ts';
-import { isMessageLine, listExtraFields } from '../../formats/messages/jsonLine.ts';
+} from '../../formats/messages/input/inputFormat.ts';
+import type { MessageOverrides } from '../../formats/messages/input/messageOverrides.ts';
+import {
+  detectTool,
+  findSimilarTool,
+  isViewerExport,
+} from '../../formats/messages/input/tools/toolLayouts.ts';
+import { isJson, type JsonItem } from '../../formats/messages/json/jsonDocument.ts';
+import { isMessageLine, listExtraFields } from '../../formats/messages/jsonLines/jsonLine.ts';
 import { FileSyntaxError } from '../../formats/messages/lineError.ts';
-import type { MessageOverrides } from '../../formats/messages/messageOverrides.ts';
-import { detectTool, findSimilarTool, isViewerExport } from '../../formats/messages/tools/toolLayouts.ts';
 import { notTextError } from './inputText.ts';
 
 export interface LayoutOptions {

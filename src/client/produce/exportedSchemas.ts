@@ -5,11 +5,14 @@
 import { BoundedMap } from '../../base/boundedMap.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import type { DecodedPayload } from '../../formats/messages/decoded.ts';
-import { type ExportedPayload, readExportedPayload } from '../../formats/messages/exportedPayload.ts';
-import { jsonChecksum } from '../../formats/messages/jsonChecksum.ts';
+import {
+  type ExportedPayload,
+  readExportedPayload,
+} from '../../formats/messages/jsonLines/exportedPayload.ts';
+import { jsonChecksum } from '../../formats/messages/jsonLines/jsonChecksum.ts';
+import type { ParsedMessage } from '../../formats/messages/jsonLines/readJsonLine.ts';
 import type { MessageToSend } from '../../formats/messages/message.ts';
 import { parseExactly } from '../../formats/messages/messagePreview.ts';
-import type { ParsedMessage } from '../../formats/messages/readJsonLine.ts';
 import {
   type RecordSide,
   readFrame,

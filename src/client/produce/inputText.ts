@@ -6,9 +6,9 @@
 import { isAscii, isUtf8 } from 'node:buffer';
 import { decodePieces, decodeText, encodingNames, type TextEncoding } from '../../base/decodeText.ts';
 import { lineNumberAt } from '../../base/lineIndex.ts';
-import { maxSampleLines } from '../../formats/messages/fileLayout.ts';
-import { checkFirstValue } from '../../formats/messages/jsonDocument.ts';
-import { closeJsonArray, shortenSample } from '../../formats/messages/largeJsonDocument.ts';
+import { maxSampleLines } from '../../formats/messages/input/fileLayout.ts';
+import { closeJsonArray, shortenSample } from '../../formats/messages/input/largeJsonDocument.ts';
+import { checkFirstValue } from '../../formats/messages/json/jsonDocument.ts';
 import { FileSyntaxError, LineError } from '../../formats/messages/lineError.ts';
 import { type LargeText, largeTextLength } from '../../formats/messages/textWindow.ts';
 import { ByteSpool } from './byteSpool.ts';

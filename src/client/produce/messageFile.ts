@@ -1,8 +1,8 @@
 /** Reads a file for the publish pipeline, and collects the facts that a preview shows. */
 import { setImmediate as turn } from 'node:timers/promises';
 import { asBuffer, trimPartialCharacter } from '../../formats/messages/bytes.ts';
-import type { InputFormat } from '../../formats/messages/inputFormat.ts';
-import { closeJsonArray } from '../../formats/messages/largeJsonDocument.ts';
+import type { InputFormat } from '../../formats/messages/input/inputFormat.ts';
+import { closeJsonArray } from '../../formats/messages/input/largeJsonDocument.ts';
 import { FileSyntaxError, LineError } from '../../formats/messages/lineError.ts';
 import { ChunkVerifier, FileChangedError } from './chunkVerifier.ts';
 import { type LineMessage, type MessageReaderOptions, readMessageBatches } from './messageReader.ts';

@@ -4,35 +4,35 @@
  */
 
 import { isUtf8 } from 'node:buffer';
-import { ConsoleLineReader } from '../../formats/messages/consoleLineReader.ts';
-import { findObjectTable } from '../../formats/messages/csvObjects.ts';
-import { findMessageTable, listUnknownColumns, readCsvMessages } from '../../formats/messages/csvRow.ts';
-import type { CsvTable } from '../../formats/messages/csvText.ts';
-import { inferTypes, type RowType, type TypedTable } from '../../formats/messages/csvTypes.ts';
-import { formatOfName, layoutFormats } from '../../formats/messages/fileLayout.ts';
-import { KeyFieldError } from '../../formats/messages/findKeyField.ts';
+import { findObjectTable } from '../../formats/messages/csv/csvObjects.ts';
+import { findMessageTable, listUnknownColumns, readCsvMessages } from '../../formats/messages/csv/csvRow.ts';
+import type { CsvTable } from '../../formats/messages/csv/csvText.ts';
+import { inferTypes, type RowType, type TypedTable } from '../../formats/messages/csv/csvTypes.ts';
+import { ConsoleLineReader } from '../../formats/messages/input/consoleLineReader.ts';
+import { formatOfName, layoutFormats } from '../../formats/messages/input/fileLayout.ts';
+import { KeyFieldError } from '../../formats/messages/input/findKeyField.ts';
 import {
   type InputFormat,
   isToolFormat,
   type ToolFormat,
   toolNames,
-} from '../../formats/messages/inputFormat.ts';
-import { findJsonError, type JsonItem } from '../../formats/messages/jsonDocument.ts';
-import { isDroppedField, isUncommitted } from '../../formats/messages/jsonLine.ts';
-import { isJsonBytes } from '../../formats/messages/jsonScanner.ts';
-import { FileSyntaxError, LineError } from '../../formats/messages/lineError.ts';
-import type { MessageToSend } from '../../formats/messages/message.ts';
-import { type MessageOverrides, splitsLines } from '../../formats/messages/messageOverrides.ts';
-import { RawJson } from '../../formats/messages/rawJson.ts';
+} from '../../formats/messages/input/inputFormat.ts';
+import { type MessageOverrides, splitsLines } from '../../formats/messages/input/messageOverrides.ts';
+import { readToolMessage } from '../../formats/messages/input/tools/readToolMessage.ts';
+import { findJsonError, type JsonItem } from '../../formats/messages/json/jsonDocument.ts';
+import { isJsonBytes } from '../../formats/messages/json/jsonScanner.ts';
+import { RawJson } from '../../formats/messages/json/rawJson.ts';
+import { isDroppedField, isUncommitted } from '../../formats/messages/jsonLines/jsonLine.ts';
 import {
   type MessageParseResult,
   type ParsedMessage,
   readJsonLine,
   readJsonText,
-} from '../../formats/messages/readJsonLine.ts';
+} from '../../formats/messages/jsonLines/readJsonLine.ts';
+import { describeMessageUtcDate } from '../../formats/messages/jsonLines/utcDateNote.ts';
+import { FileSyntaxError, LineError } from '../../formats/messages/lineError.ts';
+import type { MessageToSend } from '../../formats/messages/message.ts';
 import type { LargeText } from '../../formats/messages/textWindow.ts';
-import { readToolMessage } from '../../formats/messages/tools/readToolMessage.ts';
-import { describeMessageUtcDate } from '../../formats/messages/utcDateNote.ts';
 import {
   chooseLayout,
   detectItemFormat,

@@ -1,9 +1,9 @@
 /** Opens a JSON document of any size for the message reader. */
 import { lineNumberAt } from '../../base/lineIndex.ts';
-import { type JsonItem, splitJsonDocument } from '../../formats/messages/jsonDocument.ts';
-import { openLargeJsonDocument } from '../../formats/messages/largeJsonDocument.ts';
+import { openLargeJsonDocument } from '../../formats/messages/input/largeJsonDocument.ts';
+import { detectTool } from '../../formats/messages/input/tools/toolLayouts.ts';
+import { type JsonItem, splitJsonDocument } from '../../formats/messages/json/jsonDocument.ts';
 import { type LargeText, TextWindow } from '../../formats/messages/textWindow.ts';
-import { detectTool } from '../../formats/messages/tools/toolLayouts.ts';
 
 /** Yields empty batches while it validates a large array. The items can be iterated repeatedly. */
 export function* openDocument(

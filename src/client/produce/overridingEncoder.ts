@@ -1,11 +1,11 @@
 /** Encodes the messages of a file, and applies the options for the key, the headers and the partition. */
 import { isUtf8 } from 'node:buffer';
 import { asBuffer } from '../../formats/messages/bytes.ts';
-import { findKeyField } from '../../formats/messages/findKeyField.ts';
-import { exactFieldNames } from '../../formats/messages/jsonLine.ts';
+import { findKeyField } from '../../formats/messages/input/findKeyField.ts';
+import type { MessageOverrides } from '../../formats/messages/input/messageOverrides.ts';
+import { exactFieldNames } from '../../formats/messages/jsonLines/jsonLine.ts';
+import type { ParsedMessage } from '../../formats/messages/jsonLines/readJsonLine.ts';
 import type { MessageToSend } from '../../formats/messages/message.ts';
-import type { MessageOverrides } from '../../formats/messages/messageOverrides.ts';
-import type { ParsedMessage } from '../../formats/messages/readJsonLine.ts';
 import { type JsonNode, printJson, stringNode } from '../../formats/schema/exactJson.ts';
 import { readFrame } from '../../formats/schema/wire.ts';
 import { EncodingError, encodeMessage, encodeValue, type PayloadEncoders } from './payloadEncoders.ts';

@@ -9,10 +9,10 @@ import {
   exactFieldNames,
   isBase64,
   schemaFieldNames,
-} from '../../formats/messages/jsonLine.ts';
+} from '../../formats/messages/jsonLines/jsonLine.ts';
+import type { JsonMembers, ParsedMessage } from '../../formats/messages/jsonLines/readJsonLine.ts';
 import { LineError } from '../../formats/messages/lineError.ts';
 import type { MessageToSend } from '../../formats/messages/message.ts';
-import type { JsonMembers, ParsedMessage } from '../../formats/messages/readJsonLine.ts';
 import { type RecordHeader, type RecordSide, readFrame } from '../../formats/schema/wire.ts';
 import type { TopicEncoder } from '../schemas/encoder.ts';
 

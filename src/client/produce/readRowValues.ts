@@ -1,16 +1,16 @@
 /** Reads each row of a CSV table as one JSON value, and reports where the types come from. */
 import type { Localizer } from '../../base/localizer.ts';
 import { truncateText } from '../../formats/kafkaFile/syntax.ts';
-import type { CellDoubt } from '../../formats/messages/columnDoubts.ts';
-import { printCsvObjects } from '../../formats/messages/csvObjects.ts';
+import type { CellDoubt } from '../../formats/messages/csv/columnDoubts.ts';
+import { printCsvObjects } from '../../formats/messages/csv/csvObjects.ts';
 import {
   chooseRowType,
   createTypedCellReader,
   type RowType,
   selectCommaColumns,
   type TypedTable,
-} from '../../formats/messages/csvTypes.ts';
-import type { JsonItem } from '../../formats/messages/jsonDocument.ts';
+} from '../../formats/messages/csv/csvTypes.ts';
+import type { JsonItem } from '../../formats/messages/json/jsonDocument.ts';
 import { formatFields } from './chooseLayout.ts';
 
 const maxDescribedDoubts = 5;

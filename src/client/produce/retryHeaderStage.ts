@@ -1,5 +1,5 @@
 /** Handles the retry count of dead letters. If it stays, a consumer can give up after its first failure. */
-import { findOriginalTopic, isRetryHeader } from '../../formats/messages/deadLetter.ts';
+import { findOriginalTopic, isRetryHeader } from '../../formats/messages/deadLetters/deadLetter.ts';
 import type { LineMessage } from './messageReader.ts';
 import type { PublishStage, StageContext } from './publishStage.ts';
 

@@ -1,5 +1,5 @@
 /** Finds the types of CSV columns: the topic's schema, or else the message types in the code. */
-import type { RowType } from '../../formats/messages/csvTypes.ts';
+import type { RowType } from '../../formats/messages/csv/csvTypes.ts';
 import type {
   DeclaredPayload,
   PayloadSchema,

@@ -3,7 +3,7 @@ import {
   isOneXmlDocument,
   maxExaminedLength,
   type PayloadKind,
-} from '../../formats/messages/detectPayloadKind.ts';
+} from '../../formats/messages/input/detectPayloadKind.ts';
 import type { LayoutOptions } from './chooseLayout.ts';
 
 const templates: Readonly<Record<PayloadKind, string>> = {

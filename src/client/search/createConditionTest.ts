@@ -4,6 +4,10 @@
  */
 
 import { isReadableText } from '../../formats/messages/bytes.ts';
+import type { RangeTest } from '../../formats/messages/filter/prefilter/jsonEscapes.ts';
+import { TextSearcher } from '../../formats/messages/filter/prefilter/textSearcher.ts';
+import { maxJsonBytes } from '../../formats/messages/filter/recordFields.ts';
+import { readInteger } from '../../formats/messages/filter/searchedForms.ts';
 import { namesLogicalType, startsLikeConnectJson } from '../../formats/messages/formats/connectJson.ts';
 import { decodeToJson, isPlainFormat } from '../../formats/messages/formats/decodeToJson.ts';
 import {
@@ -11,10 +15,6 @@ import {
   isKnownHeader,
   knownHeaderNames,
 } from '../../formats/messages/formats/headers.ts';
-import type { RangeTest } from '../../formats/messages/prefilter/jsonEscapes.ts';
-import { TextSearcher } from '../../formats/messages/prefilter/textSearcher.ts';
-import { maxJsonBytes } from '../../formats/messages/recordFields.ts';
-import { readInteger } from '../../formats/messages/searchedForms.ts';
 import type { RecordBytesTest } from '../../formats/protocol/records.ts';
 import { VarintReader } from '../../formats/protocol/recordVarints.ts';
 import { findSchemaHeaderPrefix, mayStartFrame, type RecordSide } from '../../formats/schema/wire.ts';

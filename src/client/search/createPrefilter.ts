@@ -3,13 +3,13 @@
  * match. If a format or schema can hide the searched text, the message remains a candidate.
  */
 
-import type { MessageFilter } from '../../formats/messages/filter.ts';
-import { mayBeEscaped } from '../../formats/messages/prefilter/jsonEscapes.ts';
+import type { MessageFilter } from '../../formats/messages/filter/filter.ts';
+import { mayBeEscaped } from '../../formats/messages/filter/prefilter/jsonEscapes.ts';
 import {
   findRequiredTexts,
   inAnyUnicodeForm,
   type TextAlternatives,
-} from '../../formats/messages/prefilter/requiredTexts.ts';
+} from '../../formats/messages/filter/prefilter/requiredTexts.ts';
 import { findKeyStarts } from '../../formats/protocol/findKeyStarts.ts';
 import { RecordError } from '../../formats/protocol/recordBatch.ts';
 import type { RecordBytesTest, RecordFilter } from '../../formats/protocol/records.ts';

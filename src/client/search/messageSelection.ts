@@ -7,13 +7,13 @@ import { escapeUnprintable } from '../../base/textWidth.ts';
 import {
   describeEvaluationFailure,
   describeFilterWarning,
-} from '../../formats/messages/describeFilterWarning.ts';
-import type { EvaluationFailure, FilterWarning } from '../../formats/messages/evaluationFailure.ts';
-import type { MessageFilter, RecordTest } from '../../formats/messages/filter.ts';
-import { FilterWarningCollector } from '../../formats/messages/filterWarnings.ts';
-import { findUnsearchedPart } from '../../formats/messages/findUnsearchedPart.ts';
+} from '../../formats/messages/filter/describeFilterWarning.ts';
+import type { EvaluationFailure, FilterWarning } from '../../formats/messages/filter/evaluationFailure.ts';
+import type { MessageFilter, RecordTest } from '../../formats/messages/filter/filter.ts';
+import { FilterWarningCollector } from '../../formats/messages/filter/filterWarnings.ts';
+import { findUnsearchedPart } from '../../formats/messages/filter/findUnsearchedPart.ts';
+import { convertEnvelope, hasKey } from '../../formats/messages/filter/searchedForms.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
-import { convertEnvelope, hasKey } from '../../formats/messages/searchedForms.ts';
 import type { ReadScope } from '../consume/readPlan.ts';
 import { createPrefilter, type DecoderLookup } from './createPrefilter.ts';
 import type { ScanRequest } from './scanRequest.ts';

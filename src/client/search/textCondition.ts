@@ -1,11 +1,14 @@
 /** One condition of a prefilter: a message must contain one of several texts. */
-import type { SearchedPart, TextAlternatives } from '../../formats/messages/prefilter/requiredTexts.ts';
+import type {
+  SearchedPart,
+  TextAlternatives,
+} from '../../formats/messages/filter/prefilter/requiredTexts.ts';
 import {
   findStoredText,
   fitsNumberOrTime,
   maySchemaGenerate,
-} from '../../formats/messages/prefilter/schemaTexts.ts';
-import { TextSearcher } from '../../formats/messages/prefilter/textSearcher.ts';
+} from '../../formats/messages/filter/prefilter/schemaTexts.ts';
+import { TextSearcher } from '../../formats/messages/filter/prefilter/textSearcher.ts';
 import type { SchemaSource } from '../../formats/schema/schema.ts';
 
 export class TextCondition {

@@ -3,9 +3,9 @@
  * decoded. It searches for each encoding of the value. A false positive costs only time.
  */
 import { asBuffer } from '../../formats/messages/bytes.ts';
+import { ByteSearcher } from '../../formats/messages/filter/prefilter/byteSearcher.ts';
+import { JsonEscapes } from '../../formats/messages/filter/prefilter/jsonEscapes.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
-import { ByteSearcher } from '../../formats/messages/prefilter/byteSearcher.ts';
-import { JsonEscapes } from '../../formats/messages/prefilter/jsonEscapes.ts';
 import type { RecordFilter } from '../../formats/protocol/records.ts';
 
 /** A shorter value occurs in most batches by chance. */

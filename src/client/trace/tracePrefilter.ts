@@ -3,8 +3,9 @@
  * the decoder. That prefilter retains all binary data for a number, because a search also matches a part of
  * a number. A trace matches only whole values, so it can look for the number's encodings instead.
  */
+
+import { inAnyUnicodeForm } from '../../formats/messages/filter/prefilter/requiredTexts.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
-import { inAnyUnicodeForm } from '../../formats/messages/prefilter/requiredTexts.ts';
 import type { RecordFilter } from '../../formats/protocol/records.ts';
 import { createTextPrefilter, type DecoderLookup } from '../search/createPrefilter.ts';
 import { isHexId, isNumber, NumberPrefilter } from './numberPrefilter.ts';

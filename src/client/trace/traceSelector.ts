@@ -3,7 +3,7 @@
 import { addTo } from '../../base/multimap.ts';
 import { forEachInSlices } from '../../base/slices.ts';
 import { isReadableText } from '../../formats/messages/bytes.ts';
-import { findDecodingProblem } from '../../formats/messages/findUnsearchedPart.ts';
+import { findDecodingProblem } from '../../formats/messages/filter/findUnsearchedPart.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
 import { copyRecord } from '../consume/copyRecord.ts';
 import type { RecordDecoder } from '../formats/recordDecoder.ts';

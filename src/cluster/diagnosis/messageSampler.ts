@@ -1,6 +1,6 @@
 /** Samples the new messages of applications' topics at a limited rate, for the rules that compare them. */
 import { BoundedMap } from '../../base/boundedMap.ts';
-import { hasErrorHeaders } from '../../formats/messages/deadLetter.ts';
+import { hasErrorHeaders } from '../../formats/messages/deadLetters/deadLetter.ts';
 import { type ClusterState, formatPartition, type SampledMessage, type TopicState } from './clusterState.ts';
 
 export interface Sample extends SampledMessage {

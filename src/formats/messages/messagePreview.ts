@@ -6,9 +6,9 @@ import { isObject } from '../../base/isObject.ts';
 import type { RecordSide } from '../schema/wire.ts';
 import { asBuffer, decodeLosslessText } from './bytes.ts';
 import { decodedText } from './decoded.ts';
-import { jsonChecksum } from './jsonChecksum.ts';
-import { isJson } from './jsonDocument.ts';
-import { checksumFieldNames, exactFieldNames, isBase64 } from './jsonLine.ts';
+import { isJson } from './json/jsonDocument.ts';
+import { jsonChecksum } from './jsonLines/jsonChecksum.ts';
+import { checksumFieldNames, exactFieldNames, isBase64 } from './jsonLines/jsonLine.ts';
 import type { StoredRecord } from './message.ts';
 
 const cutMarker = '…[cut]';

@@ -5,9 +5,9 @@
 import type { RecordSide } from '../schema/wire.ts';
 import { asBuffer, isReadableText } from './bytes.ts';
 import { decodedSummary } from './decoded.ts';
-import type { JsonEntry } from './jsonScanner.ts';
+import type { JsonEntry } from './json/jsonScanner.ts';
+import { RawJson } from './json/rawJson.ts';
 import type { StoredRecord } from './message.ts';
-import { RawJson } from './rawJson.ts';
 
 export type ChangeOperation = 'insert' | 'update' | 'delete' | 'snapshot' | 'truncate';
 

@@ -1,8 +1,8 @@
 /** Finds the topic that a dead letter belongs to. */
 
 import { decodeUtf8 } from '../messages/bytes.ts';
+import { findOriginHeader, readOriginalPartition } from '../messages/deadLetters/readFailure.ts';
 import type { ReceivedRecord } from '../messages/message.ts';
-import { findOriginHeader, readOriginalPartition } from '../messages/readFailure.ts';
 import type { DerivedTopic } from './derivedTopics.ts';
 
 export interface DeadLetterOwner {

@@ -5,7 +5,7 @@ import { createTopicDecoder } from '../../client/formats/createTopicDecoder.ts';
 import { compressionChoices } from '../../client/produce/batchCompression.ts';
 import { partitionerChoices } from '../../client/produce/sendSettings.ts';
 import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
-import { compileConditions } from '../../formats/messages/conditions.ts';
+import { compileConditions } from '../../formats/messages/filter/conditions.ts';
 import { parseReadFormat } from '../../formats/messages/formats/readFormats.ts';
 import type { ClusterHandle } from '../mcpClusters.ts';
 import { z } from '../mcpLibraries.ts';

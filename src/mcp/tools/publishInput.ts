@@ -10,11 +10,11 @@ import { loadTopicEncoders } from '../../client/produce/topicEncoders.ts';
 import type { TopicEncoder } from '../../client/schemas/encoder.ts';
 import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
-import { exactFieldNames, isUncommitted } from '../../formats/messages/jsonLine.ts';
+import { exactFieldNames, isUncommitted } from '../../formats/messages/jsonLines/jsonLine.ts';
+import { type ParsedMessage, readJsonText } from '../../formats/messages/jsonLines/readJsonLine.ts';
+import { describeMessageUtcDate } from '../../formats/messages/jsonLines/utcDateNote.ts';
 import { LineError } from '../../formats/messages/lineError.ts';
 import { hasCutPart, hasUnsafeInteger, isCut } from '../../formats/messages/messagePreview.ts';
-import { type ParsedMessage, readJsonText } from '../../formats/messages/readJsonLine.ts';
-import { describeMessageUtcDate } from '../../formats/messages/utcDateNote.ts';
 import type { RecordSide } from '../../formats/schema/wire.ts';
 import { z } from '../mcpLibraries.ts';
 

@@ -30,8 +30,8 @@ import {
   maskSecrets,
   type VariableScope,
 } from '../../formats/kafkaFile/variables/scope.ts';
+import { describeUtcDate } from '../../formats/messages/jsonLines/utcDateNote.ts';
 import { LineError } from '../../formats/messages/lineError.ts';
-import { describeUtcDate } from '../../formats/messages/utcDateNote.ts';
 import { describeKafkaError } from '../savedClusters/failure.ts';
 import { allowMismatchPragma } from './checkBlockShape.ts';
 import { withEncoders } from './planEncoders.ts';

@@ -6,11 +6,11 @@
 import { basename, resolve } from 'node:path';
 import { setImmediate as pause } from 'node:timers/promises';
 import type { Localizer } from '../../base/localizer.ts';
-import { readCsvObjects } from '../../formats/messages/csvObjects.ts';
-import { findCsvTable } from '../../formats/messages/csvText.ts';
-import { detectFileLayout, formatOfName } from '../../formats/messages/fileLayout.ts';
-import { type JsonItem, splitJsonDocument } from '../../formats/messages/jsonDocument.ts';
-import { openLargeJsonDocument, shortenSample } from '../../formats/messages/largeJsonDocument.ts';
+import { readCsvObjects } from '../../formats/messages/csv/csvObjects.ts';
+import { findCsvTable } from '../../formats/messages/csv/csvText.ts';
+import { detectFileLayout, formatOfName } from '../../formats/messages/input/fileLayout.ts';
+import { openLargeJsonDocument, shortenSample } from '../../formats/messages/input/largeJsonDocument.ts';
+import { type JsonItem, splitJsonDocument } from '../../formats/messages/json/jsonDocument.ts';
 import { LineError } from '../../formats/messages/lineError.ts';
 import { largeTextLength } from '../../formats/messages/textWindow.ts';
 import { type JsonNode, parseJson } from '../../formats/schema/exactJson.ts';

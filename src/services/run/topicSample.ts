@@ -13,7 +13,7 @@ import { readFormat } from '../../formats/kafkaFile/formats.ts';
 import { emptyText, type ProducerText } from '../../formats/kafkaFile/producerText.ts';
 import { schemaExampleText } from '../../formats/kafkaFile/schemaExample.ts';
 import { decodeUtf8 } from '../../formats/messages/bytes.ts';
-import { base64Json, bytesToJson, toJsonString } from '../../formats/messages/jsonLine.ts';
+import { base64Json, bytesToJson, toJsonString } from '../../formats/messages/jsonLines/jsonLine.ts';
 import type { ShapeText } from '../../formats/messages/shape/compareShape.ts';
 import { createTypeSample } from '../../formats/messages/shape/createTypeSample.ts';
 import type { CodeLocation, TopicPayloads } from '../../formats/messages/shape/declaredPayload.ts';

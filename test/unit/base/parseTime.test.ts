@@ -5,7 +5,7 @@ import { englishFormatter } from '../../../src/base/formattingLocalizer.ts';
 import { parseResetTarget } from '../../../src/client/admin/groupOffsets.ts';
 import { listTimeWarnings, parseReadPosition } from '../../../src/client/consume/readPosition.ts';
 import { readTimestamp } from '../../../src/formats/kafkaFile/values.ts';
-import { compileSelector } from '../../../src/formats/messages/expression.ts';
+import { compileSelector } from '../../../src/formats/messages/filter/expression.ts';
 import type { StoredRecord } from '../../../src/formats/messages/message.ts';
 import { encodeInput } from '../../../src/mcp/tools/publishInput.ts';
 import { parseResetTime } from '../../../src/views/dashboard/groups/promptForResetTarget.ts';

@@ -6,14 +6,14 @@
 import { addTo } from '../../../base/multimap.ts';
 import type { TopicPartition } from '../../../base/topicPartition.ts';
 import { codecs } from '../../../formats/compression/codecs.ts';
-import { hasRetryHeaders } from '../../../formats/messages/deadLetter.ts';
-import { withEnvelopeHeaders } from '../../../formats/messages/failureEnvelope.ts';
+import { hasRetryHeaders } from '../../../formats/messages/deadLetters/deadLetter.ts';
+import { withEnvelopeHeaders } from '../../../formats/messages/deadLetters/failureEnvelope.ts';
 import {
   type FailureOrigin,
   readFailedGroup,
   readFailureOrigin,
   readFailureReason,
-} from '../../../formats/messages/readFailure.ts';
+} from '../../../formats/messages/deadLetters/readFailure.ts';
 import { isDeadLetterName, isRetryName } from '../../../formats/naming/derivedTopics.ts';
 import { RecordError, readBaseOffset, readBaseTimestamp } from '../../../formats/protocol/recordBatch.ts';
 import { type DecodedRecord, decodeRecords } from '../../../formats/protocol/records.ts';

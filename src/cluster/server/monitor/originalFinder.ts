@@ -4,8 +4,11 @@ import { addTo } from '../../../base/multimap.ts';
 import { partitionPoint } from '../../../base/partitionPoint.ts';
 import type { TopicPartition } from '../../../base/topicPartition.ts';
 import { codecs } from '../../../formats/compression/codecs.ts';
+import {
+  type FailureOrigin,
+  readEnvelopePosition,
+} from '../../../formats/messages/deadLetters/readFailure.ts';
 import type { ReceivedRecord } from '../../../formats/messages/message.ts';
-import { type FailureOrigin, readEnvelopePosition } from '../../../formats/messages/readFailure.ts';
 import { type DerivedTopic, findDerivedTopics } from '../../../formats/naming/derivedTopics.ts';
 import { findDeadLetterOwner } from '../../../formats/naming/findDeadLetterOwner.ts';
 import { RecordError } from '../../../formats/protocol/recordBatch.ts';

@@ -1,6 +1,6 @@
 /** Pairs identical dead letters with identical originals, assuming that each original has failed once. */
 import { addTo } from '../../../base/multimap.ts';
-import type { FailureOrigin } from '../../../formats/messages/readFailure.ts';
+import type { FailureOrigin } from '../../../formats/messages/deadLetters/readFailure.ts';
 
 interface Copy {
   readonly link: { readonly topic: string };

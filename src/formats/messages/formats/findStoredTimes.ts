@@ -1,6 +1,6 @@
 /** Finds the numbers behind the dates and times that `connect-json` shows as text. */
 import { decodeUtf8 } from '../bytes.ts';
-import { parseExactJson } from '../json.ts';
+import { parseExactJson } from '../json/json.ts';
 import type { StoredRecord } from '../message.ts';
 
 /** The stored numbers by their texts. A text has only one number, because its digits show the unit. */

@@ -8,7 +8,7 @@ import { escapeTemplate } from '../../kafkaFile/literal.ts';
 import type { HeaderText, ProducerText } from '../../kafkaFile/producerText.ts';
 import { parseJson, printJson } from '../../schema/exactJson.ts';
 import { asBuffer, decodeUtf8 } from '../bytes.ts';
-import { isErrorHeader } from '../deadLetter.ts';
+import { isErrorHeader } from '../deadLetters/deadLetter.ts';
 import { headerText } from '../decoded.ts';
 import type { ReceivedRecord } from '../message.ts';
 import { createId, type RandomHex } from './createId.ts';

@@ -1,5 +1,5 @@
 /** Classifies the headers that frameworks add to a message. */
-import { isErrorHeader } from '../deadLetter.ts';
+import { isErrorHeader } from '../deadLetters/deadLetter.ts';
 
 /** W3C Trace Context, B3, Jaeger, Datadog, AWS X-Ray and Sentry. */
 const tracingHeaders =

@@ -9,9 +9,9 @@ import {
 } from '../../../formats/kafkaFile/syntax.ts';
 import type { VariableScope } from '../../../formats/kafkaFile/variables/scope.ts';
 import { substituteText } from '../../../formats/kafkaFile/variables/substitute.ts';
-import { compileConditions, type ExpressionCondition } from '../../../formats/messages/conditions.ts';
-import { compileExpression } from '../../../formats/messages/expression.ts';
-import type { FilterError } from '../../../formats/messages/filter.ts';
+import { compileConditions, type ExpressionCondition } from '../../../formats/messages/filter/conditions.ts';
+import { compileExpression } from '../../../formats/messages/filter/expression.ts';
+import type { FilterError } from '../../../formats/messages/filter/filter.ts';
 
 export function expressionProblems(file: KafkaFile): readonly KafkaFileProblem[] {
   if (!file.text.includes('@expect')) return [];

@@ -1,13 +1,13 @@
 /** Counts the messages that match an expectation, and explains a failure. It retains only a few messages. */
 import type { Localizer } from '../../../base/localizer.ts';
 import type { Expectation } from '../../../formats/kafkaFile/expectation.ts';
-import { type ExpressionCondition, formatFieldValue } from '../../../formats/messages/conditions.ts';
-import { describeFilterWarning } from '../../../formats/messages/describeFilterWarning.ts';
-import type { FilterWarning } from '../../../formats/messages/evaluationFailure.ts';
-import { FilterWarningCollector } from '../../../formats/messages/filterWarnings.ts';
+import { type ExpressionCondition, formatFieldValue } from '../../../formats/messages/filter/conditions.ts';
+import { describeFilterWarning } from '../../../formats/messages/filter/describeFilterWarning.ts';
+import type { FilterWarning } from '../../../formats/messages/filter/evaluationFailure.ts';
+import { FilterWarningCollector } from '../../../formats/messages/filter/filterWarnings.ts';
+import { ignoreTypes, type LazyWarnings } from '../../../formats/messages/filter/mismatch/ignoreTypes.ts';
+import { maxJsonBytes } from '../../../formats/messages/filter/recordFields.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
-import { ignoreTypes, type LazyWarnings } from '../../../formats/messages/mismatch/ignoreTypes.ts';
-import { maxJsonBytes } from '../../../formats/messages/recordFields.ts';
 import { maxReportedMessages, recordLines } from '../outcome.ts';
 
 type ExpectedCount = Pick<Expectation, 'count' | 'withinMs'>;

@@ -3,9 +3,9 @@
  * not evaluate.
  */
 
-import type { EvaluationFailure, FilterWarning } from '../../../formats/messages/evaluationFailure.ts';
-import { compileFilter, type RecordTest } from '../../../formats/messages/filter.ts';
-import { FilterWarningCollector } from '../../../formats/messages/filterWarnings.ts';
+import type { EvaluationFailure, FilterWarning } from '../../../formats/messages/filter/evaluationFailure.ts';
+import { compileFilter, type RecordTest } from '../../../formats/messages/filter/filter.ts';
+import { FilterWarningCollector } from '../../../formats/messages/filter/filterWarnings.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 import { suggestExpression } from './fieldExpressions.ts';
 import type { FilterError, MessageFilter, MessagesState, UnevaluatedRecords } from './messagesProtocol.ts';

@@ -1,5 +1,5 @@
 /** Determines the topic and partition to which Send Back and Edit and resend publish a dead letter. */
-import { withEnvelopeHeaders } from '../../../formats/messages/failureEnvelope.ts';
+import { withEnvelopeHeaders } from '../../../formats/messages/deadLetters/failureEnvelope.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 import { findDerivedTopics } from '../../../formats/naming/derivedTopics.ts';
 import { type DeadLetterOwner, findDeadLetterOwner } from '../../../formats/naming/findDeadLetterOwner.ts';

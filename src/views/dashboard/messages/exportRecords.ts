@@ -8,7 +8,7 @@ import {
   toCsvCell,
   writeCsvRow,
   writeDecodedCsvRow,
-} from '../../../formats/messages/csvRow.ts';
+} from '../../../formats/messages/csv/csvRow.ts';
 import { isDecoded } from '../../../formats/messages/decoded.ts';
 import {
   bytesToJson,
@@ -18,7 +18,7 @@ import {
   isBase64,
   toJsonString,
   writeJsonLine,
-} from '../../../formats/messages/jsonLine.ts';
+} from '../../../formats/messages/jsonLines/jsonLine.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 
 export type ExportFormat = 'json' | 'jsonl' | 'csv';

@@ -1,7 +1,7 @@
 /** Builds filter expressions from a field of a message, or from a text such as `customer.id = c-42`. */
 
-import { collectFieldPaths } from '../../../formats/messages/fieldPath.ts';
-import { compileFilter, maxFilterLength, type RecordTest } from '../../../formats/messages/filter.ts';
+import { collectFieldPaths } from '../../../formats/messages/filter/fieldPath.ts';
+import { compileFilter, maxFilterLength, type RecordTest } from '../../../formats/messages/filter/filter.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 import type { TraceField } from './trace/traceFields.ts';
 

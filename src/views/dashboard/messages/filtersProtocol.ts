@@ -1,5 +1,5 @@
 /** The messages between the filter box and the host about saved and recent filters. */
-import type { MessageFilter } from '../../../formats/messages/filter.ts';
+import type { MessageFilter } from '../../../formats/messages/filter/filter.ts';
 import { type Infer, request, requestUnion, resourceName } from '../requestSchema.ts';
 import { messagesFilter } from './messagesRequests.ts';
 

@@ -3,8 +3,8 @@
  */
 import type { TimeRange } from '../../../formats/messages/buckets.ts';
 import type { SchemaInfo } from '../../../formats/messages/decoded.ts';
-import type { EvaluationFailure, FilterWarning } from '../../../formats/messages/evaluationFailure.ts';
-import type { FilterError } from '../../../formats/messages/filter.ts';
+import type { EvaluationFailure, FilterWarning } from '../../../formats/messages/filter/evaluationFailure.ts';
+import type { FilterError } from '../../../formats/messages/filter/filter.ts';
 import type { ChangeOperation } from '../../../formats/messages/summarizeSide.ts';
 import type { RecordSide } from '../../../formats/schema/wire.ts';
 import type { Draft } from '../publish/publishRequests.ts';
@@ -14,8 +14,8 @@ import type { SearchState } from './search/searchProtocol.ts';
 
 export type { TimeRange } from '../../../formats/messages/buckets.ts';
 export type { SchemaInfo } from '../../../formats/messages/decoded.ts';
-export type { EvaluationFailure, FilterWarning } from '../../../formats/messages/evaluationFailure.ts';
-export type { FilterError, MessageFilter } from '../../../formats/messages/filter.ts';
+export type { EvaluationFailure, FilterWarning } from '../../../formats/messages/filter/evaluationFailure.ts';
+export type { FilterError, MessageFilter } from '../../../formats/messages/filter/filter.ts';
 export type { ChangeOperation } from '../../../formats/messages/summarizeSide.ts';
 export type { RecordSide } from '../../../formats/schema/wire.ts';
 export type { SearchState } from './search/searchProtocol.ts';

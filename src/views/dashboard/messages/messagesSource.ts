@@ -8,7 +8,7 @@ import { inForeground } from '../../../client/connection/inBackground.ts';
 import { findTopicInfo } from '../../../client/connection/metadata.ts';
 import type { HistoryService } from '../../../client/history/historyReader.ts';
 import type { ClusterInfo, PartitionOffsets } from '../../../client/model.ts';
-import type { RecordTest } from '../../../formats/messages/filter.ts';
+import type { RecordTest } from '../../../formats/messages/filter/filter.ts';
 import type { RecordBounds, RecordOrder } from '../../../formats/messages/recordList.ts';
 import type { DashboardFrame } from '../viewSession.ts';
 import type { DeliveryDependencies } from './deliveries/deliveryWatcher.ts';

@@ -1,8 +1,8 @@
 /** Summarizes the progress of reading and the state of the list for the webview. */
 
-import { getUncommittedStatus } from '../../../formats/messages/jsonLine.ts';
+import { findOriginHeader } from '../../../formats/messages/deadLetters/readFailure.ts';
+import { getUncommittedStatus } from '../../../formats/messages/jsonLines/jsonLine.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
-import { findOriginHeader } from '../../../formats/messages/readFailure.ts';
 import type { RecordList } from '../../../formats/messages/recordList.ts';
 import type { ActiveFilter } from './activeFilter.ts';
 import { SubsetReader } from './deliveries/subsetReader.ts';

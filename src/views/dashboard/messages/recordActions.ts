@@ -3,7 +3,7 @@
 import { toEditableText } from '../../../client/formats/editableText.ts';
 import { writeProducerText } from '../../../formats/kafkaFile/producerText.ts';
 import { decodeLosslessText, formatHex } from '../../../formats/messages/bytes.ts';
-import { isErrorHeader } from '../../../formats/messages/deadLetter.ts';
+import { isErrorHeader } from '../../../formats/messages/deadLetters/deadLetter.ts';
 import { decodedText } from '../../../formats/messages/decoded.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 import { toProducerText } from '../../../formats/messages/producerForm.ts';

@@ -6,7 +6,7 @@
 
 import { forEachInSlices } from '../../../base/slices.ts';
 import { TaskQueue } from '../../../base/taskQueue.ts';
-import type { RecordTest } from '../../../formats/messages/filter.ts';
+import type { RecordTest } from '../../../formats/messages/filter/filter.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 import {
   byTime,

@@ -6,17 +6,17 @@ import {
   isReadableText,
   trimPartialCharacter,
 } from '../../../formats/messages/bytes.ts';
-import { findOriginalTopic } from '../../../formats/messages/deadLetter.ts';
-import { type DecodedPayload, decodedText } from '../../../formats/messages/decoded.ts';
-import { withEnvelopeHeaders } from '../../../formats/messages/failureEnvelope.ts';
-import { getUncommittedStatus } from '../../../formats/messages/jsonLine.ts';
-import type { RecordHeader, StoredRecord } from '../../../formats/messages/message.ts';
+import { findOriginalTopic } from '../../../formats/messages/deadLetters/deadLetter.ts';
+import { withEnvelopeHeaders } from '../../../formats/messages/deadLetters/failureEnvelope.ts';
 import {
   findStackTrace,
   readFailedGroup,
   readFailureOrigin,
   readFailureReason,
-} from '../../../formats/messages/readFailure.ts';
+} from '../../../formats/messages/deadLetters/readFailure.ts';
+import { type DecodedPayload, decodedText } from '../../../formats/messages/decoded.ts';
+import { getUncommittedStatus } from '../../../formats/messages/jsonLines/jsonLine.ts';
+import type { RecordHeader, StoredRecord } from '../../../formats/messages/message.ts';
 import { findEnvelopePayload, summarizeSide } from '../../../formats/messages/summarizeSide.ts';
 import { isDeadLetterName } from '../../../formats/naming/derivedTopics.ts';
 import type { InspectedSides } from './messagesDecoder.ts';

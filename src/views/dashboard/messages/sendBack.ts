@@ -4,7 +4,7 @@
  */
 
 import type { Localizer } from '../../../base/localizer.ts';
-import { hasErrorHeaders, toRedeliveryMessage } from '../../../formats/messages/deadLetter.ts';
+import { hasErrorHeaders, toRedeliveryMessage } from '../../../formats/messages/deadLetters/deadLetter.ts';
 import type { MessageToSend, StoredRecord } from '../../../formats/messages/message.ts';
 import { byAge } from '../../../formats/messages/recordList.ts';
 import { isUserTopic } from '../../../formats/naming/derivedTopics.ts';

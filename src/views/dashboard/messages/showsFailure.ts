@@ -1,7 +1,7 @@
 /** Distinguishes failed messages from ordinary ones, which can forward a header such as `original-topic`. */
-import { hasErrorHeaders } from '../../../formats/messages/deadLetter.ts';
+import { hasErrorHeaders } from '../../../formats/messages/deadLetters/deadLetter.ts';
+import { readFailureReason } from '../../../formats/messages/deadLetters/readFailure.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
-import { readFailureReason } from '../../../formats/messages/readFailure.ts';
 import { isDeadLetterName, isRetryName } from '../../../formats/naming/derivedTopics.ts';
 
 export function showsFailure(record: StoredRecord): boolean {

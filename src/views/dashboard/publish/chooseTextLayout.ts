@@ -3,7 +3,7 @@ import type { Localizer } from '../../../base/localizer.ts';
 import { ChunkVerifier } from '../../../client/produce/chunkVerifier.ts';
 import { readMessageBatches } from '../../../client/produce/messageReader.ts';
 import { decodeUtf8 } from '../../../formats/messages/bytes.ts';
-import { formatOfName } from '../../../formats/messages/fileLayout.ts';
+import { formatOfName } from '../../../formats/messages/input/fileLayout.ts';
 import { LineError } from '../../../formats/messages/lineError.ts';
 import type { HostDialogs, OpenedFile, PickItem } from '../host/dashboardHost.ts';
 

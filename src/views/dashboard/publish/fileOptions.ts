@@ -6,8 +6,11 @@ import {
   inputFormats,
   isToolFormat,
   toolNames,
-} from '../../../formats/messages/inputFormat.ts';
-import { type MessageOverrides, parseHeaderOption } from '../../../formats/messages/messageOverrides.ts';
+} from '../../../formats/messages/input/inputFormat.ts';
+import {
+  type MessageOverrides,
+  parseHeaderOption,
+} from '../../../formats/messages/input/messageOverrides.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';
 
 export interface FileOptions extends MessageOverrides {

@@ -10,7 +10,7 @@ import type { LineMessage } from '../../../client/produce/messageReader.ts';
 import { EncodingError } from '../../../client/produce/payloadEncoders.ts';
 import { createRowTypeFinder } from '../../../client/produce/rowTypes.ts';
 import { fetchTopicLimits } from '../../../client/produce/topicLimits.ts';
-import type { InputFormat } from '../../../formats/messages/inputFormat.ts';
+import type { InputFormat } from '../../../formats/messages/input/inputFormat.ts';
 import { FileSyntaxError, LineError } from '../../../formats/messages/lineError.ts';
 import type { MessageFixer } from '../../../services/run/fixMessages.ts';
 import type { DashboardProject } from '../dashboardInputs.ts';

@@ -3,7 +3,7 @@ import { HistoryLookup } from '../../../../src/cli/read/historyLookup.ts';
 import { formatHistorySuffix, writeJsonWithHistory } from '../../../../src/cli/read/historyText.ts';
 import { localError } from '../../../../src/client/errors.ts';
 import type { MessageHistory } from '../../../../src/cluster/diagnosis/history/messageHistory.ts';
-import { isMessageLine } from '../../../../src/formats/messages/jsonLine.ts';
+import { isMessageLine } from '../../../../src/formats/messages/jsonLines/jsonLine.ts';
 import { useFakeClock } from '../../fakeClock.ts';
 import { record } from '../../views/dashboard/messages/recordFixtures.ts';
 

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { RecordDecoder } from '../../../../src/client/formats/recordDecoder.ts';
-import { writeJsonLine } from '../../../../src/formats/messages/jsonLine.ts';
+import { writeJsonLine } from '../../../../src/formats/messages/jsonLines/jsonLine.ts';
 import type { StoredRecord } from '../../../../src/formats/messages/message.ts';
 import { toProducerText } from '../../../../src/formats/messages/producerForm.ts';
 import type { RecordSide } from '../../../../src/formats/schema/wire.ts';

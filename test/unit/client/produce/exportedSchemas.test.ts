@@ -3,7 +3,7 @@ import type { SchemaTarget } from '../../../../src/client/produce/exportedSchema
 import { loadPublishEncoders } from '../../../../src/client/produce/publishEncoders.ts';
 import { RegistryError, type RegistryService } from '../../../../src/client/schemas/registryService.ts';
 import type { SchemaInfo } from '../../../../src/formats/messages/decoded.ts';
-import { writeJsonLine } from '../../../../src/formats/messages/jsonLine.ts';
+import { writeJsonLine } from '../../../../src/formats/messages/jsonLines/jsonLine.ts';
 import { listedRegistry } from '../schemas/listedRegistry.ts';
 import { readInput } from './readInput.ts';
 

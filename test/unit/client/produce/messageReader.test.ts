@@ -8,7 +8,7 @@ import {
   type MessageReaderOptions,
   readMessageBatches,
 } from '../../../../src/client/produce/messageReader.ts';
-import { csvHeader } from '../../../../src/formats/messages/csvRow.ts';
+import { csvHeader } from '../../../../src/formats/messages/csv/csvRow.ts';
 
 import { FileSyntaxError } from '../../../../src/formats/messages/lineError.ts';
 import { type Input, readInput } from './readInput.ts';

@@ -3,7 +3,7 @@ import { mock } from 'node:test';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { createRowTypeFinder } from '../../../../src/client/produce/rowTypes.ts';
 import { noChoices } from '../../../../src/client/schemas/topicChoices.ts';
-import type { RowType } from '../../../../src/formats/messages/csvTypes.ts';
+import type { RowType } from '../../../../src/formats/messages/csv/csvTypes.ts';
 import { listedRegistry } from '../schemas/listedRegistry.ts';
 
 const loadContext = async () => ({

@@ -4,7 +4,7 @@ import { parseOverrides } from '../../../../src/cli/publish/publishOverrides.ts'
 import type { MessageReaderOptions } from '../../../../src/client/produce/messageReader.ts';
 import type { PayloadEncoders } from '../../../../src/client/produce/payloadEncoders.ts';
 import { toCodeRowType } from '../../../../src/client/produce/rowTypes.ts';
-import type { MessageOverrides } from '../../../../src/formats/messages/messageOverrides.ts';
+import type { MessageOverrides } from '../../../../src/formats/messages/input/messageOverrides.ts';
 import { readSchema } from '../../../../src/formats/schema/kinds.ts';
 import type { SchemaKind } from '../../../../src/formats/schema/schema.ts';
 import { type Input, readInput } from './readInput.ts';

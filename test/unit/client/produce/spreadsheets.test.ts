@@ -1,8 +1,8 @@
 /** Files whose meaning is ambiguous. Scripts keep their bytes, and get a warning that names the cause. */
 import assert from 'node:assert/strict';
 import type { MessageReaderOptions } from '../../../../src/client/produce/messageReader.ts';
-import { findCsvTable } from '../../../../src/formats/messages/csvText.ts';
-import type { RowType } from '../../../../src/formats/messages/csvTypes.ts';
+import { findCsvTable } from '../../../../src/formats/messages/csv/csvText.ts';
+import type { RowType } from '../../../../src/formats/messages/csv/csvTypes.ts';
 import { type Input, readInput } from './readInput.ts';
 
 async function read(input: Input, options: Partial<MessageReaderOptions> = {}) {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import iconv from 'iconv-lite';
 import type { MessageReaderOptions } from '../../../../src/client/produce/messageReader.ts';
-import type { ToolFormat } from '../../../../src/formats/messages/inputFormat.ts';
+import type { ToolFormat } from '../../../../src/formats/messages/input/inputFormat.ts';
 import { type Input, readInput } from './readInput.ts';
 
 async function read(input: Input, options: Partial<MessageReaderOptions> = {}) {

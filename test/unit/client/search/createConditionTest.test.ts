@@ -4,7 +4,7 @@ import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { type DecoderOptions, RecordDecoder } from '../../../../src/client/formats/recordDecoder.ts';
 import { createPrefilter } from '../../../../src/client/search/createPrefilter.ts';
 import { codecs } from '../../../../src/formats/compression/codecs.ts';
-import type { MessageFilter } from '../../../../src/formats/messages/filter.ts';
+import type { MessageFilter } from '../../../../src/formats/messages/filter/filter.ts';
 import { batchHeaderSize } from '../../../../src/formats/protocol/recordBatch.ts';
 import { decodeRecords, encodeBatch, type NewRecord } from '../../../../src/formats/protocol/records.ts';
 import { record } from '../../views/dashboard/messages/recordFixtures.ts';

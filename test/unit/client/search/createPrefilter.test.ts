@@ -7,7 +7,7 @@ import { type DecoderOptions, RecordDecoder } from '../../../../src/client/forma
 import { createPrefilter } from '../../../../src/client/search/createPrefilter.ts';
 import { scanRanges } from '../../../../src/client/search/scanRanges.ts';
 import { codecs } from '../../../../src/formats/compression/codecs.ts';
-import { compileFilter, type MessageFilter } from '../../../../src/formats/messages/filter.ts';
+import { compileFilter, type MessageFilter } from '../../../../src/formats/messages/filter/filter.ts';
 import type { StoredRecord } from '../../../../src/formats/messages/message.ts';
 import { zeroUuid } from '../../../../src/formats/protocol/bytes.ts';
 import { encodeEndTransactionMarker } from '../../../../src/formats/protocol/controlRecords.ts';

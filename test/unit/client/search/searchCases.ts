@@ -1,7 +1,7 @@
 /** Generates messages that spell the same few values in many ways, and filters that search for these values. */
 import assert from 'node:assert/strict';
 import type { SubjectVersion } from '../../../../src/client/schemas/registryService.ts';
-import type { MessageFilter } from '../../../../src/formats/messages/filter.ts';
+import type { MessageFilter } from '../../../../src/formats/messages/filter/filter.ts';
 import type { NewRecord, RecordHeader } from '../../../../src/formats/protocol/records.ts';
 import { readSchema } from '../../../../src/formats/schema/kinds.ts';
 import { confluentFrame, type SchemaIdentifier } from '../../../../src/formats/schema/wire.ts';

@@ -1,6 +1,6 @@
 /** Tests the limit on the field paths that a filter suggests. */
 import assert from 'node:assert/strict';
-import { collectFieldPaths } from '../../../../src/formats/messages/fieldPath.ts';
+import { collectFieldPaths } from '../../../../src/formats/messages/filter/fieldPath.ts';
 import { record } from '../../views/dashboard/messages/recordFixtures.ts';
 
 describe('collectFieldPaths', () => {

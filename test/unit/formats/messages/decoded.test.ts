@@ -1,7 +1,7 @@
 /** Tests that filters use decoded values, and that exports show them without losing the original bytes. */
 import assert from 'node:assert/strict';
-import { compileFilter, type MessageFilter } from '../../../../src/formats/messages/filter.ts';
-import { isMessageLine } from '../../../../src/formats/messages/jsonLine.ts';
+import { compileFilter, type MessageFilter } from '../../../../src/formats/messages/filter/filter.ts';
+import { isMessageLine } from '../../../../src/formats/messages/jsonLines/jsonLine.ts';
 import type { StoredRecord } from '../../../../src/formats/messages/message.ts';
 import { writeRecords } from '../../../../src/views/dashboard/messages/exportRecords.ts';
 import { readInput } from '../../client/produce/readInput.ts';

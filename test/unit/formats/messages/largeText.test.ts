@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import fastCheck from 'fast-check';
 import { decodePieces } from '../../../../src/base/decodeText.ts';
-import { findCsvTable } from '../../../../src/formats/messages/csvText.ts';
-import { type JsonItem, splitJsonDocument } from '../../../../src/formats/messages/jsonDocument.ts';
-import { openLargeJsonDocument } from '../../../../src/formats/messages/largeJsonDocument.ts';
+import { findCsvTable } from '../../../../src/formats/messages/csv/csvText.ts';
+import { openLargeJsonDocument } from '../../../../src/formats/messages/input/largeJsonDocument.ts';
+import { type JsonItem, splitJsonDocument } from '../../../../src/formats/messages/json/jsonDocument.ts';
 import { LineError } from '../../../../src/formats/messages/lineError.ts';
 import { TextWindow } from '../../../../src/formats/messages/textWindow.ts';
 

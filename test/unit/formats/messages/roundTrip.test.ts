@@ -9,11 +9,11 @@ import {
   writeProducerText,
 } from '../../../../src/formats/kafkaFile/producerText.ts';
 import { renderRecord } from '../../../../src/formats/kafkaFile/render.ts';
-import { csvHeader, writeCsvRow } from '../../../../src/formats/messages/csvRow.ts';
-import { writeJsonLine } from '../../../../src/formats/messages/jsonLine.ts';
+import { csvHeader, writeCsvRow } from '../../../../src/formats/messages/csv/csvRow.ts';
+import { writeJsonLine } from '../../../../src/formats/messages/jsonLines/jsonLine.ts';
+import { readJsonText } from '../../../../src/formats/messages/jsonLines/readJsonLine.ts';
 import type { StoredRecord } from '../../../../src/formats/messages/message.ts';
 import { toProducerText } from '../../../../src/formats/messages/producerForm.ts';
-import { readJsonText } from '../../../../src/formats/messages/readJsonLine.ts';
 import { formatRecordJson } from '../../../../src/views/dashboard/messages/exportRecords.ts';
 import { scaleRuns } from '../../../shortRun.ts';
 import { readInput } from '../../client/produce/readInput.ts';

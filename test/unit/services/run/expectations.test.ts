@@ -6,7 +6,7 @@ import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import type { ClusterService, ReadHandlers } from '../../../../src/client/clusterService.ts';
 import { brokerError } from '../../../../src/client/errors.ts';
 import { parseKafkaFile } from '../../../../src/formats/kafkaFile/parse.ts';
-import { compileConditions } from '../../../../src/formats/messages/conditions.ts';
+import { compileConditions } from '../../../../src/formats/messages/filter/conditions.ts';
 import type { StoredRecord } from '../../../../src/formats/messages/message.ts';
 import { errorCodes } from '../../../../src/formats/protocol/errors.ts';
 import { readConditions } from '../../../../src/services/run/expectations/expressions.ts';

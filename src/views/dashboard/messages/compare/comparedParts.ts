@@ -1,9 +1,9 @@
 /** Converts the key, headers and value of a message into trees of text. Numbers keep all their digits. */
 import type { Localizer } from '../../../../base/localizer.ts';
 import { decodeLosslessText, formatHex, trimPartialCharacter } from '../../../../formats/messages/bytes.ts';
-import { formatFieldPath } from '../../../../formats/messages/fieldPath.ts';
+import { formatFieldPath } from '../../../../formats/messages/filter/fieldPath.ts';
+import { RawJson } from '../../../../formats/messages/json/rawJson.ts';
 import type { StoredRecord } from '../../../../formats/messages/message.ts';
-import { RawJson } from '../../../../formats/messages/rawJson.ts';
 import type { InspectedSides } from '../messagesDecoder.ts';
 
 export interface FieldNode {

@@ -1,7 +1,7 @@
 /** Finds the differences between two messages, as two texts and as a list of fields. */
 import type { Localizer } from '../../../../base/localizer.ts';
 import { formatHex } from '../../../../formats/messages/bytes.ts';
-import { formatFieldPath } from '../../../../formats/messages/fieldPath.ts';
+import { formatFieldPath } from '../../../../formats/messages/filter/fieldPath.ts';
 import type { StoredRecord } from '../../../../formats/messages/message.ts';
 import type { FieldDifference, MessageDiff } from '../../host/dashboardHost.ts';
 import type { InspectedSides } from '../messagesDecoder.ts';

@@ -4,7 +4,7 @@
  */
 
 import type { Localizer } from '../../../../base/localizer.ts';
-import { compileSelector } from '../../../../formats/messages/expression.ts';
+import { compileSelector } from '../../../../formats/messages/filter/expression.ts';
 import type { HostDialogs, PickItem } from '../../host/dashboardHost.ts';
 
 /** Returns undefined if the user cancels. */

@@ -4,9 +4,12 @@ import { forEachInSlices } from '../../../../base/slices.ts';
 import { createPrefilter } from '../../../../client/search/createPrefilter.ts';
 import { scanRanges } from '../../../../client/search/scanRanges.ts';
 import type { ScanRequest, ScanResult } from '../../../../client/search/scanRequest.ts';
-import type { EvaluationFailure, FilterWarning } from '../../../../formats/messages/evaluationFailure.ts';
-import type { MessageFilter, RecordTest } from '../../../../formats/messages/filter.ts';
-import { FilterWarningCollector } from '../../../../formats/messages/filterWarnings.ts';
+import type {
+  EvaluationFailure,
+  FilterWarning,
+} from '../../../../formats/messages/filter/evaluationFailure.ts';
+import type { MessageFilter, RecordTest } from '../../../../formats/messages/filter/filter.ts';
+import { FilterWarningCollector } from '../../../../formats/messages/filter/filterWarnings.ts';
 import type { StoredRecord } from '../../../../formats/messages/message.ts';
 import type { MessagesDecoder } from '../messagesDecoder.ts';
 import { isOutsideTimeRange } from '../messagesReader.ts';

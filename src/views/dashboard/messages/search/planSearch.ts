@@ -3,9 +3,9 @@
 import { type TopicPartition, toPartitionKey } from '../../../../base/topicPartition.ts';
 import type { BoundedRange } from '../../../../client/consume/readRanges.ts';
 import { findKeyPartitions, listKeyEncodings } from '../../../../client/search/keyPartitions.ts';
-import type { MessageFilter } from '../../../../formats/messages/filter.ts';
+import type { MessageFilter } from '../../../../formats/messages/filter/filter.ts';
+import { findExactKey } from '../../../../formats/messages/filter/prefilter/findExactKey.ts';
 import type { StoredRecord } from '../../../../formats/messages/message.ts';
-import { findExactKey } from '../../../../formats/messages/prefilter/findExactKey.ts';
 import type { SessionConnection } from '../../viewSession.ts';
 import type { MessagesFrom } from '../messagesRequests.ts';
 import { fetchPartitionBounds, type PartitionBounds } from '../partitionBounds.ts';

@@ -3,7 +3,7 @@
  * messages in the list.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { compileFilter, type MessageFilter } from '../../../../formats/messages/filter.ts';
+import { compileFilter, type MessageFilter } from '../../../../formats/messages/filter/filter.ts';
 import { RecordList, type RecordOrder } from '../../../../formats/messages/recordList.ts';
 import type { DashboardFrame } from '../../viewSession.ts';
 import { MessagesDecoder, type TopicSchemas } from '../messagesDecoder.ts';

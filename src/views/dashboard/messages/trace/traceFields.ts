@@ -2,7 +2,7 @@
 import { maxTraceValueLength, type TraceOrigin } from '../../../../client/trace/traceValue.ts';
 import { asBuffer, decodeUtf8, isReadableText } from '../../../../formats/messages/bytes.ts';
 import { type DecodedPayload, decodedText } from '../../../../formats/messages/decoded.ts';
-import { formatFieldPath } from '../../../../formats/messages/fieldPath.ts';
+import { formatFieldPath } from '../../../../formats/messages/filter/fieldPath.ts';
 import type { StoredRecord } from '../../../../formats/messages/message.ts';
 import { findEnvelopePayload } from '../../../../formats/messages/summarizeSide.ts';
 import { type JsonNode, parseJson } from '../../../../formats/schema/exactJson.ts';

@@ -5,14 +5,14 @@
 import { isObject } from '../../../../../src/base/isObject.ts';
 import { parseTime } from '../../../../../src/base/parseTime.ts';
 import { isDecodingOfHeader } from '../../../../../src/formats/messages/formats/headers.ts';
-import { jsonChecksum } from '../../../../../src/formats/messages/jsonChecksum.ts';
+import { jsonChecksum } from '../../../../../src/formats/messages/jsonLines/jsonChecksum.ts';
 import {
   checksumFieldNames,
   exactFieldNames,
   isBase64,
   listUnknownFields,
   schemaFieldNames,
-} from '../../../../../src/formats/messages/jsonLine.ts';
+} from '../../../../../src/formats/messages/jsonLines/jsonLine.ts';
 import type { RecordHeader } from '../../../../../src/formats/messages/message.ts';
 import type { RecordSide } from '../../../../../src/formats/schema/wire.ts';
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { toCsvCell, writeCsvRow } from '../../../../../src/formats/messages/csvRow.ts';
+import { toCsvCell, writeCsvRow } from '../../../../../src/formats/messages/csv/csvRow.ts';
 import {
   type ExportFormat,
   formatRecordJson,

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../../src/base/localizer.ts';
 import { KafkaError } from '../../../../../src/client/errors.ts';
 import { RecordDecoder } from '../../../../../src/client/formats/recordDecoder.ts';
-import type { MessageFilter } from '../../../../../src/formats/messages/filter.ts';
+import type { MessageFilter } from '../../../../../src/formats/messages/filter/filter.ts';
 import { avroOrder, bytes, FakeRegistry, orderJson } from '../../../client/schemas/orders.ts';
 import { useFakeClock } from '../../../fakeClock.ts';
 import { MessagesPage } from './messagesPage.ts';

@@ -1,0 +1,202 @@
+/** Gives the cells of a CSV table their JSON types, from a declared type or else from the whole column. */
+import { findSimilarName } from '../../../base/findSimilarName.ts';
+import { type JsonNode, parseJson, stringNode, toJsonNode } from '../../schema/exactJson.ts';
+import type { SchemaField } from '../../schema/schema.ts';
+import type { PayloadSchema } from '../shape/declaredPayload.ts';
+import { findExpectedText } from '../shape/findExpectedText.ts';
+import { type CellDoubt, ColumnDoubts } from './columnDoubts.ts';
+import type { CellReader } from './csvObjects.ts';
+import { type CsvCell, type CsvTable, isPadded } from './csvText.ts';
+import { findCommaColumns, NumberNotation, toPointNotation } from './decimalCommas.ts';
+
+/** A schema, or a message type in the user's code. */
+export interface RowType {
+  readonly name: string;
+  readonly fields: readonly RowField[];
+}
+
+interface RowField extends SchemaField {
+  /** Undefined for the field of a schema, whose encoder validates the texts. */
+  readonly codeType?: PayloadSchema;
+}
+
+/** The declared JSON type, or a valid example if only the notation of a text differs. */
+type ExpectedCell = { readonly type: string } | { readonly example: string };
+
+/** A `time` is a number or a text. A `named` type is an object, a list, or a text such as a Timestamp. */
+type CellType = 'string' | 'number' | 'boolean' | 'time' | 'named';
+
+/** The type names of Avro, Protobuf and JSON Schema. */
+const declaredTypes: readonly (readonly [CellType, RegExp])[] = [
+  ['string', /^(?:string|bytes|uuid|StringValue)$/],
+  ['number', /^(?:number|integer|int|long|float|double|(?:big-)?decimal|[su]?(?:int|fixed)\d\d)$/],
+  ['number', /^(?:U?Int\d\d|Float|Double)Value$/],
+  ['boolean', /^(?:boolean|bool|BoolValue)$/],
+  ['time', /^(?:date$|time-|(?:local-)?timestamp-)/],
+];
+/** Excludes codes such as 007 and 12E3, and integers that a consumer could round. */
+const plainNumber = /^-?(?:0|[1-9]\d{0,14})(?:\.\d+)?$/;
+/** A double represents each integer of this length exactly. */
+const maxExactDigits = 15;
+const booleanPattern = /^(?:true|false)$/i;
+
+/** Returns the first type with the most columns. At least half of the columns or of its fields must match. */
+export function chooseRowType({ names }: CsvTable, types: readonly RowType[]): RowType | undefined {
+  return types
+    .map((type) => ({ type, count: names.filter((name) => findField(type, name)).length }))
+    .filter(({ type, count }) => count > 0 && count * 2 >= Math.min(names.length, type.fields.length))
+    .sort((a, b) => b.count - a.count)[0]?.type;
+}
+
+/** Protobuf accepts both `order_id` and `orderId`. */
+function findField({ fields }: RowType, column: string): RowField | undefined {
+  return (
+    fields.find(({ name }) => name === column) ??
+    fields.find(({ name }) => findSimilarName(column, [name])?.isCertain)
+  );
+}
+
+/** Returns the indexes of the columns whose numbers are read with decimal commas. */
+export function selectCommaColumns(
+  { names, notations }: TypedTable,
+  rowType: RowType | undefined,
+): ReadonlySet<number> {
+  const numberNotations = names.map((name, column) => {
+    if (name === '' || notations[column] === undefined) return undefined;
+    const field = rowType && findField(rowType, name);
+    const type = (field && toCellType(field)) ?? 'number';
+    return type === 'number' ? notations[column] : undefined;
+  });
+  return findCommaColumns(numberNotations);
+}
+
+/**
+ * Columns without a name are omitted.
+ * @param onMismatch called for a cell that does not have its declared type. The cell stays text.
+ * @param onDoubt called at most once for each column, before this function returns
+ */
+export function createTypedCellReader(
+  table: TypedTable,
+  rowType: RowType | undefined,
+  onMismatch: (line: number, column: string, expected: ExpectedCell) => void,
+  onDoubt: (column: string, doubt: CellDoubt) => void,
+): CellReader {
+  const trims = isPadded(table);
+  const getText = ({ text, isQuoted }: CsvCell): string => (trims && !isQuoted ? text.trim() : text);
+  const { types, doubts, quotesAll } = table;
+  // Spreadsheets separate cells with semicolons in the regions that write a decimal comma.
+  const mayGroupWithPoints = table.separator === ';' || doubts.some(({ hasDecimalComma }) => hasDecimalComma);
+  const commaColumns = selectCommaColumns(table, rowType);
+  const readers = table.names.map((name, column) => {
+    if (name === '') return undefined;
+    const field = rowType && findField(rowType, name);
+    const declared = field && toCellType(field);
+    const hasCommas = commaColumns.has(column);
+    const type = hasCommas ? 'number' : (declared ?? types[column] ?? 'string');
+    let doubt = declared === undefined ? doubts[column]?.findText() : undefined;
+    if (type === 'number' && mayGroupWithPoints) doubt = doubts[column]?.findThousands();
+    if (doubt !== undefined && !hasCommas) onDoubt(name, doubt);
+    const isNullable = declared === undefined || field?.type.split(' | ').includes('null');
+    const allowsEmptyText = type === 'string' && !field?.symbols.length;
+    return (cell: CsvCell, line: number): JsonNode | undefined => {
+      const text = type === 'string' ? getText(cell) : cell.text.trim();
+      if (text === '') {
+        if (allowsEmptyText && (!isNullable || (cell.isQuoted && !quotesAll))) return stringNode('');
+        return isNullable ? toJsonNode(null) : undefined;
+      }
+      const node = convertCell(hasCommas ? toPointNotation(text) : text, type);
+      if (node === undefined) onMismatch(line, name, { type: field?.type ?? type });
+      else if (field?.codeType !== undefined && node.type === 'string') {
+        const example = findExpectedText(text, field.codeType);
+        if (example !== undefined) onMismatch(line, name, { example });
+      }
+      return node ?? stringNode(text);
+    };
+  });
+  return (cell, column, line) => readers[column]?.(cell, line);
+}
+
+/** Returns undefined if the field allows any type, or several. */
+function toCellType({ type, symbols }: SchemaField): CellType | undefined {
+  if (/\barray\b|^repeated |^map$/.test(type)) return 'named';
+  if (symbols.length > 0) return 'string';
+  const branches = type.split(' | ').filter((name) => name !== 'null' && name !== '');
+  const [first, second] = new Set(
+    branches.map((name) => declaredTypes.find(([, pattern]) => pattern.test(name))?.[0] ?? 'named'),
+  );
+  return second === undefined ? first : undefined;
+}
+
+const rowsPerStep = 2000;
+
+export interface TypedTable extends CsvTable {
+  readonly types: readonly CellType[];
+  readonly doubts: readonly ColumnDoubts[];
+  /** Undefined for a column that is not checked for decimal commas. */
+  readonly notations: readonly (NumberNotation | undefined)[];
+  readonly quotesAll: boolean;
+}
+
+/**
+ * All cells of a column get one type. Quotes mark a text, unless every cell of the table has them. The
+ * function yields empty batches, so that the caller can pause or stop.
+ * @param allowsCommas true if numbers can have decimal commas, unless commas separate the cells
+ * @throws {FileSyntaxError} at an invalid row
+ */
+export function* inferTypes(table: CsvTable, allowsCommas = false): Generator<readonly never[], TypedTable> {
+  let rowCount = 0;
+  const columns = table.names.map(() => ({
+    types: new Set<CellType>(),
+    hasQuotes: false,
+    doubts: new ColumnDoubts(),
+    notation: allowsCommas && table.separator !== ',' ? new NumberNotation() : undefined,
+  }));
+  let quotesAll = table.header.cells.every(({ text, isQuoted }) => isQuoted || text === '');
+  for (const { line, cells } of table.rows()) {
+    if (++rowCount % rowsPerStep === 0) yield [];
+    for (const [index, column] of columns.entries()) {
+      const { text, isQuoted } = cells[index] as CsvCell;
+      const trimmed = text.trim();
+      if (trimmed === '') continue;
+      const type = inferType(trimmed);
+      column.types.add(type);
+      if (type === 'string') column.doubts.addText(trimmed, line);
+      else column.doubts.addTyped(trimmed, line, isQuoted && !quotesAll);
+      column.notation?.add(trimmed);
+      column.hasQuotes ||= isQuoted;
+      quotesAll &&= isQuoted;
+    }
+  }
+  const types = columns.map(({ types: [first = 'string', second], hasQuotes }) =>
+    second !== undefined || (hasQuotes && !quotesAll) ? 'string' : first,
+  );
+  const notations = columns.map(({ notation, hasQuotes }) =>
+    hasQuotes && !quotesAll ? undefined : notation,
+  );
+  return { ...table, types, notations, doubts: columns.map(({ doubts }) => doubts), quotesAll };
+}
+
+function inferType(text: string): CellType {
+  if (plainNumber.test(text)) return 'number';
+  return booleanPattern.test(text) ? 'boolean' : 'string';
+}
+
+/** Returns undefined if the text does not have the type. A number keeps all its digits. */
+function convertCell(text: string, type: CellType): JsonNode | undefined {
+  switch (type) {
+    case 'string':
+      return stringNode(text);
+    case 'boolean':
+      return booleanPattern.test(text) ? toJsonNode(text.toLowerCase() === 'true') : undefined;
+    case 'named':
+      return /^[[{]/.test(text) ? parseJson(text).node : stringNode(text);
+    case 'time':
+      return convertCell(text, 'number') ?? stringNode(text);
+    case 'number': {
+      if (text.length <= maxExactDigits && plainNumber.test(text))
+        return { type: 'number', value: Number(text), text, start: 0, end: 0 };
+      const { node } = parseJson(text.replace(/^(?:\+|(-))?0*(?=\d)/, '$1'));
+      return node?.type === 'number' ? node : undefined;
+    }
+  }
+}

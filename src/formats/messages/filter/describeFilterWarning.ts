@@ -1,0 +1,43 @@
+/** The texts of filter warnings, for all front ends and the webview. */
+import type { Localizer } from '../../../base/localizer.ts';
+import type { EvaluationFailure, FilterWarning, TypedOperand } from './evaluationFailure.ts';
+
+/** Describes the problem. The caller adds how to select a format, which differs between the front ends. */
+export function describeFilterWarning(warning: FilterWarning, l10n: Localizer): string {
+  switch (warning.kind) {
+    case 'binary':
+      return l10n.t('Cannot filter by {0} because it is binary data.', warning.part);
+    case 'missingField':
+      return warning.suggestion === undefined
+        ? l10n.t('No message that was read has {0}.', warning.part)
+        : l10n.t('No message that was read has {0}. Did you mean {1}?', warning.part, warning.suggestion);
+    case 'typeMismatch': {
+      const field = describeOperand(warning, l10n);
+      const other = describeOperand(warning.other, l10n);
+      return warning.suggestion === undefined
+        ? l10n.t('{0}, but {1}, so they are never equal.', field, other)
+        : l10n.t('{0}, but {1}. Did you mean {2}?', field, other, warning.suggestion);
+    }
+  }
+}
+
+export function describeEvaluationFailure(
+  { parts, reason, suggestion }: EvaluationFailure,
+  l10n: Localizer,
+): string {
+  const text = parts.length === 0 ? reason : parts.map((part) => describeOperand(part, l10n)).join(', ');
+  return suggestion === undefined ? text : l10n.t('{0}. Did you mean {1}?', text, suggestion);
+}
+
+function describeOperand({ part, type }: TypedOperand, l10n: Localizer): string {
+  const descriptions = {
+    null: l10n.t('{0} is null', part),
+    text: l10n.t('{0} is a string', part),
+    number: l10n.t('{0} is a number', part),
+    bool: l10n.t('{0} is a boolean', part),
+    list: l10n.t('{0} is a list', part),
+    object: l10n.t('{0} is an object', part),
+    time: l10n.t('{0} is a timestamp', part),
+  };
+  return descriptions[type];
+}

@@ -1,0 +1,227 @@
+/**
+ * Compiles filter expressions in CEL, the Common Expression Language:
+ * `value.amount > 30000 && headers.source == "app"`. CEL is sandboxed and can only loop over existing lists.
+ */
+
+import { Environment } from '@marcbachmann/cel-js';
+import { RE2JS } from 're2js';
+import { errorMessage } from '../../../base/errors.ts';
+import type { StoredRecord } from '../message.ts';
+import { type EvaluationFailure, explainEvaluationError, nonBooleanFailure } from './evaluationFailure.ts';
+import { arithmetic } from './exactNumbers.ts';
+import { type CelNode, childNodes, inexactNumberError, rewriteAst } from './expressionTree.ts';
+import type { FilterError, RecordTest } from './filter.ts';
+import { findUnsearchedPart } from './findUnsearchedPart.ts';
+import {
+  EveryHeader,
+  everyHeader,
+  headersAsNumbers,
+  keyAsJson,
+  keyAsNumber,
+  RecordFields,
+  valueAsArgument,
+} from './recordFields.ts';
+import { suggestTimestampCall } from './timestampFunction.ts';
+
+const maxCachedPatterns = 20;
+const maxCachedReasons = 100;
+
+/** @param instrument can replace the evaluation of nodes, after the type check */
+export function compileExpression(
+  text: string,
+  instrument?: (root: CelNode) => void,
+): { readonly test: RecordTest } | { readonly error: FilterError } {
+  const compiled = compile(text, instrument);
+  if ('error' in compiled) {
+    return compiled;
+  }
+  const { type, evaluate } = compiled;
+  return type === 'bool' || type === 'dyn'
+    ? { test: reportUnsearchedParts(text, createRecordTest(text, evaluate)) }
+    : { error: { kind: 'result', detail: type } };
+}
+
+/**
+ * Compiles an expression of any type, such as `value.orderId`. `read` returns null if the evaluation fails.
+ */
+export function compileSelector(
+  text: string,
+): { readonly read: (record: StoredRecord) => unknown } | { readonly error: FilterError } {
+  const compiled = compile(text);
+  if ('error' in compiled) {
+    return compiled;
+  }
+  const read = (record: StoredRecord): unknown => {
+    try {
+      return compiled.evaluate(record);
+    } catch {
+      return null;
+    }
+  };
+  return { read };
+}
+
+/**
+ * Returns the unmodified AST.
+ * @throws if the text cannot be parsed
+ */
+export function parseExpression(text: string): CelNode {
+  return parse(text).ast as unknown as CelNode;
+}
+
+interface CompiledExpression {
+  /** The CEL type name. It is `dyn` if the type depends on the message. */
+  readonly type: string;
+  readonly evaluate: (record: StoredRecord) => unknown;
+}
+
+function compile(
+  text: string,
+  instrument?: (root: CelNode) => void,
+): CompiledExpression | { readonly error: FilterError } {
+  try {
+    const evaluate = parse(text);
+    rewriteAst(evaluate.ast as unknown as CelNode, text);
+    const checked = evaluate.check();
+    instrument?.(evaluate.ast as unknown as CelNode);
+    return checked.valid
+      ? { type: checked.type ?? '', evaluate: createEvaluator((fields) => evaluate(fields as object)) }
+      : toFilterError(checked.error, correctTimeLiteral(text, checked.error));
+  } catch (error) {
+    return toFilterError(error);
+  }
+}
+
+/**
+ * Returns a function that evaluates the expression for a record. It parses JSON with the fast `JSON.parse`
+ * until a message needs exact numbers. From that message on, it uses the slower exact parser.
+ */
+function createEvaluator(evaluate: (fields: RecordFields) => unknown): CompiledExpression['evaluate'] {
+  let isExact = false;
+  return (record) => {
+    try {
+      return evaluate(new RecordFields(record, isExact));
+    } catch (error) {
+      if (error !== inexactNumberError) {
+        throw error;
+      }
+      isExact = true;
+      return evaluate(new RecordFields(record, isExact));
+    }
+  };
+}
+
+function createRecordTest(text: string, evaluate: (record: StoredRecord) => unknown): RecordTest {
+  /** Cached by error message, because thousands of messages can fail for the same reason. */
+  const reasons = new Map<string, EvaluationFailure>();
+  return (record) => {
+    try {
+      const result = evaluate(record);
+      return typeof result === 'boolean' ? result : nonBooleanFailure(text, result);
+    } catch (error) {
+      const message = String(error);
+      const reason = reasons.get(message) ?? explainEvaluationError(error, text);
+      if (reasons.size < maxCachedReasons) {
+        reasons.set(message, reason);
+      }
+      return reason;
+    }
+  };
+}
+
+/** Without this, `has(value.id)` would be false for a value that was not decoded or parsed. */
+function reportUnsearchedParts(text: string, test: RecordTest): RecordTest {
+  const root = parseExpression(text);
+  const sides = (['value', 'key'] as const).filter((side) => usesVariable(root, side));
+  return (record) => {
+    const result = test(record);
+    if (result === true) return true;
+    return findUnsearchedPart(record, sides) ?? result;
+  };
+}
+
+function usesVariable({ op, args }: CelNode, name: string): boolean {
+  if (op === 'id') return args === name;
+  return op !== 'value' && childNodes(args).some((child) => usesVariable(child, name));
+}
+
+/** Created on first use, so that loading this file does not load the CEL library. */
+let sharedEnvironment: Environment | undefined;
+
+function parse(text: string): ReturnType<Environment['parse']> {
+  sharedEnvironment ??= createEnvironment();
+  return sharedEnvironment.parse(text);
+}
+
+function createEnvironment(): Environment {
+  const limits = {
+    maxAstNodes: 500,
+    maxDepth: 50,
+    maxListElements: 200,
+    maxMapEntries: 50,
+    maxCallArguments: 16,
+  };
+  const environment = new Environment({
+    homogeneousAggregateLiterals: false,
+    enableOptionalTypes: true,
+    limits,
+  })
+    .registerType('EveryHeader', EveryHeader)
+    .registerVariable('key', 'dyn')
+    .registerVariable(keyAsJson, 'dyn')
+    .registerVariable(keyAsNumber, 'dyn')
+    .registerVariable('value', 'dyn')
+    .registerVariable(valueAsArgument, 'dyn')
+    .registerVariable('schema', 'dyn')
+    .registerVariable('headers', 'map')
+    .registerVariable(headersAsNumbers, 'map')
+    .registerVariable(everyHeader, 'EveryHeader')
+    .registerVariable('offset', 'int')
+    .registerVariable('partition', 'int')
+    .registerVariable('timestamp', 'dyn')
+    .registerVariable('size', 'int')
+    .registerVariable('tombstone', 'bool')
+    .registerFunction('EveryHeader.all(string): list<dyn>', (headers: EveryHeader, name: string) =>
+      headers.named(name),
+    )
+    .registerFunction('string.matchesPattern(string): bool', matchesPattern);
+  for (const [operator, operation] of Object.entries(arithmetic)) {
+    environment.registerOperator(`double ${operator} int: dyn`, operation);
+    environment.registerOperator(`int ${operator} double: dyn`, operation);
+  }
+  return environment.registerOperator('double % double', (left: number, right: number) => left % right);
+}
+
+const patterns = new Map<string, RE2JS>();
+
+function matchesPattern(text: string, pattern: string): boolean {
+  let compiled = patterns.get(pattern);
+  if (compiled === undefined) {
+    compiled = RE2JS.compile(pattern);
+    if (patterns.size >= maxCachedPatterns) {
+      patterns.clear();
+    }
+    patterns.set(pattern, compiled);
+  }
+  return compiled.test(text);
+}
+
+/**
+ * Keeps only the first line of the library's message. The other lines only mark the position of the error.
+ */
+function toFilterError(error: unknown, suggestion?: string): { readonly error: FilterError } {
+  const [message = ''] = errorMessage(error).split('\n');
+  const detail = suggestion === undefined ? message : `${message}. Did you mean ${suggestion}?`;
+  return { error: { kind: 'expression', detail } };
+}
+
+/** Corrects a comparison that the type check rejects, such as `timestamp(value.day) > "2026-11-22"`. */
+function correctTimeLiteral(text: string, error: unknown): string | undefined {
+  if (!/Timestamp [<>=!]|[<>=] google\.protobuf\.Timestamp/.test(errorMessage(error))) return undefined;
+  const literal = childNodes((error as { readonly node?: CelNode }).node?.args).find(
+    ({ op }) => op === 'value',
+  );
+  if (literal === undefined) return undefined;
+  const call = suggestTimestampCall(text.slice(literal.start, literal.end), literal.args);
+  return call && text.slice(0, literal.start) + call + text.slice(literal.end);
+}

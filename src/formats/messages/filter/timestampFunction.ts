@@ -1,0 +1,50 @@
+/** Implements `timestamp()` of filter expressions with the parser that fields and options use. */
+import { englishLocalizer } from '../../../base/localizer.ts';
+import { parseExistingDate, parseTime } from '../../../base/parseTime.ts';
+import { expandCompactTime, findTimeProblem } from '../../../base/pastedTime.ts';
+
+const invalidDateMessage = 'timestamp() requires a date such as 2026-11-22 or 2026-11-22 14:05';
+
+/**
+ * Returns the function for one call in an expression. It caches its last result, because the argument is
+ * usually a constant.
+ * @param callLibrary CEL's own function, which converts epoch seconds and some more notations
+ */
+export function createTimestampFunction(
+  callLibrary: (argument: unknown) => unknown,
+): (argument: unknown) => unknown {
+  let last: { readonly text: string; readonly date: unknown } | undefined;
+  const parse = (text: string): unknown => {
+    const time = parseTime(text, { zone: 'local' });
+    if (time !== undefined) return new Date(time);
+    const message = findTimeProblem(text)?.(englishLocalizer) ?? invalidDateMessage;
+    // The library reads February 30 as a day in March.
+    if (parseExistingDate(text) === undefined) throw new Error(message);
+    try {
+      return callLibrary(text);
+    } catch (cause) {
+      throw new Error(message, { cause });
+    }
+  };
+  return (argument) => {
+    if (typeof argument !== 'string') return callLibrary(argument);
+    if (last?.text !== argument) last = { text: argument, date: parse(argument) };
+    return last.date;
+  };
+}
+
+/** Returns the call that converts an operand to a timestamp, or undefined if its value is not a time. */
+export function suggestTimestampCall(source: string, value: unknown): string | undefined {
+  if (typeof value === 'object') return undefined;
+  const text = String(value);
+  const isTime = (candidate: string): boolean => parseTime(candidate, { zone: 'local' }) !== undefined;
+  if (source.replace(/["']/g, '') === text) {
+    const literal = expandCompactTime(text) ?? text;
+    if (isTime(literal)) return `timestamp("${literal}")`;
+    return /^(?:0|\d{9,10})$/.test(text) ? `timestamp(${text})` : undefined;
+  }
+  if (typeof value === 'string' && isTime(text)) return `timestamp(${source})`;
+  // `timestamp()` reads an integer as seconds, and a string of 13 digits as milliseconds.
+  if (/^\d{13}(?:\.\d+)?$/.test(text)) return `timestamp(string(int(${source})))`;
+  return /^\d{9,10}(?:\.\d+)?$/.test(text) ? `timestamp(int(${source}))` : undefined;
+}

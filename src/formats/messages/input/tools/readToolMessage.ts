@@ -1,0 +1,93 @@
+/** Reads a message of another tool by converting it to Eddy's format. */
+import { isUtf8 } from 'node:buffer';
+import type { RecordSide } from '../../../schema/wire.ts';
+import { isJsonBytes, skipString } from '../../json/jsonScanner.ts';
+import { RawJson } from '../../json/rawJson.ts';
+import { base64Json } from '../../jsonLines/jsonLine.ts';
+import { type MessageParseResult, readJsonLine } from '../../jsonLines/readJsonLine.ts';
+import { LineError } from '../../lineError.ts';
+import { type ToolFormat, toolNames } from '../inputFormat.ts';
+import type { FieldReporter } from './fieldConverters.ts';
+import { findToolField, hasSignature, viewerFields } from './toolLayouts.ts';
+
+export interface ToolReadOptions {
+  readonly tool: ToolFormat;
+  readonly line: number;
+  hasEncoder(side: RecordSide): boolean;
+  /** In the template, `{0}` is the name of the tool and `{1}` is the line. */
+  onNote(template: string): void;
+}
+
+const decodedByViewer = /"(key|value)_metadata"\s*:\s*\{[^{}]*"(?:AVRO|PROTOBUF|JSONSCHEMA)"/g;
+
+/** @throws {LineError} if the item does not contain the data of a message */
+export function readToolMessage(bytes: Buffer, options: ToolReadOptions): MessageParseResult {
+  const { tool, line, onNote } = options;
+  const item = RawJson.scan(tool === 'kcat' ? wrapBinaryStrings(bytes) : bytes);
+  if (item === undefined) return readJsonLine(bytes);
+  const members = new Map<string, string>();
+  const unknownFields: string[] = [];
+  for (const entry of item.entries) {
+    if (tool === 'confluent' && viewerFields.includes(entry.name)) {
+      for (const [, side] of item.textOf(entry).matchAll(decodedByViewer)) noteDecoded(side, options);
+      continue;
+    }
+    const field = findToolField(tool, entry.name);
+    if (field === undefined || field.isIgnored) {
+      unknownFields.push(entry.name);
+      continue;
+    }
+    const source = item.textOf(entry);
+    if (field.schemaOf !== undefined && source !== 'null') noteDecoded(field.schemaOf, options);
+    const json = field.convert?.(source, createReporter(field.target, options)) ?? source;
+    if (field.target !== undefined) members.set(field.target, json);
+  }
+  // Only the full signature shows that a missing value is a tombstone.
+  if (!members.has('value') && !hasSignature(item, tool)) {
+    const template = 'This is not a message in the format of {0}. Fix it, or select another format.';
+    throw new LineError(line, template, toolNames[tool]);
+  }
+  if (!members.has('value')) members.set('value', 'null');
+  const converted = `{${[...members].map(([name, json]) => `"${name}":${json}`).join(',')}}`;
+  if (tool !== 'kcat' && /\uFFFD|\\ufffd/i.test(converted))
+    onNote(
+      '{0} seems to have replaced binary data with U+FFFD, first in line {1}. The original bytes are lost.',
+    );
+  const parsed = readJsonLine(Buffer.from(converted));
+  return 'parseError' in parsed ? parsed : { ...parsed, unknownFields };
+}
+
+function createReporter(target: string | undefined, options: ToolReadOptions): FieldReporter {
+  return {
+    note: options.onNote,
+    markDecoded: () => noteDecoded(target, options),
+    reject: (template) => {
+      throw new LineError(options.line, template, toolNames[options.tool]);
+    },
+  };
+}
+
+function noteDecoded(target: string | undefined, { hasEncoder, onNote }: ToolReadOptions): void {
+  if ((target === 'key' || target === 'value') && hasEncoder(target)) return;
+  onNote('{0} exported decoded data, first in line {1}. Without a schema or format, it is sent as text.');
+}
+
+/** kcat copies binary data into JSON strings, and escapes only ASCII. Such strings become base64 objects. */
+function wrapBinaryStrings(bytes: Buffer): Buffer {
+  const mayBeBinary = (part: Buffer): boolean => !isUtf8(part) || part.includes('\\u0000');
+  if (!mayBeBinary(bytes) || !isJsonBytes(bytes)) return bytes;
+  // The strings inside decoded Avro are text.
+  const decoded = RawJson.scan(bytes)?.entries.filter(({ start }) => bytes[start] === 0x7b) ?? [];
+  const parts: Buffer[] = [];
+  let end = 0;
+  for (let start = bytes.indexOf('"'); start >= 0; start = bytes.indexOf('"', end)) {
+    parts.push(bytes.subarray(end, start));
+    end = skipString(bytes, start, bytes.length);
+    const literal = bytes.subarray(start, end);
+    const isText = !mayBeBinary(literal) || decoded.some((range) => range.start < start && start < range.end);
+    const encoding = isUtf8(literal) ? 'utf8' : 'latin1';
+    if (isText) parts.push(literal);
+    else parts.push(Buffer.from(base64Json(Buffer.from(JSON.parse(literal.toString(encoding)), encoding))));
+  }
+  return Buffer.concat([...parts, bytes.subarray(end)]);
+}
