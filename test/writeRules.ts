@@ -82,7 +82,7 @@ const requestSenders = [
   ...['classicMember', 'consumerMember', 'groupAdmin', 'membership', 'shareOffsets'].map(
     (name) => `client/groups/${name}`,
   ),
-  'client/produce/recordSender',
+  'client/produce/send/recordSender',
 ];
 
 /** The read-only mode decides which APIs write. A login precedes that check, and changes nothing. */

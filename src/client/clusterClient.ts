@@ -49,8 +49,8 @@ import type {
 } from './model.ts';
 import { OpenCluster, type OpenClusterOptions } from './openCluster.ts';
 import { createPollingService, type PollingService } from './pollingService.ts';
-import { PackedMessages } from './produce/packedMessages.ts';
-import { SentRanges } from './produce/sentRanges.ts';
+import { PackedMessages } from './produce/send/packedMessages.ts';
+import { SentRanges } from './produce/send/sentRanges.ts';
 
 interface ClusterClientOptions extends OpenClusterOptions {
   readonly profile: ClusterProfile;

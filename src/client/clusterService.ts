@@ -29,9 +29,9 @@ import type {
   SentRecord,
 } from './model.ts';
 import type { PollingService } from './pollingService.ts';
-import type { CompressionChoice } from './produce/batchCompression.ts';
-import type { PackedMessages } from './produce/packedMessages.ts';
-import type { PartitionerName } from './produce/partitioner.ts';
+import type { CompressionChoice } from './produce/send/batchCompression.ts';
+import type { PackedMessages } from './produce/send/packedMessages.ts';
+import type { PartitionerName } from './produce/send/partitioner.ts';
 
 export interface ClusterService {
   readonly profile: ClusterProfile;

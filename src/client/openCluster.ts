@@ -11,7 +11,7 @@ import { describeCluster, isEddyCluster } from './connection/metadata.ts';
 import { KafkaError, toKafkaError } from './errors.ts';
 import { type ListedGroup, listGroups } from './groups/groups.ts';
 import type { ClusterInfo, ClusterProfile } from './model.ts';
-import { RecordSender } from './produce/recordSender.ts';
+import { RecordSender } from './produce/send/recordSender.ts';
 
 /** Lets consecutive calls from a view share one metadata snapshot. */
 const metadataMaxAgeMs = 500;

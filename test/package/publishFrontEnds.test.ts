@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { Kafka, logLevel, Partitioners } from 'kafkajs';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
 import { sampleTopic } from '../../src/client/formats/loadTopicShape.ts';
-import { partitionForKey } from '../../src/client/produce/partitioner.ts';
+import { partitionForKey } from '../../src/client/produce/send/partitioner.ts';
 import { connectMcp, type McpSession } from './mcpClient.ts';
 import { type InputMessage, publishWays, readStored, type WayName } from './publishWays.ts';
 

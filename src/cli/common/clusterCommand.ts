@@ -9,7 +9,7 @@ import type { ClusterService, ProduceOptions } from '../../client/clusterService
 import { type KafkaError, toKafkaError } from '../../client/errors.ts';
 import type { ClusterProfile } from '../../client/model.ts';
 import { type ConnectionFinding, probeConnection } from '../../client/probeConnection.ts';
-import type { PackedMessages } from '../../client/produce/packedMessages.ts';
+import type { PackedMessages } from '../../client/produce/send/packedMessages.ts';
 import { RegistryClient } from '../../client/schemas/registryClient.ts';
 import { type RegistryAdmin, RegistryError } from '../../client/schemas/registryService.ts';
 import type { RecordToSend } from '../../formats/messages/message.ts';

@@ -1,7 +1,7 @@
 /** The options of `publish` and `run` that select the partitioner and the compression. */
 import { errorMessage, UsageError } from '../../base/errors.ts';
-import { compressionChoices, requireCodec } from '../../client/produce/batchCompression.ts';
-import { partitionerChoices, type SendChoices } from '../../client/produce/sendSettings.ts';
+import { compressionChoices, requireCodec } from '../../client/produce/send/batchCompression.ts';
+import { partitionerChoices, type SendChoices } from '../../client/produce/send/sendSettings.ts';
 import { printError } from './output.ts';
 
 export const sendOptions = {

@@ -12,20 +12,20 @@ import { englishLocalizer } from '../../base/localizer.ts';
 import { escapeUnprintable } from '../../base/textWidth.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { describeOutcomeLines, describeOutcomes } from '../../client/produce/describeOutcomes.ts';
-import { notTextError } from '../../client/produce/inputText.ts';
+import { MissingEncoderError } from '../../client/produce/encoding/payloadEncoders.ts';
+import { loadPublishEncoders } from '../../client/produce/encoding/publishEncoders.ts';
+import { notTextError } from '../../client/produce/input/inputText.ts';
 import {
   type LineMessage,
   type MessageReaderOptions,
   readMessageBatches,
-} from '../../client/produce/messageReader.ts';
-import { MissingEncoderError } from '../../client/produce/payloadEncoders.ts';
-import { loadPublishEncoders } from '../../client/produce/publishEncoders.ts';
+} from '../../client/produce/input/messageReader.ts';
 import { PublishPipeline, type PublishReport } from '../../client/produce/publishPipeline.ts';
-import type { PublishWarning } from '../../client/produce/publishStage.ts';
-import { countInDoubt } from '../../client/produce/sendError.ts';
-import { createSendSettings, type SendChoices } from '../../client/produce/sendSettings.ts';
+import { countInDoubt } from '../../client/produce/send/sendError.ts';
+import { createSendSettings, type SendChoices } from '../../client/produce/send/sendSettings.ts';
+import type { PublishWarning } from '../../client/produce/stages/publishStage.ts';
+import { suggestCompression } from '../../client/produce/stages/topicLimits.ts';
 import type { StreamPublishFailure } from '../../client/produce/streamPublisher.ts';
-import { suggestCompression } from '../../client/produce/topicLimits.ts';
 import {
   type InputFormat,
   inputFormats,

@@ -1,6 +1,6 @@
 /** Applies the option `--map-schema-ids` of `publish`. */
 import { UsageError } from '../../base/errors.ts';
-import type { SchemaTarget } from '../../client/produce/exportedSchemas.ts';
+import type { SchemaTarget } from '../../client/produce/encoding/exportedSchemas.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
 
 /** @throws {UsageError} */

@@ -3,7 +3,7 @@ import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
-import { createRowTypeFinder } from '../../client/produce/rowTypes.ts';
+import { createRowTypeFinder } from '../../client/produce/input/rowTypes.ts';
 import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
 import type { RowType } from '../../formats/messages/csv/csvTypes.ts';

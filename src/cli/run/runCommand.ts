@@ -9,7 +9,7 @@ import { errorMessage, UsageError } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
 import { escapeUnprintable } from '../../base/textWidth.ts';
 import type { PartitionOffset } from '../../client/model.ts';
-import { createSendSettings, type SendChoices } from '../../client/produce/sendSettings.ts';
+import { createSendSettings, type SendChoices } from '../../client/produce/send/sendSettings.ts';
 import { maskSecrets } from '../../formats/kafkaFile/variables/scope.ts';
 import { serversVariable } from '../../services/project/clusterVariables.ts';
 import type { BrokerControl } from '../../services/run/faults.ts';

@@ -5,7 +5,7 @@ import { UsageError } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
 import { createTopicDecoder } from '../../client/formats/createTopicDecoder.ts';
 import { loadTopicShape } from '../../client/formats/loadTopicShape.ts';
-import { findTopicFormat } from '../../client/produce/topicEncoders.ts';
+import { findTopicFormat } from '../../client/produce/encoding/topicEncoders.ts';
 import type { EncoderContext } from '../../client/schemas/encoder.ts';
 import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
 import { findTopicChoice } from '../../client/schemas/topicChoices.ts';

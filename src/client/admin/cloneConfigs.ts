@@ -1,7 +1,7 @@
 /** Chooses the configs of a cloned topic, so that it accepts and retains the messages of its source. */
 import type { ConfigEntry } from '../adminService.ts';
 import { toKafkaError } from '../errors.ts';
-import type { TopicLimits } from '../produce/topicLimits.ts';
+import type { TopicLimits } from '../produce/stages/topicLimits.ts';
 
 type Overrides = Readonly<Record<string, string>>;
 

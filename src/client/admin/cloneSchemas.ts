@@ -8,7 +8,7 @@ import { asBuffer } from '../../formats/messages/bytes.ts';
 import type { MessageToSend, StoredRecord } from '../../formats/messages/message.ts';
 import type { SchemaSource } from '../../formats/schema/schema.ts';
 import { type RecordSide, readFrame } from '../../formats/schema/wire.ts';
-import { withPayload } from '../produce/payloadEncoders.ts';
+import { withPayload } from '../produce/encoding/payloadEncoders.ts';
 import { loadEncoder, type TopicEncoder } from '../schemas/encoder.ts';
 import { linkSource, lookUpSource, registerSource, trackRegistrations } from '../schemas/registerSource.ts';
 import { RegistryError, type RegistryService } from '../schemas/registryService.ts';

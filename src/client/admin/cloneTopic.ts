@@ -3,7 +3,7 @@ import { errorMessage } from '../../base/errors.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import type { MessageToSend, StoredRecord } from '../../formats/messages/message.ts';
 import type { BoundedRange } from '../consume/readRanges.ts';
-import type { LineMessage } from '../produce/messageReader.ts';
+import type { LineMessage } from '../produce/input/messageReader.ts';
 import { PublishPipeline } from '../produce/publishPipeline.ts';
 import { CloneReader, fetchCommittedRanges } from './cloneReader.ts';
 import { CloneSchemas } from './cloneSchemas.ts';

@@ -1,7 +1,7 @@
 /** Stores validated batches in a temporary file. Reading them costs less than parsing the input again. */
 import { deserialize, serialize } from 'node:v8';
 import { ByteSpool } from './byteSpool.ts';
-import { type PackedData, PackedMessages } from './packedMessages.ts';
+import { type PackedData, PackedMessages } from './send/packedMessages.ts';
 
 const maxSpoolBytes = 512 * 2 ** 20;
 

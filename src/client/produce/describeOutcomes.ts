@@ -1,6 +1,6 @@
 /** Reports which messages of a failed run are acknowledged, which may be stored, and which are not stored. */
 import type { Localizer } from '../../base/localizer.ts';
-import { countInDoubt, SendError } from './sendError.ts';
+import { countInDoubt, SendError } from './send/sendError.ts';
 import type { StreamPublishFailure } from './streamPublisher.ts';
 
 const maxListedRanges = 10;

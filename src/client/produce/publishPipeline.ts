@@ -4,13 +4,13 @@
  * in one pass and sent in another. A stream is only sent.
  */
 import { LineError } from '../../formats/messages/lineError.ts';
-import { createStages } from './createStages.ts';
-import type { LineMessage } from './messageReader.ts';
-import { prepareSchemasTopic } from './prepareSchemasTopic.ts';
-import type { PipelineOptions, PublishStage, PublishWarning } from './publishStage.ts';
-import { runAfter } from './sendCancellation.ts';
+import type { LineMessage } from './input/messageReader.ts';
+import { runAfter } from './send/sendCancellation.ts';
+import { createStages } from './stages/createStages.ts';
+import { prepareSchemasTopic } from './stages/prepareSchemasTopic.ts';
+import type { PipelineOptions, PublishStage, PublishWarning } from './stages/publishStage.ts';
+import { checkLimits, fetchTopicLimits, type TopicLimits } from './stages/topicLimits.ts';
 import { type PublishTarget, StreamPublisher, type StreamPublishFailure } from './streamPublisher.ts';
-import { checkLimits, fetchTopicLimits, type TopicLimits } from './topicLimits.ts';
 
 /**
  * Reads and encodes the input from its start. It is called once for each pass.

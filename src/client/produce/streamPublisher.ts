@@ -6,10 +6,10 @@ import type { ClusterService, ProduceOptions } from '../clusterService.ts';
 import { type KafkaError, toKafkaError } from '../errors.ts';
 import type { SentRecord } from '../model.ts';
 import { BatchSpool, type NumberedBatch } from './batchSpool.ts';
-import type { LineMessage } from './messageReader.ts';
-import { PackedMessages } from './packedMessages.ts';
-import { cancelledError } from './sendCancellation.ts';
-import { SendError } from './sendError.ts';
+import type { LineMessage } from './input/messageReader.ts';
+import { PackedMessages } from './send/packedMessages.ts';
+import { cancelledError } from './send/sendCancellation.ts';
+import { SendError } from './send/sendError.ts';
 
 /** A batch is full at this size. Reading the input pauses while a full batch waits. */
 const maxBatchBytes = 2 * 1024 * 1024;

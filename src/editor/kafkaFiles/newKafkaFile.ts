@@ -1,6 +1,6 @@
 /** The New .kafka File from Topic command. It writes a PRODUCER block that the topic's consumers can read. */
 import * as vscode from 'vscode';
-import { loadTopicEncoders } from '../../client/produce/topicEncoders.ts';
+import { loadTopicEncoders } from '../../client/produce/encoding/topicEncoders.ts';
 import { emptyText, type ProducerText, writeProducerText } from '../../formats/kafkaFile/producerText.ts';
 import { createKnownSample } from '../../formats/messages/shape/createKnownSample.ts';
 import { readTopicShape, type ShapeSource } from '../../views/dashboard/publish/readTopicShape.ts';

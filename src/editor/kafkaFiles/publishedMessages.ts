@@ -1,7 +1,7 @@
 /** Formats published messages like consumed ones, and locates them for the Messages view. */
 
 import type { Localizer } from '../../base/localizer.ts';
-import type { SentOffsets } from '../../client/produce/sentOffsets.ts';
+import type { SentOffsets } from '../../client/produce/send/sentOffsets.ts';
 import { plainText } from '../../formats/kafkaFile/formats.ts';
 import { formatRecord } from '../../services/run/formatRecord.ts';
 import type { BlockPublishResult } from '../../services/run/publishBlock.ts';

@@ -6,7 +6,7 @@
 import { homedir } from 'node:os';
 import { basename, dirname } from 'node:path';
 import * as vscode from 'vscode';
-import { followTopic } from '../../client/produce/sendSettings.ts';
+import { followTopic } from '../../client/produce/send/sendSettings.ts';
 import {
   type EncoderRequest,
   type LoadedEncoder,

@@ -7,7 +7,7 @@ import * as vscode from 'vscode';
 import { errorMessage } from '../../base/errors.ts';
 import { TaskQueue } from '../../base/taskQueue.ts';
 import { escapeUnprintable } from '../../base/textWidth.ts';
-import { followTopic } from '../../client/produce/sendSettings.ts';
+import { followTopic } from '../../client/produce/send/sendSettings.ts';
 import { listActions } from '../../services/run/actions.ts';
 import { getDebugVariables } from '../../services/run/debugVariables.ts';
 import type { BrokerControl } from '../../services/run/faults.ts';

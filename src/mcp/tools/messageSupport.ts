@@ -2,8 +2,8 @@
 
 import { englishLocalizer as l10n } from '../../base/localizer.ts';
 import { createTopicDecoder } from '../../client/formats/createTopicDecoder.ts';
-import { compressionChoices } from '../../client/produce/batchCompression.ts';
-import { partitionerChoices } from '../../client/produce/sendSettings.ts';
+import { compressionChoices } from '../../client/produce/send/batchCompression.ts';
+import { partitionerChoices } from '../../client/produce/send/sendSettings.ts';
 import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
 import { compileConditions } from '../../formats/messages/filter/conditions.ts';
 import { parseReadFormat } from '../../formats/messages/formats/readFormats.ts';

@@ -2,11 +2,11 @@
 
 import type * as zod from 'zod';
 import { englishLocalizer as l10n } from '../../base/localizer.ts';
-import { ExportedSchemas } from '../../client/produce/exportedSchemas.ts';
-import type { LineMessage } from '../../client/produce/messageReader.ts';
-import { encodeMessage, type PayloadEncoder } from '../../client/produce/payloadEncoders.ts';
-import { loadPublishEncoders } from '../../client/produce/publishEncoders.ts';
-import { loadTopicEncoders } from '../../client/produce/topicEncoders.ts';
+import { ExportedSchemas } from '../../client/produce/encoding/exportedSchemas.ts';
+import { encodeMessage, type PayloadEncoder } from '../../client/produce/encoding/payloadEncoders.ts';
+import { loadPublishEncoders } from '../../client/produce/encoding/publishEncoders.ts';
+import { loadTopicEncoders } from '../../client/produce/encoding/topicEncoders.ts';
+import type { LineMessage } from '../../client/produce/input/messageReader.ts';
 import type { TopicEncoder } from '../../client/schemas/encoder.ts';
 import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';

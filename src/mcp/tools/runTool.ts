@@ -1,7 +1,7 @@
 /** The `run` tool: runs a `.kafka` file of the workspace. */
 
 import { englishLocalizer } from '../../base/localizer.ts';
-import { createSendSettings } from '../../client/produce/sendSettings.ts';
+import { createSendSettings } from '../../client/produce/send/sendSettings.ts';
 import { resultText } from '../../services/run/outcome.ts';
 import { readRunInput } from '../../services/run/readRunInput.ts';
 import { connectBrokerControl } from '../../services/run/remoteBrokers.ts';

@@ -1,6 +1,6 @@
 /** Encodes the messages of a file and checks them against their topics' limits, without sending them. */
 import { explainDeniedTopics } from '../../client/explainDeniedTopics.ts';
-import { fetchTopicLimits, type TopicLimits } from '../../client/produce/topicLimits.ts';
+import { fetchTopicLimits, type TopicLimits } from '../../client/produce/stages/topicLimits.ts';
 import type { KafkaFile } from '../../formats/kafkaFile/syntax.ts';
 import { createBlockScope } from '../../formats/kafkaFile/variables/scope.ts';
 import { unknownTopicFailure } from '../savedClusters/failure.ts';

@@ -3,7 +3,11 @@
  * messages that have no editable text, such as those of a file or a selection.
  */
 import { setImmediate as pause } from 'node:timers/promises';
-import { EncodingError, encodeTexts, type PayloadEncoder } from '../../client/produce/payloadEncoders.ts';
+import {
+  EncodingError,
+  encodeTexts,
+  type PayloadEncoder,
+} from '../../client/produce/encoding/payloadEncoders.ts';
 import type { EncoderRequest, LoadedEncoder } from '../../client/schemas/encoder.ts';
 import {
   emptyText,

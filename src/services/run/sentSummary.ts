@@ -1,7 +1,7 @@
 /** Summarizes where records were written, as `partition 0, offset 12` or as offset ranges per partition. */
 
 import type { Localizer } from '../../base/localizer.ts';
-import type { SentOffsets } from '../../client/produce/sentOffsets.ts';
+import type { SentOffsets } from '../../client/produce/send/sentOffsets.ts';
 
 const maxPartitions = 3;
 

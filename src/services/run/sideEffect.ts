@@ -3,7 +3,7 @@ import { errorMessage } from '../../base/errors.ts';
 import { findSimilarName } from '../../base/findSimilarName.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
-import { fetchTopicLimits } from '../../client/produce/topicLimits.ts';
+import { fetchTopicLimits } from '../../client/produce/stages/topicLimits.ts';
 
 export type SideEffect =
   | { readonly kind: 'createTopic'; readonly topic: string }

@@ -1,7 +1,7 @@
 /** The sample messages that lessons publish. */
 import { englishLocalizer } from '../../base/localizer.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
-import type { LineMessage } from '../../client/produce/messageReader.ts';
+import type { LineMessage } from '../../client/produce/input/messageReader.ts';
 import { PublishPipeline } from '../../client/produce/publishPipeline.ts';
 import { learnTopic, type OrderEvent } from './lesson.ts';
 

@@ -11,7 +11,7 @@ import { encodeInput } from '../../../src/mcp/tools/publishInput.ts';
 import { parseResetTime } from '../../../src/views/dashboard/groups/promptForResetTarget.ts';
 import { parseDashboardTime } from '../../../webview/messages/timeFormat.ts';
 import { toDraftTimestamp } from '../../../webview/publish/toDraftTimestamp.ts';
-import { readInput } from '../client/produce/readInput.ts';
+import { readInput } from '../client/produce/input/readInput.ts';
 import { useTimeZone } from './useTimeZone.ts';
 
 type Kind = 'zoned' | 'local' | 'date' | 'otherNotation' | 'relative' | 'ambiguous';

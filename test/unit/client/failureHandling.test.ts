@@ -9,7 +9,7 @@ import { BrokerConnection } from '../../../src/client/connection/brokerConnectio
 import { GroupReader } from '../../../src/client/consume/groupReader.ts';
 import { toKafkaError } from '../../../src/client/errors.ts';
 import { encodeAssignment } from '../../../src/client/groups/consumerProtocol.ts';
-import type { SendError } from '../../../src/client/produce/sendError.ts';
+import type { SendError } from '../../../src/client/produce/send/sendError.ts';
 import { zeroUuid } from '../../../src/formats/protocol/bytes.ts';
 import { errorCodes } from '../../../src/formats/protocol/errors.ts';
 import { alterPartitionReassignmentsApi } from '../../../src/formats/protocol/messages/alterPartitionReassignments.ts';

@@ -10,7 +10,7 @@ import type { UntypedStorage } from '../../../base/stateStorage.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { deletePracticeGroup } from '../../../client/groups/deleteGroup.ts';
 import { PublishSchedule } from '../../../client/produce/publishSchedule.ts';
-import { fetchTopicLimits } from '../../../client/produce/topicLimits.ts';
+import { fetchTopicLimits } from '../../../client/produce/stages/topicLimits.ts';
 import { planProducerText } from '../../../formats/kafkaFile/producerText.ts';
 import { deletePracticeTopics } from '../../../services/admin/topicDeletion.ts';
 import type { Activities } from '../../../services/clusters/live/activities.ts';

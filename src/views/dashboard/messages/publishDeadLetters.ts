@@ -1,9 +1,9 @@
 /** Dead letters as a source of messages for the publish pipeline. */
 import type { Localizer } from '../../../base/localizer.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
-import type { LineMessage } from '../../../client/produce/messageReader.ts';
+import type { LineMessage } from '../../../client/produce/input/messageReader.ts';
 import { PublishPipeline } from '../../../client/produce/publishPipeline.ts';
-import { followTopic } from '../../../client/produce/sendSettings.ts';
+import { followTopic } from '../../../client/produce/send/sendSettings.ts';
 import { chooseBatchMessages } from '../../../client/produce/streamPublisher.ts';
 import { LineError } from '../../../formats/messages/lineError.ts';
 import type { MessageToSend, StoredRecord } from '../../../formats/messages/message.ts';

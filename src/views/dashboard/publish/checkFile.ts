@@ -2,12 +2,12 @@
 
 import { monotonicNow } from '../../../base/clock.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
-import type { LineMessage } from '../../../client/produce/messageReader.ts';
-import type { PayloadEncoders } from '../../../client/produce/payloadEncoders.ts';
+import type { PayloadEncoders } from '../../../client/produce/encoding/payloadEncoders.ts';
+import type { LineMessage } from '../../../client/produce/input/messageReader.ts';
 import { type MessageSource, PublishPipeline } from '../../../client/produce/publishPipeline.ts';
-import type { PublishWarning } from '../../../client/produce/publishStage.ts';
-import { followTopic } from '../../../client/produce/sendSettings.ts';
-import type { TopicLimits } from '../../../client/produce/topicLimits.ts';
+import { followTopic } from '../../../client/produce/send/sendSettings.ts';
+import type { PublishWarning } from '../../../client/produce/stages/publishStage.ts';
+import type { TopicLimits } from '../../../client/produce/stages/topicLimits.ts';
 import type { RegistryService } from '../../../client/schemas/registryService.ts';
 import type { FileOptions } from './fileOptions.ts';
 import type { PublishedFiles } from './publishedFiles.ts';

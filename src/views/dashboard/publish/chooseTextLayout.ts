@@ -1,7 +1,7 @@
 /** Decides which messages the text of an editor contains, and prompts if there are two ways to read it. */
 import type { Localizer } from '../../../base/localizer.ts';
-import { ChunkVerifier } from '../../../client/produce/chunkVerifier.ts';
-import { readMessageBatches } from '../../../client/produce/messageReader.ts';
+import { ChunkVerifier } from '../../../client/produce/input/chunkVerifier.ts';
+import { readMessageBatches } from '../../../client/produce/input/messageReader.ts';
 import { decodeUtf8 } from '../../../formats/messages/bytes.ts';
 import { formatOfName } from '../../../formats/messages/input/fileLayout.ts';
 import { LineError } from '../../../formats/messages/lineError.ts';

@@ -1,6 +1,6 @@
 /** The preview of a file: its format, its first messages and its warnings. */
-import { formatPreviewRows, maxPreviewRows } from '../../../client/produce/fileMessages.ts';
-import type { MessageFile } from '../../../client/produce/messageFile.ts';
+import { formatPreviewRows, maxPreviewRows } from '../../../client/produce/input/fileMessages.ts';
+import type { MessageFile } from '../../../client/produce/input/messageFile.ts';
 import type { FileSettings, FileSummary, FileTarget } from './checkFile.ts';
 import { describeFileOptions, toOptionNames } from './fileOptions.ts';
 import { describeEncoders, getUnencodedLabel } from './topicEncoding.ts';

@@ -1,6 +1,6 @@
 /** Converts the error of a send to the plain data that the dashboard displays. */
 import type { KafkaError } from '../../../client/errors.ts';
-import { countInDoubt, listFailedPartitions } from '../../../client/produce/sendError.ts';
+import { countInDoubt, listFailedPartitions } from '../../../client/produce/send/sendError.ts';
 import type { PublishError } from './publishProtocol.ts';
 
 export function describeSendError(error: KafkaError): PublishError {

@@ -1,8 +1,8 @@
 /** Inspects the Publish form, and detects the topic's hash in the background for the key's partition. */
 
 import type { ClusterInfo } from '../../../client/model.ts';
-import { detectPartitioner, type KeySampleSource } from '../../../client/produce/detectPartitioner.ts';
-import type { PartitionerName } from '../../../client/produce/partitioner.ts';
+import { detectPartitioner, type KeySampleSource } from '../../../client/produce/send/detectPartitioner.ts';
+import type { PartitionerName } from '../../../client/produce/send/partitioner.ts';
 import type { DashboardFrame } from '../viewSession.ts';
 import { inspectDraft, type TopicDefaults, type TopicNameRules } from './inspectDraft.ts';
 import type { DraftInfo } from './publishProtocol.ts';

@@ -1,5 +1,5 @@
 /** The choices with which the user confirmed a file's preview, in a form that can be stored as JSON. */
-import type { MessageFile } from '../../../client/produce/messageFile.ts';
+import type { MessageFile } from '../../../client/produce/input/messageFile.ts';
 import { decodeUtf8 } from '../../../formats/messages/bytes.ts';
 import type { FileSettings, FileSummary } from './checkFile.ts';
 import type { FileOptions } from './fileOptions.ts';

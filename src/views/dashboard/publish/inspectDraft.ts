@@ -1,6 +1,6 @@
 /** Inspects the topic and the key of the Publish form before anything is sent. */
 import type { ClusterInfo } from '../../../client/model.ts';
-import { type PartitionerName, partitionForKey } from '../../../client/produce/partitioner.ts';
+import { type PartitionerName, partitionForKey } from '../../../client/produce/send/partitioner.ts';
 import { isTemplate, literalKey } from '../../../formats/kafkaFile/producerText.ts';
 import type { DraftInfo, TopicNameProblem } from '../dashboardProtocol.ts';
 

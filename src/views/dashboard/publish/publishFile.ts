@@ -4,12 +4,12 @@
  */
 
 import type { Localizer } from '../../../base/localizer.ts';
-import { maxBufferedMb } from '../../../client/produce/lineBlocks.ts';
-import { MessageFile } from '../../../client/produce/messageFile.ts';
-import type { LineMessage } from '../../../client/produce/messageReader.ts';
-import { EncodingError } from '../../../client/produce/payloadEncoders.ts';
-import { createRowTypeFinder } from '../../../client/produce/rowTypes.ts';
-import { fetchTopicLimits } from '../../../client/produce/topicLimits.ts';
+import { EncodingError } from '../../../client/produce/encoding/payloadEncoders.ts';
+import { maxBufferedMb } from '../../../client/produce/input/lineBlocks.ts';
+import { MessageFile } from '../../../client/produce/input/messageFile.ts';
+import type { LineMessage } from '../../../client/produce/input/messageReader.ts';
+import { createRowTypeFinder } from '../../../client/produce/input/rowTypes.ts';
+import { fetchTopicLimits } from '../../../client/produce/stages/topicLimits.ts';
 import type { InputFormat } from '../../../formats/messages/input/inputFormat.ts';
 import { FileSyntaxError, LineError } from '../../../formats/messages/lineError.ts';
 import type { MessageFixer } from '../../../services/run/fixMessages.ts';

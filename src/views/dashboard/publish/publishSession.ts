@@ -4,8 +4,8 @@
 
 import { toKafkaError } from '../../../client/errors.ts';
 import { PublishSchedule } from '../../../client/produce/publishSchedule.ts';
-import { followTopic, type SendSettings } from '../../../client/produce/sendSettings.ts';
-import { fetchTopicLimits, type TopicLimits } from '../../../client/produce/topicLimits.ts';
+import { followTopic, type SendSettings } from '../../../client/produce/send/sendSettings.ts';
+import { fetchTopicLimits, type TopicLimits } from '../../../client/produce/stages/topicLimits.ts';
 import { planProducerText, readProducerText } from '../../../formats/kafkaFile/producerText.ts';
 import { withEncoders } from '../../../services/run/planEncoders.ts';
 import type {

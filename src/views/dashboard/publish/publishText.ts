@@ -1,7 +1,11 @@
 /** Publishes the text of an editor, saved or not, through the reader and the pipeline of a file. */
 
-import { EncodingError, encodeTexts, type PayloadEncoders } from '../../../client/produce/payloadEncoders.ts';
-import { fetchTopicLimits } from '../../../client/produce/topicLimits.ts';
+import {
+  EncodingError,
+  encodeTexts,
+  type PayloadEncoders,
+} from '../../../client/produce/encoding/payloadEncoders.ts';
+import { fetchTopicLimits } from '../../../client/produce/stages/topicLimits.ts';
 import { LineError } from '../../../formats/messages/lineError.ts';
 import type { MessageToSend } from '../../../formats/messages/message.ts';
 import type { HostDialogs, OpenedFile } from '../host/dashboardHost.ts';

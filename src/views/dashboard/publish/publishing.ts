@@ -5,12 +5,12 @@
 
 import type { Localizer } from '../../../base/localizer.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
-import type { LineMessage } from '../../../client/produce/messageReader.ts';
+import type { LineMessage } from '../../../client/produce/input/messageReader.ts';
 import { PublishPipeline } from '../../../client/produce/publishPipeline.ts';
-import type { SendSettings } from '../../../client/produce/sendSettings.ts';
-import { SentOffsets } from '../../../client/produce/sentOffsets.ts';
+import type { SendSettings } from '../../../client/produce/send/sendSettings.ts';
+import { SentOffsets } from '../../../client/produce/send/sentOffsets.ts';
+import type { TopicLimits } from '../../../client/produce/stages/topicLimits.ts';
 import { chooseBatchMessages } from '../../../client/produce/streamPublisher.ts';
-import type { TopicLimits } from '../../../client/produce/topicLimits.ts';
 import type { ProducerPlan } from '../../../formats/kafkaFile/plan.ts';
 import { emptyFormat } from '../../../formats/kafkaFile/producerText.ts';
 import { encodeRecord, renderSeededText } from '../../../formats/kafkaFile/render.ts';

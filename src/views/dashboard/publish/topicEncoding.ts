@@ -1,8 +1,8 @@
 /** Encodes the messages of a file or a selection with the topic's schemas or formats. */
 import { basename } from 'node:path';
 import type { Localizer } from '../../../base/localizer.ts';
-import type { PayloadEncoder, PayloadEncoders } from '../../../client/produce/payloadEncoders.ts';
-import { loadTopicEncoders } from '../../../client/produce/topicEncoders.ts';
+import type { PayloadEncoder, PayloadEncoders } from '../../../client/produce/encoding/payloadEncoders.ts';
+import { loadTopicEncoders } from '../../../client/produce/encoding/topicEncoders.ts';
 import type { RegistryService } from '../../../client/schemas/registryService.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';
 import { createEncoderContext, type PublishScope } from './publishScope.ts';

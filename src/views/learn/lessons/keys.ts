@@ -1,7 +1,7 @@
 /** Lesson 2: the key determines the partition, and messages are ordered only within a partition. */
 
 import type { Localizer } from '../../../base/localizer.ts';
-import { partitionForKey } from '../../../client/produce/partitioner.ts';
+import { partitionForKey } from '../../../client/produce/send/partitioner.ts';
 import {
   type Lesson,
   type LessonSnapshot,

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { englishLocalizer as l10n } from '../../../../src/base/localizer.ts';
 import type { ClusterService } from '../../../../src/client/clusterService.ts';
 import { sampleTopic } from '../../../../src/client/formats/loadTopicShape.ts';
-import { fetchTopicLimits } from '../../../../src/client/produce/topicLimits.ts';
+import { fetchTopicLimits } from '../../../../src/client/produce/stages/topicLimits.ts';
 import { RegistryClient } from '../../../../src/client/schemas/registryClient.ts';
 import { planProducerText } from '../../../../src/formats/kafkaFile/producerText.ts';
 import type { StoredRecord } from '../../../../src/formats/messages/message.ts';

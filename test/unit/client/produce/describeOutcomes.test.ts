@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { localError } from '../../../../src/client/errors.ts';
 import { describeOutcomeLines, describeOutcomes } from '../../../../src/client/produce/describeOutcomes.ts';
-import { SendError } from '../../../../src/client/produce/sendError.ts';
+import { SendError } from '../../../../src/client/produce/send/sendError.ts';
 
 /** @param outcomes one character per message from line 11: `a` is acknowledged, `?` in doubt and `-` unsent */
 function toFailure(outcomes: string) {

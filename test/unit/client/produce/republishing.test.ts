@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { englishLocalizer as l10n } from '../../../../src/base/localizer.ts';
 import type { ClusterInfo, NewTopic } from '../../../../src/client/model.ts';
-import { prepareSchemasTopic } from '../../../../src/client/produce/prepareSchemasTopic.ts';
-import type { PipelineOptions } from '../../../../src/client/produce/publishStage.ts';
-import { createRetryHeaderStage } from '../../../../src/client/produce/retryHeaderStage.ts';
+import { prepareSchemasTopic } from '../../../../src/client/produce/stages/prepareSchemasTopic.ts';
+import type { PipelineOptions } from '../../../../src/client/produce/stages/publishStage.ts';
+import { createRetryHeaderStage } from '../../../../src/client/produce/stages/retryHeaderStage.ts';
 import { checkFrameStyles } from '../../../../src/formats/messages/shape/frameStyle.ts';
-import { readInput } from './readInput.ts';
+import { readInput } from './input/readInput.ts';
 
 describe('publishing an export', () => {
   it('warns once about aborted messages', async () => {

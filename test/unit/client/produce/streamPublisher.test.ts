@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClusterService } from '../../../../src/client/clusterService.ts';
 import { localError } from '../../../../src/client/errors.ts';
-import { SendError } from '../../../../src/client/produce/sendError.ts';
+import { SendError } from '../../../../src/client/produce/send/sendError.ts';
 import { StreamPublisher } from '../../../../src/client/produce/streamPublisher.ts';
 import { useFakeClock } from '../../fakeClock.ts';
 

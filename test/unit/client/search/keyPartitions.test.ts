@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { crc32 } from 'node:zlib';
-import { partitionForKey } from '../../../../src/client/produce/partitioner.ts';
+import { partitionForKey } from '../../../../src/client/produce/send/partitioner.ts';
 import { findKeyPartitions, listKeyEncodings } from '../../../../src/client/search/keyPartitions.ts';
 
 describe('the likely partitions of a key', () => {

@@ -4,7 +4,7 @@ import { compileFilter, type MessageFilter } from '../../../../src/formats/messa
 import { isMessageLine } from '../../../../src/formats/messages/jsonLines/jsonLine.ts';
 import type { StoredRecord } from '../../../../src/formats/messages/message.ts';
 import { writeRecords } from '../../../../src/views/dashboard/messages/exportRecords.ts';
-import { readInput } from '../../client/produce/readInput.ts';
+import { readInput } from '../../client/produce/input/readInput.ts';
 import { record } from '../../views/dashboard/messages/recordFixtures.ts';
 
 const json = '{"id":"9007199254740993","price":"12.50","low":"9","high":"10","ids":["7"],"name":"Kim"}';

@@ -16,7 +16,7 @@ import type { StoredRecord } from '../../../../src/formats/messages/message.ts';
 import { toProducerText } from '../../../../src/formats/messages/producerForm.ts';
 import { formatRecordJson } from '../../../../src/views/dashboard/messages/exportRecords.ts';
 import { scaleRuns } from '../../../shortRun.ts';
-import { readInput } from '../../client/produce/readInput.ts';
+import { readInput } from '../../client/produce/input/readInput.ts';
 import { record } from '../../views/dashboard/messages/recordFixtures.ts';
 import { countingFunctions } from '../kafkaFile/countingFunctions.ts';
 import { anyMessage, type RandomMessage, toComparable } from './randomMessages.ts';

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
-import { SentOffsets } from '../../../../src/client/produce/sentOffsets.ts';
+import { SentOffsets } from '../../../../src/client/produce/send/sentOffsets.ts';
 import { plainText } from '../../../../src/formats/kafkaFile/formats.ts';
 import type { ReceivedRecord } from '../../../../src/formats/messages/message.ts';
 import { formatRecord } from '../../../../src/services/run/formatRecord.ts';

@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import fastCheck from 'fast-check';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { localError } from '../../../../src/client/errors.ts';
-import { SendError } from '../../../../src/client/produce/sendError.ts';
-import { SentOffsets } from '../../../../src/client/produce/sentOffsets.ts';
+import { SendError } from '../../../../src/client/produce/send/sendError.ts';
+import { SentOffsets } from '../../../../src/client/produce/send/sentOffsets.ts';
 import {
   formatPublishedMessages,
   messagesStartFor,

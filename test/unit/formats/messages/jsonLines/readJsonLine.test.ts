@@ -11,7 +11,7 @@ import {
   readTextFields,
 } from '../../../../../src/formats/messages/jsonLines/readJsonLine.ts';
 import { isShortRun, scaleRuns } from '../../../../shortRun.ts';
-import { readInput } from '../../../client/produce/readInput.ts';
+import { readInput } from '../../../client/produce/input/readInput.ts';
 import { rawJsonMembers, readReferenceLine, topLevelRanges } from '../reference/readReferenceLine.ts';
 import { anyJson, anyLine } from './randomJsonLines.ts';
 

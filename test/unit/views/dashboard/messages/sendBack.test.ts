@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../../src/base/localizer.ts';
 import { localError } from '../../../../../src/client/errors.ts';
-import { SendError } from '../../../../../src/client/produce/sendError.ts';
+import { SendError } from '../../../../../src/client/produce/send/sendError.ts';
 import type { RecordToSend } from '../../../../../src/formats/messages/message.ts';
 import type { DashboardUpdate } from '../../../../../src/views/dashboard/dashboardProtocol.ts';
 import { DashboardViewState } from '../../../../../src/views/dashboard/dashboardViewState.ts';

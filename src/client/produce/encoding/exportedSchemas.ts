@@ -1,0 +1,319 @@
+/**
+ * Preserves the meaning of exported keys and values in the target cluster. One that is encoded again keeps
+ * its type. One that keeps its bytes must have a schema ID that the registry resolves to the same data.
+ */
+import { BoundedMap } from '../../../base/boundedMap.ts';
+import type { Localizer } from '../../../base/localizer.ts';
+import type { DecodedPayload } from '../../../formats/messages/decoded.ts';
+import {
+  type ExportedPayload,
+  readExportedPayload,
+} from '../../../formats/messages/jsonLines/exportedPayload.ts';
+import { jsonChecksum } from '../../../formats/messages/jsonLines/jsonChecksum.ts';
+import type { ParsedMessage } from '../../../formats/messages/jsonLines/readJsonLine.ts';
+import type { MessageToSend } from '../../../formats/messages/message.ts';
+import { parseExactly } from '../../../formats/messages/messagePreview.ts';
+import {
+  type RecordSide,
+  readFrame,
+  readMessageIndexes,
+  type SchemaFrame,
+} from '../../../formats/schema/wire.ts';
+import type { TopicEncoder } from '../../schemas/encoder.ts';
+import { RegistryError, type RegistryService } from '../../schemas/registryService.ts';
+import {
+  EncodingError,
+  encodeMessage,
+  needsEncoding,
+  type PayloadEncoder,
+  type PayloadEncoders,
+  withPayload,
+} from './payloadEncoders.ts';
+import { TargetSchemas } from './targetSchemas.ts';
+
+export interface SchemaTarget {
+  readonly topic: string;
+  readonly registry: RegistryService | undefined;
+  /**
+   * The handling of a schema ID that means something else in the registry:
+   * - `keep`: warn.
+   * - `map`: replace it, or reject the line.
+   * - `mapOrKeep`: replace it, or warn.
+   */
+  readonly foreignIds: 'keep' | 'map' | 'mapOrKeep';
+  /** A sentence that names the front end's option for `map`. */
+  readonly mapAdvice?: string | undefined;
+}
+
+/** If IDs are kept, later messages of a type are not decoded, so that a large file is sent at full speed. */
+const maxChecksPerType = 20;
+const maxCountedTypes = 1_000;
+
+export class ExportedSchemas {
+  readonly #target: SchemaTarget;
+  readonly #l10n: Localizer;
+  readonly #onWarning: (line: number, text: string) => void;
+  readonly #warnings = new Set<string>();
+  readonly #checkCounts = new BoundedMap<string, number>(maxCountedTypes);
+  /** Undefined without a registry, and after it has failed. */
+  #schemas: TargetSchemas | undefined;
+
+  constructor(target: SchemaTarget, l10n: Localizer, onWarning: (line: number, text: string) => void) {
+    this.#target = target;
+    this.#l10n = l10n;
+    this.#onWarning = onWarning;
+    this.#schemas = target.registry && new TargetSchemas(target.topic, target.registry, l10n);
+  }
+
+  /** Returns false if `resolve` has nothing to do. Such a line needs no promise. */
+  appliesTo({ members }: ParsedMessage): boolean {
+    if (this.#target.foreignIds === 'map') return true;
+    const hasChecksum = members.has('valueChecksum') || members.has('keyChecksum');
+    return hasChecksum || members.has('schema') || members.has('keySchema');
+  }
+
+  /**
+   * Encodes the sides that need another type or ID. The other sides are left to `encodeMessage`.
+   * @throws {EncodingError}
+   */
+  async resolve(
+    parsed: ParsedMessage,
+    encoders: PayloadEncoders,
+    line: number,
+    sides: readonly RecordSide[] = ['key', 'value'],
+  ): Promise<ParsedMessage> {
+    let result = parsed;
+    for (const side of sides) {
+      try {
+        const message = await this.#resolveSide(result, side, encoders.get(side), line);
+        if (message !== undefined)
+          result = { ...result, message, encodedSides: [...(result.encodedSides ?? []), side] };
+      } catch (error) {
+        if (!(error instanceof RegistryError)) throw error;
+        const text = this.#l10n.t(
+          'The exported schemas cannot be compared with the registry. {0}',
+          error.message,
+        );
+        this.#rejectOrWarn('registry', line, text);
+        this.#schemas = undefined;
+      }
+    }
+    return result;
+  }
+
+  #resolveSide(
+    parsed: ParsedMessage,
+    side: RecordSide,
+    encoder: PayloadEncoder | undefined,
+    line: number,
+  ): Promise<MessageToSend | undefined> | undefined {
+    const { message, members, editedSides } = parsed;
+    const bytes = message[side];
+    if (!bytes) return undefined;
+    if (encoder !== undefined && needsEncoding(parsed, side, encoder))
+      return this.#keepType(parsed, side, encoder, line);
+    if (editedSides.includes(side)) return undefined;
+    const frame = readFrame(side, bytes, message.headers ?? [], this.#target.registry?.idBytes);
+    if (frame === undefined || frame.schema.type === 'glue' || frame.schema.type === 'azure')
+      return undefined;
+    if (!this.#needsCheck(frame, side)) return undefined;
+    const exported = readExportedPayload(members, side);
+    if (exported !== undefined) return this.#checkId(message, exported, frame, line);
+    // A long can resemble a schema ID.
+    if (this.#target.foreignIds === 'map' && !members.has(`${side}Checksum`))
+      this.#warn(
+        'undecoded',
+        line,
+        this.#l10n.t(
+          '"{0}" was not decoded, so its bytes are unchanged. To map a schema ID, export with the registry.',
+          side,
+        ),
+      );
+    return undefined;
+  }
+
+  #needsCheck({ schema }: SchemaFrame, side: RecordSide): boolean {
+    if (this.#target.foreignIds !== 'keep') return true;
+    if (this.#warnings.has('foreign')) return false;
+    const key = side + ('id' in schema ? schema.id : JSON.stringify(schema));
+    const count = this.#checkCounts.get(key) ?? 0;
+    if (count >= maxChecksPerType) return false;
+    this.#checkCounts.set(key, count + 1);
+    return true;
+  }
+
+  async #keepType(
+    parsed: ParsedMessage,
+    side: RecordSide,
+    encoder: PayloadEncoder,
+    line: number,
+  ): Promise<MessageToSend | undefined> {
+    const { schema } = encoder;
+    const exported = readExportedPayload(parsed.members, side);
+    if (schema === undefined || exported === undefined || exported.name === schema.name) return undefined;
+    if (exported.name === undefined) {
+      const isSelected = encoder.format.name === 'schema' && encoder.format.message !== undefined;
+      if (isSelected || schema.messages.length < 2 || this.#warnings.has('unnamed')) return undefined;
+      const text = this.#l10n.t(
+        '"{0}" has no type name, so it is encoded as {1}. For another type, select its Protobuf message, or use a JSON export.',
+        side,
+        schema.name ?? schema.kind,
+      );
+      this.#warn('unnamed', line, text);
+      return undefined;
+    }
+    const typed = await this.#findType(exported.name, encoder);
+    if (typed !== undefined) {
+      const editedSides = parsed.editedSides.filter((edited) => edited === side);
+      return encodeMessage(
+        { ...parsed, editedSides },
+        new Map([[side, { ...encoder, schema: typed }]]),
+        line,
+      );
+    }
+    const text = this.#l10n.t(
+      '"{0}" was exported as {1}, but is encoded as {2}. To keep the type, register or select its schema.',
+      side,
+      exported.name,
+      schema.name ?? schema.kind,
+    );
+    this.#warn('type', line, text);
+    return undefined;
+  }
+
+  /** A Protobuf message, a file or a version that the user has selected is never replaced. */
+  async #findType(
+    name: string,
+    { schema, format, isExplicit }: PayloadEncoder,
+  ): Promise<TopicEncoder | undefined> {
+    if (format.name !== 'schema' || (isExplicit && format.message !== undefined)) return undefined;
+    const typed = schema?.forType(name);
+    if (typed !== undefined) return typed;
+    const isPinned = format.origin.type !== 'subject' || format.origin.version !== 'latest';
+    if (isPinned || schema?.id === undefined || schema.registered === undefined) return undefined;
+    for await (const candidate of this.#schemas?.findEncoders(name, [schema.registered.subject]) ?? [])
+      if (candidate.kind === schema.kind) return candidate;
+    return undefined;
+  }
+
+  async #checkId(
+    message: MessageToSend,
+    exported: ExportedPayload,
+    frame: SchemaFrame,
+    line: number,
+  ): Promise<MessageToSend | undefined> {
+    const [schemas, l10n] = [this.#schemas, this.#l10n];
+    if (schemas === undefined) return undefined;
+    const { side } = exported;
+    const { foreignIds, mapAdvice = '' } = this.#target;
+    const exists = await schemas.hasSchema(frame.schema, side);
+    const decoded = exists ? await schemas.decode(message, side) : undefined;
+    if (await this.#isSameSchema(schemas, decoded, exported, frame)) return undefined;
+    const mapped = foreignIds === 'keep' ? undefined : await this.#mapId(schemas, message, exported, frame);
+    if (mapped !== undefined) {
+      if (foreignIds === 'mapOrKeep')
+        this.#warn(
+          'mapped',
+          line,
+          l10n.t('Schema IDs from another registry are replaced with those of this registry.'),
+        );
+      return mapped;
+    }
+    const { name, subject, kind } = decoded?.schema ?? {};
+    const problem = exists
+      ? l10n.t(
+          'The schema ID of "{0}" belongs to a different schema in this registry: {1}.',
+          side,
+          name ?? subject ?? kind ?? '?',
+        )
+      : l10n.t('The schema ID of "{0}" does not exist in this registry.', side);
+    const registerAdvice = l10n.t(
+      'Register the exported schema in the subject {0} first.',
+      this.#getSubject(side),
+    );
+    this.#rejectOrWarn(
+      'foreign',
+      line,
+      `${problem} ${foreignIds === 'keep' ? mapAdvice : registerAdvice}`.trim(),
+    );
+    return undefined;
+  }
+
+  async #isSameSchema(
+    schemas: TargetSchemas,
+    decoded: DecodedPayload | undefined,
+    exported: ExportedPayload,
+    frame: SchemaFrame,
+  ): Promise<boolean> {
+    if (decoded?.schema === undefined) return false;
+    const { kind, name, subject } = decoded.schema;
+    if ((exported.kind ?? kind) !== kind || (exported.name ?? name) !== name) return false;
+    // Every JSON Schema decodes to the same text, so only the subject distinguishes those without a title.
+    if (kind === 'JSON' && name === undefined && subject !== undefined && exported.subject !== undefined) {
+      if (subject === exported.subject || subject === this.#getSubject(exported.side)) return true;
+      // Several subjects can share an ID, and the decoder reports only one of them.
+      return await schemas.isInSubject(frame.schema, exported.subject);
+    }
+    // The window of a windowed key follows the schema's data, so the schema alone cannot decode the key.
+    if (decoded.json === undefined) return exported.side === 'key' && exported.json.includes('"windowStart"');
+    // A schema that the user selected for the export can produce other JSON than the writer's schema.
+    const wasSelected =
+      exported.kind !== undefined && frame.schema.type === 'id' && frame.schema.id !== exported.id;
+    return wasSelected || !exported.hasChecksum || hasExportedJson(decoded, exported);
+  }
+
+  /** Prefers a schema that reads the original bytes, because they can contain unknown Protobuf fields. */
+  async #mapId(
+    schemas: TargetSchemas,
+    message: MessageToSend,
+    exported: ExportedPayload,
+    frame: SchemaFrame,
+  ): Promise<MessageToSend | undefined> {
+    const { side, name, json } = exported;
+    const topicSubject = this.#getSubject(side);
+    const others: TopicEncoder[] = [];
+    for await (const encoder of schemas.findEncoders(name, [
+      topicSubject,
+      exported.subject ?? topicSubject,
+    ])) {
+      const { kind, messages } = encoder;
+      // Without a name, two Protobuf messages with the same fields cannot be distinguished.
+      if ((exported.kind ?? kind) !== kind || (name === undefined && messages.length > 1)) continue;
+      if (kind === 'JSON' && encoder.encode(json).problems !== undefined) continue;
+      others.push(encoder);
+      const body = kind === 'PROTOBUF' ? readMessageIndexes(frame)?.body : frame.body;
+      if (body === undefined) continue;
+      const mapped = withPayload(message, side, encoder.addFrame(body));
+      if (hasExportedJson(await schemas.decode(mapped, side), exported)) return mapped;
+    }
+    for (const encoder of others) {
+      const encoded = encoder.encode(json);
+      if (encoded.problems === undefined) return withPayload(message, side, encoded.bytes);
+    }
+    return undefined;
+  }
+
+  #getSubject(side: RecordSide): string {
+    return `${this.#target.topic}-${side}`;
+  }
+
+  #rejectOrWarn(kind: string, line: number, text: string): void {
+    if (this.#target.foreignIds === 'map') throw new EncodingError(line, '{0}', text);
+    this.#warn(kind, line, text);
+  }
+
+  #warn(kind: string, line: number, text: string): void {
+    if (this.#warnings.has(kind)) return;
+    this.#warnings.add(kind);
+    this.#onWarning(line, text);
+  }
+}
+
+function hasExportedJson(decoded: DecodedPayload | undefined, { json }: ExportedPayload): boolean {
+  if (decoded?.json === undefined) return false;
+  if (decoded.json === json) return true;
+  const checksum = jsonChecksum(json);
+  if (jsonChecksum(decoded.json) === checksum) return true;
+  // MCP returns long integers as strings.
+  return jsonChecksum(JSON.stringify(parseExactly(decoded.json))) === checksum;
+}

@@ -1,0 +1,410 @@
+/**
+ * Reads the messages of a file or a stream, for the command line and the editor. It accepts JSON Lines, JSON
+ * documents, CSV and plain lines. Layouts with one message per line are read with bounded memory.
+ */
+
+import { isUtf8 } from 'node:buffer';
+import { findObjectTable } from '../../../formats/messages/csv/csvObjects.ts';
+import {
+  findMessageTable,
+  listUnknownColumns,
+  readCsvMessages,
+} from '../../../formats/messages/csv/csvRow.ts';
+import type { CsvTable } from '../../../formats/messages/csv/csvText.ts';
+import { inferTypes, type RowType, type TypedTable } from '../../../formats/messages/csv/csvTypes.ts';
+import { ConsoleLineReader } from '../../../formats/messages/input/consoleLineReader.ts';
+import { formatOfName, layoutFormats } from '../../../formats/messages/input/fileLayout.ts';
+import { KeyFieldError } from '../../../formats/messages/input/findKeyField.ts';
+import {
+  type InputFormat,
+  isToolFormat,
+  type ToolFormat,
+  toolNames,
+} from '../../../formats/messages/input/inputFormat.ts';
+import { type MessageOverrides, splitsLines } from '../../../formats/messages/input/messageOverrides.ts';
+import { readToolMessage } from '../../../formats/messages/input/tools/readToolMessage.ts';
+import { findJsonError, type JsonItem } from '../../../formats/messages/json/jsonDocument.ts';
+import { isJsonBytes } from '../../../formats/messages/json/jsonScanner.ts';
+import { RawJson } from '../../../formats/messages/json/rawJson.ts';
+import { isDroppedField, isUncommitted } from '../../../formats/messages/jsonLines/jsonLine.ts';
+import {
+  type MessageParseResult,
+  type ParsedMessage,
+  readJsonLine,
+  readJsonText,
+} from '../../../formats/messages/jsonLines/readJsonLine.ts';
+import { describeMessageUtcDate } from '../../../formats/messages/jsonLines/utcDateNote.ts';
+import { FileSyntaxError, LineError } from '../../../formats/messages/lineError.ts';
+import type { MessageToSend } from '../../../formats/messages/message.ts';
+import type { LargeText } from '../../../formats/messages/textWindow.ts';
+import { ExportedSchemas, type SchemaTarget } from '../encoding/exportedSchemas.ts';
+import { OverridingEncoder } from '../encoding/overridingEncoder.ts';
+import { encodeMessage, encodeValue, type PayloadEncoders } from '../encoding/payloadEncoders.ts';
+import {
+  chooseLayout,
+  detectItemFormat,
+  findPayloadKind,
+  findToolOfLines,
+  formatFields,
+  type LayoutOptions,
+} from './chooseLayout.ts';
+import { InputText, notTextError } from './inputText.ts';
+import { LineCursor } from './lineBlocks.ts';
+import { openDocument } from './openDocument.ts';
+import { readRowValues } from './readRowValues.ts';
+import { toRowType } from './rowTypes.ts';
+import { SplitWarner } from './splitWarner.ts';
+
+export interface LineMessage extends MessageToSend {
+  /** The first line of the message, starting at 1. */
+  readonly line: number;
+}
+
+/** A line that needs the registry is a promise, which must settle before the next line is read. */
+type PendingMessage = LineMessage | Promise<LineMessage>;
+
+export interface MessageReaderOptions extends LayoutOptions {
+  /** If set, the types and schema IDs of an export are compared with the target's registry. */
+  readonly schemaTarget?: SchemaTarget | undefined;
+  /** Called only for CSV rows that become objects, and only if the value's encoder has no schema. */
+  readonly findRowTypes?: (() => Promise<readonly RowType[]>) | undefined;
+  /** If true, the same input was read before, so values are not checked for valid JSON again. */
+  readonly isValidated?: boolean;
+  /** Without encoders, the messages are only for display, and an edited export keeps its text. */
+  readonly encoders: PayloadEncoders | undefined;
+  /** Called once before the first message, with the detected or chosen format. */
+  onFormat?(format: InputFormat): void;
+}
+
+const maxBatchMessages = 2000;
+/** Limits the warnings for a file that has new field names in every line. */
+const maxIgnoredFields = 20;
+const noEncoders: PayloadEncoders = new Map();
+
+type WarningKind =
+  | 'json'
+  | 'encoding'
+  | 'edited'
+  | 'rounded'
+  | 'unchecked'
+  | 'uncommitted'
+  | 'utcDate'
+  | `tool: ${string}`;
+
+/**
+ * Yields the messages in batches.
+ * @throws {LineError} after it has yielded the messages before the invalid line
+ */
+export async function* readMessageBatches(
+  chunks: AsyncIterable<Buffer>,
+  options: MessageReaderOptions,
+): AsyncGenerator<readonly LineMessage[]> {
+  const reader = new MessageReader(chunks, options);
+  let batch: LineMessage[] = [];
+  try {
+    for await (const messages of reader.read()) {
+      for (const message of messages) {
+        if (batch.push(message instanceof Promise ? await message : message) < maxBatchMessages) continue;
+        yield batch;
+        batch = [];
+      }
+      yield batch;
+      batch = [];
+    }
+  } catch (error) {
+    if (error instanceof LineError) yield batch;
+    throw error;
+  }
+}
+
+class MessageReader {
+  readonly #input: InputText;
+  readonly #options: MessageReaderOptions;
+  /** Undefined without overrides, so that other input is read at full speed. */
+  readonly #overriding: OverridingEncoder | undefined;
+  readonly #exportedSchemas: ExportedSchemas | undefined;
+  readonly #warnings = new Set<WarningKind>();
+  readonly #ignoredFields = new Set<string>();
+  #splitWarner: SplitWarner | undefined;
+
+  constructor(chunks: AsyncIterable<Buffer>, options: MessageReaderOptions) {
+    const { fileName, l10n, onWarning, encoders, overrides = {} } = options;
+    this.#options = options;
+    const warnAboutLine = (line: number, text: string): void =>
+      onWarning(l10n.t('Line {0}: {1}', line, text));
+    this.#exportedSchemas =
+      options.schemaTarget && new ExportedSchemas(options.schemaTarget, l10n, warnAboutLine);
+    const hasOverrides = Object.values(overrides).some((value) => value !== undefined);
+    this.#overriding = hasOverrides ? new OverridingEncoder(overrides, encoders) : undefined;
+    this.#input = new InputText(chunks, fileName === undefined, (encoding) =>
+      onWarning(l10n.t('The input was read as {0}. If characters look wrong, save it as UTF-8.', encoding)),
+    );
+  }
+
+  /** Yields the messages of each block. Each result must be consumed before the next one is requested. */
+  async *read(): AsyncGenerator<Iterable<PendingMessage>> {
+    const input = this.#input;
+    const { overrides = {}, format, allowsText } = this.#options;
+    try {
+      if (splitsLines(overrides)) return yield* this.#readConsoleLines(overrides);
+      if (format === 'whole') return yield await this.#readWhole();
+      const sample = await input.readSample(format !== 'text');
+      const tool = findToolOfLines(sample, this.#options);
+      if (tool !== undefined) {
+        this.#options.onFormat?.(tool);
+        for await (const block of input.readUtf8(tool === 'kcat')) yield this.#readToolLines(block, tool);
+        return;
+      }
+      const payloadKind = findPayloadKind(input.head, sample, this.#options);
+      if (payloadKind !== undefined && !allowsText) return yield await this.#readWhole();
+      const layout = chooseLayout(sample, this.#options);
+      if (layout === 'json') return yield* this.#readDocument(yield* input.readAll());
+      this.#options.onFormat?.(layoutFormats[layout]);
+      if (layout === 'csv') return yield* this.#readCsv(yield* input.readAll());
+      this.#splitWarner = payloadKind && new SplitWarner(payloadKind, this.#options);
+      const isRaw = format === 'text' || (layout === 'text' && !input.hasUtf16Bom);
+      for await (const block of isRaw ? input.readBytes() : input.readUtf8()) {
+        this.#splitWarner?.check(block);
+        yield layout === 'messageLines' ? this.#readMessageLines(block) : this.#readValues(block, layout);
+      }
+    } finally {
+      await input.close();
+    }
+  }
+
+  async #readWhole(): Promise<readonly LineMessage[]> {
+    this.#options.onFormat?.('whole');
+    const value = await this.#input.readWhole();
+    return value.length === 0 ? [] : [this.#toValueMessage(value, 1)];
+  }
+
+  *#readToolLines(block: Buffer, tool: ToolFormat): Generator<PendingMessage> {
+    for (const cursor = new LineCursor(block); cursor.next(); ) {
+      const line = this.#input.line++;
+      const bytes = block.subarray(cursor.start, cursor.end);
+      if (tool === 'kcat' && bytes.toString('latin1', 0, 2) === '% ') this.#warnAboutStatus(line);
+      else if (!cursor.isBlank()) yield this.#readToolMessage(bytes, tool, line);
+    }
+  }
+
+  #warnAboutStatus(line: number): void {
+    const { l10n } = this.#options;
+    this.#warn('tool: status', l10n.t('Status lines of kcat are skipped, first in line {0}.', line));
+  }
+
+  #readToolMessage(bytes: Buffer, tool: ToolFormat, line: number): PendingMessage {
+    const { encoders = noEncoders, l10n } = this.#options;
+    const parsed = readToolMessage(bytes, {
+      tool,
+      line,
+      hasEncoder: (side) => encoders.has(side),
+      onNote: (template) => this.#warn(`tool: ${template}`, l10n.t(template, toolNames[tool], line)),
+    });
+    return this.#toMessage(parsed, line);
+  }
+
+  *#readMessageLines(block: Buffer): Generator<PendingMessage> {
+    for (const cursor = new LineCursor(block); cursor.next(); ) {
+      const line = this.#input.line++;
+      if (!cursor.isBlank()) yield this.#toMessage(readJsonLine(block, cursor.start, cursor.end), line);
+    }
+  }
+
+  async *#readConsoleLines(overrides: MessageOverrides): AsyncGenerator<Iterable<LineMessage>> {
+    const input = this.#input;
+    const { format, encoders, l10n, onWarning, onFormat } = this.#options;
+    if ((await input.readSample()) === undefined && format !== 'text') throw notTextError();
+    onFormat?.('text');
+    const reader = new ConsoleLineReader(overrides, (template, line) => onWarning(l10n.t(template, line)));
+    const encoder = new OverridingEncoder(overrides, encoders);
+    function* readBlock(block: Buffer): Generator<LineMessage> {
+      for (const cursor = new LineCursor(block); cursor.next(); ) {
+        const [line, bytes] = [input.line++, block.subarray(cursor.start, cursor.end)];
+        if (bytes.length > 0) yield withLine(encoder.encodePlain(reader.read(bytes, line), line), line);
+      }
+    }
+    const isRaw = format === 'text' && !input.hasUtf16Bom;
+    for await (const block of isRaw ? input.readBytes() : input.readUtf8()) yield readBlock(block);
+  }
+
+  *#readValues(block: Buffer, layout: 'text' | 'valueLines'): Generator<LineMessage> {
+    const { encoders = noEncoders, isValidated, overrides } = this.#options;
+    const isUnchanged = encoders.size === 0 && this.#overriding === undefined;
+    const skipsBlank = layout === 'valueLines' || overrides?.keyField !== undefined;
+    const checksEncoding = layout === 'text' && this.#options.format === undefined && !isUtf8(block);
+    for (const cursor = new LineCursor(block); cursor.next(); ) {
+      const line = this.#input.line++;
+      if (skipsBlank && cursor.isBlank()) continue;
+      const value = block.subarray(cursor.start, cursor.end);
+      if (layout === 'valueLines' && !isValidated) this.#checkJson(value, line);
+      if (checksEncoding && !this.#splitWarner?.hasWarned) this.#checkEncoding(value, line);
+      if (isUnchanged) yield { line, value };
+      else if (value.length > 0 || !encoders.has('value')) yield this.#toValueMessage(value, line);
+    }
+  }
+
+  #toValueMessage(value: Buffer, line: number): LineMessage {
+    if (this.#overriding !== undefined) return withLine(this.#overriding.encodePlain({ value }, line), line);
+    const { encoders = noEncoders } = this.#options;
+    return { line, value: encoders.size === 0 ? value : encodeValue(value, encoders, line) };
+  }
+
+  #checkEncoding(value: Buffer, line: number): void {
+    const { encoders, l10n } = this.#options;
+    if (this.#warnings.has('encoding') || encoders?.has('value') || isUtf8(value)) return;
+    const template =
+      'Line {0} is not UTF-8, and its bytes are sent unchanged. If it is text, save the input as UTF-8. Otherwise, add --format text, or --format whole for one message.';
+    this.#warn('encoding', l10n.t(template, line));
+  }
+
+  /** A file such as a log can mix JSON and other text, unless its name indicates JSON. */
+  #checkJson(value: Buffer, line: number): void {
+    const { fileName = '', allowsText, l10n } = this.#options;
+    if (this.#warnings.has('json') || isJsonBytes(value)) return;
+    if (!allowsText || formatOfName(fileName) !== undefined)
+      throw new FileSyntaxError(line, 'This is not valid JSON: {0}', findJsonError(value.toString()) ?? '');
+    this.#warn('json', l10n.t('Line {0} is not valid JSON. It is sent as text.', line));
+  }
+
+  /** The first item decides whether the items are messages or values. */
+  *#readDocument(text: LargeText): Generator<Iterable<PendingMessage>> {
+    const { items, isArray } = yield* openDocument(text, (line) => this.#warnAboutStatus(line));
+    const format = this.#options.format ?? detectItemFormat(items, isArray, this.#options);
+    this.#options.onFormat?.(format);
+    yield this.#readItems(items, format);
+  }
+
+  *#readItems(items: Iterable<JsonItem>, format: InputFormat): Generator<PendingMessage> {
+    for (const { line, json } of items) {
+      if (format === 'json') yield this.#toMessage(readJsonText(json), line);
+      else if (isToolFormat(format)) yield this.#readToolMessage(Buffer.from(json), format, line);
+      else if (json.startsWith('"')) yield this.#toMessage(readJsonText(`{"value":${json}}`), line);
+      else yield this.#toValueMessage(Buffer.from(json), line);
+    }
+  }
+
+  async *#readCsv(text: LargeText): AsyncGenerator<Iterable<PendingMessage>> {
+    const { fileName = '', format, encoders, findRowTypes, l10n, onWarning } = this.#options;
+    if (typeof text === 'string' && text.trim() === '') return;
+    const messageTable = format === 'values' ? undefined : findMessageTable(text);
+    const table =
+      messageTable ??
+      findObjectTable(text, format === 'csv' || formatOfName(fileName) === 'csv', format === 'values');
+    if (table === undefined)
+      throw new FileSyntaxError(
+        1,
+        'A CSV file needs a first line that names its columns. A name cannot look like data, such as a number or an ID.',
+      );
+    if (table.hasTitle)
+      onWarning(l10n.t('The text above the header in line {0} is ignored.', table.header.line));
+    if (messageTable !== undefined) return yield this.#readMessageRows(messageTable);
+    const schema = encoders?.get('value')?.schema;
+    const typed = yield* inferTypes(table, this.#options.hasPreview);
+    yield this.#readObjectRows(typed, schema === undefined ? await findRowTypes?.() : [toRowType(schema)]);
+  }
+
+  *#readObjectRows(table: TypedTable, types: readonly RowType[] = []): Generator<LineMessage> {
+    const { l10n, onWarning } = this.#options;
+    for (const { line, json } of readRowValues(table, types, l10n, onWarning))
+      yield this.#toValueMessage(Buffer.from(json), line);
+  }
+
+  *#readMessageRows(table: CsvTable): Generator<PendingMessage> {
+    const { l10n, onWarning } = this.#options;
+    const columns = new Set(table.names.map((name) => name.toLowerCase()));
+    const dropped = table.names.filter((name) => isDroppedField(name.toLowerCase(), columns));
+    const unknown = [...new Set([...listUnknownColumns(table), ...dropped])];
+    if (unknown.length > 0) onWarning(l10n.t('These columns are ignored: {0}.', unknown.join(', ')));
+    try {
+      for (const { line, parsed } of readCsvMessages(table)) yield this.#toMessage(parsed, line);
+    } catch (error) {
+      const keyField = this.#options.overrides?.keyField ?? '';
+      if (!(error instanceof KeyFieldError && table.names.includes(keyField))) throw error;
+      const template =
+        'The key field "{0}" is not inside the column "value". To send whole rows with the column "{0}" as the key, add --format values.';
+      throw new LineError(error.line, template, keyField);
+    }
+  }
+
+  #toMessage(parsed: MessageParseResult, line: number): PendingMessage {
+    const { encoders, overrides } = this.#options;
+    if ('parseError' in parsed) {
+      const { template, values, isSyntaxError } = parsed.parseError;
+      if (isSyntaxError) throw new FileSyntaxError(line, template, ...values);
+      throw new LineError(line, template, ...values);
+    }
+    if (encoders === undefined || !this.#exportedSchemas?.appliesTo(parsed))
+      return this.#encode(parsed, line);
+    // With a key field, a tombstone keeps its key.
+    const takesKeyField = overrides?.keyField !== undefined && parsed.message.value !== null;
+    const replacesKey = takesKeyField || overrides?.key !== undefined;
+    return this.#exportedSchemas
+      .resolve(parsed, encoders, line, replacesKey ? ['value'] : undefined)
+      .then((resolved) => this.#encode(resolved, line));
+  }
+
+  #encode(parsed: ParsedMessage, line: number): LineMessage {
+    const { encoders } = this.#options;
+    let message = this.#overriding?.encodeParsed(parsed, line);
+    message ??= encoders === undefined ? parsed.message : encodeMessage(parsed, encoders, line);
+    this.#warnAboutMessage(parsed, message, line);
+    return withLine(message, line);
+  }
+
+  #warnAboutMessage(parsed: ParsedMessage, encoded: MessageToSend, line: number): void {
+    const { l10n } = this.#options;
+    const { message, editedSides, isUnchecked } = parsed;
+    this.#warnAboutIgnoredFields(parsed, line);
+    const dateNote = this.#warnings.has('utcDate') ? undefined : describeMessageUtcDate(parsed, l10n);
+    if (dateNote !== undefined) this.#warn('utcDate', l10n.t('Line {0}: {1}', line, dateNote));
+    if (isUncommitted(parsed.members) && !this.#warnings.has('uncommitted'))
+      this.#warn(
+        'uncommitted',
+        l10n.t(
+          'Messages of aborted or open transactions become ordinary messages, first in line {0}. To omit them, export only committed messages.',
+          line,
+        ),
+      );
+    if (parsed.isRestored && !this.#warnings.has('rounded'))
+      this.#warn(
+        'rounded',
+        l10n.t('Rounded integers are restored from "exactKey" or "exactValue", first in line {0}.', line),
+      );
+    if (editedSides.length > 0 && !this.#warnings.has('edited'))
+      this.#warn('edited', l10n.t('Edited keys and values are encoded again, first in line {0}.', line));
+    const keepsBytes =
+      encoded.value === message.value && (encoded.key === message.key || this.#overriding !== undefined);
+    if (isUnchecked && keepsBytes && !parsed.encodedSides && !this.#warnings.has('unchecked')) {
+      const text = l10n.t(
+        'Line {0} has no checksum. Its "exactKey" or "exactValue" is sent, even if "key" or "value" was edited.',
+        line,
+      );
+      this.#warn('unchecked', text);
+    }
+  }
+
+  #warnAboutIgnoredFields({ unknownFields, members }: ParsedMessage, line: number): void {
+    let names = unknownFields;
+    if (members instanceof RawJson)
+      for (const { name } of members.entries)
+        if (isDroppedField(name, members) && !names.includes(name)) names = [...names, name];
+    if (names.length > 0 && isUncommitted(members)) names = names.filter((name) => name !== 'transaction');
+    if (names.length === 0 || this.#ignoredFields.size >= maxIgnoredFields) return;
+    const newNames = names.filter((name) => !this.#ignoredFields.has(name));
+    if (newNames.length === 0) return;
+    for (const name of newNames) this.#ignoredFields.add(name);
+    const { l10n, onWarning } = this.#options;
+    onWarning(l10n.t('These fields are ignored, first in line {0}: {1}.', line, formatFields(newNames)));
+  }
+
+  #warn(kind: WarningKind, text: string): void {
+    if (this.#warnings.has(kind)) return;
+    this.#warnings.add(kind);
+    this.#options.onWarning(text);
+  }
+}
+
+/** Copies the fields by name, because spreading them is slow. */
+function withLine({ partition, timestamp, key, value, headers }: MessageToSend, line: number): LineMessage {
+  return { line, partition, timestamp, key, value, headers };
+}

@@ -1,0 +1,109 @@
+/**
+ * Detects which hash has placed the keys of a topic. With another hash, a new message is out of order with
+ * the earlier messages of its key, and a tombstone does not delete them.
+ */
+import type { StoredRecord } from '../../../formats/messages/message.ts';
+import type { ClusterService } from '../../clusterService.ts';
+import { sampleTopic } from '../../formats/loadTopicShape.ts';
+import { hashKey, type PartitionerName, partitionerNames, partitionForKey } from './partitioner.ts';
+
+export type KeySampleSource = Pick<ClusterService, 'offsets' | 'read' | 'listOwnRanges'>;
+
+type Detection = Promise<PartitionerName | undefined>;
+
+interface KeyPlacement {
+  readonly key: Uint8Array;
+  readonly partition: number;
+}
+
+const timeoutMs = 3_000;
+/** Lets a preview and its send, or the blocks of a `.kafka` file, share one sample. */
+const maxAgeMs = 10_000;
+/** The limit for the probability that a hash matches the sample by chance. */
+const maxChance = 0.01;
+
+const detections = new WeakMap<KeySampleSource, Map<string, Detection>>();
+
+/** Returns undefined if the sample is inconclusive, or cannot be read in time. Never rejects. */
+export function detectPartitioner(
+  service: KeySampleSource,
+  topic: string,
+  partitionCount: number,
+): Detection {
+  const cache = detections.get(service) ?? new Map<string, Detection>();
+  detections.set(service, cache);
+  const cacheKey = `${topic} ${partitionCount}`;
+  const cached = cache.get(cacheKey);
+  if (cached !== undefined) return cached;
+  const detection: Detection = new Promise((resolve) => {
+    const timer = setTimeout(resolve, timeoutMs, undefined);
+    void sampleKeys(service, topic, partitionCount)
+      .then(resolve, () => resolve(undefined))
+      .finally(() => clearTimeout(timer));
+  });
+  cache.set(cacheKey, detection);
+  setTimeout(() => cache.delete(cacheKey), maxAgeMs).unref();
+  return detection;
+}
+
+/** The messages of applications take precedence. Eddy's own messages decide for a topic that was imported. */
+async function sampleKeys(service: KeySampleSource, topic: string, partitionCount: number): Detection {
+  const readTimeoutMs = timeoutMs / 2;
+  let hasOwnMessages = false;
+  const others = await sampleTopic(service, topic, {
+    readTimeoutMs,
+    async listSkipped() {
+      const ranges = await service.listOwnRanges(topic);
+      hasOwnMessages = ranges.length > 0;
+      return ranges;
+    },
+  });
+  const detected = inferPartitioner(others, partitionCount);
+  if (detected !== undefined || !hasOwnMessages) return detected;
+  return inferPartitioner(await sampleTopic(service, topic, { readTimeoutMs }), partitionCount);
+}
+
+/** Returns the partitioner that explains the majority of the keys. The more common one wins a tie. */
+export function inferPartitioner(
+  sample: readonly Pick<StoredRecord, 'key' | 'value' | 'partition'>[],
+  partitionCount: number,
+): PartitionerName | undefined {
+  const placements = new Map<string, KeyPlacement>();
+  for (const { key, value, partition } of sample) {
+    // A tombstone may be an earlier deletion that missed its key. librdkafka does not hash an empty key.
+    if (value === null || !key?.length) continue;
+    placements.set(`${partition} ${Buffer.from(key).toString('latin1')}`, { key, partition });
+  }
+  const matchCounts = partitionerNames.map(
+    (name) =>
+      [...placements.values()].filter(
+        ({ key, partition }) => partitionForKey(key, partitionCount, name) === partition,
+      ).length,
+  );
+  const matchCount = Math.max(...matchCounts);
+  if (matchCount <= placements.size / 2) return undefined;
+  if (estimateChance(matchCount, placements.size, partitionCount) > maxChance) return undefined;
+  const best = partitionerNames[matchCounts.indexOf(matchCount)];
+  if (best === 'murmur2') return best;
+  // If the topic has grown, another hash can match by chance. It would move the keys of a Java producer.
+  return countEarlierMatches([...placements.values()], partitionCount) < matchCount ? best : undefined;
+}
+
+/** Returns the highest number of keys that murmur2 explains with a smaller partition count. */
+function countEarlierMatches(placements: readonly KeyPlacement[], partitionCount: number): number {
+  const hashed = placements.map(({ key, partition }) => ({ hash: hashKey(key), partition }));
+  let maxMatchCount = 0;
+  for (let earlierCount = 1; earlierCount < partitionCount; earlierCount++) {
+    const matches = hashed.filter(({ hash, partition }) => hash % earlierCount === partition);
+    maxMatchCount = Math.max(maxMatchCount, matches.length);
+  }
+  return maxMatchCount;
+}
+
+/** Returns an upper bound for the probability that an unrelated hash matches this many keys. */
+function estimateChance(matchCount: number, keyCount: number, partitionCount: number): number {
+  let chance = 1;
+  for (let index = 0; index < matchCount; index++)
+    chance *= (keyCount - index) / (index + 1) / partitionCount;
+  return chance;
+}

@@ -1,0 +1,50 @@
+/** The checks and transformations between encoding and sending. Every front end uses this list. */
+import type { LineMessage } from '../input/messageReader.ts';
+import type { PublishStage, StageContext } from './publishStage.ts';
+import { createRetryHeaderStage } from './retryHeaderStage.ts';
+import { createTimestampWarner, withoutTimestamps } from './timestampWarner.ts';
+import { TopicComparison } from './topicComparison.ts';
+
+type BatchCheck = (batch: readonly LineMessage[]) => void;
+
+/** Later messages are not compared, so that a large file is sent at full speed. */
+const maxComparedMessages = 1_000;
+
+/** Returns the stages in the order in which they run. */
+export function createStages(context: StageContext): readonly PublishStage[] {
+  const stages: PublishStage[] = [createRetryHeaderStage(context)];
+  if (context.comparesShape !== false) stages.push(createShapeStage(context));
+  stages.push(createTimestampStage(context));
+  return stages;
+}
+
+function createShapeStage(context: StageContext): PublishStage {
+  const { comparison = new TopicComparison(context), onWarning } = context;
+  const warn = (line: number, text: string): void => onWarning({ kind: 'shape', line, text });
+  let remaining = maxComparedMessages;
+  return async (batch) => {
+    if (remaining > 0) await comparison.check(batch.slice(0, remaining), warn);
+    remaining -= batch.length;
+    return batch;
+  };
+}
+
+function createTimestampStage({ usesCurrentTime, l10n, loadLimits, onWarning }: StageContext): PublishStage {
+  let check: BatchCheck | undefined;
+  const startMs = Date.now();
+  return async (batch) => {
+    if (batch.every(({ timestamp }) => timestamp === undefined)) return batch;
+    if (usesCurrentTime) return withoutTimestamps(batch);
+    // A `.kafka` block sets the current time, which needs no request for the retention.
+    const nowMs = Date.now();
+    if (batch.every(({ timestamp = nowMs }) => timestamp >= startMs && timestamp <= nowMs)) return batch;
+    check ??= createTimestampWarner({
+      retentionMs: (await loadLimits())?.retentionMs,
+      nowMs,
+      l10n,
+      onWarning: (line, text) => onWarning({ kind: 'timestamp', line, text }),
+    });
+    check(batch);
+    return batch;
+  };
+}

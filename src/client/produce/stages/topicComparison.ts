@@ -1,0 +1,62 @@
+/** Compares the messages to publish with the shape, the subjects and the schema frames of their topic. */
+import { escapeUnprintable } from '../../../base/textWidth.ts';
+import type { MessageToSend } from '../../../formats/messages/message.ts';
+import {
+  checkFrameStyles,
+  type FrameStyles,
+  findFrameStyles,
+  hasIdPrefix,
+} from '../../../formats/messages/shape/frameStyle.ts';
+import { sampleTopic } from '../../formats/loadTopicShape.ts';
+import type { LineMessage } from '../input/messageReader.ts';
+import { type ComparedTopic, createShapeWarner, type ShapeWarner } from './shapeWarner.ts';
+
+const maxWarnings = 10;
+const timeoutMs = 3_000;
+
+/** Inputs that share an instance share its samples, and each warning is reported once for all of them. */
+export class TopicComparison {
+  readonly #target: ComparedTopic;
+  readonly #reported = new Set<string>();
+  #shapeWarner: Promise<ShapeWarner> | undefined;
+  #frameStyles: Promise<FrameStyles> | undefined;
+
+  constructor(target: ComparedTopic) {
+    this.#target = target;
+  }
+
+  async check(batch: readonly LineMessage[], onWarning: (line: number, text: string) => void): Promise<void> {
+    this.#shapeWarner ??= createShapeWarner(this.#target);
+    const checkShape = await this.#shapeWarner;
+    if (batch.some(hasIdPrefix)) this.#frameStyles ??= loadFrameStyles(this.#target);
+    const styles = (await this.#frameStyles) ?? {};
+    for (const message of batch) {
+      for (const text of [...checkShape(message), ...this.#checkFrames(message, styles)]) {
+        if (this.#reported.has(text) || this.#reported.size >= maxWarnings) continue;
+        this.#reported.add(text);
+        onWarning(message.line, escapeUnprintable(text));
+      }
+    }
+  }
+
+  /** Warns if the topic uses a frame that Eddy cannot write. */
+  #checkFrames(message: MessageToSend, styles: FrameStyles): readonly string[] {
+    if (!hasIdPrefix(message)) return [];
+    const { l10n } = this.#target;
+    return checkFrameStyles(message, styles).map(({ template, values }) => l10n.t(template, ...values));
+  }
+}
+
+/**
+ * The sample includes Eddy's own messages, because one with a foreign frame is a copy of an application's
+ * message. The result is only advice, so it is empty after a failure or a timeout.
+ */
+function loadFrameStyles({ service, topic }: ComparedTopic): Promise<FrameStyles> {
+  return new Promise((resolve) => {
+    const timer = setTimeout(resolve, timeoutMs, {});
+    void sampleTopic(service, topic, { readTimeoutMs: timeoutMs / 2 })
+      .then(findFrameStyles)
+      .then(resolve, () => resolve({}))
+      .finally(() => clearTimeout(timer));
+  });
+}

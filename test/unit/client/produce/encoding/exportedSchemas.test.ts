@@ -1,0 +1,189 @@
+import assert from 'node:assert/strict';
+import type { SchemaTarget } from '../../../../../src/client/produce/encoding/exportedSchemas.ts';
+import { loadPublishEncoders } from '../../../../../src/client/produce/encoding/publishEncoders.ts';
+import { RegistryError, type RegistryService } from '../../../../../src/client/schemas/registryService.ts';
+import type { SchemaInfo } from '../../../../../src/formats/messages/decoded.ts';
+import { writeJsonLine } from '../../../../../src/formats/messages/jsonLines/jsonLine.ts';
+import { listedRegistry } from '../../schemas/listedRegistry.ts';
+import { readInput } from '../input/readInput.ts';
+
+const record = (name: string, field = 'cents', ...more: readonly object[]): string =>
+  JSON.stringify({ type: 'record', name, fields: [{ name: field, type: 'int' }, ...more] });
+const proto = 'syntax="proto3"; message Created { int32 id=1; } message Cancelled { int32 id=1; }';
+
+/** Each subject has one version. The IDs start at 1. */
+function createRegistry(subjects: Readonly<Record<string, string>>): RegistryService {
+  const schemas = Object.entries(subjects).map(([subject, text], index) => {
+    const kind = text === proto ? 'PROTOBUF' : 'AVRO';
+    return { subject, text, kind, id: index + 1, version: 1, references: [] } as const;
+  });
+  return {
+    ...listedRegistry,
+    versions: async (subject) => (subject in subjects ? [1] : []),
+    version: async (subject) => schemas.find((schema) => schema.subject === subject),
+    lookUp: async (subject) => schemas.find((schema) => schema.subject === subject),
+    findSchema: async (name) => schemas.find(({ id }) => name.type === 'id' && id === name.id),
+  };
+}
+
+function exportLine(hex: string, json: string, schema: SchemaInfo | undefined): string {
+  const position = { partition: 0, offset: 0, timestamp: 1, key: null, headers: [] };
+  return writeJsonLine({ ...position, value: Buffer.from(hex, 'hex'), decoded: { value: { json, schema } } });
+}
+
+const payment = exportLine('00000000010e', '{"cents":7}', { kind: 'AVRO', name: 'Payment', id: 1 });
+/** Its last two bytes are an unknown field. */
+const cancelled = exportLine('00000000090008077801', '{"id":7}', {
+  kind: 'PROTOBUF',
+  name: 'Cancelled',
+  id: 9,
+});
+
+/** Reads the line twice, so that a repeated warning fails the test. */
+async function publish(
+  line: string,
+  registry: RegistryService,
+  foreignIds: SchemaTarget['foreignIds'],
+  options = {},
+) {
+  const encoders = await loadPublishEncoders({ ...options, 'no-schema-id': false }, 't', registry);
+  const schemaTarget = { topic: 't', registry, foreignIds, mapAdvice: 'Map it.' };
+  const { messages, warnings, error } = await readInput(`${line}\n${line}\n`, { encoders, schemaTarget });
+  assert.ok(warnings.length <= 1, warnings.join());
+  return [Buffer.from(messages[1]?.value ?? []).toString('hex'), ...warnings, error].join(' ').trim();
+}
+
+describe('the type of an exported message', () => {
+  const encode = (line: string, subjects: Record<string, string>, options = {}): Promise<string> =>
+    publish(line, createRegistry(subjects), 'keep', { 'value-schema': 't-value', ...options });
+
+  it('selects the Protobuf message', async () => {
+    assert.equal(await encode(cancelled, { 't-value': proto }), '000000000102020807');
+  });
+
+  it('selects the subject or the union branch of an Avro record', async () => {
+    assert.equal(
+      await encode(payment, { 't-value': record('Refund'), 't-Payment': record('Payment') }),
+      '00000000020e',
+    );
+    assert.equal(
+      await encode(payment, { 't-value': `[${record('Refund')},${record('Payment')}]` }),
+      '0000000001020e',
+    );
+  });
+
+  it('does not replace a schema file that an option names', async () => {
+    const file = 'test/releases/files/loan.avsc';
+    // The fake registry resolves any file to the version in the topic's subject.
+    const subjects = { 't-value': record('Renamed'), 't-Payment': record('Payment') };
+    assert.match(await encode(payment, subjects, { 'value-schema': file }), /^00000000010e .*as Payment/);
+  });
+
+  it('selects a union branch that refers to a named type', async () => {
+    const refund = record('Refund', 'cents', { name: 'payment', type: JSON.parse(record('Payment')) });
+    assert.equal(await encode(payment, { 't-value': `[${refund},"Payment"]` }), '0000000001020e');
+  });
+
+  it('warns if the export does not name its Protobuf message', async () => {
+    const unnamed = exportLine('000000000102020807', '{"id":7}', undefined);
+    assert.match(await encode(unnamed, { 't-value': proto }), /no type name, .* as Created/);
+    assert.equal(
+      await encode(unnamed, { 't-value': proto }, { 'value-message': 'Cancelled' }),
+      '000000000102020807',
+    );
+  });
+
+  it('warns if the target lacks the type, or if an option selects another one', async () => {
+    assert.match(
+      await encode(payment, { 't-value': record('Refund') }),
+      /^00000000010e .*as Payment, .* as Refund/,
+    );
+    assert.match(
+      await encode(cancelled, { 't-value': proto }, { 'value-message': 'Created' }),
+      /^0000000001000807 .*as Cancelled/,
+    );
+  });
+});
+
+describe('the schema ID of an exported message', () => {
+  const foreign = createRegistry({ stock: record('Stock', 'shelf'), 't-value': record('Payment') });
+
+  it('is unchanged in its own registry', async () => {
+    const registry = createRegistry({ payments: record('Payment'), 't-value': record('Payment') });
+    for (const mode of ['keep', 'map', 'mapOrKeep'] as const)
+      assert.equal(await publish(payment, registry, mode), '00000000010e');
+  });
+
+  it('is unchanged if several subjects share a JSON Schema without a title', async () => {
+    const schema = { kind: 'JSON', text: '{}', id: 1, version: 1, references: [] } as const;
+    const registry: RegistryService = {
+      ...createRegistry({}),
+      findSchema: async (_name, subject) => ({
+        ...schema,
+        subject: subject === 'second' ? subject : 'first',
+      }),
+    };
+    const publishFrom = (subject: string): Promise<string> =>
+      publish(exportLine('00000000017b7d', '{}', { kind: 'JSON', id: 1, subject }), registry, 'mapOrKeep');
+    assert.equal(await publishFrom('second'), '00000000017b7d');
+    assert.match(await publishFrom('foreign'), /different schema/);
+  });
+
+  it('is not reported after a tool has formatted the JSON', async () => {
+    const registry = createRegistry({ 't-value': record('Payment').replace('"int"', '"long"') });
+    const hex = '0000000001feffffffffffffffff01';
+    assert.equal(
+      await publish(exportLine(hex, '{ "cents": 9223372036854775807 }', undefined), registry, 'keep'),
+      hex,
+    );
+  });
+
+  it('is not reported for a long integer that MCP has quoted', async () => {
+    const registry = createRegistry({ 't-value': record('Payment').replace('"int"', '"long"') });
+    const hex = '0000000001feffffffffffffffff01';
+    assert.equal(
+      await publish(exportLine(hex, '{"cents":"9223372036854775807"}', undefined), registry, 'keep'),
+      hex,
+    );
+  });
+
+  it('is reported if it is missing, or belongs to another type or version', async () => {
+    assert.match(await publish(payment, foreign, 'keep'), /^00000000010e Line 1: .*: Stock\. Map it\.$/);
+    assert.match(await publish(payment, createRegistry({}), 'keep'), /does not exist/);
+    assert.match(
+      await publish(payment, createRegistry({ old: record('Payment', 'euros') }), 'keep'),
+      /different schema/,
+    );
+  });
+
+  it('is mapped, also without a type name as in CSV', async () => {
+    assert.equal(await publish(payment, foreign, 'map'), '00000000020e');
+    assert.equal(
+      await publish(exportLine('00000000010e', '{"cents":7}', undefined), foreign, 'map'),
+      '00000000020e',
+    );
+  });
+
+  it('is mapped with the message index, and keeps unknown Protobuf fields', async () => {
+    assert.equal(
+      await publish(cancelled, createRegistry({ 't-value': proto }), 'map'),
+      '0000000001020208077801',
+    );
+  });
+
+  it('is mapped to a newer version by encoding the JSON', async () => {
+    const newer = record('Payment', 'cents', { name: 'fee', type: 'int', default: 1 });
+    assert.equal(await publish(payment, createRegistry({ 't-value': newer }), 'map'), '00000000010e02');
+  });
+
+  it('prevents publishing only if mapping was requested', async () => {
+    const denied = {
+      ...foreign,
+      findSchema: () => Promise.reject(new RegistryError('unauthorized', 'Denied.')),
+    };
+    for (const registry of [denied, createRegistry({ 't-value': record('Refund') })]) {
+      assert.match(await publish(payment, registry, 'map'), /^1 .*(Denied|Register)/);
+      assert.match(await publish(payment, registry, 'mapOrKeep'), /^00000000010e .*(Denied|Register)/);
+    }
+  });
+});

@@ -1,0 +1,77 @@
+import assert from 'node:assert/strict';
+import { inferPartitioner } from '../../../../../src/client/produce/send/detectPartitioner.ts';
+import {
+  type PartitionerName,
+  partitionerNames,
+  partitionForKey,
+} from '../../../../../src/client/produce/send/partitioner.ts';
+import { createSendSettings } from '../../../../../src/client/produce/send/sendSettings.ts';
+
+function place(name: PartitionerName, keyCount: number, partitionCount = 6) {
+  return Array.from({ length: keyCount }, (_, index) => {
+    const key = Buffer.from(`user-${index}`);
+    return { key, value: key, partition: partitionForKey(key, partitionCount, name) };
+  });
+}
+
+describe("the detection of a topic's partitioner", () => {
+  it('finds each hash, also among a few keys of another producer', () => {
+    for (const name of partitionerNames)
+      assert.equal(inferPartitioner([...place(name, 30), ...place('murmur2', 5)], 6), name);
+  });
+
+  it('ignores tombstones that missed their keys', () => {
+    const tombstones = place('murmur2', 40).map((record) => ({ ...record, value: null }));
+    assert.equal(inferPartitioner([...tombstones, ...place('crc32', 3)], 6), 'crc32');
+  });
+
+  it('prefers murmur2 to a hash with the same partitions', () => {
+    assert.equal(inferPartitioner(place('murmur2-unsigned', 30, 4), 4), 'murmur2');
+  });
+
+  it('draws no conclusion from one repeated key, fixed partitions or an earlier partition count', () => {
+    const repeated = new Array(50).fill(place('crc32', 1)[0]);
+    const fixed = place('crc32', 50).map((record) => ({ ...record, partition: 0 }));
+    for (const sample of [[], repeated, fixed, place('murmur2', 50, 5)])
+      assert.equal(inferPartitioner(sample, 6), undefined);
+  });
+
+  it('never finds another hash in a few murmur2 keys from before partitions were added', () => {
+    for (const earlierCount of [1, 2, 4, 5]) {
+      const records = place('murmur2', 300, earlierCount);
+      const wrong = records
+        .map((_, start) => inferPartitioner(records.slice(start, start + 5), 6) ?? 'murmur2')
+        .filter((name) => name !== 'murmur2');
+      assert.deepEqual(wrong, []);
+    }
+  });
+
+  it('follows the detected hash with auto, and only warns about it by default', async () => {
+    const service = {
+      offsets: async () => [{ partition: 0, low: 0, high: 30 }],
+      listOwnRanges: async () => [],
+      async read(_request: unknown, { onRecords }: { onRecords(records: readonly object[]): void }) {
+        onRecords(place('crc32', 30));
+        return { done: Promise.resolve(), close: async () => {} };
+      },
+    };
+    const events: unknown[] = [];
+    for (const partitioner of ['auto', undefined] as const) {
+      const settings = createSendSettings(service as never, { partitioner }, () => events.push('warning'));
+      events.push(await settings.choosePartitioner?.('users', 6));
+    }
+    assert.deepEqual(events, ['crc32', 'warning', 'murmur2']);
+  });
+
+  it('uses murmur2 for an unreadable topic, and reports that once for auto', async () => {
+    const deny = () => Promise.reject(new Error('No permission.'));
+    const service = { offsets: deny, read: deny, listOwnRanges: deny };
+    const warned: unknown[] = [];
+    for (const partitioner of [undefined, 'auto'] as const) {
+      const settings = createSendSettings(service, { partitioner }, () => warned.push(partitioner));
+      await settings.choosePartitioner?.('users', 6);
+      assert.equal(await settings.choosePartitioner?.('users', 6), 'murmur2');
+    }
+    assert.deepEqual(warned, ['auto']);
+  });
+});
