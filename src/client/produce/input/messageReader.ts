@@ -25,15 +25,13 @@ import { type MessageOverrides, splitsLines } from '../../../formats/messages/in
 import { readToolMessage } from '../../../formats/messages/input/tools/readToolMessage.ts';
 import { findJsonError, type JsonItem } from '../../../formats/messages/json/jsonDocument.ts';
 import { isJsonBytes } from '../../../formats/messages/json/jsonScanner.ts';
-import { RawJson } from '../../../formats/messages/json/rawJson.ts';
-import { isDroppedField, isUncommitted } from '../../../formats/messages/jsonLines/jsonLine.ts';
+import { isDroppedField } from '../../../formats/messages/jsonLines/jsonLine.ts';
 import {
   type MessageParseResult,
   type ParsedMessage,
   readJsonLine,
   readJsonText,
 } from '../../../formats/messages/jsonLines/readJsonLine.ts';
-import { describeMessageUtcDate } from '../../../formats/messages/jsonLines/utcDateNote.ts';
 import { FileSyntaxError, LineError } from '../../../formats/messages/lineError.ts';
 import type { MessageToSend } from '../../../formats/messages/message.ts';
 import type { LargeText } from '../../../formats/messages/textWindow.ts';
@@ -45,10 +43,10 @@ import {
   detectItemFormat,
   findPayloadKind,
   findToolOfLines,
-  formatFields,
   type LayoutOptions,
 } from './chooseLayout.ts';
 import { InputText, notTextError } from './inputText.ts';
+import { InputWarner } from './inputWarner.ts';
 import { LineCursor } from './lineBlocks.ts';
 import { openDocument } from './openDocument.ts';
 import { readRowValues } from './readRowValues.ts';
@@ -77,19 +75,7 @@ export interface MessageReaderOptions extends LayoutOptions {
 }
 
 const maxBatchMessages = 2000;
-/** Limits the warnings for a file that has new field names in every line. */
-const maxIgnoredFields = 20;
 const noEncoders: PayloadEncoders = new Map();
-
-type WarningKind =
-  | 'json'
-  | 'encoding'
-  | 'edited'
-  | 'rounded'
-  | 'unchecked'
-  | 'uncommitted'
-  | 'utcDate'
-  | `tool: ${string}`;
 
 /**
  * Yields the messages in batches.
@@ -123,8 +109,7 @@ class MessageReader {
   /** Undefined without overrides, so that other input is read at full speed. */
   readonly #overriding: OverridingEncoder | undefined;
   readonly #exportedSchemas: ExportedSchemas | undefined;
-  readonly #warnings = new Set<WarningKind>();
-  readonly #ignoredFields = new Set<string>();
+  readonly #warner: InputWarner;
   #splitWarner: SplitWarner | undefined;
 
   constructor(chunks: AsyncIterable<Buffer>, options: MessageReaderOptions) {
@@ -136,6 +121,7 @@ class MessageReader {
       options.schemaTarget && new ExportedSchemas(options.schemaTarget, l10n, warnAboutLine);
     const hasOverrides = Object.values(overrides).some((value) => value !== undefined);
     this.#overriding = hasOverrides ? new OverridingEncoder(overrides, encoders) : undefined;
+    this.#warner = new InputWarner(options, hasOverrides);
     this.#input = new InputText(chunks, fileName === undefined, (encoding) =>
       onWarning(l10n.t('The input was read as {0}. If characters look wrong, save it as UTF-8.', encoding)),
     );
@@ -189,7 +175,7 @@ class MessageReader {
 
   #warnAboutStatus(line: number): void {
     const { l10n } = this.#options;
-    this.#warn('tool: status', l10n.t('Status lines of kcat are skipped, first in line {0}.', line));
+    this.#warner.warn('tool: status', l10n.t('Status lines of kcat are skipped, first in line {0}.', line));
   }
 
   #readToolMessage(bytes: Buffer, tool: ToolFormat, line: number): PendingMessage {
@@ -198,7 +184,7 @@ class MessageReader {
       tool,
       line,
       hasEncoder: (side) => encoders.has(side),
-      onNote: (template) => this.#warn(`tool: ${template}`, l10n.t(template, toolNames[tool], line)),
+      onNote: (template) => this.#warner.warn(`tool: ${template}`, l10n.t(template, toolNames[tool], line)),
     });
     return this.#toMessage(parsed, line);
   }
@@ -251,19 +237,19 @@ class MessageReader {
 
   #checkEncoding(value: Buffer, line: number): void {
     const { encoders, l10n } = this.#options;
-    if (this.#warnings.has('encoding') || encoders?.has('value') || isUtf8(value)) return;
+    if (this.#warner.hasWarned('encoding') || encoders?.has('value') || isUtf8(value)) return;
     const template =
       'Line {0} is not UTF-8, and its bytes are sent unchanged. If it is text, save the input as UTF-8. Otherwise, add --format text, or --format whole for one message.';
-    this.#warn('encoding', l10n.t(template, line));
+    this.#warner.warn('encoding', l10n.t(template, line));
   }
 
   /** A file such as a log can mix JSON and other text, unless its name indicates JSON. */
   #checkJson(value: Buffer, line: number): void {
     const { fileName = '', allowsText, l10n } = this.#options;
-    if (this.#warnings.has('json') || isJsonBytes(value)) return;
+    if (this.#warner.hasWarned('json') || isJsonBytes(value)) return;
     if (!allowsText || formatOfName(fileName) !== undefined)
       throw new FileSyntaxError(line, 'This is not valid JSON: {0}', findJsonError(value.toString()) ?? '');
-    this.#warn('json', l10n.t('Line {0} is not valid JSON. It is sent as text.', line));
+    this.#warner.warn('json', l10n.t('Line {0} is not valid JSON. It is sent as text.', line));
   }
 
   /** The first item decides whether the items are messages or values. */
@@ -347,60 +333,8 @@ class MessageReader {
     const { encoders } = this.#options;
     let message = this.#overriding?.encodeParsed(parsed, line);
     message ??= encoders === undefined ? parsed.message : encodeMessage(parsed, encoders, line);
-    this.#warnAboutMessage(parsed, message, line);
+    this.#warner.checkMessage(parsed, message, line);
     return withLine(message, line);
-  }
-
-  #warnAboutMessage(parsed: ParsedMessage, encoded: MessageToSend, line: number): void {
-    const { l10n } = this.#options;
-    const { message, editedSides, isUnchecked } = parsed;
-    this.#warnAboutIgnoredFields(parsed, line);
-    const dateNote = this.#warnings.has('utcDate') ? undefined : describeMessageUtcDate(parsed, l10n);
-    if (dateNote !== undefined) this.#warn('utcDate', l10n.t('Line {0}: {1}', line, dateNote));
-    if (isUncommitted(parsed.members) && !this.#warnings.has('uncommitted'))
-      this.#warn(
-        'uncommitted',
-        l10n.t(
-          'Messages of aborted or open transactions become ordinary messages, first in line {0}. To omit them, export only committed messages.',
-          line,
-        ),
-      );
-    if (parsed.isRestored && !this.#warnings.has('rounded'))
-      this.#warn(
-        'rounded',
-        l10n.t('Rounded integers are restored from "exactKey" or "exactValue", first in line {0}.', line),
-      );
-    if (editedSides.length > 0 && !this.#warnings.has('edited'))
-      this.#warn('edited', l10n.t('Edited keys and values are encoded again, first in line {0}.', line));
-    const keepsBytes =
-      encoded.value === message.value && (encoded.key === message.key || this.#overriding !== undefined);
-    if (isUnchecked && keepsBytes && !parsed.encodedSides && !this.#warnings.has('unchecked')) {
-      const text = l10n.t(
-        'Line {0} has no checksum. Its "exactKey" or "exactValue" is sent, even if "key" or "value" was edited.',
-        line,
-      );
-      this.#warn('unchecked', text);
-    }
-  }
-
-  #warnAboutIgnoredFields({ unknownFields, members }: ParsedMessage, line: number): void {
-    let names = unknownFields;
-    if (members instanceof RawJson)
-      for (const { name } of members.entries)
-        if (isDroppedField(name, members) && !names.includes(name)) names = [...names, name];
-    if (names.length > 0 && isUncommitted(members)) names = names.filter((name) => name !== 'transaction');
-    if (names.length === 0 || this.#ignoredFields.size >= maxIgnoredFields) return;
-    const newNames = names.filter((name) => !this.#ignoredFields.has(name));
-    if (newNames.length === 0) return;
-    for (const name of newNames) this.#ignoredFields.add(name);
-    const { l10n, onWarning } = this.#options;
-    onWarning(l10n.t('These fields are ignored, first in line {0}: {1}.', line, formatFields(newNames)));
-  }
-
-  #warn(kind: WarningKind, text: string): void {
-    if (this.#warnings.has(kind)) return;
-    this.#warnings.add(kind);
-    this.#options.onWarning(text);
   }
 }
 

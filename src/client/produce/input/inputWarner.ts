@@ -1,0 +1,87 @@
+/** Warns about the parts of an input that are changed or lost. Each kind of warning appears once. */
+import { RawJson } from '../../../formats/messages/json/rawJson.ts';
+import { isDroppedField, isUncommitted } from '../../../formats/messages/jsonLines/jsonLine.ts';
+import type { ParsedMessage } from '../../../formats/messages/jsonLines/readJsonLine.ts';
+import { describeMessageUtcDate } from '../../../formats/messages/jsonLines/utcDateNote.ts';
+import type { MessageToSend } from '../../../formats/messages/message.ts';
+import { formatFields, type LayoutOptions } from './chooseLayout.ts';
+
+/** Limits the warnings for a file that has new field names in every line. */
+const maxIgnoredFields = 20;
+
+type WarningKind =
+  | 'json'
+  | 'encoding'
+  | 'edited'
+  | 'rounded'
+  | 'unchecked'
+  | 'uncommitted'
+  | 'utcDate'
+  | `tool: ${string}`;
+
+export class InputWarner {
+  readonly #options: LayoutOptions;
+  readonly #hasOverrides: boolean;
+  readonly #warnings = new Set<WarningKind>();
+  readonly #ignoredFields = new Set<string>();
+
+  constructor(options: LayoutOptions, hasOverrides: boolean) {
+    this.#options = options;
+    this.#hasOverrides = hasOverrides;
+  }
+
+  hasWarned(kind: WarningKind): boolean {
+    return this.#warnings.has(kind);
+  }
+
+  checkMessage(parsed: ParsedMessage, encoded: MessageToSend, line: number): void {
+    const { l10n } = this.#options;
+    const { message, editedSides, isUnchecked } = parsed;
+    this.#warnAboutIgnoredFields(parsed, line);
+    const dateNote = this.#warnings.has('utcDate') ? undefined : describeMessageUtcDate(parsed, l10n);
+    if (dateNote !== undefined) this.warn('utcDate', l10n.t('Line {0}: {1}', line, dateNote));
+    if (isUncommitted(parsed.members) && !this.#warnings.has('uncommitted'))
+      this.warn(
+        'uncommitted',
+        l10n.t(
+          'Messages of aborted or open transactions become ordinary messages, first in line {0}. To omit them, export only committed messages.',
+          line,
+        ),
+      );
+    if (parsed.isRestored && !this.#warnings.has('rounded'))
+      this.warn(
+        'rounded',
+        l10n.t('Rounded integers are restored from "exactKey" or "exactValue", first in line {0}.', line),
+      );
+    if (editedSides.length > 0 && !this.#warnings.has('edited'))
+      this.warn('edited', l10n.t('Edited keys and values are encoded again, first in line {0}.', line));
+    const keepsBytes = encoded.value === message.value && (encoded.key === message.key || this.#hasOverrides);
+    if (isUnchecked && keepsBytes && !parsed.encodedSides && !this.#warnings.has('unchecked')) {
+      const text = l10n.t(
+        'Line {0} has no checksum. Its "exactKey" or "exactValue" is sent, even if "key" or "value" was edited.',
+        line,
+      );
+      this.warn('unchecked', text);
+    }
+  }
+
+  #warnAboutIgnoredFields({ unknownFields, members }: ParsedMessage, line: number): void {
+    let names = unknownFields;
+    if (members instanceof RawJson)
+      for (const { name } of members.entries)
+        if (isDroppedField(name, members) && !names.includes(name)) names = [...names, name];
+    if (names.length > 0 && isUncommitted(members)) names = names.filter((name) => name !== 'transaction');
+    if (names.length === 0 || this.#ignoredFields.size >= maxIgnoredFields) return;
+    const newNames = names.filter((name) => !this.#ignoredFields.has(name));
+    if (newNames.length === 0) return;
+    for (const name of newNames) this.#ignoredFields.add(name);
+    const { l10n, onWarning } = this.#options;
+    onWarning(l10n.t('These fields are ignored, first in line {0}: {1}.', line, formatFields(newNames)));
+  }
+
+  warn(kind: WarningKind, text: string): void {
+    if (this.#warnings.has(kind)) return;
+    this.#warnings.add(kind);
+    this.#options.onWarning(text);
+  }
+}
