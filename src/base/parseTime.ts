@@ -117,7 +117,7 @@ function parseOtherNotation(text: string, { zone, allowsAmbiguous }: TimeOptions
   const hasMonth = clearMonthPattern.test(text) || (allowsAmbiguous && ambiguousMonthPattern.test(text));
   if (!hasMonth || !yearPattern.test(text)) return undefined;
   // `may-orders-2026` is a name, but scripts may rely on `Date: 4 Mar 2026`.
-  if (!text.includes(' ') && findUnrelatedWord(text) !== undefined) return undefined;
+  if (/^[\w.-]+$/.test(text) && findUnrelatedWord(text) !== undefined) return undefined;
   // `Date.parse` ignores a text in parentheses, even if it is the only zone.
   if (zonePattern.test(text.replace(/\(.*\)/, ''))) return parseExistingDate(text);
   if (zonePattern.test(text)) return parseExistingDate(text.replace(/[()]/g, ' '));

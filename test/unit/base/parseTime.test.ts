@@ -150,6 +150,13 @@ describe('a pasted time', () => {
     }
   });
 
+  it('accepts a date with a label and without spaces in an option', () => {
+    assert.equal(
+      parseOption(parseReadPosition, 'date=04-Mar-2026'),
+      parseOption(parseReadPosition, '2026-03-04'),
+    );
+  });
+
   it('keeps a doubtful meaning in an option, with a warning, but not in a field', () => {
     for (const text of ['Wed Mar 04 14:05:00 CST 2026', 'Date: 4 Mar 2026 20:05 GMT']) {
       assert.equal(parseOption(parseReadPosition, text), Date.parse('2026-03-04T20:05Z'));
