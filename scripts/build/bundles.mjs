@@ -106,13 +106,8 @@ export const builds = {
       'import.meta.main': 'true',
       'process.env.EDDY_VERSION': JSON.stringify(version),
     },
-    // Every command reads this whole bundle at its start, so large libraries must stay outside.
-    plugins: [
-      lazyBundles(),
-      lazyModules(...rareModules, ...formatLibraries),
-      sharedLibraries(),
-      asciiOutput(),
-    ],
+    // Include the shared libraries for the code cache, and for users who copy only these two files.
+    plugins: [lazyBundles(), withoutUnusedEncodings(), lazyModules(...rareModules), asciiOutput()],
   },
   mcpLibraries: { ...node, entryPoints: { mcpLibraries: 'src/mcp/mcpLibraries.ts' } },
   servers: {
