@@ -60,6 +60,15 @@ async function describeState(client: ClusterClient, registry: RegistryClient): P
   ]);
 }
 
+/** A group can skip only a message that it has received. KafkaJS leaves the group after a TypeError. */
+async function crashAtNextMessage(kafka: Kafka): Promise<void> {
+  const consumer = kafka.consumer({ groupId: 'billing', maxWaitTimeInMs: 100 });
+  const crashed = new Promise((resolve) => consumer.on(consumer.events.CRASH, resolve));
+  await consumer.subscribe({ topic: 'orders' });
+  await consumer.run({ eachMessage: () => Promise.reject(new TypeError('invalid order')) });
+  await crashed;
+}
+
 describe('eddy ui on a cluster that is not a local Eddy cluster', function () {
   this.timeout(30_000);
   const { startEddy, open, folder, defer } = useFolderFixture();
@@ -77,8 +86,9 @@ describe('eddy ui on a cluster that is not a local Eddy cluster', function () {
       { topic: 'orders.DLT', value, headers },
     ]);
     await client.admin.alterGroupOffsets('billing', [{ topic: 'orders', partition: 0, offset: 1 }]);
+    const kafka = new Kafka({ brokers: [...profile.bootstrapServers], logLevel: logLevel.NOTHING });
+    if (requestName === 'skipMessage') await crashAtNextMessage(kafka);
     if (requestName === 'abortTransaction') {
-      const kafka = new Kafka({ brokers: [...profile.bootstrapServers], logLevel: logLevel.NOTHING });
       const producer = kafka.producer({
         transactionalId: 'checkout',
         createPartitioner: Partitioners.DefaultPartitioner,
