@@ -257,7 +257,10 @@ export async function runViewMenuItem(page: Page, ...path: readonly string[]): P
     page,
     async () => {
       if (await page.locator('.monaco-menu').first().isVisible()) await page.keyboard.press('Escape');
-      await clickViewAction(page, 'Kafka', 'More Actions');
+      const header = page.locator('.sidebar .pane-header[aria-label*="Kafka"]');
+      await header.hover();
+      // In VS Code 1.103, the role and the name do not find this button.
+      await header.locator('.codicon-toolbar-more').click();
     },
     () => selectMenuItems(page, path),
   );
