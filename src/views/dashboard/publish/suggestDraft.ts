@@ -39,7 +39,7 @@ export interface SourcedSuggestion extends Omit<DraftSuggestion, 'canOpen'> {
 /** The form cannot edit a longer text. */
 export const maxTextLengths = { key: 64 * 1024, value: 256 * 1024 };
 
-/** The number of characters that the type picker shows beside an editor. */
+/** The number of characters that fit into the type picker when the dashboard is next to an editor. */
 const maxTypeNameLength = 22;
 
 export function listTypeChoices(types: readonly MessageType[], l10n: Localizer) {
