@@ -9,6 +9,8 @@ import { bytes, openClient } from './clients.ts';
 import { PersistentCluster } from './persistentCluster.ts';
 import { run } from './terminal.ts';
 
+const silentSuccess = { code: 0, stdout: '', stderr: '' };
+
 describe('the progress of a group on the command line', () => {
   const clean = cleanUp();
 
@@ -39,14 +41,14 @@ describe('the progress of a group on the command line', () => {
     const consumer = await connectConsumer(clean, { groupId });
     await consumer.subscribe({ topic });
     await consumer.run({ autoCommit: false, eachMessage: async () => {} });
-    assert.deepEqual(await run(['wait', groupId]), { code: 0, stdout: '', stderr: '' });
+    assert.deepEqual(await run(['wait', groupId]), silentSuccess);
     const behind = await run(['wait', groupId, '--caught-up', '--timeout', '300ms']);
     assert.deepEqual([behind.code, behind.stdout], [1, '']);
     assert.match(behind.stderr, /did not catch up within 300ms\..*-0 \(lag 4\)/);
 
     // Most clients commit the offset after the last message, which is that of the marker.
     await consumer.commitOffsets([{ topic, partition: 0, offset: '8' }]);
-    assert.deepEqual(await run(['wait', groupId, '--caught-up']), { code: 0, stdout: '', stderr: '' });
+    assert.deepEqual(await run(['wait', groupId, '--caught-up']), silentSuccess);
     const { lag, waiting, position, status, note } = await readRow(groupId);
     assert.deepEqual([lag, waiting, position, status, note], [1, 0, isEddy() ? 9 : null, 'caught-up', null]);
   }).timeout(120_000);
@@ -78,7 +80,7 @@ describe('the progress of a group on the command line', () => {
     const consumer = await connectConsumer(clean, { groupId, partitionAssigners: [assignOneTopic] });
     await consumer.subscribe({ topics: [topic, other] });
     await consumer.run({ eachMessage: async () => {} });
-    assert.equal((await run(['wait', groupId, '--caught-up'])).code, 0);
+    assert.deepEqual(await run(['wait', groupId, '--caught-up']), silentSuccess);
 
     await openClient(clean).produce([{ topic: other, value: bytes('a') }]);
     const { code, stderr } = await run(['wait', groupId, '--caught-up', '--timeout', '0s']);
@@ -94,7 +96,7 @@ describe('the progress of a group on the command line', () => {
     const consumer = await connectConsumer(clean, { groupId });
     await consumer.subscribe({ topic, fromBeginning: true });
     await consumer.run({ autoCommit: false, eachMessage: async () => {} });
-    assert.equal((await run(['wait', groupId])).code, 0);
+    assert.deepEqual(await run(['wait', groupId]), silentSuccess);
     await consumer.disconnect();
 
     assert.equal((await run(['groups', groupId])).stdout, `${groupId}\tEmpty\t${topic}\t0\t-\t1\t1\t0\t-\n`);
@@ -116,7 +118,7 @@ describe('the progress of a group on the command line', () => {
     const consumer = await connectConsumer(clean, { groupId });
     await consumer.subscribe({ topic });
     await consumer.run({ eachMessage: async () => {} });
-    assert.equal((await run(['wait', groupId, '--caught-up'])).code, 0);
+    assert.deepEqual(await run(['wait', groupId, '--caught-up']), silentSuccess);
 
     const { stdout } = await run(['group', 'describe', groupId, '--format', 'json']);
     assert.partialDeepStrictEqual(JSON.parse(stdout), {
@@ -133,7 +135,7 @@ describe('the progress of a group on the command line', () => {
       run([...args, '--bootstrap-servers', cluster.servers.join(',')], input);
     await runOnCluster(['publish', topic], 'a\n');
     const kill = startMember(clean, { servers: cluster.servers, groupId, topic, sessionTimeoutMs: 120_000 });
-    assert.equal((await runOnCluster(['wait', groupId, '--caught-up'])).code, 0);
+    assert.deepEqual(await runOnCluster(['wait', groupId, '--caught-up']), silentSuccess);
     await kill();
     await cluster.stop('SIGTERM');
     await cluster.start();

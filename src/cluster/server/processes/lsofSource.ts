@@ -14,15 +14,20 @@ export const lsofSource: ProcessSource = { findOwners, readLaunch };
 async function findOwners(sockets: readonly SocketPorts[]): Promise<ReadonlyMap<string, number>> {
   const ports = new Set(sockets.map(({ brokerPort }) => brokerPort));
   const output = await runLsof(`-iTCP:${[...ports].join(',')}`);
-  const owners = new Map<string, number>();
+  const holders: { readonly key: string; readonly pid: number; readonly parentPid: number }[] = [];
   let pid = 0;
+  let parentPid = 0;
   for (const line of output.split('\n')) {
     if (line.startsWith('p')) pid = Number(line.slice(1));
+    if (line.startsWith('R')) parentPid = Number(line.slice(1));
     const match = /^n(.+):(\d+)->\1:(\d+)$/.exec(line);
     if (match === null) continue;
-    owners.set(getSocketKey({ clientPort: Number(match[2]), brokerPort: Number(match[3]) }), pid);
+    const key = getSocketKey({ clientPort: Number(match[2]), brokerPort: Number(match[3]) });
+    holders.push({ key, pid, parentPid });
   }
-  return owners;
+  const held = new Set(holders.map((holder) => `${holder.pid} ${holder.key}`));
+  const owners = holders.filter((holder) => !held.has(`${holder.parentPid} ${holder.key}`));
+  return new Map(owners.map((owner) => [owner.key, owner.pid]));
 }
 
 async function readLaunch(pid: number): Promise<ProcessLaunch | undefined> {
@@ -38,5 +43,5 @@ async function readLaunch(pid: number): Promise<ProcessLaunch | undefined> {
 
 function runLsof(...selection: readonly string[]): Promise<string> {
   const ownProcesses = ['-a', '-u', String(process.geteuid?.())];
-  return runSystemTool('lsof', ['-nPw', '-Fpfn', ...ownProcesses, ...selection], toolEnvironment);
+  return runSystemTool('lsof', ['-nPw', '-FpRfn', ...ownProcesses, ...selection], toolEnvironment);
 }

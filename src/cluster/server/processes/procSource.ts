@@ -1,5 +1,5 @@
 /** Finds processes on Linux. The socket table has a connection's inode, and its owner has a link to it. */
-import { readdirSync, readlinkSync, statSync } from 'node:fs';
+import { readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs';
 import { readdir, readFile, readlink } from 'node:fs/promises';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { createProcDebuggerCheck } from './createProcDebuggerCheck.ts';
@@ -27,8 +27,9 @@ async function findOwners(sockets: readonly SocketPorts[]): Promise<ReadonlyMap<
     if (++readCount % readsPerSlice === 0) await nextTurn();
     for (const descriptor of listOwnDescriptors(pid)) {
       if (owners.size === keysByLink.size || readCount >= maxReads) return owners;
-      const key = keysByLink.get(readDescriptor(pid, descriptor));
-      if (key !== undefined) owners.set(key, pid);
+      const link = readDescriptor(pid, descriptor);
+      const key = keysByLink.get(link);
+      if (key !== undefined && !mayBeInherited(pid, descriptor, link)) owners.set(key, pid);
       if (++readCount % readsPerSlice === 0) await nextTurn();
     }
   }
@@ -66,6 +67,16 @@ function readDescriptor(pid: number, descriptor: string): string {
   } catch {
     // The descriptor was closed.
     return '';
+  }
+}
+
+function mayBeInherited(pid: number, descriptor: string, link: string): boolean {
+  try {
+    const parentPid = Number(/^PPid:\s*(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]);
+    return readDescriptor(parentPid, descriptor) === link;
+  } catch {
+    // The process has ended.
+    return true;
   }
 }
 

@@ -1,6 +1,9 @@
 /** The queries to the operating system. Each platform has its own implementation. */
 export interface ProcessSource {
-  /** Returns the PID of each client by its `getSocketKey`. It omits the processes of other users. */
+  /**
+   * Returns the PID of each client by its `getSocketKey`. It omits the processes of other users. A shared
+   * socket belongs to the parent, because every child has its parent's sockets between `fork` and `exec`.
+   */
   findOwners(sockets: readonly SocketPorts[]): Promise<ReadonlyMap<string, number>>;
   /** Returns undefined if the process has ended, or cannot be inspected. */
   readLaunch(pid: number): Promise<ProcessLaunch | undefined>;

@@ -1,9 +1,9 @@
-/** The test that every source with a command line and a working folder must pass. */
+/** The tests that every source with a command line and a working folder must pass. */
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtemp, realpath, rm, writeFile } from 'node:fs/promises';
-import { type AddressInfo, createServer } from 'node:net';
+import { type AddressInfo, connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { findProgram } from '../../../../../src/cluster/server/processes/findProgram.ts';
@@ -34,6 +34,25 @@ export function itFindsProcesses(source: ProcessSource): void {
       child.kill();
       server.close();
       await rm(folder, { recursive: true });
+    }
+  }).timeout(30_000);
+
+  it('ignores a child that has inherited the connection', async () => {
+    const server = createServer().listen(0, '127.0.0.1');
+    await once(server, 'listening');
+    const brokerPort = (server.address() as AddressInfo).port;
+    const socket = connect(brokerPort, '127.0.0.1');
+    await once(socket, 'connect');
+    const ports = { clientPort: socket.localPort ?? assert.fail('no port'), brokerPort };
+    // A forked process has each descriptor under its parent's number.
+    const descriptor: number = Reflect.get(socket, '_handle').fd;
+    const child = spawn('sleep', ['30'], { stdio: [...Array(descriptor).fill('ignore'), descriptor] });
+    try {
+      assert.equal((await source.findOwners([ports])).get(getSocketKey(ports)), process.pid);
+    } finally {
+      child.kill();
+      socket.destroy();
+      server.close();
     }
   }).timeout(30_000);
 }
