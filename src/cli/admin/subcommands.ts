@@ -13,7 +13,14 @@ export interface Subcommand {
   readonly options: readonly string[];
 }
 
-const commonOptions = ['bootstrap-servers', 'config', 'schema-registry', 'read-only', 'format'];
+const commonOptions = [
+  'bootstrap-servers',
+  'config',
+  'schema-registry',
+  'apicurio-id',
+  'read-only',
+  'format',
+];
 
 /**
  * Returns the selected subcommand and its arguments. An option of another subcommand is an error, so that it

@@ -9,6 +9,10 @@ describe('the arguments of eddy topic', () => {
     assert.deepEqual(set, { a: 'b=c', d: '' });
   });
 
+  it('accepts --apicurio-id, as its help states', () => {
+    assert.doesNotThrow(() => parseTopicArguments(['describe', 'orders', '--apicurio-id', 'global-8']));
+  });
+
   const errors: readonly (readonly [string, RegExp])[] = [
     ['', /^missing subcommand.*"eddy topics"/],
     ['constructor orders', /^unknown subcommand: constructor/],
