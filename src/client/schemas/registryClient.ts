@@ -7,7 +7,7 @@ import type { SchemaIdentifier } from '../../formats/schema/wire.ts';
 import { getRegistryDenials } from '../connection/denialMemory.ts';
 import type { RegistryProfile, RegistryResponse } from '../model.ts';
 import { loadReferences } from './loadReferences.ts';
-import { sendUnlessDenied } from './registryGuard.ts';
+import { sendGuardedRegistryRequest } from './registryGuard.ts';
 import { type Method, registryErrorCode, toRegistryError } from './registryHttp.ts';
 import {
   listReader,
@@ -287,7 +287,10 @@ export class RegistryClient implements RegistryAdmin {
   }
 
   #getNative(path: string): Promise<RegistryResponse> {
-    return sendUnlessDenied(getRegistryDenials(this.#profile), this.#nativeProfile, { method: 'GET', path });
+    return sendGuardedRegistryRequest(getRegistryDenials(this.#profile), this.#nativeProfile, {
+      method: 'GET',
+      path,
+    });
   }
 
   #get(path: string): Promise<RegistryResponse> {
@@ -295,7 +298,11 @@ export class RegistryClient implements RegistryAdmin {
   }
 
   #send(method: Method, path: string, body?: object): Promise<RegistryResponse> {
-    return sendUnlessDenied(getRegistryDenials(this.#profile), this.#profile, { method, path, body });
+    return sendGuardedRegistryRequest(getRegistryDenials(this.#profile), this.#profile, {
+      method,
+      path,
+      body,
+    });
   }
 
   async #change(method: Method, path: string, body?: object): Promise<RegistryResponse> {

@@ -7,7 +7,7 @@ import type { RegistryProfile, RegistryResponse } from '../model.ts';
 import { type Method, sendRegistryRequest } from './registryHttp.ts';
 
 /** In the background, returns the stored result of a denied request. A rejected login does not expire. */
-export async function sendUnlessDenied(
+export async function sendGuardedRegistryRequest(
   denials: RegistryDenials,
   profile: RegistryProfile,
   {
