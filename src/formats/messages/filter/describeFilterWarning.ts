@@ -1,10 +1,13 @@
 /** The texts of filter warnings, for all front ends and the webview. */
 import type { Localizer } from '../../../base/localizer.ts';
+import { describeDoubtfulTime } from '../../../base/parseTime.ts';
 import type { EvaluationFailure, FilterWarning, TypedOperand } from './evaluationFailure.ts';
 
 /** Describes the problem. The caller adds how to select a format, which differs between the front ends. */
 export function describeFilterWarning(warning: FilterWarning, l10n: Localizer): string {
   switch (warning.kind) {
+    case 'doubtfulTime':
+      return describeDoubtfulTime(warning.part, l10n) ?? warning.part;
     case 'binary':
       return l10n.t('Cannot filter by {0} because it is binary data.', warning.part);
     case 'missingField':

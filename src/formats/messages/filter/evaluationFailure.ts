@@ -25,8 +25,13 @@ export interface EvaluationFailure {
   readonly suggestion?: string;
 }
 
-/** A probable mistake in an expression that shows only after reading messages. */
+/** A probable mistake in an expression that evaluates without an error. */
 export type FilterWarning =
+  | {
+      readonly kind: 'doubtfulTime';
+      /** The text of the time. */
+      readonly part: string;
+    }
   | {
       readonly kind: 'missingField';
       /** The path up to the first name that no message has, such as `value.ammount`. */

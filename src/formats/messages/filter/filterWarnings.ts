@@ -1,11 +1,13 @@
 /**
  * Detects expressions that evaluate without an error but cannot work as intended: they name a field that no
- * message has, compare different types, or read a number or a field from binary data.
+ * message has, compare different types, read from binary data, or contain an ambiguous time.
  *
  * A check ends at the first message that disproves its warning, so a correct filter usually costs nothing.
  */
 
 import { findSimilarName } from '../../../base/findSimilarName.ts';
+import { englishLocalizer } from '../../../base/localizer.ts';
+import { describeDoubtfulTime } from '../../../base/parseTime.ts';
 import { decodeUtf8, isReadableText } from '../bytes.ts';
 import type { StoredRecord } from '../message.ts';
 import type { FilterWarning } from './evaluationFailure.ts';
@@ -33,6 +35,7 @@ interface Check {
 export class FilterWarningCollector {
   readonly #checks: Set<Check>;
   readonly #typeChecks: readonly TypeCheck[];
+  readonly #timeWarnings: readonly FilterWarning[];
   #missingCount: number;
 
   /** @param expressions valid filter expressions */
@@ -42,6 +45,10 @@ export class FilterWarningCollector {
     const payloads = distinct(references.flatMap(({ numeric }) => numeric)).filter(
       ({ root, steps }) => root !== 'schema' && steps.length === (root === 'headers' ? 1 : 0),
     );
+    this.#timeWarnings = references
+      .flatMap(({ times }) => times)
+      .filter((text) => describeDoubtfulTime(text, englishLocalizer) !== undefined)
+      .map((part) => ({ kind: 'doubtfulTime', part }));
     this.#missingCount = expressions.length === 0 ? 0 : minEvaluatedCount;
     const mixedTypeFields = findMixedTypeFields(expressions);
     this.#typeChecks = expressions.map((expression) => new TypeCheck(expression, mixedTypeFields));
@@ -68,7 +75,7 @@ export class FilterWarningCollector {
   /** The warnings about the messages that were added so far, at most one for each part of a message. */
   get warnings(): readonly FilterWarning[] {
     const warnings = [...this.#checks].flatMap(({ warning }) => warning ?? []);
-    warnings.push(...this.#typeChecks.flatMap((check) => check.warnings));
+    warnings.push(...this.#typeChecks.flatMap((check) => check.warnings), ...this.#timeWarnings);
     return warnings.filter(({ part }, index) => warnings.findIndex((other) => other.part === part) === index);
   }
 }

@@ -112,16 +112,17 @@ export class MatchCounter {
     return this.#conditions.flatMap((condition) => explainMismatch(condition, record, l10n) ?? []);
   }
 
-  /** @param onTypeWarning If set, it receives the warnings about types, and the result omits them. */
-  describeWarnings(l10n: Localizer, onTypeWarning?: (text: string) => void): readonly string[] {
+  /** @param onAdvice If set, it receives the warnings about types and times, and the result omits them. */
+  describeWarnings(l10n: Localizer, onAdvice?: (text: string) => void): readonly string[] {
     const warnings = [...this.#warningCollector.warnings];
     for (const warning of this.#typeMismatch?.warnings ?? []) {
       if (!warnings.some(({ part }) => part === warning.part)) warnings.push(warning);
     }
     return warnings.flatMap((warning) => {
       const problem = describeFilterWarning(warning, l10n);
-      if (warning.kind === 'typeMismatch' && onTypeWarning !== undefined) {
-        onTypeWarning(problem);
+      const isAdvice = warning.kind === 'typeMismatch' || warning.kind === 'doubtfulTime';
+      if (isAdvice && onAdvice !== undefined) {
+        onAdvice(problem);
         return [];
       }
       if (warning.kind !== 'binary' || warning.side === undefined) return problem;

@@ -1,5 +1,7 @@
 /** Tests the warnings about missing fields, types and binary data, and that correct filters get none. */
 import assert from 'node:assert/strict';
+import { englishLocalizer } from '../../../../../src/base/localizer.ts';
+import { describeFilterWarning } from '../../../../../src/formats/messages/filter/describeFilterWarning.ts';
 import { compileExpression } from '../../../../../src/formats/messages/filter/expression.ts';
 import { FilterWarningCollector } from '../../../../../src/formats/messages/filter/filterWarnings.ts';
 import type { StoredRecord } from '../../../../../src/formats/messages/message.ts';
@@ -22,12 +24,24 @@ const order = record(0, {
 function warn(expression: string, ...records: readonly StoredRecord[]): readonly string[] {
   const collector = new FilterWarningCollector([expression]);
   for (const item of records) collector.add(item);
-  return collector.warnings.map((warning) =>
-    [warning.kind, warning.part, warning.kind === 'binary' ? warning.format : warning.suggestion]
-      .join(' ')
-      .trim(),
-  );
+  return collector.warnings.map((warning) => {
+    if (warning.kind === 'doubtfulTime') return describeFilterWarning(warning, englishLocalizer);
+    const detail = warning.kind === 'binary' ? warning.format : warning.suggestion;
+    return [warning.kind, warning.part, detail].join(' ').trim();
+  });
 }
+
+describe('warnings about times', () => {
+  it('reports how an ambiguous zone is read', () => {
+    const warnings = warn('timestamp > timestamp("Wed Mar 04 14:05:00 CST 2026")', order);
+    assert.match(warnings.join(), /is read as 2026-03-04T20:05.*CST is ambiguous/);
+  });
+
+  it('accepts a clear zone, and any text that is not converted', () => {
+    assert.deepEqual(warn('timestamp > timestamp("2026-03-04 14:05 +0800 CST")', order), []);
+    assert.deepEqual(warn('value.status == string("2026-03-04 14:05 CST")', order), []);
+  });
+});
 
 describe('warnings about missing fields', () => {
   for (const [expression, expected] of Object.entries({
