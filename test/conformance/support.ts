@@ -48,9 +48,9 @@ export function cleanUp(): CleanUp {
 }
 
 /**
- * Polls `check` until it returns a value other than undefined. An exception counts as "not yet", and the last
- * one becomes the cause of the timeout error. A check that is still running at the deadline may finish within
- * another `timeoutMs`, because its result or its own error is more useful than a timeout.
+ * Polls `check` until it returns a value other than undefined or false. An exception counts as "not yet", and
+ * the last one becomes the cause of the timeout error. A check that is still running at the deadline may
+ * finish within another `timeoutMs`, because its result or its own error is more useful than a timeout.
  */
 export async function eventually<Result>(
   description: string,
@@ -71,7 +71,7 @@ async function poll<Result>(
   for (;;) {
     try {
       const result = await check();
-      if (result !== undefined) {
+      if (result !== undefined && result !== false) {
         return result;
       }
       cause = undefined;
