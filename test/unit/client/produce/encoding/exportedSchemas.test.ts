@@ -3,6 +3,7 @@ import type { SchemaTarget } from '../../../../../src/client/produce/encoding/ex
 import { loadPublishEncoders } from '../../../../../src/client/produce/encoding/publishEncoders.ts';
 import { RegistryError, type RegistryService } from '../../../../../src/client/schemas/registryService.ts';
 import type { SchemaInfo } from '../../../../../src/formats/messages/decoded.ts';
+import type { MessageOverrides } from '../../../../../src/formats/messages/input/messageOverrides.ts';
 import { writeJsonLine } from '../../../../../src/formats/messages/jsonLines/jsonLine.ts';
 import { listedRegistry } from '../../schemas/listedRegistry.ts';
 import { readInput } from '../input/readInput.ts';
@@ -185,5 +186,37 @@ describe('the schema ID of an exported message', () => {
       assert.match(await publish(payment, registry, 'map'), /^1 .*(Denied|Register)/);
       assert.match(await publish(payment, registry, 'mapOrKeep'), /^00000000010e .*(Denied|Register)/);
     }
+  });
+});
+
+describe('the key of an exported message', () => {
+  const tombstone = writeJsonLine({
+    partition: 0,
+    offset: 0,
+    timestamp: 1,
+    key: Buffer.from('00000000010e', 'hex'),
+    value: null,
+    headers: [],
+    decoded: { key: { json: '{"cents":7}', schema: { kind: 'AVRO', name: 'Payment', id: 1 } } },
+  });
+
+  async function mapKey(line: string, firstSchema: string, overrides?: MessageOverrides): Promise<string> {
+    const registry = createRegistry({ other: firstSchema, 't-key': record('Payment') });
+    const schemaTarget: SchemaTarget = { topic: 't', registry, foreignIds: 'map', mapAdvice: '' };
+    const { messages, warnings, error } = await readInput(line, { schemaTarget, overrides });
+    assert.deepEqual([warnings, error], [[], '']);
+    return Buffer.from(messages[0]?.key ?? []).toString('hex');
+  }
+
+  it('is unchanged if it has no schema ID', async () => {
+    assert.equal(await mapKey('{"key":"a","value":null}', record('Stock')), '61');
+  });
+
+  it('keeps its schema ID in its own registry', async () => {
+    assert.equal(await mapKey(tombstone, record('Payment')), '00000000010e');
+  });
+
+  it('is mapped in a tombstone, to which a key field does not apply', async () => {
+    assert.equal(await mapKey(tombstone, record('Stock'), { keyField: 'id' }), '00000000020e');
   });
 });

@@ -195,6 +195,12 @@ describe('eddy publish in a project', () => {
     assert.equal(await encode('packed', { format: 'whole', 'value-format': 'msgpack' }), '81a2696401');
   });
 
+  it("encodes the key of a whole input in the topic's format", async () => {
+    const options = { 'no-schema-id': false, format: 'whole' } as const;
+    const encoders = await loadPublishEncoders(options, 'counts', undefined, createProject(files));
+    assert.deepEqual(encoders.get('key')?.format, { name: 'short' });
+  });
+
   it('writes the ID of a schema file, unless there is no registry or --no-schema-id is set', async () => {
     const options = { 'value-schema': 'order.avsc' };
     assert.equal(await encode('orders', options, listedRegistry), '000000000702');

@@ -3,6 +3,7 @@ import { englishLocalizer } from '../../../../../src/base/localizer.ts';
 import { localError } from '../../../../../src/client/errors.ts';
 import { describeOutcomes } from '../../../../../src/client/produce/describeOutcomes.ts';
 import { MessageFile } from '../../../../../src/client/produce/input/messageFile.ts';
+import type { LineMessage } from '../../../../../src/client/produce/input/messageReader.ts';
 import { PublishPipeline } from '../../../../../src/client/produce/publishPipeline.ts';
 import { LineError } from '../../../../../src/formats/messages/lineError.ts';
 
@@ -52,29 +53,37 @@ describe('the second pass over a message file', () => {
 });
 
 describe('an input that is too large for the queue', () => {
-  it('causes a warning if its second pass has another number of messages', async () => {
-    const message = { line: 1, value: Buffer.alloc(3 * 2 ** 20) };
+  const message = { line: 1, value: Buffer.alloc(3 * 2 ** 20) };
+
+  /** Validates one message, sends the second pass, and returns the warnings. */
+  async function publish(secondPass: LineMessage[], produce = async () => []): Promise<string[]> {
     const warnings: string[] = [];
-    for (const secondPass of [[], [message], [message, message]]) {
-      const pipeline = new PublishPipeline({
-        service: { metadata: () => Promise.reject(new Error('Denied.')), produce: async () => [] } as never,
-        registry: undefined,
-        topic: 't',
-        l10n: englishLocalizer,
-        keepsPartition: false,
-        produceOptions: {},
-        onAcknowledged: () => {},
-        onWarning: ({ text }) => warnings.push(text),
-      });
-      await pipeline.validate(() => [[message]]);
-      await pipeline.send(() => [secondPass]);
-    }
-    assert.deepEqual(
-      warnings,
-      [0, 2].map(
-        (sent) => `The file changed during publishing. Messages checked: 1. Messages sent: ${sent}.`,
-      ),
-    );
+    const pipeline = new PublishPipeline({
+      service: { metadata: () => Promise.reject(new Error('Denied.')), produce } as never,
+      registry: undefined,
+      topic: 't',
+      l10n: englishLocalizer,
+      keepsPartition: false,
+      produceOptions: {},
+      onAcknowledged: () => {},
+      onWarning: ({ text }) => warnings.push(text),
+    });
+    await pipeline.validate(() => [[message]]);
+    await pipeline.send(() => [secondPass]);
+    return warnings;
+  }
+
+  it('causes a warning if its second pass has another number of messages', async () => {
+    assert.deepEqual(await publish([message]), []);
+    for (const secondPass of [[], [message, message]])
+      assert.deepEqual(await publish(secondPass), [
+        `The file changed during publishing. Messages checked: 1. Messages sent: ${secondPass.length}.`,
+      ]);
+  });
+
+  it('is not reported as changed if sending fails', async () => {
+    const error = localError('NETWORK', 'The connection was lost.');
+    assert.deepEqual(await publish([message], () => Promise.reject(error)), []);
   });
 
   it('never has a negative number of unsent messages', () => {
