@@ -158,6 +158,13 @@ describe('admin actions', () => {
     assert.match(toText(result), /only for free. Not completed for guarded: No Delete permission/);
   });
 
+  it('applies a planned config', async () => {
+    await createTopic('unlimited');
+    await executeConfigChange(client.admin, await planRetention('unlimited', '-1'));
+    const { values } = await client.admin.describeTopicConfigs(['unlimited']);
+    assert.equal(values.get('unlimited')?.find(({ name }) => name === 'retention.ms')?.value, '-1');
+  });
+
   it('does not apply a config that has become able to delete messages', async () => {
     await createTopic('retained');
     const plan = await planRetention('retained', '9000000000');

@@ -102,6 +102,17 @@ describe('group actions', () => {
     assert.match(host.messages.join(), /left out: 1, 2/);
   });
 
+  it('rejects a shift if a requested partition has no offset', async () => {
+    const { service, readTopic } = await start();
+    await service.admin.alterGroupOffsets(group, [at(0)]);
+    const planning = planGroupReset(service, await service.describeGroup(group), {
+      topic: await readTopic(),
+      partitions: new Set([0, 1]),
+      target: { kind: 'shift', by: 1 },
+    });
+    await assert.rejects(planning, /no committed offset in orders-1/);
+  });
+
   it('does not apply a reset to a new topic with the same name', async () => {
     const { service, readTopic } = await start();
     const request = { topic: await readTopic(), target: latest };

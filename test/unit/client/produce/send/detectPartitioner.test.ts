@@ -1,11 +1,15 @@
 import assert from 'node:assert/strict';
-import { inferPartitioner } from '../../../../../src/client/produce/send/detectPartitioner.ts';
+import {
+  detectPartitioner,
+  inferPartitioner,
+} from '../../../../../src/client/produce/send/detectPartitioner.ts';
 import {
   type PartitionerName,
   partitionerNames,
   partitionForKey,
 } from '../../../../../src/client/produce/send/partitioner.ts';
 import { createSendSettings } from '../../../../../src/client/produce/send/sendSettings.ts';
+import { useFakeClock } from '../../../fakeClock.ts';
 
 function place(name: PartitionerName, keyCount: number, partitionCount = 6) {
   return Array.from({ length: keyCount }, (_, index) => {
@@ -14,7 +18,21 @@ function place(name: PartitionerName, keyCount: number, partitionCount = 6) {
   });
 }
 
+/** Returns a service that delivers crc32 keys, and finishes the read when `done` resolves. */
+function createService(done: Promise<void>) {
+  return {
+    offsets: async () => [{ partition: 0, low: 0, high: 30 }],
+    listOwnRanges: async () => [],
+    async read(_request: unknown, { onRecords }: { onRecords(records: readonly object[]): void }) {
+      onRecords(place('crc32', 30));
+      return { done, close: async () => {} };
+    },
+  };
+}
+
 describe("the detection of a topic's partitioner", () => {
+  const clock = useFakeClock();
+
   it('finds each hash, also among a few keys of another producer', () => {
     for (const name of partitionerNames)
       assert.equal(inferPartitioner([...place(name, 30), ...place('murmur2', 5)], 6), name);
@@ -47,20 +65,19 @@ describe("the detection of a topic's partitioner", () => {
   });
 
   it('follows the detected hash with auto, and only warns about it by default', async () => {
-    const service = {
-      offsets: async () => [{ partition: 0, low: 0, high: 30 }],
-      listOwnRanges: async () => [],
-      async read(_request: unknown, { onRecords }: { onRecords(records: readonly object[]): void }) {
-        onRecords(place('crc32', 30));
-        return { done: Promise.resolve(), close: async () => {} };
-      },
-    };
+    const service = createService(Promise.resolve());
     const events: unknown[] = [];
     for (const partitioner of ['auto', undefined] as const) {
       const settings = createSendSettings(service as never, { partitioner }, () => events.push('warning'));
       events.push(await settings.choosePartitioner?.('users', 6));
     }
     assert.deepEqual(events, ['crc32', 'warning', 'murmur2']);
+  });
+
+  it('uses the keys that have arrived if the read does not finish', async () => {
+    const detection = detectPartitioner(createService(new Promise(() => {})) as never, 'users', 6);
+    await clock.advance(3_000);
+    assert.equal(await detection, 'crc32');
   });
 
   it('uses murmur2 for an unreadable topic, and reports that once for auto', async () => {

@@ -9,7 +9,7 @@ import {
 } from '../../../../../src/cluster/broker/group/consumer/consumerProtocol.ts';
 import { partitionKey } from '../../../../../src/cluster/broker/partitionKey.ts';
 import { errorByCode, errorCodes } from '../../../../../src/formats/protocol/errors.ts';
-import { commitErrors, directory, groupId, ShardHarness, topicIds } from './shardHarness.ts';
+import { commitErrors, commitTopic, directory, groupId, ShardHarness, topicIds } from './shardHarness.ts';
 import { TestConsumerMember } from './testConsumerMember.ts';
 
 const getTopicId = (name: string): string => topicIds.get(name) ?? '';
@@ -237,6 +237,9 @@ describe('consumer group', () => {
       ['NONE', 'NONE', 'STALE_MEMBER_EPOCH'],
       'only partitions owned since that epoch are accepted',
     );
+    const topics = [{ ...commitTopic('', { 0: 7, 1: 7, 2: 7 }), topicId: topicIds.get('created') ?? '' }];
+    const byTopicId = harness.commitOffsets({}, { memberId: 'a', generationIdOrMemberEpoch: 1, topics }, 10);
+    assert.deepEqual(commitErrors(byTopicId.value).sort(), results);
     member.leave();
     other.leave();
     assert.equal(commit('', -1), 'NONE', 'an admin client can commit');

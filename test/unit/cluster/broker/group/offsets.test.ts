@@ -11,6 +11,7 @@ import {
   assertError,
   commitErrors,
   commitTopic,
+  directory,
   errorNames,
   groupId,
   protocols,
@@ -457,5 +458,18 @@ describe('OffsetDelete', () => {
     harness.shard.onTopicDeleted('created', topicIds.get('created') ?? '');
     assert.deepEqual([harness.offset(0), harness.offset(1, 'other')], [-1, -1]);
     assert.equal(harness.fetch({ shipped: [0] }).value.topics[0]?.partitions[0]?.committedOffset, 1);
+  });
+});
+
+describe('a reset of the messages', () => {
+  it('moves and stores only the offsets of removed messages', () => {
+    let resetOffset = 0;
+    const harness = new ShardHarness({ topics: { ...directory, resetOffset: () => resetOffset } });
+    harness.commitOffsets({ 0: 4, 1: 5, 2: 6 });
+    const recordCount = harness.log.length;
+    resetOffset = 5;
+    harness.shard.onMessagesReset();
+    assert.deepEqual([harness.offset(0), harness.offset(1), harness.offset(2)], [5, 5, 6]);
+    assert.equal(harness.log.length, recordCount + 1);
   });
 });

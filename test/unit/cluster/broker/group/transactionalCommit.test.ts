@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { OffsetCommitRequest } from '../../../../../src/cluster/broker/group/messageTypes.ts';
 import type { ErrorName } from '../../../../../src/formats/protocol/errors.ts';
-import { commitErrors, ShardHarness } from './shardHarness.ts';
+import { commitErrors, errorNames, groupId, ShardHarness } from './shardHarness.ts';
 
 const writer = { producerId: 5, producerEpoch: 0 };
 
@@ -50,6 +50,27 @@ describe('TxnOffsetCommit', () => {
       assert.equal(harness.offset(0), error === 'NONE' ? 7 : -1);
     });
   }
+
+  it("does not commit an aborted offset with the producer's next transaction", () => {
+    const harness = new ShardHarness();
+    harness.commitOffsets({ 0: 7 }, {}, 9, writer);
+    harness.shard.replayMarker(writer.producerId, false);
+    harness.commitOffsets({ 1: 8 }, {}, 9, writer);
+    harness.shard.replayMarker(writer.producerId, true);
+    assert.deepEqual([harness.offset(0), harness.offset(1)], [-1, 8]);
+  });
+
+  it('makes only the offset of its own group, topic and partition unstable', () => {
+    const harness = new ShardHarness();
+    harness.commitOffsets({ 0: 1 }, { groupId: 'other' });
+    harness.commitOffsets({ 0: 7 }, {}, 9, writer);
+    const fetchErrors = (group: string): ErrorName[] => {
+      const { value } = harness.fetch({ created: [0, 1], shipped: [0] }, { group, requireStable: true });
+      return errorNames(value.topics.flatMap((topic) => topic.partitions.map(({ errorCode }) => errorCode)));
+    };
+    assert.deepEqual(fetchErrors(groupId), ['UNSTABLE_OFFSET_COMMIT', 'NONE', 'NONE']);
+    assert.deepEqual(fetchErrors('other'), ['NONE', 'NONE', 'NONE']);
+  });
 
   it("does not extend the member's session", () => {
     const harness = new ShardHarness();
