@@ -1,7 +1,8 @@
 /** The WebSocket of one authenticated tab. It transfers JSON, with a rate limit and back-pressure. */
-import type { RawData, WebSocket } from 'ws';
+import type { WebSocket } from 'ws';
 import { isObject } from '../../base/isObject.ts';
 import { stringifyMessage } from '../../base/socketJson.ts';
+import { tryParseJson } from '../../base/tryParseJson.ts';
 import { RateLimiter } from './rateLimiter.ts';
 import type { UiLimits } from './uiLimits.ts';
 
@@ -31,7 +32,7 @@ export class PageSocket {
     this.#socket.on('message', (data, isBinary) => {
       if (!this.#isOpen) return;
       if (!rate.tryAcquire()) return this.#reject('it sent too many requests');
-      const message = isBinary ? undefined : parseJson(data);
+      const message = isBinary ? undefined : tryParseJson(data.toString());
       if (!isObject(message)) return this.#reject('it sent a request that is not a JSON object');
       receive(message);
     });
@@ -62,13 +63,5 @@ export class PageSocket {
   #reject(reason: string): void {
     this.#log(`disconnected a page: ${reason}`);
     this.#socket.close(policyViolation, reason);
-  }
-}
-
-function parseJson(data: RawData): unknown {
-  try {
-    return JSON.parse(data.toString());
-  } catch {
-    return undefined;
   }
 }

@@ -4,6 +4,7 @@
  */
 import { exec } from 'node:child_process';
 import { promisify } from 'node:util';
+import { tryParseJson } from '../../base/tryParseJson.ts';
 import { localError } from '../errors.ts';
 import type { AwsKeys } from '../model.ts';
 import { ExpiringCache } from './expiringCache.ts';
@@ -40,7 +41,7 @@ async function run(
     },
   );
   // Invalid output may still contain secrets, so it is never shown.
-  const output = parse(stdout);
+  const output = tryParseJson(stdout) as ProcessOutput | undefined;
   if (!output?.AccessKeyId || !output.SecretAccessKey)
     throw createError('it did not print credentials in JSON.');
   const { AccessKeyId: accessKeyId, SecretAccessKey: secretAccessKey, SessionToken: sessionToken } = output;
@@ -56,12 +57,4 @@ interface ProcessOutput {
   readonly SecretAccessKey?: string;
   readonly SessionToken?: string;
   readonly Expiration?: string;
-}
-
-function parse(text: string): ProcessOutput | undefined {
-  try {
-    return JSON.parse(text) as ProcessOutput;
-  } catch {
-    return undefined;
-  }
 }

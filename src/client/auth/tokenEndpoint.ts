@@ -2,6 +2,7 @@
 import type { IncomingMessage } from 'node:http';
 import { isIP } from 'node:net';
 import { errorMessage } from '../../base/errors.ts';
+import { tryParseJson } from '../../base/tryParseJson.ts';
 import { userAgent } from '../../base/userAgent.ts';
 import { KafkaError, localError, RejectedClientError } from '../errors.ts';
 import type { SaslOptions } from '../model.ts';
@@ -53,7 +54,7 @@ export async function fetchToken(endpoint: TokenEndpoint): Promise<string> {
       error,
     );
   });
-  const result = parseTokenResponse(text);
+  const result: Readonly<Record<string, unknown>> = Object(tryParseJson(text));
   if (status >= 300 || typeof result.access_token !== 'string') {
     const reason = result.error_description ?? result.error ?? `HTTP ${status}`;
     const secrets = [basicLogin, clientSecret, encode(clientSecret)];
@@ -102,14 +103,6 @@ async function postForm(
     if (text.length > maxResponseBytes) throw new Error('The response is larger than 1 MiB.');
   }
   return { status: response.statusCode ?? 0, text };
-}
-
-function parseTokenResponse(text: string): Readonly<Record<string, unknown>> {
-  try {
-    return Object(JSON.parse(text));
-  } catch {
-    return {};
-  }
 }
 
 /**

@@ -4,6 +4,7 @@
  */
 import { Buffer } from 'node:buffer';
 import type { IncomingMessage, RequestOptions } from 'node:http';
+import { tryParseJson } from '../../base/tryParseJson.ts';
 import { userAgent } from '../../base/userAgent.ts';
 import { maskCredentials } from '../auth/maskCredentials.ts';
 import { toRequestOptions } from '../auth/requestOptions.ts';
@@ -149,14 +150,6 @@ async function readBody(response: AsyncIterable<Buffer>): Promise<string> {
     chunks.push(chunk);
   }
   return Buffer.concat(chunks).toString();
-}
-
-function tryParseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }
 
 /** Explanations by Node.js error code. */

@@ -4,6 +4,7 @@ import { monotonicNow } from '../../base/clock.ts';
 import { TaskQueue } from '../../base/taskQueue.ts';
 import type { TopicPartition } from '../../base/topicPartition.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
+import { isSameRecord } from '../../formats/messages/recordList.ts';
 import { RecordError } from '../../formats/protocol/recordBatch.ts';
 import type { ClusterService, ReadHandlers, Reading, ReadOptions } from '../clusterService.ts';
 import type { BoundedRange } from '../consume/readRanges.ts';
@@ -147,7 +148,7 @@ export class MergedPass {
     if (!this.#isRunning()) return;
     const rejected = matches[await this.#sink(matches)];
     for (const candidate of candidates) {
-      if (rejected !== undefined && isSameMessage(candidate, rejected)) return;
+      if (rejected !== undefined && isSameRecord(candidate, rejected)) return;
       this.#queue.markSearched(candidate);
     }
   }
@@ -205,8 +206,4 @@ function sliceChunk(records: readonly StoredRecord[], start: number): readonly S
   for (let sizeBytes = 0; end < maxEnd && sizeBytes < maxChunkBytes; end++)
     sizeBytes += records[end]?.size ?? 0;
   return records.slice(start, end);
-}
-
-function isSameMessage(a: StoredRecord, b: StoredRecord): boolean {
-  return a.offset === b.offset && a.partition === b.partition && a.topic === b.topic;
 }

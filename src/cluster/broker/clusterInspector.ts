@@ -2,6 +2,8 @@
  * Reads the groups and logs of a running cluster directly. It sends no request, so it needs no permission and
  * is not affected by injected faults. It never modifies the cluster.
  */
+
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import type { Compression } from '../../formats/protocol/compression.ts';
 import {
   isControl,
@@ -12,7 +14,7 @@ import {
 import { type DecodedRecord, decodeRecords } from '../../formats/protocol/records.ts';
 import type { Broker } from './broker.ts';
 import type { Cluster } from './cluster.ts';
-import type { GroupSnapshot, NamedPartition } from './group/groupSnapshot.ts';
+import type { GroupSnapshot } from './group/groupSnapshot.ts';
 import { isInternalTopic } from './internalTopics.ts';
 import type { Log } from './log/log.ts';
 import type { Partition } from './replica/partition.ts';
@@ -20,7 +22,7 @@ import type { Partition } from './replica/partition.ts';
 interface OpenTransaction {
   readonly transactionalId: string;
   readonly startedAt: number;
-  readonly partitions: readonly NamedPartition[];
+  readonly partitions: readonly TopicPartition[];
 }
 
 export class ClusterInspector {
@@ -75,7 +77,7 @@ export class ClusterInspector {
   }
 
   /** Returns the replica that leads the partition, or undefined if no running broker leads it. */
-  findLeader({ topic, partition }: NamedPartition): Partition | undefined {
+  findLeader({ topic, partition }: TopicPartition): Partition | undefined {
     for (const { image, replicas } of this.#listBrokers().toReversed()) {
       const replica = replicas.find(image.topicsByName.get(topic)?.id ?? '', partition);
       if (replica?.role === 'leader') return replica;

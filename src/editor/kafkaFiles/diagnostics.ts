@@ -14,7 +14,6 @@ import {
   findProperty,
   type KafkaFile,
   type KafkaFileProblem,
-  type ProblemSeverity,
   type QuickFix,
   shiftSpan,
 } from '../../formats/kafkaFile/syntax.ts';
@@ -28,6 +27,7 @@ import { isKafkaFile, parseDocument } from '../common/blocks.ts';
 import { DocumentWatch } from '../common/documentWatch.ts';
 import { FileDiagnostics } from '../common/fileDiagnostics.ts';
 import { spanToRange } from '../common/openBlock.ts';
+import { toDiagnosticSeverity } from '../naming/diagnostics.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import type { LensOwner } from './lensOwner.ts';
 
@@ -186,17 +186,6 @@ function toDiagnostic(document: vscode.TextDocument, problem: KafkaFileProblem):
     diagnostic.tags = [vscode.DiagnosticTag.Unnecessary];
   }
   return diagnostic;
-}
-
-function toDiagnosticSeverity(severity: ProblemSeverity): vscode.DiagnosticSeverity {
-  switch (severity) {
-    case 'error':
-      return vscode.DiagnosticSeverity.Error;
-    case 'warning':
-      return vscode.DiagnosticSeverity.Warning;
-    case 'information':
-      return vscode.DiagnosticSeverity.Information;
-  }
 }
 
 function fixActions(

@@ -90,7 +90,7 @@ function findingRange({ range, isVerbatim }: TopicOccurrence, { start, end }: Me
   return new vscode.Range(range.start.translate(0, start), range.start.translate(0, end));
 }
 
-function toDiagnosticSeverity(severity: FindingSeverity): vscode.DiagnosticSeverity {
+export function toDiagnosticSeverity(severity: FindingSeverity): vscode.DiagnosticSeverity {
   switch (severity) {
     case 'error':
       return vscode.DiagnosticSeverity.Error;

@@ -3,6 +3,8 @@
  * adds a header that does not fit the `headers:` syntax. `-- @key: ""` and `-- @value: ""` hold text that is
  * empty or has surrounding whitespace.
  */
+
+import { tryParseJson } from '../../base/tryParseJson.ts';
 import { createProblem, type Pragma, type TextSpan, type ValueOrProblem } from './syntax.ts';
 
 /** The format name that marks a header value as null. */
@@ -44,12 +46,4 @@ export function readTextPragma({ value }: Pragma): ValueOrProblem<TextSpan> {
   return typeof text === 'string'
     ? { value: { ...value, text } }
     : { problem: createProblem('pragma', 'warning', value, template, value.text) };
-}
-
-function tryParseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }

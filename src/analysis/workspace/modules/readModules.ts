@@ -3,6 +3,7 @@ import { posix } from 'node:path';
 import { isObject } from '../../../base/isObject.ts';
 import { addTo } from '../../../base/multimap.ts';
 import { isTestPath, nearestFiles } from '../../../base/projectPaths.ts';
+import { tryParseJson } from '../../../base/tryParseJson.ts';
 import { addPythonLibraries } from './addPythonLibraries.ts';
 import type { BuildFiles } from './buildFiles.ts';
 import { readGoModules } from './goModules.ts';
@@ -144,11 +145,7 @@ function readDockerPrograms(
 
 /** An invalid manifest declares nothing, so its folder remains a service of its own. */
 function parseObject(json: string): Readonly<Record<string, unknown>> {
-  try {
-    return toObject(JSON.parse(json));
-  } catch {
-    return {};
-  }
+  return toObject(tryParseJson(json));
 }
 
 function toObject(value: unknown): Readonly<Record<string, unknown>> {

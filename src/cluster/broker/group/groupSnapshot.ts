@@ -1,4 +1,6 @@
 /** A read-only copy of a group's members and offsets, in the same shape for every group protocol. */
+
+import type { TopicPartition } from '../../../base/topicPartition.ts';
 import { type AnyGroup, allGroups } from './anyGroup.ts';
 import type { ClassicGroup } from './classicGroup.ts';
 import { readAssignment } from './consumer/consumerProtocol.ts';
@@ -9,11 +11,6 @@ import type { StreamsGroup } from './streams/streamsGroup.ts';
 import { groupBySubtopology } from './streams/tasks.ts';
 import { decodeTopics } from './subscribedTopics.ts';
 
-export interface NamedPartition {
-  readonly topic: string;
-  readonly partition: number;
-}
-
 export interface MemberSnapshot {
   readonly memberId: string;
   readonly clientId: string;
@@ -23,7 +20,7 @@ export interface MemberSnapshot {
   readonly isAwaited?: boolean | undefined;
   /** The topics that the member subscribes to by name. A pattern is not included. */
   readonly subscription: readonly string[];
-  readonly assignment: readonly NamedPartition[];
+  readonly assignment: readonly TopicPartition[];
 }
 
 export interface GroupSnapshot {
@@ -33,7 +30,7 @@ export interface GroupSnapshot {
   readonly protocolType?: string | undefined;
   readonly state: AnyGroup['state'];
   readonly members: readonly MemberSnapshot[];
-  readonly offsets: readonly (NamedPartition & { readonly offset: number; readonly committedAt: number })[];
+  readonly offsets: readonly (TopicPartition & { readonly offset: number; readonly committedAt: number })[];
 }
 
 export function snapshotGroups(shard: ShardState): readonly GroupSnapshot[] {
@@ -113,7 +110,7 @@ function snapshotStreamsMembers(group: StreamsGroup, topics: TopicDirectory): re
   }));
 }
 
-function toNamedPartitions(keys: Iterable<string>, topics: TopicDirectory): readonly NamedPartition[] {
+function toNamedPartitions(keys: Iterable<string>, topics: TopicDirectory): readonly TopicPartition[] {
   return groupByNamedTopic(keys, topics).flatMap(({ topicName, partitions }) =>
     partitions.map((partition) => ({ topic: topicName, partition })),
   );

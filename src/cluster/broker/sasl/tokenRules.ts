@@ -4,6 +4,9 @@
  * Kafka's BrokerJwtValidator. The caller provides the signature check, so this file does not depend on a
  * crypto library.
  */
+
+import { isObject } from '../../../base/isObject.ts';
+import { tryParseJson } from '../../../base/tryParseJson.ts';
 import type { TokenValidationResult } from './oauthBearer.ts';
 
 export interface TokenRules {
@@ -95,14 +98,8 @@ function invalid(reason: string): TokenValidationResult {
 }
 
 function decodeJsonPart(text: string): Claims | undefined {
-  try {
-    const value: unknown = JSON.parse(Buffer.from(text, 'base64url').toString());
-    return typeof value === 'object' && value !== null && !Array.isArray(value)
-      ? (value as Claims)
-      : undefined;
-  } catch {
-    return undefined;
-  }
+  const value = tryParseJson(Buffer.from(text, 'base64url').toString());
+  return isObject(value) ? value : undefined;
 }
 
 function asNumber(claim: unknown): number | undefined {

@@ -1,5 +1,6 @@
 /** Decodes the records of Connect's internal topics, whose keys are text and whose values are JSON. */
 import { isObject } from '../../../base/isObject.ts';
+import { tryParseJson } from '../../../base/tryParseJson.ts';
 import type { SampledMessage } from '../clusterState.ts';
 
 export type ConnectRecord = Pick<SampledMessage, 'key' | 'value'>;
@@ -23,11 +24,7 @@ export function readKeyText({ key }: ConnectRecord): string {
 /** Returns undefined if the bytes are missing, too long or not JSON. */
 export function readJsonBytes(bytes: Uint8Array | null): unknown {
   if (bytes === null || bytes.length > maxJsonBytes) return undefined;
-  try {
-    return JSON.parse(decoder.decode(bytes));
-  } catch {
-    return undefined;
-  }
+  return tryParseJson(decoder.decode(bytes));
 }
 
 /** Returns no fields if the value is not a JSON object. */

@@ -3,6 +3,7 @@
  * the server checks the values.
  */
 import { isObject } from '../../../base/isObject.ts';
+import { tryParseJson } from '../../../base/tryParseJson.ts';
 import type { EddyControlRequest } from '../../broker/handlers/eddyControl.ts';
 import type { ClusterRequest } from '../control.ts';
 
@@ -72,7 +73,7 @@ export function parseClusterRequest({ requestType: type, parameters }: EddyContr
   if (!Object.hasOwn(fieldsByType, type))
     throw new RangeError(`Unknown request: ${type}. Use one of: ${Object.keys(fieldsByType).join(', ')}.`);
   const checks = fieldsByType[type as ClusterRequest['type']];
-  const fields = parseJson(parameters.toString());
+  const fields = tryParseJson(parameters.toString());
   if (!isObject(fields)) throw new RangeError(`The parameters of ${type} must be a JSON object.`);
   const unknown = Object.keys(fields).find((name) => !Object.hasOwn(checks, name));
   if (unknown !== undefined) throw new RangeError(`${type} has no parameter ${unknown}.`);
@@ -80,12 +81,4 @@ export function parseClusterRequest({ requestType: type, parameters }: EddyContr
     if (!isValid(fields[name]))
       throw new RangeError(`The parameter ${name} of ${type} is missing or invalid.`);
   return { ...fields, type } as ClusterRequest;
-}
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }

@@ -6,6 +6,7 @@
  */
 
 import { findSimilarName } from '../../../base/findSimilarName.ts';
+import { isObject } from '../../../base/isObject.ts';
 import { englishLocalizer } from '../../../base/localizer.ts';
 import { describeDoubtfulTime } from '../../../base/parseTime.ts';
 import { decodeUtf8, isReadableText } from '../bytes.ts';
@@ -216,10 +217,6 @@ function resolveSteps(root: unknown, steps: FieldReference['steps']): readonly u
     });
   }
   return values;
-}
-
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 function isNumberText(bytes: Uint8Array): boolean {

@@ -6,6 +6,7 @@
  * with its bytes and a checksum that reveals an edit of the JSON.
  */
 import { isObject } from '../../../base/isObject.ts';
+import { tryParseJson } from '../../../base/tryParseJson.ts';
 import type { RecordSide } from '../../schema/wire.ts';
 import { asBuffer, decodeLosslessText } from '../bytes.ts';
 import { schemaFields } from '../decoded.ts';
@@ -151,12 +152,8 @@ export function isDroppedField(name: string, members: Pick<ReadonlySet<string>, 
 }
 
 function parseObject(json: string): Fields {
-  try {
-    const parsed: unknown = JSON.parse(json);
-    return isObject(parsed) ? parsed : {};
-  } catch {
-    return {};
-  }
+  const parsed = tryParseJson(json);
+  return isObject(parsed) ? parsed : {};
 }
 
 export function listUnknownFields(names: readonly string[]): readonly string[] {

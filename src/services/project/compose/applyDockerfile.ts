@@ -2,6 +2,7 @@
  * Reads the Dockerfile of a Kafka image that the project builds, so that it is treated like a pulled image.
  */
 import { posix, resolve } from 'node:path';
+import { tryParseJson } from '../../../base/tryParseJson.ts';
 import { findBrokerImage, unknownImage } from './brokerImages.ts';
 import type { ComposeService } from './composeService.ts';
 import type { Command } from './listCommands.ts';
@@ -59,10 +60,6 @@ export function applyDockerfile(service: ComposeService, project: ProjectFolder)
 const readWords = (text: string): Command => readJsonWords(text) ?? text.match(/\S+/g) ?? [];
 
 function readJsonWords(text: string): Command | undefined {
-  try {
-    const words: unknown = JSON.parse(text);
-    return Array.isArray(words) && words.every((word) => typeof word === 'string') ? words : undefined;
-  } catch {
-    return undefined;
-  }
+  const words = tryParseJson(text);
+  return Array.isArray(words) && words.every((word) => typeof word === 'string') ? words : undefined;
 }

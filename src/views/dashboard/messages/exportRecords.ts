@@ -1,5 +1,6 @@
 /** Writes records as JSON or CSV in chunks, so that the whole output is never in memory. */
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
+import { tryParseJson } from '../../../base/tryParseJson.ts';
 import { decodeLosslessText } from '../../../formats/messages/bytes.ts';
 import {
   csvHeader,
@@ -174,12 +175,4 @@ function formatValueFields(bytes: Uint8Array | null): readonly string[] {
   if (parsed === undefined) return [`"value":${exactValue}`];
   const isLossless = json === text && parsed !== null && typeof parsed !== 'string' && !isBase64(parsed);
   return [`"value":${json}`, ...(isLossless ? [] : [formatExactMembers('value', exactValue, json)])];
-}
-
-function tryParseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }
