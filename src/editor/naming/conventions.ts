@@ -206,8 +206,8 @@ export class Conventions implements vscode.Disposable {
   }
 
   /** Returns an error message if a topic with this name must not be created. */
-  validateNewName(name: string, existing: readonly string[], resource?: vscode.Uri): string | undefined {
-    return explainRejectedName(this.check(name, existing, resource), this.isEnforced(resource), vscode.l10n);
+  validateNewName(name: string, existing: readonly string[]): string | undefined {
+    return explainRejectedName(this.check(name, existing), this.isEnforced(), vscode.l10n);
   }
 
   /** The policy that the embedded cluster enforces. Undefined if enforcement is off. */

@@ -78,8 +78,6 @@ export interface ProducerPlan {
   readonly intervalMs: number | undefined;
   /** The cluster that the block requires (`-- @cluster: embedded`). */
   readonly cluster: string | undefined;
-  /** True if `renderRecord` needs template functions. */
-  readonly callsFunctions: boolean;
 }
 
 interface HeaderPlan {
@@ -206,7 +204,6 @@ export function planFields(
     acks: read('acks', fields.acks, readAcks),
     intervalMs: read('every', fields.every, readInterval),
     cluster: fields.cluster,
-    callsFunctions: [key, value, ...headers.map((item) => item.value)].some(callsFunction),
   };
 }
 
@@ -366,8 +363,4 @@ function parseFieldTemplate(
     report(relocateProblem(text, problem));
   }
   return template;
-}
-
-function callsFunction(template: Template | undefined): boolean {
-  return template?.calls.some((call) => call.kind === 'function') === true;
 }

@@ -27,10 +27,6 @@ export class Subschema {
     return this.node.type === 'boolean' && !this.node.value;
   }
 
-  get keywords(): readonly string[] {
-    return [...this.values.keys(), ...this.parts.keys()];
-  }
-
   /** The allowed types. */
   get types(): readonly string[] {
     return this.values.has('type') ? this.strings('type') : typeNames;

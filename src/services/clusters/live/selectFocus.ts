@@ -26,7 +26,6 @@ export interface FocusSelection {
   readonly ownGroups: ReadonlySet<string>;
   /** `ownGroups`, and all other groups that read one of the topics. */
   readonly groups: ReadonlySet<string>;
-  readonly isEmpty: boolean;
   /** True if the views start with the focus alone. On a small cluster, that requires a pattern. */
   readonly isNarrowed: boolean;
   /** Excludes internal topics. */
@@ -63,7 +62,6 @@ export function selectFocus(
     topics,
     ownGroups,
     groups,
-    isEmpty,
     isNarrowed: !isEmpty && (isLarge || patterns.length > 0),
     outsideTopicCount: names.length - topics.size,
     outsideGroupCount: groupIds.length - groups.size,

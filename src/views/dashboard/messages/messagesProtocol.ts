@@ -205,7 +205,6 @@ export interface RecordDetail extends RecordPosition {
   readonly size: number;
   /** The number of records in the stored batch. */
   readonly batchRecords: number;
-  readonly batchBytes: number;
   readonly codec: string;
   readonly leaderEpoch: number;
   readonly transactional: boolean;

@@ -98,7 +98,6 @@ export function toRecordDetail(
     timestampType: batch.timestampType,
     size: record.size,
     batchRecords: batch.records,
-    batchBytes: batch.bytes,
     codec: batch.compression,
     leaderEpoch: batch.leaderEpoch,
     transactional: batch.transactional,

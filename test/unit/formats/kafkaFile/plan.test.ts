@@ -131,10 +131,9 @@ describe('templates in records', () => {
 });
 
 describe('planProducer and planConsumer', () => {
-  it('plans the interval, the cluster and the use of functions', () => {
+  it('plans the interval and the cluster', () => {
     const plan = producerPlan('PRODUCER', 'topic: t', 'every: 3s', '-- @cluster: embedded', '{{$timestamp}}');
-    assert.deepEqual([plan.intervalMs, plan.cluster, plan.callsFunctions], [3000, 'embedded', false]);
-    assert.ok(producerPlan('PRODUCER', 'topic: t', 'headers: a={{string.uuid}}', 'v').callsFunctions);
+    assert.deepEqual([plan.intervalMs, plan.cluster], [3000, 'embedded']);
   });
 
   it('reports every problem of a producer, including an invalid interval', () => {

@@ -64,7 +64,6 @@ describe('ClusterFocus', () => {
       topics: new Set(['orders', 'shop-totals-changelog']),
       ownGroups: new Set(['shop', 'shop-retry']),
       groups: new Set(['shop', 'shop-retry', 'bank']),
-      isEmpty: false,
       isNarrowed: false,
       outsideTopicCount: 3,
       outsideGroupCount: 1,
