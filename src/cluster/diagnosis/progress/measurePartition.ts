@@ -58,6 +58,8 @@ export interface Measurement extends Deliveries {
   readonly from: number | undefined;
   /** Undefined if the number is unknown. */
   readonly waiting: MessageCount | undefined;
+  /** The waiting messages that precede `position`. Undefined if the number is unknown. */
+  readonly countBeforePosition?: number | undefined;
   /** The waiting messages that the consumer has received. */
   readonly receivedCount: number;
   readonly redeliveries: readonly Redelivery[];
@@ -91,9 +93,9 @@ export function measurePartition(view: PartitionView, members: MemberIndex): Mea
     deliveries.isAmbiguous ? undefined : next,
   ).filter(({ offset }) => !deliveries.isAmbiguous || offset === next);
   advanceWait(view, from, waiting, (since) => measurePause(view, members, redeliveries, since));
-  const receivedUntil = history.wait?.receivedAt === undefined ? undefined : deliveries.position;
-  const receivedCount = countBefore(source, history, waiting, receivedUntil) ?? 0;
-  return { range, from, waiting, receivedCount, redeliveries, ...deliveries };
+  const countBeforePosition = countBefore(source, history, waiting, deliveries.position);
+  const receivedCount = history.wait?.receivedAt === undefined ? 0 : (countBeforePosition ?? 0);
+  return { range, from, waiting, countBeforePosition, receivedCount, redeliveries, ...deliveries };
 }
 
 /** Returns true if the owner is disconnected, or waits for the other members in a rebalance. */

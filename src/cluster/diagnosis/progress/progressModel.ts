@@ -8,7 +8,6 @@ import type { TopicPartition } from '../../../base/topicPartition.ts';
 import { formatPartition, type GroupState, type MemberState, type ProgressSource } from '../clusterState.ts';
 import { ConnectionIndex } from '../connections/connectionIndex.ts';
 import { OutputIndex } from '../connections/outputIndex.ts';
-import { countBefore } from '../countBefore.ts';
 import type { ClientActivity, CommitSent, OffsetRead } from '../events.ts';
 import { DeliveryHistory } from '../history/deliveryHistory.ts';
 import { isElectionGroup } from '../isElectionGroup.ts';
@@ -359,7 +358,7 @@ function learnCommitInterval(
 
 function toPartitionProgress(
   { source, history, owner, pace }: PartitionView,
-  { waiting, position, from, redeliveries }: Measurement,
+  { waiting, position, countBeforePosition, from, redeliveries }: Measurement,
   verdict: Verdict,
 ): PartitionProgress {
   const isWorking = verdict.isFine || verdict.fact?.type === 'lagGrowing';
@@ -374,7 +373,7 @@ function toPartitionProgress(
     isApproximate: waiting?.isApproximate ?? false,
     oldestAgeMs: timestamp < 0 ? undefined : Math.max(0, source.now - timestamp),
     position,
-    received: verdict.status === 'stopped' ? undefined : countBefore(source, history, waiting, position),
+    received: verdict.status === 'stopped' ? undefined : countBeforePosition,
     family: owner?.family,
     next: waiting?.first?.offset,
     from,
