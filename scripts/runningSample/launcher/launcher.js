@@ -8,6 +8,8 @@ const vscode = require('vscode');
 
 const services = ['storefront', 'billing', 'shipping', 'mailer'];
 const restartDelayMs = 5_000;
+/** KafkaJS can loop forever if it disconnects while the list of brokers changes. */
+const maxStopMs = 30_000;
 /** Ends a service if the extension host is killed, which closes the service's standard input. */
 const exitWithParent = 'data:text/javascript,process.stdin.on("close",()=>process.exit()).resume()';
 
@@ -43,7 +45,9 @@ function runService(service, log) {
   };
   const stop = () => {
     clearTimeout(timer);
-    child.removeAllListeners('exit').kill();
+    const stopped = child.removeAllListeners('exit');
+    stopped.kill();
+    setTimeout(() => stopped.kill('SIGKILL'), maxStopMs).unref();
   };
   const watcher = vscode.workspace.createFileSystemWatcher(new vscode.RelativePattern(cwd, 'main.js'));
   watcher.onDidChange(() => {
