@@ -10,11 +10,15 @@ const dayNames = '(?:mon|tues?|wed|wednes|thu|thurs?|fri|sat|satur|sun)(?:day)?'
 const clearZones = 'gmt|utc?|[emp][sd]t|cdt';
 const knownWordPattern = new RegExp(`^(?:${monthNames}|${dayNames}|${clearZones}|t)$`, 'i');
 
+/** Kafka's own logs enclose the time in brackets. */
+const bracketedTime = /^\[(\d.*:.*)\]$/;
 const decimalComma = /^((?:\d\d? [A-Z][a-z]{2} \d{4})?[\d/T -]+:\d\d:\d\d),(?=\d)/;
 /** Java and Go print the name of the zone after its offset. */
 const nameAfterOffset = /(:\d\d[\d. ]*(?:Z|(?:GMT)?[+-]\d\d:?\d\d)) ?(?:\[[\w/+:-]+\]|\(?[A-Z]{2,3}T\)?)$/;
 /** After an offset, the name of a zone in parentheses is only a comment. */
 const commentAfterOffset = /(:\d\d[\d. ]*(?:[AP]M )?(?:GMT|UTC)?[+-][\d:]+) ?\(.*\)$/;
+/** Java's short Korean format omits the century. */
+const koreanShortYear = /^\d\d(?=\. \d\d?\. \d\d?\.? 오[전후])/;
 const koreanDate = /^(\d{4})(?:\. |년 ?)(\d\d?)(?:\. |월 ?)(\d\d?)(?!\d)[.일]?(?: .요일| ?\(.\))?/;
 const koreanClockUnits = /시 ?(\d\d?)분(?: ?(\d\d?)초)?/;
 const koreanClock = /(오전|오후)\s?(0?\d|1[0-2])(?=:)/;
@@ -22,6 +26,8 @@ const koreanClock = /(오전|오후)\s?(0?\d|1[0-2])(?=:)/;
 /** Rewrites the notations of Logback, Java and the Korean locale. Other texts do not change. */
 export function normalizePastedTime(text: string): string {
   return text
+    .replace(bracketedTime, '$1')
+    .replace(koreanShortYear, '20$&')
     .replace(koreanDate, '$1-$2-$3')
     .replace(
       koreanClockUnits,

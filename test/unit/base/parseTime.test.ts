@@ -44,6 +44,8 @@ function listSpellings({ winter, summer, today }: (typeof zones)[number]): reado
     ['zoned', '2026-03-04 14:05 GMT+8 (CST)', '2026-03-04T06:05Z'],
     ['zoned', '2026-03-04 14:05 UTC+01:00 (CET)', '2026-03-04T13:05Z'],
     ['zoned', '2026-03-04 14:05 +09:00 (Asia/Seoul)', '2026-03-04T05:05Z'],
+    ['otherNotation', '[2026-03-04 14:05:00,123]', `2026-03-04T14:05:00.123${winter}`],
+    ['otherNotation', '26. 3. 4. 오후 2:05', `2026-03-04T14:05${winter}`],
     ['otherNotation', '04 Mar 2026 14:05:00,123', `2026-03-04T14:05:00.123${winter}`],
     ['otherNotation', '2026. 3. 4. 14시 5분 7초', `2026-03-04T14:05:07${winter}`],
     ['otherNotation', '2026년 3월 4일 오후 2시 5분', `2026-03-04T14:05${winter}`],
