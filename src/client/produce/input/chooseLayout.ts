@@ -1,4 +1,5 @@
 /** Chooses how an input is read, from the options and its start. Warns if that choice may lose keys. */
+import { isUtf8 } from 'node:buffer';
 import type { Localizer } from '../../../base/localizer.ts';
 import { truncateText } from '../../../formats/kafkaFile/syntax.ts';
 import { findMessageTable } from '../../../formats/messages/csv/csvRow.ts';
@@ -53,6 +54,8 @@ export interface LayoutOptions {
 }
 
 const maxListedFields = 5;
+/** A short Avro or Protobuf message can look like text in a legacy encoding. */
+const binaryFileName = /\.(?:avro|bin|binpb|pb)$/i;
 
 export function findToolOfLines(sample: string | undefined, options: LayoutOptions): ToolFormat | undefined {
   const { format } = options;
@@ -68,7 +71,8 @@ export function findPayloadKind(
   options: LayoutOptions,
 ): PayloadKind | undefined {
   if (sample === undefined || options.format !== undefined) return undefined;
-  const kind = detectPayloadKind(head, sample);
+  const isNamedBinary = binaryFileName.test(options.fileName ?? '') && !isUtf8(head);
+  const kind = isNamedBinary ? 'binary' : detectPayloadKind(head, sample);
   return kind !== undefined && detectLayout(sample, options.fileName) === 'text' ? kind : undefined;
 }
 

@@ -38,6 +38,7 @@ describe('MessageFile', () => {
   const payloads = {
     'small.bin': Buffer.from('0a03412d37100a', 'hex'),
     'large.bin': Buffer.alloc(700_000, '0a03ff000d0a', 'hex'),
+    'no-control-characters.bin': Buffer.from(`H${'7a'.repeat(18)}\xf6\x93\xd1\xd3\xd9h`, 'latin1'),
     'line.xml': Buffer.from('<a>1</a>\n'),
     'large.xml': Buffer.from(`<a>\n${'<b>1</b>\r\n'.repeat(70_000)}</a>`),
     'long.xml': Buffer.from(`<?xml version="1.0"?>\n<a>${'<b>1</b>'.repeat(70_000)}</a>`),
