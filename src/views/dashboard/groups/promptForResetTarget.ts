@@ -98,8 +98,10 @@ async function promptForTime(host: HostDialogs, position: StepHeader): Promise<S
   });
 }
 
-/** Returns no item if the text is not a time. */
+/** Returns no item if the text does not resemble a time. */
 function createTimeItems(text: string, l10n: FormattingLocalizer, label = text): readonly PositionItem[] {
+  const problem = findTimeProblem(text);
+  if (problem !== undefined) return [{ label, detail: problem(l10n), value: undefined }];
   const now = Date.now();
   const timestamp = parseResetTime(text, now, l10n);
   if (timestamp === undefined) return [];

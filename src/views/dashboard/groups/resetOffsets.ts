@@ -49,8 +49,9 @@ async function previewAndReset(
     return undefined;
   }
   const rows = await confirmReset(host, plan.rows, {
-    title: `${prompt.title} · ${plan.cluster}`,
-    placeholder: [plan.describeWarning(l10n), ...omissions, prompt.placeholder].filter(Boolean).join(' '),
+    // VS Code wraps a long title, but cuts off a placeholder.
+    title: [prompt.title, plan.cluster, plan.describeWarning(l10n)].filter(Boolean).join(' · '),
+    placeholder: [...omissions, prompt.placeholder].join(' '),
   });
   if (rows === undefined) return undefined;
   if (rows.length === 0) {

@@ -12,7 +12,9 @@ import {
   deleteOffsets,
   removeMember,
 } from '../../../../src/views/dashboard/groups/groupDialogs.ts';
+import { promptForResetTarget } from '../../../../src/views/dashboard/groups/promptForResetTarget.ts';
 import { resetOffsets } from '../../../../src/views/dashboard/groups/resetOffsets.ts';
+import type { HostDialogs, PickItem } from '../../../../src/views/dashboard/host/dashboardHost.ts';
 import { eventually } from '../../../conformance/support.ts';
 import { ScriptedHost } from '../../../unit/views/dashboard/host/scriptedHost.ts';
 import { useFolderFixture } from '../../cli/ui/folderFixture.ts';
@@ -92,6 +94,31 @@ describe('group actions', () => {
       ]);
     });
   }
+
+  it('shows the number of skipped messages in the title of the preview', async () => {
+    const { service, target } = await start();
+    await service.admin.alterGroupOffsets(group, [at(0)]);
+    const host: HostDialogs = new ScriptedHost('Offset…', '20261230');
+    const titles: unknown[] = [];
+    host.pickMany = async (_items, { title }) => void titles.push(title);
+    await resetOffsets(host, target);
+    assert.match(titles.join(), /write 2026-12-30.*Messages skipped: up to 3/);
+  });
+
+  it('explains why a time that is typed into the list of positions cannot be selected', async () => {
+    const host: HostDialogs = new ScriptedHost();
+    let items: readonly PickItem<unknown>[] = [];
+    host.pick = async (_items, { itemsForText }) => {
+      items = ['2026-12-30 14:05 CST', 'Earl'].flatMap((text) => itemsForText?.(text) ?? []);
+      return undefined;
+    };
+    await promptForResetTarget(host, 'Reset');
+    assert.deepEqual(
+      items.map(({ value }) => value),
+      [undefined],
+    );
+    assert.match(items[0]?.detail ?? '', /CST is ambiguous/);
+  });
 
   it('does not shift a partition without an offset to its end', async () => {
     const { service, target, readOffsets } = await start();
