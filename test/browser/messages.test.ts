@@ -230,4 +230,17 @@ describe('the Messages view', function () {
       /^…\S+confirmed\.v1 …\S+confirmed\.v1\.dlq depot\.order\.event\.created\.v1$/,
     );
   });
+
+  it('keeps a rejected start time in its field', async () => {
+    const time = page.getByRole('textbox', { name: 'Start time' });
+    await page.goto(new URL('#/messages?topic=audit', page.url()).href);
+    await messageRows(page).first().waitFor();
+    await selectOption(page, 'Start position', 'From time…');
+    await time.fill('2026-12-30 14:05 CST');
+    await time.press('Enter');
+    await page.getByText('CST is ambiguous').first().waitFor();
+    // The toolkit updates its input in the next frame.
+    await page.evaluate(() => new Promise(requestAnimationFrame));
+    assert.equal(await time.inputValue(), '2026-12-30 14:05 CST');
+  });
 });

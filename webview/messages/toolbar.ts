@@ -1,6 +1,7 @@
 /** Renders the toolbar of the Messages view: topic, filter, start position, and the options that are set. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { guard } from 'lit-html/directives/guard.js';
 import { live } from 'lit-html/directives/live.js';
 import { isTopicList, splitTopicList } from '../../src/base/topicList.ts';
 import type {
@@ -146,6 +147,14 @@ function renderStartField({
   const value = isOffset
     ? formatIfSet(from.offset, String)
     : formatIfSet(from.at, (at) => formatTimestamp(at).replace('.000', ''));
+  const renderField = (): TemplateResult =>
+    textField({
+      label: isOffset ? l10n.t('Start offset') : l10n.t('Start time'),
+      value,
+      placeholder: isOffset ? l10n.t('offset, then Enter') : l10n.t('14:05, 10m, 2026-11-22 14:05'),
+      onInput: () => undefined,
+    });
+  // Only the field stores the typed text, so an unrelated render must not reset it.
   return html`<span
     class="start ${startInputError === null ? '' : 'invalid'}"
     @keydown=${(event: KeyboardEvent) => {
@@ -157,12 +166,7 @@ function renderStartField({
         startFrom('tail');
       }
     }}
-  >${textField({
-    label: isOffset ? l10n.t('Start offset') : l10n.t('Start time'),
-    value,
-    placeholder: isOffset ? l10n.t('offset, then Enter') : l10n.t('14:05, 10m, 2026-11-22 14:05'),
-    onInput: () => undefined,
-  })}</span>`;
+  >${guard([isOffset, value], renderField)}</span>`;
 }
 
 function formatIfSet(value: number, format: (value: number) => string): string {
