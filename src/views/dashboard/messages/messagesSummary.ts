@@ -29,6 +29,8 @@ export function summarizeMessages(input: SummaryInput): MessagesState {
   const { names, missing, denied, omitted } = source.topics;
   const { list } = search?.options ?? store;
   const isSubset = reader instanceof SubsetReader;
+  // A search starts with an empty list, even if loaded messages match.
+  const hasMatch = list.shown.length > 0 || store.list.shown.length > 0;
   return {
     query,
     topics: { names, missing, denied, omitted },
@@ -64,7 +66,7 @@ export function summarizeMessages(input: SummaryInput): MessagesState {
     filtering: filter.isFiltering,
     unevaluated: filter.summarizeUnevaluated(store.list.all),
     filterWarnings: reader?.phase === 'loading' ? [] : filter.warnings,
-    suggestion: list.shown.length === 0 ? filter.suggestExpression(store.list.all) : undefined,
+    suggestion: hasMatch ? undefined : filter.suggestExpression(store.list.all),
     span: getTimeSpan(list),
     problems: reader?.problems ?? [],
     schemaProblem,

@@ -84,6 +84,16 @@ describe('the search of the Messages view', () => {
     assert.equal(getState().search, null);
   });
 
+  it('suggests no expression before its first match, if the text matches a loaded message', async () => {
+    const filter = text('"state":"SENT"');
+    await page.cluster.add([record(12, { value: { state: 'SENT' } })]);
+    await page.read('orders');
+    await page.send({ type: 'filterRecords', filter });
+    page.cluster.isDown = true;
+    await search(filter);
+    assert.deepEqual([getState().shown, getState().suggestion], [0, undefined]);
+  });
+
   it('finds a late message of a time range', async () => {
     await page.cluster.add([record(12, { timestamp: 1_000_003 })]);
     await page.read('orders', { kind: 'time', at: 1_000_002, until: 1_000_004 });
