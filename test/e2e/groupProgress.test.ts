@@ -1,4 +1,5 @@
 /** Tests how the side bar and the lenses show a healthy and a failing consumer of a transactional topic. */
+import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type Consumer, Kafka, logLevel } from 'kafkajs';
@@ -127,7 +128,10 @@ describe('progress of groups in the workbench', function () {
     await openFile('audit.js');
     await lens(/^\s*audit: lag 0.*shipping: not committing/).waitFor();
     await page.locator('.view-line').getByText(topic).last().hover();
-    await page.locator('.monaco-hover', { hasText: 'has committed nothing' }).waitFor();
+    const hover = page.locator('.monaco-hover', { hasText: 'has committed nothing' });
+    await hover.waitFor();
+    // Unlike `hasText`, this rejects no-break spaces, with which lines break inside words.
+    assert.match(await hover.innerText(), /has committed nothing/);
   });
 
   it("shows that a listener's group does not read, before the other groups", async () => {

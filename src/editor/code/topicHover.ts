@@ -13,6 +13,7 @@ import { progressTooltipLines } from '../../views/sidebar/lagLabels.ts';
 import { topicGroupText } from '../../views/sidebar/topicItems.ts';
 import { orderGroups, type TopicSummary, topicSizeText } from '../../views/sidebar/topicSummary.ts';
 import { isKafkaFile } from '../common/blocks.ts';
+import { escapeMarkdown } from '../common/escapeMarkdown.ts';
 import { timeZoneOptions } from '../common/timeZone.ts';
 import { type NameSources, occurrencesInDocument, type TopicOccurrence } from '../naming/topicOccurrences.ts';
 import { findNearestUse, type ListenerStates } from './listenerStates.ts';
@@ -51,7 +52,7 @@ export class TopicHover implements vscode.HoverProvider {
     const texts: vscode.MarkdownString[] = [];
     if (unsubscribedService !== undefined)
       texts.push(
-        new vscode.MarkdownString().appendText(explainUnsubscribed(unsubscribedService, name, this.#l10n)),
+        new vscode.MarkdownString(escapeMarkdown(explainUnsubscribed(unsubscribedService, name, this.#l10n))),
       );
     if (summary !== undefined)
       texts.push(this.#summaryText(name, cluster, orderGroups(summary, ownGroupId)), topicLinks(name));
@@ -61,29 +62,25 @@ export class TopicHover implements vscode.HoverProvider {
   #originText(topic: string, { name, path }: NonNullable<TopicOccurrence['through']>): vscode.MarkdownString {
     const file = path.slice(path.lastIndexOf('/') + 1);
     const text = this.#l10n.t('Topic {0}, found through {1} in {2}', topic, name, file);
-    return new vscode.MarkdownString().appendText(text);
+    return new vscode.MarkdownString(escapeMarkdown(text));
   }
 
   #summaryText(topic: string, cluster: string, summary: TopicSummary): vscode.MarkdownString {
-    const text = new vscode.MarkdownString(undefined, true);
     const warning = this.#watch.statusWarning(topic, this.#l10n);
-    text.appendText(joinLabels([this.#l10n.t('{0} on {1}', topic, cluster), warning]));
-    text.appendMarkdown('\n\n');
-    text.appendText(topicSizeText(summary, this.#l10n));
-    text.appendMarkdown('\n\n');
-    if (summary.groups.length === 0)
-      text.appendText(describeNoReaders(summary.groupCompleteness, this.#l10n));
-    for (const topicGroup of summary.groups) {
-      text.appendMarkdown('\n- ');
-      text.appendText(
+    const title = joinLabels([this.#l10n.t('{0} on {1}', topic, cluster), warning]);
+    const blocks = [title, topicSizeText(summary, this.#l10n)].map(escapeMarkdown);
+    const items = summary.groups.map((topicGroup) => {
+      const lines = [
         this.#l10n.t('{0}: {1}', topicGroup.group.groupId, topicGroupText(topicGroup, this.#l10n)),
-      );
-      for (const line of progressTooltipLines(topicGroup.progress, topicGroup.partitions, this.#l10n))
-        text.appendMarkdown('  \n  ').appendText(line);
-    }
-    if (summary.groups.length > 0 && summary.groupCompleteness !== 'complete')
-      text.appendMarkdown('\n\n').appendText(this.#l10n.t('Other groups may also read this topic.'));
-    return text;
+        ...progressTooltipLines(topicGroup.progress, topicGroup.partitions, this.#l10n),
+      ];
+      return `- ${lines.map(escapeMarkdown).join('  \n  ')}`;
+    });
+    if (items.length > 0) blocks.push(items.join('\n'));
+    else blocks.push(escapeMarkdown(describeNoReaders(summary.groupCompleteness, this.#l10n)));
+    if (items.length > 0 && summary.groupCompleteness !== 'complete')
+      blocks.push(escapeMarkdown(this.#l10n.t('Other groups may also read this topic.')));
+    return new vscode.MarkdownString(blocks.join('\n\n'));
   }
 }
 

@@ -23,6 +23,7 @@ import {
 import type { CompletionSuggestion } from '../../../formats/kafkaFile/service/suggestion.ts';
 import { topicLinks } from '../../code/topicHover.ts';
 import { languageId, parseDocument } from '../../common/blocks.ts';
+import { escapeMarkdown } from '../../common/escapeMarkdown.ts';
 import { spanToRange } from '../../common/openBlock.ts';
 import type { KafkaFileDependencies } from '../dependencies.ts';
 import type { WorkspaceEnvironments } from '../environments.ts';
@@ -133,11 +134,7 @@ async function provideHover(
   const result = getHover(context, data);
   if (result === undefined) return undefined;
   const text = new vscode.MarkdownString();
-  for (const sentence of result.sentences) {
-    // `appendText` would replace spaces with no-break spaces, which prevents wrapping. Escape the punctuation
-    // instead.
-    text.appendMarkdown(`${localize(sentence).replace(/[!-/:-@[-`{-~]/g, '\\$&')}\n\n`);
-  }
+  for (const sentence of result.sentences) text.appendMarkdown(`${escapeMarkdown(localize(sentence))}\n\n`);
   if (result.code !== undefined) text.appendCodeblock(result.code, 'text');
   const { topic } = data;
   const links = topic?.layout !== undefined && topic.isSelected ? [topicLinks(topic.name)] : [];
