@@ -66,6 +66,12 @@ describe('the layout of the Messages view', function () {
     });
   });
 
+  it('labels the time between the listed messages as a span, also in a live tail', async () => {
+    const { page } = cluster;
+    await page.goto(new URL(address, page.url()).href);
+    assert.match(await page.locator('.histo .cap').getByText(/^List/).innerText(), /^List spans /);
+  });
+
   it('keeps the options of the menu visible while they are set', async () => {
     const { page } = cluster;
     await page.goto(new URL(address, page.url()).href);

@@ -99,9 +99,7 @@ function formatBrushLength(
   const { from, until } = pendingRange ?? records.span ?? brushToRange(histogram, brush);
   const end = histogram.from + histogram.counts.length * histogram.stepMs;
   const length = numbers.age(Math.min(until, end) - Math.max(from, histogram.from));
-  return brush.until === histogram.counts.length && histogram.live
-    ? l10n.t('List: last {0}', length)
-    : l10n.t('List spans {0}', length);
+  return l10n.t('List spans {0}', length);
 }
 
 function renderBrush(

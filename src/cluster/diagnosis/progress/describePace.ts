@@ -7,12 +7,8 @@ import type { Pace, ScalingAdvice } from './pace.ts';
 
 /** Returns the rates, the time to catch up and the advice. */
 export function describePace(pace: Pace, l10n: ProgressLocalizer): string {
-  const { catchUpMs, advice } = pace;
-  const outlook =
-    catchUpMs === undefined
-      ? l10n.t('It does not catch up at this rate.')
-      : l10n.t('It catches up in about {0}.', formatEstimate(catchUpMs, l10n));
-  const sentences = [describeRates(pace, l10n), outlook];
+  const { advice } = pace;
+  const sentences = [describeRates(pace, l10n), describeOutlook(pace, l10n)];
   if (advice !== undefined) sentences.push(describeAdvice(advice, l10n));
   return sentences.join(' ');
 }
@@ -29,6 +25,16 @@ function describeRates({ processedPerSecond, arrivingPerSecond }: Pace, l10n: Pr
     return l10n.t('Works through its backlog at {0} messages/s.', processed);
   const arriving = formatRate(arrivingPerSecond, l10n);
   return l10n.t('Works through its backlog at {0} messages/s, while {1}/s arrive.', processed, arriving);
+}
+
+function describeOutlook(
+  { catchUpMs, processedPerSecond, arrivingPerSecond }: Pace,
+  l10n: Localizer,
+): string {
+  if (catchUpMs !== undefined) return l10n.t('It catches up in about {0}.', formatEstimate(catchUpMs, l10n));
+  // The rates are too close for an estimate, or their sums hide a member that falls behind.
+  if (processedPerSecond > arrivingPerSecond) return l10n.t('It catches up very slowly or not at all.');
+  return l10n.t('It does not catch up at this rate.');
 }
 
 function describeAdvice(advice: ScalingAdvice, l10n: Localizer): string {

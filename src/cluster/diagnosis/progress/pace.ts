@@ -11,7 +11,7 @@ export type ScalingAdvice =
 export interface Pace {
   readonly processedPerSecond: number;
   readonly arrivingPerSecond: number;
-  /** The time that the slowest member needs. Undefined if it does not catch up at these rates. */
+  /** The time that the slowest member needs. Undefined if it catches up very slowly or not at all. */
   readonly catchUpMs: number | undefined;
   /** Undefined if the member catches up soon, or has only just fallen behind. */
   readonly advice: ScalingAdvice | undefined;

@@ -54,7 +54,11 @@ function createTopic(l10n: Localizer): LessonStep {
       if (leaders.has(-1)) {
         return { kind: 'waiting', missing: l10n.t('Not every partition has a leader yet.') };
       }
-      return { kind: 'completed', text: l10n.t('Brokers that lead its partitions: {0}.', leaders.size) };
+      const text =
+        leaders.size === 1
+          ? l10n.t('Its partition leaders are on 1 broker.')
+          : l10n.t('Its partition leaders are on {0} brokers.', leaders.size);
+      return { kind: 'completed', text };
     },
   };
 }

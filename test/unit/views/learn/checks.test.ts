@@ -42,6 +42,11 @@ describe('lesson checks', () => {
       runCheck(lesson, 1, createHistory([{ leaders: [1, -1, 2] }])),
       /^waiting: Not every partition/,
     );
+    assert.equal(
+      runCheck(lesson, 1, createHistory([{ leaders: [1, 3, 1] }])),
+      'completed: Its partition leaders are on 2 brokers.',
+    );
+    assert.match(runCheck(lesson, 1, createHistory([{ leaders: [3, 3, 3] }])), /on 1 broker\.$/);
     const arrived = (...ends: readonly number[]) => createHistory([{ ends: [5, 0, 0] }, { ends }]);
     assert.match(runCheck(lesson, 2, arrived(9, 0, 0)), /4 of 12/);
     assert.match(runCheck(lesson, 2, arrived(17, 0, 0)), /Use different keys/);

@@ -81,6 +81,16 @@ function showPace({ pace }: GroupProgress): string {
   return describePace(pace ?? assert.fail('no pace'), englishFormatter);
 }
 
+describe('A pace without an estimate', () => {
+  it('rules out catching up only if messages arrive at least as fast as they are processed', () => {
+    const pace = { arrivingPerSecond: 3.7, catchUpMs: undefined, advice: undefined };
+    const show = (processedPerSecond: number): string =>
+      describePace({ ...pace, processedPerSecond }, englishFormatter);
+    assert.match(show(3.89), /arrive\. It catches up very slowly or not at all\.$/);
+    assert.match(show(3.7), /arrive\. It does not catch up at this rate\.$/);
+  });
+});
+
 for (const reportsFetches of [true, false])
   describe(`A member with a backlog on ${reportsFetches ? 'an Eddy' : 'another'} cluster`, () => {
     const start = (...counts: number[]): Backlog => new Backlog(counts, { reportsFetches });
