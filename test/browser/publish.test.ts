@@ -135,6 +135,14 @@ describe('the Publish view', function () {
     await note.waitFor();
   });
 
+  it('suggests the next ID after each publish, although the application publishes nothing', async () => {
+    for (const id of [9, 10, 11]) {
+      await eventually(`the key ${id}`, async () => (await field('Key').inputValue()) === String(id));
+      assert.deepEqual(JSON.parse(await readValue(page)), { id, days: 1 });
+      if (id < 11) await button(page, 'Publish').click();
+    }
+  });
+
   it('varies only the suggested IDs of copies, and resets the count with the message', async () => {
     async function publishCopies(count: number, description: string) {
       await field('Count').clear();

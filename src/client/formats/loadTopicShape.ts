@@ -6,7 +6,11 @@ import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { isJsonFormat } from '../../formats/messages/formats/readFormats.ts';
 import type { ReceivedRecord, StoredRecord } from '../../formats/messages/message.ts';
-import { pickExampleRecord, toFreshExample } from '../../formats/messages/shape/freshExample.ts';
+import {
+  type ListUsedIds,
+  pickExampleRecord,
+  toFreshExample,
+} from '../../formats/messages/shape/freshExample.ts';
 import { inferKeyField } from '../../formats/messages/shape/keyField.ts';
 import { summarizeShape, type TopicShape, type TypeShape } from '../../formats/messages/shape/topicShape.ts';
 import { groupByTrafficType } from '../../formats/messages/shape/trafficTypes.ts';
@@ -25,6 +29,12 @@ interface SampleOptions {
   listSkipped?(): Promise<readonly PublishedRange[]>;
 }
 
+interface ShapeOptions {
+  readonly includesOwn?: boolean;
+  readonly avoidsFailed?: boolean;
+  readonly listUsedIds?: ListUsedIds;
+}
+
 const maxMessages = 50;
 const maxPartitions = 10;
 const maxSampleBytes = 8 * 1024 * 1024;
@@ -40,7 +50,7 @@ export async function loadTopicShape(
   service: SampleSource & Pick<ClusterService, 'listOwnRanges' | 'eddy' | 'describeGroups' | 'metadata'>,
   topic: string,
   decoder: RecordDecoder,
-  { includesOwn = false, avoidsFailed = false } = {},
+  { includesOwn = false, avoidsFailed = false, listUsedIds }: ShapeOptions = {},
 ): Promise<TopicShape | undefined> {
   const load = async (): Promise<TopicShape | undefined> => {
     // Reading gets half of the time, so that a slow partition leaves time for the schemas of the others.
@@ -56,7 +66,7 @@ export async function loadTopicShape(
       avoidsFailed ? loadFailureCheck({ service, sample: sampleOther }, topic) : undefined,
     ]);
     const failed = new Set(records.filter((record) => check?.hasFailed(record)));
-    return await summarizeTopic(records, failed, !check?.isComplete, decoder);
+    return await summarizeTopic(records, failed, !check?.isComplete, decoder, listUsedIds);
   };
   return await new Promise((resolve) => {
     const timer = setTimeout(resolve, timeoutMs, undefined);
@@ -81,6 +91,7 @@ async function summarizeTopic(
   failed: ReadonlySet<ReceivedRecord>,
   copiesUnchecked: boolean,
   decoder: RecordDecoder,
+  listUsedIds: ListUsedIds | undefined,
 ): Promise<TopicShape | undefined> {
   const summarize = async (
     record: ReceivedRecord,
@@ -91,7 +102,8 @@ async function summarizeTopic(
       key: await decoder.inspect(record, 'key'),
       value: await decoder.inspect(record, 'value'),
     });
-    const { example, ...ids } = toFreshExample(text, record, { records, peers, typeName }, randomHex);
+    const sample = { records, peers, typeName, listUsedIds };
+    const { example, ...ids } = toFreshExample(text, record, sample, randomHex);
     return {
       ...summarizeShape(peers, example),
       ...ids,

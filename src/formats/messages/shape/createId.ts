@@ -23,7 +23,7 @@ export function endsWithUuid(id: string): boolean {
   return isUuid(id.slice(-uuidLength));
 }
 
-function incrementCounter(id: string, others: readonly (string | undefined)[]): string | undefined {
+export function incrementCounter(id: string, others: readonly (string | undefined)[]): string | undefined {
   const split = (text = ''): readonly string[] =>
     /^(\D{0,64}|[A-Za-z][\w-]{0,62}[_-])(\d{1,18})$/.exec(text)?.slice(1) ?? [];
   const [prefix, digits] = split(id);

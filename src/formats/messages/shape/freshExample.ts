@@ -35,12 +35,19 @@ const actionNames = /(?:ed|[Pp]aid|[Ss]ent|[Ss]old|Command)(?![a-z])|(?:ED|PAID|
 /** The actions that introduce a new ID. */
 const creationWords = /creat|(?<!re)(?:place|new)|regist|submit|open|start|initiat|request|receiv/i;
 
+/**
+ * Returns IDs outside the sample, which a new counter value must also exceed.
+ * @param place `key`, `value.PATH` or `header.NAME`
+ */
+export type ListUsedIds = (place: string) => readonly string[];
+
 interface ExampleSample {
   /** The decoded sample, which a new counter value must exceed. */
   readonly records: readonly ReceivedRecord[];
   /** The records that have the example's type. */
   readonly peers: readonly ReceivedRecord[];
   readonly typeName: string | undefined;
+  readonly listUsedIds?: ListUsedIds | undefined;
 }
 
 /**
@@ -75,7 +82,7 @@ export function toFreshExample(
   sample: ExampleSample,
   randomHex: RandomHex,
 ): Pick<TopicShape, 'example' | 'renewedIds' | 'copiedIds'> {
-  const { records } = sample;
+  const { records, listUsedIds = () => [] } = sample;
   const isEditable = (format: string | undefined): boolean =>
     format !== 'string(base64)' && format !== 'empty';
   const json = record.decoded?.value?.json ?? (record.value && decodeUtf8(record.value)) ?? '';
@@ -85,20 +92,21 @@ export function toFreshExample(
   const ownIds = findOwnIds(fields, record.topic).filter((field) => !refersToExisting(field, sample));
   // An ID that appears in the key, the value and a header gets the same new value in all of them.
   const replacements = new Map<string, string>();
-  const renew = (id: string | undefined, others: readonly (string | undefined)[]): void => {
-    if (id !== undefined && !replacements.has(id)) replacements.set(id, createId(id, others, randomHex));
+  const renew = (place: string, id: string | undefined, others: readonly (string | undefined)[]): void => {
+    if (id !== undefined && !replacements.has(id))
+      replacements.set(id, createId(id, [...others, ...listUsedIds(place)], randomHex));
   };
   const [key, keys] = [keyText(record), records.map(keyText)];
   const sampleFields = records.flatMap(listValueFields);
   for (const field of ownIds) {
     const id = scalarText(field);
-    renew(id, [
+    renew(`value.${field.path}`, id, [
       ...sampleFields.filter(({ path }) => path === field.path).map(scalarText),
       ...(id === key ? keys : []),
     ]);
   }
   const isReference = fields.some((field) => hasIdName(field) && scalarText(field) === key);
-  if (!isReference && new Set(keys).size === keys.length) renew(key, keys);
+  if (!isReference && new Set(keys).size === keys.length) renew('key', key, keys);
   const isRenewed = (id = ''): boolean => (replacements.get(id) ?? id) !== id;
   const renewedIds = ownIds.filter((field) => isRenewed(scalarText(field))).map(({ path }) => path);
   const copiedIds = ownIds
@@ -112,6 +120,7 @@ export function toFreshExample(
     const id = headerText(record, index) ?? undefined;
     if (id === undefined || !isMessageId(header.key)) return [header];
     renew(
+      `header.${header.key}`,
       id,
       records.map(
         (other) =>

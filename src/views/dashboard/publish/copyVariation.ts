@@ -5,7 +5,7 @@ import type { ProducerPlan } from '../../../formats/kafkaFile/plan.ts';
 import { renderSeededText } from '../../../formats/kafkaFile/render.ts';
 import type { TemplateFunctions } from '../../../formats/kafkaFile/template.ts';
 import type { MessageText } from '../../../formats/kafkaFile/variables/scope.ts';
-import { createId, endsWithUuid } from '../../../formats/messages/shape/createId.ts';
+import { createId, endsWithUuid, incrementCounter } from '../../../formats/messages/shape/createId.ts';
 import {
   findOwnIds,
   isMessageId,
@@ -78,6 +78,28 @@ export class CopyVariation {
     return new Map(entries.filter((entry): entry is [string, string] => typeof entry[1] === 'string'));
   }
 
+  /** Returns the last ID of each prefix. */
+  listLastIds(topic: string, place: string): readonly string[] {
+    return [...this.#loadCounters(), ...this.#unsavedIds]
+      .filter(([counter, id]) => counter === getCounterName(topic, place, id))
+      .map(([, id]) => id);
+  }
+
+  /** Marks the suggested IDs as used. Skips typed IDs, because they can be the maximum of their type. */
+  advanceCounters(original: Original, shape: TopicShape): void {
+    const { topic } = original.draft;
+    const found = findIds(original, shape, findTypedIds(original, shape));
+    if (found === undefined) return;
+    for (const [id, places] of groupPlacesById(found, shape)) {
+      const next = incrementCounter(id, []);
+      if (next === undefined) continue;
+      for (const { name } of places) {
+        const isHighest = incrementCounter(id, this.listLastIds(topic, name)) === next;
+        if (isHighest) this.#unsavedIds.set(getCounterName(topic, name, id), id);
+      }
+    }
+  }
+
   /** Returns undefined for a tombstone, because new keys would delete other messages. */
   plan(original: Original, shape: TopicShape | undefined): Variation | undefined {
     const found = original.draft.tombstone
@@ -112,8 +134,7 @@ export class CopyVariation {
   #createId(topic: string, id: string, places: readonly IdPlace[]): string {
     // A key such as `anna` gets a counter.
     const model = isRenewable(id) ? id : `${id}-0`;
-    const prefix = model.replace(/\d{1,18}$/, '');
-    const counters = places.map(({ name }) => `${topic} ${name} ${prefix}`);
+    const counters = places.map(({ name }) => getCounterName(topic, name, model));
     const earlierIds = [
       ...places.map(({ recentId }) => recentId),
       ...counters.flatMap((counter) => [this.#savedIds.get(counter), this.#unsavedIds.get(counter)]),
@@ -133,6 +154,10 @@ export class CopyVariation {
     this.#usedDigits.add(digits);
     return digits;
   }
+}
+
+function getCounterName(topic: string, place: string, id: string): string {
+  return `${topic} ${place} ${id.replace(/\d{1,18}$/, '')}`;
 }
 
 /** Returns the IDs of a suggested message, within the limits of a draft. */

@@ -12,7 +12,7 @@ import type { RecordDecoder } from '../../../client/formats/recordDecoder.ts';
 import type { EncoderRequest, LoadedEncoder } from '../../../client/schemas/encoder.ts';
 import { RecentEncoders } from '../../../client/schemas/recentEncoders.ts';
 import type { ProducerPlan } from '../../../formats/kafkaFile/plan.ts';
-import { emptyText, isTemplate, planProducerText } from '../../../formats/kafkaFile/producerText.ts';
+import { isTemplate, planProducerText } from '../../../formats/kafkaFile/producerText.ts';
 import { renderRecord } from '../../../formats/kafkaFile/render.ts';
 import type { TemplateFunctions } from '../../../formats/kafkaFile/template.ts';
 import { checkMessage } from '../../../formats/messages/shape/checkMessage.ts';
@@ -43,6 +43,7 @@ import {
   suggestFromMessages,
   suggestFromSaved,
   suggestWithoutMessages,
+  toDraft,
 } from './suggestDraft.ts';
 
 export interface AdvisorDependencies {
@@ -216,9 +217,11 @@ export class DraftAdvisor {
     return (text) => withKeyFromField(variation?.apply(text) ?? text, templateField);
   }
 
-  /** Adds a published draft to the known values, because `suggest` may have read an empty topic. */
-  recordPublished(draft: Draft): void {
-    this.#publishedValues.add(draft);
+  /** Records the value and the IDs of a published draft, because `suggest` skips Eddy's own messages. */
+  recordPublished(planned: PlannedDraft): void {
+    this.#publishedValues.add(planned.draft);
+    const shape = this.#getShape(planned.draft.topic);
+    if (shape !== undefined) this.#variation.advanceCounters(planned, shape);
   }
 
   /** Returns the types and the messages that `suggest` has read, and the last published draft. */
@@ -313,6 +316,7 @@ export class DraftAdvisor {
     // On the example's topic, Eddy's traffic replaces the application.
     return await loadTopicShape(service, topic, decoder, {
       avoidsFailed: true,
+      listUsedIds: (place) => this.#variation.listLastIds(topic, place),
       includesOwn: this.#deps.isExampleTopic(topic),
     });
   }
@@ -394,10 +398,6 @@ export class DraftAdvisor {
       inBackground(() => this.#deps.formSchemas.load(request, registry)),
     );
   }
-}
-
-function toDraft(topic: string, fields: SourcedSuggestion['fields']): Draft {
-  return { ...emptyText, tombstone: false, copies: 1, stopAfter: null, topic, ...fields };
 }
 
 function isSlow(found: Promise<unknown>): Promise<boolean> {

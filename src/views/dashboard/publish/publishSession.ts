@@ -276,7 +276,7 @@ export class PublishSession implements ViewSession {
     if (topic === undefined || !this.#isCurrent(prepared)) return undefined;
     const controller = new AbortController();
     this.#abortControllers.set(id, controller);
-    this.#advisor.recordPublished(draft);
+    this.#advisor.recordPublished(prepared);
     return await publish(connection.service, {
       ...prepared,
       l10n: this.#deps.formSchemas.l10n,

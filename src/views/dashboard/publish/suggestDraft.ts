@@ -8,6 +8,7 @@ import { basename } from 'node:path';
 import type { Localizer } from '../../../base/localizer.ts';
 import { shortenNames } from '../../../base/shortenNames.ts';
 import type { TopicEncoder } from '../../../client/schemas/encoder.ts';
+import { emptyText } from '../../../formats/kafkaFile/producerText.ts';
 import { schemaExampleText } from '../../../formats/kafkaFile/schemaExample.ts';
 import type { ShapeText } from '../../../formats/messages/shape/compareShape.ts';
 import type {
@@ -23,6 +24,7 @@ import type { TopicShape } from '../../../formats/messages/shape/topicShape.ts';
 import { formatNameByKind } from '../../../formats/schema/origin.ts';
 import type { RecordSide } from '../../../formats/schema/wire.ts';
 import type { DraftSuggestion } from './publishProtocol.ts';
+import type { Draft } from './publishRequests.ts';
 
 /** The encoders of the topic's default schemas. */
 type TopicEncoders = { readonly [side in RecordSide]: TopicEncoder | undefined };
@@ -166,4 +168,8 @@ export function combineSources(
 
 function describeSchemaSource({ registered, file = '' }: TopicEncoder): string {
   return registered?.subject ?? basename(file);
+}
+
+export function toDraft(topic: string, fields: SourcedSuggestion['fields']): Draft {
+  return { ...emptyText, tombstone: false, copies: 1, stopAfter: null, topic, ...fields };
 }

@@ -3,9 +3,10 @@ import { mock } from 'node:test';
 import { englishLocalizer as l10n } from '../../../../../src/base/localizer.ts';
 import { createTopicDecoder } from '../../../../../src/client/formats/createTopicDecoder.ts';
 import { noChoices } from '../../../../../src/client/schemas/topicChoices.ts';
+import { planProducerText } from '../../../../../src/formats/kafkaFile/producerText.ts';
 import type { ConfiguredSerializers } from '../../../../../src/formats/messages/shape/declaredPayload.ts';
 import type { DashboardUpdate, Draft } from '../../../../../src/views/dashboard/dashboardProtocol.ts';
-import { DraftAdvisor } from '../../../../../src/views/dashboard/publish/draftAdvisor.ts';
+import { DraftAdvisor, type PlannedDraft } from '../../../../../src/views/dashboard/publish/draftAdvisor.ts';
 import { FormTestMessages } from '../../../../../src/views/dashboard/publish/formTestMessages.ts';
 import { initialDraft } from '../../../../../webview/publish/publishState.ts';
 import { countingFunctions } from '../../../formats/kafkaFile/countingFunctions.ts';
@@ -66,6 +67,12 @@ function setup(configured?: ConfiguredSerializers, found = noPayloads) {
       ),
     );
   return { cluster, frame, posted, opened, dependencies, advisor, suggest, check, addPayments };
+}
+
+function planDraft(draft: Draft): PlannedDraft {
+  const planned = planProducerText(draft);
+  assert.ok('plan' in planned);
+  return { draft, plan: planned.plan, functions: undefined };
 }
 
 describe('DraftAdvisor', () => {
@@ -173,17 +180,17 @@ describe('DraftAdvisor', () => {
 
   it('reports unknown fields only until the form has published some', async () => {
     const { advisor, suggest } = setup();
-    advisor.recordPublished({ ...initialDraft, topic: 'logs', value: 'plain text' });
+    advisor.recordPublished(planDraft({ ...initialDraft, topic: 'logs', value: 'plain text' }));
     assert.match((await suggest('logs'))?.source ?? '', /fields are unknown/);
-    advisor.recordPublished({ ...initialDraft, topic: 'logs', value: '{"level":1}' });
+    advisor.recordPublished(planDraft({ ...initialDraft, topic: 'logs', value: '{"level":1}' }));
     assert.equal((await suggest('logs'))?.source, 'The editor suggests the fields of your last message');
   });
 
   it('retains the published fields of a topic after a tombstone, and after a publish to another topic', () => {
     const { advisor } = setup();
-    advisor.recordPublished({ ...initialDraft, topic: 'logs', value: '{"level":1}' });
-    advisor.recordPublished({ ...initialDraft, topic: 'logs', tombstone: true });
-    advisor.recordPublished({ ...initialDraft, topic: 'payments' });
+    advisor.recordPublished(planDraft({ ...initialDraft, topic: 'logs', value: '{"level":1}' }));
+    advisor.recordPublished(planDraft({ ...initialDraft, topic: 'logs', tombstone: true }));
+    advisor.recordPublished(planDraft({ ...initialDraft, topic: 'payments' }));
     assert.deepEqual(advisor.getKnownValues('logs').samples, ['{"level":1}']);
   });
 
@@ -274,6 +281,26 @@ describe('DraftAdvisor', () => {
       assert.match((await suggest('logs'))?.copyNotes?.join() ?? '', note);
     });
   }
+
+  it('suggests no counter value twice, and ignores typed and resent IDs', async () => {
+    const { cluster, advisor, suggest } = setup();
+    const message = { key: 'order-93-1', value: { orderId: 'order-93-1', eventId: 500 } };
+    await cluster.add([record(0, { topic: 'orders', ...message, headers: { messageId: '7' } })]);
+    const loadDraft = async (): Promise<Draft> => {
+      const { fields, ids = [] } = (await suggest('orders')) ?? assert.fail();
+      return { ...initialDraft, topic: 'orders', ...fields, suggestedIds: [...ids] };
+    };
+    const first = await loadDraft();
+    advisor.recordPublished(planDraft(first));
+    advisor.recordPublished(planDraft(await loadDraft()));
+    advisor.recordPublished(planDraft(first));
+    advisor.recordPublished(planDraft({ ...first, value: '{"eventId":2147483647}' }));
+    const { key, value, headers } = await loadDraft();
+    assert.deepEqual(
+      [key, JSON.parse(value), headers[0]?.value],
+      ['order-93-4', { orderId: 'order-93-4', eventId: 503 }, '10'],
+    );
+  });
 
   it('names the copied references if it renews no ID', async () => {
     const { cluster, suggest } = setup();
