@@ -2,10 +2,12 @@
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { cleanShutdownName } from '../../../../../src/cluster/broker/storage/nodeFiles.ts';
 import type { ServerOptions } from '../../../../../src/cluster/server/control.ts';
 import type { KafkaServer } from '../../../../../src/cluster/server/server.ts';
 import { startCluster } from '../../../../../src/cluster/server/startCluster.ts';
 import { MemoryFileStore } from '../../../../../src/cluster/server/storage/memoryFileStore.ts';
+import { streamSnapshot, writeSnapshot } from '../../../../../src/cluster/server/storage/snapshotFile.ts';
 import { RawClient } from '../../../../storedData/rawClient.ts';
 import { temporaryDirectory } from '../../../../unit/cluster/server/storage/temporaryDirectory.ts';
 import { useFileSystemDoubles } from '../../../../unit/fileSystemDoubles.ts';
@@ -61,6 +63,34 @@ describe('MemoryFileStore', () => {
     await after.produce('orders', ['e']);
     assert.equal((await after.read('orders')).at(-1), '4:e');
     await stop();
+  });
+
+  it('keeps the cluster ID', async () => {
+    await start();
+    const { clusterId } = server;
+    await stop();
+    await start();
+    assert.equal(server.clusterId, clusterId);
+    await stop();
+  });
+
+  it('exports running brokers as cleanly stopped', async () => {
+    await start();
+    const markers = [...server.exportData().values()].map((disk) => disk.smallFiles.has(cleanShutdownName));
+    await stop();
+    assert.deepEqual(markers, [true, true, true]);
+  });
+
+  it('copies nothing from a snapshot with unusable metadata', async () => {
+    await start();
+    const path = join(directory(), 'snapshot');
+    const firstDisk = server.exportData().get(1) ?? assert.fail('no broker');
+    writeSnapshot(path, new Map(nodeIds.map((nodeId) => [nodeId, firstDisk])));
+    await stop();
+    await assert.rejects(
+      streamSnapshot(path, { nodeIds, limitBytes: 2 ** 30, log: () => {} }, () => assert.fail('copied')),
+      /the cluster is unchanged.*belongs to broker 1/,
+    );
   });
 
   it('reports messages that were not saved in time, and continues after their offsets', async () => {

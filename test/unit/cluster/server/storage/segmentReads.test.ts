@@ -30,6 +30,8 @@ import { temporaryDirectory } from './temporaryDirectory.ts';
 const orders = { id: 'KhO9arq8kuLj1Hsp48vkng', name: 'orders' };
 const nodeIds = [1, 2];
 const configs = { ...defaultLogConfig, segmentBytes: 8_000 };
+/** No other batch fits into a segment with this one. */
+const fullSegment = createBatch(7_900);
 
 describe('a log on disk with a small cache', () => {
   const fileSystem = useFileSystemDoubles();
@@ -88,6 +90,35 @@ describe('a log on disk with a small cache', () => {
       assert.deepEqual(observe(log()), observe(model));
     }
     assert.deepEqual(lines, []);
+  });
+
+  it('skips no batch if a smaller one in the next segment would fit into the read', () => {
+    append(log(), fullSegment);
+    const start = log().logEndOffset;
+    for (const valueBytes of [1, 7_830, 1]) append(log(), createBatch(valueBytes));
+    assert.equal(log().segments.at(-1)?.baseOffset, start + 2);
+    assert.equal(log().read(start, 500, start + 3, false).bytes, createBatch(1).length);
+  });
+
+  it('reads a block that is partly in the file and partly in memory without a repair', async () => {
+    for (const target of [model, log(1), log(2)]) {
+      append(target, fullSegment);
+      append(target, createBatch(1));
+    }
+    await restart();
+    for (const target of [model, log()]) append(target, createBatch(1));
+    assertComplete();
+    assert.deepEqual(lines, []);
+  });
+
+  it('finds a timestamp in a later block if the first match is before the start offset', () => {
+    const findBatch = ({ segments: [segment] }: Log, offset: number): Buffer | undefined => {
+      assert.ok(segment);
+      const location = segment.findTimestamp(noon + 1, offset);
+      return segment.isEnd(location) ? undefined : segment.batch(location);
+    };
+    for (let offset = 0; offset < 100; offset++)
+      assert.deepEqual(findBatch(log(), offset), findBatch(model, offset));
   });
 
   it('reads no segment after a clean stop, and only the last one after a crash', async () => {
@@ -227,6 +258,10 @@ describe('a log on disk with a small cache', () => {
     assert.equal(existsSync(join(directory(), '.eddy-restore')), false);
   });
 });
+
+function createBatch(valueBytes: number): Buffer {
+  return encodeBatch({ records: [{ key: null, value: Buffer.alloc(valueBytes), timestamp: noon }] });
+}
 
 /** Appends interleaved transactions, and batches with unordered timestamps. Every call appends the same. */
 function fill(log: Log): void {

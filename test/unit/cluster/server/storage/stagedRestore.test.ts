@@ -1,6 +1,6 @@
 /** Tests that an interrupted restore leaves either the old data or the snapshot. */
 import assert from 'node:assert/strict';
-import { globSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { globSync, mkdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { completeRestore, stageRestore } from '../../../../../src/cluster/server/storage/stagedRestore.ts';
 import { temporaryDirectory } from './temporaryDirectory.ts';
@@ -29,6 +29,12 @@ describe('a staged restore', () => {
     await assert.rejects(stage('new', 'new/below-a-file'), { name: 'StorageError' });
     await completeRestore(directory());
     assert.deepEqual(listFiles(), ['node-1/old', 'node-2/old']);
+  });
+
+  it('keeps the modification times, which retention uses', async () => {
+    await stage('new');
+    await completeRestore(directory());
+    assert.equal(statSync(join(directory(), 'node-1', 'new')).mtimeMs, file.modified);
   });
 
   it('is completed after a crash between two brokers', async () => {

@@ -1,6 +1,6 @@
 /** Tests the actions on test messages, from the action to the next sample. */
 import assert from 'node:assert/strict';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { FolderScan } from '../../../../../src/analysis/workspace/folderScan.ts';
 import { englishLocalizer as l10n } from '../../../../../src/base/localizer.ts';
@@ -92,6 +92,13 @@ describe('TestMessageActions', () => {
         assert.equal((await getSaved('kept-orders')).text.value, value);
       }
     });
+
+  it('does not write through a symbolic link', async () => {
+    folder.write({ 'other.txt': '' });
+    symlinkSync(join(folder.root, 'other.txt'), getFile());
+    assert.match(await keep(order), /must be a regular file/);
+    assert.equal(readFileSync(getFile(), 'utf8'), '');
+  });
 
   it('renames a message, unless the name is empty or in use', async () => {
     folder.write({ 'test-messages.kafka': ownBlock });
