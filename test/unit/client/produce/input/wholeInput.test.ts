@@ -74,6 +74,7 @@ describe('the warning for a split payload', () => {
 
   const others: Readonly<Record<string, Input>> = {
     'one XML document per line': ['<a>1</a>\n', '<a>2</a>\n'],
+    'one empty element per line': '<a id="1"/>\n<a id="2"/>\n',
     'a declaration in each line': '<?xml version="1.0"?><a/>\n'.repeat(2),
     'an incomplete first document': '<a><b>\n<a><b/></a>\n',
     'one line of XML': '<a>1</a>\n\n',

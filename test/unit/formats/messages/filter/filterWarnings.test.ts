@@ -1,7 +1,10 @@
 /** Tests the warnings about missing fields, types and binary data, and that correct filters get none. */
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../../src/base/localizer.ts';
-import { describeFilterWarning } from '../../../../../src/formats/messages/filter/describeFilterWarning.ts';
+import {
+  describeEvaluationFailure,
+  describeFilterWarning,
+} from '../../../../../src/formats/messages/filter/describeFilterWarning.ts';
 import { compileExpression } from '../../../../../src/formats/messages/filter/expression.ts';
 import { FilterWarningCollector } from '../../../../../src/formats/messages/filter/filterWarnings.ts';
 import type { StoredRecord } from '../../../../../src/formats/messages/message.ts';
@@ -207,7 +210,8 @@ describe('suggestions for times', () => {
     const compiled = compileExpression(expression);
     if ('error' in compiled) return /Did you mean (.*)\?/.exec(compiled.error.detail)?.[1];
     const result = compiled.test(message);
-    if (typeof result === 'object' && result.suggestion) return result.suggestion;
+    if (typeof result === 'object' && result.suggestion)
+      return /Did you mean (.*)\?/.exec(describeEvaluationFailure(result, englishLocalizer))?.[1];
     return warn(expression, message)[0]?.replace(/^typeMismatch \S+ /, '');
   }
 
