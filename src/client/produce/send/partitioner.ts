@@ -60,7 +60,7 @@ export class StickyPartition {
   }
 
   #move(partitions: number): void {
-    const step = partitions > 1 && this.#current >= 0 ? 1 + Math.floor(this.#random() * (partitions - 1)) : 0;
+    const step = this.#current >= 0 ? 1 + Math.floor(this.#random() * (partitions - 1)) : 0;
     const start = this.#current >= 0 ? this.#current : Math.floor(this.#random() * partitions);
     this.#current = (start + step) % partitions;
     this.#bytes = 0;
