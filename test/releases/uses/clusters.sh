@@ -85,3 +85,8 @@ start && eddy topics --bootstrap-servers 127.0.0.1:19092
 ## start a broker for development (since 0.6.0)
 start --dev --no-file --brokers 1
 stop
+
+## limit the disk space of a broker (since 0.7.0)
+start_empty --data-dir data --disk-limit 2048
+eddy status --format json | jq '.. | .limitBytes? // empty'
+stop

@@ -80,3 +80,12 @@ eddy read loans --where 'string(value.id) == "1001"' --format json | jq .offset
 start_filled
 TZ=Asia/Seoul eddy read loans --from '2020-09-13 21:27'
 TZ=Asia/Seoul eddy read loans --where 'timestamp > timestamp("2020-09-13T21:27:00")'
+
+## read from a pasted time, and search a compact field (since 0.7.0)
+start_filled
+TZ=Asia/Seoul eddy read loans --from '2020-09-13 21:27:00,000' --format json | jq .offset
+TZ=Asia/Seoul eddy read loans --from '2020. 9. 13. 오후 9:27:00' --format json | jq .offset
+eddy read loans --from '2020-09-13T21:27+09:00[Asia/Seoul]' --format json | jq .offset
+eddy read loans --from 'Sun Sep 13 21:27:00 KST 2020' --format json | jq .offset
+eddy read loans --from may-orders-2026
+echo '{"state": "SENT"}' | eddy publish loans; eddy read loans --search '"state":"SENT"' --format json | jq .offset
