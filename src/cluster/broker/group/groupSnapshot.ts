@@ -62,14 +62,14 @@ function snapshotMembers(group: AnyGroup, topics: TopicDirectory): readonly Memb
         instanceId: metadata.instanceId ?? undefined,
         isAwaited: state === 'unrevoked',
         subscription: metadata.subscribedTopicNames,
-        assignment: toNamedPartitions(assigned.keys(), topics),
+        assignment: toTopicPartitions(assigned.keys(), topics),
       }));
     case 'share':
       return Array.from(group.members.values(), ({ memberId, metadata, partitions }) => ({
         memberId,
         clientId: metadata.clientId,
         subscription: metadata.subscribedTopicNames,
-        assignment: toNamedPartitions(partitions, topics),
+        assignment: toTopicPartitions(partitions, topics),
       }));
     case 'streams':
       return snapshotStreamsMembers(group, topics);
@@ -85,7 +85,7 @@ function snapshotClassicMembers(group: ClassicGroup, topics: TopicDirectory): re
     instanceId: identity.groupInstanceId ?? undefined,
     isAwaited: group.state === 'PreparingRebalance' && !isAwaitingJoin,
     subscription: isConsumer ? (decodeTopics(terms.protocols[0]?.metadata ?? Buffer.alloc(0)) ?? []) : [],
-    assignment: isConsumer ? toNamedPartitions(readAssignment(assignment, topics) ?? [], topics) : [],
+    assignment: isConsumer ? toTopicPartitions(readAssignment(assignment, topics) ?? [], topics) : [],
   }));
 }
 
@@ -110,7 +110,7 @@ function snapshotStreamsMembers(group: StreamsGroup, topics: TopicDirectory): re
   }));
 }
 
-function toNamedPartitions(keys: Iterable<string>, topics: TopicDirectory): readonly TopicPartition[] {
+function toTopicPartitions(keys: Iterable<string>, topics: TopicDirectory): readonly TopicPartition[] {
   return groupByNamedTopic(keys, topics).flatMap(({ topicName, partitions }) =>
     partitions.map((partition) => ({ topic: topicName, partition })),
   );
