@@ -61,7 +61,7 @@ export function describeDoubtfulTime(text: string, l10n: Localizer): string | un
   if (problem === undefined) return undefined;
   const time = parseTime(text, { zone: 'local' });
   if (time === undefined) return undefined;
-  return `${l10n.t('{0} is read as {1}.', text, new Date(time).toISOString())} ${problem(l10n)}`;
+  return `${problem(l10n)} ${l10n.t('{0} is read as {1}.', text, new Date(time).toISOString())}`;
 }
 
 /** Returns true if `hasUtcDates` gives the text another meaning than the local zone does. */

@@ -203,7 +203,7 @@ describe('a message file', () => {
   it('causes a warning if it has an ambiguous zone', async () => {
     for (const clock of ['14:05', '14:05:00.123']) {
       const { warnings } = await readCsv('2026-03-04 14:05 GMT', `2026-03-04 ${clock} CST`);
-      assert.match(warnings.join(), /^Line 3: .* is read as 2026-03-04T20:05.*CST is ambiguous/);
+      assert.match(warnings.join(), /^Line 3: .*CST is ambiguous.*is read as 2026-03-04T20:05/);
     }
   });
 

@@ -37,7 +37,7 @@ function warn(expression: string, ...records: readonly StoredRecord[]): readonly
 describe('warnings about times', () => {
   it('reports how an ambiguous zone is read', () => {
     const warnings = warn('timestamp > timestamp("Wed Mar 04 14:05:00 CST 2026")', order);
-    assert.match(warnings.join(), /is read as 2026-03-04T20:05.*CST is ambiguous/);
+    assert.match(warnings.join(), /CST is ambiguous.*is read as 2026-03-04T20:05/);
   });
 
   it('accepts a clear zone, and any text that is not converted', () => {
