@@ -306,6 +306,13 @@ describe('a topic with several types', () => {
     );
   });
 
+  it('renews a key that is not in the value, unless the keys repeat', async () => {
+    const loadKeys = (...keys: readonly string[]) =>
+      load(keys.map((key, offset) => record(offset, { key, value: { size: 3 } })));
+    assert.equal((await loadKeys('7', '8')).example.key, '9');
+    assert.equal((await loadKeys('7', '7', '8')).example.key, '8');
+  });
+
   it('keeps an ID whose field repeats', async () => {
     const shape = await load(
       [7, 7, 8].map((potId, offset) => event(offset, 'Pot', { potId, eventId: offset })),
