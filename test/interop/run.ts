@@ -5,10 +5,10 @@
  * fails against it is wrong. Requires Java 17, Maven and kcat. Uses Python and Go if they are installed.
  */
 import { spawn } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { existsSync, globSync } from 'node:fs';
 import { join } from 'node:path';
 import { isInstalled } from './clients/command.ts';
-import { installJars } from './installJars.ts';
+import { resolveJars } from './mavenJars.ts';
 import { pythonWithClients, pythonWithFrameworks } from './pythonEnvironment.ts';
 
 const root = join(import.meta.dirname, '../..');
@@ -101,6 +101,8 @@ const steps: readonly Step[] = [
   ['SARIF and JUnit output against third-party tools', () => runTests(eddyCluster(), linter, runner)],
 ];
 
+// Maven ends before the optimising compiler pays off.
+process.env.MAVEN_OPTS ??= '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC';
 process.env.NODE_COMPILE_CACHE ??= join(root, 'node_modules/.cache/node');
 await requireCommands();
 await Promise.all([installJars(), installSharedPythonEnvironments()]);
@@ -114,6 +116,13 @@ const passed = outcomes.reduce((sum, outcome) => sum + outcome.passed, 0);
 const failed = outcomes.reduce((sum, outcome) => sum + outcome.failed, 0);
 console.log(`\n${passed} passed, ${failed} failed`);
 process.exit(failed === 0 ? 0 : 1);
+
+/** Runs before the steps, because Maven's local repository is not safe for concurrent downloads. */
+async function installJars(): Promise<void> {
+  const benchmarkOnly = ['java-embedded/pom.xml'];
+  for (const pom of globSync('*/pom.xml', { cwd: import.meta.dirname, exclude: benchmarkOnly }))
+    await resolveJars(join(import.meta.dirname, pom));
+}
 
 /** Runs before the steps, because two of them would otherwise install into the same folder. */
 async function installSharedPythonEnvironments(): Promise<void> {
