@@ -1,5 +1,6 @@
-/** Selects the tests for a list of changed files. None of these tests needs a build. */
+/** Selects the tests for a list of changed files. */
 import type { RelatedTests } from '../mutate/relatedTests.ts';
+import { findTests } from './findTests.ts';
 
 export interface TestSelection {
   readonly tests: readonly string[];
@@ -12,20 +13,33 @@ const readingTests: readonly (readonly [paths: RegExp, test: string])[] = [
   [/\.md$/, 'test/unit/docs.test.ts'],
   [/^docs\//, 'test/unit/manual.test.ts'],
   [/^(l10n\/|package\.nls)/, 'test/unit/l10n.test.ts'],
+  [/^package\.json$/, 'test/unit/manifest.test.ts'],
   [/^test\/simulation\/scenarios\//, 'test/simulation/scenarios.test.ts'],
 ];
 
+/** These quick tests check every file, text, command or option, so any change of the source can fail them. */
+const projectWideTests: readonly string[] = [
+  'test/tidy.test.ts',
+  'test/unit/cli/help/help.test.ts',
+  'test/unit/l10n.test.ts',
+  'test/unit/manifest.test.ts',
+  'test/unit/manual.test.ts',
+  'test/unit/views/commands/palette.test.ts',
+];
+
+const allTests: ReadonlySet<string> = new Set(findTests(['**/*']));
+
 export function selectTests(changed: readonly string[], related: RelatedTests): TestSelection {
-  const tests = changed.flatMap((path) => findTests(path, related));
-  if (changed.some((path) => /^(src|webview)\/.*\.ts$/.test(path)))
-    tests.push('test/tidy.test.ts', 'test/unit/l10n.test.ts');
+  const tests = changed.flatMap((path) => findGuardingTests(path, related));
+  if (changed.some((path) => /^(src|webview)\/.*\.ts$/.test(path))) tests.push(...projectWideTests);
   return {
     tests: [...new Set(tests)].sort(),
-    untested: changed.filter((path) => findTests(path, related).length === 0),
+    untested: changed.filter((path) => findGuardingTests(path, related).length === 0),
   };
 }
 
-function findTests(path: string, related: RelatedTests): readonly string[] {
+function findGuardingTests(path: string, related: RelatedTests): readonly string[] {
+  if (allTests.has(path)) return [path];
   if (!path.endsWith('.ts'))
     return readingTests.filter(([paths]) => paths.test(path)).map(([, test]) => test);
   const near = related.findNear(path);

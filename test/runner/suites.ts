@@ -1,6 +1,7 @@
 /** The suites of `test/run.ts`, and the processes that run each of them. */
-import { globSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { findTests } from './findTests.ts';
 
 /** One process: an npm script, which counts as one test, or mocha with some test files. */
 export interface Job {
@@ -16,7 +17,13 @@ export interface Job {
   readonly files: readonly string[];
 }
 
-export type Suite = (typeof quickSuites | typeof slowSuites)[number] | 'soak' | 'oldest' | 'build';
+export type Suite =
+  | (typeof quickSuites | typeof slowSuites)[number]
+  | 'soak'
+  | 'oldest'
+  | 'build'
+  | 'interop'
+  | 'wine';
 
 /** The suites of `npm test`. They need no browser and download nothing. */
 const quickSuites = [
@@ -74,12 +81,22 @@ export function selectJobs(names: readonly string[]): readonly Job[] {
   return [...jobs, ...oldestJobs].filter(({ suite }) => suites.has(suite));
 }
 
+/** Returns the jobs that run exactly these test files, each in the way that its suite runs it. */
+export function selectFileJobs(selected: readonly string[]): readonly Job[] {
+  const jobs = removeRepeatedFiles([...listJobs(), mochaJob('interop', 'waiting', 'interop/**/*')])
+    .map((job) => ({ ...job, files: job.files.filter((file) => selected.includes(file)) }))
+    .filter(({ files }) => files.length > 0);
+  const wineFiles = selected.filter((file) => file.startsWith('test/wine/'));
+  if (wineFiles.length === 0) return jobs;
+  return [...jobs, scriptJob('wine', `test:wine -- ${wineFiles.join(' ')}`)];
+}
+
 /** A file belongs to the first job that matches it. */
 function listJobs(): readonly Job[] {
   const seeded = '{cluster,transactions,*Group,fastRejoin,smallCache,quorum,mutationSeeds}';
   const workbenchFiles = new Set([
     ...slowestWorkbenchFiles.map((name) => `test/e2e/${name}.test.ts`),
-    ...findTests('e2e/*'),
+    ...findTests(['e2e/*']),
   ]);
   return [
     mochaJob('histories', 'computing', `simulation/${seeded}`),
@@ -106,7 +123,7 @@ function listJobs(): readonly Job[] {
     ...[...workbenchFiles].map(
       (file): Job => ({ suite: 'e2e', kind: 'workbench', title: file, files: [file] }),
     ),
-    ...findTests('browser/*').map(
+    ...findTests(['browser/*']).map(
       (file): Job => ({ suite: 'browser', kind: 'browser', title: file, files: [file] }),
     ),
   ];
@@ -144,15 +161,9 @@ function removeRepeatedFiles(jobs: readonly Job[]): readonly Job[] {
 }
 
 function mochaJob(suite: Suite, kind: Job['kind'], pattern: string): Job {
-  return { suite, kind, title: `test/${pattern}`, files: findTests(pattern) };
+  return { suite, kind, title: `test/${pattern}`, files: findTests([pattern]) };
 }
 
 export function scriptJob(suite: Suite, script: string): Job {
   return { suite, kind: 'computing', title: `npm run ${script}`, script, files: [] };
-}
-
-function findTests(pattern: string): readonly string[] {
-  return globSync(`test/${pattern}.test.ts`, { cwd: root })
-    .map((file) => file.replaceAll('\\', '/'))
-    .sort();
 }

@@ -1,9 +1,9 @@
 /** `npm run test:changes [-- COMMIT]` formats, checks and tests the files that changed since that commit. */
-import { resolve } from 'node:path';
 import { RelatedTests } from '../mutate/relatedTests.ts';
 import { listChangedFiles, runBiome } from './changedFiles.ts';
+import { runSuites } from './runSuites.ts';
 import { selectTests } from './selectTests.ts';
-import { type Job, scriptJob } from './suites.ts';
+import { scriptJob, selectFileJobs } from './suites.ts';
 import { TestRun } from './testRun.ts';
 
 const [commit = 'HEAD'] = process.argv.slice(2);
@@ -18,15 +18,14 @@ if (changed.length === 0) {
 }
 if (!runBiome(changed, '--write')) process.exit(1);
 
-process.env.NODE_COMPILE_CACHE ??= resolve('node_modules/.cache/node');
-// Start clusters from the sources, because the last build is outdated.
+// Start clusters from the sources, because most changes need no build, and the last one is outdated.
 process.env.EDDY_CLUSTER ??= 'eddy';
 const { tests, untested } = selectTests(changed, new RelatedTests('.'));
-const jobs: Job[] = [
+const jobs = [
   scriptJob('types', 'check:types -- --incremental --tsBuildInfoFile node_modules/.cache/types.json'),
+  ...selectFileJobs(tests),
 ];
-if (tests.length > 0) jobs.push({ suite: 'unit', kind: 'computing', title: 'related tests', files: tests });
 const run = new TestRun(jobs);
-await run.runAll(jobs, jobs.length);
+await runSuites(run, jobs);
 for (const path of untested) run.print(`not tested: ${path}`);
 process.exitCode = run.finish() ? 0 : 1;

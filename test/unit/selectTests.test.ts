@@ -2,7 +2,9 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { RelatedTests } from '../mutate/relatedTests.ts';
+import { findTests } from '../runner/findTests.ts';
 import { selectTests } from '../runner/selectTests.ts';
+import { selectFileJobs } from '../runner/suites.ts';
 
 describe('selectTests', () => {
   let related: RelatedTests;
@@ -18,11 +20,23 @@ describe('selectTests', () => {
     assert.ok(!tests.some((test) => test.startsWith('test/integration/')));
   });
 
-  it('selects a changed test and the test of a page, and reports a test that needs a build', () => {
-    const changed = ['README.md', 'test/unit/selectTests.test.ts', 'test/e2e/stock.test.ts'];
-    assert.deepEqual(selectTests(changed, related), {
-      tests: ['test/unit/docs.test.ts', 'test/unit/selectTests.test.ts'],
-      untested: ['test/e2e/stock.test.ts'],
+  it('selects the tests of all commands for a change of one command', () => {
+    const { tests } = selectTests(['src/cli/wait/waitCommand.ts'], related);
+    assert.ok(tests.includes('test/unit/cli/help/help.test.ts'));
+    assert.ok(tests.includes('test/unit/manual.test.ts'));
+  });
+
+  it('selects the test of a page, and reports a file without a test', () => {
+    assert.deepEqual(selectTests(['README.md', 'LICENSE', 'test/unit/deleted.test.ts'], related), {
+      tests: ['test/unit/docs.test.ts'],
+      untested: ['LICENSE', 'test/unit/deleted.test.ts'],
     });
+  });
+
+  it('runs every edited test once, in every suite', () => {
+    const edited = findTests(['**/*']);
+    const jobs = selectFileJobs(selectTests(edited, related).tests);
+    const args = jobs.flatMap(({ script, files }) => script?.split(' ') ?? files);
+    assert.deepEqual(args.filter((arg) => arg.endsWith('.test.ts')).sort(), edited);
   });
 });
