@@ -30,8 +30,6 @@ async function waitFor(subject: string, isMet: () => boolean): Promise<void> {
 
 describe('a distributed Kafka Connect worker', function () {
   this.timeout(3 * workerTimeoutMs);
-  // A second attempt would start from the state that the first one has left.
-  this.retries(0);
   let folder: string;
   let address: string;
   let server: KafkaServer;

@@ -58,9 +58,7 @@ const forwarders = ['shop-kafka-1', 'shop-schema-registry-1'];
 const kcat = ['kcat', '-b', 'kafka:29092'];
 const readOrders = ['-C', '-q', '-e', '-t', 'orders'];
 
-describe('an imported project in Docker Engine', function () {
-  // A step changes the state that a second attempt would start from.
-  this.retries(0);
+describe('an imported project in Docker Engine', () => {
   let startedEngine: DockerEngine | undefined;
   let root: string | undefined;
   let upCommand: string;

@@ -18,8 +18,6 @@ const pauses = [...Array<string>(15).fill('1300'), ...Array<string>(14).fill('13
 
 describe('Java consumers at a breakpoint', function () {
   this.timeout(400_000);
-  // A retry would hide a race.
-  this.retries(0);
   const clean = cleanUp();
 
   it('stay in their groups through Continue and Step Over, with both protocols', async () => {

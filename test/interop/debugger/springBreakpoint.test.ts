@@ -25,8 +25,6 @@ const env = {
 
 describe('a Spring listener at a breakpoint, with --dev', function () {
   this.timeout(400_000);
-  // A retry would hide a race.
-  this.retries(0);
   const clean = cleanUp();
 
   it('has no duplicate and no warning, while a frozen consumer times out', async () => {

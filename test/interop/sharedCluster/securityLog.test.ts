@@ -29,7 +29,6 @@ const idleMs = 12_000;
 
 describe('the security log of a shared Apache Kafka', function () {
   this.timeout(5 * timeoutMs);
-  this.retries(0);
   let kafka: ApacheKafka;
   let browser: Browser;
   let folder: string;

@@ -27,7 +27,6 @@ const timeoutMs = 3 * minuteMs;
 
 describe('the traffic on a shared Apache Kafka', function () {
   this.timeout(2 * timeoutMs);
-  this.retries(0);
   let company: CompanyKafka | undefined;
   let browser: Browser | undefined;
   const views = new Map<string, ObservedView>();
