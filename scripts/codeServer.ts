@@ -5,6 +5,7 @@
  */
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import {
+  copyFileSync,
   existsSync,
   lstatSync,
   mkdirSync,
@@ -23,7 +24,10 @@ import { runQuietly } from './runQuietly.ts';
 import { shellCommand } from './shellCommand.ts';
 import { offlineSettings } from './workbenchSettings.ts';
 
-/** `engines` in `package.json` also allows VS Code 1.101 and 1.102, but CI's registry has neither. */
+/**
+ * `engines` in `package.json` also allows VS Code 1.101 and 1.102, but CI's registry has neither. Later
+ * versions than `newest` have a pnpm lockfile, which npm cannot read.
+ */
 const versions = { newest: '4.139.1', oldest: '4.103.2' };
 export const codeServerCache = join(
   process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache'),
@@ -106,20 +110,31 @@ export function removeInterruptedDownloads(cache: string): void {
 }
 
 async function downloadCodeServer(folder: string): Promise<void> {
+  // npm 12 ignores the lockfile of a dependency, so code-server is unpacked and installed as a project.
+  const server = join(folder, 'node_modules', 'code-server');
+  const archive = `code-server-${getVersion()}.tgz`;
+  mkdirSync(server, { recursive: true });
+  await runNpm(server, 'pack', `code-server@${getVersion()}`);
+  await runQuietly('tar', ['-xzf', archive, '--strip-components=1'], { cwd: server });
+  rmSync(join(server, archive));
   // Earlier versions of argon2 have no binary unless their install script runs.
-  const overrides = usesOldestWorkbench() ? { argon2: '0.44.0' } : {};
-  writeFileSync(join(folder, 'package.json'), JSON.stringify({ private: true, overrides }));
-  // Skip install scripts. The native modules that they compile (a keychain and a log writer) are not used
-  // here.
-  const install = (cwd: string, ...extraArgs: string[]): Promise<void> => {
-    const args = ['install', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error', ...extraArgs];
-    return runQuietly(...shellCommand('npm', args, { cwd, env: npmEnvironment() }));
-  };
-  await install(folder, '--save-exact', `code-server@${getVersion()}`);
-  const code = join(folder, 'node_modules', 'code-server', 'lib', 'vscode');
-  await install(code, '--omit=dev');
-  await install(join(code, 'extensions'), '--omit=dev');
+  const replacements = usesOldestWorkbench() ? ['argon2@0.44.0'] : [];
+  await installShrinkwrap(server, ...replacements);
+  await installShrinkwrap(join(server, 'lib', 'vscode'));
+  await installShrinkwrap(join(server, 'lib', 'vscode', 'extensions'));
   writeFileSync(join(folder, 'ready'), `${getVersion()}\n`);
+}
+
+/** Installs the versions in the folder's `npm-shrinkwrap.json`. npm 12 reads only `package-lock.json`. */
+export async function installShrinkwrap(folder: string, ...replacements: string[]): Promise<void> {
+  copyFileSync(join(folder, 'npm-shrinkwrap.json'), join(folder, 'package-lock.json'));
+  await runNpm(folder, 'install', '--omit=dev', '--no-audit', '--no-fund', ...replacements);
+}
+
+/** Skips install scripts. The native modules that they compile (a keychain and a log writer) are not used. */
+function runNpm(cwd: string, ...args: string[]): Promise<void> {
+  const options = { cwd, env: npmEnvironment() };
+  return runQuietly(...shellCommand('npm', [...args, '--ignore-scripts', '--loglevel=error'], options));
 }
 
 /** Returns the size of a file or folder in bytes. A path that npm removes during the walk counts as 0. */
