@@ -29,12 +29,31 @@ const install = [
 ];
 
 if (isNpm && !isGitDependency) {
-  runNpm(process.execPath, install);
-  // An installed Node may be running this script, and Windows cannot replace a running program.
-  if (!existsSync('node_modules/node/bin')) runNpm(process.execPath, ['rebuild', 'node']);
-  if (findMissingTool() !== undefined) runNpm(resolve('node_modules/node/bin/node'), install);
+  installTools(process.execPath);
+  const nodePath = installNode();
+  if (findMissingTool() !== undefined) installTools(nodePath);
   const missingTool = findMissingTool();
   if (missingTool !== undefined) fail(`npm has skipped ${missingTool}`);
+}
+
+function installTools(nodePath) {
+  if (runNpm(nodePath, install) !== 0) fail(`"npm ${install.join(' ')}" failed`);
+}
+
+/** Returns the path of the pinned Node, or of the user's own Node if the download fails. */
+function installNode() {
+  const pinnedPath = resolve('node_modules/node/bin/node');
+  // An installed Node may be running this script, and Windows cannot replace a running program.
+  if (!existsSync(pinnedPath)) runNpm(process.execPath, ['rebuild', 'node']);
+  if (existsSync(pinnedPath)) return pinnedPath;
+  const version = process.versions.node;
+  // The scripts use `import.meta.main`, which Node 24.2 added.
+  if (version.localeCompare('24.2', 'en', { numeric: true }) < 0)
+    fail(
+      `the download of Node.js failed. Without it, you need Node.js 24.2 or later, but you have ${version}`,
+    );
+  console.warn(`The download of Node.js failed. Eddy's scripts will use your Node.js ${version} instead.`);
+  return process.execPath;
 }
 
 /** npm reports no error if it cannot install an optional package. */
@@ -44,8 +63,7 @@ function findMissingTool() {
 }
 
 function runNpm(nodePath, args) {
-  const { status } = spawnSync(nodePath, [process.env.npm_execpath, ...args], { stdio: 'inherit' });
-  if (status !== 0) fail(`"npm ${args.join(' ')}" failed`);
+  return spawnSync(nodePath, [process.env.npm_execpath, ...args], { stdio: 'inherit' }).status;
 }
 
 function fail(reason) {
