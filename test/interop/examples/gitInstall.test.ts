@@ -22,7 +22,8 @@ describe('npm install with a Git URL', function () {
   it('installs Eddy from its repository into an empty folder, without the large tools', async () => {
     writeFileSync(join(folder, 'package.json'), '{}');
     const cache = `--cache=${join(folder, 'cache')}`;
-    await runInFolder('npm', 'install', cache, '--no-audit', '--no-fund', '--silent', `git+file://${root}`);
+    const options = ['--save-dev', '--allow-git=root', '--no-audit', '--no-fund', '--silent'];
+    await runInFolder('npm', 'install', cache, ...options, `git+file://${root}`);
     const downloads = await runInFolder('npm', 'cache', 'ls', cache);
     assert.match(downloads, /esbuild/);
     assert.doesNotMatch(downloads, /chromium|vsce|biome/);
