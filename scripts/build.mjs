@@ -7,6 +7,7 @@ import { dirname } from 'node:path';
 import { brotliCompressSync, constants } from 'node:zlib';
 import { builds, copiedFiles, editorBuilds } from './build/bundles.mjs';
 import { createNotices } from './build/notices.mjs';
+import { createWatchReporter } from './build/watchReporter.mjs';
 
 // npm 10 runs `prepare` even for `npm pack --ignore-scripts`. The tests pack the bundles while they use them.
 if (process.env.npm_command === 'pack' && process.env.npm_config_ignore_scripts === 'true') process.exit(0);
@@ -38,11 +39,16 @@ for (const [target, source] of copies) {
 }
 
 const mode = { minify: production, sourcemap: production ? false : 'linked' };
-const contexts = await Promise.all(selected.map((name) => context({ ...builds[name], ...mode })));
 if (watch) {
-  await Promise.all(contexts.map((buildContext) => buildContext.watch()));
   console.log(`watching: ${selected.join(', ')}`);
+  const createReporterPlugin = createWatchReporter(selected);
+  for (const name of selected) {
+    const plugins = [...(builds[name].plugins ?? []), createReporterPlugin(name)];
+    const buildContext = await context({ ...builds[name], ...mode, plugins, logLevel: 'silent' });
+    await buildContext.watch();
+  }
 } else {
+  const contexts = await Promise.all(selected.map((name) => context({ ...builds[name], ...mode })));
   const bundledFiles = (await Promise.all(contexts.map(buildOnce))).flat();
   // npm sets the executable bit only when it links a command, so restore it after a build.
   if (selected.includes('cli')) await chmod('dist/cli.cjs', 0o755);
