@@ -79,3 +79,24 @@ jobs:
             dist/vsix/*.vsix
             eddy-kafka-*.tgz
           if-no-files-found: error
+
+  desktop:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, windows-latest, macos-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+          cache: npm
+      - run: npm ci --no-audit --no-fund
+      - name: Run the smoke test in desktop VS Code, on a virtual display
+        if: runner.os == 'Linux'
+        run: xvfb-run --auto-servernum npm run test:desktop
+      - name: Run the smoke test in desktop VS Code
+        if: runner.os != 'Linux'
+        run: npm run test:desktop
