@@ -81,14 +81,26 @@ export function selectJobs(names: readonly string[]): readonly Job[] {
   return [...jobs, ...oldestJobs].filter(({ suite }) => suites.has(suite));
 }
 
-/** Returns the jobs that run exactly these test files, each in the way that its suite runs it. */
-export function selectFileJobs(selected: readonly string[]): readonly Job[] {
-  const jobs = removeRepeatedFiles([...listJobs(), mochaJob('interop', 'waiting', 'interop/**/*')])
-    .map((job) => ({ ...job, files: job.files.filter((file) => selected.includes(file)) }))
+/**
+ * Returns the jobs that run exactly the selected test files, each in the way that its suite runs it. An edited
+ * file runs all its cases, because a short run could skip the edited case.
+ */
+export function selectFileJobs(selected: readonly string[], edited: readonly string[]): readonly Job[] {
+  const fullJobs = listFullJobs().map((job) => retainFiles(job, edited));
+  const jobs = removeRepeatedFiles([
+    ...fullJobs,
+    ...listJobs(),
+    mochaJob('interop', 'waiting', 'interop/**/*'),
+  ])
+    .map((job) => retainFiles(job, selected))
     .filter(({ files }) => files.length > 0);
   const wineFiles = selected.filter((file) => file.startsWith('test/wine/'));
   if (wineFiles.length === 0) return jobs;
   return [...jobs, scriptJob('wine', `test:wine -- ${wineFiles.join(' ')}`)];
+}
+
+function retainFiles(job: Job, retained: readonly string[]): Job {
+  return { ...job, files: job.files.filter((file) => retained.includes(file)) };
 }
 
 /** A file belongs to the first job that matches it. */

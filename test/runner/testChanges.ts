@@ -23,7 +23,7 @@ process.env.EDDY_CLUSTER ??= 'eddy';
 const { tests, untested } = selectTests(changed, new RelatedTests('.'));
 const jobs = [
   scriptJob('types', 'check:types -- --incremental --tsBuildInfoFile node_modules/.cache/types.json'),
-  ...selectFileJobs(tests),
+  ...selectFileJobs(tests, changed),
 ];
 const run = new TestRun(jobs);
 await runSuites(run, jobs);

@@ -33,9 +33,15 @@ describe('selectTests', () => {
     });
   });
 
+  it('runs all cases of a long test only if it was edited', () => {
+    const files = ['test/unit/formats/protocol/roundTrip.test.ts'];
+    assert.equal(selectFileJobs(files, files)[0]?.suite, 'full');
+    assert.equal(selectFileJobs(files, [])[0]?.suite, 'unit');
+  });
+
   it('runs every edited test once, in every suite', () => {
     const edited = findTests(['**/*']);
-    const jobs = selectFileJobs(selectTests(edited, related).tests);
+    const jobs = selectFileJobs(selectTests(edited, related).tests, edited);
     const args = jobs.flatMap(({ script, files }) => script?.split(' ') ?? files);
     assert.deepEqual(args.filter((arg) => arg.endsWith('.test.ts')).sort(), edited);
   });
