@@ -133,8 +133,8 @@ export type RecordBytesTest = (
   end: number,
 ) => boolean;
 
-/** The default limit for a batch's uncompressed size. */
-const defaultMaxBytes = 64 * 1024 * 1024;
+/** The default limit for a batch's uncompressed size. Eddy publishes values of up to 100 MiB. */
+const defaultMaxBytes = 128 * 1024 * 1024;
 /** A record has at least a length, attributes, two deltas, two lengths and a header count. */
 const minRecordBytes = 7;
 

@@ -5,6 +5,10 @@ export interface LogConfig {
   readonly cleanupPolicy: readonly ('delete' | 'compact')[];
   /** `segment.bytes`: a segment is rolled before it exceeds this size. */
   readonly segmentBytes: number;
+  /**
+   * True if a batch above `segmentBytes` is rejected, as in Kafka. Otherwise it gets its own segment.
+   */
+  readonly limitsBatchToSegment: boolean;
   /** `segment.ms`: a segment is rolled when a record is this much newer than its first record. */
   readonly segmentMs: number;
   /** `segment.jitter.ms`: the maximum random time that is subtracted from `segment.ms`. */
@@ -46,6 +50,7 @@ export interface LogConfig {
 export const defaultLogConfig: LogConfig = {
   cleanupPolicy: ['delete'],
   segmentBytes: 1024 * 1024 * 1024,
+  limitsBatchToSegment: true,
   segmentMs: 7 * 24 * 3600 * 1000,
   segmentJitterMs: 0,
   retentionMs: 7 * 24 * 3600 * 1000,

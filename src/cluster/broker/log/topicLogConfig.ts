@@ -12,6 +12,8 @@ export function topicLogConfig(configs: BrokerConfigs, overrides: ReadonlyMap<st
     ...defaultLogConfig,
     cleanupPolicy: (['delete', 'compact'] as const).filter((policy) => policies.includes(policy)),
     segmentBytes: getNumber('segment.bytes'),
+    // Eddy lowers the brokers' segment size, which must not limit the size of a message.
+    limitsBatchToSegment: overrides.has('segment.bytes'),
     segmentMs: getNumber('segment.ms'),
     segmentJitterMs: getNumber('segment.jitter.ms'),
     retentionMs: getNumber('retention.ms'),

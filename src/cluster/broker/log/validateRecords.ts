@@ -119,7 +119,7 @@ function validateBatch(
   }
   // A Raft batch is atomic and can be neither split nor rejected. If it is larger than `segment.bytes`, it
   // gets its own segment.
-  if (origin !== 'raft' && size > config.segmentBytes) {
+  if (origin !== 'raft' && config.limitsBatchToSegment && size > config.segmentBytes) {
     const message = `Record batch of ${size} bytes exceeds segment.bytes, ${config.segmentBytes}`;
     return { error: errorCodes.RECORD_LIST_TOO_LARGE, message };
   }
