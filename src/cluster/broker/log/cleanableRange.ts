@@ -15,8 +15,9 @@ export interface CleanableRange {
 }
 
 /**
- * Returns the range to clean. Returns undefined unless `min.cleanable.dirty.ratio` is exceeded or a dirty
- * record is older than `max.compaction.lag.ms`.
+ * Returns the range to clean. Returns undefined unless `min.cleanable.dirty.ratio` is exceeded, a dirty
+ * record is older than `max.compaction.lag.ms`, or the previous round has filled its offset map. That map is
+ * much smaller than Kafka's, so several rounds do the work of one round in Kafka.
  */
 export function findCleanableRange(log: Log, highWatermark: number, now: number): CleanableRange | undefined {
   const { configs, firstDirtyOffset, segments } = log;
@@ -27,7 +28,8 @@ export function findCleanableRange(log: Log, highWatermark: number, now: number)
   const cleanBytes = totalBytes(segments.filter(({ baseOffset }) => baseOffset < firstDirtyOffset));
   if (dirtyBytes === 0 || firstDirtyOffset >= upperBound) return undefined;
   const dirtyRatio = dirtyBytes / (dirtyBytes + cleanBytes);
-  const shouldClean = dirtyRatio > configs.minCleanableDirtyRatio || isOverdue(log, now);
+  const shouldClean =
+    log.cleaner.isUnfinished || dirtyRatio > configs.minCleanableDirtyRatio || isOverdue(log, now);
   return shouldClean ? { firstDirtyOffset, upperBound, dirtyRatio } : undefined;
 }
 

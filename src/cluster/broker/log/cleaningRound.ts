@@ -4,7 +4,7 @@
  * without the older records of those keys.
  *
  * The work is split into small steps so that a large log does not block the broker. Between steps, the log is
- * consistent and can be read and appended to. A truncation of the log ends the round.
+ * consistent and can be read and appended to. A truncation or a repair of the log ends the round.
  */
 import { isControl, readBaseOffset, readLastOffset } from '../../../formats/protocol/recordBatch.ts';
 import { ChunkWriter } from './chunkWriter.ts';
@@ -31,7 +31,7 @@ export class CleaningRound {
   readonly #log: Log;
   readonly #range: CleanableRange;
   readonly #now: number;
-  readonly #initialTruncationCount: number;
+  readonly #initialRewindCount: number;
   readonly #work: Generator<void, void, void>;
   readonly #maxKeys: number;
   #bytesLeft = stepBytes;
@@ -41,14 +41,14 @@ export class CleaningRound {
     this.#range = range;
     this.#now = now;
     this.#maxKeys = limits.maxKeys;
-    this.#initialTruncationCount = log.truncationCount;
+    this.#initialRewindCount = log.cleaner.rewindCount;
     this.#work = this.#clean();
   }
 
   /** Runs one step. Returns true if more work remains. */
   step(): boolean {
-    const { configs, truncationCount } = this.#log;
-    if (!configs.cleanupPolicy.includes('compact') || truncationCount !== this.#initialTruncationCount)
+    const { configs, cleaner } = this.#log;
+    if (!configs.cleanupPolicy.includes('compact') || cleaner.rewindCount !== this.#initialRewindCount)
       return false;
     if (this.#log.source?.cache.hasBacklog) return true;
     return this.#work.next().done !== true;
@@ -72,9 +72,11 @@ export class CleaningRound {
     const segments = log.segments.filter(({ baseOffset }) => baseOffset < Math.min(endOffset, upperBound));
     for (const group of groupSegments(segments, log.configs)) {
       const cleaned = yield* this.#cleanGroup(group, transactions, rules);
+      // Any read can start a repair, which can add records that are not in the offset map.
+      if (log.cleaner.rewindCount !== this.#initialRewindCount) return;
       if (cleaned !== undefined && !log.replaceSegments(group, cleaned, transactions.retainedAborts)) return;
     }
-    log.advanceFirstDirtyOffset(endOffset);
+    log.advanceFirstDirtyOffset(endOffset, upperBound);
   }
 
   /** Maps each key in the dirty range to its last offset. Stops early if the map is full. */
@@ -89,21 +91,18 @@ export class CleaningRound {
       ({ baseOffset, nextOffset }) => nextOffset > firstDirtyOffset && baseOffset < upperBound,
     );
     for (const [index, segment] of dirty.entries()) {
-      for (
-        let location = segment.find(firstDirtyOffset);
-        !segment.isEnd(location);
-        location = segment.next(location)
-      ) {
-        const batch = segment.batch(location);
+      const isComplete = yield* this.#visitBatches(segment, firstDirtyOffset, (batch) => {
         const isAborted = transactions.onBatchRead(batch);
-        if (!isAborted && !isControl(batch, 0)) {
-          for (const { key, offset } of tryDecodeRecords(batch, host.compression) ?? []) {
-            if (key !== null && offset >= firstDirtyOffset && !map.put(key, offset)) return map;
-          }
+        if (isAborted || isControl(batch, 0)) return true;
+        for (const { key, offset } of tryDecodeRecords(batch, host.compression) ?? []) {
+          if (key === null || offset < firstDirtyOffset || map.put(key, offset)) continue;
+          // The next round starts inside this batch, because one batch can have more keys than the map.
+          map.latestOffset = offset - 1;
+          return false;
         }
-        map.latestOffset = readLastOffset(batch, 0);
-        if (this.#consumeStepBudget(batch.length)) yield;
-      }
+        return true;
+      });
+      if (!isComplete) return map;
       map.latestOffset = (dirty[index + 1]?.baseOffset ?? upperBound) - 1;
     }
     return map;
@@ -128,24 +127,39 @@ export class CleaningRound {
     const cleaned = new Segment(first.baseOffset, first.createdMs, scratchMemory);
     let isChanged = group.length > 1;
     for (const segment of group) {
-      for (let location = segment.first(); !segment.isEnd(location); location = segment.next(location)) {
-        const batch = segment.batch(location);
+      yield* this.#visitBatches(segment, segment.baseOffset, (batch) => {
         const cleanedBatch = cleanBatch(batch, transactions.onBatchRead(batch), rules);
         if (cleanedBatch !== batch) isChanged = true;
         // Always copy the batch, because a view of it would prevent the whole old chunk from being freed.
         if (cleanedBatch !== undefined) cleaned.append(chunks.copy(cleanedBatch, 0, cleanedBatch.length), 0);
-        if (this.#consumeStepBudget(batch.length)) yield;
-      }
+        return true;
+      });
     }
     cleaned.nextOffset = last.nextOffset;
     cleaned.lastModifiedMs = last.lastModifiedMs;
     return isChanged ? cleaned : undefined;
   }
 
-  #consumeStepBudget(bytes: number): boolean {
-    this.#bytesLeft -= bytes;
-    if (this.#bytesLeft > 0) return false;
-    this.#bytesLeft = stepBytes;
+  /** Yields at the end of each step. Stops and returns false as soon as `visit` returns false. */
+  *#visitBatches(
+    segment: LogSegment,
+    from: number,
+    visit: (batch: Buffer) => boolean,
+  ): Generator<void, boolean, void> {
+    for (let location = segment.find(from); !segment.isEnd(location); ) {
+      const batch = segment.batch(location);
+      if (!visit(batch)) return false;
+      this.#bytesLeft -= batch.length;
+      if (this.#bytesLeft > 0) {
+        location = segment.next(location);
+        continue;
+      }
+      // The bytes of a location are valid only during one step.
+      const nextOffset = readLastOffset(batch, 0) + 1;
+      this.#bytesLeft = stepBytes;
+      yield;
+      location = segment.find(nextOffset);
+    }
     return true;
   }
 }

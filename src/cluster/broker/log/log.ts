@@ -3,6 +3,7 @@
  * producer sent them, except for baseOffset, leaderEpoch and a wrong maxTimestamp. `Partition` manages the
  * high watermark and replication.
  */
+import { partitionPoint } from '../../../base/partitionPoint.ts';
 import { errorCodes } from '../../../formats/protocol/errors.ts';
 import {
   batchView,
@@ -18,6 +19,7 @@ import { assert } from '../assert.ts';
 import type { AbortedTransaction } from './abortedTransactions.ts';
 import { type AppendResult, duplicateAppend, rejectedAppend } from './appendResult.ts';
 import { ChunkWriter } from './chunkWriter.ts';
+import { CleanerState } from './cleanerState.ts';
 import { FileSegment, type SegmentSource } from './fileSegment.ts';
 import { LeaderEpochCache } from './leaderEpochCache.ts';
 import type { LogConfig } from './logConfig.ts';
@@ -43,6 +45,7 @@ export interface LogReadResult {
 
 export class Log {
   readonly epochs: LeaderEpochCache;
+  readonly cleaner: CleanerState;
   readonly host: LogHost;
   /** Undefined if all batches are in memory. */
   readonly source: SegmentSource | undefined;
@@ -59,7 +62,6 @@ export class Log {
   #logStartOffset: number;
   #logEndOffset: number;
   #sizeBytes = 0;
-  #firstDirtyOffset: number;
   #truncationCount = 0;
 
   constructor(options: LogOptions) {
@@ -69,7 +71,7 @@ export class Log {
     this.#configs = configs;
     this.#logStartOffset = startOffset;
     this.#logEndOffset = recovered?.logEndOffset ?? startOffset;
-    this.#firstDirtyOffset = startOffset;
+    this.cleaner = new CleanerState(startOffset, recovered?.cleanerProgress);
     this.#files = files;
     const onEpochsChanged = files && (() => this.#files?.epochsChanged(this.epochs.entries));
     this.epochs = new LeaderEpochCache(recovered?.epochs, onEpochsChanged);
@@ -99,7 +101,7 @@ export class Log {
 
   /** The offset at which compaction resumes (Kafka's cleaner-offset-checkpoint). */
   get firstDirtyOffset(): number {
-    return this.#firstDirtyOffset;
+    return this.cleaner.firstDirtyOffset;
   }
 
   /** Increases with every truncation, so that callers can detect that their view of the log is stale. */
@@ -227,7 +229,7 @@ export class Log {
     else this.#files?.emptied(offset);
     this.#logEndOffset = offset;
     this.#updateSize();
-    this.#firstDirtyOffset = Math.min(this.#firstDirtyOffset, offset);
+    this.cleaner.rewind(offset, this);
     this.#truncationCount += 1;
     this.epochs.truncateFromEnd(offset);
     this.producers.rebuild(this.#segments, this.#logStartOffset);
@@ -239,7 +241,7 @@ export class Log {
     this.#updateSize();
     this.#logStartOffset = offset;
     this.#logEndOffset = offset;
-    this.#firstDirtyOffset = offset;
+    this.cleaner.rewind(offset, this);
     this.#truncationCount += 1;
     this.#chunks?.release();
     this.epochs.clear();
@@ -265,7 +267,7 @@ export class Log {
       return;
     }
     this.#logStartOffset = offset;
-    this.#firstDirtyOffset = Math.max(this.#firstDirtyOffset, offset);
+    this.cleaner.advance(offset);
     let droppedCount = 0;
     while ((this.#segments[droppedCount]?.nextOffset ?? Number.POSITIVE_INFINITY) <= offset) droppedCount++;
     const dropped = this.#segments.slice(0, droppedCount);
@@ -306,6 +308,7 @@ export class Log {
     this.#segments = this.#segments.toSpliced(first, replaced.length, replacement);
     for (const segment of replaced) segment.release();
     this.#files?.replaced(replaced, replacement);
+    if (cleaned.baseOffset < this.firstDirtyOffset) this.#files?.cleaned(this.cleaner, this.#segments);
     this.#updateSize();
     this.producers.retainAborted(cleaned.baseOffset, next.baseOffset, aborted);
     return true;
@@ -314,13 +317,16 @@ export class Log {
   /** Replaces the batches and the file of a damaged segment. A read of that segment can be in progress. */
   repairSegment(segment: FileSegment, batches: Segment): void {
     segment.adopt(batches);
+    // Another replica's copy can contain records that this log had already removed.
+    this.cleaner.rewind(segment.baseOffset, this);
     this.#files?.replaced([segment], segment);
     this.#updateSize();
   }
 
-  /** Records that the log is compacted up to `offset`. */
-  advanceFirstDirtyOffset(offset: number): void {
-    this.#firstDirtyOffset = Math.max(this.#firstDirtyOffset, offset);
+  /** Records that the log is compacted up to `offset`, in a range that ends at `targetOffset`. */
+  advanceFirstDirtyOffset(offset: number, targetOffset = offset): void {
+    this.cleaner.advance(offset, targetOffset);
+    this.#files?.cleaned(this.cleaner, this.#segments);
   }
 
   /**
@@ -428,14 +434,7 @@ export class Log {
 
   /** Returns the index of the last segment that starts at or before `offset`. */
   #segmentIndex(offset: number): number {
-    let low = 0;
-    let high = this.#segments.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if ((this.#segments[middle]?.baseOffset ?? 0) <= offset) low = middle + 1;
-      else high = middle;
-    }
-    return Math.max(0, low - 1);
+    return Math.max(0, partitionPoint(this.#segments, ({ baseOffset }) => baseOffset <= offset) - 1);
   }
 }
 

@@ -2,6 +2,7 @@
  * Receives every change to a log, in order to persist it. The order of the calls makes them crash-safe. After
  * a crash between any two calls, the files contain a valid earlier or intermediate state of the log.
  */
+import type { CleanerProgress } from './cleanerState.ts';
 import type { EpochEntry } from './leaderEpochCache.ts';
 import type { LogSegment } from './segment.ts';
 
@@ -22,5 +23,7 @@ export interface LogFiles {
   emptied(offset: number): void;
   /** The log start offset changed. */
   startMoved(logStartOffset: number, segments: readonly LogSegment[]): void;
+  /** Compaction has advanced, or has rewritten a segment that was already compacted. */
+  cleaned(progress: CleanerProgress, segments: readonly LogSegment[]): void;
   epochsChanged(entries: readonly EpochEntry[]): void;
 }

@@ -1,5 +1,6 @@
 /** The options for creating a log. */
 
+import type { CleanerProgress } from './cleanerState.ts';
 import type { SegmentSource } from './fileSegment.ts';
 import type { EpochEntry } from './leaderEpochCache.ts';
 import type { LogConfig } from './logConfig.ts';
@@ -24,4 +25,5 @@ export interface RecoveredLog {
   readonly segments: readonly LogSegment[];
   readonly logEndOffset: number;
   readonly epochs: readonly EpochEntry[];
+  readonly cleanerProgress?: CleanerProgress | undefined;
 }

@@ -11,6 +11,7 @@ import { LogMemory } from '../log/logMemory.ts';
 import type { RecoveredLog } from '../log/logOptions.ts';
 import { Segment } from '../log/segment.ts';
 import { decodeEpochCheckpoint, encodeEpochCheckpoint } from './checkpointFile.ts';
+import { cleanerCheckpointName, decodeCleanerCheckpoint } from './cleanerCheckpoint.ts';
 import { DerivedFiles } from './derivedFiles.ts';
 import { recoverEpochs } from './epochRecovery.ts';
 import { LogCopies } from './logCopies.ts';
@@ -108,6 +109,7 @@ export function recoverLog(
     logEndOffset,
     formerEndOffset: recovery.formerEndOffset,
     epochs: epochs.entries,
+    cleanerProgress: decodeCleanerCheckpoint(files.get(cleanerCheckpointName)?.bytes, segments),
   };
 }
 

@@ -1,10 +1,12 @@
 /** Translates changes to a partition's log into operations on Kafka's files. It caches no file contents. */
 
+import type { CleanerProgress } from '../log/cleanerState.ts';
 import { FileSegment, hasSummaryFile } from '../log/fileSegment.ts';
 import type { EpochEntry } from '../log/leaderEpochCache.ts';
 import type { LogFiles } from '../log/logFiles.ts';
 import type { LogSegment } from '../log/segment.ts';
 import { encodeEpochCheckpoint } from './checkpointFile.ts';
+import { cleanerCheckpointName, encodeCleanerCheckpoint } from './cleanerCheckpoint.ts';
 import { buildSegmentIndexes, segmentBytes, segmentName } from './segmentFiles.ts';
 import type { Storage } from './storage.ts';
 import { encodeSummary, summaryName } from './summaryFile.ts';
@@ -87,6 +89,15 @@ export class PartitionDirectory implements LogFiles {
 
   startMoved(logStartOffset: number, segments: readonly LogSegment[]): void {
     this.#onStartMoved(logStartOffset, segments);
+  }
+
+  cleaned(progress: CleanerProgress, segments: readonly LogSegment[]): void {
+    // A segment in memory has no checksums for a fingerprint.
+    if (!(segments[0] instanceof FileSegment)) return;
+    this.#storage.replace(
+      `${this.#path}/${cleanerCheckpointName}`,
+      encodeCleanerCheckpoint(progress, segments),
+    );
   }
 
   epochsChanged(entries: readonly EpochEntry[]): void {

@@ -1,5 +1,6 @@
 /** Tests each compaction rule against the behaviour of Kafka's LogCleaner. */
 import assert from 'node:assert/strict';
+import { findCleanableRange } from '../../../../../src/cluster/broker/log/cleanableRange.ts';
 import { CleaningRound } from '../../../../../src/cluster/broker/log/cleaningRound.ts';
 import type { Log } from '../../../../../src/cluster/broker/log/log.ts';
 import { codecs } from '../../../../../src/formats/compression/codecs.ts';
@@ -97,6 +98,19 @@ describe('compaction', () => {
     assert.equal(log.firstDirtyOffset, 1);
     clean(log);
     assert.deepEqual(readKeyedRecords(log), ['3 b:2', '4 a:3', '5 x:1']);
+  });
+
+  it('finishes below the dirty ratio, even if one batch has more keys than the offset map', () => {
+    const log = compactedLog({ minCleanableDirtyRatio: 0.9 });
+    appendKeyed(log, keyedBatch('a:1 b:1 c:1'), keyedBatch('a:2 b:2 c:2'), keyedBatch('x:1'));
+    for (let count = 0; count < 3; count++) {
+      const range = findCleanableRange(log, log.logEndOffset, noon) ?? assert.fail();
+      const round = new CleaningRound(log, range, noon, { maxKeys: 2 });
+      while (round.step());
+    }
+    assert.deepEqual(readKeyedRecords(log), ['3 a:2', '4 b:2', '5 c:2', '6 x:1']);
+    appendKeyed(log, keyedBatch('x:2'));
+    assert.equal(clean(log), undefined);
   });
 
   it('keeps an empty batch at the end of the cleaned range, so that consumers reach that offset', () => {

@@ -87,6 +87,75 @@ describe('the compaction of a log on disk', () => {
     });
   }
 
+  describe('its saved progress', () => {
+    const checkpointFile = (): string => join(firstFile('log'), '..', 'cleaner-checkpoint');
+
+    async function restart(whileStopped?: () => void): Promise<void> {
+      await write();
+      await persistence.close();
+      whileStopped?.();
+      await open();
+    }
+
+    beforeEach(async () => {
+      append(log(), ...['a', 'b', 'a', 'c', 'd'].map(createLargeBatch));
+      await write();
+    });
+
+    it('leaves no work for the next start, also after retention', async () => {
+      await compact();
+      await restart();
+      assert.equal(findCleanableRange(log(), 5, noon), undefined);
+      log().advanceLogStartOffset(2);
+      await restart();
+      assert.equal(log().firstDirtyOffset, 4);
+    });
+
+    it('continues an unfinished compaction', async () => {
+      const range = findCleanableRange(log(), 5, noon) ?? assert.fail();
+      const round = new CleaningRound(log(), range, noon, { maxKeys: 2 });
+      while (round.step()) await write();
+      await restart();
+      log().updateConfigs({ ...configs, minCleanableDirtyRatio: 0.9 });
+      assert.equal(findCleanableRange(log(), 5, noon)?.firstDirtyOffset, 3);
+    });
+
+    it('does not cover other records of the same size after a truncation', async () => {
+      await compact();
+      log().truncateTo(3);
+      append(log(), ...['b', 'd'].map(createLargeBatch));
+      await restart();
+      assert.equal(log().firstDirtyOffset, 3);
+      await compact();
+      assert.deepEqual(readRecords(), ['2:a', '3:b', '4:d']);
+    });
+
+    it('does not cover a segment that was restored from an earlier copy', async () => {
+      const copy = readFileSync(firstFile('log'));
+      await compact();
+      await restart(() => writeFileSync(firstFile('log'), copy));
+      assert.equal(log().firstDirtyOffset, 0);
+    });
+
+    it('does not cover a segment that a round has repaired', async () => {
+      await compact();
+      append(log(), createLargeBatch('e'));
+      await restart();
+      writeFileSync(join(firstFile('log'), '..', `${segmentName(2)}.log`), 'damaged');
+      await compact();
+      assert.equal(log().firstDirtyOffset, 2);
+    });
+
+    it('is ignored if the file is damaged', async () => {
+      await compact();
+      const text = readFileSync(checkpointFile(), 'utf8');
+      for (const damaged of ['', '0\nx', text.replace('\n4\n', '\n5\n')]) {
+        await restart(() => writeFileSync(checkpointFile(), damaged));
+        assert.equal(log().firstDirtyOffset, 0);
+      }
+    });
+  });
+
   it('ignores the summary of a segment that an older release has compacted to the same size', async () => {
     append(log(), ...['first', 'a', 'a'].map(createLargeBatch));
     const compactIntoOneSegment = async (): Promise<void> => {
