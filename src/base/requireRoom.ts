@@ -1,5 +1,5 @@
 /** Checks the free disk space before a copy of a cluster's data is written. */
-import { statfsSync } from 'node:fs';
+import { readFreeBytes } from './readFreeBytes.ts';
 
 const mebibyte = 1024 * 1024;
 
@@ -8,8 +8,7 @@ const mebibyte = 1024 * 1024;
  * @throws {Error} with the free and the required space
  */
 export function requireRoom(directory: string, sizeBytes: number, reservedBytes = 0): void {
-  const { bavail, bsize } = statfsSync(directory);
-  const freeBytes = bavail * bsize;
+  const freeBytes = readFreeBytes(directory);
   const requiredBytes = sizeBytes + reservedBytes;
   if (freeBytes >= requiredBytes) return;
   throw new Error(

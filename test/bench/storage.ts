@@ -3,8 +3,8 @@
  * compacting. With `--kafka`, one broker of Apache Kafka serves the same reads from the same disk. Linux only.
  */
 import assert from 'node:assert/strict';
-import { statfsSync } from 'node:fs';
 import { join } from 'node:path';
+import { readFreeBytes } from '../../src/base/readFreeBytes.ts';
 import { startApacheKafka } from '../interop/apacheKafka.ts';
 import { compactTopic } from './compactTopic.ts';
 import { LatencyGroup } from './latencyGroup.ts';
@@ -38,7 +38,7 @@ interface FilledCluster {
 const { megabytes = 1_000, partitions = 3, replicas = 3, rounds = 3, compactionSeconds = 600 } = options;
 const sizeBytes = megabytes * 1e6;
 const crashAtBytes = 0.9 * sizeBytes;
-/** Eddy deletes messages when less than 5 GiB of the disk is free. */
+/** Eddy warns when less than 5 GiB of the disk is free. */
 const reservedBytes = 6 * 1024 * mebibyte;
 const folder = createDataFolder();
 
@@ -55,10 +55,9 @@ await restarted.server.stop();
 await measureCompaction(written);
 
 function requireFreeSpace(): void {
-  const { bavail, bsize } = statfsSync(folder);
   const copies = options.kafka ? replicas + 1 : replicas;
   const neededBytes = 1.1 * copies * sizeBytes + reservedBytes;
-  if (bavail * bsize < neededBytes)
+  if (readFreeBytes(folder) < neededBytes)
     rejectOptions(
       `${folder} needs ${mebibytes(neededBytes)} of free space. Lower --megabytes or --replicas.`,
     );

@@ -8,6 +8,7 @@ import { describeDeadLetters } from '../../client/diagnosis/describeDeadLetters.
 import { describeGaps } from '../../client/diagnosis/describeGaps.ts';
 import { describeGroupFacts, describeGroupHolds } from '../../client/diagnosis/describeGroupFacts.ts';
 import { describeLateStarts } from '../../client/diagnosis/describeLateStarts.ts';
+import { describeLimits } from '../../client/diagnosis/describeLimits.ts';
 import { describeOfflineTopics } from '../../client/diagnosis/describeOfflineTopics.ts';
 import type { FindingsReader, FindingsReport } from '../../client/diagnosis/findingsReader.ts';
 import { probeConnection } from '../../client/probeConnection.ts';
@@ -59,6 +60,7 @@ export async function doctorCommand(args: readonly string[]): Promise<number> {
     });
     const report = await observe(reader, durationMs);
     for (const note of describeOfflineTopics(await service.metadata())) printError(note);
+    for (const note of await describeLimits(service)) printError(note);
     for (const note of describeGaps(report, 'Heal the cluster')) printError(note);
     // A fact is not a finding. Standard output and the exit code contain only the findings.
     const groups = await reader.readProgress();

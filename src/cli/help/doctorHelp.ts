@@ -7,8 +7,8 @@ export const doctorHelp: CommandHelp = {
   text: `Checks the connection, then prints what is wrong with the applications on the cluster, and how to fix it.
 An Eddy cluster reports its findings immediately. A remote cluster is observed first, and only some rules can run.
 Standard error lists the facts of each group that is not known to be fine, consumers that started late,
-and the count and latest reason of dead letters. They do not change the exit code.
-It joins no group and changes nothing.
+the count and latest reason of dead letters, trimmed topics, rejected writes and low disk space.
+They do not change the exit code. The command joins no group and changes nothing.
 
   --duration TIME           how long to observe, such as 45s or 2m; default: 0s for Eddy, otherwise 30s
   --file FILE               cluster file with "disabledRules"; default: the nearest .eddy/cluster.json

@@ -23,6 +23,7 @@ import { RequestFaults } from './requestFaults.ts';
 import { createAuthenticator } from './sasl/createAuthenticator.ts';
 import type { QuotaClient } from './security/quotas.ts';
 import { settleLeaders } from './settleLeaders.ts';
+import { StoredTopics } from './storedTopics.ts';
 import { earlierOf, Timers } from './timers.ts';
 
 export type NodeState = 'running' | 'stopping' | 'stopped' | 'killed';
@@ -70,12 +71,12 @@ export class Cluster {
     this.hold = new ClientHold(this.#timers, (event) => options.observer?.clientHeld?.(event));
     this.clusterId = options.clusterId ?? randomUuid(options.random);
     const { memory = new LogMemory() } = options;
-    const listDisks = () => Array.from(this.#nodes.values(), ({ disk }) => disk);
+    const topics = new StoredTopics(() => this.#nodes.values());
     this.memoryLimit = new MemoryLimit({
       limitBytes: options.memoryLimitBytes ?? Number.POSITIVE_INFINITY,
       memory,
-      diskBudget: options.diskBudget && new DiskBudget(options.diskBudget, listDisks, () => this.#now),
-      nodes: () => this.#nodes.values(),
+      diskBudget: options.diskBudget && new DiskBudget(options.diskBudget, topics, () => this.#now),
+      topics,
     });
     this.#nodes = new Map(
       options.endpoints.map((endpoint, index) => {

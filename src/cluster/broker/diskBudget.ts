@@ -1,9 +1,8 @@
 /**
- * Measures the messages of a cluster on disk, whether or not they are in memory, and determines their limit.
- * Each partition counts once, with the size of its largest replica.
+ * Measures the messages of a cluster on disk, whether or not they are in memory, and the free space. On an
+ * almost full disk, it also measures how much each large topic has grown.
  */
-import type { Disk } from './disk.ts';
-import { partitionKey } from './partitionKey.ts';
+import type { MeasuredTopic, StoredTopics } from './storedTopics.ts';
 
 export interface DiskBudgetOptions {
   /** If undefined, the memory limit applies to the stored messages, and the free space is ignored. */
@@ -12,31 +11,38 @@ export interface DiskBudgetOptions {
   readFreeBytes(): number | undefined;
 }
 
-/** `freeSpace` means that an almost full disk has lowered the disk limit. */
+/** `freeSpace` means that an almost full disk also limits the large topics. */
 export type DiskLimitCause = 'diskLimit' | 'freeSpace';
 
 const mebibyte = 1024 * 1024;
 const gibibyte = 1024 * mebibyte;
-export const minFreeDiskBytes = 5 * gibibyte;
-/** A cluster can reach this size regardless of the free space. */
-export const guaranteedBytes = gibibyte;
-/** Eviction starts at most this far below a limit, and stops twice as far below it. */
-export const maxReserveBytes = 64 * mebibyte;
+const warningFreeBytes = 5 * gibibyte;
+/** Below this free space, large topics stop growing. */
+export const minFreeDiskBytes = 2 * gibibyte;
+/** A topic is large above this fraction of the free space, so each further topic gets less room. */
+const largeTopicRatio = 1 / 8;
 /** A measurement visits every log, so appends only adjust its result. */
 const measureIntervalMs = 1_000;
 
 export class DiskBudget {
   readonly #options: DiskBudgetOptions;
-  readonly #listDisks: () => readonly Disk[];
+  readonly #topics: Pick<StoredTopics, 'measure' | 'nodeCount'>;
   readonly #now: () => number;
   #storedBytes = 0;
+  #topicBytes = new Map<string, number>();
+  /** The smallest size of each topic since it has been large on an almost full disk. */
+  readonly #baselineBytes = new Map<string, number>();
+  /** An unknown free space limits nothing. */
+  #freeBytes = Number.POSITIVE_INFINITY;
   #nextMeasurementMs = Number.NEGATIVE_INFINITY;
-  /** It stays constant while the disk is almost full. Otherwise, each eviction would lower it further. */
-  #frozenLimitBytes: number | undefined;
 
-  constructor(options: DiskBudgetOptions, listDisks: () => readonly Disk[], now: () => number) {
+  constructor(
+    options: DiskBudgetOptions,
+    topics: Pick<StoredTopics, 'measure' | 'nodeCount'>,
+    now: () => number,
+  ) {
     this.#options = options;
-    this.#listDisks = listDisks;
+    this.#topics = topics;
     this.#now = now;
   }
 
@@ -46,57 +52,59 @@ export class DiskBudget {
 
   /** Undefined if the memory limit applies. */
   get limitBytes(): number | undefined {
-    return this.#frozenLimitBytes ?? this.#options.limitBytes;
+    return this.#options.limitBytes;
   }
 
   get cause(): DiskLimitCause | undefined {
     if (this.limitBytes === undefined) return undefined;
-    return this.limitBytes === this.#options.limitBytes ? 'diskLimit' : 'freeSpace';
+    return this.#freeBytes < minFreeDiskBytes ? 'freeSpace' : 'diskLimit';
   }
 
-  /** Returns the size of the messages that the free space allows, if every node stores a replica. */
+  /** The free space, if it is low enough for a warning. */
+  get lowFreeBytes(): number | undefined {
+    return this.#freeBytes < warningFreeBytes ? this.#freeBytes : undefined;
+  }
+
+  /** Returns the growth of a large topic since the disk became almost full, and otherwise 0. */
+  getGrowthBytes(topicId: string): number {
+    const baselineBytes = this.#baselineBytes.get(topicId);
+    return baselineBytes === undefined ? 0 : (this.#topicBytes.get(topicId) ?? 0) - baselineBytes;
+  }
+
+  /** Returns the size of a new topic that the free space allows, if every node stores a replica. */
   estimateRoomBytes(): number {
-    const spareBytes = Math.floor(this.#readSpareBytes() / this.#listDisks().length);
-    return Math.max(spareBytes, guaranteedBytes - maxReserveBytes - this.#storedBytes);
+    const { nodeCount } = this.#topics;
+    const untilAlmostFullBytes = (this.#freeBytes - minFreeDiskBytes) / nodeCount;
+    const untilLargeBytes = this.#freeBytes / (1 / largeTopicRatio + nodeCount);
+    return Math.floor(Math.max(untilAlmostFullBytes, untilLargeBytes));
   }
 
   /** Counts an append or an eviction until the next measurement. */
-  adjust(deltaBytes: number): void {
+  adjust(topicId: string, deltaBytes: number): void {
     this.#storedBytes += deltaBytes;
+    this.#topicBytes.set(topicId, (this.#topicBytes.get(topicId) ?? 0) + deltaBytes);
+    this.#updateBaseline(topicId);
   }
 
   measureIfDue(): void {
     if (this.#now() >= this.#nextMeasurementMs) this.measure();
   }
 
-  measure(): void {
+  measure(): readonly MeasuredTopic[] {
     this.#nextMeasurementMs = this.#now() + measureIntervalMs;
-    this.#storedBytes = countStoredBytes(this.#listDisks());
-    const { limitBytes } = this.#options;
-    if (limitBytes === undefined || this.#readSpareBytes() >= 0) {
-      this.#frozenLimitBytes = undefined;
-      return;
-    }
-    // Eviction then returns to the present size, so a restart on an almost full disk deletes nothing.
-    const presentLimitBytes = this.#storedBytes + 2 * maxReserveBytes;
-    this.#frozenLimitBytes ??= Math.min(limitBytes, Math.max(guaranteedBytes, presentLimitBytes));
+    if (this.limitBytes !== undefined)
+      this.#freeBytes = this.#options.readFreeBytes() ?? Number.POSITIVE_INFINITY;
+    const topics = this.#topics.measure();
+    this.#storedBytes = topics.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+    this.#topicBytes = new Map(topics.map(({ id, sizeBytes }) => [id, sizeBytes]));
+    for (const topicId of this.#baselineBytes.keys()) this.#updateBaseline(topicId);
+    return topics;
   }
 
-  /** Returns the free space above the minimum. An unknown free space limits nothing. */
-  #readSpareBytes(): number {
-    if (this.#options.limitBytes === undefined) return Number.POSITIVE_INFINITY;
-    return (this.#options.readFreeBytes() ?? Number.POSITIVE_INFINITY) - minFreeDiskBytes;
+  #updateBaseline(topicId: string): void {
+    const sizeBytes = this.#topicBytes.get(topicId) ?? 0;
+    if (this.cause === 'freeSpace' && sizeBytes > this.#freeBytes * largeTopicRatio)
+      this.#baselineBytes.set(topicId, Math.min(sizeBytes, this.#baselineBytes.get(topicId) ?? sizeBytes));
+    else this.#baselineBytes.delete(topicId);
   }
-}
-
-function countStoredBytes(disks: readonly Disk[]): number {
-  const sizes = new Map<string, number>();
-  for (const disk of disks) {
-    for (const { topicId, partition, log } of disk.partitions) {
-      if (log.sizeBytes === 0) continue;
-      const key = partitionKey(topicId, partition);
-      sizes.set(key, Math.max(sizes.get(key) ?? 0, log.sizeBytes));
-    }
-  }
-  return [...sizes.values()].reduce((sum, sizeBytes) => sum + sizeBytes, 0);
 }

@@ -1,6 +1,6 @@
-/** Chooses the segments that a full cluster deletes: always the oldest one of the largest topic. */
-import { isInternalTopic } from './internalTopics.ts';
+/** Chooses the segments that a full cluster may delete, starting with the oldest one of the largest topic. */
 import type { Partition } from './replica/partition.ts';
+import type { MeasuredTopic } from './storedTopics.ts';
 
 /** A committed segment that can be evicted, together with all earlier segments of its log. */
 interface EvictableSegment {
@@ -22,36 +22,49 @@ interface EvictionOrder {
   readonly maxUnreplicatedBytes: number;
 }
 
-export function findEvictionOrder(replicas: Iterable<Partition>): EvictionOrder {
-  const candidates: EvictionCandidate[] = [];
-  let maxUnreplicatedBytes = 0;
-  for (const leaders of groupLeadersByTopic(replicas)) {
-    let topicBytes = leaders.reduce((sum, { log }) => sum + log.sizeBytes, 0);
-    const segments = leaders.flatMap(listEvictableSegments);
-    segments.sort((left, right) => left.newestTimestamp - right.newestTimestamp);
-    for (const segment of segments) {
-      candidates.push({ ...segment, topicBytes });
-      topicBytes -= segment.sizeBytes;
-    }
-    maxUnreplicatedBytes = Math.max(maxUnreplicatedBytes, topicBytes);
-  }
+/** The reason why a topic cannot be trimmed any further. */
+type TrimObstacle = 'compacted' | 'offline' | 'unreplicated';
+
+/** A topic keeps this fraction of the limit if it is trimmed in place of a larger one. */
+const floorRatio = 1 / 20;
+
+export function findEvictionOrder(topics: readonly MeasuredTopic[], limitBytes: number): EvictionOrder {
+  const maxRemainingBytes = { compacted: 0, offline: 0, unreplicated: 0 };
+  const segments = topics.flatMap((topic) => {
+    const evictable = listEvictionCandidates(topic);
+    const remainingBytes = evictable.reduce((rest, { sizeBytes }) => rest - sizeBytes, topic.sizeBytes);
+    const obstacle = findTrimObstacle(topic);
+    maxRemainingBytes[obstacle] = Math.max(maxRemainingBytes[obstacle], remainingBytes);
+    return evictable;
+  });
+  const { compacted, offline, unreplicated } = maxRemainingBytes;
+  const candidates = segments.filter(({ topicBytes, sizeBytes }) => {
+    // The larger topic can be trimmed when its broker returns.
+    if (topicBytes <= offline) return false;
+    const isLargest = topicBytes > Math.max(compacted, unreplicated);
+    return isLargest || topicBytes - sizeBytes >= limitBytes * floorRatio;
+  });
   candidates.sort((left, right) => right.topicBytes - left.topicBytes);
-  return { candidates, maxUnreplicatedBytes };
+  return { candidates, maxUnreplicatedBytes: unreplicated };
 }
 
-function groupLeadersByTopic(replicas: Iterable<Partition>): Iterable<readonly Partition[]> {
-  const byTopic = new Map<string, Partition[]>();
-  for (const replica of replicas) {
-    if (replica.role !== 'leader' || !isDeletable(replica)) continue;
-    const leaders = byTopic.get(replica.topic.id) ?? [];
-    leaders.push(replica);
-    byTopic.set(replica.topic.id, leaders);
+/** Returns the evictable segments of one topic, oldest first. */
+export function listEvictionCandidates(topic: MeasuredTopic): readonly EvictionCandidate[] {
+  if (!topic.isTrimmable) return [];
+  const segments = topic.leaders.flatMap(listEvictableSegments);
+  segments.sort((left, right) => left.newestTimestamp - right.newestTimestamp);
+  const candidates: EvictionCandidate[] = [];
+  let topicBytes = topic.sizeBytes;
+  for (const segment of segments) {
+    candidates.push({ ...segment, topicBytes });
+    topicBytes -= segment.sizeBytes;
   }
-  return byTopic.values();
+  return candidates;
 }
 
-function isDeletable({ topic, log }: Partition): boolean {
-  return log.sizeBytes > 0 && log.configs.cleanupPolicy.includes('delete') && !isInternalTopic(topic.name);
+function findTrimObstacle({ isTrimmable, hasOfflineRecords }: MeasuredTopic): TrimObstacle {
+  if (!isTrimmable) return 'compacted';
+  return hasOfflineRecords ? 'offline' : 'unreplicated';
 }
 
 function listEvictableSegments(leader: Partition): readonly EvictableSegment[] {

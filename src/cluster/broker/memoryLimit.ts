@@ -1,23 +1,18 @@
 /**
  * Limits the size of all logs in the process: their memory, or for a cluster on disk their stored messages.
  * Near the limit, segments of topics with the `delete` cleanup policy are evicted. If nothing can be evicted,
- * produce requests are rejected. A segment is evicted on all nodes together, because its replicas use the
- * same buffers. Evicting it on one node would free no memory.
+ * produce requests are rejected. On an almost full disk, a large topic that grows evicts its own segments.
  */
 import { errorCodes } from '../../formats/protocol/errors.ts';
-import type { Disk } from './disk.ts';
-import { type DiskBudget, type DiskLimitCause, maxReserveBytes, minFreeDiskBytes } from './diskBudget.ts';
-import { type EvictionCandidate, findEvictionOrder } from './evictionOrder.ts';
+import type { TopicImage } from './controller/metadataImage.ts';
+import type { DiskBudget, DiskLimitCause } from './diskBudget.ts';
+import { type EvictionCandidate, findEvictionOrder, listEvictionCandidates } from './evictionOrder.ts';
+import { describeFullCluster, describeFullDisk } from './limitReasons.ts';
+import type { LogConfig } from './log/logConfig.ts';
 import type { LogMemory } from './log/logMemory.ts';
 import type { AppendOrigin, AppendRejection } from './log/validateRecords.ts';
 import type { Partition } from './replica/partition.ts';
-import type { ReplicaManager } from './replica/replicaManager.ts';
-
-/** A node's disk, and its replicas if it is running. */
-export interface MemoryLimitNode {
-  readonly disk: Disk;
-  readonly broker: { readonly nodeId: number; readonly replicas: ReplicaManager } | undefined;
-}
+import type { MeasuredTopic, StoredTopics } from './storedTopics.ts';
 
 export interface MemoryLimitOptions {
   /** Infinity means no limit. */
@@ -25,7 +20,7 @@ export interface MemoryLimitOptions {
   readonly memory: LogMemory;
   /** Replaces `memory` as the measure of a cluster on disk. */
   readonly diskBudget?: DiskBudget | undefined;
-  nodes(): Iterable<MemoryLimitNode>;
+  readonly topics: StoredTopics;
 }
 
 /** The memory statistics that are shown to the user. */
@@ -44,13 +39,33 @@ export interface MemoryUsage {
   readonly limitCause?: DiskLimitCause | undefined;
   /** The largest topic of the last eviction. */
   readonly trimmedTopic?: string | undefined;
+  /** The existing topics that have lost records since the cluster started. */
+  readonly trimmedTopics?: readonly TrimmedTopic[];
+  /** The error messages that producers get while `refusing` is true. */
+  readonly rejectionReasons?: readonly string[];
+  /** The free disk space, if it is low enough for a warning. */
+  readonly lowFreeBytes?: number | undefined;
 }
+
+export interface TrimmedTopic {
+  readonly name: string;
+  readonly droppedBytes: number;
+  /** The cause of the last eviction. */
+  readonly cause: DiskLimitCause | 'memoryLimit';
+}
+
+const mebibyte = 1024 * 1024;
 
 /**
  * Eviction starts this fraction below the limit, and stops twice as far below it. The reserve is for records
  * that cannot be evicted because they are not replicated yet.
  */
 const reserveRatio = 1 / 16;
+const maxReserveBytes = 64 * mebibyte;
+/** On an almost full disk, a large topic can grow by two segments, so occasional writes delete nothing. */
+const maxGrowthBytes = 32 * mebibyte;
+/** The same limit for a topic that can be trimmed as soon as its followers catch up. */
+const maxUnreplicatedGrowthBytes = 256 * mebibyte;
 /** The smallest topics keep this fraction of the limit together, because deleting it would not help. */
 const protectedRatio = 1 / 1024;
 /**
@@ -68,7 +83,13 @@ export class MemoryLimit {
   readonly #options: MemoryLimitOptions;
   #droppedBytes = 0;
   #trimmedTopic: string | undefined;
+  readonly #trimmedTopicsById = new Map<string, TrimmedTopic>();
+  /** The largest topic of the last search for segments, if that search freed too little. */
+  #largestTopic: MeasuredTopic | undefined;
+  /** The reasons of the writes that an almost full disk has rejected, by topic ID. */
+  readonly #growthRejections = new Map<string, string>();
   #isRejecting = false;
+  #nextGrowthSearchMs = Number.NEGATIVE_INFINITY;
   #nextSearchMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: MemoryLimitOptions) {
@@ -78,13 +99,17 @@ export class MemoryLimit {
   get usage(): MemoryUsage {
     const { diskBudget } = this.#options;
     diskBudget?.measureIfDue();
+    const rejectionReasons = [...this.#listRejectionReasons()];
     return {
       limitBytes: this.#limitBytes,
       heldBytes: this.#usedBytes,
       droppedBytes: this.#droppedBytes,
-      refusing: this.#isRejecting && this.#needsEviction(0),
+      refusing: rejectionReasons.length > 0,
       limitCause: diskBudget?.cause,
       trimmedTopic: this.#trimmedTopic,
+      trimmedTopics: [...this.#trimmedTopicsById.values()],
+      rejectionReasons,
+      lowFreeBytes: diskBudget?.lowFreeBytes,
     };
   }
 
@@ -100,20 +125,36 @@ export class MemoryLimit {
    * Makes room for `bytes` that a leader is about to append.
    * @returns the rejection, or undefined if the append is allowed
    */
-  admit(bytes: number, origin: AppendOrigin, now: number): AppendRejection | undefined {
+  admit(leader: Partition, bytes: number, origin: AppendOrigin, now: number): AppendRejection | undefined {
     const { diskBudget } = this.#options;
     diskBudget?.measureIfDue();
+    // This check is first, so that a write which it rejects evicts nothing from another topic.
+    const reason = origin === 'client' ? this.#limitGrowth(leader, now) : undefined;
+    if (reason !== undefined) return createFullRejection(origin, reason);
     if (this.#needsEviction(bytes)) this.#makeRoom(bytes, now);
     const maxBytes = origin === 'client' ? this.#limitBytes : this.#limitBytes * coordinatorLimitRatio;
     const isFull = this.#usedBytes + bytes > maxBytes;
     if (origin === 'client') this.#isRejecting = isFull;
-    if (isFull) return createFullRejection(origin, this.usage);
-    diskBudget?.adjust(bytes);
+    if (isFull) return createFullRejection(origin, this.#describeFullCluster());
+    diskBudget?.adjust(leader.topic.id, bytes);
     return undefined;
+  }
+
+  /** Called by each broker that has removed its replicas of a deleted topic. */
+  topicRemoved(topic: TopicImage): void {
+    const { topics } = this.#options;
+    topics.markDeleted(topic);
+    this.#trimmedTopicsById.delete(topic.id);
+    this.#growthRejections.delete(topic.id);
+    if (this.#isRejecting) topics.releaseStaleCopies([]);
   }
 
   get #limitBytes(): number {
     return this.#options.diskBudget?.limitBytes ?? this.#options.limitBytes;
+  }
+
+  get #place(): 'memory' | 'disk' {
+    return this.#options.diskBudget?.limitBytes === undefined ? 'memory' : 'disk';
   }
 
   get #usedBytes(): number {
@@ -137,55 +178,90 @@ export class MemoryLimit {
     const isUrgent = this.#exceedsLimit(bytes) && !this.#isRejecting;
     if (now < this.#nextSearchMs && !isUrgent) return;
     // Retention or a deletion may have made room since the last measurement.
-    this.#options.diskBudget?.measure();
+    const topics = this.#measure();
+    this.#options.topics.releaseStaleCopies(topics);
+    this.#largestTopic = undefined;
     const targetBytes = this.#limitBytes - 2 * this.#reserveBytes - bytes;
     // Do not evict anything for a batch that could never fit.
     if (targetBytes < 0 || !this.#needsEviction(bytes)) return;
-    this.#evictUntil(targetBytes, bytes);
-    if (this.#needsEviction(bytes)) this.#nextSearchMs = now + searchPauseMs;
+    this.#evictUntil(topics, targetBytes, bytes);
+    if (!this.#needsEviction(bytes)) return;
+    this.#nextSearchMs = now + searchPauseMs;
+    this.#largestTopic = topics.toSorted((left, right) => right.sizeBytes - left.sizeBytes)[0];
   }
 
-  #evictUntil(targetBytes: number, appendedBytes: number): void {
-    const { candidates, maxUnreplicatedBytes } = findEvictionOrder(this.#replicas());
+  #measure(): readonly MeasuredTopic[] {
+    return (this.#options.diskBudget ?? this.#options.topics).measure();
+  }
+
+  #evictUntil(topics: readonly MeasuredTopic[], targetBytes: number, appendedBytes: number): void {
+    const { candidates, maxUnreplicatedBytes } = findEvictionOrder(topics, this.#limitBytes);
     let evictableBytes = candidates.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
     for (const candidate of candidates) {
       if (this.#usedBytes <= targetBytes || evictableBytes <= this.#limitBytes * protectedRatio) return;
       // While the reserve lasts, wait until the larger topic is replicated.
       if (candidate.topicBytes < maxUnreplicatedBytes && !this.#exceedsLimit(appendedBytes)) return;
       if (candidate === candidates[0]) this.#trimmedTopic = candidate.leader.topic.name;
-      this.#evict(candidate);
+      this.#evict(candidate, `${this.#place}Limit`);
       evictableBytes -= candidate.sizeBytes;
     }
   }
 
-  *#replicas(): IterableIterator<Partition> {
-    for (const { broker } of this.#options.nodes()) yield* broker?.replicas.all() ?? [];
+  #getGrowthBytes(topicId: string): number {
+    return this.#options.diskBudget?.getGrowthBytes(topicId) ?? 0;
   }
 
-  /**
-   * Evicts a segment from the leader and then from the other replicas. This includes replicas on stopped
-   * nodes, because their logs use the same buffers. After a restart, they would move to the leader's log
-   * start offset anyway.
-   */
-  #evict({ leader, endOffset }: EvictionCandidate): void {
-    const { topic, index, log } = leader;
-    const sizeBefore = log.sizeBytes;
-    leader.dropBefore(endOffset);
-    this.#droppedBytes += sizeBefore - log.sizeBytes;
-    this.#options.diskBudget?.adjust(log.sizeBytes - sizeBefore);
-    for (const { disk, broker } of this.#options.nodes()) {
-      const replica = broker?.replicas.find(topic.id, index);
-      // An in-sync follower has the committed records, but may not have received the high watermark yet.
-      const isInSync =
-        replica?.leaderEpoch === leader.leaderEpoch && leader.isr.includes(broker?.nodeId ?? -1);
-      if (isInSync && replica.role === 'follower') replica.appendFetched([], endOffset, -1);
-      if (replica !== undefined) replica.dropBefore(endOffset);
-      else {
-        const storedLog = disk.log(topic.id, index);
-        storedLog?.advanceLogStartOffset(Math.min(endOffset, storedLog.logEndOffset));
-      }
+  /** Stops the growth of a large topic on an almost full disk. Returns the reason if the write is rejected. */
+  #limitGrowth({ topic, log }: Partition, now: number): string | undefined {
+    this.#growthRejections.delete(topic.id);
+    if (this.#getGrowthBytes(topic.id) <= maxGrowthBytes) return undefined;
+    const isUnlimited = hasUnlimitedRetention(log.configs);
+    if (!isUnlimited) {
+      this.#evictGrowth(topic.id, now);
+      if (this.#getGrowthBytes(topic.id) <= maxUnreplicatedGrowthBytes) return undefined;
+    }
+    const reason = describeFullDisk(topic.name, isUnlimited);
+    this.#growthRejections.set(topic.id, reason);
+    return reason;
+  }
+
+  /** Evicts no more than the topic has grown, because another program may have filled the disk. */
+  #evictGrowth(topicId: string, now: number): void {
+    if (now < this.#nextGrowthSearchMs) return;
+    const topic = this.#measure().find(({ id }) => id === topicId);
+    if (topic === undefined) return;
+    for (const candidate of listEvictionCandidates(topic)) {
+      if (candidate.sizeBytes > this.#getGrowthBytes(topicId)) break;
+      this.#trimmedTopic = topic.name;
+      this.#evict(candidate, 'freeSpace');
+    }
+    if (this.#getGrowthBytes(topicId) > maxGrowthBytes) this.#nextGrowthSearchMs = now + searchPauseMs;
+  }
+
+  #evict({ leader, endOffset }: EvictionCandidate, cause: TrimmedTopic['cause']): void {
+    const { id, name } = leader.topic;
+    const sizeBytes = this.#options.topics.trim(leader, endOffset);
+    if (sizeBytes === 0) return;
+    this.#droppedBytes += sizeBytes;
+    this.#options.diskBudget?.adjust(id, -sizeBytes);
+    const droppedBytes = (this.#trimmedTopicsById.get(id)?.droppedBytes ?? 0) + sizeBytes;
+    this.#trimmedTopicsById.set(id, { name, droppedBytes, cause });
+  }
+
+  *#listRejectionReasons(): Generator<string> {
+    if (this.#isRejecting && this.#needsEviction(0)) yield this.#describeFullCluster();
+    for (const [topicId, reason] of this.#growthRejections) {
+      if (this.#getGrowthBytes(topicId) > maxGrowthBytes) yield reason;
     }
   }
+
+  #describeFullCluster(): string {
+    return describeFullCluster(this.#place, this.#limitBytes, this.#largestTopic);
+  }
+}
+
+function hasUnlimitedRetention({ cleanupPolicy, retentionMs, retentionBytes }: LogConfig): boolean {
+  return !cleanupPolicy.includes('delete') || (retentionMs < 0 && retentionBytes < 0);
 }
 
 /**
@@ -197,20 +273,7 @@ export class MemoryLimit {
  *
  * Coordinators get KAFKA_STORAGE_ERROR and map it to NOT_COORDINATOR, so that group members retry later.
  */
-function createFullRejection(origin: AppendOrigin, usage: MemoryUsage): AppendRejection {
+function createFullRejection(origin: AppendOrigin, message: string): AppendRejection {
   const error = origin === 'client' ? errorCodes.POLICY_VIOLATION : errorCodes.KAFKA_STORAGE_ERROR;
-  return { error, message: describeFullCluster(usage) };
-}
-
-function describeFullCluster({ limitBytes, limitCause }: MemoryUsage): string {
-  if (limitCause === 'freeSpace')
-    return (
-      `The disk has less than ${minFreeDiskBytes / 2 ** 30} GiB free, and no records can be dropped. ` +
-      'Free disk space, or delete topics or records.'
-    );
-  const name = limitCause === undefined ? 'memory' : 'disk';
-  return (
-    `The cluster has reached its ${name} limit of ${Math.floor(limitBytes / 2 ** 20)} MiB, and no records can be ` +
-    'dropped. Delete topics or records, or restart the cluster with a higher limit.'
-  );
+  return { error, message };
 }

@@ -404,6 +404,7 @@ export class KafkaServer {
   }
 
   #reportMemory(): void {
+    if (!this.#memoryMonitor.isDue(this.#clock.now())) return;
     const report = this.#memoryMonitor.check(this.#cluster.memoryLimit.usage, this.#clock.now());
     if (report === undefined) return;
     for (const line of report.lines) this.#host.log(line);

@@ -1,7 +1,7 @@
 /** Shows one notification in each run of the embedded cluster, when its limit first deletes messages. */
 import * as vscode from 'vscode';
 import type { ClusterStatus } from '../../services/clusters/embedded/clusterStatus.ts';
-import { describeEviction } from '../../services/clusters/embedded/describeUsage.ts';
+import { describeTrimmedTopic } from '../../services/clusters/embedded/describeUsage.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { clusterSection, readClusterSettings } from './settings.ts';
 
@@ -10,9 +10,9 @@ export class EvictionNotifier {
 
   update(status: ClusterStatus): void {
     const memory = status.kind === 'running' ? status.memory : undefined;
-    const text = memory && describeEviction(memory, vscode.l10n);
+    const text = memory && describeTrimmedTopic(memory.trimmedTopic, memory, vscode.l10n);
     if (text !== undefined && !this.#hasNotified) void notify(text, memory?.diskBytes === undefined);
-    this.#hasNotified = text !== undefined;
+    this.#hasNotified = memory?.trimmedTopic !== undefined;
   }
 }
 

@@ -8,6 +8,7 @@ import { describeDeadLetters } from '../../client/diagnosis/describeDeadLetters.
 import { describeGaps } from '../../client/diagnosis/describeGaps.ts';
 import { describeGroupFacts, describeGroupHolds } from '../../client/diagnosis/describeGroupFacts.ts';
 import { describeLateStarts } from '../../client/diagnosis/describeLateStarts.ts';
+import { describeLimits } from '../../client/diagnosis/describeLimits.ts';
 import { describeOfflineTopics } from '../../client/diagnosis/describeOfflineTopics.ts';
 import type { FindingsReport } from '../../client/diagnosis/findingsReader.ts';
 import { toPlainFinding } from '../../cluster/diagnosis/plainFinding.ts';
@@ -38,8 +39,9 @@ Keep the application running and publish messages first. A finding needs up to 3
       getFolderIndex(root).read(),
     );
     const untrustedDeadLetters = letters.length === 0 ? undefined : letters;
+    const limits = await describeLimits(cluster.service);
     const offline = describeOfflineTopics(await cluster.service.metadata());
-    return { ...result, untrustedDeadLetters, notes: [...offline, ...result.notes, ...problems] };
+    return { ...result, untrustedDeadLetters, notes: [...offline, ...limits, ...result.notes, ...problems] };
   },
 });
 

@@ -263,6 +263,8 @@ function clusterChildren(
         unreachableBrokers: new Set(
           cluster.brokers.flatMap(({ id, unreachable }) => (unreachable ? [id] : [])),
         ),
+        memory:
+          state.remote === undefined && state.status.kind === 'running' ? state.status.memory : undefined,
         streamsTopics: state.streamsTopics,
         viewOptions: state.viewOptions,
         configs: (owner) => state.configs(owner),

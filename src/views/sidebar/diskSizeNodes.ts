@@ -3,7 +3,8 @@ import { formatSize } from '../../base/formatSize.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import type { MemoryStatus } from '../../cluster/server/control.ts';
 import { formatMemoryUsage } from '../../services/clusters/embedded/describeUsage.ts';
-import type { TreeNode } from './tree.ts';
+import { joinLabels } from './labels.ts';
+import type { ItemView, TreeNode } from './tree.ts';
 
 /** The cluster does not report smaller changes. */
 const minShownBytes = 1024 * 1024;
@@ -12,19 +13,18 @@ export function diskSizeNodes(memory: MemoryStatus | undefined, l10n: Localizer)
   if (memory?.diskBytes === undefined || memory.diskBytes < minShownBytes) return [];
   const label = l10n.t('{0} on disk', formatSize(memory.diskBytes));
   const tooltip = formatMemoryUsage(memory, l10n);
-  return [
-    {
-      id: 'diskSize',
-      target: {},
-      view: {
-        label,
-        tooltip,
-        icon: 'save',
-        context: 'diskSize',
-        collapsible: 'none',
-        accessibilityLabel: label,
-      },
-      children: [],
-    },
-  ];
+  let view: ItemView = {
+    label,
+    tooltip,
+    icon: 'save',
+    context: 'diskSize',
+    collapsible: 'none',
+    accessibilityLabel: label,
+  };
+  if (memory.lowFreeBytes !== undefined) {
+    const description = l10n.t('low disk space');
+    const accessibilityLabel = joinLabels([label, description]);
+    view = { ...view, description, accessibilityLabel, icon: 'warning', color: 'list.warningForeground' };
+  }
+  return [{ id: 'diskSize', target: {}, view, children: [] }];
 }

@@ -10,6 +10,7 @@ import { findOutage } from '../../client/findOutage.ts';
 import { type GroupOfTopic, groupsByTopic } from '../../client/groups/groupsOfTopic.ts';
 import type { GroupDetail, PartitionInfo, TopicInfo } from '../../client/model.ts';
 import { needsAttention } from '../../cluster/diagnosis/progress/needsAttention.ts';
+import type { MemoryStatus } from '../../cluster/server/control.ts';
 import { type ClusterSnapshot, withLastWarning } from '../../services/clusters/live/clusterSnapshot.ts';
 import type { BlockedPartition } from '../../services/clusters/live/openTransactions.ts';
 import { type ConfigsResult, configsNode } from './configItems.ts';
@@ -25,6 +26,7 @@ import {
   shortProgressTexts,
 } from './lagLabels.ts';
 import { markGroupWarning } from './markGroupWarning.ts';
+import { markTrimmedTopic } from './markTrimmedTopic.ts';
 import {
   type CountedPartition,
   explainGaps,
@@ -61,6 +63,8 @@ export interface TopicsInput {
   readonly blockedPartitions: readonly BlockedPartition[];
   /** The IDs of unreachable brokers. The metadata may still list them as leaders. */
   readonly unreachableBrokers: ReadonlySet<number>;
+  /** Undefined unless this window runs the cluster. */
+  readonly memory: MemoryStatus | undefined;
   readonly streamsTopics: StreamsTopics;
   readonly viewOptions: TreeViewOptions;
   /** True if the project neither follows nor configures a naming convention. */
@@ -80,14 +84,11 @@ export function topicsNode(input: TopicsInput, l10n: FormattingLocalizer): TreeN
   const { visible } = arranged;
   const groups = groupsByTopic(input.groups.map(withLastWarning));
   const moves = new Map(input.moves.map((move) => [toPartitionKey(move), move]));
-  const rows = visible.map((topic) =>
-    markAge(
-      markGroupWarning(topicNode(topic, { ...input, offsets, groups, moves }, l10n), groups, l10n),
-      input.times,
-      input.times.offsetsAt?.get(topic.name),
-      l10n,
-    ),
-  );
+  const rows = visible.map((topic) => {
+    const row = topicNode(topic, { ...input, offsets, groups, moves }, l10n);
+    const marked = markTrimmedTopic(markGroupWarning(row, groups, l10n), input.memory, l10n);
+    return markAge(marked, input.times, input.times.offsetsAt?.get(topic.name), l10n);
+  });
   const foldedRows = foldStreamsTopics(rows, input.streamsTopics, input.viewOptions, l10n);
   const omittedTopics = arranged.omitted.map(({ name }) => name);
   const groupIds = input.groups.map(({ groupId }) => groupId);

@@ -68,7 +68,7 @@ export class ReplicaManager {
       isEligible: (broker) => host.image.mayLead(broker),
       getBrokerEpoch: (broker) => host.image.brokers.get(broker)?.epoch ?? -1,
       getLastFetchMs: (broker) => this.#lastFetchMsByBroker.get(broker) ?? -1,
-      admit: (bytes, origin) => host.memoryLimit.admit(bytes, origin, host.timers.now),
+      admit: (partition, bytes, origin) => host.memoryLimit.admit(partition, bytes, origin, host.timers.now),
       isAlive: (broker) => host.image.isActive(broker),
       onChange: (partition) => this.#onPartitionChange(partition),
       onHighWatermarkChange: (partition) => this.#notCheckpointed.add(partition),
@@ -124,6 +124,7 @@ export class ReplicaManager {
   topicRemoved(topic: TopicImage): void {
     for (const index of [...(this.#byTopic.get(topic.id)?.keys() ?? [])]) this.#remove(topic, index);
     this.#byTopic.delete(topic.id);
+    this.#host.memoryLimit.topicRemoved(topic);
   }
 
   /**

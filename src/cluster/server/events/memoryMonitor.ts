@@ -1,12 +1,14 @@
 /**
- * Decides when to report the cluster's memory usage. It adds a log line when records start being deleted, and
- * when writes start or stop being rejected. It does no I/O and reads no clock.
+ * Decides when to report the cluster's memory usage. It adds a log line for low disk space, for each trimmed
+ * topic, and when writes start or stop being rejected. It does no I/O and reads no clock.
  */
-import type { MemoryUsage } from '../../broker/memoryLimit.ts';
+import type { MemoryUsage, TrimmedTopic } from '../../broker/memoryLimit.ts';
 
 const mebibyte = 1024 * 1024;
 /** The minimum time between two reports. Changes of less than 1 MiB are not reported. */
 const intervalMs = 1_000;
+/** The time between two checks while nothing changes. */
+const idleIntervalMs = 100;
 
 interface MemoryReport {
   /** The lines for the output channel. */
@@ -17,37 +19,59 @@ export class MemoryMonitor {
   #lastReported: MemoryUsage | undefined;
   #nextReportMs = Number.NEGATIVE_INFINITY;
 
+  /** Lets the caller avoid reading the usage for every request. */
+  isDue(now: number): boolean {
+    return now >= this.#nextReportMs;
+  }
+
   /** Returns undefined if nothing has changed or the last report is too recent. */
   check(usage: MemoryUsage, now: number): MemoryReport | undefined {
     const lastReported = this.#lastReported;
-    if (now < this.#nextReportMs || (lastReported !== undefined && isUnchanged(usage, lastReported)))
+    if (!this.isDue(now)) return undefined;
+    this.#nextReportMs = now + idleIntervalMs;
+    const lines = [...describeFreeSpace(usage, lastReported), ...describeEffects(usage, lastReported)];
+    if (lines.length === 0 && lastReported !== undefined && isUnchanged(usage, lastReported))
       return undefined;
     this.#nextReportMs = now + intervalMs;
     this.#lastReported = usage;
-    const lines: string[] = [];
-    const place = usage.limitCause === undefined ? 'memory' : 'disk';
-    const reason = usage.limitCause === 'freeSpace' ? ' (the disk is almost full)' : '';
-    const usageText = `${place}: ${toMebibytes(usage.heldBytes)} of ${toMebibytes(usage.limitBytes)} MiB${reason}`;
-    if (usage.droppedBytes > 0 && (lastReported?.droppedBytes ?? 0) === 0) {
-      lines.push(
-        `${usageText} in use; the oldest messages are now deleted, first from ${usage.trimmedTopic}`,
-      );
-    }
-    if (usage.refusing && lastReported?.refusing !== true) {
-      lines.push(`${usageText} in use and nothing more can be deleted; producers get errors`);
-    }
-    if (!usage.refusing && lastReported?.refusing === true) {
-      lines.push(`${usageText} in use; producers can publish again`);
-    }
     return { lines };
   }
 }
 
+function* describeFreeSpace(usage: MemoryUsage, last: MemoryUsage | undefined): Generator<string> {
+  if (usage.lowFreeBytes === undefined) return;
+  if (last?.lowFreeBytes !== undefined && usage.limitCause === last.limitCause) return;
+  const when = usage.limitCause === 'freeSpace' ? 'from now on' : 'below 2 GiB';
+  const effect = 'a large topic that grows replaces its oldest messages, or rejects writes';
+  yield `disk: only ${toMebibytes(usage.lowFreeBytes)} MiB free; ${when}, ${effect}`;
+}
+
+function* describeEffects(usage: MemoryUsage, last: MemoryUsage | undefined): Generator<string> {
+  const place = usage.limitCause === undefined ? 'memory' : 'disk';
+  const usageText = `${place}: ${toMebibytes(usage.heldBytes)} of ${toMebibytes(usage.limitBytes)} MiB in use`;
+  for (const { name, cause } of listNewlyTrimmed(usage, last)) {
+    const reason = cause === 'freeSpace' ? 'disk: almost full' : usageText;
+    yield `${reason}; the oldest messages are now deleted from ${name}`;
+  }
+  for (const reason of usage.rejectionReasons ?? []) {
+    if (!last?.rejectionReasons?.includes(reason)) yield `${usageText}; producers get errors: ${reason}`;
+  }
+  if (!usage.refusing && last?.refusing === true) yield `${usageText}; producers can publish again`;
+}
+
+function listNewlyTrimmed(
+  { trimmedTopics = [] }: MemoryUsage,
+  last: MemoryUsage | undefined,
+): TrimmedTopic[] {
+  const reported = new Set(last?.trimmedTopics?.map(({ name }) => name));
+  return trimmedTopics.filter(({ name }) => !reported.has(name));
+}
+
 function isUnchanged(usage: MemoryUsage, lastReported: MemoryUsage): boolean {
   return (
-    usage.limitBytes === lastReported.limitBytes &&
     usage.refusing === lastReported.refusing &&
-    usage.droppedBytes > 0 === lastReported.droppedBytes > 0 &&
+    usage.trimmedTopics?.length === lastReported.trimmedTopics?.length &&
+    (usage.lowFreeBytes === undefined) === (lastReported.lowFreeBytes === undefined) &&
     Math.abs(usage.heldBytes - lastReported.heldBytes) < mebibyte &&
     Math.abs(usage.droppedBytes - lastReported.droppedBytes) < mebibyte
   );

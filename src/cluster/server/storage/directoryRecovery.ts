@@ -98,7 +98,7 @@ export class DirectoryRecovery {
 
   async #writeRepairs(): Promise<void> {
     const { directory, flush } = this.#options;
-    await requireDiskSpace(directory, this.#queue.pendingBytes);
+    requireDiskSpace(directory, this.#queue.pendingBytes);
     // The clean shutdown flushes only the files that the running cluster has written.
     this.#queue.forDirectory('.').sync();
     const errors: unknown[] = [];

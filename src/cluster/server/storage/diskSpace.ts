@@ -1,26 +1,26 @@
 /** Measures the free disk space, so that a cluster neither starts on a full disk nor fills one. */
-import { statfsSync } from 'node:fs';
-import { statfs } from 'node:fs/promises';
+import { readFreeBytes } from '../../../base/readFreeBytes.ts';
 import { requireRoom } from '../../../base/requireRoom.ts';
-import { type DiskBudgetOptions, guaranteedBytes, minFreeDiskBytes } from '../../broker/diskBudget.ts';
+import { type DiskBudgetOptions, minFreeDiskBytes } from '../../broker/diskBudget.ts';
 import type { StorageOptions } from '../control.ts';
 import { StorageError } from './storageError.ts';
 
 const mebibyte = 1024 * 1024;
 /** The space for directories, checkpoints and metadata, without any messages. */
 const minFreeBytes = 16 * mebibyte;
+const largeCopyBytes = 1024 * mebibyte;
 
 /**
  * @param pendingBytes the size of the writes that are already queued
  * @throws StorageError with the free and the required space
  */
-export async function requireDiskSpace(
+export function requireDiskSpace(
   directory: string,
   pendingBytes: number,
   getFreeBytes = readFreeBytes,
-): Promise<void> {
+): void {
   const requiredBytes = minFreeBytes + pendingBytes;
-  const availableBytes = await getFreeBytes(directory);
+  const availableBytes = getFreeBytes(directory);
   if (availableBytes >= requiredBytes) return;
   const reason = `The disk has ${toMebibytes(availableBytes)} MB free, and the cluster needs ${toMebibytes(requiredBytes)} MB to start.`;
   throw StorageError.withReason(directory, 'ENOSPC', reason);
@@ -31,7 +31,7 @@ export async function requireDiskSpace(
  * @throws {Error} with the free and the required space
  */
 export function requireRoomForCopy(directory: string, sizeBytes: number): void {
-  requireRoom(directory, sizeBytes, sizeBytes > guaranteedBytes ? minFreeDiskBytes : 0);
+  requireRoom(directory, sizeBytes, sizeBytes > largeCopyBytes ? minFreeDiskBytes : 0);
 }
 
 export function toDiskBudgetOptions({ directory, limitMebibytes }: StorageOptions): DiskBudgetOptions {
@@ -39,19 +39,13 @@ export function toDiskBudgetOptions({ directory, limitMebibytes }: StorageOption
     limitBytes: limitMebibytes === undefined ? undefined : limitMebibytes * mebibyte,
     readFreeBytes() {
       try {
-        const { bavail, bsize } = statfsSync(directory);
-        return bavail * bsize;
+        return readFreeBytes(directory);
       } catch {
         // If the directory is unusable, the next write reports that.
         return undefined;
       }
     },
   };
-}
-
-async function readFreeBytes(directory: string): Promise<number> {
-  const { bavail, bsize } = await statfs(directory);
-  return bavail * bsize;
 }
 
 function toMebibytes(bytes: number): number {

@@ -3,7 +3,7 @@
  * The file remains while the cluster runs, so that a crash loses only the later changes.
  */
 
-import { existsSync, statfsSync, writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { errorCode, errorMessage } from '../../../base/errors.ts';
 import {
@@ -13,6 +13,7 @@ import {
   pinPath,
   temporaryPath,
 } from '../../../base/memoryFilePaths.ts';
+import { readFreeBytes } from '../../../base/readFreeBytes.ts';
 import { renameSync, rmSync } from '../../../base/retryingFs.ts';
 import { retryWhileBusy } from '../../../base/retryWhileBusy.ts';
 import { type SaveSummary, writeSaveSummary } from '../../../base/saveSummary.ts';
@@ -186,8 +187,7 @@ export class MemoryFileStore {
   }
 
   #measureUsableBytes(): number {
-    const { bavail, bsize } = statfsSync(dirname(this.#file));
-    const freeBytes = bavail * bsize;
+    const freeBytes = readFreeBytes(dirname(this.#file));
     return Math.max(freeBytes - reservedDiskBytes, freeBytes / 2);
   }
 

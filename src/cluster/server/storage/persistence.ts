@@ -58,7 +58,7 @@ export class Persistence {
       lock = await DirectoryLock.acquire(directory);
       await completeRestore(directory);
       const recovered = await new DirectoryRecovery(options, nodeIds, log).run();
-      await requireDiskSpace(directory, recovered.queue.pendingBytes);
+      requireDiskSpace(directory, recovered.queue.pendingBytes);
       return new Persistence(options, lock, recovered);
     } catch (error) {
       await lock?.release();

@@ -3,6 +3,8 @@ import { formatSize } from '../../../base/formatSize.ts';
 import type { Localizer } from '../../../base/localizer.ts';
 import type { MemoryStatus } from '../../../cluster/server/control.ts';
 
+type TrimCause = NonNullable<MemoryStatus['trimmedTopics']>[number]['cause'];
+
 const mebibyte = 1024 * 1024;
 
 /** Describes the usage of the limit, and whether messages are being deleted or rejected. */
@@ -25,7 +27,8 @@ export function formatMemoryUsage(memory: MemoryStatus, l10n: Localizer): string
 }
 
 function* describeDiskState(memory: MemoryStatus, l10n: Localizer): Generator<string> {
-  if (memory.limitCause === 'freeSpace') yield describeLimit(memory, l10n);
+  const warning = describeLowSpace(memory, l10n);
+  if (warning !== undefined) yield warning;
   if (memory.refusing) yield l10n.t('Producers get errors. Delete topics or messages to free space.');
   else if (memory.droppedBytes > 0) yield l10n.t('The oldest messages were deleted to free space.');
 }
@@ -36,16 +39,29 @@ export function formatFullLabel({ refusing, limitCause }: MemoryStatus, l10n: Lo
   return limitCause === undefined ? l10n.t('memory full') : l10n.t('storage full');
 }
 
-/** Returns undefined if the limit has not deleted any messages. */
-export function describeEviction(memory: MemoryStatus, l10n: Localizer): string | undefined {
-  if (memory.trimmedTopic === undefined) return undefined;
-  const effect = l10n.t('Eddy deleted the oldest messages of the topic "{0}".', memory.trimmedTopic);
-  return `${effect} ${describeLimit(memory, l10n)}`;
+/** Returns undefined if the disk has enough free space. */
+function describeLowSpace(memory: MemoryStatus, l10n: Localizer): string | undefined {
+  if (memory.lowFreeBytes === undefined) return undefined;
+  if (memory.limitCause === 'freeSpace') return describeLimit('freeSpace', memory, l10n);
+  return l10n.t('The disk has less than 5 GiB free. Below 2 GiB, large topics stop growing.');
 }
 
-function describeLimit({ limitCause, limitBytes }: MemoryStatus, l10n: Localizer): string {
-  if (limitCause === 'freeSpace') return l10n.t('The disk is almost full, which limits the cluster.');
-  if (limitCause === 'diskLimit')
+/** Returns undefined if no limit has deleted messages of the topic. */
+export function describeTrimmedTopic(
+  topic: string | undefined,
+  memory: MemoryStatus,
+  l10n: Localizer,
+): string | undefined {
+  const trimmed = memory.trimmedTopics?.find(({ name }) => name === topic);
+  if (trimmed === undefined) return undefined;
+  const effect = l10n.t('Eddy deleted the oldest messages of the topic "{0}".', trimmed.name);
+  return `${effect} ${describeLimit(trimmed.cause, memory, l10n)}`;
+}
+
+function describeLimit(cause: TrimCause, { limitBytes }: MemoryStatus, l10n: Localizer): string {
+  if (cause === 'freeSpace')
+    return l10n.t('Large topics stop growing while the disk has less than 2 GiB free.');
+  if (cause === 'diskLimit')
     return l10n.t('The cluster reached its disk limit of {0}.', formatSize(limitBytes));
   return l10n.t('The cluster reached its memory limit of {0}.', formatSize(limitBytes));
 }

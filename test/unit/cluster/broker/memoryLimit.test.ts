@@ -190,12 +190,13 @@ describe('disk limit', () => {
   it('evicts a smaller topic only when unreplicated records have used up the reserve', () => {
     const test = startOnDisk(limitBytes);
     test.createTopic('small', [[1, 2, 3]]);
-    fill(test, 'small', 2);
+    fill(test, 'small', 8);
     test.network.isCut = (_from, to) => to === 1;
-    fill(test, 'orders', 39, test.now, 1);
+    fill(test, 'orders', 33, test.now, 1);
     assert.equal(test.replica(1, 'small').log.logStartOffset, 0);
     assert.equal(fill(test, 'orders', 1, test.now, 1)?.errorCode, 0);
-    assert.equal(test.replica(1, 'small').log.logStartOffset, 2);
+    assert.match(fill(test, 'orders', 10, test.now, 1)?.errorMessage ?? '', /orders, has unreplicated/);
+    assert.equal(test.replica(1, 'small').log.logStartOffset, 5);
   });
 
   it('names the disk limit in a rejection', () => {

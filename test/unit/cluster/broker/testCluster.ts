@@ -11,6 +11,7 @@ import type { ConnectedClient } from '../../../../src/cluster/broker/connection.
 import type { Disk } from '../../../../src/cluster/broker/disk.ts';
 import type { DiskBudgetOptions } from '../../../../src/cluster/broker/diskBudget.ts';
 import { FaultInjectingNetwork } from '../../../../src/cluster/broker/faultInjectingNetwork.ts';
+import { LogMemory } from '../../../../src/cluster/broker/log/logMemory.ts';
 import type { Partition } from '../../../../src/cluster/broker/replica/partition.ts';
 import type { AuthorizerOptions } from '../../../../src/cluster/broker/security/authorizer.ts';
 import { Reader } from '../../../../src/formats/protocol/bytes.ts';
@@ -41,7 +42,8 @@ const defaultConfigs = {
   'auto.create.topics.enable': 'false',
 };
 
-export interface TestClusterOptions extends Pick<ClusterOptions, 'saslMechanisms' | 'describeListeners'> {
+export interface TestClusterOptions
+  extends Pick<ClusterOptions, 'memory' | 'saslMechanisms' | 'describeListeners'> {
   readonly nodes?: number;
   readonly configs?: Readonly<Record<string, string>>;
   readonly seed?: number;
@@ -84,6 +86,7 @@ export class TestCluster {
       ...(memoryLimitBytes === undefined ? {} : { memoryLimitBytes }),
       ...(openDisk === undefined ? {} : { openDisk }),
       ...(observer === undefined ? {} : { observer }),
+      memory: options.memory ?? new LogMemory(),
       authorizer,
       diskBudget: options.diskBudget,
       saslMechanisms: options.saslMechanisms ?? [],

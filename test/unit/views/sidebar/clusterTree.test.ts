@@ -365,6 +365,17 @@ describe('cluster tree', () => {
     assert.equal(node('diskSize', buildTree({ status: { ...running, memory } })).view.label, '3 GiB on disk');
   });
 
+  it('marks a trimmed topic and low disk space', () => {
+    const sizes = { logBytes: 0, residentBytes: 0, limitBytes: 2 ** 30, heldBytes: 0, droppedBytes: 1 };
+    const trimmedTopics = [{ name: orders, droppedBytes: 1, cause: 'diskLimit' }] as const;
+    const memory = { ...sizes, refusing: false, diskBytes: 2 ** 30, lowFreeBytes: 2 ** 32, trimmedTopics };
+    const tree = buildTree({ status: { ...running, memory } });
+    const { description, tooltip } = node(`topic ${orders}`, tree).view;
+    assert.match(description ?? '', /trimmed/);
+    assert.match(tooltip ?? '', /deleted the oldest messages.*disk limit of 1 GiB/);
+    assert.equal(node('diskSize', tree).view.description, 'low disk space');
+  });
+
   it('offers no kill action for an attached cluster', () => {
     const status: ClusterStatus = { kind: 'attached', bootstrapServers: ['127.0.0.1:9092'], owner: 'java' };
     assert.equal(node('broker 1', buildTree({ status })).view.context, 'broker.running');

@@ -11,6 +11,7 @@ import { MemoryLimit } from '../../../../../src/cluster/broker/memoryLimit.ts';
 import { Purgatory } from '../../../../../src/cluster/broker/purgatory.ts';
 import type { Partition } from '../../../../../src/cluster/broker/replica/partition.ts';
 import { ReplicaManager } from '../../../../../src/cluster/broker/replica/replicaManager.ts';
+import { StoredTopics } from '../../../../../src/cluster/broker/storedTopics.ts';
 import { Timers } from '../../../../../src/cluster/broker/timers.ts';
 import { errorCodes } from '../../../../../src/formats/protocol/errors.ts';
 import type { alterPartitionApi } from '../../../../../src/formats/protocol/messages/alterPartition.ts';
@@ -43,7 +44,11 @@ class TestLeader {
       timers: this.timers,
       image: this.image,
       purgatory: new Purgatory(this.timers),
-      memoryLimit: new MemoryLimit({ limitBytes: Infinity, memory: new LogMemory(), nodes: () => [] }),
+      memoryLimit: new MemoryLimit({
+        limitBytes: Infinity,
+        memory: new LogMemory(),
+        topics: new StoredTopics(() => []),
+      }),
       brokerEpoch: () => 7,
       clusterId: () => 'c',
       sendToController: (_api, _version, body, reply) => {

@@ -18,26 +18,39 @@ describe('MemoryMonitor', () => {
     const monitor = new MemoryMonitor();
     assert.deepEqual(monitor.check(normalUsage, 0), { lines: [] });
     const increasedUsage = { ...normalUsage, heldBytes: 12 * mebibyte };
-    assert.equal(monitor.check({ ...normalUsage, heldBytes: normalUsage.heldBytes + 1 }, 5_000), undefined);
     assert.equal(monitor.check(increasedUsage, 999), undefined);
     assert.deepEqual(monitor.check(increasedUsage, 1_000), { lines: [] });
+    assert.equal(
+      monitor.check({ ...increasedUsage, heldBytes: increasedUsage.heldBytes + 1 }, 5_000),
+      undefined,
+    );
   });
 
-  it('logs only the first deletion of records', () => {
+  it('logs each trimmed topic once', () => {
     const monitor = new MemoryMonitor();
-    monitor.check(normalUsage, 0);
-    const dropping = { ...normalUsage, heldBytes: 60 * mebibyte, droppedBytes: 1, trimmedTopic: 'load' };
-    assert.deepEqual(monitor.check(dropping, 1_000)?.lines, [
-      'memory: 60 of 64 MiB in use; the oldest messages are now deleted, first from load',
-    ]);
-    assert.deepEqual(monitor.check({ ...dropping, droppedBytes: 9 * mebibyte }, 2_000)?.lines, []);
+    const trim = (...names: string[]): MemoryUsage => ({
+      ...normalUsage,
+      trimmedTopics: names.map((name) => ({ name, droppedBytes: 1, cause: 'memoryLimit' })),
+    });
+    const line = 'memory: 10 of 64 MiB in use; the oldest messages are now deleted from';
+    assert.deepEqual(monitor.check(trim('a'), 0)?.lines, [`${line} a`]);
+    assert.deepEqual(monitor.check(trim('a', 'b', 'c'), 1_000)?.lines, [`${line} b`, `${line} c`]);
+    assert.equal(monitor.check(trim('a', 'b', 'c'), 2_000), undefined);
+  });
+
+  it('logs each stage of low disk space once', () => {
+    const monitor = new MemoryMonitor();
+    const low = { ...normalUsage, limitCause: 'diskLimit', lowFreeBytes: 4_000 * mebibyte } as const;
+    assert.match(monitor.check(low, 0)?.lines[0] ?? '', /only 4000 MiB free; below 2 GiB/);
+    assert.equal(monitor.check({ ...low, lowFreeBytes: 3_000 * mebibyte }, 1_000), undefined);
+    assert.match(monitor.check({ ...low, limitCause: 'freeSpace' }, 2_000)?.lines[0] ?? '', /from now on/);
   });
 
   it('logs when producers are rejected, and when they are accepted again', () => {
     const monitor = new MemoryMonitor();
     monitor.check(normalUsage, 0);
-    const full = { ...normalUsage, heldBytes: 64 * mebibyte, refusing: true };
-    assert.match(monitor.check(full, 1_000)?.lines[0] ?? '', /producers get errors/);
+    const full = { ...normalUsage, heldBytes: 64 * mebibyte, refusing: true, rejectionReasons: ['Full.'] };
+    assert.match(monitor.check(full, 1_000)?.lines[0] ?? '', /producers get errors: Full/);
     assert.equal(monitor.check(full, 2_000), undefined);
     assert.match(monitor.check(normalUsage, 3_000)?.lines[0] ?? '', /in use; producers can publish again/);
   });

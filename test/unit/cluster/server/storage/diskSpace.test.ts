@@ -5,17 +5,17 @@ import { requireDiskSpace } from '../../../../../src/cluster/server/storage/disk
 const mebibyte = 1024 * 1024;
 
 describe('requireDiskSpace', () => {
-  it('reports the free and the required space if the disk is full', async () => {
-    const getFreeBytes = async (): Promise<number> => 3 * mebibyte;
-    await assert.rejects(requireDiskSpace('/data', 4 * mebibyte, getFreeBytes), {
+  it('reports the free and the required space if the disk is full', () => {
+    const getFreeBytes = (): number => 3 * mebibyte;
+    assert.throws(() => requireDiskSpace('/data', 4 * mebibyte, getFreeBytes), {
       name: 'StorageError',
       code: 'ENOSPC',
       message: 'The disk has 3 MB free, and the cluster needs 20 MB to start. (/data)',
     });
   });
 
-  it('succeeds if there is enough space', async () => {
-    await requireDiskSpace(tmpdir(), 0);
-    await requireDiskSpace('/data', 0, async () => 16 * mebibyte);
+  it('succeeds if there is enough space', () => {
+    requireDiskSpace(tmpdir(), 0);
+    requireDiskSpace('/data', 0, () => 16 * mebibyte);
   });
 });

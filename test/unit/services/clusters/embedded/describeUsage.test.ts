@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { englishLocalizer as l10n } from '../../../../../src/base/localizer.ts';
 import {
-  describeEviction,
+  describeTrimmedTopic,
   formatFullLabel,
   formatMemoryUsage,
 } from '../../../../../src/services/clusters/embedded/describeUsage.ts';
@@ -26,10 +26,14 @@ describe('the texts about the usage', () => {
   });
 
   it('name the trimmed topic and the cause', () => {
-    const trimmed = { ...onDisk, trimmedTopic: 'load' };
-    assert.equal(describeEviction(onDisk, l10n), undefined);
-    assert.match(describeEviction(trimmed, l10n) ?? '', /"load".*disk limit of 2 GiB/);
-    assert.match(describeEviction({ ...trimmed, limitCause: undefined }, l10n) ?? '', /memory limit/);
-    assert.match(describeEviction({ ...trimmed, limitCause: 'freeSpace' }, l10n) ?? '', /almost full/);
+    for (const [cause, expected] of [
+      ['diskLimit', /"load".*disk limit of 2 GiB/],
+      ['memoryLimit', /memory limit/],
+      ['freeSpace', /less than 2 GiB free/],
+    ] as const) {
+      const memory = { ...onDisk, trimmedTopics: [{ name: 'load', droppedBytes: 1, cause }] };
+      assert.match(describeTrimmedTopic('load', memory, l10n) ?? '', expected);
+      assert.equal(describeTrimmedTopic('orders', memory, l10n), undefined);
+    }
   });
 });

@@ -1,0 +1,26 @@
+/** Reports the topics that an Eddy cluster has trimmed, its rejected writes, and low disk space. */
+import { formatSize } from '../../base/formatSize.ts';
+import type { MemoryStatus } from '../../cluster/server/control.ts';
+import type { ClusterService } from '../clusterService.ts';
+import { unlessForbidden } from '../errors.ts';
+
+const causeTexts = {
+  memoryLimit: 'the cluster reached its memory limit. Raise the limit, or delete topics',
+  diskLimit: 'the cluster reached its disk limit. Raise the limit, or delete topics',
+  freeSpace: 'the disk was almost full. Free disk space',
+};
+
+/** Returns no lines for any other cluster. */
+export async function describeLimits(service: Pick<ClusterService, 'eddy'>): Promise<readonly string[]> {
+  const control = await service.eddy();
+  const status = control && (await unlessForbidden(control.request({ type: 'status' }, 'status')));
+  return status === undefined ? [] : [...listNotes(status.memory)];
+}
+
+function* listNotes(memory: MemoryStatus): Generator<string> {
+  if (memory.lowFreeBytes !== undefined)
+    yield `The disk has only ${formatSize(memory.lowFreeBytes)} free. Below 2 GiB, large topics stop growing.`;
+  for (const { name, droppedBytes, cause } of memory.trimmedTopics ?? [])
+    yield `Eddy deleted the oldest ${formatSize(droppedBytes)} of the topic ${name}, because ${causeTexts[cause]}.`;
+  if (memory.refusing) yield ['The cluster rejects writes.', ...(memory.rejectionReasons ?? [])].join(' ');
+}

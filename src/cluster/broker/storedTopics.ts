@@ -1,0 +1,134 @@
+/** Measures and trims topics across all nodes of the process, including the stopped ones. */
+import type { TopicImage } from './controller/metadataImage.ts';
+import type { Disk } from './disk.ts';
+import { isInternalTopic } from './internalTopics.ts';
+import type { Log } from './log/log.ts';
+import type { Partition } from './replica/partition.ts';
+import type { ReplicaManager } from './replica/replicaManager.ts';
+
+/** A node's disk, and its replicas if it is running. */
+export interface StorageNode {
+  readonly disk: Disk;
+  readonly broker: { readonly nodeId: number; readonly replicas: ReplicaManager } | undefined;
+}
+
+export interface MeasuredTopic {
+  readonly id: string;
+  readonly name: string;
+  /** Each partition counts once: its leader, or its largest replica while it is offline. */
+  readonly sizeBytes: number;
+  readonly leaders: readonly Partition[];
+  readonly hasOfflineRecords: boolean;
+  /** False for compacted and internal topics. */
+  readonly isTrimmable: boolean;
+}
+
+export class StoredTopics {
+  readonly #nodes: () => Iterable<StorageNode>;
+  /** The deleted topics of which a node may still have a copy, because it is down or isolated. */
+  readonly #deleted = new Map<string, TopicImage>();
+
+  constructor(nodes: () => Iterable<StorageNode>) {
+    this.#nodes = nodes;
+  }
+
+  get nodeCount(): number {
+    return [...this.#nodes()].length;
+  }
+
+  /** Visits every log. The result omits deleted topics. */
+  measure(): readonly MeasuredTopic[] {
+    const topics = new Map<string, { readonly name: string; readonly logs: Map<number, Log> }>();
+    for (const { disk } of this.#nodes()) {
+      for (const { topic, topicId, partition, log } of disk.partitions) {
+        if (log.sizeBytes === 0 || this.#deleted.has(topicId)) continue;
+        const entry = topics.get(topicId) ?? { name: topic, logs: new Map<number, Log>() };
+        topics.set(topicId, entry);
+        if (log.sizeBytes > (entry.logs.get(partition)?.sizeBytes ?? 0)) entry.logs.set(partition, log);
+      }
+    }
+    return Array.from(topics, ([id, { name, logs }]) => this.#measureTopic(id, name, logs));
+  }
+
+  /** Called by each broker that has removed its replicas of a deleted topic. */
+  markDeleted(topic: TopicImage): void {
+    if (this.#hasRecords(topic)) this.#deleted.set(topic.id, topic);
+    else this.#deleted.delete(topic.id);
+  }
+
+  /** Frees the records that only remain because a node has missed their deletion. */
+  releaseStaleCopies(topics: readonly MeasuredTopic[]): void {
+    for (const topic of this.#deleted.values()) {
+      for (const index of topic.partitions.keys()) this.#dropOnAllNodes(topic.id, index, Infinity);
+      this.markDeleted(topic);
+    }
+    for (const { topic, index, log } of topics.flatMap(({ leaders }) => leaders))
+      this.#dropOnAllNodes(topic.id, index, log.logStartOffset);
+  }
+
+  /** Deletes the committed records before `endOffset` from all replicas, and returns their size. */
+  trim(leader: Partition, endOffset: number): number {
+    const { topic, index, log } = leader;
+    const sizeBefore = log.sizeBytes;
+    leader.dropBefore(endOffset);
+    for (const { broker } of this.#nodes()) {
+      const replica = broker?.replicas.find(topic.id, index);
+      // An in-sync follower has the committed records, but may not have received the high watermark yet.
+      const isInSync =
+        replica?.leaderEpoch === leader.leaderEpoch && leader.isr.includes(broker?.nodeId ?? -1);
+      if (isInSync && replica.role === 'follower') replica.appendFetched([], endOffset, -1);
+    }
+    this.#dropOnAllNodes(topic.id, index, endOffset);
+    return sizeBefore - log.sizeBytes;
+  }
+
+  /**
+   * Includes stopped nodes, because their logs use the same buffers. After a restart, they would move to the
+   * leader's log start offset anyway.
+   */
+  #dropOnAllNodes(topicId: string, index: number, endOffset: number): void {
+    for (const { disk, broker } of this.#nodes()) {
+      const replica = broker?.replicas.find(topicId, index);
+      const log = disk.log(topicId, index);
+      if (replica !== undefined) replica.dropBefore(endOffset);
+      else log?.advanceLogStartOffset(Math.min(endOffset, log.logEndOffset));
+    }
+  }
+
+  #hasRecords({ id, partitions }: TopicImage): boolean {
+    return [...this.#nodes()].some(({ disk }) =>
+      partitions.some((_, index) => (disk.log(id, index)?.sizeBytes ?? 0) > 0),
+    );
+  }
+
+  #measureTopic(id: string, name: string, largestLogs: ReadonlyMap<number, Log>): MeasuredTopic {
+    const leaders: Partition[] = [];
+    let sizeBytes = 0;
+    let isTrimmable = !isInternalTopic(name);
+    for (const [index, largestLog] of largestLogs) {
+      const leader = this.#findLeader(id, index);
+      if (leader !== undefined) leaders.push(leader);
+      const log = leader?.log ?? largestLog;
+      sizeBytes += log.sizeBytes;
+      isTrimmable &&= log.configs.cleanupPolicy.includes('delete');
+    }
+    return {
+      id,
+      name,
+      sizeBytes,
+      leaders,
+      isTrimmable,
+      hasOfflineRecords: leaders.length < largestLogs.size,
+    };
+  }
+
+  /** An isolated node can still act as the leader of an older epoch. */
+  #findLeader(topicId: string, index: number): Partition | undefined {
+    let leader: Partition | undefined;
+    for (const { broker } of this.#nodes()) {
+      const replica = broker?.replicas.find(topicId, index);
+      if (replica?.role === 'leader' && replica.leaderEpoch > (leader?.leaderEpoch ?? -1)) leader = replica;
+    }
+    return leader;
+  }
+}
