@@ -5,13 +5,12 @@
  * start script, and keeps its logs in memory if the system supports that. Eddy runs twice: in memory, and
  * with a data directory on the disk of the temporary folder. Each result is a median.
  */
-import { startApacheKafka } from '../interop/apacheKafka.ts';
 import { buildKfake } from './buildKfake.ts';
 import { type Figures, measureInTurns } from './measureInTurns.ts';
+import { measureRates } from './measureRates.ts';
 import { options } from './options.ts';
 import { PerformanceTools, payloads } from './performanceTools.ts';
 import {
-  cpuSeconds,
   peakResidentBytes,
   type ServerProcess,
   startEddy,
@@ -27,6 +26,7 @@ import {
   printHeading,
   printRow,
 } from './resultTable.ts';
+import { startMeasuredKafka } from './startMeasuredKafka.ts';
 import { withTopic } from './withTopic.ts';
 
 interface MeasuredCluster {
@@ -48,16 +48,6 @@ const latencyOptions = {
   bytes: 1_000,
   lingerMs: 0,
 };
-/** The JVM flags of `kafka-server-start.sh`. */
-const javaFlags = [
-  ...['-Xms1g', '-Xmx1g', '-XX:+UseG1GC', '-XX:MaxGCPauseMillis=20'],
-  ...['-XX:InitiatingHeapOccupancyPercent=35', '-XX:+ExplicitGCInvokesConcurrent'],
-];
-/**
- * Restores Kafka's default thread counts, which the conformance tests lower. The short delete delay keeps
- * deleted logs from filling the memory for a minute.
- */
-const settings = { 'num.network.threads': '3', 'num.io.threads': '8', 'file.delete.delay.ms': '1000' };
 
 const kfake = await buildKfake();
 const tools = await PerformanceTools.start();
@@ -78,7 +68,7 @@ tools.end();
 async function startClusters(): Promise<readonly MeasuredCluster[]> {
   const eddy = await timeStart('Eddy', startEddy);
   const eddyOnDisk = await timeStart('Eddy on disk', startEddyOnDisk);
-  const { bootstrapServers, processIds, startedInMs, stop } = await startApacheKafka({ javaFlags, settings });
+  const { bootstrapServers, processIds, startedInMs, stop } = await startMeasuredKafka();
   const kafka = { name: 'Kafka 4.4', servers: bootstrapServers, processIds, startedInMs, end: stop };
   if (kfake === undefined) return [eddy, eddyOnDisk, kafka];
   return [eddy, eddyOnDisk, kafka, await timeStart('kfake', () => startServer(kfake, []))];
@@ -91,18 +81,7 @@ async function timeStart(name: string, start: () => Promise<ServerProcess>): Pro
 }
 
 async function measure({ servers, processIds }: MeasuredCluster): Promise<Figures> {
-  const figures: Record<string, number> = {};
-  for (const { label, bytes, messages } of payloads) {
-    await withTopic(servers, async (topic) => {
-      const idle = cpuSeconds(processIds);
-      const { messagesPerSecond } = await tools.produce(servers, { topic, messages, bytes });
-      const produced = cpuSeconds(processIds);
-      figures[`produce ${label}`] = messagesPerSecond;
-      figures[`cpu of produce ${label}`] = (produced - idle) / messages;
-      figures[`consume ${label}`] = await tools.consume(servers, topic, messages);
-      figures[`cpu of consume ${label}`] = (cpuSeconds(processIds) - produced) / messages;
-    });
-  }
+  const figures = await measureRates(tools, servers, processIds);
   const { latency } = await withTopic(servers, (topic) =>
     tools.produce(servers, { topic, ...latencyOptions }),
   );

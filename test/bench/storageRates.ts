@@ -1,14 +1,25 @@
 /**
  * Measures producing and consuming, in memory and on disk. The arguments are other built checkouts, which run
- * in alternating rounds. Each round starts a new cluster. Linux only.
+ * in alternating rounds. Each round starts a new cluster. `--kafka` also compares this checkout on disk with
+ * Apache Kafka, under the same load as `compareWithKafka.ts`. Linux only.
  */
 import { rmSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { measureInTurns } from './measureInTurns.ts';
+import { measureRates } from './measureRates.ts';
 import { NumberedTopic } from './numberedTopic.ts';
 import { options } from './options.ts';
-import { cli, createDataFolder, measureWork, startProcess } from './processes.ts';
-import { printComparisonRow, printHeading } from './resultTable.ts';
+import { PerformanceTools, payloads } from './performanceTools.ts';
+import {
+  cli,
+  createDataFolder,
+  measureWork,
+  peakResidentBytes,
+  startEddy,
+  startProcess,
+} from './processes.ts';
+import { mebibytes, microseconds, perSecond, printComparisonRow, printHeading } from './resultTable.ts';
+import { startMeasuredKafka } from './startMeasuredKafka.ts';
 
 const { megabytes = 300, partitions = 3, replicas = 3, rounds = 3, positionals: checkouts } = options;
 const programs = [cli, ...checkouts.map((checkout) => resolve(checkout, 'dist', 'cli.cjs'))];
@@ -18,6 +29,7 @@ const directory = join(createDataFolder(), 'data');
 
 await compare('in memory', []);
 await compare('on disk', ['--data-dir', directory]);
+if (options.kafka) await compareDiskWithKafka();
 
 async function compare(title: string, flags: readonly string[]): Promise<void> {
   const medianOf = await measureInTurns(programs, rounds, (program) => measure(program, flags));
@@ -30,6 +42,37 @@ async function compare(title: string, flags: readonly string[]): Promise<void> {
       figure,
       programs.map((program) => medianOf(program, figure)),
     );
+  printComparisonRow(
+    'peak memory',
+    programs.map((program) => medianOf(program, 'peakBytes')),
+    mebibytes,
+  );
+}
+
+async function compareDiskWithKafka(): Promise<void> {
+  const tools = await PerformanceTools.start();
+  const kafka = await startMeasuredKafka();
+  const eddy = await startEddy(['--data-dir', directory]);
+  const clusters = [eddy, { ready: kafka.bootstrapServers, processIds: kafka.processIds }];
+  const medianOf = await measureInTurns(clusters, rounds, ({ ready, processIds }) =>
+    measureRates(tools, ready, processIds),
+  );
+  const medians = (figure: string): number[] => clusters.map((cluster) => medianOf(cluster, figure));
+  printHeading('Kafka’s performance tools, acks=all, 3 replicas', 'Eddy on disk', 'Kafka 4.4', 'ratio');
+  for (const kind of ['produce', 'consume']) {
+    for (const { label } of payloads) {
+      printComparisonRow(`${kind} ${label}`, medians(`${kind} ${label}`), perSecond);
+      printComparisonRow(`${kind} ${label}, CPU time`, medians(`cpu of ${kind} ${label}`), microseconds);
+    }
+  }
+  printComparisonRow(
+    'peak memory',
+    clusters.map(({ processIds }) => peakResidentBytes(processIds)),
+    mebibytes,
+  );
+  await eddy.end();
+  await kafka.stop();
+  tools.end();
 }
 
 async function measure(program: string, flags: readonly string[]) {
@@ -39,6 +82,7 @@ async function measure(program: string, flags: readonly string[]) {
   const topic = await NumberedTopic.create(server.ready, partitions);
   const produce = await measureWork(server.processIds, () => topic.fillTo(megabytes * 1e6));
   const consume = await measureWork(server.processIds, () => topic.readAll());
+  const peakBytes = peakResidentBytes(server.processIds);
   await server.end();
   rmSync(directory, { recursive: true, force: true });
   return {
@@ -46,5 +90,6 @@ async function measure(program: string, flags: readonly string[]) {
     'produce, CPU time': produce.cpuMs,
     consume: consume.wallMs,
     'consume, CPU time': consume.cpuMs,
+    peakBytes,
   };
 }
