@@ -1,12 +1,16 @@
 /** Encodes and decodes every message between nodes, so that nodes never share objects or record buffers. */
+import { getLease } from '../../src/cluster/broker/log/bufferLease.ts';
 import type { MessageSerializer } from '../../src/cluster/broker/peers.ts';
 import { decodeRequest, decodeResponse, encodeRequest, encodeResponse } from '../apiCodecs.ts';
 
 export const serializingCarrier: MessageSerializer = {
   request: (api, version, body) =>
     decodeRequest(api, version, concatUnpooled(encodeRequest(api, version, body as never))) as never,
-  response: (api, version, response) =>
-    decodeResponse(api, version, concatUnpooled(encodeResponse(api, version, response as never))) as never,
+  response: (api, version, response) => {
+    const bytes = concatUnpooled(encodeResponse(api, version, response as never));
+    getLease(response as object)?.release();
+    return decodeResponse(api, version, bytes) as never;
+  },
 };
 
 /**

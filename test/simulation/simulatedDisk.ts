@@ -10,6 +10,7 @@
 import { metadataDirectory } from '../../src/cluster/broker/storage/nodeDirectory.ts';
 import { cleanShutdownName, metaPropertiesName } from '../../src/cluster/broker/storage/nodeFiles.ts';
 import type { ReadFile, Storage, StoredFile, StoredFiles } from '../../src/cluster/broker/storage/storage.ts';
+import { check } from './checkers/safetyViolation.ts';
 
 export interface SimulatedDiskOptions {
   /** Returns the time in milliseconds since the epoch. */
@@ -132,7 +133,10 @@ export class SimulatedDisk {
       if (generation === this.#generation) this.#add(path, apply, size);
     };
     return {
-      append: (path, bytes) => {
+      append: (path, view) => {
+        // The log reuses the buffer after the write, but not before.
+        const bytes = Buffer.from(view);
+        onWrite(() => check(view.equals(bytes), `an append to ${path} changed before it was written`));
         const append: ApplyOperation = (files, modified, tear) => {
           const parts = [...getParts(files, path), tear?.(bytes) ?? bytes];
           files.set(path, { parts, modified });

@@ -3,6 +3,7 @@
  * Memory is counted as for one process, and is released when a node restarts.
  */
 import type { Disk } from '../../src/cluster/broker/disk.ts';
+import { LogBufferPool } from '../../src/cluster/broker/log/logBufferPool.ts';
 import { LogMemory } from '../../src/cluster/broker/log/logMemory.ts';
 import { recoverDisks } from '../../src/cluster/broker/storage/diskRecovery.ts';
 import type { NodeRecoveryOptions } from '../../src/cluster/broker/storage/storedNode.ts';
@@ -23,7 +24,7 @@ interface NodeDisk {
 }
 
 export class SimulatedDisks {
-  readonly memory = new LogMemory();
+  readonly memory = new LogMemory({ pool: new LogBufferPool({ overwritesReleased: true }) });
   readonly reads: SimulatedReads | undefined;
   readonly #options: SimulatedDisksOptions;
   readonly #disks: ReadonlyMap<number, NodeDisk>;

@@ -53,7 +53,10 @@ export class SimulatedReads {
     return {
       cache: this.#cache,
       logs: this.#logs,
-      read: (path, position, length) => this.#disturb(read(path, position, length)),
+      read: (path, position, length, target) => {
+        const bytes = this.#disturb(read(path, position, length));
+        return target?.subarray(0, bytes.copy(target)) ?? bytes;
+      },
       report: (message, loss) => {
         this.repairCount += 1;
         // A repair would otherwise hide a read of unwritten bytes, or a wrong summary.

@@ -164,7 +164,7 @@ export class Cluster {
         node.requestCount += 1;
         return isBackground ? undefined : node.faults.take(request);
       },
-      write: (parts) => link.write(parts),
+      write: (parts, lease) => link.write(parts, lease),
       isCongested: () => link.isCongested?.() === true,
       defer: (run) => this.#deferred.push(run),
       close: (reason) => {

@@ -26,9 +26,10 @@ import { CloseListeners } from './closeListeners.ts';
 import type { ClientAttributes } from './config/clientPattern.ts';
 import { FaultableRequest } from './faultableRequest.ts';
 import type { Handler, RequestContext } from './handlers/handler.ts';
+import { getLease } from './log/bufferLease.ts';
 import { observeRequest } from './observeRequest.ts';
 import type { FaultTarget } from './requestFaults.ts';
-import { ResponseQueue, type ResponseSlot } from './responseQueue.ts';
+import { ResponseQueue, type ResponseSlot, type WriteResponse } from './responseQueue.ts';
 import type { Authenticator, SaslMode } from './sasl/authenticator.ts';
 import { handleAuthorized } from './security/handleAuthorized.ts';
 import { allPermissions, type ClientPermissions } from './security/permissions.ts';
@@ -48,7 +49,7 @@ export interface ConnectionHost {
   /** Called for every request. Returns the injected fault to apply, if there is one. */
   requestArrived?(request: FaultTarget, isBackground: boolean): Fault | undefined;
   /** Sends bytes to the client. The buffers must not be modified until they are sent. */
-  write(parts: readonly Buffer[]): void;
+  readonly write: WriteResponse;
   /** While the client has too many unread responses, no request starts until the next `receive`. */
   isCongested?(): boolean;
   /**
@@ -255,6 +256,7 @@ export class Connection {
       if (throttleTimeMs > 0) this.#mute(throttleTimeMs);
       if (response === undefined) this.#sendResponse(slot);
       else {
+        slot.lease = getLease(response);
         const body = withAdvertisedEndpoints(api, response, this.#client.advertisedEndpoints);
         const finalResponse = throttleTimeMs === handlerThrottleMs ? body : { ...body, throttleTimeMs };
         this.#sendResponse(slot, encodeResponseFrame(api, apiVersion, correlationId, finalResponse));

@@ -2,6 +2,10 @@
  * Tracks the in-flight requests of a connection. They can complete in any order, but their responses are
  * written in request order.
  */
+import type { BufferLease } from './log/bufferLease.ts';
+
+/** Sends a response. The lease may be released when nothing refers to the parts any more. */
+export type WriteResponse = (parts: readonly Buffer[], lease?: BufferLease) => void;
 
 /** The position of an in-flight request in the queue. */
 export interface ResponseSlot {
@@ -12,6 +16,7 @@ export interface ResponseSlot {
   cancel: (() => void) | undefined;
   /** Undefined until the request is complete. Empty if the client expects no response. */
   response: readonly Buffer[] | undefined;
+  lease: BufferLease | undefined;
 }
 
 /**
@@ -21,11 +26,11 @@ export interface ResponseSlot {
 const maxPipelinedBytes = 1024 * 1024;
 
 export class ResponseQueue {
-  readonly #write: (parts: readonly Buffer[]) => void;
+  readonly #write: WriteResponse;
   readonly #inFlight: ResponseSlot[] = [];
   #inFlightBytes = 0;
 
-  constructor(write: (parts: readonly Buffer[]) => void) {
+  constructor(write: WriteResponse) {
     this.#write = write;
   }
 
@@ -39,7 +44,13 @@ export class ResponseQueue {
   }
 
   enqueue(requestBytes: number): ResponseSlot {
-    const slot: ResponseSlot = { requestBytes, canPipeline: false, cancel: undefined, response: undefined };
+    const slot: ResponseSlot = {
+      requestBytes,
+      canPipeline: false,
+      cancel: undefined,
+      response: undefined,
+      lease: undefined,
+    };
     this.#inFlight.push(slot);
     this.#inFlightBytes += requestBytes;
     return slot;
@@ -50,7 +61,7 @@ export class ResponseQueue {
     for (let first = this.#inFlight[0]; first?.response !== undefined; first = this.#inFlight[0]) {
       this.#inFlight.shift();
       this.#inFlightBytes -= first.requestBytes;
-      if (first.response.length > 0) this.#write(first.response);
+      if (first.response.length > 0) this.#write(first.response, first.lease);
     }
   }
 

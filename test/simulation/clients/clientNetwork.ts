@@ -4,6 +4,7 @@
  */
 import type { Cluster } from '../../../src/cluster/broker/cluster.ts';
 import type { Connection } from '../../../src/cluster/broker/connection.ts';
+import type { BufferLease } from '../../../src/cluster/broker/log/bufferLease.ts';
 import type { Timers } from '../../../src/cluster/broker/timers.ts';
 import { SafetyViolation } from '../checkers/safetyViolation.ts';
 
@@ -108,7 +109,7 @@ class Socket implements ClientSocket {
     this.#events = events;
     this.#unregister = unregister;
     this.#connection = network.options.cluster.connect(nodeId, {
-      write: (parts) => this.#sendToClient(parts),
+      write: (parts, lease) => this.#sendToClient(parts, lease),
       close: (reason) => {
         throw new SafetyViolation(`node ${nodeId} closed a client connection: ${reason}`);
       },
@@ -153,11 +154,12 @@ class Socket implements ClientSocket {
   }
 
   /** Concatenates the parts only on arrival, to expose a broker that modifies them after the write. */
-  #sendToClient(parts: readonly Buffer[]): void {
+  #sendToClient(parts: readonly Buffer[], lease: BufferLease | undefined): void {
     const { timers } = this.#network.options;
     this.#lastToClient = this.#deliveryTime(this.#lastToClient);
     timers.schedule(this.#lastToClient, () => {
       if (this.#open) this.#events.received(Buffer.concat(parts));
+      lease?.release();
     });
   }
 }

@@ -17,6 +17,7 @@ import {
   type LeaderLookup,
   leaderHint,
 } from '../handlers/leaderPartition.ts';
+import { BufferLease, withLease } from '../log/bufferLease.ts';
 import type { LogReadResult } from '../log/log.ts';
 import type { Partition } from '../replica/partition.ts';
 import type { ClientPermissions } from '../security/permissions.ts';
@@ -30,6 +31,7 @@ type PartitionResponse = TopicResponse['partitions'][number];
 export interface FetchReadResult {
   readonly bytes: number;
   readonly parts: readonly PartitionRead[];
+  readonly lease: BufferLease;
 }
 
 interface PartitionRead {
@@ -123,7 +125,9 @@ export class FetchRead {
           this.#session.markIdle(fetched, partition.key);
         continue;
       }
-      bytes += partition.log.read(fetchOffset, request.partitionMaxBytes, bound, true).bytes;
+      const lease = new BufferLease();
+      bytes += partition.log.read(fetchOffset, request.partitionMaxBytes, bound, true, lease).bytes;
+      lease.release();
       if (bytes >= minBytes && bytes > 0) return true;
     }
     return bytes >= minBytes;
@@ -137,15 +141,16 @@ export class FetchRead {
     const maxBytes = Math.min(this.#maxBytes, this.#broker.configs.number('fetch.max.bytes'));
     let bytes = 0;
     const parts: PartitionRead[] = [];
+    const lease = new BufferLease();
     for (const fetched of this.#isFull ? this.#session.partitions : this.#session.dirtyPartitions) {
-      const read = this.#read(fetched, maxBytes, bytes);
+      const read = this.#read(fetched, maxBytes, bytes, lease);
       bytes += read.bytes;
       parts.push(read);
     }
-    return { bytes, parts };
+    return { bytes, parts, lease };
   }
 
-  response({ parts, bytes: totalBytes }: FetchReadResult): FetchResponse {
+  response({ parts, bytes: totalBytes, lease }: FetchReadResult): FetchResponse {
     if (totalBytes > 0) this.#session.linger?.onRecordsSent(this.#broker.timers.now);
     const responses: (TopicResponse & { readonly partitions: PartitionResponse[] })[] = [];
     const leaders: number[] = [];
@@ -159,7 +164,8 @@ export class FetchRead {
       else responses.push({ topic, topicId, partitions: [response] });
     }
     const nodeEndpoints = brokerEndpoints(this.#broker.image, leaders);
-    return { errorCode: errorCodes.NONE, sessionId: this.#session.id, responses, nodeEndpoints };
+    const response = { errorCode: errorCodes.NONE, sessionId: this.#session.id, responses, nodeEndpoints };
+    return withLease(response, lease);
   }
 
   get #isFollower(): boolean {
@@ -208,7 +214,7 @@ export class FetchRead {
   }
 
   /** @param usedBytes the size of the records that the response already has */
-  #read(fetched: FetchedPartition, maxBytes: number, usedBytes: number): PartitionRead {
+  #read(fetched: FetchedPartition, maxBytes: number, usedBytes: number, lease: BufferLease): PartitionRead {
     const { partition, error } = this.#findPartition(fetched);
     if (partition === undefined) return { fetched, response: this.#errorResponse(fetched, error), bytes: 0 };
     const { log } = partition;
@@ -227,7 +233,7 @@ export class FetchRead {
     }
     const freeBytes = this.#maxResponseBytes(partition, maxBytes) - usedBytes;
     const limit = Math.max(0, Math.min(freeBytes, fetched.request.partitionMaxBytes));
-    const logRead = log.read(fetchOffset, limit, this.#upperBound(partition), usedBytes === 0);
+    const logRead = log.read(fetchOffset, limit, this.#upperBound(partition), usedBytes === 0, lease);
     const isSkipping = logRead.bytes === 0 && fetchOffset > fetched.request.fetchOffset;
     const read = isSkipping ? readEmptyBatchBefore(fetchOffset) : logRead;
     const readsCommitted = this.#request.isolationLevel === 1;

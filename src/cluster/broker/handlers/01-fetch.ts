@@ -50,8 +50,10 @@ export const fetch = handler({
     const sendResponse = (): void => {
       const result = read.readAll();
       const throttleTimeMs = recordQuotaUsage(broker, context, result.bytes);
-      if (throttleTimeMs > 0) respond(throttledResponse(broker, request, session, throttleTimeMs));
-      else respond(read.response(result));
+      if (throttleTimeMs > 0) {
+        result.lease.release();
+        respond(throttledResponse(broker, request, session, throttleTimeMs));
+      } else respond(read.response(result));
       if (session.id === 0) session.close();
     };
     const operation = {

@@ -1,6 +1,6 @@
 /**
  * Copies a leader's batches into append-only buffers, called chunks. Each new chunk is twice as large as the
- * previous one, from 1 KB up to 1 MB. Written bytes must never be overwritten, because queued responses and
+ * previous one, from 1 KB up to 1 MB. The writer never overwrites bytes, because queued responses and
  * follower logs hold views of them.
  */
 import type { LogMemory } from './logMemory.ts';
@@ -12,13 +12,17 @@ const maxChunkBytes = 1024 * 1024;
  */
 const dedicatedChunkMinBytes = 64 * 1024;
 
+type Allocator = Pick<LogMemory, 'allocate'>;
+
 export class ChunkWriter {
   readonly #memory: LogMemory;
+  readonly #allocator: Allocator;
   #chunk: Buffer | undefined;
   #position = 0;
   #nextChunkSize = firstChunkBytes;
 
-  constructor(memory: LogMemory) {
+  constructor(memory: LogMemory, allocator: Allocator = memory) {
+    this.#allocator = allocator;
     this.#memory = memory;
   }
 
@@ -27,7 +31,7 @@ export class ChunkWriter {
    * other code can read it.
    */
   copy(source: Buffer, start: number, size: number): Buffer {
-    const target = size >= dedicatedChunkMinBytes ? this.#memory.allocate(size) : this.#reserve(size);
+    const target = size >= dedicatedChunkMinBytes ? this.#allocator.allocate(size) : this.#reserve(size);
     // `set` and `copy` write to a SharedArrayBuffer byte by byte. `fill` uses memcpy, seven times as fast.
     return target.fill(source.subarray(start, start + size));
   }
@@ -43,7 +47,7 @@ export class ChunkWriter {
     if (chunk === undefined || this.#position + size > chunk.length) {
       const chunkSize = Math.max(this.#nextChunkSize, size);
       this.#nextChunkSize = Math.min(maxChunkBytes, chunkSize * 2);
-      chunk = this.#replace(this.#memory.allocate(chunkSize));
+      chunk = this.#replace(this.#allocator.allocate(chunkSize));
     }
     this.#position += size;
     return chunk.subarray(this.#position - size, this.#position);

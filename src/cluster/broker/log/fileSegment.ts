@@ -1,10 +1,13 @@
 /**
  * A segment of a log on disk. Its recent batches are in memory, and the others are read from its file in
  * blocks. Both are held as small `Segment`s, called parts. Every block is verified when it is read.
+ *
+ * The buffers of a part are reused, unless a location or a view without a lease has left this class.
  */
 import type { Compression } from '../../../formats/protocol/compression.ts';
 import { batchPositions, readBatchSize, readLastOffset } from '../../../formats/protocol/recordBatch.ts';
 import { assert } from '../assert.ts';
+import type { BufferLease } from './bufferLease.ts';
 import { computeMaxTimestamp, setMaxTimestamp } from './maxTimestamp.ts';
 import {
   type BatchLocation,
@@ -23,8 +26,8 @@ export const maxFileSegmentBytes = 16 * 1024 * 1024;
 export interface SegmentSource {
   readonly cache: SegmentCache;
   readonly compression: Compression | undefined;
-  /** Reads into a new buffer. Returns fewer bytes at the end of the file, and throws if it is unreadable. */
-  read(baseOffset: number, position: number, length: number): Buffer;
+  /** Reads a range of a segment's file. See `ReadFile`. */
+  read(baseOffset: number, position: number, length: number, target?: Buffer): Buffer;
   /**
    * Replaces the batches of a damaged segment with `FileSegment.adopt`, and rewrites its file.
    * @param readError set if the file was unreadable; it is thrown again unless there is an identical copy
@@ -191,6 +194,7 @@ export class FileSegment implements LogSegment {
     upperBound: number,
     minOneBatch: boolean,
     output: Buffer[],
+    lease?: BufferLease,
   ): SegmentReadResult {
     let bytes = 0;
     let next = offset;
@@ -204,8 +208,13 @@ export class FileSegment implements LogSegment {
       // A Fetch response that is already full must not read one block for each remaining partition.
       if (next >= upperBound || (!needsBatch && maxBytes - bytes < block.minBatchBytes))
         return { bytes, nextOffset: next, reachedEnd: false };
-      const read = this.#findPart(next)?.read(next, maxBytes - bytes, upperBound, needsBatch, output);
-      if (read === undefined) break;
+      const part = this.#findPart(next);
+      if (part === undefined) break;
+      const viewCount = output.length;
+      const read = part.read(next, maxBytes - bytes, upperBound, needsBatch, output);
+      // Loading the next block can already release this part.
+      if (lease === undefined) part.preventReuse();
+      else for (const view of output.slice(viewCount)) lease.add(this.#source.cache.memory.pool, view);
       bytes += read.bytes;
       next = read.nextOffset;
       if (!read.reachedEnd) return { bytes, nextOffset: next, reachedEnd: false };
@@ -237,11 +246,15 @@ export class FileSegment implements LogSegment {
     this.#releaseRecentFrom(0);
   }
 
-  /** Returns a copy of a byte range, which may be damaged. Bytes that the file lacks are zeros. */
-  readUnverified(start = 0, end = this.sizeBytes): Buffer {
+  /**
+   * Returns a copy of a byte range, which may be damaged. Bytes that the file lacks are zeros.
+   * @param target receives the bytes from the file
+   */
+  readUnverified(start = 0, end = this.sizeBytes, target?: Buffer): Buffer {
     let position = this.#recent.reduce((size, part) => size - part.sizeBytes, this.sizeBytes);
     const storedLength = Math.min(end, position) - start;
-    const stored = storedLength > 0 ? this.#source.read(this.baseOffset, start, storedLength) : undefined;
+    const stored =
+      storedLength > 0 ? this.#source.read(this.baseOffset, start, storedLength, target) : undefined;
     if (stored?.length === end - start) return stored;
     const bytes = Buffer.alloc(end - start);
     stored?.copy(bytes);
@@ -285,7 +298,8 @@ export class FileSegment implements LogSegment {
     let bytes: Buffer | undefined;
     let readError: unknown;
     try {
-      bytes = this.readUnverified(block.position, block.position + block.sizeBytes);
+      const target = cache.memory.pool.allocate(block.sizeBytes);
+      bytes = this.readUnverified(block.position, block.position + block.sizeBytes, target);
     } catch (error) {
       readError = error;
     }
@@ -322,6 +336,8 @@ export class FileSegment implements LogSegment {
   }
 
   #releaseRecentFrom(index: number): void {
+    // Queued writes can still refer to the removed batches, also to those of a part that is only truncated.
+    for (const part of this.#recent) part.preventReuse();
     for (const part of this.#recent.splice(index)) part.release();
     this.#generation = undefined;
   }
@@ -348,6 +364,7 @@ function summarize(
 }
 
 function locate(part: Segment, { extent, position }: BatchLocation): PartLocation {
+  part.preventReuse();
   return { extent, position, part };
 }
 

@@ -18,6 +18,7 @@ import {
 import { assert } from '../assert.ts';
 import type { AbortedTransaction } from './abortedTransactions.ts';
 import { type AppendResult, duplicateAppend, rejectedAppend } from './appendResult.ts';
+import type { BufferLease } from './bufferLease.ts';
 import { ChunkWriter } from './chunkWriter.ts';
 import { CleanerState } from './cleanerState.ts';
 import { FileSegment, type SegmentSource } from './fileSegment.ts';
@@ -181,8 +182,15 @@ export class Log {
    * @param upperBound the first offset that must not be read: the high watermark, last stable offset or log
    * end offset
    * @param minOneBatch if true, the first batch is returned even if it exceeds `maxBytes` (KIP-74)
+   * @param lease if set, the records are valid only until it is released, and their buffers can be reused
    */
-  read(offset: number, maxBytes: number, upperBound: number, minOneBatch: boolean): LogReadResult {
+  read(
+    offset: number,
+    maxBytes: number,
+    upperBound: number,
+    minOneBatch: boolean,
+    lease?: BufferLease,
+  ): LogReadResult {
     const records: Buffer[] = [];
     let bytes = 0;
     let nextOffset = offset;
@@ -190,13 +198,8 @@ export class Log {
     for (let index = this.#segmentIndex(offset); index < this.#segments.length; index++) {
       const segment = this.#segments[index];
       if (segment === undefined) break;
-      const read = segment.read(
-        nextOffset,
-        maxBytes - bytes,
-        upperBound,
-        minOneBatch && bytes === 0,
-        records,
-      );
+      const needsBatch = minOneBatch && bytes === 0;
+      const read = segment.read(nextOffset, maxBytes - bytes, upperBound, needsBatch, records, lease);
       bytes += read.bytes;
       if (read.bytes > 0) nextOffset = read.nextOffset;
       if (!read.reachedEnd) return { records, bytes, nextOffset };

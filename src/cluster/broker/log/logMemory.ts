@@ -1,13 +1,16 @@
 /**
  * Allocates and counts the memory that all logs of a process retain. Each buffer is counted once, even if
- * several replicas share it. Buffers are never reused. The garbage collector frees them.
+ * several replicas share it. Only the buffers from `pool` are reused. The garbage collector frees the others.
  */
 import { assert } from '../assert.ts';
+import { LogBufferPool } from './logBufferPool.ts';
 
 /** V8 runs a full garbage collection after at most this many bytes of ordinary buffers. */
 const collectionIntervalBytes = 66 * 1024 * 1024;
 
 export class LogMemory {
+  /** Provides the buffers of logs on disk. */
+  readonly pool: LogBufferPool;
   /** The number of references to each buffer, from segments and chunk writers. */
   readonly #refCounts = new Map<ArrayBufferLike, number>();
   #heldBytes = 0;
@@ -16,7 +19,8 @@ export class LogMemory {
   readonly #isTransient: boolean;
 
   /** @param options `isTransient` is true if all buffers will soon be released */
-  constructor({ isTransient = false } = {}) {
+  constructor({ isTransient = false, pool = new LogBufferPool() } = {}) {
+    this.pool = pool;
     this.#isTransient = isTransient;
   }
 
@@ -42,7 +46,10 @@ export class LogMemory {
   /** Adds a reference to the buffer. Each call needs one matching `release`. */
   retain(buffer: ArrayBufferLike): void {
     const refCount = this.#refCounts.get(buffer) ?? 0;
-    if (refCount === 0) this.#heldBytes += buffer.byteLength;
+    if (refCount === 0) {
+      this.#heldBytes += buffer.byteLength;
+      this.pool.retain(buffer);
+    }
     this.#refCounts.set(buffer, refCount + 1);
   }
 
@@ -55,6 +62,7 @@ export class LogMemory {
       return;
     }
     this.#refCounts.delete(buffer);
+    this.pool.release(buffer);
     this.#heldBytes -= buffer.byteLength;
     this.#releasedBytes = Math.min(this.#releasedBytes + buffer.byteLength, collectionIntervalBytes);
   }

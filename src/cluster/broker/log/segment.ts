@@ -11,6 +11,7 @@ import {
 } from '../../../formats/protocol/recordBatch.ts';
 import { assert } from '../assert.ts';
 import { BatchIndex, indexIntervalBytes } from './batchIndex.ts';
+import type { BufferLease } from './bufferLease.ts';
 import type { LogMemory } from './logMemory.ts';
 
 /** Adjacent batches in one buffer. `bytes` is the whole buffer, and [start, end) belongs to the segment. */
@@ -37,7 +38,17 @@ export interface SegmentReadResult {
 }
 
 /** A segment of any log: a `Segment` in memory, or a `FileSegment`. */
-export type LogSegment = Omit<Segment, 'transferTo'>;
+export interface LogSegment extends Omit<Segment, 'transferTo' | 'preventReuse'> {
+  /** See `Segment.read`. With a lease, the views are valid only until it is released. */
+  read(
+    offset: number,
+    maxBytes: number,
+    upperBound: number,
+    minOneBatch: boolean,
+    output: Buffer[],
+    lease?: BufferLease,
+  ): SegmentReadResult;
+}
 
 const maxPartBytes = 1024 * 1024;
 
@@ -63,6 +74,7 @@ export class Segment {
   readonly #index = new BatchIndex();
   #memory: LogMemory;
   #unindexedBytes = 0;
+  #allowsReuse = true;
   /** The last result of `find`. After an append, all followers and consumers look up the same offset. */
   #lastFound: { readonly offset: number; readonly location: BatchLocation } | undefined;
 
@@ -208,7 +220,7 @@ export class Segment {
     const extent = this.#extents[location.extent];
     if (extent !== undefined) {
       const isEmpty = location.position === extent.start;
-      this.#dropExtents(location.extent + (isEmpty ? 0 : 1));
+      this.#releaseExtents(this.#extents.splice(location.extent + (isEmpty ? 0 : 1)));
       extent.end = location.position;
       this.#truncateIndex(location);
     }
@@ -222,17 +234,21 @@ export class Segment {
     this.#memory = memory;
   }
 
-  /**
-   * Releases the buffers after the segment is removed from its log. They are freed once no reader holds a
-   * view.
-   */
-  release(): void {
-    for (const { bytes } of this.#extents) this.#memory.release(bytes.buffer);
+  /** Keeps all views and locations valid after the release, even if the buffers are from the pool. */
+  preventReuse(): void {
+    this.#allowsReuse = false;
   }
 
-  /** Removes the extents from index `from` on. */
-  #dropExtents(from: number): void {
-    for (const { bytes } of this.#extents.splice(from)) this.#memory.release(bytes.buffer);
+  /** Releases the buffers after the segment is removed from its log. */
+  release(): void {
+    this.#releaseExtents(this.#extents);
+  }
+
+  #releaseExtents(extents: readonly Extent[]): void {
+    for (const { buffer } of extents) {
+      if (!this.#allowsReuse) this.#memory.pool.exclude(buffer);
+      this.#memory.release(buffer);
+    }
   }
 
   /** Extends the last extent if the batch directly follows it. Otherwise adds an extent and returns true. */

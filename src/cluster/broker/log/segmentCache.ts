@@ -65,9 +65,11 @@ export class SegmentCache {
 
   /** Returns a log's writer for the current generation, so that an idle log retains no chunk. */
   chunkWriter(log: object): ChunkWriter {
+    // Sealing releases the chunks, so it must not happen between the copy of a batch and its append.
+    this.openGeneration();
     let writer = this.#chunkWriters.get(log);
     if (writer === undefined) {
-      writer = new ChunkWriter(this.memory);
+      writer = new ChunkWriter(this.memory, this.memory.pool);
       this.#chunkWriters.set(log, writer);
     }
     return writer;

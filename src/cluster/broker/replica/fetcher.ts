@@ -10,6 +10,7 @@ import { fetchApi } from '../../../formats/protocol/messages/fetch.ts';
 import { readBaseOffset, readLastOffset } from '../../../formats/protocol/recordBatch.ts';
 import type { Decoded, Encodable } from '../../../formats/protocol/schema.ts';
 import type { BrokerConfigs } from '../config/configs.ts';
+import { getLease } from '../log/bufferLease.ts';
 import { partitionKey } from '../partitionKey.ts';
 import type { Peers } from '../peers.ts';
 import type { Timer, Timers } from '../timers.ts';
@@ -154,6 +155,7 @@ export class ReplicaFetcher {
       if (succeeded) {
         if (session.id === 0) session.id = response.sessionId ?? 0;
         this.#apply(fetchId, response);
+        getLease(response)?.release();
       } else if (session === this.#session) {
         // The request failed, but the leader may assume that this follower received the response. The session
         // is then out of sync, so create a new one.

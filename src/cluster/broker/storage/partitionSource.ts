@@ -38,8 +38,8 @@ export class PartitionSource implements SegmentSource {
     this.#directory = directory;
   }
 
-  read(baseOffset: number, position: number, length: number): Buffer {
-    return this.#reader.read(this.#path(baseOffset), position, length);
+  read(baseOffset: number, position: number, length: number, target?: Buffer): Buffer {
+    return this.#reader.read(this.#path(baseOffset), position, length, target);
   }
 
   repair(segment: FileSegment, readError: unknown): void {

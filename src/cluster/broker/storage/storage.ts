@@ -5,7 +5,7 @@
  */
 
 export interface Storage {
-  /** Appends to a file, creating it if needed. The caller must not modify the bytes afterwards. */
+  /** Appends to a file, creating it if needed. The bytes must stay unchanged until they are written. */
   append(path: string, bytes: Buffer): void;
   /** Truncates a file to `size` bytes. */
   truncate(path: string, size: number): void;
@@ -23,11 +23,12 @@ export interface Storage {
 }
 
 /**
- * Reads a range of a broker's file into a new buffer. The result is shorter at the end of the file. The
- * broker reads only bytes that no queued operation changes.
+ * Reads a range of a broker's file. The result is shorter at the end of the file. The broker reads only bytes
+ * that no queued operation changes.
+ * @param target receives the bytes; defaults to a new buffer
  * @throws if the file is missing or unreadable
  */
-export type ReadFile = (path: string, position: number, length: number) => Buffer;
+export type ReadFile = (path: string, position: number, length: number, target?: Buffer) => Buffer;
 
 /**
  * Logs one line about a repair.

@@ -99,8 +99,8 @@ export class ClientSockets {
     const connection = cluster.connect(
       nodeId,
       {
-        write: (parts) => {
-          if (!this.#isStopping) responses.write(parts);
+        write: (parts, lease) => {
+          if (!this.#isStopping) responses.write(parts, lease);
         },
         isCongested: () => responses.isCongested,
         close: (reason) => {

@@ -2,6 +2,7 @@
 import { createServer, type Server, type Socket } from 'node:net';
 import { createServer as createTlsServer, TLSSocket } from 'node:tls';
 import type { ConnectedClient, Connection } from '../../broker/connection.ts';
+import type { BufferLease } from '../../broker/log/bufferLease.ts';
 import type { ListenerSecurity } from '../control.ts';
 import type { ServerHost } from '../serverHost.ts';
 import { ipv6LoopbackHost, type ListenContext, loopbackHost, probePort } from './loopback.ts';
@@ -189,14 +190,22 @@ function certificateName(socket: Socket): string | undefined {
 
 /**
  * Writes a response, unless the socket is closed. All writes in one tick are combined into one system call.
+ * @param lease released when the operating system has copied all parts
  */
-export function writeToSocket(socket: Socket, parts: readonly Buffer[]): void {
+export function writeToSocket(socket: Socket, parts: readonly Buffer[], lease?: BufferLease): void {
   if (socket.destroyed) return;
   if (socket.writableCorked === 0) {
     socket.cork();
     process.nextTick(() => socket.uncork());
   }
-  for (const part of parts) socket.write(part);
+  const onWritten =
+    lease &&
+    ((error?: Error | null): void => {
+      // After an error, an earlier part can still be in use.
+      if (!error) lease.release();
+    });
+  for (const [index, part] of parts.entries())
+    socket.write(part, index === parts.length - 1 ? onWritten : undefined);
 }
 
 /** Stops listening, and closes the waiting connections. The accepted connections stay open. */

@@ -3,6 +3,7 @@
  * disk. Held responses count as unsent, so a slow disk causes the same back pressure as a slow reader.
  */
 import type { Socket } from 'node:net';
+import type { BufferLease } from '../../broker/log/bufferLease.ts';
 import type { Persistence } from '../storage/persistence.ts';
 import { isCongested, writeToSocket } from './listener.ts';
 
@@ -24,9 +25,9 @@ export class ResponseWriter {
     return isCongested(this.#socket, this.#heldBytes);
   }
 
-  write(parts: readonly Buffer[]): void {
+  write(parts: readonly Buffer[], lease?: BufferLease): void {
     if (this.#persistence === undefined) {
-      writeToSocket(this.#socket, parts);
+      writeToSocket(this.#socket, parts, lease);
       return;
     }
     const sizeBytes = parts.reduce((sum, { length }) => sum + length, 0);
@@ -34,7 +35,7 @@ export class ResponseWriter {
     this.#persistence.whenWritten(() => {
       const wasCongested = this.isCongested;
       this.#heldBytes -= sizeBytes;
-      writeToSocket(this.#socket, parts);
+      writeToSocket(this.#socket, parts, lease);
       // A socket emits no `drain` after small writes. The call is deferred, because a new response must not
       // overtake the others that the same disk write has released.
       if (wasCongested && !this.#socket.writableNeedDrain) setImmediate(this.#onDrain);

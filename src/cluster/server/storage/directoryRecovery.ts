@@ -2,6 +2,7 @@
 import { join, resolve } from 'node:path';
 import { codecs } from '../../../formats/compression/codecs.ts';
 import type { Disk } from '../../broker/disk.ts';
+import { LogBufferPool } from '../../broker/log/logBufferPool.ts';
 import { LogMemory } from '../../broker/log/logMemory.ts';
 import { SegmentCache } from '../../broker/log/segmentCache.ts';
 import { randomUuid } from '../../broker/randomUuid.ts';
@@ -42,7 +43,7 @@ export class DirectoryRecovery {
   readonly #log: ReportRepair;
   readonly #cacheBytes = readCacheBytes();
   readonly #queue = new StorageQueue();
-  readonly #cache = new SegmentCache(this.#cacheBytes, new LogMemory(), this.#queue);
+  readonly #cache = new SegmentCache(this.#cacheBytes, createMemory(), this.#queue);
   readonly #logs = new StoredLogs();
 
   constructor(options: StorageOptions, nodeIds: readonly number[], log: ReportRepair) {
@@ -119,6 +120,11 @@ function readCacheBytes(): number {
   return sizeBytes > 0 ? sizeBytes : defaultCacheBytes;
 }
 
+function createMemory(): LogMemory {
+  const overwritesReleased = process.env.EDDY_OVERWRITE_BUFFERS === '1';
+  return new LogMemory({ pool: new LogBufferPool({ overwritesReleased }) });
+}
+
 function resolveClusterId(nodes: ReadonlyMap<number, StoredFiles>): string {
   const storedIds = [...nodes].map(([nodeId, files]) =>
     readStoredClusterId(nodeId, [...nodes.keys()], files),
@@ -141,10 +147,10 @@ function prefixReports(nodeId: number, log: ReportRepair): ReportRepair {
 }
 
 function createRead(nodeDirectory: string, aliases: DirectoryAliases): ReadFile {
-  return (path, position, length) => {
+  return (path, position, length, target) => {
     const file = join(nodeDirectory, aliases.resolve(path));
     try {
-      return readFileRange(file, position, length);
+      return readFileRange(file, position, length, target);
     } catch (error) {
       const { code = 'EIO' } = error as NodeJS.ErrnoException;
       throw StorageError.withReason(

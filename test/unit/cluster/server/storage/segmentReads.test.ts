@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { existsSync, globSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Disk } from '../../../../../src/cluster/broker/disk.ts';
+import { BufferLease } from '../../../../../src/cluster/broker/log/bufferLease.ts';
 import type { Log } from '../../../../../src/cluster/broker/log/log.ts';
 import { defaultLogConfig } from '../../../../../src/cluster/broker/log/logConfig.ts';
 import type { Partition } from '../../../../../src/cluster/broker/replica/partition.ts';
@@ -90,6 +91,48 @@ describe('a log on disk with a small cache', () => {
       assert.deepEqual(observe(log()), observe(model));
     }
     assert.deepEqual(lines, []);
+  });
+
+  describe('the reuse of buffers', () => {
+    async function replaceCache(): Promise<void> {
+      for (let count = 0; count < 3; count++) append(log(2), fullSegment);
+      await write();
+      allBatches(log(2));
+    }
+
+    for (const place of ['file', 'memory']) {
+      const prepareOffset = (): number => {
+        append(log(), createBatch(10));
+        return place === 'file' ? 0 : log().logEndOffset - 1;
+      };
+
+      it(`waits for the lease of a batch from the ${place}`, async () => {
+        const lease = new BufferLease();
+        const { records } = log().read(prepareOffset(), 1, Infinity, true, lease);
+        const expected = Buffer.concat(records);
+        await replaceCache();
+        assert.deepEqual(Buffer.concat(records), expected);
+        lease.release();
+        assert.notDeepEqual(Buffer.concat(records), expected);
+      });
+
+      it(`excludes a batch that was read from the ${place} without a lease`, async () => {
+        const { records } = log().read(prepareOffset(), 1, Infinity, true);
+        const expected = Buffer.concat(records);
+        await replaceCache();
+        assert.deepEqual(Buffer.concat(records), expected);
+      });
+
+      it(`excludes a batch that was located in the ${place}`, async () => {
+        const offset = prepareOffset();
+        const segment = log().segments.findLast(({ baseOffset }) => baseOffset <= offset);
+        assert.ok(segment);
+        const location = segment.find(offset);
+        const expected = Buffer.from(segment.batch(location));
+        await replaceCache();
+        assert.deepEqual(segment.batch(location), expected);
+      });
+    }
   });
 
   it('skips no batch if a smaller one in the next segment would fit into the read', () => {
