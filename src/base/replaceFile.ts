@@ -5,6 +5,7 @@
 import { randomUUID } from 'node:crypto';
 import { readdirSync, statSync, unlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { flushContents } from './flush.ts';
 import { rename, renameSync, rm, rmSync, writeFile } from './retryingFs.ts';
 
 /** The writer of a snapshot adds a second suffix. */
@@ -32,6 +33,7 @@ export async function replaceFileWith(
   const temporaryPath = createTemporaryPath(path);
   try {
     await write(temporaryPath);
+    await flushContents(temporaryPath);
     await rename(temporaryPath, path);
   } catch (error) {
     // A failed cleanup must not hide the original error.
@@ -45,7 +47,7 @@ export function replaceFileSync(path: string, contents: Contents, options: Repla
   removeAbandonedFiles(dirname(path));
   const temporaryPath = createTemporaryPath(path);
   try {
-    writeFileSync(temporaryPath, contents, { ...options, flag: 'wx' });
+    writeFileSync(temporaryPath, contents, { ...options, flag: 'wx', flush: true });
     renameSync(temporaryPath, path);
   } catch (error) {
     try {

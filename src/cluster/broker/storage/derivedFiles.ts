@@ -1,8 +1,9 @@
-/** Brings the indexes and summaries of a log up to date during its recovery. */
+/** Brings the indexes, the summaries and the segment journal of a log up to date during its recovery. */
 import { FileSegment, hasSummaryFile } from '../log/fileSegment.ts';
 import type { LogSegment } from '../log/segment.ts';
 import type { SegmentSummary } from '../log/segmentSummary.ts';
 import { buildSegmentIndexes, listBaseOffsets, readIndexedRange, segmentName } from './segmentFiles.ts';
+import { encodeJournalEntry, isNewerThanJournal, segmentJournalName } from './segmentJournal.ts';
 import type { Storage, StoredFiles } from './storage.ts';
 import { encodeSummary, readCurrentSummary, summaryName } from './summaryFile.ts';
 
@@ -25,7 +26,14 @@ export class DerivedFiles {
     }
   }
 
-  /** Removes the summaries that describe none of the segments. Call it before any segment file changes. */
+  /** Call it before the segment's file is replaced. */
+  removeSummary(baseOffset: number): void {
+    const name = summaryName(baseOffset);
+    this.summaries.delete(baseOffset);
+    if (this.#files.has(name)) this.#storage.remove(`${this.#path}/${name}`);
+  }
+
+  /** Removes the summaries that describe none of the segments. Call it before any segment is truncated. */
   removeOutdatedSummaries(segments: readonly LogSegment[]): void {
     for (const segment of segments)
       if (this.#hasCorrectSummary(segment)) this.#retainedSummaryNames.add(summaryName(segment.baseOffset));
@@ -44,6 +52,20 @@ export class DerivedFiles {
     const name = summaryName(segment.baseOffset);
     if (segment instanceof FileSegment && segment.sizeBytes > 0 && !this.#retainedSummaryNames.has(name))
       this.#storage.replace(`${this.#path}/${name}`, encodeSummary(segment.summary));
+  }
+
+  /** @param isRepaired true if a segment's file was replaced, which makes it newer than the journal */
+  restoreJournal(closedSegments: readonly LogSegment[], isRepaired: boolean): void {
+    const segments = closedSegments.filter((segment) => segment instanceof FileSegment);
+    const stored = this.#files.get(segmentJournalName);
+    if (stored === undefined && segments.length === 0) return;
+    const bytes = Buffer.concat(
+      segments.map(({ baseOffset, summary }) => encodeJournalEntry(baseOffset, summary.nextOffset)),
+    );
+    const isOutdated =
+      isRepaired || segments.some(({ baseOffset }) => isNewerThanJournal(this.#files, baseOffset));
+    if (isOutdated || !stored?.bytes.equals(bytes))
+      this.#storage.replace(`${this.#path}/${segmentJournalName}`, bytes);
   }
 
   #restoreIndexes(segment: LogSegment, isRepaired: boolean): void {

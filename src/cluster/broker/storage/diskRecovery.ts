@@ -11,6 +11,7 @@ import { formatDirectory, metadataDirectory } from './nodeDirectory.ts';
 import { metaPropertiesName, quorumStateName, readMetaProperties, readQuorumState } from './nodeFiles.ts';
 import { restoreOrphanedTopics } from './orphanedTopics.ts';
 import { recoverDirectory, restoreLogs } from './partitionRecovery.ts';
+import { runSteps } from './runSteps.ts';
 import { skipLostOffsets } from './skipLostOffsets.ts';
 import { moveStaleTopicDirectories } from './staleTopics.ts';
 import { type NodeRecoveryOptions, StoredNode } from './storedNode.ts';
@@ -18,11 +19,7 @@ import { syncReplicaLogs } from './syncReplicaLogs.ts';
 
 /** Recovers the disks of all starting brokers, by node ID. Unused directories are formatted first. */
 export function recoverDisks(recoveries: readonly NodeRecoveryOptions[]): ReadonlyMap<number, Disk> {
-  const steps = recoverDisksInSteps(recoveries);
-  for (;;) {
-    const step = steps.next();
-    if (step.done) return step.value;
-  }
+  return runSteps(recoverDisksInSteps(recoveries));
 }
 
 /** Yields whenever the caller may perform the queued writes. The repairs can be larger than the memory. */
@@ -85,7 +82,7 @@ function openDisk(node: StoredNode, others: readonly StoredNode[]): Disk {
   if (readMetaProperties(files.get(metaPropertiesName)?.bytes) === undefined)
     formatDirectory(storage, node.recovery);
   const recovered = {
-    metadataLog: recoverDirectory(node, metadataDirectory, others),
+    metadataLog: runSteps(recoverDirectory(node, metadataDirectory, others)),
     metadataSnapshots: recoverSnapshots(node, others),
     quorumState: readQuorumState(files.get(`${metadataDirectory}/${quorumStateName}`)?.bytes),
     cleanShutdownEpoch: node.cleanShutdownEpoch,

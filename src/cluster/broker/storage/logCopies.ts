@@ -25,20 +25,18 @@ export class LogCopies {
   }
 
   /**
-   * Returns the valid batches that any copy has in [from, to), in order and without duplicates.
+   * Yields the valid batches that any copy has in [from, to), in order and without duplicates. Only one
+   * segment of each copy is in memory at a time.
    * @param isLogStart true if the log starts at `from`; a batch that contains this offset is then included
    */
-  between(from: number, to: number, matchesEpoch: EpochMatcher, isLogStart: boolean): readonly Buffer[] {
-    const batches = this.#copies.flatMap((files) => [...batchesBetween(files, from, to)]);
-    const sorted = batches
-      .filter((batch) => matchesEpoch(readLastOffset(batch, 0), readLeaderEpoch(batch, 0)))
-      .sort((a, b) => readBaseOffset(a, 0) - readBaseOffset(b, 0));
+  *between(from: number, to: number, matchesEpoch: EpochMatcher, isLogStart: boolean): Generator<Buffer> {
     let next = from;
-    return sorted.filter((batch) => {
+    for (const batch of mergeByOffset(this.#copies.map((files) => batchesBetween(files, from, to)))) {
       const isNew = readBaseOffset(batch, 0) >= next || (isLogStart && next === from);
-      if (isNew) next = readLastOffset(batch, 0) + 1;
-      return isNew;
-    });
+      if (!isNew || !matchesEpoch(readLastOffset(batch, 0), readLeaderEpoch(batch, 0))) continue;
+      next = readLastOffset(batch, 0) + 1;
+      yield batch;
+    }
   }
 
   /**
@@ -67,9 +65,24 @@ function* batchesBetween(files: StoredFiles, from: number, to: number): Generato
   for (const base of bases.slice(first)) {
     if (base >= to) return;
     const bytes = files.get(`${segmentName(base)}.log`)?.bytes ?? Buffer.alloc(0);
+    const batches: Buffer[] = [];
     for (const position of validBatchPositions(bytes)) {
       const last = readLastOffset(bytes, position);
-      if (last >= from && last < to) yield batchView(bytes, position);
+      if (last >= from && last < to) batches.push(batchView(bytes, position));
     }
+    // The CRC does not cover the base offset, so a damaged batch can be out of order.
+    yield* batches.sort((a, b) => readBaseOffset(a, 0) - readBaseOffset(b, 0));
+  }
+}
+
+function* mergeByOffset(copies: readonly Iterator<Buffer, undefined>[]): Generator<Buffer> {
+  const heads = copies.map((copy) => copy.next().value);
+  for (;;) {
+    const offsets = heads.map((head) => (head ? readBaseOffset(head, 0) : Number.POSITIVE_INFINITY));
+    const index = offsets.indexOf(Math.min(...offsets));
+    const batch = heads[index];
+    if (batch === undefined) return;
+    yield batch;
+    heads[index] = copies[index]?.next().value;
   }
 }

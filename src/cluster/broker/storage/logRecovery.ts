@@ -5,11 +5,10 @@
  * the damage and fetches the rest from the leader.)
  */
 import type { Compression } from '../../../formats/protocol/compression.ts';
-import { FileSegment, type SegmentSource } from '../log/fileSegment.ts';
+import type { SegmentSource } from '../log/fileSegment.ts';
 import type { EpochEntry } from '../log/leaderEpochCache.ts';
 import { LogMemory } from '../log/logMemory.ts';
 import type { RecoveredLog } from '../log/logOptions.ts';
-import { Segment } from '../log/segment.ts';
 import { decodeEpochCheckpoint, encodeEpochCheckpoint } from './checkpointFile.ts';
 import { cleanerCheckpointName, decodeCleanerCheckpoint } from './cleanerCheckpoint.ts';
 import { DerivedFiles } from './derivedFiles.ts';
@@ -17,6 +16,7 @@ import { recoverEpochs } from './epochRecovery.ts';
 import { LogCopies } from './logCopies.ts';
 import { LogRepair, type RepairSummary } from './logRepair.ts';
 import { epochCheckpointName } from './partitionDirectory.ts';
+import { runSteps } from './runSteps.ts';
 import { SegmentRecovery } from './segmentRecovery.ts';
 import type { Storage, StoredFiles } from './storage.ts';
 
@@ -63,6 +63,16 @@ export function recoverLog(
   storage: Storage,
   context: LogRecoveryContext = {},
 ): LogRecoveryResult {
+  return runSteps(recoverLogInSteps(path, files, storage, context));
+}
+
+/** Yields whenever the caller may perform the queued writes, which releases the repaired segments. */
+export function* recoverLogInSteps(
+  path: string,
+  files: StoredFiles,
+  storage: Storage,
+  context: LogRecoveryContext,
+): Generator<void, LogRecoveryResult, void> {
   const { memory = new LogMemory(), isCompacted = false, source } = context;
   const checkpoint = decodeEpochCheckpoint(files.get(epochCheckpointName)?.bytes) ?? [];
   const repair = new LogRepair(context.copies ?? new LogCopies(), checkpoint, context.compression);
@@ -73,6 +83,9 @@ export function recoverLog(
   const derivedFiles = new DerivedFiles(path, files, storage, isCompacted);
   const summaries = context.trustsSummaries ? derivedFiles.summaries : new Map();
   const recovery = new SegmentRecovery(files, {
+    path,
+    storage,
+    derivedFiles,
     memory,
     repair,
     start: firstEpochOffset,
@@ -80,15 +93,12 @@ export function recoverLog(
     source,
     summaries,
   });
-  derivedFiles.removeOutdatedSummaries(recovery.segments);
-  recovery.writeRepairs(path, storage);
-  const segments = recovery.segments.map((recovered) => {
-    const isUnwritten = source !== undefined && recovered instanceof Segment;
-    const segment = isUnwritten ? FileSegment.fromUnwritten(recovered, source) : recovered;
-    if (recovered !== recovery.segments.at(-1)) derivedFiles.restore(segment, repair.isModified(recovered));
-    return segment;
-  });
-  const { emptySegment, tornBytes } = recovery;
+  yield* recovery.run();
+  const { segments, emptySegment, tornBytes } = recovery;
+  const closedSegments = segments.slice(0, -1);
+  for (const segment of closedSegments) derivedFiles.restore(segment, repair.isModified(segment));
+  const isRepaired = closedSegments.some((segment) => repair.isModified(segment));
+  derivedFiles.restoreJournal(closedSegments, isRepaired);
   const firstOffset = segments[0]?.baseOffset ?? emptySegment ?? 0;
   const endOffset = Math.max(segments.at(-1)?.nextOffset ?? 0, emptySegment ?? 0);
   // The checkpointed start offset can be past the log end if the last records were lost in a power failure.

@@ -36,7 +36,7 @@ export class LogRepair {
   readonly #epochs: LeaderEpochCache;
   readonly #compression: Compression | undefined;
   readonly #lostRanges: [number, number][] = [];
-  readonly #modifiedSegments = new Set<LogSegment>();
+  readonly #modifiedSegments = new WeakSet<LogSegment>();
   #repairedCount = 0;
 
   /** @param epochs the entries of the log's leader epoch checkpoint */
@@ -70,11 +70,18 @@ export class LogRepair {
   /** Fills the damaged range between the end of the segment and `to` with batches from other copies. */
   repairUpTo(segment: LogSegment, to: number): void {
     this.#modifiedSegments.add(segment);
-    for (const batch of this.findMissingBatches(segment.nextOffset, to)) {
-      this.recordLoss(segment.nextOffset, readBaseOffset(batch, 0));
-      segment.append(batch, 0);
+    for (const batch of this.findDamagedBatches(segment.nextOffset, to)) segment.append(batch, 0);
+  }
+
+  /** Yields the batches that other copies have in [from, to), and records the other offsets as lost. */
+  *findDamagedBatches(from: number, to: number): Generator<Buffer> {
+    let next = from;
+    for (const batch of this.findMissingBatches(from, to)) {
+      this.recordLoss(next, readBaseOffset(batch, 0));
+      next = readLastOffset(batch, 0) + 1;
+      yield batch;
     }
-    this.recordLoss(segment.nextOffset, to);
+    this.recordLoss(next, to);
   }
 
   /**
@@ -116,18 +123,17 @@ export class LogRepair {
   }
 
   /**
-   * Returns the batches that other copies have in [from, to), and counts them as repaired. See
+   * Yields the batches that other copies have in [from, to), and counts them as repaired. See
    * `LogCopies.between` for `isLogStart`.
    */
-  findMissingBatches(from: number, to: number, isLogStart = false): readonly Buffer[] {
-    if (from >= to) return [];
+  *findMissingBatches(from: number, to: number, isLogStart = false): Generator<Buffer> {
+    if (from >= to) return;
     const matchesEpoch = (offset: number, epoch: number): boolean => this.#matchesEpoch(offset, epoch);
-    const batches = this.#copies.between(from, to, matchesEpoch, isLogStart);
-    for (const batch of batches) {
+    for (const batch of this.#copies.between(from, to, matchesEpoch, isLogStart)) {
       this.correctMaxTimestamp(batch, 0);
       this.#repairedCount += readLastOffset(batch, 0) - readBaseOffset(batch, 0) + 1;
+      yield batch;
     }
-    return batches;
   }
 
   /**

@@ -8,6 +8,7 @@ import type { LogSegment } from '../log/segment.ts';
 import { encodeEpochCheckpoint } from './checkpointFile.ts';
 import { cleanerCheckpointName, encodeCleanerCheckpoint } from './cleanerCheckpoint.ts';
 import { buildSegmentIndexes, segmentBytes, segmentName } from './segmentFiles.ts';
+import { encodeJournalEntry, segmentJournalName } from './segmentJournal.ts';
 import type { Storage } from './storage.ts';
 import { encodeSummary, summaryName } from './summaryFile.ts';
 
@@ -46,6 +47,7 @@ export class PartitionDirectory implements LogFiles {
   }
 
   closed(segment: LogSegment): void {
+    this.#addToJournal(segment);
     if (hasSummaryFile(segment)) return;
     this.writeIndexes(segment);
     this.writeSummary(segment);
@@ -53,6 +55,7 @@ export class PartitionDirectory implements LogFiles {
 
   truncated(segment: LogSegment): void {
     const { baseOffset, sizeBytes } = segment;
+    this.#removeFromJournal(segment);
     this.#removeSummary(segment);
     if (this.#emptySegment !== undefined) this.#storage.remove(this.#segmentPath(this.#emptySegment, 'log'));
     this.#emptySegment = undefined;
@@ -60,12 +63,9 @@ export class PartitionDirectory implements LogFiles {
     this.#removeIndexes(baseOffset);
   }
 
-  /** Removes the indexes first. Recovery treats an index without its segment as data loss. */
   removed(segment: LogSegment): void {
-    const { baseOffset } = segment;
-    this.#removeSummary(segment);
-    this.#removeIndexes(baseOffset);
-    this.#storage.remove(this.#segmentPath(baseOffset, 'log'));
+    this.#removeFromJournal(segment);
+    this.#removeFiles(segment);
   }
 
   /**
@@ -73,11 +73,14 @@ export class PartitionDirectory implements LogFiles {
    * report them as lost.
    */
   replaced(oldSegments: readonly LogSegment[], cleaned: LogSegment): void {
+    for (const segment of oldSegments) this.#removeFromJournal(segment);
     this.#removeSummary(cleaned);
     this.writeIndexes(cleaned);
     this.#storage.replace(this.#segmentPath(cleaned.baseOffset, 'log'), segmentBytes(cleaned));
     this.writeSummary(cleaned);
-    for (const segment of oldSegments) if (segment.baseOffset !== cleaned.baseOffset) this.removed(segment);
+    this.#addToJournal(cleaned);
+    for (const segment of oldSegments)
+      if (segment.baseOffset !== cleaned.baseOffset) this.#removeFiles(segment);
   }
 
   emptied(offset: number): void {
@@ -119,6 +122,25 @@ export class PartitionDirectory implements LogFiles {
     const { index, timeIndex } = buildSegmentIndexes(segment);
     this.#storage.replace(this.#segmentPath(segment.baseOffset, 'index'), index);
     this.#storage.replace(this.#segmentPath(segment.baseOffset, 'timeindex'), timeIndex);
+  }
+
+  #addToJournal(segment: LogSegment): void {
+    if (!(segment instanceof FileSegment)) return;
+    const entry = encodeJournalEntry(segment.baseOffset, segment.summary.nextOffset);
+    this.#storage.append(`${this.#path}/${segmentJournalName}`, entry);
+  }
+
+  #removeFromJournal(segment: LogSegment): void {
+    if (segment instanceof FileSegment)
+      this.#storage.append(`${this.#path}/${segmentJournalName}`, encodeJournalEntry(segment.baseOffset));
+  }
+
+  /** Removes the indexes first. Recovery treats an index without its segment as data loss. */
+  #removeFiles(segment: LogSegment): void {
+    const { baseOffset } = segment;
+    this.#removeSummary(segment);
+    this.#removeIndexes(baseOffset);
+    this.#storage.remove(this.#segmentPath(baseOffset, 'log'));
   }
 
   #removeSummary(segment: LogSegment): void {

@@ -6,14 +6,14 @@ import { type MetadataImage, topicResource } from '../controller/metadataImage.t
 import type { Disk } from '../disk.ts';
 import { offsetsTopicName } from '../group/coordinatorPartition.ts';
 import { LogCopies } from './logCopies.ts';
-import { type LogRecoveryResult, recoverLog } from './logRecovery.ts';
+import { type LogRecoveryResult, recoverLog, recoverLogInSteps } from './logRecovery.ts';
 import { reportRepairs } from './logRepair.ts';
 import { deletedSuffix, metadataDirectory, unusedStrayName } from './nodeDirectory.ts';
 import { partitionMetadataName, writePartitionMetadata } from './nodeFiles.ts';
 import { PartitionSource } from './partitionSource.ts';
 import type { StoredNode, StoredPartition } from './storedNode.ts';
 
-/** Recovers all partition logs of a broker, with repairs from other brokers. Yields after each log. */
+/** Recovers all partition logs of a broker, with repairs from other brokers. Yields between the writes. */
 export function* restoreLogs(
   node: StoredNode,
   others: readonly StoredNode[],
@@ -40,7 +40,7 @@ export function* restoreLogs(
         report(`${directory} was shared with the topic ${otherTopic}, and may contain its messages`, 'lost');
     }
     const replicas = others.filter((other) => resolveTopicId(other, stored, image) === topicId);
-    const log = recoverDirectory(node, directory, replicas, isCompacted(topic, image));
+    const log = yield* recoverDirectory(node, directory, replicas, isCompacted(topic, image));
     const checkpointedHighWatermark = node.checkpointedHighWatermark(directory);
     // A log that ends before its checkpointed high watermark has lost data. It may end with records that had
     // been truncated, so treat none of its records as committed.
@@ -81,12 +81,12 @@ function isCorruptedId(storedId: string, id: string): boolean {
  * Recovers one log and reports each repair.
  * @param others the brokers that have a copy of the log
  */
-export function recoverDirectory(
+export function* recoverDirectory(
   node: StoredNode,
   directory: string,
   others: readonly StoredNode[],
   isCompacted = false,
-): LogRecoveryResult {
+): Generator<void, LogRecoveryResult, void> {
   const { storage, options, report, reader, trustsSummaries } = node.recovery;
   const copies = new LogCopies(others.map((other) => other.directory(directory)));
   const checkpointedStart = node.logStarts.get(directory)?.offset ?? 0;
@@ -101,7 +101,10 @@ export function recoverDirectory(
     isCompacted,
     ...(options.memory && { memory: options.memory }),
   };
-  const log = recoverLog(directory, node.directory(directory), storage, context);
+  const files = node.directory(directory);
+  const log = staysInMemory
+    ? recoverLog(directory, files, storage, context)
+    : yield* recoverLogInSteps(directory, files, storage, context);
   if (log.formerEndOffset > 0) node.formerEndOffsets.set(directory, log.formerEndOffset);
   if (log.tornBytes > 0)
     report(

@@ -102,7 +102,7 @@ function listBatchRanges(segment: LogSegment): readonly IndexedRange[] {
   return ranges;
 }
 
-function offsetEntry(relativeOffset: number, position: number): Buffer {
+export function offsetEntry(relativeOffset: number, position: number): Buffer {
   const entry = Buffer.alloc(offsetEntrySize);
   entry.writeInt32BE(relativeOffset, 0);
   entry.writeInt32BE(position, 4);

@@ -3,6 +3,7 @@
  * step, so a full disk or a crash never leaves half a copy. The caller deletes the source afterwards.
  */
 import { dirname, join } from 'node:path';
+import { flushDirectory } from '../../../base/flush.ts';
 import { readdir, rename } from '../../../base/retryingFs.ts';
 import type { Disk } from '../../broker/disk.ts';
 import { strayPattern } from '../../broker/storage/nodeDirectory.ts';
@@ -43,8 +44,7 @@ async function copyToDirectory(
   const contents = await readSavedFile(file, log);
   if (limitBytes !== undefined) requireWithinLimit(contents.nodes, limitBytes);
   const { clusterId } = recoverMemoryFile(contents, [...contents.nodes.keys()], log);
-  // The copy must survive a power failure, because its source is deleted next.
-  await stageRestore({ directory, flush: 'always' }, contents.nodes, clusterId);
+  await stageRestore({ directory }, contents.nodes, clusterId);
   await completeRestore(directory);
   return clusterId;
 }
@@ -69,6 +69,8 @@ async function copyToFile(
   const copy = `${file}.copy`;
   saveCompleteFile(copy, exportCluster({ clusterId, nodeIds, disk: (nodeId) => disks.get(nodeId) as Disk }));
   await rename(copy, file);
+  // The copy must survive a power failure, because its source is deleted next.
+  await flushDirectory(dirname(file));
   return clusterId;
 }
 

@@ -64,7 +64,11 @@ export class DirectoryRecovery {
     }
     const steps = recoverDisksInSteps(await this.#describeNodes(files, clusterId));
     let step = steps.next();
-    for (; !step.done; step = steps.next()) if (this.#cache.hasBacklog) await this.#writeRepairs();
+    for (; !step.done; step = steps.next()) {
+      // The latest repair counts as backlog only after a trim.
+      this.#cache.trim();
+      if (this.#cache.hasBacklog) await this.#writeRepairs();
+    }
     return { clusterId, disks: step.value, queue: this.#queue, cache: this.#cache };
   }
 

@@ -3,10 +3,11 @@
  * single point in the cluster's history. This class does not decide what is written.
  */
 
-import { writevSync } from 'node:fs';
+import { existsSync, writevSync } from 'node:fs';
 import type { FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { errorCode } from '../../../base/errors.ts';
+import { flushContents, flushDirectory } from '../../../base/flush.ts';
 import { makeDirectory } from '../../../base/makeDirectory.ts';
 import { open, rename, rm, truncate } from '../../../base/retryingFs.ts';
 import { retryWhileBusy } from '../../../base/retryWhileBusy.ts';
@@ -20,6 +21,13 @@ const maxOpenFiles = 200;
 const maxConcurrentFiles = 4;
 /** The suffix of the temporary file that atomically replaces another. */
 export const temporarySuffix = '.tmp';
+/**
+ * The files that recovery rebuilds if a power failure leaves them empty. Every replica has them, so flushing
+ * them would delay each topic creation and each election.
+ */
+const rebuildableFile = /\.(index|timeindex|summary)$|\/(leader-epoch-checkpoint|partition\.metadata)$/;
+/** Segments and metadata snapshots. */
+const recordFile = /\.(log|checkpoint)$/;
 
 export interface FileStorageHost {
   /** All operations up to this queue position are written, and flushed if the policy requires it. */
@@ -133,19 +141,44 @@ export class FileStorage {
     await writeFully(handle, parts);
   }
 
-  /** Writes a temporary file and renames it, as Kafka does for checkpoints. */
   async #replace(path: string, bytes: Buffer): Promise<void> {
     await this.#close(path);
+    // A summary must not be older than its segment, and Windows can set a file's time when it is closed.
+    if (path.endsWith('.summary')) await this.#close(path.replace(/summary$/, 'log'));
+    const isNewAndEmpty = bytes.length === 0 && !existsSync(join(this.#root, path));
+    if (isNewAndEmpty || rebuildableFile.test(path))
+      await this.#writeAndRename(path, bytes, { shouldFlush: this.#flush === 'always' });
+    else if (recordFile.test(path)) await this.#replaceRecords(path, bytes);
+    else await this.#writeAndRename(path, bytes, { shouldFlush: true });
+  }
+
+  /** Old records must survive a power failure with every flush policy. */
+  async #replaceRecords(path: string, bytes: Buffer): Promise<void> {
+    const directory = dirname(path);
+    // Compaction removes a record because a later segment has the same key, so that segment must survive.
+    const files = this.#unsynced.filesIn(directory).filter((file) => !rebuildableFile.test(file));
+    await this.#syncFiles(files);
+    if (this.#unsynced.hasDirectory(directory)) await this.#syncDirectories([directory]);
+    await this.#writeAndRename(path, bytes, { shouldFlush: true });
+    // The next operations remove the segments that this file supersedes.
+    await this.#syncDirectories([directory]);
+  }
+
+  async #writeAndRename(
+    path: string,
+    bytes: Buffer,
+    { shouldFlush }: { shouldFlush: boolean },
+  ): Promise<void> {
     const temporaryPath = `${path}${temporarySuffix}`;
     const handle = await this.#create(temporaryPath, 'w');
     try {
       await writeFully(handle, [bytes]);
-      if (this.#flush === 'always') await handle.sync();
+      if (shouldFlush) await handle.sync();
     } finally {
       await handle.close();
     }
     await rename(join(this.#root, temporaryPath), join(this.#root, path));
-    if (this.#flush === 'always') this.#unsynced.remove(path);
+    if (shouldFlush) this.#unsynced.remove(path);
     else this.#unsynced.fileChanged(path);
     this.#unsynced.directoryChanged(dirname(path));
   }
@@ -184,32 +217,26 @@ export class FileStorage {
 
   /** Flushes all changes to disk, so that they survive a power failure. */
   async #sync(): Promise<void> {
-    await this.#syncPaths(this.#unsynced.files, 'r+');
-    // Windows cannot flush a directory.
-    const directories = process.platform === 'win32' ? [] : this.#unsynced.directories;
-    await this.#syncPaths(directories, 'r');
+    await this.#syncFiles(this.#unsynced.files);
+    await this.#syncDirectories(this.#unsynced.directories);
     this.#unsynced.clear();
   }
 
-  async #syncPaths(paths: readonly string[], flags: 'r' | 'r+'): Promise<void> {
+  async #syncFiles(paths: readonly string[]): Promise<void> {
     await forEachConcurrently(maxConcurrentFiles, paths, async (path) => {
-      await this.#syncPath(path, flags);
+      const handle = this.#handles.get(path);
+      if (handle === undefined) await flushContents(join(this.#root, path));
+      else await handle.datasync();
+      this.#unsynced.remove(path);
       this.#onProgress?.();
     });
   }
 
-  async #syncPath(path: string, flags: 'r' | 'r+'): Promise<void> {
-    const openHandle = this.#handles.get(path);
-    if (openHandle !== undefined) {
-      await openHandle.datasync();
-      return;
-    }
-    const handle = await open(join(this.#root, path), flags);
-    try {
-      await handle.sync();
-    } finally {
-      await handle.close();
-    }
+  async #syncDirectories(paths: readonly string[]): Promise<void> {
+    await forEachConcurrently(maxConcurrentFiles, paths, async (path) => {
+      await flushDirectory(join(this.#root, path));
+      this.#onProgress?.();
+    });
   }
 }
 

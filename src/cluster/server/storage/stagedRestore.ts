@@ -1,11 +1,12 @@
 /**
  * Replaces the brokers' directories in a data directory with the files of a snapshot. The files are written
  * next to the current data first. Renaming their folder commits the restore, and the next start completes it.
- * A full disk or a crash therefore leaves either the old data or the snapshot.
+ * A full disk, a crash or a power failure therefore leaves either the old data or the snapshot.
  */
 
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { flushDirectory, flushTree } from '../../../base/flush.ts';
 import { makeDirectory } from '../../../base/makeDirectory.ts';
 import { readdir, rename, rm, utimes, writeFile } from '../../../base/retryingFs.ts';
 import { randomUuid } from '../../broker/randomUuid.ts';
@@ -26,7 +27,7 @@ const recursively = { recursive: true, force: true };
  * @throws StorageError if the files do not fit or cannot be written; the current data is then unchanged
  */
 export async function stageRestore(
-  { directory, flush }: StorageOptions,
+  { directory }: Pick<StorageOptions, 'directory'>,
   nodes: ReadonlyMap<number, StoredFiles>,
   clusterId: string,
 ): Promise<void> {
@@ -45,13 +46,12 @@ export async function stageRestore(
         await makeDirectory(dirname(path));
         // A retry needs a new iterator.
         const parts = { [Symbol.iterator]: () => fileParts(file) };
-        await writeFile(path, name === metaPropertiesName ? properties : parts, {
-          flush: flush === 'always',
-        });
+        await writeFile(path, name === metaPropertiesName ? properties : parts);
         // Retention uses this time for segments without timestamps.
         await utimes(path, new Date(file.modified), new Date(file.modified));
       }
     }
+    await flushTree(incomplete);
     await rename(incomplete, join(directory, committedName));
   } catch (error) {
     await rm(incomplete, recursively);
@@ -64,9 +64,14 @@ export async function completeRestore(directory: string): Promise<void> {
   await rm(join(directory, incompleteName), recursively);
   const committed = join(directory, committedName);
   if (!existsSync(committed)) return;
+  // The commit must be on the disk before the old data is deleted.
+  await flushDirectory(directory);
   for (const name of await readdir(committed)) {
     await rm(join(directory, name), recursively);
     await rename(join(committed, name), join(directory, name));
   }
+  await flushDirectory(directory);
   await rm(committed, recursively);
+  // Otherwise, a later start could repeat the restore.
+  await flushDirectory(directory);
 }

@@ -10,11 +10,19 @@ export class UnsyncedFiles {
   readonly #directories = new Set<string>();
 
   get files(): readonly string[] {
-    return [...this.#files].flatMap(([directory, names]) => [...names].map((name) => join(directory, name)));
+    return [...this.#files.keys()].flatMap((directory) => this.filesIn(directory));
   }
 
   get directories(): readonly string[] {
     return [...this.#directories];
+  }
+
+  filesIn(directory: string): readonly string[] {
+    return [...(this.#files.get(directory) ?? [])].map((name) => join(directory, name));
+  }
+
+  hasDirectory(path: string): boolean {
+    return this.#directories.has(path);
   }
 
   fileChanged(path: string): void {

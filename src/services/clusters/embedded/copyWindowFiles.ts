@@ -5,6 +5,7 @@
 import { constants, existsSync } from 'node:fs';
 import { cp } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { flushTree } from '../../../base/flush.ts';
 import { makeDirectory } from '../../../base/makeDirectory.ts';
 import { requireRoom } from '../../../base/requireRoom.ts';
 import { readdir, rename, rm, stat } from '../../../base/retryingFs.ts';
@@ -51,6 +52,7 @@ export async function copyWindowFiles(source: WindowFiles, target: WindowFiles):
     for (const { from, to } of copies) {
       const isConsistent = await copyUnlocked(from, toStagingPath(to));
       if (!isConsistent) return 'inUse';
+      await flushTree(toStagingPath(to));
     }
     for (const { to } of copies) {
       await rm(to, recursively);

@@ -118,7 +118,7 @@ describe('directory aliases', () => {
       const snapshot = new Map([[1, copies]]);
       await append('orders');
       writeFileSync(join(directory(), '.lock'), '');
-      await stageRestore({ directory: directory(), flush: 'os' }, snapshot, 'cluster');
+      await stageRestore({ directory: directory() }, snapshot, 'cluster');
       await completeRestore(directory());
       assert.deepEqual(await readEndOffsets('Orders', 'orders', 'aux.log'), [1, 2, 1]);
     });

@@ -18,6 +18,16 @@ describe('LeaderEpochCache', () => {
     assert.equal(cache.epochForOffset(0), undefined);
   });
 
+  it('reports that it was cleared, so that the checkpoint file is rewritten', () => {
+    const entryCounts: number[] = [];
+    const cache = new LeaderEpochCache([{ epoch: 2, startOffset: 9 }], () => {
+      entryCounts.push(cache.entries.length);
+    });
+    cache.clear();
+    cache.clear();
+    assert.deepEqual(entryCounts, [0]);
+  });
+
   it('returns the log end offset as the end of the latest epoch', () => {
     assert.deepEqual(createCache([2, 9]).endOffsetFor(2, 733), { epoch: 2, endOffset: 733 });
   });

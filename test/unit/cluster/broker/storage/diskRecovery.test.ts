@@ -186,6 +186,21 @@ describe('recovery of a cluster', () => {
     assert.equal(recoverHighWatermark(), 0);
   });
 
+  it('removes the clean shutdown marker only if a log ends before its high watermark', () => {
+    const storage = new RecordedStorage();
+    const test = startOnDisks(recoverTestDisks(storage, new Map()), 6);
+    test.createTopic('orders', [[1, 2, 3]]);
+    produce(test, 'orders', 'a');
+    test.until('broker 2 has the high watermark', () => test.replica(2, 'orders').highWatermark === 1);
+    test.cluster.close();
+    const files = new Map(storage.files());
+    const isClean = (): boolean =>
+      recoverTestDisks(new RecordedStorage(), files, [], [2]).get(2)?.cleanShutdownEpoch !== undefined;
+    assert.equal(isClean(), true);
+    files.delete('node-2/orders-0/00000000000000000000.log');
+    assert.equal(isClean(), false);
+  });
+
   it('reads the cluster ID, and rejects a directory of another node or without meta.properties', () => {
     const storage = new RecordedStorage();
     recoverTestDisks(storage, new Map());

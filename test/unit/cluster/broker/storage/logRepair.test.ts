@@ -30,6 +30,10 @@ describe('LogRepair', () => {
   });
 
   it('includes the batch that contains the log start offset', () => {
-    assert.deepEqual(formatRecords(createRepair().findMissingBatches(1, 3, true)), ['0:a', '1:b', '2:c']);
+    assert.deepEqual(formatRecords([...createRepair().findMissingBatches(1, 3, true)]), [
+      '0:a',
+      '1:b',
+      '2:c',
+    ]);
   });
 });

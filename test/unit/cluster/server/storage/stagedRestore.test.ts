@@ -11,7 +11,7 @@ describe('a staged restore', () => {
   const stage = (...names: readonly string[]): Promise<void> => {
     const files = new Map(names.map((name) => [name, file]));
     const nodes = new Map([1, 2].map((nodeId) => [nodeId, files]));
-    return stageRestore({ directory: directory(), flush: 'os' }, nodes, 'cluster');
+    return stageRestore({ directory: directory() }, nodes, 'cluster');
   };
   const listFiles = (): readonly string[] =>
     globSync(['*/*', '.*'], { cwd: directory() })

@@ -1,0 +1,145 @@
+/** Tests that a power failure at any point destroys no data that was already on the disk. */
+import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { replaceFile } from '../../../../../src/base/replaceFile.ts';
+import { Log } from '../../../../../src/cluster/broker/log/log.ts';
+import { recoverLog } from '../../../../../src/cluster/broker/storage/logRecovery.ts';
+import { segmentName } from '../../../../../src/cluster/broker/storage/segmentFiles.ts';
+import type { Storage } from '../../../../../src/cluster/broker/storage/storage.ts';
+import { StorageQueue } from '../../../../../src/cluster/broker/storage/storageQueue.ts';
+import { FileStorage } from '../../../../../src/cluster/server/storage/fileStorage.ts';
+import { Persistence } from '../../../../../src/cluster/server/storage/persistence.ts';
+import { completeRestore, stageRestore } from '../../../../../src/cluster/server/storage/stagedRestore.ts';
+import { useFileSystemDoubles } from '../../../fileSystemDoubles.ts';
+import {
+  appendKeyed,
+  clean,
+  compactedLog,
+  keyedBatch,
+  readKeyedRecords,
+} from '../../broker/log/compactionHelpers.ts';
+import { filesUnder, RecordedStorage } from '../../broker/storage/recordedStorage.ts';
+import { type DiskImage, ForgetfulDisk, writeImage } from './forgetfulDisk.ts';
+import { temporaryDirectory } from './temporaryDirectory.ts';
+
+const topic = { id: 'KhO9arq8kuLj1Hsp48vkng', name: '__consumer_offsets' };
+const logDirectory = 'node-1/__consumer_offsets-0/';
+const { configs } = compactedLog();
+
+describe('a power failure with flush=os', () => {
+  const fileSystem = useFileSystemDoubles();
+  const directory = temporaryDirectory();
+  before(function () {
+    // Windows cannot flush a directory.
+    if (process.platform === 'win32') this.skip();
+  });
+
+  async function withLog(action?: (log: Log) => void): Promise<void> {
+    const persistence = await Persistence.open({ directory: directory(), flush: 'os' }, [1], () => {});
+    action?.(persistence.disk(1).openLog(topic, 0, configs).log);
+    await persistence.close();
+  }
+
+  async function withStorage(action: (storage: Storage) => void): Promise<void> {
+    const queue = new StorageQueue();
+    action(queue.forDirectory('node-1'));
+    await new FileStorage(directory(), queue, 'os', { onWritten: () => {}, onError: assert.ifError }).close();
+  }
+
+  async function cutPowerDuring(action: () => Promise<void>): Promise<readonly DiskImage[]> {
+    const disk = new ForgetfulDisk(directory(), fileSystem);
+    await action();
+    const images = disk.stop();
+    assert.ok(images.length > 1);
+    return images;
+  }
+
+  for (const segmentBytes of [1, 250]) {
+    it(`loses no key during a compaction into segments of ${segmentBytes} bytes`, async () => {
+      await withLog((log) =>
+        appendKeyed(log, ...['a:1', 'b:1 c:1', 'd:1', 'e:1'].map((pairs) => keyedBatch(pairs))),
+      );
+      const images = await cutPowerDuring(() =>
+        withLog((log) => {
+          log.updateConfigs(configs);
+          appendKeyed(log, keyedBatch('a:2 b:2'), keyedBatch('e:2'));
+          log.updateConfigs({ ...configs, segmentBytes });
+          clean(log);
+          assert.equal(readKeyedRecords(log)[0], '2 c:1');
+        }),
+      );
+      for (const image of images) assert.deepEqual(recoverKeys(image), { keys: 'abcde', lostRanges: [] });
+    });
+  }
+
+  it('retains the intact batches of a segment during its repair', async () => {
+    await withLog((log) => {
+      log.updateConfigs({ ...configs, segmentBytes: 1_000 });
+      appendKeyed(log, keyedBatch('a:1'), keyedBatch('b:1'), keyedBatch('c:1'));
+    });
+    const file = join(directory(), logDirectory, `${segmentName(0)}.log`);
+    writeFileSync(file, readFileSync(file).fill(0, 0, 30));
+    for (const image of await cutPowerDuring(withLog)) assert.equal(recoverKeys(image).keys, 'bc');
+  });
+
+  for (const name of [
+    'meta.properties',
+    'log-start-offset-checkpoint',
+    'm-0/quorum-state',
+    'm-0/1.checkpoint',
+  ]) {
+    it(`leaves the old or the new ${name}`, async () => {
+      const replace = (text: string) => withStorage((storage) => storage.replace(name, Buffer.from(text)));
+      await replace('old');
+      for (const image of await cutPowerDuring(() => replace('new')))
+        assert.match(String(image.get(`node-1/${name}`)), /^(old|new)$/);
+    });
+  }
+
+  it('leaves the old or the new contents of a file outside the cluster', async () => {
+    const file = join(directory(), 'draft');
+    writeFileSync(file, 'old');
+    for (const image of await cutPowerDuring(() => replaceFile(file, 'new')))
+      assert.match(String(image.get('draft')), /^(old|new)$/);
+  });
+
+  it('does not undo a removal before a write barrier', async () => {
+    await withStorage((storage) => storage.replace('marker', Buffer.from('clean')));
+    const disk = new ForgetfulDisk(directory(), fileSystem);
+    await withStorage((storage) => {
+      storage.remove('marker');
+      storage.sync();
+    });
+    const image = disk.cutPower('none');
+    disk.stop();
+    assert.deepEqual([...image.keys()], []);
+  });
+
+  it('leaves the old data or the snapshot on all brokers during a restore', async () => {
+    const restore = async (text: string): Promise<void> => {
+      const files = new Map([['t-0/0.log', { bytes: Buffer.from(text), modified: 0 }]]);
+      await stageRestore(
+        { directory: directory() },
+        new Map([1, 2].map((nodeId) => [nodeId, files])),
+        'cluster',
+      );
+      await completeRestore(directory());
+    };
+    await restore('old');
+    for (const image of await cutPowerDuring(() => restore('new'))) {
+      writeImage(directory(), image);
+      await completeRestore(directory());
+      const texts = ['node-1', 'node-2'].map((node) => readFileSync(join(directory(), node, 't-0/0.log')));
+      assert.match(texts.join(), /^(old,old|new,new)$/);
+    }
+  });
+});
+
+function recoverKeys(image: DiskImage) {
+  const files = new Map([...image].map(([path, bytes]) => [path, { bytes, modified: 0 }]));
+  const repairs = new RecordedStorage().withPrefix('');
+  const recovered = recoverLog('t-0', filesUnder(files, logDirectory), repairs, { isCompacted: true });
+  const keys = readKeyedRecords(new Log({ configs, recovered })).map((record) => record.split(/[ :]/)[1]);
+  return { keys: [...new Set(keys)].sort().join(''), lostRanges: recovered.repairs.lostRanges };
+}
