@@ -4,14 +4,12 @@
  */
 
 import type { TopicPartition } from '../../base/topicPartition.ts';
-import type { Compression } from '../../formats/protocol/compression.ts';
 import {
   isControl,
   isTransactional,
   readLastOffset,
   readProducerId,
 } from '../../formats/protocol/recordBatch.ts';
-import { type DecodedRecord, decodeRecords } from '../../formats/protocol/records.ts';
 import type { Broker } from './broker.ts';
 import type { Cluster } from './cluster.ts';
 import type { GroupSnapshot } from './group/groupSnapshot.ts';
@@ -116,21 +114,4 @@ export function isMessageBatch({ producers }: Log, bytes: Buffer, position: numb
   return !producers
     .abortedTransactions(lastOffset, lastOffset + 1)
     .some(({ producerId }) => producerId === readProducerId(bytes, position));
-}
-
-/**
- * Yields the records that a `read_committed` consumer receives, from the start of the batch with `offset`.
- * @throws RecordError if a batch is malformed
- */
-export function* readCommittedRecords(
-  { log, lastStableOffset }: Partition,
-  offset: number,
-  compression: Compression,
-): Generator<DecodedRecord> {
-  for (let next = Math.max(offset, log.logStartOffset); next < lastStableOffset; ) {
-    const [batch] = log.read(next, 1, lastStableOffset, true).records;
-    if (batch === undefined) return;
-    if (isMessageBatch(log, batch, 0)) yield* decodeRecords(batch, compression);
-    next = readLastOffset(batch, 0) + 1;
-  }
 }

@@ -259,6 +259,7 @@ function summarize(server: KafkaServer, cause: SaveSummary['cause']): SaveSummar
   const partitions = server.monitor.groups
     .countMessages(undefined)
     .filter(({ topic }) => topic !== schemasTopic);
+  if (partitions.some(({ isApproximate }) => isApproximate)) return { savedAtMs, cause };
   const topics = new Set(partitions.map(({ topic }) => topic)).size;
   const messages = partitions.reduce((sum, { count }) => sum + count, 0);
   return { savedAtMs, cause, counts: { topics, messages } };

@@ -34,6 +34,8 @@ const minCachedBlocks = 2;
 export class SegmentCache {
   readonly memory: LogMemory;
   readonly blockBytes: number;
+  /** The total size of the blocks that were ever read from files. */
+  loadedBytes = 0;
   readonly #shareBytes: number;
   readonly #progress: WriteProgress;
   #current: Generation = { sizeBytes: 0, releases: [] };
@@ -103,6 +105,7 @@ export class SegmentCache {
       this.#removeBlock(oldest);
     }
     this.#blocks.set(block, batches);
+    this.loadedBytes += batches.sizeBytes;
     this.#cachedBlockBytes += batches.sizeBytes;
   }
 

@@ -18,6 +18,8 @@ export function findSkip(
   // A consumer that stores its offsets elsewhere continues after messages that the group has received.
   const from = Math.max(committed, ...readers.slice(0, -1).map(({ position }) => position));
   if (offset <= from || reader.firstOffset <= from) return undefined;
-  const count = source.countMessages(history, from).count - source.countMessages(history, offset).count;
+  const [before, after] = [source.countMessages(history, from), source.countMessages(history, offset)];
+  if (before.isApproximate || after.isApproximate) return undefined;
+  const count = before.count - after.count;
   return count > 0 ? { committed, offset, count, at } : undefined;
 }

@@ -210,6 +210,7 @@ export class ClusterMonitor {
   close(): void {
     clearInterval(this.#timer);
     this.#processes.close();
+    this.groups.close();
   }
 
   onRequest(request: ClientRequest): ResponseListener | undefined {

@@ -12,8 +12,9 @@ import { parseConnectClientId } from '../../diagnosis/connect/parseConnectClient
 import { findRoleByClient, findRoleByRecord, provesWorker } from '../../diagnosis/connect/topicRole.ts';
 import type { ObservedClient } from '../../diagnosis/events.ts';
 import type { MessagePosition } from '../control.ts';
-import { LogCursor, type ReadBudget } from './logCursor.ts';
+import { LogCursor } from './logCursor.ts';
 import type { PublisherIndex } from './publisherIndex.ts';
+import { ScanBudget } from './scanBudget.ts';
 
 interface ConnectMonitorHost {
   readonly inspector: ClusterInspector;
@@ -83,18 +84,18 @@ export class ConnectMonitor {
     const workerGroups = groups.filter(({ protocolType }) => protocolType === 'connect');
     this.#removeDeleted(topics);
 
-    const sampleBudget = { remainingBytes: maxBytesPerUpdate };
+    const sampleBudget = new ScanBudget(maxBytesPerUpdate);
     for (const topic of this.#listUnsampled(topics)) this.#sample(topic, sampleBudget);
     this.#recognizeByClients(workerGroups.map(({ groupId }) => groupId));
 
-    const statusBudget = { remainingBytes: maxBytesPerUpdate };
+    const statusBudget = new ScanBudget(maxBytesPerUpdate);
     for (const topic of topics) {
       if (this.#store.getRole(topic.name) === 'status') this.#readStatus(topic, statusBudget);
     }
 
-    this.#isBehind = sampleBudget.remainingBytes <= 0 || statusBudget.remainingBytes <= 0;
+    this.#isBehind = sampleBudget.isSpent || statusBudget.isSpent;
     // A part of a status topic can end with a failure that was fixed long ago.
-    if (statusBudget.remainingBytes > 0) this.#state = this.#readState(workerGroups);
+    if (!statusBudget.isSpent) this.#state = this.#readState(workerGroups);
     return this.#state;
   }
 
@@ -129,7 +130,7 @@ export class ConnectMonitor {
     return new Set([...compacted, ...unsampled]);
   }
 
-  #sample(topic: TopicState, budget: ReadBudget): void {
+  #sample(topic: TopicState, budget: ScanBudget): void {
     const watched = this.#watch(topic);
     const logs = this.#openLogs(topic);
     for (const { partition, leader, cursor } of logs) {
@@ -180,7 +181,7 @@ export class ConnectMonitor {
     this.#topics.get(topic)?.cursors.clear();
   }
 
-  #readStatus(topic: TopicState, budget: ReadBudget): void {
+  #readStatus(topic: TopicState, budget: ScanBudget): void {
     if (this.#openLogs(topic).some(({ leader, cursor }) => cursor.hasLostRecords(leader))) {
       this.#store.deleteTopic(topic.name);
       this.#setRole(topic.name, 'status');

@@ -4,6 +4,7 @@
  */
 
 import { addTo } from '../../../base/multimap.ts';
+import { partitionPoint } from '../../../base/partitionPoint.ts';
 import type { TopicPartition } from '../../../base/topicPartition.ts';
 import { codecs } from '../../../formats/compression/codecs.ts';
 import { hasRetryHeaders } from '../../../formats/messages/deadLetters/deadLetter.ts';
@@ -17,14 +18,17 @@ import {
 import { isDeadLetterName, isRetryName } from '../../../formats/naming/derivedTopics.ts';
 import { RecordError, readBaseOffset, readBaseTimestamp } from '../../../formats/protocol/recordBatch.ts';
 import { type DecodedRecord, decodeRecords } from '../../../formats/protocol/records.ts';
-import { type ClusterInspector, readCommittedRecords } from '../../broker/clusterInspector.ts';
+import type { ClusterInspector } from '../../broker/clusterInspector.ts';
 import type { Log } from '../../broker/log/log.ts';
+import type { LogSegment } from '../../broker/log/segment.ts';
 import type { Partition } from '../../broker/replica/partition.ts';
 import { formatPartition } from '../../diagnosis/clusterState.ts';
 import type { DeadLetterLink, DeadLetterLinks } from '../../diagnosis/history/deadLetterLinks.ts';
 import type { MessagePosition } from '../control.ts';
 import { type Match, OriginalFinder, type ProcessingCheck } from './originalFinder.ts';
 import { pairInOrder } from './pairInOrder.ts';
+import { readCommittedRecords, ScanLimitError } from './readCommittedRecords.ts';
+import { ScanBudget } from './scanBudget.ts';
 
 interface Letter {
   readonly link: DeadLetterLink;
@@ -50,8 +54,16 @@ interface Scan {
   completeFrom: number;
 }
 
+/** Valid until compaction replaces the original's segment, or the log is truncated or repaired. */
+interface OriginalCheck {
+  readonly segment: WeakRef<LogSegment>;
+  readonly rewindCount: number;
+  readonly isDeleted: boolean;
+}
+
 /** Valid until the cluster changes. */
 export interface DeadLetterView {
+  /** A lookup can set it, by reaching the limit of the request. */
   readonly hasGap: boolean;
   findLinks(position: MessagePosition): DeadLetterLinks;
   /** Returns the offsets of the messages that have a copy, in ascending order. */
@@ -65,6 +77,7 @@ const possibleOriginalsPerLetter = 10;
 const maxLinksPerMessage = 10;
 /** The scan runs on the brokers' thread. The next request continues it. */
 const maxBytesPerRequest = 64 * 1024 * 1024;
+const maxFileBytesPerRequest = 32 * 1024 * 1024;
 const minBytesPerMessage = 2 * 1024;
 const maxClockSkewMs = 1_000;
 
@@ -73,6 +86,9 @@ export class DeadLetterIndex {
   readonly #wasProcessing: ProcessingCheck;
   /** The originals whose position has a later message, in a recreated topic. Finding one needs decoding. */
   readonly #replaced = new WeakSet<FailureOrigin>();
+  readonly #checks = new WeakMap<FailureOrigin, OriginalCheck>();
+  #budget = new ScanBudget();
+  #hasUncheckedOriginal = false;
   #scans = new Map<string, Scan>();
   #remainingBytes = 0;
 
@@ -82,7 +98,12 @@ export class DeadLetterIndex {
   }
 
   read(): DeadLetterView {
-    const hasGap = !this.#scanAll();
+    this.#budget = new ScanBudget(maxFileBytesPerRequest);
+    this.#hasUncheckedOriginal = false;
+    const isScanned = this.#scanAll();
+    // The scan of busy topics must not use up the budget for the originals.
+    this.#budget = new ScanBudget(maxFileBytesPerRequest);
+    const hasGap = (): boolean => !isScanned || this.#hasUncheckedOriginal;
     const all = pairInOrder([...this.#scans.values()].flatMap(({ letters }) => letters));
     const byPosition = new Map(all.map((letter) => [formatPosition(letter.link), letter]));
     const copies = new Map<string, Map<number, Pair[]>>();
@@ -94,23 +115,26 @@ export class DeadLetterIndex {
         addTo(byOffset, original.offset, { letter, original });
       }
     }
-    const hasOriginal = (pair: Pair): boolean => !this.#isOriginalDeleted(pair);
+    const hasOriginal = (pair: Pair): boolean => this.#isOriginalDeleted(pair) === false;
     const isLinked = (pair: Pair): boolean => pair.letter.originals.length === 1 && hasOriginal(pair);
     const isPossible = (pair: Pair): boolean => pair.letter.originals.length > 1 && hasOriginal(pair);
     // The request needs no permission to read the topic, so it must not reveal the text of a header.
     const hidden = this.#inspector.hasAuthorizer ? { group: undefined, reason: undefined } : {};
     return {
-      hasGap,
+      get hasGap() {
+        return hasGap();
+      },
       findLinks: (position) => {
         const pairs = copies.get(formatPartition(position))?.get(position.offset) ?? [];
         const links = pairs.filter(isLinked).map(({ letter }) => ({ ...letter.link, ...hidden }));
         links.sort((a, b) => Number(b.kind === 'deadLetter') - Number(a.kind === 'deadLetter'));
         const copy = links[0]?.kind === 'deadLetter' ? undefined : pairs.find(isPossible)?.letter.link;
+        const original = this.#linkOriginal(byPosition.get(formatPosition(position)));
         return {
           deadLetters: links.length === 0 ? undefined : links.slice(0, maxLinksPerMessage),
-          hasDeadLetterGap: hasGap || undefined,
+          hasDeadLetterGap: hasGap() || undefined,
           possibleDeadLetter: copy && { topic: copy.topic, partition: copy.partition, offset: copy.offset },
-          ...this.#linkOriginal(byPosition.get(formatPosition(position))),
+          ...original,
         };
       },
       listOriginals: (partition) =>
@@ -127,6 +151,7 @@ export class DeadLetterIndex {
     if (letter.originals.length > 1) return { possibleOriginalCount: letter.originals.length };
     const { topic, partition, offset } = original;
     const isDeleted = this.#isOriginalDeleted({ letter, original });
+    if (isDeleted === undefined) return {};
     return { original: { topic, partition, offset, isDeleted, inferredFrom: letter.link.inferredFrom } };
   }
 
@@ -161,12 +186,12 @@ export class DeadLetterIndex {
   /** In a topic with an ordinary name, only the first new message is read, unless it has failure headers. */
   #scan(scan: Scan, leader: Partition, partition: TopicPartition, finder: OriginalFinder): void {
     const end = leader.lastStableOffset;
-    if (scan.until >= end || this.#remainingBytes <= 0) return;
+    if (scan.until >= end || this.#remainingBytes <= 0 || this.#budget.isSpent) return;
     const from = Math.max(scan.until, end - maxDeadLetters);
     let missedUntil = from > scan.until ? from : 0;
     scan.until = end;
     try {
-      for (const record of readCommittedRecords(leader, from, codecs)) {
+      for (const record of readCommittedRecords(leader, from, this.#budget)) {
         if (record.offset < from) continue;
         this.#remainingBytes -= Math.max(record.storedSize, minBytesPerMessage);
         const letter = toLetter(partition, record, finder);
@@ -180,8 +205,9 @@ export class DeadLetterIndex {
       }
     } catch (error) {
       // Brokers store a batch without opening it, so it can be malformed.
-      if (!(error instanceof RecordError)) throw error;
-      missedUntil = end;
+      if (error instanceof RecordError) missedUntil = end;
+      else if (error instanceof ScanLimitError) scan.until = error.nextOffset;
+      else throw error;
     }
     if (scan.hasFailures) scan.completeFrom = Math.max(scan.completeFrom, missedUntil);
   }
@@ -210,15 +236,31 @@ export class DeadLetterIndex {
     return hasRemoved;
   }
 
-  #isOriginalDeleted({ letter, original }: Pair): boolean {
+  /** Returns undefined if the budget is spent. The next request continues with the unchecked originals. */
+  #isOriginalDeleted({ letter, original }: Pair): boolean | undefined {
     if (this.#replaced.has(original)) return true;
-    const maxTimestamp = original.timestamp ?? letter.timestamp + maxClockSkewMs;
     const { topic, partition, offset } = original;
     const leader = this.#inspector.findLeader(original);
     if (leader === undefined) return partition >= this.#inspector.countPartitions(topic);
     const { log, highWatermark } = leader;
     if (offset < log.logStartOffset || offset >= highWatermark) return true;
-    const [batch] = log.read(offset, 1, highWatermark, true).records;
+    const segment = log.segments[partitionPoint(log.segments, ({ nextOffset }) => nextOffset <= offset)];
+    if (segment === undefined) return true;
+    const { rewindCount } = log.cleaner;
+    const check = this.#checks.get(original);
+    if (check?.segment.deref() === segment && check.rewindCount === rewindCount) return check.isDeleted;
+    if (this.#budget.isSpent) {
+      this.#hasUncheckedOriginal = true;
+      return undefined;
+    }
+    const isDeleted = this.#lacksOriginal(leader, { letter, original });
+    this.#checks.set(original, { segment: new WeakRef(segment), rewindCount, isDeleted });
+    return isDeleted;
+  }
+
+  #lacksOriginal({ log, highWatermark }: Partition, { letter, original }: Pair): boolean {
+    const { offset, timestamp: maxTimestamp = letter.timestamp + maxClockSkewMs } = original;
+    const batch = this.#budget.readBatch(log, offset, highWatermark);
     if (batch === undefined || readBaseOffset(batch, 0) > offset) return true;
     // A batch that is this old is not in a recreated topic, so it need not be decoded.
     if (readBaseTimestamp(batch, 0) <= maxTimestamp) return false;

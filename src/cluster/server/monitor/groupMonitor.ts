@@ -78,6 +78,10 @@ export class GroupMonitor {
     this.#model.observe(activity);
   }
 
+  close(): void {
+    this.#counter.close();
+  }
+
   restartWaits(): void {
     this.#reusable = undefined;
     this.#model.restartWaits();
@@ -165,14 +169,16 @@ export class GroupMonitor {
       .flatMap((partition) => {
         const leader = inspector.findLeader(partition);
         if (leader === undefined) return [];
-        return { ...partition, count: this.#counter.count(leader, 0).count, isApproximate: false };
+        const { count, isApproximate } = this.#counter.count(leader, 0);
+        return { ...partition, count, isApproximate };
       });
   }
 
-  /** Counts the messages from an offset. Returns undefined if the partition has no leader. */
+  /** Counts the messages from an offset. Returns undefined without a leader, or before the count is exact. */
   countFrom(partition: TopicPartition, offset: number): number | undefined {
     const leader = this.#host.inspector.findLeader(partition);
-    return leader && this.#counter.count(leader, offset).count;
+    const result = leader && this.#counter.count(leader, offset);
+    return result?.isApproximate ? undefined : result?.count;
   }
 
   readHistorySource(): Omit<HistorySource, 'stuck'> {
@@ -198,7 +204,9 @@ export class GroupMonitor {
   #findMessage(partition: TopicPartition, offset: number): number {
     const leader = this.#host.inspector.findLeader(partition);
     if (leader === undefined) return offset;
-    return this.#counter.count(leader, offset).first?.offset ?? Math.max(offset, leader.lastStableOffset);
+    const { count, first } = this.#counter.count(leader, offset);
+    if (count === 0) return Math.max(offset, leader.lastStableOffset);
+    return first?.offset ?? Math.max(offset, leader.log.logStartOffset);
   }
 
   #measure(groups: readonly GroupState[]): readonly GroupProgress[] {

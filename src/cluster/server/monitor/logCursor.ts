@@ -5,11 +5,7 @@ import { RecordError, readLastOffset } from '../../../formats/protocol/recordBat
 import { type DecodedRecord, decodeRecords } from '../../../formats/protocol/records.ts';
 import { isMessageBatch } from '../../broker/clusterInspector.ts';
 import type { Partition } from '../../broker/replica/partition.ts';
-
-/** Several cursors can share a budget. The last batch can exceed it. */
-export interface ReadBudget {
-  remainingBytes: number;
-}
+import type { ScanBudget } from './scanBudget.ts';
 
 export class LogCursor {
   readonly #startOffset: number;
@@ -30,14 +26,14 @@ export class LogCursor {
   }
 
   /** Continues after the last batch that it has opened. */
-  *read({ log, lastStableOffset }: Partition, budget: ReadBudget): Generator<DecodedRecord> {
-    while (budget.remainingBytes > 0) {
+  *read({ log, lastStableOffset }: Partition, budget: ScanBudget): Generator<DecodedRecord> {
+    while (!budget.isSpent) {
       const offset = Math.max(this.#nextOffset, log.logStartOffset);
       if (offset >= lastStableOffset) return;
-      const [batch] = log.read(offset, 1, lastStableOffset, true).records;
+      const batch = budget.readBatch(log, offset, lastStableOffset);
       if (batch === undefined) return;
       this.#nextOffset = readLastOffset(batch, 0) + 1;
-      budget.remainingBytes -= batch.length;
+      budget.spend(batch.length);
       if (isMessageBatch(log, batch, 0)) yield* decodeFrom(batch, offset);
     }
   }

@@ -2,6 +2,9 @@
  * Counts the messages of a partition that a `read_committed` consumer receives. It scans the header of each
  * batch once, on the first request after the batch has become stable, so that producing costs nothing extra.
  * A block on disk is counted from its summary, unless it can contain aborted records.
+ *
+ * All counts of one turn share a budget. Beyond it, a count is approximate, and its scan continues in later
+ * turns.
  */
 
 import { codecs } from '../../../formats/compression/codecs.ts';
@@ -19,6 +22,7 @@ import type { LogSegment } from '../../broker/log/segment.ts';
 import type { SegmentSummary } from '../../broker/log/segmentSummary.ts';
 import type { Partition } from '../../broker/replica/partition.ts';
 import type { MessageCount } from '../../diagnosis/clusterState.ts';
+import { ScanBudget } from './scanBudget.ts';
 
 /** Adjacent batches in which every offset is a message, or one batch or block with fewer messages. */
 interface Run {
@@ -50,31 +54,98 @@ interface FirstMessage {
 }
 
 const maxFirstMessages = 32;
+/** Allows about a million batches in memory per turn. */
+const headerCostBytes = 8;
+/** The pause between the steps of a long scan, which lets the brokers run. */
+const stepPauseMs = 5;
 
 export class MessageCounter {
   /** Compaction and retention replace segments, which discards their entries. */
   readonly #indexes = new WeakMap<LogSegment, SegmentIndex>();
+  /** The partitions whose scan has reached the limit, with the lowest requested offset. */
+  readonly #unfinished = new Map<Partition, number>();
+  readonly #maxBytesPerTurn: number | undefined;
+  #budget: ScanBudget;
+  #timer: NodeJS.Timeout | undefined;
 
-  /** Counts from `offset` to the last stable offset. */
-  count({ log, lastStableOffset }: Partition, offset: number): MessageCount {
+  constructor(maxBytesPerTurn?: number) {
+    this.#maxBytesPerTurn = maxBytesPerTurn;
+    this.#budget = new ScanBudget(maxBytesPerTurn);
+  }
+
+  /** Counts from `offset` to the last stable offset. An approximate count is never too low. */
+  count(partition: Partition, offset: number): MessageCount {
+    const { log, lastStableOffset } = partition;
     const from = Math.max(offset, log.logStartOffset);
     let count = 0;
+    let isApproximate = false;
     let first: MessageCount['first'];
     for (const segment of from < lastStableOffset ? log.segments : []) {
       if (segment.nextOffset <= from) continue;
-      const index = this.#scan(log, segment, lastStableOffset);
-      if (first === undefined) {
-        const message = findFirst(log, segment, index, from);
-        if (message === undefined) continue;
-        first = { offset: message.offset, timestamp: message.timestamp };
-        count -= message.countBefore;
-      }
-      count += countRuns(index.runs);
+      this.#timer ??= setTimeout(() => this.#continueScans(), stepPauseMs).unref();
+      const part = this.#countSegment(partition, segment, from, count === 0);
+      count += part.count;
+      isApproximate ||= part.isApproximate;
+      first ??= part.first;
     }
-    return { count, first, isApproximate: false };
+    if (count > 0 && (isApproximate || first === undefined))
+      this.#unfinished.set(partition, Math.min(from, this.#unfinished.get(partition) ?? from));
+    return { count, first, isApproximate };
   }
 
-  #scan(log: Log, segment: LogSegment, until: number): SegmentIndex {
+  close(): void {
+    clearTimeout(this.#timer);
+    this.#unfinished.clear();
+  }
+
+  #continueScans(): void {
+    this.#timer = undefined;
+    this.#budget = new ScanBudget(this.#maxBytesPerTurn);
+    try {
+      for (const [partition, offset] of [...this.#unfinished]) {
+        if (this.#budget.isSpent) break;
+        this.#unfinished.delete(partition);
+        this.count(partition, offset);
+      }
+    } catch {
+      // The next request repeats the failed read, and reports its error.
+      this.#unfinished.clear();
+    }
+    // A long scan must not make the counts of the other partitions approximate.
+    this.#budget = new ScanBudget(this.#maxBytesPerTurn);
+  }
+
+  #countSegment(
+    { log, lastStableOffset }: Partition,
+    segment: LogSegment,
+    from: number,
+    needsFirst: boolean,
+  ): MessageCount {
+    const budget = this.#budget;
+    const index = this.#getIndex(log, segment, lastStableOffset);
+    const scan = index.summary === undefined ? scanHeaders : scanBlocks;
+    const isScanned = scan(log, segment, index, lastStableOffset, budget);
+    const unreadFrom = Math.max(from, segment.baseOffset, index.scannedUntil);
+    const unreadCount = isScanned
+      ? 0
+      : Math.max(0, Math.min(segment.nextOffset, lastStableOffset) - unreadFrom);
+    const isApproximate = unreadCount > 0;
+    const total = countRuns(index.runs) + unreadCount;
+    const run = index.runs[findRun(index.runs, from)];
+    if (run === undefined) return { count: unreadCount, isApproximate };
+    if (!needsFirst) return { count: total, isApproximate };
+    if (budget.isSpent && log.source !== undefined && !index.firstMessages.has(from)) {
+      const skippedCount = Math.max(0, run.count - (run.end - from));
+      const isExact = !isApproximate && (from <= run.start || isDense(run));
+      return { count: total - run.countBefore - skippedCount, isApproximate: !isExact };
+    }
+    const message = budget.measure(log, () => findFirst(log, segment, index, from));
+    if (message === undefined) return { count: unreadCount, isApproximate };
+    const { countBefore, ...first } = message;
+    return { count: total - countBefore, first, isApproximate };
+  }
+
+  #getIndex(log: Log, segment: LogSegment, until: number): SegmentIndex {
     const { truncationCount } = log;
     const summary = segment instanceof FileSegment ? segment.summary : undefined;
     let index = this.#indexes.get(segment);
@@ -87,38 +158,58 @@ export class MessageCounter {
       index = { runs: [], truncationCount, summary, firstMessages: new Map(), scannedUntil: 0 };
       this.#indexes.set(segment, index);
     }
-    if (summary === undefined) {
-      const { runs, scannedUntil } = index;
-      index.scannedUntil = scanBatches(log, segment, scannedUntil, until, (start, end, count) =>
-        addBatch(runs, start, end, count),
-      );
-    } else scanBlocks(log, segment, index, until);
     return index;
   }
 }
 
-/** Adds at most one run per block, so that the runs of a large log fit in memory. */
-function scanBlocks(log: Log, segment: LogSegment, index: SegmentIndex, until: number): void {
+/** Scans a segment in memory. Returns false if the budget has ended the scan. */
+function scanHeaders(
+  log: Log,
+  segment: LogSegment,
+  index: SegmentIndex,
+  until: number,
+  budget: ScanBudget,
+): boolean {
+  const visit = (start: number, end: number, count: number): void => addBatch(index.runs, start, end, count);
+  index.scannedUntil = scanBatches(log, segment, index.scannedUntil, until, visit, budget);
+  return !budget.isSpent || segment.isEnd(segment.find(index.scannedUntil));
+}
+
+/**
+ * Adds at most one run per block, so that the runs of a large log fit in memory. Returns false if the budget
+ * has ended the scan.
+ */
+function scanBlocks(
+  log: Log,
+  segment: LogSegment,
+  index: SegmentIndex,
+  until: number,
+  budget: ScanBudget,
+): boolean {
   for (;;) {
     const block = index.summary?.findBlock(index.scannedUntil);
-    if (block === undefined) return;
+    if (block === undefined) return true;
     const { baseOffset, nextOffset, recordCount } = block;
     const start = Math.max(baseOffset, index.scannedUntil);
     const end = Math.min(nextOffset, until);
-    if (start >= end) return;
+    if (start >= end) return true;
     const hasAborts = log.producers.abortedTransactions(start, end).length > 0;
     let count = 0;
-    index.scannedUntil = end;
+    let scannedUntil = end;
     if (!hasAborts && recordCount === nextOffset - baseOffset) count = end - start;
     else if (!hasAborts && start === baseOffset && end === nextOffset) count = recordCount;
+    else if (budget.isSpent) return false;
     else {
-      const scannedUntil = scanBatches(log, segment, start, end, (_start, _end, batchCount) => {
-        count += batchCount;
-      });
-      if (end < nextOffset) index.scannedUntil = scannedUntil;
+      const lastBatchEnd = budget.measure(log, () =>
+        scanBatches(log, segment, start, end, (_start, _end, batchCount) => {
+          count += batchCount;
+        }),
+      );
+      if (end < nextOffset) scannedUntil = lastBatchEnd;
     }
+    index.scannedUntil = scannedUntil;
     addBatch(index.runs, start, index.scannedUntil, count);
-    if (end < nextOffset) return;
+    if (end < nextOffset) return true;
   }
 }
 
@@ -129,12 +220,14 @@ function scanBatches(
   from: number,
   until: number,
   visit: (start: number, end: number, count: number) => void,
+  budget?: ScanBudget,
 ): number {
   let scannedUntil = from;
   for (let at = segment.find(from); !segment.isEnd(at); at = segment.next(at)) {
     const bytes = segment.bytes(at);
     const end = readLastOffset(bytes, at.position) + 1;
-    if (end > until) break;
+    if (end > until || budget?.isSpent) break;
+    budget?.spend(headerCostBytes);
     if (isMessageBatch(log, bytes, at.position))
       visit(readBaseOffset(bytes, at.position), end, readRecordCount(bytes, at.position));
     scannedUntil = end;

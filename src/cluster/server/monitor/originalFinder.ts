@@ -3,7 +3,6 @@ import { createHash } from 'node:crypto';
 import { addTo } from '../../../base/multimap.ts';
 import { partitionPoint } from '../../../base/partitionPoint.ts';
 import type { TopicPartition } from '../../../base/topicPartition.ts';
-import { codecs } from '../../../formats/compression/codecs.ts';
 import {
   type FailureOrigin,
   readEnvelopePosition,
@@ -12,8 +11,10 @@ import type { ReceivedRecord } from '../../../formats/messages/message.ts';
 import { type DerivedTopic, findDerivedTopics } from '../../../formats/naming/derivedTopics.ts';
 import { findDeadLetterOwner } from '../../../formats/naming/findDeadLetterOwner.ts';
 import { RecordError } from '../../../formats/protocol/recordBatch.ts';
-import { type ClusterInspector, readCommittedRecords } from '../../broker/clusterInspector.ts';
+import type { ClusterInspector } from '../../broker/clusterInspector.ts';
 import type { LinkEvidence } from '../../diagnosis/history/deadLetterLinks.ts';
+import { readCommittedRecords, ScanLimitError } from './readCommittedRecords.ts';
+import { ScanBudget } from './scanBudget.ts';
 
 export interface Match {
   /** The messages that match equally well, oldest first. */
@@ -54,6 +55,8 @@ export class OriginalFinder {
   readonly #inspector: ClusterInspector;
   readonly #wasProcessing: ProcessingCheck;
   readonly #candidates = new Map<string, Candidates | undefined>();
+  /** Also covers aborted batches, and the unused parts of blocks. */
+  readonly #budget = new ScanBudget(2 * maxSearchedBytes);
   #derivedTopics: ReadonlyMap<string, DerivedTopic> | undefined;
   #remainingBytes = maxSearchedBytes;
 
@@ -138,7 +141,7 @@ export class OriginalFinder {
       for (let partition = 0; partition < this.#inspector.countPartitions(topic); partition++)
         if (!this.#readPartition({ topic, partition }, candidates)) return undefined;
     } catch (error) {
-      if (error instanceof RecordError) return undefined;
+      if (error instanceof RecordError || error instanceof ScanLimitError) return undefined;
       throw error;
     }
     for (const list of [...candidates.byValueHash.values(), ...candidates.byKeyHash.values()])
@@ -151,7 +154,11 @@ export class OriginalFinder {
     if (leader === undefined || this.#remainingBytes < 0) return false;
     const from = Math.max(leader.log.logStartOffset, leader.lastStableOffset - maxSearchedMessages);
     candidates.hasOlderMessages ||= from > leader.log.logStartOffset;
-    for (const { offset, timestamp, key, value, storedSize } of readCommittedRecords(leader, from, codecs)) {
+    for (const { offset, timestamp, key, value, storedSize } of readCommittedRecords(
+      leader,
+      from,
+      this.#budget,
+    )) {
       if (offset < from) continue;
       this.#remainingBytes -= Math.max(storedSize, value?.length ?? 0, minBytesPerMessage);
       if (this.#remainingBytes < 0) return false;

@@ -1,9 +1,8 @@
 /** Provides the state of the embedded cluster to the progress model and the diagnosis rules. */
 
 import type { TopicPartition } from '../../../base/topicPartition.ts';
-import { codecs } from '../../../formats/compression/codecs.ts';
 import { RecordError } from '../../../formats/protocol/recordBatch.ts';
-import { type ClusterInspector, readCommittedRecords } from '../../broker/clusterInspector.ts';
+import type { ClusterInspector } from '../../broker/clusterInspector.ts';
 import type { Partition } from '../../broker/replica/partition.ts';
 import type { ClientFamily } from '../../diagnosis/clientFamily.ts';
 import {
@@ -16,6 +15,8 @@ import {
 } from '../../diagnosis/clusterState.ts';
 import type { MessageCounter } from './messageCounter.ts';
 import type { PublisherIndex } from './publisherIndex.ts';
+import { readCommittedRecords, ScanLimitError } from './readCommittedRecords.ts';
+import { ScanBudget } from './scanBudget.ts';
 
 /** The rules run on the brokers' thread, so the data that one evaluation decodes is limited. */
 const maxBytesPerEvaluation = 2 * 1024 * 1024;
@@ -87,14 +88,15 @@ function createMessageReader(
   inspector: ClusterInspector,
   findPublisher?: (message: TopicPartition & { readonly offset: number }) => SampledMessage['publisher'],
 ): ClusterState['readMessages'] {
+  const budget = new ScanBudget();
   let remainingBytes = maxBytesPerEvaluation;
   return (partition, from, maxCount) => {
     const leader = inspector.findLeader(partition);
-    if (leader === undefined || remainingBytes <= 0) return undefined;
+    if (leader === undefined || remainingBytes <= 0 || budget.isSpent) return undefined;
     const messages: SampledMessage[] = [];
     const untilBytes = remainingBytes - maxBytesPerRead;
     try {
-      for (const record of readCommittedRecords(leader, from, codecs)) {
+      for (const record of readCommittedRecords(leader, from, budget)) {
         remainingBytes -= record.storedSize;
         if (record.offset < from) continue;
         const publisher = findPublisher?.({ ...partition, offset: record.offset });
@@ -103,7 +105,7 @@ function createMessageReader(
       }
     } catch (error) {
       // Brokers store a batch without opening it, so it can be malformed.
-      if (!(error instanceof RecordError)) throw error;
+      if (!(error instanceof RecordError || error instanceof ScanLimitError)) throw error;
       remainingBytes = untilBytes;
       if (messages.length === 0) return undefined;
     }

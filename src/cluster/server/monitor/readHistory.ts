@@ -24,6 +24,7 @@ import type { StandaloneRecord } from '../../diagnosis/history/standaloneRecord.
 import type { Subject } from '../../diagnosis/rule.ts';
 import type { MessagePosition } from '../control.ts';
 import type { DeadLetterView } from './deadLetterIndex.ts';
+import { ScanBudget } from './scanBudget.ts';
 import type { WallClock } from './wallClock.ts';
 
 export interface HistorySource extends RecordSource {
@@ -53,6 +54,7 @@ export function readHistory(
   checkSpans(partitions);
   const { inspector, groups, clock } = source;
   const histories: MessageHistory[] = [];
+  const budget = new ScanBudget();
   let deliveryCount = 0;
   for (const { spans, ...partition } of partitions) {
     const records = listGroupRecords(partition, source, groups);
@@ -63,7 +65,7 @@ export function readHistory(
       Array.from({ length: end - start }, (_, index) => start + index),
     );
     for (const offset of offsets) {
-      const isAborted = leader !== undefined && isAbortedOffset(leader, offset);
+      const isAborted = leader !== undefined && isAbortedOffset(leader, offset, budget);
       const position = { ...partition, offset };
       const found = records.flatMap((record) => {
         let delivery = record.read(offset, isAborted);
@@ -85,7 +87,7 @@ export function readHistory(
       );
       histories.push(readers.length === 0 ? history : { ...history, readers });
       deliveryCount += records.length + readers.length;
-      if (deliveryCount >= maxDeliveriesPerResponse) return histories;
+      if (deliveryCount >= maxDeliveriesPerResponse || budget.isSpent) return histories;
     }
   }
   return histories;
@@ -184,9 +186,9 @@ function checkSpans(partitions: readonly PartitionSpans[]): void {
     throw new RangeError(`The request has more than ${maxHistoryOffsets} offsets. Send several requests.`);
 }
 
-function isAbortedOffset({ log, lastStableOffset }: Partition, offset: number): boolean {
+function isAbortedOffset({ log, lastStableOffset }: Partition, offset: number, budget: ScanBudget): boolean {
   if (offset < log.logStartOffset || offset >= lastStableOffset) return false;
-  const [batch] = log.read(offset, 1, lastStableOffset, true).records;
+  const batch = budget.readBatch(log, offset, lastStableOffset);
   return batch !== undefined && !isMessageBatch(log, batch, 0);
 }
 

@@ -329,7 +329,7 @@ function fill(log: Log): void {
 function observe(log: Log): unknown {
   const end = log.logEndOffset;
   const partition = { log, lastStableOffset: log.lastStableOffset(end) } as Partition;
-  const counter = new MessageCounter();
+  const counter = new MessageCounter(Number.POSITIVE_INFINITY);
   const reads = [];
   for (let offset = 0; offset < end; offset += 7) {
     reads.push({
