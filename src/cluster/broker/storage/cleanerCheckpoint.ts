@@ -3,7 +3,7 @@
  *
  * An offset that is too high would let the cleaner remove a tombstone and retain the key's older value. The
  * file therefore has a fingerprint of each compacted segment, and the progress counts only up to the first
- * segment that differs. This detects a truncation, a repair, a lost write and the changes of an older release.
+ * segment that differs. This detects a truncation, a repair, a lost write and an older release's changes.
  */
 import { crc32c } from '../../../formats/protocol/crc32c.ts';
 import type { CleanerProgress } from '../log/cleanerState.ts';
@@ -23,7 +23,7 @@ export function encodeCleanerCheckpoint(progress: CleanerProgress, segments: rea
   return Buffer.from(`${[version, firstDirtyOffset, targetOffset, ...fingerprints].join('\n')}\n`);
 }
 
-/** Returns the progress that is valid for these segments, or undefined if the file is missing or malformed. */
+/** Returns the valid part of the progress, or undefined if the file is missing or malformed. */
 export function decodeCleanerCheckpoint(
   bytes: Buffer | undefined,
   segments: readonly LogSegment[],
