@@ -30,10 +30,12 @@ export class LogCursor {
     while (!budget.isSpent) {
       const offset = Math.max(this.#nextOffset, log.logStartOffset);
       if (offset >= lastStableOffset) return;
+      const { remainingBytes } = budget;
       const batch = budget.readBatch(log, offset, lastStableOffset);
       if (batch === undefined) return;
       this.#nextOffset = readLastOffset(batch, 0) + 1;
-      budget.spend(batch.length);
+      // Decoding costs the size of the batch, unless loading its block has already cost more.
+      budget.spend(Math.max(0, batch.length - (remainingBytes - budget.remainingBytes)));
       if (isMessageBatch(log, batch, 0)) yield* decodeFrom(batch, offset);
     }
   }

@@ -13,6 +13,10 @@ export class ScanBudget {
     this.#remainingBytes = maxBytes;
   }
 
+  get remainingBytes(): number {
+    return this.#remainingBytes;
+  }
+
   get isSpent(): boolean {
     return this.#remainingBytes <= 0;
   }
