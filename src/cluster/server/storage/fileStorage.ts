@@ -22,10 +22,11 @@ const maxConcurrentFiles = 4;
 /** The suffix of the temporary file that atomically replaces another. */
 export const temporarySuffix = '.tmp';
 /**
- * The files that recovery rebuilds if a power failure leaves them empty. Every replica has them, so flushing
+ * The files that Eddy rebuilds if a power failure leaves them empty. Every replica has them, so flushing
  * them would delay each topic creation and each election.
  */
-const rebuildableFile = /\.(index|timeindex|summary)$|\/(leader-epoch-checkpoint|partition\.metadata)$/;
+const rebuildableFile =
+  /\.(index|timeindex|summary)$|\/((cleaner|leader-epoch)-checkpoint|partition\.metadata)$/;
 /** Segments and metadata snapshots. */
 const recordFile = /\.(log|checkpoint)$/;
 

@@ -21,7 +21,7 @@ import type { FileSystemDoubles } from '../../../fileSystemDoubles.ts';
 export type DiskImage = ReadonlyMap<string, Buffer>;
 
 /** The unflushed changes to directories that survive. Unflushed contents never do. */
-type SurvivingNames = 'all' | 'removals' | 'none';
+type SurvivingNames = 'all' | 'removals' | 'replacements' | 'none';
 
 interface Inode {
   /** An open descriptor prevents the reuse of the inode's number. */
@@ -79,7 +79,7 @@ export class ForgetfulDisk {
 
   #record(): void {
     if (!this.#isRecording) return;
-    for (const surviving of ['all', 'removals', 'none'] as const) {
+    for (const surviving of ['all', 'removals', 'replacements', 'none'] as const) {
       const image = this.cutPower(surviving);
       if (!this.#images.some((other) => isDeepStrictEqual(other, image))) this.#images.push(image);
     }
@@ -127,6 +127,8 @@ function* listFiles(
     // A directory may have moved to another parent, and a rename is atomic.
     if (surviving === 'removals' && isRemoved && !inode.isDirectory) continue;
     if (inode.isDirectory) yield* listFiles(inode, `${prefix}${name}/`, surviving);
+    else if (surviving === 'replacements')
+      yield [prefix + name, (directory.entries.get(name) ?? inode).flushedBytes];
     else yield [prefix + name, inode.flushedBytes];
   }
 }
