@@ -211,7 +211,7 @@ export class MemoryLimit {
     return this.#options.diskBudget?.getGrowthBytes(topicId) ?? 0;
   }
 
-  /** Stops the growth of a large topic on an almost full disk. Returns the reason if the write is rejected. */
+  /** Stops the growth of a large topic on an almost full disk. Returns the reason for a rejection. */
   #limitGrowth({ topic, log }: Partition, now: number): string | undefined {
     this.#growthRejections.delete(topic.id);
     if (this.#getGrowthBytes(topic.id) <= maxGrowthBytes) return undefined;
