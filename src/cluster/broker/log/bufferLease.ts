@@ -23,8 +23,8 @@ export class BufferLease {
 }
 
 /** Returns the lease of a response's records. Only the last receiver of the response may release it. */
-export function getLease(response: object): BufferLease | undefined {
-  return (response as { readonly lease?: BufferLease }).lease;
+export function getLease(response: object | null): BufferLease | undefined {
+  return (response as { readonly lease?: BufferLease } | null)?.lease;
 }
 
 /** Adds the lease to a response. It is not part of the encoded message. */
