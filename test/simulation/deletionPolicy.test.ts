@@ -89,6 +89,26 @@ describe(`low disk space, seed ${seed}`, function () {
     assert.deepEqual(cluster.trimmed, ['load']);
   });
 
+  it('stops a slow writer before it fills the disk', () => {
+    cluster.create('load', {}, [1]);
+    for (let step = 0; step < 50; step++) {
+      const freeMebibytes = 48 - cluster.log('load').sizeBytes / mebibyte;
+      assert.ok(freeMebibytes > 8, `${freeMebibytes} MiB are free`);
+      setFreeSpace(freeMebibytes);
+      assert.equal(cluster.write('load', 1), undefined);
+    }
+    assert.deepEqual(cluster.trimmed, ['load']);
+  });
+
+  it('stops reporting a rejection when the topic gets a retention time', () => {
+    cluster.create('archive', unlimited, [1]);
+    setFreeSpace(32);
+    assert.match(cluster.write('archive', 40) ?? '', /unlimited retention/);
+    cluster.configure('archive', 'retention.ms', '3600000');
+    assert.deepEqual(cluster.usage.rejectionReasons, []);
+    assert.equal(cluster.write('archive', 1), undefined);
+  });
+
   for (const configs of [unlimited, compacted]) {
     it(`rejects only the growing topic if it has ${JSON.stringify(configs)}`, () => {
       cluster.create('archive', configs, [1]);

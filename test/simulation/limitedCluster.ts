@@ -1,7 +1,9 @@
 /** A cluster with a size limit, in memory or on simulated disks. It checks what each write deletes. */
 import assert from 'node:assert/strict';
+import { topicResource } from '../../src/cluster/broker/controller/metadataImage.ts';
 import type { MemoryUsage } from '../../src/cluster/broker/memoryLimit.ts';
 import { deleteTopicsApi } from '../../src/formats/protocol/messages/deleteTopics.ts';
+import { incrementalAlterConfigsApi } from '../../src/formats/protocol/messages/incrementalAlterConfigs.ts';
 import { produceApi } from '../../src/formats/protocol/messages/produce.ts';
 import {
   assertError,
@@ -57,6 +59,13 @@ export class LimitedCluster {
   ): void {
     this.test.createTopic(topic, [replicas], configs);
     this.#leaderIds.set(topic, replicas[0]);
+  }
+
+  configure(topic: string, name: string, value: string): void {
+    const configs = [{ name, value, configOperation: 0 }];
+    const resources = [{ resourceType: topicResource, resourceName: topic, configs }];
+    this.test.request(1, incrementalAlterConfigsApi, { resources, validateOnly: false }, 1);
+    this.test.advance(1_000);
   }
 
   delete(topic: string): void {

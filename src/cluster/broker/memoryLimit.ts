@@ -54,6 +54,12 @@ export interface TrimmedTopic {
   readonly cause: DiskLimitCause | 'memoryLimit';
 }
 
+interface GrowthRejection {
+  readonly reason: string;
+  /** Returns false after a change of the topic's retention has outdated the reason. */
+  isCurrent(): boolean;
+}
+
 const mebibyte = 1024 * 1024;
 
 /**
@@ -87,7 +93,7 @@ export class MemoryLimit {
   /** The largest topic of the last search for segments, if that search freed too little. */
   #largestTopic: MeasuredTopic | undefined;
   /** The reasons of the writes that an almost full disk has rejected, by topic ID. */
-  readonly #growthRejections = new Map<string, string>();
+  readonly #growthRejections = new Map<string, GrowthRejection>();
   #isRejecting = false;
   #nextGrowthSearchMs = Number.NEGATIVE_INFINITY;
   #nextSearchMs = Number.NEGATIVE_INFINITY;
@@ -221,7 +227,8 @@ export class MemoryLimit {
       if (this.#getGrowthBytes(topic.id) <= maxUnreplicatedGrowthBytes) return undefined;
     }
     const reason = describeFullDisk(topic.name, isUnlimited);
-    this.#growthRejections.set(topic.id, reason);
+    const isCurrent = (): boolean => hasUnlimitedRetention(log.configs) === isUnlimited;
+    this.#growthRejections.set(topic.id, { reason, isCurrent });
     return reason;
   }
 
@@ -250,8 +257,8 @@ export class MemoryLimit {
 
   *#listRejectionReasons(): Generator<string> {
     if (this.#isRejecting && this.#needsEviction(0)) yield this.#describeFullCluster();
-    for (const [topicId, reason] of this.#growthRejections) {
-      if (this.#getGrowthBytes(topicId) > maxGrowthBytes) yield reason;
+    for (const [topicId, { reason, isCurrent }] of this.#growthRejections) {
+      if (this.#getGrowthBytes(topicId) > maxGrowthBytes && isCurrent()) yield reason;
     }
   }
 
