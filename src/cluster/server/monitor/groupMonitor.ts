@@ -78,6 +78,11 @@ export class GroupMonitor {
     this.#model.observe(activity);
   }
 
+  /** Delays a result until its counts are exact, because a script sends only one request. */
+  withExactCounts<Result>(read: () => Result): Promise<Result> {
+    return this.#counter.withExactCounts(read);
+  }
+
   close(): void {
     this.#counter.close();
   }
@@ -98,8 +103,8 @@ export class GroupMonitor {
     this.#model.retain(new Set(groups.map(({ groupId }) => groupId)));
     const measurable = groups.filter(({ kind }) => kind !== 'share');
     const consumers = this.#model.update(source, measurable);
-    this.#reusable =
-      groups.length < minGroupsForReuse ? undefined : { at: source.now, groups: consumers.groups };
+    const isReusable = groups.length >= minGroupsForReuse && !this.#counter.isScanning;
+    this.#reusable = isReusable ? { at: source.now, groups: consumers.groups } : undefined;
     this.lag.onMeasured({ source, groups, progress: consumers.groups, aheadMs: this.clock.aheadMs });
     return { source, groups, consumers };
   }

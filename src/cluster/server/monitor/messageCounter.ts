@@ -7,6 +7,7 @@
  * turns.
  */
 
+import { setTimeout as sleep } from 'node:timers/promises';
 import { codecs } from '../../../formats/compression/codecs.ts';
 import {
   readBaseOffset,
@@ -58,6 +59,10 @@ const maxFirstMessages = 32;
 const headerCostBytes = 8;
 /** The pause between the steps of a long scan, which lets the brokers run. */
 const stepPauseMs = 5;
+/** The longest wait for exact counts. Clients wait 30 s for a control response. */
+const maxWaitMs = 20_000;
+/** Producers can add aborted messages during every wait. */
+const maxRepeatedReads = 16;
 
 export class MessageCounter {
   /** Compaction and retention replace segments, which discards their entries. */
@@ -67,10 +72,16 @@ export class MessageCounter {
   readonly #maxBytesPerTurn: number | undefined;
   #budget: ScanBudget;
   #timer: NodeJS.Timeout | undefined;
+  #incompleteCount = 0;
+  #isClosed = false;
 
   constructor(maxBytesPerTurn?: number) {
     this.#maxBytesPerTurn = maxBytesPerTurn;
     this.#budget = new ScanBudget(maxBytesPerTurn);
+  }
+
+  get isScanning(): boolean {
+    return this.#unfinished.size > 0;
   }
 
   /** Counts from `offset` to the last stable offset. An approximate count is never too low. */
@@ -88,12 +99,29 @@ export class MessageCounter {
       isApproximate ||= part.isApproximate;
       first ??= part.first;
     }
-    if (count > 0 && (isApproximate || first === undefined))
+    if (count > 0 && (isApproximate || first === undefined)) {
+      this.#incompleteCount++;
       this.#unfinished.set(partition, Math.min(from, this.#unfinished.get(partition) ?? from));
+    }
     return { count, first, isApproximate };
   }
 
+  /** Runs `read`. If its counts exceed the budget, waits for their scans and runs it again. */
+  async withExactCounts<Result>(read: () => Result): Promise<Result> {
+    const deadlineMs = performance.now() + maxWaitMs;
+    const hasTime = (): boolean => performance.now() < deadlineMs;
+    for (let repeats = 0; ; repeats++) {
+      const incompleteBefore = this.#incompleteCount;
+      const result = read();
+      if (this.#incompleteCount === incompleteBefore) return result;
+      if (repeats === maxRepeatedReads || !hasTime()) return result;
+      while (this.isScanning && !this.#isClosed && hasTime()) await sleep(stepPauseMs);
+      if (this.#isClosed) return result;
+    }
+  }
+
   close(): void {
+    this.#isClosed = true;
     clearTimeout(this.#timer);
     this.#unfinished.clear();
   }

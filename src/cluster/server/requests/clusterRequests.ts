@@ -12,22 +12,29 @@ export async function handleClusterRequest(
   request: ClusterRequest,
   timeline?: Timeline,
 ): Promise<ClusterResponse> {
+  const { groups } = server.monitor;
   switch (request.type) {
     case 'checkGroup':
-      return { type: 'groupChecked', obstacle: server.monitor.groups.findObstacle(request.condition) };
+      return { type: 'groupChecked', obstacle: groups.findObstacle(request.condition) };
     case 'listStoppedMembers':
-      return { type: 'stoppedMembers', memberIds: server.monitor.groups.listStoppedMembers(request.groupId) };
+      return { type: 'stoppedMembers', memberIds: groups.listStoppedMembers(request.groupId) };
     case 'readProgress':
-      return { type: 'progress', groups: server.monitor.groups.readProgress(request.groupId) };
+      return {
+        type: 'progress',
+        groups: await groups.withExactCounts(() => groups.readProgress(request.groupId)),
+      };
     case 'readLag': {
-      const { recorder } = server.monitor.groups.lag;
+      const { recorder } = groups.lag;
       return {
         type: 'lag',
         periods: recorder.read(request.groupId, request.topic, request.spanMs, Date.now()),
       };
     }
     case 'countMessages':
-      return { type: 'messageCounts', counts: server.monitor.groups.countMessages(request.topics) };
+      return {
+        type: 'messageCounts',
+        counts: await groups.withExactCounts(() => groups.countMessages(request.topics)),
+      };
     case 'listOwnRanges':
       return { type: 'ownRanges', ranges: server.monitor.listOwnRanges(request.topic) };
     case 'readHistory':
@@ -35,15 +42,15 @@ export async function handleClusterRequest(
     case 'listExceptions':
       return { type: 'exceptions', partitions: server.monitor.listExceptions(request.topics) };
     case 'diagnose':
-      return { type: 'diagnosis', report: server.monitor.diagnose() };
+      return { type: 'diagnosis', report: await groups.withExactCounts(() => server.monitor.diagnose()) };
     case 'listClients':
       return { type: 'clients', list: server.monitor.listClients() };
     case 'listPublishers':
       return {
         type: 'topicPublishers',
         publishers: server.monitor.listPublishers(),
-        members: server.monitor.groups.listMemberProcesses(),
-        readers: server.monitor.readStandaloneReaders().list(),
+        members: groups.listMemberProcesses(),
+        readers: await groups.withExactCounts(() => server.monitor.readStandaloneReaders().list()),
       };
     case 'findPublishers':
       return {
