@@ -9,7 +9,7 @@ import { dirname, join } from 'node:path';
 import { errorCode } from '../../../base/errors.ts';
 import { flushContents, flushDirectory } from '../../../base/flush.ts';
 import { makeDirectory } from '../../../base/makeDirectory.ts';
-import { open, rename, rm, truncate } from '../../../base/retryingFs.ts';
+import { open, readdir, rename, rm, truncate } from '../../../base/retryingFs.ts';
 import { retryWhileBusy } from '../../../base/retryWhileBusy.ts';
 import type { FileOperation, StorageQueue, StorageStep } from '../../broker/storage/storageQueue.ts';
 import type { FlushPolicy } from '../control.ts';
@@ -45,6 +45,8 @@ export class FileStorage {
   /** The files that are open for appending. */
   readonly #handles = new Map<string, FileHandle>();
   readonly #unsynced = new UnsyncedFiles();
+  /** The log directories whose files from an earlier process have been added to `#unsynced`. */
+  readonly #listedDirectories = new Set<string>();
   #draining: Promise<void> | undefined;
   #hasFailed = false;
   #onProgress: (() => void) | undefined;
@@ -156,13 +158,31 @@ export class FileStorage {
   /** Old records must survive a power failure with every flush policy. */
   async #replaceRecords(path: string, bytes: Buffer): Promise<void> {
     const directory = dirname(path);
+    await this.#trackExistingFiles(directory);
     // Compaction removes a record because a later segment has the same key, so that segment must survive.
     const files = this.#unsynced.filesIn(directory).filter((file) => !rebuildableFile.test(file));
-    await this.#syncFiles(files);
+    await forEachConcurrently(maxConcurrentFiles, files, async (file) => {
+      try {
+        await this.#syncFile(file);
+      } catch (error) {
+        // A missing or unreadable segment must not prevent a repair. Its next read repairs or reports it.
+        if (!['ENOENT', 'EACCES', 'EPERM'].includes(errorCode(error) ?? '')) throw error;
+        this.#unsynced.remove(file);
+      }
+    });
     if (this.#unsynced.hasDirectory(directory)) await this.#syncDirectories([directory]);
     await this.#writeAndRename(path, bytes, { shouldFlush: true });
     // The next operations remove the segments that this file supersedes.
     await this.#syncDirectories([directory]);
+  }
+
+  /** A killed process can have left any file of the log unflushed. */
+  async #trackExistingFiles(directory: string): Promise<void> {
+    if (this.#listedDirectories.has(directory) || !existsSync(join(this.#root, directory))) return;
+    this.#listedDirectories.add(directory);
+    for (const name of await readdir(join(this.#root, directory)))
+      if (recordFile.test(name)) this.#unsynced.fileChanged(`${directory}/${name}`);
+    this.#unsynced.directoryChanged(directory);
   }
 
   async #writeAndRename(
@@ -218,19 +238,17 @@ export class FileStorage {
 
   /** Flushes all changes to disk, so that they survive a power failure. */
   async #sync(): Promise<void> {
-    await this.#syncFiles(this.#unsynced.files);
+    await forEachConcurrently(maxConcurrentFiles, this.#unsynced.files, (path) => this.#syncFile(path));
     await this.#syncDirectories(this.#unsynced.directories);
     this.#unsynced.clear();
   }
 
-  async #syncFiles(paths: readonly string[]): Promise<void> {
-    await forEachConcurrently(maxConcurrentFiles, paths, async (path) => {
-      const handle = this.#handles.get(path);
-      if (handle === undefined) await flushContents(join(this.#root, path));
-      else await handle.datasync();
-      this.#unsynced.remove(path);
-      this.#onProgress?.();
-    });
+  async #syncFile(path: string): Promise<void> {
+    const handle = this.#handles.get(path);
+    if (handle === undefined) await flushContents(join(this.#root, path));
+    else await handle.datasync();
+    this.#unsynced.remove(path);
+    this.#onProgress?.();
   }
 
   async #syncDirectories(paths: readonly string[]): Promise<void> {

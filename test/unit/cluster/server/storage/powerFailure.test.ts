@@ -73,6 +73,34 @@ describe('a power failure with flush=os', () => {
     });
   }
 
+  it('flushes the segments of a killed process before it replaces an older one', async () => {
+    await withStorage((storage) => storage.append('t-0/0.log', Buffer.from('a:1')));
+    const images = await cutPowerDuring(async () => {
+      await withStorage((storage) => storage.append('t-0/1.log', Buffer.from('a:2')));
+      await withStorage((storage) => storage.replace('t-0/0.log', Buffer.alloc(0)));
+    });
+    for (const image of images) assert.match([...image.values()].join(), /a:/);
+  });
+
+  for (const code of ['ENOENT', 'EACCES']) {
+    it(`repairs unflushed segments that fail with ${code}`, async () => {
+      const queue = new StorageQueue();
+      const storage = queue.forDirectory('node-1');
+      const files = new FileStorage(directory(), queue, 'os', {
+        onWritten: () => {},
+        onError: assert.ifError,
+      });
+      const paths = ['t-0/0.log', 't-0/1.log'];
+      for (const path of paths) storage.append(path, Buffer.from('old'));
+      await files.close();
+      const endFailures = fileSystem.fail('open', /\.log$/, code);
+      for (const path of paths) storage.replace(path, Buffer.from('new'));
+      await files.close();
+      endFailures();
+      for (const path of paths) assert.equal(readFileSync(join(directory(), 'node-1', path), 'utf8'), 'new');
+    });
+  }
+
   it('retains the intact batches of a segment during its repair', async () => {
     await withLog((log) => {
       log.updateConfigs({ ...configs, segmentBytes: 1_000 });
