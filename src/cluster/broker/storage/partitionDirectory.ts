@@ -47,10 +47,12 @@ export class PartitionDirectory implements LogFiles {
   }
 
   closed(segment: LogSegment): void {
+    if (!hasSummaryFile(segment)) {
+      this.writeIndexes(segment);
+      this.writeSummary(segment);
+    }
+    // The journal must not be older than the segment, whose file is closed when its summary is written.
     this.#addToJournal(segment);
-    if (hasSummaryFile(segment)) return;
-    this.writeIndexes(segment);
-    this.writeSummary(segment);
   }
 
   truncated(segment: LogSegment): void {

@@ -33,14 +33,14 @@ export function findMissingSegments(
   const journal = files.get(segmentJournalName);
   if (journal === undefined) return [];
   const baseOffsets = listBaseOffsets(files);
+  // An older release does not update the journal when its compaction merges or empties a segment.
+  if (baseOffsets.slice(0, -1).some((base) => isNewerThanJournal(files, base))) return [];
   const start = Math.min(logStartOffset, baseOffsets[0] ?? 0);
   const lastBaseOffset = baseOffsets.at(-1) ?? 0;
   const missing: [number, number][] = [];
   for (const [base, end] of decodeJournal(journal.bytes)) {
     if (files.has(`${segmentName(base)}.log`) || end <= start || end > lastBaseOffset) continue;
-    const previous = baseOffsets.findLast((other) => other < base);
-    // An older release may have merged the segment into the previous one.
-    if (previous === undefined || !isNewerThanJournal(files, previous)) missing.push([base, end - 1]);
+    missing.push([base, end - 1]);
   }
   return missing;
 }

@@ -110,6 +110,16 @@ for (const name of ['orders', '__consumer_offsets']) {
 
     if (name === 'orders') return;
 
+    it('is not confused with a segment that an older release has emptied and removed', async () => {
+      await restart(() => {
+        deleteSegments(1, 1);
+        // The older release wrote only the segments from the key's newer value on.
+        utimesSync(toPath(`${segmentName(0)}.log`), 1, 1);
+        utimesSync(toPath(segmentJournalName), 2, 2);
+      });
+      assert.deepEqual([readKeyedRecords(log()), lines], [records.toSpliced(1, 1), []]);
+    });
+
     for (const journal of ['current', 'torn', 'ignored by an older release']) {
       it(`is not confused with a gap from compaction if the journal is ${journal}`, async () => {
         await restart();
