@@ -4,7 +4,10 @@ import { globSync, readFileSync, rmSync, truncateSync, utimesSync, writeFileSync
 import { join } from 'node:path';
 import type { Log } from '../../../../../src/cluster/broker/log/log.ts';
 import { segmentName } from '../../../../../src/cluster/broker/storage/segmentFiles.ts';
-import { segmentJournalName } from '../../../../../src/cluster/broker/storage/segmentJournal.ts';
+import {
+  encodeJournalEntry,
+  segmentJournalName,
+} from '../../../../../src/cluster/broker/storage/segmentJournal.ts';
 import { Persistence } from '../../../../../src/cluster/server/storage/persistence.ts';
 import { smallCacheEnvironment } from '../../../../smallCache.ts';
 import { useFileSystemDoubles } from '../../../fileSystemDoubles.ts';
@@ -82,6 +85,13 @@ for (const name of ['orders', '__consumer_offsets']) {
       await restart(() => rmSync(toPath(segmentJournalName)));
       await restart(() => deleteSegments(1, 2));
       assert.deepEqual(readKeyedRecords(log()), records);
+    });
+
+    it('is detected with a journal that lists only the closed segments', async () => {
+      await restart(() => rmSync(toPath(segmentJournalName)));
+      await restart();
+      const entries = [0, 1, 2, 3, 4].map((base) => encodeJournalEntry(base, base + 1));
+      assert.deepEqual(readFileSync(toPath(segmentJournalName)), Buffer.concat(entries));
     });
 
     it('is not reported after a truncation', async () => {
