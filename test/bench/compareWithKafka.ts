@@ -7,10 +7,10 @@
  */
 import { buildKfake } from './buildKfake.ts';
 import { type Figures, measureInTurns } from './measureInTurns.ts';
-import { measureRates } from './measureRates.ts';
 import { options } from './options.ts';
 import { PerformanceTools, payloads } from './performanceTools.ts';
 import {
+  cpuSeconds,
   peakResidentBytes,
   type ServerProcess,
   startEddy,
@@ -81,7 +81,18 @@ async function timeStart(name: string, start: () => Promise<ServerProcess>): Pro
 }
 
 async function measure({ servers, processIds }: MeasuredCluster): Promise<Figures> {
-  const figures = await measureRates(tools, servers, processIds);
+  const figures: Record<string, number> = {};
+  for (const { label, bytes, messages } of payloads) {
+    await withTopic(servers, async (topic) => {
+      const idle = cpuSeconds(processIds);
+      const { messagesPerSecond } = await tools.produce(servers, { topic, messages, bytes });
+      const produced = cpuSeconds(processIds);
+      figures[`produce ${label}`] = messagesPerSecond;
+      figures[`cpu of produce ${label}`] = (produced - idle) / messages;
+      figures[`consume ${label}`] = await tools.consume(servers, topic, messages);
+      figures[`cpu of consume ${label}`] = (cpuSeconds(processIds) - produced) / messages;
+    });
+  }
   const { latency } = await withTopic(servers, (topic) =>
     tools.produce(servers, { topic, ...latencyOptions }),
   );

@@ -1,17 +1,17 @@
 /**
  * Measures producing and consuming, in memory and on disk. The arguments are other built checkouts, which run
- * in alternating rounds. Each round starts a new cluster. `--kafka` also compares this checkout on disk with
- * Apache Kafka, under the same load as `compareWithKafka.ts`. Linux only.
+ * in alternating rounds. Each round starts a new cluster. `--kafka` also compares consuming from disk with
+ * Apache Kafka, using the messages of `compareWithKafka.ts`. Linux only.
  */
 import { rmSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { measureInTurns } from './measureInTurns.ts';
-import { measureRates } from './measureRates.ts';
 import { NumberedTopic } from './numberedTopic.ts';
 import { options } from './options.ts';
 import { PerformanceTools, payloads } from './performanceTools.ts';
 import {
   cli,
+  cpuSeconds,
   createDataFolder,
   measureWork,
   peakResidentBytes,
@@ -20,6 +20,7 @@ import {
 } from './processes.ts';
 import { mebibytes, microseconds, perSecond, printComparisonRow, printHeading } from './resultTable.ts';
 import { startMeasuredKafka } from './startMeasuredKafka.ts';
+import { createTopic } from './withTopic.ts';
 
 const { megabytes = 300, partitions = 3, replicas = 3, rounds = 3, positionals: checkouts } = options;
 const programs = [cli, ...checkouts.map((checkout) => resolve(checkout, 'dist', 'cli.cjs'))];
@@ -54,16 +55,25 @@ async function compareDiskWithKafka(): Promise<void> {
   const kafka = await startMeasuredKafka();
   const eddy = await startEddy(['--data-dir', directory]);
   const clusters = [eddy, { ready: kafka.bootstrapServers, processIds: kafka.processIds }];
-  const medianOf = await measureInTurns(clusters, rounds, ({ ready, processIds }) =>
-    measureRates(tools, ready, processIds),
-  );
-  const medians = (figure: string): number[] => clusters.map((cluster) => medianOf(cluster, figure));
-  printHeading('Kafka’s performance tools, acks=all, 3 replicas', 'Eddy on disk', 'Kafka 4.4', 'ratio');
-  for (const kind of ['produce', 'consume']) {
-    for (const { label } of payloads) {
-      printComparisonRow(`${kind} ${label}`, medians(`${kind} ${label}`), perSecond);
-      printComparisonRow(`${kind} ${label}, CPU time`, medians(`cpu of ${kind} ${label}`), microseconds);
+  printHeading('Kafka’s performance tools, 3 replicas', 'Eddy on disk', 'Kafka 4.4', 'ratio');
+  for (const payload of payloads) {
+    const { label, bytes } = payload;
+    const messages = Math.min(payload.messages, (megabytes * 1e6) / bytes);
+    const topic = `rates-${bytes}`;
+    // All rounds read the same topic, because Kafka needs up to 20 s to fill one.
+    for (const { ready } of clusters) {
+      await createTopic(ready, topic);
+      await tools.produce(ready, { topic, messages, bytes });
     }
+    const medianOf = await measureInTurns(clusters, rounds, async ({ ready, processIds }) => {
+      const startSeconds = cpuSeconds(processIds);
+      const rate = await tools.consume(ready, topic, messages);
+      return { rate, cpu: (cpuSeconds(processIds) - startSeconds) / messages };
+    });
+    const medians = (figure: 'rate' | 'cpu'): number[] =>
+      clusters.map((cluster) => medianOf(cluster, figure));
+    printComparisonRow(`consume ${label}`, medians('rate'), perSecond);
+    printComparisonRow(`consume ${label}, CPU time`, medians('cpu'), microseconds);
   }
   printComparisonRow(
     'peak memory',

@@ -11,18 +11,32 @@ import { requestOnce } from './rawConnection.ts';
 export async function withTopic<Result>(
   servers: string,
   measure: (topic: string) => Promise<Result>,
-  replicationFactor = servers.split(',').length,
+  replicationFactor?: number,
 ): Promise<Result> {
-  // kfake does not forward these requests to its controller, which is its last broker.
-  const address = servers.split(',').at(-1) ?? '';
+  const address = getAdminAddress(servers);
   const name = `bench-${performance.now().toFixed(0)}`;
-  const topics = [{ name, numPartitions: 3, replicationFactor }];
-  const created = await requestOnce(address, createTopicsApi, 7, { topics });
-  assertSuccess(`CreateTopics on ${address}`, created?.topics[0]?.errorCode);
+  await createTopic(servers, name, replicationFactor);
   const result = await measure(name);
   const deleted = await requestOnce(address, deleteTopicsApi, 5, { topicNames: [name], timeoutMs: 10_000 });
   assertSuccess(`DeleteTopics on ${address}`, deleted?.responses[0]?.errorCode);
   return result;
+}
+
+/** Creates the topic of `withTopic`, and does not delete it. */
+export async function createTopic(
+  servers: string,
+  name: string,
+  replicationFactor = servers.split(',').length,
+): Promise<void> {
+  const address = getAdminAddress(servers);
+  const topics = [{ name, numPartitions: 3, replicationFactor }];
+  const created = await requestOnce(address, createTopicsApi, 7, { topics });
+  assertSuccess(`CreateTopics on ${address}`, created?.topics[0]?.errorCode);
+}
+
+/** kfake does not forward requests to its controller, which is its last broker. */
+function getAdminAddress(servers: string): string {
+  return servers.split(',').at(-1) ?? '';
 }
 
 function assertSuccess(request: string, errorCode: number | undefined): void {
