@@ -59,6 +59,7 @@ const commands: Readonly<Record<string, CommandHelp>> = {
   --memory-limit 1024     maximum memory for the messages of all brokers, in MiB
   --data-dir DIR          store data in this directory and reuse it at the next start; default: in memory
   --disk-limit 10240      with --data-dir: maximum MiB of messages; default: --memory-limit if set
+                          each replica is a further copy on the disk
   --flush os|always       with --data-dir: os survives a process crash; always also survives a power failure
   --restore-strays        with --data-dir: recreate the topics of directories that were marked as stray
   --allow-deletion        with --data-dir: apply the cluster file's changes that can delete stored messages
