@@ -8,6 +8,8 @@
  * Every other operation is a separate step. The metadata log and the coordinator logs determine how the other
  * logs are interpreted, so writes to them must stay in global order.
  */
+import { logStartCheckpointName } from './nodeDirectory.ts';
+import { epochCheckpointName } from './partitionDirectory.ts';
 import type { Storage } from './storage.ts';
 
 export type FileOperation =
@@ -34,6 +36,8 @@ export class StorageQueue {
   /** The number of operations that have been performed. The owner of the queue updates it. */
   writtenCount = 0;
   #steps: PendingStep[] = [];
+  /** The steps that write a log start checkpoint and that only other checkpoints follow, by path. */
+  readonly #logStartSteps = new Map<string, PendingStep>();
   #operationCount = 0;
   #pendingBytes = 0;
 
@@ -55,6 +59,7 @@ export class StorageQueue {
   take(): readonly StorageStep[] {
     const steps = this.#steps.map(({ sequences }) => sequences);
     this.#steps = [];
+    this.#logStartSteps.clear();
     this.#pendingBytes = 0;
     return steps;
   }
@@ -86,6 +91,12 @@ export class StorageQueue {
    * order
    */
   #add(operation: FileOperation, directory: string | undefined): void {
+    if (operation.path.endsWith(logStartCheckpointName)) {
+      this.#addLogStartCheckpoint(operation);
+      return;
+    }
+    if (this.#logStartSteps.size > 0 && !operation.path.endsWith(epochCheckpointName))
+      this.#logStartSteps.clear();
     const last = this.#steps.at(-1);
     if (directory === undefined) {
       const previous = last?.sequencesByDirectory === undefined ? last?.sequences[0]?.at(-1) : undefined;
@@ -104,6 +115,21 @@ export class StorageQueue {
       step.sequences.push(newSequence);
       step.sequencesByDirectory?.set(directory, newSequence);
     } else if (!tryMergeAppend(sequence.at(-1), operation)) sequence.push(operation);
+  }
+
+  /**
+   * DeleteRecords rewrites this file for each partition, and each write is flushed. The new contents replace
+   * those of a pending write. They may precede the epoch checkpoints, which recovery cuts at the log start.
+   */
+  #addLogStartCheckpoint(operation: FileOperation): void {
+    const previous = this.#logStartSteps.get(operation.path);
+    if (previous !== undefined) {
+      previous.sequences[0] = [operation];
+      return;
+    }
+    const step = { sequencesByDirectory: undefined, sequences: [[operation]] };
+    this.#steps.push(step);
+    this.#logStartSteps.set(operation.path, step);
   }
 }
 

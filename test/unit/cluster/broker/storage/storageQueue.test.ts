@@ -33,6 +33,42 @@ describe('StorageQueue', () => {
     assert.deepEqual([queue.isEmpty, queue.pendingBytes, queue.operationCount], [true, 0, 6]);
   });
 
+  it('writes the log starts of each node once, before its epoch checkpoints', () => {
+    const queue = new StorageQueue();
+    for (const partition of ['t-0', 't-1', 't-2'])
+      for (const node of ['a', 'b']) {
+        queue.forDirectory(node).replace('log-start-offset-checkpoint', Buffer.from(partition));
+        queue.forDirectory(node).replace(`${partition}/leader-epoch-checkpoint`, Buffer.from('e'));
+      }
+    const operations = queue.take().flat(2);
+    assert.deepEqual(
+      ['a/', 'b/'].map((node) => operations.find(({ path }) => path.startsWith(node))),
+      [
+        { kind: 'replace', path: 'a/log-start-offset-checkpoint', bytes: Buffer.from('t-2') },
+        { kind: 'replace', path: 'b/log-start-offset-checkpoint', bytes: Buffer.from('t-2') },
+      ],
+    );
+    assert.equal(operations.length, 8);
+  });
+
+  it('keeps a log start checkpoint that a segment follows, or that is already being written', () => {
+    const queue = new StorageQueue();
+    const storage = queue.forDirectory('n');
+    const writeCheckpoint = (): void => storage.replace('log-start-offset-checkpoint', Buffer.from('x'));
+    writeCheckpoint();
+    storage.append('t-0/0.log', Buffer.from('a'));
+    writeCheckpoint();
+    const steps = queue.take();
+    storage.replace('t-0/leader-epoch-checkpoint', Buffer.from('e'));
+    writeCheckpoint();
+    assert.equal(queue.take().length, 2);
+    assert.deepEqual(formatSteps(steps), [
+      'replace n/log-start-offset-checkpoint',
+      'n/t-0/0.log+a',
+      'replace n/log-start-offset-checkpoint',
+    ]);
+  });
+
   it('never reorders an operation across one that it depends on', () => {
     const queue = new StorageQueue();
     const storage = queue.forDirectory('n');
