@@ -38,6 +38,13 @@ for (const place of ['in memory', 'on disk'] as const) {
       assert.equal(cluster.usage.refusing, false);
     });
 
+    it('keeps reporting the rejections while only smaller writes fit', () => {
+      cluster.create('table', compacted);
+      const reason = cluster.write('table', 20);
+      cluster.write('orders', 1 / mebibyte, 10);
+      assert.deepEqual(cluster.usage.rejectionReasons, [reason]);
+    });
+
     it('trims no other topic while the largest one is offline', () => {
       cluster.create('load', {}, [3]);
       cluster.write('load', 9 + cluster.random());

@@ -94,7 +94,9 @@ export class MemoryLimit {
   #largestTopic: MeasuredTopic | undefined;
   /** The reasons of the writes that an almost full disk has rejected, by topic ID. */
   readonly #growthRejections = new Map<string, GrowthRejection>();
-  #isRejecting = false;
+  #wasLastWriteRejected = false;
+  /** The size of the last rejected write, until there is room for it. Smaller writes may fit earlier. */
+  #rejectedBytes: number | undefined;
   #nextGrowthSearchMs = Number.NEGATIVE_INFINITY;
   #nextSearchMs = Number.NEGATIVE_INFINITY;
 
@@ -140,7 +142,7 @@ export class MemoryLimit {
     if (this.#needsEviction(bytes)) this.#makeRoom(bytes, now);
     const maxBytes = origin === 'client' ? this.#limitBytes : this.#limitBytes * coordinatorLimitRatio;
     const isFull = this.#usedBytes + bytes > maxBytes;
-    if (origin === 'client') this.#isRejecting = isFull;
+    if (origin === 'client') this.#recordClientWrite(bytes, isFull);
     if (isFull) return createFullRejection(origin, this.#describeFullCluster());
     diskBudget?.adjust(leader.topic.id, bytes);
     return undefined;
@@ -152,7 +154,7 @@ export class MemoryLimit {
     topics.markDeleted(topic);
     this.#trimmedTopicsById.delete(topic.id);
     this.#growthRejections.delete(topic.id);
-    if (this.#isRejecting) topics.releaseStaleCopies([]);
+    if (this.#rejectedBytes !== undefined) topics.releaseStaleCopies([]);
   }
 
   get #limitBytes(): number {
@@ -179,9 +181,21 @@ export class MemoryLimit {
     return this.#usedBytes + bytes > this.#limitBytes;
   }
 
+  #recordClientWrite(bytes: number, isRejected: boolean): void {
+    this.#wasLastWriteRejected = isRejected;
+    if (isRejected) this.#rejectedBytes = bytes;
+    else if (this.#rejectedBytes !== undefined && !this.#isStillFull(this.#rejectedBytes))
+      this.#rejectedBytes = undefined;
+  }
+
+  /** A batch that was too large for a cluster with room does not make it full. */
+  #isStillFull(rejectedBytes: number): boolean {
+    return this.#needsEviction(0) && this.#exceedsLimit(rejectedBytes);
+  }
+
   #makeRoom(bytes: number, now: number): void {
     // A pause must not cause the first rejection.
-    const isUrgent = this.#exceedsLimit(bytes) && !this.#isRejecting;
+    const isUrgent = this.#exceedsLimit(bytes) && !this.#wasLastWriteRejected;
     if (now < this.#nextSearchMs && !isUrgent) return;
     // Retention or a deletion may have made room since the last measurement.
     const topics = this.#measure();
@@ -256,7 +270,7 @@ export class MemoryLimit {
   }
 
   *#listRejectionReasons(): Generator<string> {
-    if (this.#isRejecting && this.#needsEviction(0)) yield this.#describeFullCluster();
+    if (this.#rejectedBytes !== undefined && this.#needsEviction(0)) yield this.#describeFullCluster();
     for (const [topicId, { reason, isCurrent }] of this.#growthRejections) {
       if (this.#getGrowthBytes(topicId) > maxGrowthBytes && isCurrent()) yield reason;
     }

@@ -49,8 +49,10 @@ function* describeFreeSpace(usage: MemoryUsage, last: MemoryUsage | undefined): 
 function* describeEffects(usage: MemoryUsage, last: MemoryUsage | undefined): Generator<string> {
   const place = usage.limitCause === undefined ? 'memory' : 'disk';
   const usageText = `${place}: ${toMebibytes(usage.heldBytes)} of ${toMebibytes(usage.limitBytes)} MiB in use`;
+  // The usage is measured after the trimming, so it does not explain the deletion.
+  const limitText = `${place}: reached the limit of ${toMebibytes(usage.limitBytes)} MiB`;
   for (const { name, cause } of listNewlyTrimmed(usage, last)) {
-    const reason = cause === 'freeSpace' ? 'disk: almost full' : usageText;
+    const reason = cause === 'freeSpace' ? 'disk: almost full' : limitText;
     yield `${reason}; the oldest messages are now deleted from ${name}`;
   }
   for (const reason of usage.rejectionReasons ?? []) {

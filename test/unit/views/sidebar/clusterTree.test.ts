@@ -370,8 +370,9 @@ describe('cluster tree', () => {
     const trimmedTopics = [{ name: orders, droppedBytes: 1, cause: 'diskLimit' }] as const;
     const memory = { ...sizes, refusing: false, diskBytes: 2 ** 30, lowFreeBytes: 2 ** 32, trimmedTopics };
     const tree = buildTree({ status: { ...running, memory } });
-    const { description, tooltip } = node(`topic ${orders}`, tree).view;
+    const { description, tooltip, icon } = node(`topic ${orders}`, tree).view;
     assert.match(description ?? '', /trimmed/);
+    assert.equal(icon, 'history', 'a long name can hide the description');
     assert.match(tooltip ?? '', /deleted the oldest messages.*disk limit of 1 GiB/);
     assert.equal(node('diskSize', tree).view.description, 'low disk space');
   });
