@@ -27,6 +27,7 @@ import { readTextFile } from '../../services/run/textFile.ts';
 import { parseServers } from '../../services/savedClusters/savedCluster.ts';
 import { parseRegistryUrl } from '../../services/savedClusters/savedRegistry.ts';
 import { readClientConfig } from './clientConfig.ts';
+import { isEddyBroker } from './isEddyBroker.ts';
 import { printErrorLines } from './output.ts';
 import { findReadOnlyReason, type ReadOnlyArguments } from './readOnlyOption.ts';
 import { withApicurioId } from './withApicurioId.ts';
@@ -44,6 +45,7 @@ export interface ResolverContext {
   readonly folder: string;
   readonly environment: NodeJS.ProcessEnv;
   isPortClosed(address: string): Promise<boolean>;
+  isEddyBroker(address: string, brokerId: number): Promise<boolean>;
   warn(message: string): void;
 }
 
@@ -57,7 +59,7 @@ export interface ResolvedCluster {
     | 'the editor window'
     | typeof clusterFilePath
     | 'default';
-  /** The address in the cluster file, if it is closed and another one is used instead. */
+  /** The address of the first broker, if it is closed and another one is used instead. */
   readonly closedServer?: string | undefined;
 }
 
@@ -65,7 +67,13 @@ const host = '127.0.0.1';
 const defaultServer = `${host}:${defaultPort}`;
 
 export function getProcessContext(): ResolverContext {
-  return { folder: process.cwd(), environment: process.env, isPortClosed, warn: printErrorLines };
+  return {
+    folder: process.cwd(),
+    environment: process.env,
+    isPortClosed,
+    isEddyBroker,
+    warn: printErrorLines,
+  };
 }
 
 /** @throws {UsageError} if an option, a variable or the cluster file is invalid */
@@ -151,7 +159,7 @@ async function findInFile(
   isRequired: boolean,
   context: ResolverContext,
 ): Promise<ResolvedCluster> {
-  let server = defaultServer;
+  let server: string;
   let closedServer: string | undefined;
   if (file.port !== undefined) {
     const first = `${host}:${file.port}`;
@@ -164,6 +172,9 @@ async function findInFile(
     }
     server = listening ?? first;
     if (server !== first) closedServer = first;
+  } else {
+    server = await findDefaultBroker(file.brokers ?? defaultBrokerCount, context);
+    if (server !== defaultServer) closedServer = defaultServer;
   }
   const source = file.port === undefined ? 'default' : clusterFilePath;
   const profile = toProfile([server]);
@@ -174,6 +185,16 @@ async function findInFile(
   if (port === undefined || (!requiresRegistry && (await context.isPortClosed(`${host}:${port}`))))
     return { source, closedServer, profile };
   return { source, closedServer, profile: { ...profile, schemaRegistry: { url: `http://${host}:${port}` } } };
+}
+
+/** Another Kafka can use the ports after the default one, so the broker must have the ID of its port. */
+async function findDefaultBroker(count: number, context: ResolverContext): Promise<string> {
+  for (let index = 0; index < count; index++) {
+    const address = `${host}:${defaultPort + index}`;
+    if (await context.isPortClosed(address)) continue;
+    if (index === 0 || (await context.isEddyBroker(address, index + 1))) return address;
+  }
+  return defaultServer;
 }
 
 /** Tries each broker, because a fault may have stopped the first one. */

@@ -46,6 +46,7 @@ describe("the cluster of a command in the editor's terminal", () => {
   const createContext = (folder: string, variables = {}) => ({
     folder: join(root, folder),
     environment: { EDDY_WINDOW: 'first', ...variables },
+    isEddyBroker: async () => false,
     isPortClosed: async (address: string) => !address.endsWith(':29092'),
     warn: assert.fail,
   });

@@ -144,6 +144,7 @@ describe('the cluster of eddy ui', function () {
     const context = {
       folder: folder.root,
       environment: {},
+      isEddyBroker: async () => false,
       isPortClosed: async () => true,
       warn: assert.fail,
     };

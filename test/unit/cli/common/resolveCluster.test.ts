@@ -30,6 +30,7 @@ describe('resolveCluster', () => {
     return {
       folder: join(root, 'service'),
       environment,
+      isEddyBroker: async (address: string, brokerId: number) => address.endsWith(':9094') && brokerId === 3,
       isPortClosed: async (address: string) => !openPorts.includes(Number(address.split(':')[1])),
       warn: (message: string) => void warnings.push(message),
     };
@@ -55,6 +56,14 @@ describe('resolveCluster', () => {
     rmSync(join(root, '.eddy/cluster.json'));
     assert.equal(await resolve({}), '127.0.0.1:9092 -');
     assert.deepEqual(warnings, []);
+  });
+
+  it('uses another broker of the default cluster if the first one is down, but no other Kafka', async () => {
+    rmSync(join(root, '.eddy/cluster.json'));
+    assert.equal(await resolve({}, {}, [9092, 9094]), '127.0.0.1:9092 -');
+    assert.equal(await resolve({}, {}, [9093, 9094]), '127.0.0.1:9094 -');
+    assert.equal(await resolve({ project: {} }, {}, [9094]), '127.0.0.1:9094 -');
+    assert.equal(await resolve({}, {}, [9093]), '127.0.0.1:9092 -');
   });
 
   it('ignores the variables of applications, and empty variables', async () => {
