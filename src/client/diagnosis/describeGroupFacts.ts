@@ -10,15 +10,21 @@ import { compareProgress } from '../../cluster/diagnosis/progress/summarizeProgr
 const maxListedGroups = 20;
 
 /**
- * Returns one line per group, worst first. A late start and a backlog are listed too, because they explain
- * missing messages.
+ * Returns one line per group, worst first. A late start, a backlog and a repeat after a broker failure are
+ * listed too, because they explain missing or duplicate messages.
  */
 export function describeGroupFacts(
   groups: readonly Omit<GroupProgress, 'partitions'>[],
   l10n: FormattingLocalizer,
 ): readonly string[] {
   const listed = groups
-    .filter(({ isFine, fact, pace }) => !isFine || pace !== undefined || fact?.type === 'startedLate')
+    .filter(
+      ({ isFine, fact, pace }) =>
+        !isFine ||
+        pace !== undefined ||
+        fact?.type === 'startedLate' ||
+        fact?.type === 'redeliveredAndCommitted',
+    )
     .sort(compareProgress);
   const lines = listed.slice(0, maxListedGroups).map((progress) => {
     const { groupId, waiting, isApproximate } = progress;

@@ -3,7 +3,7 @@
 import type { Localizer } from '../../../base/localizer.ts';
 import type { ProgressLocalizer } from '../progressLocalizer.ts';
 import type { DeadLetterLink } from './deadLetterLinks.ts';
-import type { GroupDelivery, HistoryGap, RepeatedDelivery, RepeatReason } from './messageHistory.ts';
+import type { GroupDelivery, HistoryGap, RepeatedDelivery } from './messageHistory.ts';
 
 /** Returns a few words that follow the group's name. */
 export function describeDeliveryState(delivery: GroupDelivery, l10n: ProgressLocalizer): string {
@@ -25,6 +25,7 @@ export function describeSharedRepeat(l10n: Localizer): string {
 }
 
 function wasFetchedAhead({ repeat, isExceptional }: GroupDelivery): boolean {
+  if (repeat?.failedBroker !== undefined) return false;
   return !isExceptional && (repeat?.reason === 'restart' || repeat?.reason === 'rebalance');
 }
 
@@ -50,12 +51,12 @@ export function describeDelivery(delivery: GroupDelivery, l10n: ProgressLocalize
   const { receivedAt, committedAt, repeat, gap } = delivery;
   const sentences: string[] = [];
   if (receivedAt !== undefined) sentences.push(l10n.t('Received at {0}.', l10n.time(receivedAt)));
-  if (repeat !== undefined) sentences.push(describeRepeat(repeat.reason, l10n.time(repeat.at), l10n));
+  if (repeat !== undefined) sentences.push(describeRepeat(repeat, l10n.time(repeat.at), l10n));
   const isUnprovenDuplicate = repeat?.reason === 'sessionTimeout' && !delivery.isExceptional;
   if (wasFetchedAhead(delivery) || isUnprovenDuplicate)
     sentences.push(l10n.t('Consumers fetch ahead, so it may have been handled only once.'));
   if (repeat?.isShared) sentences.push(describeSharedRepeat(l10n));
-  if (repeat?.reason === 'seek' && delivery.count === 2)
+  if (repeat?.reason === 'seek' && delivery.count === 2 && repeat.failedBroker === undefined)
     sentences.push(l10n.t('A single seek can also follow a pause, or the failure of an earlier message.'));
   if (committedAt !== undefined) sentences.push(l10n.t('Committed past it at {0}.', l10n.time(committedAt)));
   if (gap !== undefined) sentences.push(describeHistoryGap(gap, l10n));
@@ -75,7 +76,9 @@ export function describeHistoryGap(gap: HistoryGap, l10n: Localizer): string {
   }
 }
 
-function describeRepeat(reason: RepeatReason, time: string, l10n: Localizer): string {
+function describeRepeat({ reason, failedBroker }: RepeatedDelivery, time: string, l10n: Localizer): string {
+  if (failedBroker !== undefined)
+    return l10n.t('Received again at {0}, after a failure of broker {1}.', time, failedBroker);
   switch (reason) {
     case 'seek':
       return l10n.t('Received again at {0}, after a seek.', time);

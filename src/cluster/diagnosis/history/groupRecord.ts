@@ -3,16 +3,18 @@
 import type { TopicPartition } from '../../../base/topicPartition.ts';
 import { type GroupState, isSamePartition } from '../clusterState.ts';
 import type { ConnectionIndex } from '../connections/connectionIndex.ts';
+import { type CoordinatorOutages, findFailedBroker, type Outage } from './coordinatorOutages.ts';
 import type { DeliveryHistory } from './deliveryHistory.ts';
-import { type DeliveryLog, isExceptionalRepeat, type TimedSpan } from './deliveryLog.ts';
+import { type DeliveryLog, isExceptionalRepeat, type Repeat, type TimedSpan } from './deliveryLog.ts';
 import type { DeliveryRecorder } from './deliveryRecorder.ts';
-import type { GroupDelivery, HistoryGap, OffsetSpan } from './messageHistory.ts';
+import type { GroupDelivery, HistoryGap, OffsetSpan, RepeatedDelivery } from './messageHistory.ts';
 import { clipSpans, findSpan, listGaps, mergeSpans } from './spans.ts';
 
 /** The part of the progress model that the records need. */
 export interface RecordSource {
   readonly connections: ConnectionIndex;
   readonly deliveries: DeliveryHistory;
+  readonly outages: CoordinatorOutages;
   expectsConsumer(groupId: string, partition: TopicPartition): boolean;
 }
 
@@ -58,6 +60,7 @@ export class GroupRecord {
   /** From this offset, a message without a recorded delivery was not delivered. */
   readonly #completeFrom: number;
   readonly #hasLeftTopic: boolean;
+  readonly #outages: readonly Outage[];
 
   constructor(
     partition: TopicPartition,
@@ -70,6 +73,7 @@ export class GroupRecord {
     const own = recorded?.recorders.get(groupId);
     this.#group = group;
     this.#own = own;
+    this.#outages = source.outages.list(groupId);
     this.#committed = offsets.find((item) => isSamePartition(item, partition) && item.offset >= 0)?.offset;
     this.#passedUntil = this.#committed ?? own?.reader?.fetchOffset ?? 0;
     this.#candidates = unattributed.filter(({ reader }) => reader?.connection.groupIds.includes(groupId));
@@ -122,7 +126,9 @@ export class GroupRecord {
   /** Returns the exceptional offsets, and the offset before which there can be others. */
   listExceptions(): { readonly spans: readonly OffsetSpan[]; readonly completeFrom: number } {
     const recorders = this.#own === undefined ? this.#candidates : [this.#own, ...this.#candidates];
-    const repeats = recorders.flatMap(({ log }) => log.repeats.filter(isExceptionalRepeat));
+    const repeats = recorders.flatMap(({ log }) =>
+      log.repeats.filter((repeat) => this.#isExceptional(repeat, log)),
+    );
     const spans: OffsetSpan[] = [];
     let completeFrom = this.#completeFrom;
     for (const repeat of repeats) {
@@ -181,9 +187,19 @@ export class GroupRecord {
       count: repeat?.count ?? 1,
       receivedAt: findTime(log.received, offset),
       committedAt: isCommitted ? findTime(this.#own?.log.commits, offset) : undefined,
-      repeat: repeat && { reason: repeat.reason, at: repeat.at, isShared: repeat.isShared || undefined },
-      isExceptional: isSkipped || (repeat !== undefined && isExceptionalRepeat(repeat)),
+      repeat: repeat && this.#toRepeatedDelivery(repeat, log),
+      isExceptional: isSkipped || (repeat !== undefined && this.#isExceptional(repeat, log)),
     };
+  }
+
+  #isExceptional(repeat: Repeat, log: DeliveryLog): boolean {
+    return isExceptionalRepeat(repeat) && findFailedBroker(this.#outages, log, repeat.start) === undefined;
+  }
+
+  #toRepeatedDelivery({ start, reason, at, isShared }: Repeat, log: DeliveryLog): RepeatedDelivery {
+    const delivery = { reason, at, isShared: isShared || undefined };
+    const failedBroker = findFailedBroker(this.#outages, log, start);
+    return failedBroker === undefined ? delivery : { ...delivery, failedBroker };
   }
 
   #toGap(offset: number, gap: HistoryGap): GroupDelivery {

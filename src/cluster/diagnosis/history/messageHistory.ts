@@ -53,6 +53,8 @@ export interface RepeatedDelivery {
   readonly at: number;
   /** True if the consumer has also moved back in another partition, whose message can be the failing one. */
   readonly isShared?: true | undefined;
+  /** The group's coordinator, if its failure explains all repeats of the message. */
+  readonly failedBroker?: number;
 }
 
 /** Times are in milliseconds since the epoch. */

@@ -43,7 +43,7 @@ export function describeNotableStatus({ status, fact }: StatusAndFact, l10n: Loc
   if (isAddedPartitionSkip(fact)) return l10n.t('skipped messages');
   if (fact?.type === 'noLeader') return l10n.t('no leader');
   if (fact?.type === 'lagGrowing') return l10n.t('falling behind');
-  if (fact?.type === 'redeliveredAndCommitted')
+  if (fact?.type === 'redeliveredAndCommitted' && fact.failedBroker === undefined)
     return isTimeout(fact.reason)
       ? l10n.t('received again after a timeout')
       : l10n.t('committed after retries');
@@ -244,7 +244,16 @@ function describeOtherRetries(
   return names.length === 0 ? '' : ` ${l10n.t('Also committed after retries: {0}.', listNames(names))}`;
 }
 
-function describePassedRepeat({ offset, count, reason }: Redelivery, l10n: ProgressLocalizer): string {
+function describePassedRepeat(
+  { offset, count, reason, failedBroker }: Redelivery,
+  l10n: ProgressLocalizer,
+): string {
+  if (failedBroker !== undefined)
+    return l10n.t(
+      'Received offset {0} again after a failure of its coordinator, broker {1}, so it may have processed it twice.',
+      offset,
+      failedBroker,
+    );
   if (reason === 'sessionTimeout')
     return l10n.t(
       'Received offset {0} again after a session timeout, so it may have processed it twice.',

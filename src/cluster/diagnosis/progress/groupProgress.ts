@@ -30,6 +30,8 @@ export interface Redelivery {
   readonly reason?: RepeatReason | undefined;
   /** True if a message in another partition can be the failing one. */
   readonly isShared?: true | undefined;
+  /** The coordinator whose failure explains the repeat. */
+  readonly failedBroker?: number | undefined;
 }
 
 export function isTimeout(reason: RepeatReason | undefined): boolean {

@@ -5,7 +5,7 @@ import { type GroupState, isSamePartition } from '../clusterState.ts';
 import { isSinkClientId } from '../connect/parseConnectClientId.ts';
 import { findSkip } from './findSkip.ts';
 import type { Progress, ProgressFact, Redelivery } from './groupProgress.ts';
-import { findTimeoutRepeat, listUnreceived } from './listRedeliveries.ts';
+import { findOutageRepeat, findTimeoutRepeat, listUnreceived } from './listRedeliveries.ts';
 import type { Measurement, PartitionView } from './measurePartition.ts';
 import { minLoopRestarts, minOvertakes, type Wait } from './partitionHistory.ts';
 
@@ -55,7 +55,7 @@ export function judgePartition(view: PartitionView, measurement: Measurement): V
   if (group.members.length === 0 && history.commits.hasSeveralCommitters(source.now))
     return { status, isFine: false, fact: { type: 'severalCommitters' } };
   if (waiting.count > 0) return judgeBacklog(view, measurement);
-  return { status, isFine: true, fact: findLateStart(view, measurement) };
+  return { status, isFine: true, fact: findHarmlessFact(view, measurement) };
 }
 
 /** Judges waiting messages whose commit is not overdue. */
@@ -66,7 +66,7 @@ function judgeBacklog(view: PartitionView, measurement: Measurement): Verdict {
   if (growingSince !== undefined)
     return { status, isFine: false, fact: { type: 'lagGrowing', at: growingSince } };
   if (isQueued(view) || view.source.now - advancedAt <= getAllowedDelayMs(view))
-    return { status, isFine: true, fact: findLateStart(view, measurement) };
+    return { status, isFine: true, fact: findHarmlessFact(view, measurement) };
   return {
     status,
     isFine: false,
@@ -91,16 +91,19 @@ function judgeOfflinePartition(view: PartitionView): Verdict {
 }
 
 /** The consumer may have dropped a retried message, or processed one twice after a timeout. */
-function findPassedRepeat(
-  { source, history, readers }: PartitionView,
-  { redeliveries }: Measurement,
-): Redelivery | undefined {
-  return [findTimeoutRepeat(readers, history.takeover?.at), ...redeliveries].findLast(
-    (repeat) =>
-      repeat !== undefined &&
-      repeat.offset < (history.committed ?? 0) &&
-      source.now - repeat.at <= lossNoteMs,
+function findPassedRepeat(view: PartitionView, { redeliveries }: Measurement): Redelivery | undefined {
+  const { history, readers, outages } = view;
+  return [findTimeoutRepeat(readers, history.takeover?.at, outages), ...redeliveries].findLast((repeat) =>
+    isRecentlyPassed(view, repeat),
   );
+}
+
+function isRecentlyPassed(
+  { source, history }: PartitionView,
+  repeat: Redelivery | undefined,
+): repeat is Redelivery {
+  if (repeat === undefined) return false;
+  return repeat.offset < (history.committed ?? 0) && source.now - repeat.at <= lossNoteMs;
 }
 
 interface GroupClients {
@@ -236,6 +239,13 @@ function findDelivery(
   const offset = waiting?.first?.offset;
   if (at === undefined || offset === undefined || isAmbiguous) return undefined;
   return { type: 'received', offset, at, hasCommitted: history.committed !== undefined };
+}
+
+/** Returns the note of a consumer that works correctly. */
+function findHarmlessFact(view: PartitionView, measurement: Measurement): ProgressFact | undefined {
+  const repeat = findOutageRepeat(view.readers, view.outages);
+  if (isRecentlyPassed(view, repeat)) return { type: 'redeliveredAndCommitted', ...repeat };
+  return findLateStart(view, measurement);
 }
 
 function findLateStart(view: PartitionView, { range, from }: Measurement): ProgressFact | undefined {

@@ -1,5 +1,12 @@
 /** Reads the repeats and delivery times of a group's readers from the history. */
-import { type DeliveryLog, minRetryAttempts, type Repeat } from '../history/deliveryLog.ts';
+
+import { findFailedBroker, type Outage } from '../history/coordinatorOutages.ts';
+import {
+  type DeliveryLog,
+  isExceptionalRepeat,
+  minRetryAttempts,
+  type Repeat,
+} from '../history/deliveryLog.ts';
 import type { OffsetSpan } from '../history/messageHistory.ts';
 import type { Reader } from '../history/reader.ts';
 import { clipSpans, findSpan, listGaps, mergeSpans } from '../history/spans.ts';
@@ -11,7 +18,8 @@ const maxRepeatsPerLog = 32;
 
 /**
  * Returns the messages that the group has received at least three times, oldest first. A restart counts for
- * the message at which the consumer stopped. Fetching ahead and the wait on a retry topic do not count.
+ * the message at which the consumer stopped. Fetching ahead, the wait on a retry topic and the repeats that
+ * an outage explains do not count.
  * @param rewoundAt the time of the latest offset reset
  * @param next the offset of the oldest waiting message
  */
@@ -19,11 +27,13 @@ export function listRedeliveries(
   readers: readonly Reader[],
   rewoundAt: number,
   next: number | undefined,
+  outages: readonly Outage[] = [],
 ): readonly Redelivery[] {
   if (readers.length === 0) return [];
   const offsets = new Set(listSeeks(readers).map(({ offset }) => offset));
   if (next !== undefined) offsets.add(next);
   return [...offsets]
+    .filter((offset) => findCause(readers, outages, offset) === undefined)
     .map((offset) => countDeliveries(listLogs(readers), offset, rewoundAt))
     .filter(({ count, reason }) => count >= minRetryAttempts && reason !== 'backoff')
     .sort((a, b) => a.at - b.at)
@@ -42,9 +52,14 @@ export function listSeeks(readers: readonly Reader[]): readonly Redelivery[] {
  * after a restart of the consumer that received it, because the timeout does not explain the new run.
  * @param takenOverAt the time at which the latest member took over the partition
  */
-export function findTimeoutRepeat(readers: readonly Reader[], takenOverAt = 0): Redelivery | undefined {
+export function findTimeoutRepeat(
+  readers: readonly Reader[],
+  takenOverAt = 0,
+  outages: readonly Outage[] = [],
+): Redelivery | undefined {
   const repeats = listRepeats(readers).filter(
-    ({ reason, wasInterrupted }) => wasInterrupted && isTimeout(reason),
+    ({ start, reason, wasInterrupted }) =>
+      wasInterrupted && isTimeout(reason) && findCause(readers, outages, start) === undefined,
   );
   const first = repeats.find(({ at }) => at === repeats.at(-1)?.at);
   if (first === undefined) return undefined;
@@ -52,6 +67,18 @@ export function findTimeoutRepeat(readers: readonly Reader[], takenOverAt = 0): 
     ({ connection, startedAt }) => !connection.isClosed && startedAt <= first.at,
   );
   return isConnected || takenOverAt <= first.at ? toRedelivery(first) : undefined;
+}
+
+/** Returns the latest repeat that the failure of the group's coordinator explains. */
+export function findOutageRepeat(
+  readers: readonly Reader[],
+  outages: readonly Outage[] = [],
+): Redelivery | undefined {
+  if (outages.length === 0) return undefined;
+  return listRepeats(readers)
+    .filter(isExceptionalRepeat)
+    .map((repeat) => ({ ...toRedelivery(repeat), failedBroker: findCause(readers, outages, repeat.start) }))
+    .findLast(({ failedBroker }) => failedBroker !== undefined);
 }
 
 /** Returns the parts of a range for which the history has no delivery to these readers' group. */
@@ -70,6 +97,16 @@ export function findDeliveryTime(readers: readonly Reader[], offset: number): nu
   const repeat = findSpan(log.repeats, offset);
   const wasReset = repeat !== undefined && repeat.attempts < repeat.count;
   return wasReset ? repeat.at : findSpan(log.received, offset)?.at;
+}
+
+/** Returns the failed broker. With several logs, the total number of attempts is unknown. */
+function findCause(
+  readers: readonly Reader[],
+  outages: readonly Outage[],
+  offset: number,
+): number | undefined {
+  const [log, other] = listLogs(readers).filter(({ repeats }) => findSpan(repeats, offset));
+  return log === undefined || other !== undefined ? undefined : findFailedBroker(outages, log, offset);
 }
 
 /** The readers share one log, unless their group is unknown. */

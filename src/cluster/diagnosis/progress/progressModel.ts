@@ -9,6 +9,7 @@ import { formatPartition, type GroupState, type MemberState, type ProgressSource
 import { ConnectionIndex } from '../connections/connectionIndex.ts';
 import { OutputIndex } from '../connections/outputIndex.ts';
 import type { ClientActivity, CommitSent, OffsetRead } from '../events.ts';
+import { CoordinatorOutages } from '../history/coordinatorOutages.ts';
 import { DeliveryHistory } from '../history/deliveryHistory.ts';
 import { isElectionGroup } from '../isElectionGroup.ts';
 import { AddedPartitions } from './addedPartitions.ts';
@@ -73,6 +74,7 @@ export function isRebalancing(state: string): boolean {
 export class ProgressModel {
   readonly connections = new ConnectionIndex();
   readonly members = new MemberIndex(this.connections);
+  readonly outages = new CoordinatorOutages();
   readonly readers: ReaderIndex;
   readonly deliveries: DeliveryHistory;
   readonly #outputs = new OutputIndex(this.connections);
@@ -87,6 +89,7 @@ export class ProgressModel {
     this.connections.observe(activity);
     this.deliveries.observe(activity);
     this.members.observe(activity);
+    this.outages.observe(activity);
     if (activity.type === 'offsetRead') {
       this.#addOffsetRead(activity);
       return;
@@ -307,6 +310,7 @@ export class ProgressModel {
         reportedLag: offset?.lag,
         commitInterval,
         outputs: this.#outputs,
+        outages: this.outages.list(group.groupId),
       });
     }
     return views;

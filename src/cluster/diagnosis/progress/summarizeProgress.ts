@@ -51,7 +51,7 @@ function addOtherPartitions(
 ): ProgressFact | undefined {
   if (fact?.type === 'startedLate' && fact.isInAddedPartition)
     return { ...fact, count: countSkipped(partitions) };
-  if (fact?.type !== 'redeliveredAndCommitted') return fact;
+  if (fact?.type !== 'redeliveredAndCommitted' || fact.failedBroker !== undefined) return fact;
   const others = partitions.flatMap(({ topic, partition, redeliveries, from = 0, fact: own }) =>
     redeliveries
       .filter(({ offset }) => offset < from && (own !== fact || offset !== fact.offset))

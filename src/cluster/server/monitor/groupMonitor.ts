@@ -192,6 +192,7 @@ export class GroupMonitor {
       inspector,
       connections: this.#model.connections,
       deliveries: this.deliveries,
+      outages: this.#model.outages,
       expectsConsumer: (groupId, partition) => this.#model.expectsConsumer(groupId, partition),
       groups: this.#listGroups(),
       clock: this.clock,
