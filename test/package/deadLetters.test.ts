@@ -328,6 +328,7 @@ describe('dead letters', () => {
     await client.admin.alterGroupOffsets('repair', [{ topic: 'pots.DLT', partition: 0, offset: 0 }]);
     const { stdout, stderr } = await runEddy('doctor');
     assert.equal(stdout, 'No findings.\n');
+    assert.match(stderr, /still need your attention: dead letters\.\n$/);
     assert.match(stderr, /Dead letters in "pots-dlt": 2\. Latest reason: cracked\n/);
     assert.match(stderr, /dead letters go to "pots-dlt", but group "repair" reads "pots.DLT"/);
   });

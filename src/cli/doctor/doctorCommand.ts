@@ -1,5 +1,6 @@
 /** The `doctor` command: checks the connection, and prints the findings and the facts of groups. */
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { WorkspaceModel } from '../../analysis/workspace/model/workspaceModel.ts';
 import { UsageError } from '../../base/errors.ts';
 import { englishFormatter } from '../../base/formattingLocalizer.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
@@ -12,8 +13,11 @@ import { describeLimits } from '../../client/diagnosis/describeLimits.ts';
 import { describeOfflineTopics } from '../../client/diagnosis/describeOfflineTopics.ts';
 import type { FindingsReader, FindingsReport } from '../../client/diagnosis/findingsReader.ts';
 import { probeConnection } from '../../client/probeConnection.ts';
+import type { GroupProgress } from '../../cluster/diagnosis/progress/groupProgress.ts';
+import { needsAttention } from '../../cluster/diagnosis/progress/needsAttention.ts';
 import { checkServicesFile, getFolderIndex } from '../../services/lint/folderIndexes.ts';
 import type { ClusterFile } from '../../services/project/clusterFile.ts';
+import { findAckHint, mayAwaitAck } from '../../services/project/findAckHint.ts';
 import { findProjectFolder } from '../../services/project/findProjectFolder.ts';
 import {
   ClusterFileError,
@@ -59,22 +63,53 @@ export async function doctorCommand(args: readonly string[]): Promise<number> {
       readCode: () => code.read(),
     });
     const report = await observe(reader, durationMs);
-    for (const note of describeOfflineTopics(await service.metadata())) printError(note);
-    for (const note of await describeLimits(service)) printError(note);
+    const offlineNotes = describeOfflineTopics(await service.metadata());
+    const limitNotes = await describeLimits(service);
+    for (const note of [...offlineNotes, ...limitNotes]) printError(note);
     for (const note of describeGaps(report, 'Heal the cluster')) printError(note);
     // A fact is not a finding. Standard output and the exit code contain only the findings.
     const groups = await reader.readProgress();
     for (const fact of describeGroupFacts(groups, englishFormatter)) printError(fact);
+    const ackHints = await listAckHints(groups, () => code.read());
+    for (const hint of ackHints) printError(hint);
     for (const fact of describeGroupHolds(groups)) printError(fact);
     for (const fact of await describeLateStarts(service, report.connect)) printError(fact);
-    for (const fact of await describeDeadLetters(service, groups, () => code.read())) printError(fact);
+    const deadLetterNotes = await describeDeadLetters(service, groups, () => code.read());
+    for (const fact of deadLetterNotes) printError(fact);
     for (const problem of await checkServicesFile(findProjectFolder(path))) printError(problem);
     const names = await openTerminalNames(service, format, path);
     const findings = await locateFindings(report.findings, path, names);
     if (format === 'json')
       await writeStdout(findings.map((finding) => `${JSON.stringify(finding)}\n`).join(''));
     else await writeStdout(`${findings.map(formatFindingText).join('')}${formatSummary(report)}\n`);
-    return findings.length === 0 ? 0 : 1;
+    if (findings.length > 0) return 1;
+    const subjects = [
+      offlineNotes.length > 0 && 'offline topics',
+      limitNotes.length > 0 && 'storage limits',
+      (ackHints.length > 0 || groups.some(mayBeStuck)) && 'consumer groups',
+      deadLetterNotes.length > 0 && 'dead letters',
+    ].filter(Boolean);
+    if (format === 'text' && subjects.length > 0)
+      printError(`The notes above still need your attention: ${subjects.join(', ')}.`);
+    return 0;
+  });
+}
+
+function mayBeStuck(group: GroupProgress): boolean {
+  return needsAttention(group) || group.status === 'not-committing';
+}
+
+/** Reads the code only if a group may need the hint, because that can start a scan. */
+async function listAckHints(
+  groups: readonly GroupProgress[],
+  readCode: () => Promise<WorkspaceModel>,
+): Promise<readonly string[]> {
+  if (!groups.some(({ partitions }) => partitions.some(mayAwaitAck))) return [];
+  const { references: locations, assignments } = await readCode();
+  const code = { read: () => ({ locations, assignments }) };
+  return groups.flatMap((group) => {
+    const hint = findAckHint(group, undefined, code, englishLocalizer);
+    return hint === undefined ? [] : `Group "${group.groupId}": ${hint}`;
   });
 }
 

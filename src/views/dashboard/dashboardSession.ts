@@ -39,7 +39,7 @@ export interface SessionDependencies
     FlowDependencies,
     Omit<MessagesDependencies, 'live'>,
     FiltersDependencies,
-    GroupsDependencies,
+    Omit<GroupsDependencies, 'flowCode'>,
     Pick<ProgressDependencies, 'confirmSkip'>,
     ClusterDependencies,
     ComparisonDependencies,

@@ -59,7 +59,11 @@ export class IdLinker {
         return clientId === undefined ? use : { ...use, clientId };
       }
       const topicKey = settings.get(line)?.key ?? sourceUses.get(line)?.setting ?? '';
-      return { ...use, groupId: service.findGroupId(client, topicKey) ?? { kind: 'unknown' } };
+      const listener: LocatedUse = {
+        ...use,
+        groupId: service.findGroupId(client, topicKey) ?? { kind: 'unknown' },
+      };
+      return service.neverAcknowledges(client) ? { ...listener, neverAcknowledges: true } : listener;
     });
   }
 

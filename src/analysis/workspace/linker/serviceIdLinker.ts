@@ -90,6 +90,14 @@ export class ServiceIdLinker {
     return this.#findInCode(use, plainGroups) ?? infer(agree(this.#getConfigured('group')));
   }
 
+  neverAcknowledges({ framework, missingAck, containerFactory }: ClientUse): boolean {
+    if (framework !== 'spring' || missingAck === undefined) return false;
+    if (missingAck === 'unused') return true;
+    // A container factory of the project can ignore the setting.
+    if (containerFactory || this.#sources.factories.some(({ kind }) => kind === 'container')) return false;
+    return /^manual/i.test(getValue(this.#get('spring.kafka.listener.ack-mode')) ?? '');
+  }
+
   #listNestGroups(side: '-server' | '-client'): readonly Id[] {
     const resolve = (kind: IdKind) =>
       this.#getDeclarations(kind)

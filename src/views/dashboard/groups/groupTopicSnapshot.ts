@@ -14,6 +14,7 @@ import type { GroupDetail, GroupMember, TopicInfo } from '../../../client/model.
 import type { Progress } from '../../../cluster/diagnosis/progress/groupProgress.ts';
 import { findNotableMessage } from '../../../cluster/diagnosis/progress/needsAttention.ts';
 import { summarizeProgress } from '../../../cluster/diagnosis/progress/summarizeProgress.ts';
+import { findAckHint, type ListenerSource } from '../../../services/project/findAckHint.ts';
 import type {
   ConsumerRow,
   GroupEvent,
@@ -42,6 +43,7 @@ export interface SnapshotInput {
   readonly topic: TopicInfo;
   /** All topics of the cluster. */
   readonly topics?: readonly TopicInfo[];
+  readonly code?: ListenerSource | undefined;
   readonly history: LagHistory;
   readonly isLagRecorded: boolean;
   readonly events: readonly GroupEvent[];
@@ -144,7 +146,10 @@ export function buildGroupTopicSnapshot(input: SnapshotInput): GroupTopicSnapsho
     ...toLagFields(total),
     received,
     processedPerSecond: findProcessedRate(inTopic, lastPoint?.consumed),
-    commitHint: findCommitHint(detail, topic.name, samples, input.l10n) ?? null,
+    commitHint:
+      findAckHint(progress, topic.name, input.code, input.l10n) ??
+      findCommitHint(detail, topic.name, samples, input.l10n) ??
+      null,
     trend: computeLagTrend(isRateHidden ? noRates : totalRates, total.waiting),
     progress: progress === undefined ? null : toHeadlineText(progress, received, input.l10n),
     hold: progress?.hold,

@@ -15,6 +15,7 @@ import { isRebalancing } from '../../../cluster/diagnosis/progress/progressModel
 import type { ClusterEvents } from '../../../services/clusters/embedded/clusterEvents.ts';
 import { isStale, type PolledGroup } from '../../../services/clusters/live/clusterSnapshot.ts';
 import { ProgramNames } from '../../../services/flow/programNames.ts';
+import type { ListenerSource } from '../../../services/project/findAckHint.ts';
 import type { GroupTopicSnapshot, WatchTarget } from '../dashboardProtocol.ts';
 import { buildSubtopologyRows } from './groupKindRows.ts';
 import { buildGroupTimeline } from './groupTimeline.ts';
@@ -57,14 +58,16 @@ interface GroupRecording {
 export class GroupWatcher {
   readonly #l10n: FormattingLocalizer;
   readonly #programs: ProgramNames;
+  readonly #code: ListenerSource | undefined;
   #recordings = new Map<string, GroupRecording>();
   #retentionMinutes: Promise<number | undefined> | undefined;
   #sentKey = '';
   #sentUntil = Number.NEGATIVE_INFINITY;
 
-  constructor(l10n: FormattingLocalizer, programs = new ProgramNames()) {
+  constructor(l10n: FormattingLocalizer, programs = new ProgramNames(), code?: ListenerSource) {
     this.#l10n = l10n;
     this.#programs = programs;
+    this.#code = code;
   }
 
   /** Makes the next snapshot include the whole history. Called for a new webview. */
@@ -142,6 +145,7 @@ export class GroupWatcher {
       history: recording.history,
       isLagRecorded: recording.isLagRecorded,
       l10n: this.#l10n,
+      code: this.#code,
       events:
         timeline?.events.filter((event) => event.at >= at - historySpanMs).slice(-maxEvents) ??
         recording.changes.map((change) => toMemberEvent(change, this.#programs)),

@@ -11,6 +11,7 @@ import type { FindingAction } from '../../../services/clusters/live/displayedFin
 import type { LiveCluster } from '../../../services/clusters/live/liveCluster.ts';
 import type { LiveFindings } from '../../../services/clusters/live/liveFindings.ts';
 import type { ProgramNames } from '../../../services/flow/programNames.ts';
+import type { ListenerSource } from '../../../services/project/findAckHint.ts';
 import type { DashboardViewId, WatchTarget } from '../dashboardProtocol.ts';
 import type { DashboardFrame, SessionConnection, ViewSession } from '../viewSession.ts';
 import type { ProtocolSupport } from './groupsProtocol.ts';
@@ -31,6 +32,7 @@ export interface GroupsDependencies {
   readonly live: Pick<LiveCluster, 'snapshot' | 'describeGroup'>;
   readonly findings: Pick<LiveFindings, 'state' | 'watch'>;
   readonly programs?: ProgramNames;
+  readonly flowCode?: ListenerSource;
   /** Runs the command of a finding's action. */
   findingAction(action: FindingAction, findingId: string): Promise<unknown>;
   /** Returns the embedded cluster, or undefined while another cluster is selected. */
@@ -78,7 +80,7 @@ export class GroupsSession implements ViewSession {
   constructor(frame: DashboardFrame, dependencies: GroupsDependencies) {
     this.#frame = frame;
     this.#deps = dependencies;
-    this.#watcher = new GroupWatcher(dependencies.l10n, dependencies.programs);
+    this.#watcher = new GroupWatcher(dependencies.l10n, dependencies.programs, dependencies.flowCode);
     this.#scheduled = new ScheduledGroupSource(dependencies.live);
     this.#pool = dependencies.practice;
     this.#subscription = this.#pool.onDidChange(() => this.#postPractice());

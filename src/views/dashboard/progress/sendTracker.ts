@@ -9,6 +9,7 @@ import { inBackground } from '../../../client/connection/inBackground.ts';
 import { readsTopic } from '../../../client/groups/groupsOfTopic.ts';
 import type { GroupDetail, PartitionOffset } from '../../../client/model.ts';
 import type { PolledGroup } from '../../../services/clusters/live/clusterSnapshot.ts';
+import { findAckHint, type ListenerSource } from '../../../services/project/findAckHint.ts';
 import {
   describeCopy,
   followMessages,
@@ -21,6 +22,7 @@ import { type HistorySource, sampleSends } from './sampleSends.ts';
 
 interface TrackerHost {
   readonly history: HistorySource;
+  readonly code?: ListenerSource | undefined;
   readonly l10n: FormattingLocalizer;
   /** Describes a group with its progress. */
   describeGroup(groupId: string): Promise<GroupDetail>;
@@ -153,18 +155,22 @@ export class SendTracker {
     for (const [index, send] of sends.entries()) send.samples = samples[index] ?? send.samples;
   }
 
+  #follow(group: GroupDetail, { messages, groups, samples }: TrackedSend): MessageProgress {
+    const { code, l10n } = this.#host;
+    const previous = groups.get(group.groupId);
+    const progress = followMessages(group, messages, { now: this.#host.now(), l10n, previous, samples });
+    if (isFinal(progress)) return progress;
+    const hint = findAckHint(group.progress, messages.topic, code, l10n);
+    return hint === undefined ? progress : { ...progress, note: `${progress.note} ${hint}`.trimStart() };
+  }
+
   #apply(groups: readonly GroupDetail[]): void {
-    const [now, l10n] = [this.#host.now(), this.#host.l10n];
     for (const send of this.#followedSends) {
       for (const group of groups) {
         const previous = send.groups.get(group.groupId);
         if (previous === undefined && !readsTopic(group, send.messages.topic)) continue;
         if (previous === undefined && send.groups.size >= maxGroupsPerSend) send.omittedGroups++;
-        else
-          send.groups.set(
-            group.groupId,
-            followMessages(group, send.messages, { now, l10n, previous, samples: send.samples }),
-          );
+        else send.groups.set(group.groupId, this.#follow(group, send));
       }
     }
   }

@@ -14,6 +14,7 @@ import { type Sink, type SinkCollector, sinkId } from '../sinks.ts';
 import { createWrapperSink } from '../wrappers.ts';
 import { type FactoryBean, findFactoryBeans } from './factoryBeans.ts';
 import { findIdKind, findIdSites, type IdSite } from './idSites.ts';
+import { ListenerMethods, type MissingAck } from './listenerMethods.ts';
 
 export interface IdDeclaration extends Omit<IdSite, 'value'> {
   readonly value: CodeValue;
@@ -32,6 +33,7 @@ export interface ClientUse {
   readonly offsets?: readonly number[];
   readonly groupId?: CodeValue | undefined;
   readonly containerFactory?: CodeValue | undefined;
+  readonly missingAck?: MissingAck | undefined;
   /** The channel of MicroProfile Reactive Messaging. */
   readonly channel?: CodeValue | undefined;
 }
@@ -82,6 +84,7 @@ export function findIds(
     .sort((a, b) => a.offset - b.offset);
   const isStreams = program.imports.some(({ module }) => /kafka\.streams|Streamiz/.test(module));
   const useOffsets = new Set(topicSites.flatMap(({ use }) => (use?.role === undefined ? [] : use.offset)));
+  const methods = annotations.length === 0 ? undefined : new ListenerMethods(program);
   const clients = [...useOffsets].map((offset): ClientUse => {
     const line = lines.lineAt(offset);
     const roots = nodes.get(offset) ?? [];
@@ -92,7 +95,12 @@ export function findIds(
     const annotation =
       isCall(/^(?:KafkaListener|TopicPartition|Incoming|Channel)$/) &&
       annotations[partitionPoint(annotations, (call) => call.offset <= offset) - 1];
-    if (annotation) return { line, ...readAnnotation(annotation, file) };
+    if (annotation)
+      return {
+        line,
+        ...readAnnotation(annotation, file),
+        missingAck: methods?.findMissingAck(annotation.offset),
+      };
     return { line, offsets: sites.length === 0 ? [] : findReachedOffsets(roots, file) };
   });
   return {
