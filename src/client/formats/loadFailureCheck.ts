@@ -13,6 +13,19 @@ interface FailureSource {
 
 type RecordTest = (record: ReceivedRecord) => boolean;
 
+interface GroupTests {
+  readonly isBlocking: RecordTest;
+  /** True if the message's partition has groups, and all of them are past the message. */
+  readonly isPassed: RecordTest;
+}
+
+export interface FailureCheck {
+  readonly hasFailed: RecordTest;
+  /** True if all groups have passed the message, and the complete check has found no failure. */
+  readonly isConsumed: RecordTest;
+  readonly isComplete: boolean;
+}
+
 const failureWords = [
   'dlt',
   'DLT',
@@ -29,36 +42,48 @@ const maxFailureTopics = 2;
 export const failureTimeoutMs = 1_000;
 
 /** A source that fails or is too slow is skipped, so this never rejects. */
-export async function loadFailureCheck(
-  source: FailureSource,
-  topic: string,
-): Promise<{ readonly hasFailed: RecordTest; readonly isComplete: boolean }> {
-  const [isBlocking, letters] = await Promise.all([
-    resolveInTime(loadGroupTest(source, topic)),
+export async function loadFailureCheck(source: FailureSource, topic: string): Promise<FailureCheck> {
+  const [groups, letters] = await Promise.all([
+    resolveInTime(loadGroupTests(source, topic)),
     resolveInTime(readDeadLetters(source, topic)),
   ]);
   const hasFailed: RecordTest = (record) =>
     record.headers.some(({ key }) => isErrorHeader(key)) ||
-    isBlocking?.(record) === true ||
+    groups?.isBlocking(record) === true ||
     (letters ?? []).some((letter) => isDeadLetterOf(letter, record));
-  return { hasFailed, isComplete: isBlocking !== undefined && letters !== undefined };
+  const isComplete = groups !== undefined && letters !== undefined;
+  const isConsumed: RecordTest = (record) => isComplete && groups.isPassed(record) && !hasFailed(record);
+  return { hasFailed, isConsumed, isComplete };
 }
 
-async function loadGroupTest({ service }: FailureSource, topic: string): Promise<RecordTest> {
+async function loadGroupTests({ service }: FailureSource, topic: string): Promise<GroupTests> {
   const isOfTopic = (partition: { readonly topic: string }): boolean => partition.topic === topic;
   const control = await service.eddy();
   if (control === undefined) {
     const read = (await service.describeGroups()).flatMap(({ partitions }) => partitions).filter(isOfTopic);
     // One poll cannot distinguish a blocked group from a busy one, so each group's next message is suspect.
-    return (record) =>
+    const isBlocking: RecordTest = (record) =>
       read.some(
         ({ partition, committed, startOffset, start }) =>
           partition === record.partition && (committed ?? startOffset ?? start) === record.offset,
       );
+    const commits = read.map(({ partition, committed }) => ({ partition, from: committed }));
+    return { isBlocking, isPassed: (record) => isPassedByAll(record, commits) };
   }
   const { groups } = await control.request({ type: 'readProgress', groupId: undefined }, 'progress');
   const read = groups.flatMap(({ partitions }) => partitions).filter(isOfTopic);
-  return (record) => read.some((progress) => isRetriedOrBlocking(record, progress));
+  return {
+    isBlocking: (record) => read.some((progress) => isRetriedOrBlocking(record, progress)),
+    isPassed: (record) => isPassedByAll(record, read),
+  };
+}
+
+function isPassedByAll(
+  record: ReceivedRecord,
+  read: readonly Pick<PartitionProgress, 'partition' | 'from'>[],
+): boolean {
+  const readers = read.filter(({ partition }) => partition === record.partition);
+  return readers.length > 0 && readers.every(({ from }) => from !== undefined && from > record.offset);
 }
 
 /** Requests only listed topics, because a broker can log a denial for each guessed name. */

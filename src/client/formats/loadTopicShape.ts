@@ -18,7 +18,7 @@ import type { PublishedRange } from '../../formats/protocol/publishedRange.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { inBackground } from '../connection/inBackground.ts';
 import { toEditableText } from './editableText.ts';
-import { failureTimeoutMs, loadFailureCheck } from './loadFailureCheck.ts';
+import { type FailureCheck, failureTimeoutMs, loadFailureCheck } from './loadFailureCheck.ts';
 import type { RecordDecoder } from './recordDecoder.ts';
 
 type SampleSource = Pick<ClusterService, 'offsets' | 'read'>;
@@ -36,6 +36,7 @@ interface ShapeOptions {
 }
 
 const maxMessages = 50;
+const maxConsumedValues = 5;
 const maxPartitions = 10;
 const maxSampleBytes = 8 * 1024 * 1024;
 const timeoutMs = 3_000;
@@ -62,11 +63,10 @@ export async function loadTopicShape(
     const sampleOther = (name: string) => sampleTopic(service, name, { readTimeoutMs: failureTimeoutMs });
     const [records, check] = await Promise.all([
       decoder.decode(sample).then((decoded) => decoded.map(withStoredJson)),
-      // The check costs requests, and a comparison does not need it.
+      // The check costs requests, and a comparison with the traffic alone does not need it.
       avoidsFailed ? loadFailureCheck({ service, sample: sampleOther }, topic) : undefined,
     ]);
-    const failed = new Set(records.filter((record) => check?.hasFailed(record)));
-    return await summarizeTopic(records, failed, !check?.isComplete, decoder, listUsedIds);
+    return await summarizeTopic(records, check, decoder, listUsedIds);
   };
   return await new Promise((resolve) => {
     const timer = setTimeout(resolve, timeoutMs, undefined);
@@ -88,11 +88,11 @@ function withStoredJson(record: StoredRecord): StoredRecord {
 
 async function summarizeTopic(
   records: readonly ReceivedRecord[],
-  failed: ReadonlySet<ReceivedRecord>,
-  copiesUnchecked: boolean,
+  check: FailureCheck | undefined,
   decoder: RecordDecoder,
   listUsedIds: ListUsedIds | undefined,
 ): Promise<TopicShape | undefined> {
+  const failed = new Set(records.filter((record) => check?.hasFailed(record)));
   const summarize = async (
     record: ReceivedRecord,
     peers: readonly ReceivedRecord[],
@@ -109,7 +109,11 @@ async function summarizeTopic(
       ...ids,
       keyField: inferKeyField(peers, example.key),
       copiesFailed: failed.has(record),
-      copiesUnchecked,
+      copiesUnchecked: !check?.isComplete,
+      consumedValues: peers
+        .filter((peer) => check?.isConsumed(peer))
+        .slice(0, maxConsumedValues)
+        .flatMap(({ value }) => value ?? []),
     };
   };
   const pick = (candidates: readonly ReceivedRecord[]): ReceivedRecord | undefined =>

@@ -110,7 +110,7 @@ export class Cluster {
     return this.#node(id).broker;
   }
 
-  /** Returns the disk of a node. Only for invariant checkers and the host's status report. */
+  /** Returns the disk of a node. Only for invariant checkers and the host. */
   disk(id: number): Disk {
     return this.#node(id).disk;
   }

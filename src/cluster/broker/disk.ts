@@ -17,6 +17,7 @@ import { SnapshotStore } from './quorum/snapshotStore.ts';
 import type { OffsetCheckpointEntry } from './storage/checkpointFile.ts';
 import type { LogRecoveryResult } from './storage/logRecovery.ts';
 import { directoryName, NodeDirectory, type PartitionName } from './storage/nodeDirectory.ts';
+import { type EpochRange, OwnRangeJournal } from './storage/ownRangeJournal.ts';
 import type { PartitionDirectory } from './storage/partitionDirectory.ts';
 import { type NodeReader, PartitionSource } from './storage/partitionSource.ts';
 import type { Storage } from './storage/storage.ts';
@@ -25,6 +26,8 @@ interface StoredLog extends PartitionName {
   readonly log: Log;
   readonly files: PartitionDirectory | undefined;
   highWatermark: number;
+  /** Undefined until Eddy itself publishes to this replica. */
+  ownRanges?: OwnRangeJournal;
 }
 
 export interface DiskOptions {
@@ -66,6 +69,7 @@ interface RecoveredDisk {
 export interface RecoveredPartition extends PartitionName {
   readonly log: LogRecoveryResult;
   readonly highWatermark: number;
+  readonly ownRangesFile: Buffer | undefined;
 }
 
 export class Disk {
@@ -99,9 +103,15 @@ export class Disk {
   }
 
   /** Adds a log that was recovered from files. */
-  restoreLog({ topic, topicId, partition, log, highWatermark }: RecoveredPartition): void {
+  restoreLog({ topic, topicId, partition, log, highWatermark, ownRangesFile }: RecoveredPartition): void {
     const name = { topic, topicId, partition };
-    this.#addLog(name, this.#directory?.openPartition(name, log.emptySegment), log, highWatermark);
+    const stored = this.#addLog(
+      name,
+      this.#directory?.openPartition(name, log.emptySegment),
+      log,
+      highWatermark,
+    );
+    if (ownRangesFile !== undefined) stored.ownRanges = new OwnRangeJournal(ownRangesFile);
   }
 
   /** The path of the log directory, or undefined for an in-memory disk. */
@@ -152,6 +162,18 @@ export class Disk {
   /** Returns the log of a partition if this disk has it, even while the node is down. */
   log(topicId: string, partition: number): Log | undefined {
     return this.#logs.get(toLogKey({ topicId, partition }))?.log;
+  }
+
+  /** Records that Eddy itself has published these messages. */
+  addOwnRange(topicId: string, partition: number, range: EpochRange): void {
+    const stored = this.#logs.get(toLogKey({ topicId, partition }));
+    if (stored === undefined) return;
+    stored.ownRanges ??= new OwnRangeJournal();
+    stored.ownRanges.add(range, stored.files);
+  }
+
+  listOwnRanges(topicId: string, partition: number): readonly EpochRange[] {
+    return this.#logs.get(toLogKey({ topicId, partition }))?.ownRanges?.ranges ?? [];
   }
 
   deleteLog(topicId: string, partition: number): void {

@@ -36,6 +36,7 @@ import {
 } from './network/listener.ts';
 import { loopbackHost } from './network/loopback.ts';
 import { describeListeners, listLoopbackPorts } from './network/nodeRoutes.ts';
+import { OwnMessages } from './ownMessages.ts';
 import { parseClockAdvance } from './requests/duration.ts';
 import { emptyUserTopics } from './requests/emptyUserTopics.ts';
 import { serveControlRequest } from './requests/serveControlRequest.ts';
@@ -55,6 +56,7 @@ import { toClusterOptions } from './toClusterOptions.ts';
 
 export class KafkaServer {
   readonly monitor: ClusterMonitor;
+  readonly ownMessages: OwnMessages;
   readonly holds: HoldSelector;
   readonly #host: ServerHost;
   readonly #clock = new Clock();
@@ -90,7 +92,7 @@ export class KafkaServer {
       },
       () => this.#clock.now(),
     );
-    this.#observer = createObserver(() => this.monitor, this.#eventLog, serverHost);
+    this.#observer = createObserver(this, this.#eventLog, serverHost);
     this.#persistence = persistence;
     this.#listeners = new Map(listeners.map((listener) => [listener.nodeId, listener]));
     const configs = new BrokerConfigs(serverHost.configs);
@@ -106,6 +108,7 @@ export class KafkaServer {
         this.#run(() => respond(response));
       },
     });
+    this.ownMessages = new OwnMessages(this.#cluster);
     this.holds = new HoldSelector({
       hold: this.#cluster.hold,
       run: (action) => this.#run(action),
@@ -155,9 +158,7 @@ export class KafkaServer {
     const { storage } = serverHost;
     const nodeIds = ports.map((_, index) => index + 1);
     const persistence =
-      storage === undefined
-        ? undefined
-        : await Persistence.open(storage, nodeIds, (message, loss) => serverHost.log(message, loss));
+      storage && (await Persistence.open(storage, nodeIds, (message, loss) => serverHost.log(message, loss)));
     const listeners = await openListeners(ports, serverHost).catch(async (error: unknown) => {
       await persistence?.close();
       throw error;

@@ -204,7 +204,7 @@ export class ShapeChecks implements vscode.CodeActionProvider, vscode.Disposable
     const cached = this.#shapes.get(topic);
     if (cached !== undefined) return cached.shape;
     const entry = {
-      shape: readTopicShape(createWorkspaceScope(), connection, topic),
+      shape: readTopicShape(createWorkspaceScope(), connection, topic, { avoidsFailed: true }),
       expiresAtMs: monotonicNow() + maxShapeAgeMs,
     };
     this.#shapes.set(topic, entry);

@@ -47,8 +47,10 @@ export function exportDisk(
   // Skip empty partitions, because there can be thousands of them. They are recreated on first use.
   const nonEmpty = [...disk.partitions].filter(({ log }) => log.logEndOffset > 0);
   for (const stored of nonEmpty) {
-    const { topic, log } = stored;
-    writeCheckpoints(log, directory.createPartition(stored));
+    const { topic, log, ownRanges } = stored;
+    const files = directory.createPartition(stored);
+    writeCheckpoints(log, files);
+    if (ownRanges !== undefined) files.replaceOwnRanges(ownRanges.encode());
     logs.push({ directory: directoryName(stored), topic, isInternal: isInternalTopic(topic), log });
   }
   directory.saveHighWatermarks(

@@ -7,6 +7,7 @@ import type { LogFiles } from '../log/logFiles.ts';
 import type { LogSegment } from '../log/segment.ts';
 import { encodeEpochCheckpoint } from './checkpointFile.ts';
 import { cleanerCheckpointName, encodeCleanerCheckpoint } from './cleanerCheckpoint.ts';
+import { ownRangeJournalName } from './ownRangeJournal.ts';
 import { buildSegmentIndexes, segmentBytes, segmentName } from './segmentFiles.ts';
 import { encodeJournalEntry, segmentJournalName } from './segmentJournal.ts';
 import type { Storage } from './storage.ts';
@@ -124,6 +125,14 @@ export class PartitionDirectory implements LogFiles {
     const { index, timeIndex } = buildSegmentIndexes(segment);
     this.#storage.replace(this.#segmentPath(segment.baseOffset, 'index'), index);
     this.#storage.replace(this.#segmentPath(segment.baseOffset, 'timeindex'), timeIndex);
+  }
+
+  appendOwnRanges(bytes: Buffer): void {
+    this.#storage.append(`${this.#path}/${ownRangeJournalName}`, bytes);
+  }
+
+  replaceOwnRanges(bytes: Buffer): void {
+    this.#storage.replace(`${this.#path}/${ownRangeJournalName}`, bytes);
   }
 
   #addToJournal(segment: LogSegment): void {

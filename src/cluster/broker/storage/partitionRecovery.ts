@@ -10,6 +10,7 @@ import { type LogRecoveryResult, recoverLog, recoverLogInSteps } from './logReco
 import { reportRepairs } from './logRepair.ts';
 import { deletedSuffix, metadataDirectory, unusedStrayName } from './nodeDirectory.ts';
 import { partitionMetadataName, writePartitionMetadata } from './nodeFiles.ts';
+import { ownRangeJournalName } from './ownRangeJournal.ts';
 import { PartitionSource } from './partitionSource.ts';
 import type { StoredNode, StoredPartition } from './storedNode.ts';
 
@@ -46,7 +47,8 @@ export function* restoreLogs(
     // been truncated, so treat none of its records as committed.
     const highWatermark =
       checkpointedHighWatermark > log.logEndOffset ? log.logStartOffset : checkpointedHighWatermark;
-    disks.get(nodeId)?.restoreLog({ topic, topicId, partition, log, highWatermark });
+    const ownRangesFile = node.directory(directory).get(ownRangeJournalName)?.bytes;
+    disks.get(nodeId)?.restoreLog({ topic, topicId, partition, log, highWatermark, ownRangesFile });
     yield;
   }
 }

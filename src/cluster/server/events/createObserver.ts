@@ -1,19 +1,20 @@
 /** Forwards the events of the cluster to the monitor, the event log and the host's log. */
 import type { ClusterObserver } from '../../broker/clusterObserver.ts';
 import type { ClusterMonitor } from '../monitor/clusterMonitor.ts';
+import type { OwnMessages } from '../ownMessages.ts';
 import type { ServerHost } from '../serverHost.ts';
 import { isUserDeletion } from '../storage/isUserDeletion.ts';
 import { type ClusterEventLog, formatStraysMessage } from './clusterEventLog.ts';
 
-/** @param getMonitor returns the monitor, which is created after the cluster */
+/** @param server Its members are read at each event, because they are created after the cluster. */
 export function createObserver(
-  getMonitor: () => ClusterMonitor,
+  server: { readonly monitor: ClusterMonitor; readonly ownMessages: OwnMessages },
   eventLog: ClusterEventLog,
   host: Pick<ServerHost, 'log' | 'onUserDeletion'>,
 ): ClusterObserver {
   return {
     requestReceived: (request) => {
-      const onResponse = getMonitor().onRequest(request);
+      const onResponse = server.monitor.onRequest(request);
       if (!isUserDeletion(request)) return onResponse;
       host.onUserDeletion?.();
       return (response) => {
@@ -21,18 +22,22 @@ export function createObserver(
         host.onUserDeletion?.();
       };
     },
-    requestUnsupported: (connection, header, api) => getMonitor().onUnsupported(connection, header, api),
-    connectionClosed: (connection, cause) => getMonitor().onConnectionClosed(connection, cause === 'broker'),
-    batchAppended: (batch) => getMonitor().onBatchAppended(batch),
-    offsetChanged: (change) => getMonitor().onOffsetChanged(change),
+    requestUnsupported: (connection, header, api) => server.monitor.onUnsupported(connection, header, api),
+    connectionClosed: (connection, cause) =>
+      server.monitor.onConnectionClosed(connection, cause === 'broker'),
+    batchAppended: (batch) => {
+      server.ownMessages.onBatchAppended(batch);
+      server.monitor.onBatchAppended(batch);
+    },
+    offsetChanged: (change) => server.monitor.onOffsetChanged(change),
     groupEvent: (event) => {
-      getMonitor().onGroupEvent(event);
+      server.monitor.onGroupEvent(event);
       eventLog.recordGroupEvent(event);
     },
     clientHeld: (event) => eventLog.recordClientHeld(event),
     topicAutoCreated: (name, clientId) => {
       eventLog.recordAutoCreate(name, clientId);
-      if (clientId !== undefined) getMonitor().onTopicAutoCreated(name, clientId);
+      if (clientId !== undefined) server.monitor.onTopicAutoCreated(name, clientId);
     },
     strayLogsMoved: (nodeId, names) => host.log(formatStraysMessage(nodeId, names), 'movedAside'),
   };

@@ -9,7 +9,6 @@ import { isOwnProcess } from '../../../base/processState.ts';
 import type { RequestHeader } from '../../../formats/protocol/frames.ts';
 import { apiVersionsApi } from '../../../formats/protocol/messages/apiVersions.ts';
 import { metadataApi } from '../../../formats/protocol/messages/metadata.ts';
-import type { PublishedRange } from '../../../formats/protocol/publishedRange.ts';
 import type { Api } from '../../../formats/protocol/schema.ts';
 import type {
   AppendedBatch,
@@ -18,7 +17,7 @@ import type {
   ResponseListener,
 } from '../../broker/clusterObserver.ts';
 import type { GroupEvent, OffsetChange } from '../../broker/group/groupEvents.ts';
-import { type ClientFamily, getClientFamily, isEddyClientId } from '../../diagnosis/clientFamily.ts';
+import { type ClientFamily, getClientFamily } from '../../diagnosis/clientFamily.ts';
 import type { ClientList, TopicPublisher } from '../../diagnosis/clientList.ts';
 import { Diagnoser } from '../../diagnosis/diagnoser.ts';
 import type {
@@ -180,10 +179,6 @@ export class ClusterMonitor {
 
   listExceptions(topics: readonly string[]): readonly PartitionExceptions[] {
     return listExceptions(this.#readHistorySource(), topics, this.#deadLetters.read());
-  }
-
-  listOwnRanges(topic: string): readonly PublishedRange[] {
-    return this.#publishers.listRanges(topic, isEddyClientId);
   }
 
   /** Discards what the rules have observed, because the messages or the clock have changed. */

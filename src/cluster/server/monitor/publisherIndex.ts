@@ -3,7 +3,6 @@
  * share an entry, so most appends change only one number. The index is not persisted.
  */
 import { partitionPoint } from '../../../base/partitionPoint.ts';
-import { maxRangesPerPartition, type PublishedRange } from '../../../formats/protocol/publishedRange.ts';
 import type { AppendedBatch } from '../../broker/clusterObserver.ts';
 import type { MessagePosition } from '../control.ts';
 
@@ -15,10 +14,6 @@ interface PartitionRuns {
   readonly connectionIds: (number | undefined)[];
   endOffset: number;
   leaderEpoch: number;
-}
-
-interface ClientRange extends Pick<PublishedRange, 'start' | 'end'> {
-  readonly clientId: string;
 }
 
 /** A run takes 24 bytes. */
@@ -75,15 +70,6 @@ export class PublisherIndex {
     return runs?.connectionIds[findRunIndex(runs, position.offset)];
   }
 
-  /** Returns the ranges of the matching publishers among each partition's newest ranges, oldest first. */
-  listRanges(topic: string, matches: (clientId: string) => boolean): readonly PublishedRange[] {
-    return [...(this.#topics.get(topic) ?? [])].flatMap(([partition, runs]) =>
-      listNewestRanges(runs)
-        .filter(({ clientId }) => matches(clientId))
-        .map(({ start, end }) => ({ partition, start, end })),
-    );
-  }
-
   #findRuns({ topic, partition, offset }: MessagePosition): PartitionRuns | undefined {
     const runs = this.#topics.get(topic)?.get(partition);
     return runs !== undefined && offset < runs.endOffset ? runs : undefined;
@@ -134,15 +120,4 @@ export class PublisherIndex {
 
 function findRunIndex({ startOffsets }: PartitionRuns, offset: number): number {
   return partitionPoint(startOffsets, (start) => start <= offset) - 1;
-}
-
-/** Joins the consecutive runs of one client ID. The oldest range is first. */
-function listNewestRanges({ startOffsets, clientIds, endOffset }: PartitionRuns): readonly ClientRange[] {
-  const ranges: ClientRange[] = [];
-  for (let index = clientIds.length - 1; index >= 0 && ranges.length < 2 * maxRangesPerPartition; index--) {
-    const clientId = clientIds[index] ?? '';
-    if (clientId === clientIds[index - 1]) continue;
-    ranges.push({ clientId, start: startOffsets[index] ?? 0, end: ranges.at(-1)?.start ?? endOffset });
-  }
-  return ranges.reverse();
 }

@@ -36,7 +36,7 @@ export async function handleClusterRequest(
         counts: await groups.withExactCounts(() => groups.countMessages(request.topics)),
       };
     case 'listOwnRanges':
-      return { type: 'ownRanges', ranges: server.monitor.listOwnRanges(request.topic) };
+      return { type: 'ownRanges', ranges: server.ownMessages.listRanges(request.topic) };
     case 'readHistory':
       return { type: 'history', histories: server.monitor.readHistory(request.partitions) };
     case 'listExceptions':

@@ -1,7 +1,7 @@
 /** Combines the warnings from the types in the code with those from the topic's recent messages. */
 import type { MessageToSend } from '../message.ts';
 import { checkPayload } from './checkPayload.ts';
-import { isFormatWarning, unknownFieldTemplate } from './checkValue.ts';
+import { isFormatWarning, unknownFieldTemplate, wrongTypeTemplate } from './checkValue.ts';
 import { findMessageType, listCodeTypes } from './codeTypes.ts';
 import { compareShape, type ShapeWarning } from './compareShape.ts';
 import type { DeclaredPayload } from './declaredPayload.ts';
@@ -35,8 +35,15 @@ export function checkMessage(
     checkPayload(example, payloads).some(
       (other) => isFormatWarning(other) && other.values[0] === warning.values[0],
     );
+  // A consumer can skip an invalid message silently, so all recent messages must agree on the field's type.
+  const isConsumedType = ({ template, values: [path = '', type] }: ShapeWarning): boolean =>
+    template === wrongTypeTemplate &&
+    sent.fieldTypes.get(path) === type &&
+    (sent.consumedValues ?? [])
+      .flatMap((value) => checkPayload({ ...message, value }, payloads))
+      .some((other) => other.template === template && other.values[0] === path);
   const declared = fromCode
-    .filter((warning) => !isSentNotation(warning))
+    .filter((warning) => !isSentNotation(warning) && !isConsumedType(warning))
     .filter(({ template, values: [path = ''] }) => template !== unknownFieldTemplate || !sentPaths.has(path));
   const fromTraffic = compareShape(message, shape);
   return [

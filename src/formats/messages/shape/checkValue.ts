@@ -12,6 +12,7 @@ import { isTime } from './sampleTime.ts';
 import { isJsonText, type JsonField, type JsonType, parseJsonBytes } from './topicShape.ts';
 
 export const unknownFieldTemplate = '{1} has no field {0}.';
+export const wrongTypeTemplate = 'The field {0} has the type {1}, but {2} declares the type {3}.';
 const wrongFormatTemplate = 'The field {0} is {1}, but {2} needs a value such as {3}.';
 
 const maxItems = 100;
@@ -91,7 +92,7 @@ function describeWrongType(field: OwnedField, type: string): ShapeWarning {
   }
   return {
     field: 'value',
-    template: 'The field {0} has the type {1}, but {2} declares the type {3}.',
+    template: wrongTypeTemplate,
     values: [path, node.type, owner, type],
     fix: createTypeFix(field, type === 'integer' ? 'number' : (type as JsonType)),
   };

@@ -42,6 +42,8 @@ export interface TopicShape {
   readonly copiesFailed?: boolean;
   /** True if the groups or the dead letters could not be read in time. */
   readonly copiesUnchecked?: boolean;
+  /** The newest values that all groups of their partition have passed without a visible failure. */
+  readonly consumedValues?: readonly Uint8Array[];
   /** The shape of each type, with the example's type first. Only the shape of a whole topic has it. */
   readonly types?: readonly TypeShape[];
 }

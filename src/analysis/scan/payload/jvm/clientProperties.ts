@@ -23,6 +23,18 @@ export interface ClientProperties {
 
 export const unknownValue = '?';
 const maxMethods = 20;
+const clientPatterns = {
+  consumer: {
+    createsFactory: /DefaultKafkaConsumerFactory\s*[<(]/,
+    readsFiles: /build(?:Consumer)?Properties/,
+    otherClientType: /(?:ProducerFactory|KafkaTemplate|KafkaOperations)$/,
+  },
+  producer: {
+    createsFactory: /DefaultKafkaProducerFactory\s*[<(]/,
+    readsFiles: /build(?:Producer)?Properties/,
+    otherClientType: /ConsumerFactory$/,
+  },
+};
 const propertiesByConstant = new Map([
   ['KEY_DESERIALIZER_CLASS_CONFIG', 'key.deserializer'],
   ['VALUE_DESERIALIZER_CLASS_CONFIG', 'value.deserializer'],
@@ -138,10 +150,11 @@ function readSpringClient(
   beans: readonly JvmMethod[],
   config: ServiceConfig,
 ) {
-  const methods = listDependencies(roots, beans);
+  const { createsFactory, readsFiles, otherClientType } = clientPatterns[client];
+  // A container factory can also create a producer, for dead letters or replies. Its settings do not apply.
+  const methods = listDependencies(roots, beans, otherClientType);
   const code = methods.map(({ node }) => getCode(node)).join('\n');
-  const ignoresFiles =
-    /DefaultKafka\w+Factory\s*[<(]/.test(code) && !/build(?:Consumer|Producer)?Properties/.test(code);
+  const ignoresFiles = createsFactory.test(code) && !readsFiles.test(code);
   const prefixes = ['spring.kafka.properties', `spring.kafka.${client}`, `spring.kafka.${client}.properties`];
   const values = config.settings.getBelow(ignoresFiles ? [] : prefixes);
   for (const method of methods.toReversed()) addCodeProperties(method, values, config);
@@ -159,19 +172,26 @@ function readSpringClient(
 }
 
 /** Adds the methods of the same class that the roots call, and the beans that they get as parameters. */
-function listDependencies(roots: readonly JvmMethod[], beans: readonly JvmMethod[]): readonly JvmMethod[] {
+function listDependencies(
+  roots: readonly JvmMethod[],
+  beans: readonly JvmMethod[],
+  skippedType: RegExp,
+): readonly JvmMethod[] {
   const found = new Set(roots);
+  const add = (method: JvmMethod): void => {
+    if (!skippedType.test(method.returnType?.name ?? '')) found.add(method);
+  };
   for (const method of found) {
     if (found.size > maxMethods) break;
     for (const { name, receiver } of listCalls(method.body)) {
       const isOwn = receiver === undefined || receiver.text === 'this';
       const called = isOwn ? method.owner.methods.filter((candidate) => candidate.name === name) : [];
-      for (const callee of called) found.add(callee);
+      for (const callee of called) add(callee);
     }
     for (const { name, type } of method.parameters) {
       const ofType = beans.filter(({ returnType }) => type !== undefined && returnType?.name === type.name);
       const bean = ofType.length === 1 ? ofType[0] : ofType.find((candidate) => candidate.name === name);
-      if (bean !== undefined) found.add(bean);
+      if (bean !== undefined) add(bean);
     }
   }
   return [...found];

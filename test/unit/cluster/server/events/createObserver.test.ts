@@ -3,12 +3,13 @@ import type { ClientRequest } from '../../../../../src/cluster/broker/clusterObs
 import type { ClusterEventLog } from '../../../../../src/cluster/server/events/clusterEventLog.ts';
 import { createObserver } from '../../../../../src/cluster/server/events/createObserver.ts';
 import type { ClusterMonitor } from '../../../../../src/cluster/server/monitor/clusterMonitor.ts';
+import type { OwnMessages } from '../../../../../src/cluster/server/ownMessages.ts';
 
 function deleteTopic(clientId: string): readonly string[] {
   const events: string[] = [];
   const monitor = { onRequest: () => () => events.push('response') } as unknown as ClusterMonitor;
   const host = { log: () => {}, onUserDeletion: () => events.push('deletion') };
-  const observer = createObserver(() => monitor, {} as ClusterEventLog, host);
+  const observer = createObserver({ monitor, ownMessages: {} as OwnMessages }, {} as ClusterEventLog, host);
   const onResponse = observer.requestReceived?.({ api: { name: 'DeleteTopics' }, clientId } as ClientRequest);
   onResponse?.({});
   return events;

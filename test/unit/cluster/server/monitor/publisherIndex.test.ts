@@ -26,29 +26,12 @@ describe('PublisherIndex', () => {
     assert.deepEqual(find([4, 5, 6, 7, 8, 9, 10]), [undefined, 'a', 'a', 'b', undefined, 'a', undefined]);
   });
 
-  it('lists the ranges of the matching clients', () => {
-    add('eddy', 0, { lastOffset: 1 });
-    add('shop', 2);
-    add('eddy', 3);
-    assert.deepEqual(
-      index.listRanges('orders', (clientId) => clientId === 'eddy'),
-      [
-        { partition: 0, start: 0, end: 2 },
-        { partition: 0, start: 3, end: 4 },
-      ],
-    );
-  });
-
-  it('distinguishes the connections of one client ID, also after an eviction, and joins their ranges', () => {
+  it('distinguishes the connections of one client ID, also after an eviction', () => {
     const batch = { topic: 'orders', topicId: 'first', partition: 0, leaderEpoch: 0, clientId: 'sarama' };
     for (let offset = 0; offset <= 10; offset++)
       index.add({ ...batch, firstOffset: offset, lastOffset: offset }, 100 + offset);
     const connectionIds = [5, 6, 10, 11].map((offset) => index.findConnectionId({ ...batch, offset }));
     assert.deepEqual(connectionIds, [undefined, 106, 110, undefined]);
-    assert.deepEqual(
-      index.listRanges('orders', () => true),
-      [{ partition: 0, start: 6, end: 11 }],
-    );
   });
 
   it('follows the new leader, and ignores a former one', () => {

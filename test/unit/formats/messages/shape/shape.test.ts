@@ -7,6 +7,7 @@ import { noChoices } from '../../../../../src/client/schemas/topicChoices.ts';
 import { type ProducerText, planProducerText } from '../../../../../src/formats/kafkaFile/producerText.ts';
 import { renderRecord } from '../../../../../src/formats/kafkaFile/render.ts';
 import type { StoredRecord } from '../../../../../src/formats/messages/message.ts';
+import { checkMessage } from '../../../../../src/formats/messages/shape/checkMessage.ts';
 import {
   compareShape,
   type ShapeWarning,
@@ -16,6 +17,7 @@ import type { TopicShape } from '../../../../../src/formats/messages/shape/topic
 import { fixMessages, loadMessageFixer } from '../../../../../src/services/run/fixMessages.ts';
 import { avroOrder, bytes, FakeRegistry } from '../../../client/schemas/orders.ts';
 import { record } from '../../../views/dashboard/messages/recordFixtures.ts';
+import { integer, listener, object } from './payloadFixtures.ts';
 
 const headers = { __TypeId__: 'shop.Order' };
 const long = (value: number): Uint8Array => bytes(value.toString(16).padStart(16, '0'));
@@ -343,6 +345,23 @@ describe('a topic with several types', () => {
     const shape = await tryLoad(events, { describeGroups: () => Promise.reject(new Error('forbidden')) });
     assert.equal(shape?.copiesUnchecked, true);
   });
+
+  for (const [title, sent, typed, progress, warningCount] of [
+    ['consumed messages have the same type', ['7', '8'], '9', { from: 2 }, 0],
+    ['such messages are still waiting', ['7', '8'], '9', { from: 0 }, 1],
+    ['such a message was retried', ['7'], '9', { from: 1, redeliveries: [{ offset: 0 }] }, 1],
+    ['only some consumed messages have the type', [7, '8'], '9', { from: 2 }, 1],
+    ['the consumed numbers have no fraction', [7, 8], 1.5, { from: 2 }, 1],
+  ] as const)
+    it(`causes ${warningCount} type warnings if ${title}`, async () => {
+      const records = sent.map((litres, offset) => record(offset, { topic: 'pots', value: { litres } }));
+      const shape = await tryLoad(records, withProgress(progress));
+      const message = { value: Buffer.from(JSON.stringify({ litres: typed })) };
+      const warnings = checkMessage(message, shape, [
+        listener('Kiln.java', object('Pot', { litres: integer })),
+      ]);
+      assert.equal(warnings.filter(({ field }) => field === 'value').length, warningCount);
+    });
 
   it('does not copy a message that has a dead letter', async () => {
     const origin = { 'dead-letter-partition': '0', 'dead-letter-offset': '3' };

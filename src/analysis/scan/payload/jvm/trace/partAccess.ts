@@ -53,6 +53,11 @@ export function isUntypedPart({ type }: MessagePart): boolean {
   return type === undefined || isUntyped(type);
 }
 
+/** Returns true for a field of a class, and for a part that is declared as a JSON tree or a map. */
+export function hasDeclaredType({ member, type }: MessagePart): boolean {
+  return member !== undefined || /(?:Node|JsonObject|JSONObject|Map)$/.test(type?.name ?? '');
+}
+
 /** A single ID or amount leads into business logic, which does not define the message's structure. */
 export function isDetail(value: TraceValue): boolean {
   if (value.kind !== 'field') return value.kind === 'key';

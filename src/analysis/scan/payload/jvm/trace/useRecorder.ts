@@ -13,6 +13,7 @@ import {
   findAccessorType,
   findProperty,
   getElement,
+  hasDeclaredType,
   identityPattern,
   isUntypedPart,
   lookupPattern,
@@ -129,6 +130,8 @@ export class UseRecorder {
       return /^(?:has|contains)/.test(name) ? unknownOutcomes : child;
     }
     if (typeName === undefined || part.path.length === 0) return same;
+    // Every value can be printed, so `toString()` is weaker evidence than a declaration.
+    if (name === 'toString' && hasDeclaredType(part)) return part;
     const scalar = this.cast(part, typeName, frame);
     // `toString()` also turns a subtree into JSON text.
     return name === 'toString' ? part : scalar;

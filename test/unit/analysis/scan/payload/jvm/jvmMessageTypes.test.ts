@@ -41,6 +41,14 @@ const cases: Record<string, readonly [files: Record<string, string>, shapes: rea
     ),
     bothBoxes,
   ],
+  'a declared tree that is printed and parsed again': [
+    java(
+      envelope('JsonNode'),
+      listener('Box box', 'Ledger.add(box.data());'),
+      'class Ledger { static void add(JsonNode tree) { mapper.readValue(tree.toString(), Paid.class); } }',
+    ),
+    ['Box {type: string, data: {cents: integer}}'],
+  ],
   'a Kotlin when': [
     {
       ...java(envelope('JsonNode')),

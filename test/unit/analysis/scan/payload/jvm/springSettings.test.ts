@@ -40,6 +40,17 @@ describe('the type ID of a Spring listener', () => {
       assert.deepEqual((await read(properties(jsonDeserializer, json(setting)))).typeId, expected);
     });
 
+  for (const producer of ['new DefaultKafkaProducerFactory<>(props)', 'letters()'])
+    it(`ignores the dead-letter producer ${producer} in a container factory`, async () => {
+      const config = java(`class Config {
+        @Bean ConcurrentKafkaListenerContainerFactory<String, Order> kafkaListenerContainerFactory() { recoverWith(new KafkaTemplate<>(${producer})); }
+        ProducerFactory<String, Order> letters() {
+          props.put(JsonSerializer.TYPE_MAPPINGS, "failed:shop.Order");
+          return new DefaultKafkaProducerFactory<>(props); } }`);
+      const { typeId } = await read(config, properties(jsonDeserializer, json('trusted.packages=*')));
+      assert.deepEqual(typeId, required('shop.Order'));
+    });
+
   for (const [defaultType, warningCount] of [
     ['shop.Event', 0],
     [`\${EVENT_TYPE}`, 0],

@@ -1,0 +1,62 @@
+/**
+ * Records which messages Eddy itself has published, because they are no evidence of what the application sends.
+ * The ranges are stored with the leader's log, so they are saved, restored and deleted with the messages.
+ */
+import { maxRangesPerPartition, type PublishedRange } from '../../formats/protocol/publishedRange.ts';
+import type { Cluster } from '../broker/cluster.ts';
+import { ClusterInspector } from '../broker/clusterInspector.ts';
+import type { AppendedBatch } from '../broker/clusterObserver.ts';
+import type { Log } from '../broker/log/log.ts';
+import type { EpochRange } from '../broker/storage/ownRangeJournal.ts';
+import { isEddyClientId } from '../diagnosis/clientFamily.ts';
+
+export class OwnMessages {
+  readonly #cluster: Cluster;
+  readonly #inspector: ClusterInspector;
+
+  constructor(cluster: Cluster) {
+    this.#cluster = cluster;
+    this.#inspector = new ClusterInspector(cluster);
+  }
+
+  onBatchAppended({
+    clientId,
+    topicId,
+    partition,
+    leaderEpoch,
+    firstOffset,
+    lastOffset,
+  }: AppendedBatch): void {
+    if (!isEddyClientId(clientId)) return;
+    const range = { leaderEpoch, start: firstOffset, end: lastOffset + 1 };
+    for (const nodeId of this.#cluster.nodeIds) {
+      const replica = this.#cluster.broker(nodeId)?.replicas.find(topicId, partition);
+      if (replica?.role === 'leader' && replica.leaderEpoch === leaderEpoch)
+        this.#cluster.disk(nodeId).addOwnRange(topicId, partition, range);
+    }
+  }
+
+  /** Returns the newest ranges of each partition that has a leader, oldest first. */
+  listRanges(topic: string): readonly PublishedRange[] {
+    const length = this.#inspector.countPartitions(topic);
+    return Array.from({ length }, (_, partition) => this.#listPartitionRanges(topic, partition)).flat();
+  }
+
+  #listPartitionRanges(topic: string, partition: number): readonly PublishedRange[] {
+    const leader = this.#inspector.findLeader({ topic, partition });
+    if (leader === undefined) return [];
+    return this.#cluster.nodeIds
+      .flatMap((nodeId) => this.#cluster.disk(nodeId).listOwnRanges(leader.topic.id, partition))
+      .map((range) => ({ partition, ...clipToLog(range, leader.log) }))
+      .filter(({ start, end }) => start < end)
+      .sort((left, right) => left.start - right.start)
+      .slice(-maxRangesPerPartition);
+  }
+}
+
+/** A later leader reuses the offsets of lost messages, so a range is valid only until its epoch ends. */
+function clipToLog({ leaderEpoch, start, end }: EpochRange, log: Log): Pick<EpochRange, 'start' | 'end'> {
+  const { epoch, endOffset } = log.epochs.endOffsetFor(leaderEpoch, log.logEndOffset);
+  if (epoch !== leaderEpoch) return { start, end: start };
+  return { start: Math.max(start, log.logStartOffset), end: Math.min(end, endOffset) };
+}

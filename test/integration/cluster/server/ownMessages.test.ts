@@ -1,0 +1,65 @@
+/** Tests that a cluster distinguishes Eddy's messages from the application's for as long as it stores them. */
+import assert from 'node:assert/strict';
+import { cpSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import type { ClusterClient } from '../../../../src/client/clusterClient.ts';
+import { convertSavedData } from '../../../../src/cluster/server/storage/convertSavedData.ts';
+import { writeSnapshot } from '../../../../src/cluster/server/storage/snapshotFile.ts';
+import { eventually } from '../../../conformance/support.ts';
+import { useFolderFixture } from '../../cli/ui/folderFixture.ts';
+
+describe("Eddy's own messages", function () {
+  this.timeout(30_000);
+  const { startEddy, folder } = useFolderFixture();
+  const topic = 'orders';
+  const first = [{ partition: 0, start: 0, end: 1 }];
+  const inFolder = (name: string): string => join(folder.root, name);
+  const startOnDisk = (name: string) => startEddy({ storage: { directory: inFolder(name), flush: 'os' } });
+  const publish = (client: ClusterClient) =>
+    client.produce([{ topic, partition: 0, value: Buffer.from('a') }]);
+
+  it('are known after a restart, and in the files that a crash leaves', async () => {
+    const { client, close } = await startOnDisk('stopped');
+    await publish(client);
+    const filter = (path: string): boolean => !/^\.lock|\.tmp$/.test(basename(path));
+    cpSync(inFolder('stopped'), inFolder('crashed'), { recursive: true, filter });
+    await close();
+    for (const name of ['stopped', 'crashed']) {
+      const restarted = await startOnDisk(name);
+      assert.deepEqual(await restarted.client.listOwnRanges(topic), first, name);
+    }
+  });
+
+  it('are saved with a cluster in memory', async () => {
+    const { client, server } = await startEddy();
+    await publish(client);
+    const file = inFolder('saved/cluster');
+    writeSnapshot(file, server.exportData());
+    await convertSavedData({ to: 'directory', file, directory: inFolder('data') }, () => {});
+    assert.deepEqual(await (await startOnDisk('data')).client.listOwnRanges(topic), first);
+  });
+
+  it('are known to the next leader', async () => {
+    const { client, server } = await startEddy({ ports: [0, 0, 0], defaultReplicationFactor: 3 });
+    await publish(client);
+    const { topics } = await client.metadata([topic]);
+    await server.stopNode(topics.find(({ name }) => name === topic)?.partitions[0]?.leader ?? assert.fail());
+    assert.deepEqual(
+      await eventually('the new leader', () => server.ownMessages.listRanges(topic)[0]),
+      first[0],
+    );
+  });
+
+  it('are removed by a reset, and with their topic', async () => {
+    const { client, server } = await startOnDisk('data');
+    await publish(client);
+    await server.resetMessages();
+    assert.deepEqual(await client.listOwnRanges(topic), []);
+    await publish(client);
+    assert.deepEqual(await client.listOwnRanges(topic), [{ partition: 0, start: 1, end: 2 }]);
+    await client.deleteTopics([topic]);
+    await server.createTopics([{ name: topic, partitions: 1 }]);
+    await publish(client);
+    assert.deepEqual(await client.listOwnRanges(topic), first);
+  });
+});
