@@ -1,5 +1,5 @@
 /**
- * Records which messages Eddy itself has published, because they are no evidence of what the application sends.
+ * Records which messages Eddy itself has published, because they do not show what the application sends.
  * The ranges are stored with the leader's log, so they are saved, restored and deleted with the messages.
  */
 import { maxRangesPerPartition, type PublishedRange } from '../../formats/protocol/publishedRange.ts';

@@ -1,5 +1,5 @@
 /**
- * The offsets of the messages that Eddy itself has published to one replica. Each line of the file has a leader
+ * The offsets of the messages that Eddy itself has published to one replica. Each line has a leader
  * epoch, a start offset and an end offset. Kafka and earlier releases ignore the file.
  */
 import { maxRangesPerPartition } from '../../../formats/protocol/publishedRange.ts';
