@@ -240,7 +240,10 @@ const sharedTexts = [
   'src/cluster/diagnosis/progress/describeHold.ts',
   'src/cluster/diagnosis/progress/describeProgress.ts',
   'src/cluster/diagnosis/history/describeDelivery.ts',
+  'src/cluster/diagnosis/history/describeOutcome.ts',
   'src/cluster/diagnosis/history/describeReader.ts',
+  'src/cluster/diagnosis/history/judgeOutcome.ts',
+  'src/views/dashboard/progress/summarizeSend.ts',
   'src/formats/messages/filter/describeFilterWarning.ts',
 ];
 

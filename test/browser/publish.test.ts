@@ -114,7 +114,7 @@ describe('the Publish view', function () {
     const progress = page.locator('.group-row', { hasText: 'refunds' }).first();
     await progress.getByText('committed, but may have dropped a message').waitFor();
     await progress.getByText(/committed after \d+ deliveries.*after a seek/).waitFor();
-    await page.locator('.result').getByText('refunds may have dropped a message').waitFor();
+    await page.locator('.result').getByText('refunds committed, but may have dropped a message').waitFor();
     await consumer.disconnect();
   });
 

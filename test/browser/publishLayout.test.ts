@@ -43,10 +43,10 @@ describe('the layout of the Publish view', () => {
       prepare: async (page) => {
         await lines(page).nth(9).waitFor();
         await page.locator('.foot > vscode-button:not([disabled])').click();
-        await page.locator('.result .ok').waitFor();
+        await page.locator('.result .codicon-send').waitFor();
       },
       check: async (page) => {
-        await assertInView(page.locator('#topic, #key, .foot > vscode-button, .result .ok'), 4);
+        await assertInView(page.locator('#topic, #key, .foot > vscode-button, .result .codicon-send'), 4);
         await assertInView(lines(page), 10);
       },
     });

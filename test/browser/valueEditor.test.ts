@@ -118,7 +118,7 @@ describe('the value editor', () => {
       await session.send('Input.insertText', { text: steps.slice(-1) });
     }
     await pressKeys('ControlOrMeta+Enter');
-    await page.locator('.result .ok').waitFor();
+    await page.locator('.result .codicon-send').waitFor();
     const [message] = await sampleTopic(cluster.client, 'notes', { readTimeoutMs: 30_000 });
     assert.equal(Buffer.from(message?.value ?? []).toString(), '[9007199254740993, "한글"]');
   });

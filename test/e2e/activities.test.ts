@@ -152,7 +152,9 @@ describe('closing the dashboard', function () {
     await dashboard.getByRole('option').first().click();
     await dashboard.getByRole('button', { name: 'Publish', exact: true }).click();
     const progress = (group: string): Locator => dashboard.locator('.group-row', { hasText: group });
-    await progress('payment').getByText('committed it within').waitFor();
+    await progress('payment')
+      .getByText(/ committed it$/)
+      .waitFor();
     await progress('audit').getByText('has no running consumers').waitFor();
     await dashboard.locator('.result').getByText('stock may be stuck').waitFor();
     assert.equal(await progress('audit').getByRole('button').count(), 0);

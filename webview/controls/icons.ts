@@ -15,6 +15,7 @@ export type IconName =
   | 'chevron-right'
   | 'chevron-up'
   | 'check'
+  | 'circle-filled'
   | 'circle-large'
   | 'circle-slash'
   | 'close'

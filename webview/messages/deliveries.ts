@@ -9,6 +9,8 @@ import {
   describeHistoryGap,
   describeInference,
 } from '../../src/cluster/diagnosis/history/describeDelivery.ts';
+import { describeOutcome } from '../../src/cluster/diagnosis/history/describeOutcome.ts';
+import { getSeverity, judgeOutcome } from '../../src/cluster/diagnosis/history/judgeOutcome.ts';
 import type {
   NamedDelivery,
   NamedHistory,
@@ -50,7 +52,7 @@ export function renderDeliverySummary(): TemplateResult | undefined {
   const otherCount =
     others.length + (history.readers?.length ?? 0) + (deliveries.value.selected?.omittedGroups ?? 0);
   const text = l10n.t('{0}: {1}', describeGroup(first), describeState(first));
-  return html`${first.isExceptional ? icon('warning', 'warn') : nothing}<span class="cut delivery-summary" title=${text}>${text}</span>
+  return html`${isWarning(first) ? icon('warning', 'warn') : nothing}<span class="cut delivery-summary" title=${text}>${text}</span>
     ${otherCount > 0 ? html`<span>${l10n.t('+{0} more', localizer.count(otherCount))}</span>` : nothing}`;
 }
 
@@ -64,7 +66,7 @@ export function renderExceptionMark(position: RecordPosition): TemplateResult | 
   const row = findRowHistory(position);
   const label = row && describeException(row.history);
   if (row === undefined || label === undefined) return nothing;
-  return html`<span class="tag exceptional" title=${describeGroups(row)}>${icon('warning', 'warn')}${label}</span> `;
+  return html`<span class="tag exceptional" title=${describeGroups(row)}>${hasWarning(row.history) ? icon('warning', 'warn') : nothing}${label}</span> `;
 }
 
 /** Renders the state that is most likely to explain where a trace ended. The tooltip has the others. */
@@ -80,8 +82,7 @@ export function renderStepDeliveries(position: RecordPosition): TemplateResult |
   }
   const state = isExceptional ? renderExceptionMark(position) : first && describeState(first);
   const [copy] = row.history.deadLetters ?? [];
-  // Only its headers prove which group has published a dead letter.
-  const groups = copy === undefined ? listLeadingGroups(row) : describeGroupId(row, copy.group);
+  const groups = copy === undefined ? listLeadingGroups(row) : listFailedGroups(row) || copy.group;
   return html`<span title=${describeGroups(row)}>${state} <span class="mono muted">${groups}</span></span>`;
 }
 
@@ -113,22 +114,41 @@ function renderGroup(delivery: NamedDelivery, explainsGap: boolean): TemplateRes
   const at = isExplained ? undefined : (committedAt ?? receivedAt);
   return html`<li title=${isExplained ? nothing : explanation}>
     <span class="mono">${describeGroup(delivery)}</span>
-    <span>${isExceptional ? icon('warning', 'warn') : nothing}${describeState(delivery)} <span class="muted">${at && formatClock(at)}</span></span>
+    <span>${isWarning(delivery) ? icon('warning', 'warn') : nothing}${describeState(delivery)} <span class="muted">${at && formatClock(at)}</span></span>
     ${isExplained ? html`<p>${explanation}</p>` : nothing}
   </li>`;
+}
+
+/** A skipped message has not failed, but it is a warning if the group was already reading the partition. */
+function isWarning(delivery: NamedDelivery): boolean {
+  if (delivery.state === 'skipped') return delivery.isExceptional;
+  return getSeverity(judgeOutcome(delivery)) === 'warning';
+}
+
+function hasWarning({ deliveries, deadLetters = [], possibleDeadLetter }: NamedHistory): boolean {
+  const attributedCount = deliveries.flatMap(({ copies = [] }) => copies).length;
+  return (
+    deliveries.some(isWarning) || deadLetters.length > attributedCount || possibleDeadLetter !== undefined
+  );
 }
 
 function describeGroup({ group, service }: NamedDelivery): string {
   return service === undefined ? group : `${group} (${service})`;
 }
 
-function describeGroupId({ history }: ShownHistory, groupId: string | undefined): string | undefined {
-  const delivery = history.deliveries.find(({ group }) => group === groupId);
-  return delivery === undefined ? groupId : describeGroup(delivery);
+function listFailedGroups({ history }: ShownHistory): string {
+  return history.deliveries
+    .filter(({ copies }) => copies !== undefined)
+    .map(describeGroup)
+    .join(', ');
 }
 
 function describeState(delivery: NamedDelivery): string {
-  const text = describeDeliveryState(delivery, localizer);
+  const outcome = judgeOutcome(delivery);
+  const isCommitMisleading = outcome.copy !== undefined || outcome.state === 'passedOver';
+  const text = isCommitMisleading
+    ? describeOutcome(outcome, l10n)
+    : describeDeliveryState(delivery, localizer);
   const { processState } = delivery;
   return processState === undefined ? text : `${text} · ${describeProcessState(processState)}`;
 }
@@ -141,6 +161,7 @@ function describeException(history: NamedHistory): string | undefined {
   if (delivery === undefined) return undefined;
   const { state, count = 0 } = delivery;
   if (state === 'skipped') return l10n.t('skipped');
+  if (delivery.wasPassedOver) return l10n.t('no own commit');
   return count > 1
     ? addFailureDoubt(l10n.t('{0} deliveries', localizer.count(count)), delivery.repeat, l10n)
     : describeState(delivery);

@@ -1,5 +1,9 @@
 /** Describes a consumer group's progress with a send, and the status of a skip. */
 import * as l10n from '@vscode/l10n';
+import {
+  describeEarlierFailure,
+  describeOutcome,
+} from '../../src/cluster/diagnosis/history/describeOutcome.ts';
 import type { MessageProgress, SkipStatus } from '../../src/views/dashboard/dashboardProtocol.ts';
 import type { NumberFormatter } from '../format/format.ts';
 
@@ -9,43 +13,26 @@ export function describeProgress(
   isSingleMessage: boolean,
   numbers: NumberFormatter,
 ): { readonly text: string; readonly note: string } {
-  const { state, elapsedMs, note } = progress;
-  if (state === 'skipped') return { text: l10n.t('skipped it'), note: '' };
-  if (state === 'forwarded')
-    return {
-      text: isSingleMessage ? l10n.t('could not process it') : l10n.t('could not process all of them'),
-      note,
-    };
-  if (state === 'uncertain') return { text: l10n.t('committed, but may have failed'), note };
-  if (state === 'retried') return { text: l10n.t('committed, but may have dropped a message'), note };
-  if (state === 'stopped' || state === 'interrupted')
-    return { text: l10n.t('has no running consumers'), note };
-  if (state === 'missed')
-    return {
-      text: isSingleMessage ? l10n.t('did not receive it') : l10n.t('did not receive all of them'),
-      note,
-    };
-  // The time of a commit is an upper bound, so it is rounded up. The time without a commit is rounded down.
-  if (state === 'committed' || state === 'repeated') {
-    const time =
-      elapsedMs < 1_000 ? numbers.elapsed(elapsedMs) : numbers.seconds(Math.ceil(elapsedMs / 1_000));
-    const text = describeCommitted(progress, isSingleMessage, time);
-    return { text, note: explainCommit(progress) };
+  const { state, kind, elapsedMs } = progress;
+  if (state === 'waiting') {
+    const time = numbers.seconds(Math.floor(elapsedMs / 1_000));
+    return { text: describeWaiting(progress, isSingleMessage, time), note: explainWait(progress) };
   }
-  const text = describeWaiting(progress, isSingleMessage, numbers.seconds(Math.floor(elapsedMs / 1_000)));
-  return { text, note: explainWait(progress) };
+  const note = [explain(progress), describeEarlierFailure(progress, l10n)].filter(Boolean).join(' ');
+  if (state === 'committed' && kind === 'share') return { text: l10n.t('finished'), note };
+  return { text: describeOutcome(progress, l10n, isSingleMessage), note };
 }
 
-function describeCommitted({ kind }: MessageProgress, isSingleMessage: boolean, time: string): string {
-  if (kind === 'share') return l10n.t('finished within {0}', time);
-  return isSingleMessage
-    ? l10n.t('committed it within {0}', time)
-    : l10n.t('committed them within {0}', time);
+/** Returns the tooltip of a commit. Its time is an upper bound, so it is rounded up. */
+export function describeCommitTime(elapsedMs: number, numbers: NumberFormatter): string {
+  const time = elapsedMs < 1_000 ? numbers.elapsed(elapsedMs) : numbers.seconds(Math.ceil(elapsedMs / 1_000));
+  return l10n.t('Committed within {0}. A commit does not prove that processing succeeded.', time);
 }
 
-function explainCommit({ state, note }: MessageProgress): string {
-  if (state === 'repeated') return `${note} ${l10n.t('It may have processed the message more than once.')}`;
-  return note;
+function explain({ state, next, note }: MessageProgress): string {
+  if (state === 'skipped') return '';
+  if (next === undefined) return note;
+  return `${note} ${l10n.t('Check its log for offset {0} of partition {1}.', next.offset, next.partition)}`;
 }
 
 function describeWaiting({ kind }: MessageProgress, isSingleMessage: boolean, time: string): string {
@@ -55,15 +42,7 @@ function describeWaiting({ kind }: MessageProgress, isSingleMessage: boolean, ti
     : l10n.t('has not committed all of them for {0}', time);
 }
 
-function explainWait({ state, kind, next, elapsedMs, note }: MessageProgress): string {
-  if (next !== undefined) {
-    const { offset, partition } = next;
-    const explanation =
-      state === 'stuck'
-        ? l10n.t('It may be stuck at offset {0} of partition {1}. Check its log.', offset, partition)
-        : l10n.t('It may be stuck on an earlier message, at offset {0} of partition {1}.', offset, partition);
-    return `${note} ${explanation}`;
-  }
+function explainWait({ kind, elapsedMs, note }: MessageProgress): string {
   // Most commits arrive within a second, and a note that appears so briefly would only move the list.
   if (elapsedMs < 1_000) return '';
   if (kind === 'share' || note !== '') return note;

@@ -1,43 +1,44 @@
 /** Renders each consumer group's progress below an entry of the publish history, with its Skip button. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { repeat } from 'lit-html/directives/repeat.js';
 import { describeNoReaders } from '../../src/base/completeness.ts';
+import { describeInference } from '../../src/cluster/diagnosis/history/describeDelivery.ts';
+import { getSeverity } from '../../src/cluster/diagnosis/history/judgeOutcome.ts';
 import type {
   MessageProgress,
   PublishResult,
+  RecordPosition,
+  SendProgress,
   SkipStatus,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { type IconName, icon } from '../controls/icons.ts';
 import type { NumberFormatter } from '../format/format.ts';
+import { openMessage } from '../messages/openMessage.ts';
 import { post } from '../page/host.ts';
 import { cluster, isReadOnly } from '../state/state.ts';
-import { describeProgress, describeSkip } from './describeProgress.ts';
-import { progress } from './progressState.ts';
+import { describeCommitTime, describeProgress, describeSkip } from './describeProgress.ts';
+import { findSendProgress, progress } from './progressState.ts';
 
-const stateIcons: Readonly<Record<MessageProgress['state'], readonly [IconName, string]>> = {
-  committed: ['check', 'ok'],
-  skipped: ['debug-step-over', 'muted'],
-  waiting: ['history', 'muted'],
-  retried: ['warning', 'warn'],
-  repeated: ['warning', 'warn'],
-  forwarded: ['warning', 'warn'],
-  uncertain: ['info', 'muted'],
-  missed: ['info', 'muted'],
-  stopped: ['circle-slash', 'muted'],
-  interrupted: ['warning', 'warn'],
-  stuck: ['warning', 'warn'],
-  stuckEarlier: ['warning', 'warn'],
+/** The groups that share one line. The first one represents them. */
+type Row = [MessageProgress, ...MessageProgress[]];
+
+const pendingIcons: Readonly<Partial<Record<MessageProgress['state'], IconName>>> = {
+  skipped: 'debug-step-over',
+  waiting: 'history',
+  missed: 'info',
+  stopped: 'circle-slash',
 };
 
 export function renderGroupProgress(
   send: PublishResult,
   numbers: NumberFormatter,
 ): TemplateResult | typeof nothing {
-  const followed = progress.value.sends.find(({ id }) => id === send.id);
+  const followed = findSendProgress(send.id);
   if (followed === undefined) return nothing;
-  const { groups, omittedGroups, isFollowed, deadLetterNote } = followed;
+  const { groups, omittedGroups, isFollowed } = followed;
   const isPending = groups.some(({ state }) =>
-    ['waiting', 'stopped', 'interrupted', 'stuck', 'stuckEarlier'].includes(state),
+    ['waiting', 'retrying', 'stopped', 'interrupted', 'stuck', 'stuckEarlier'].includes(state),
   );
   const completeness = cluster.value.completeness.groups;
   const notes = [
@@ -48,29 +49,86 @@ export function renderGroupProgress(
     ...(omittedGroups > 0 ? [l10n.t('Groups not shown: {0}', numbers.count(omittedGroups))] : []),
     ...(isPending && !isFollowed ? [l10n.t('No longer updated.')] : []),
   ];
+  const rows = listRows(followed);
+  const isNewest = followed === progress.value.sends.at(-1);
+  const caveatRow = isNewest ? rows.findLast(([group]) => getSeverity(group) === 'neutral') : undefined;
   return html`<div class="group-progress">
-    ${groups
-      .toSorted((a, b) => a.groupId.localeCompare(b.groupId))
-      .map((group) => renderGroup(send, group, numbers))}
-    ${deadLetterNote === undefined ? nothing : html`<p class="warn">${deadLetterNote}</p>`}
+    ${renderUnattributedCopy(followed)}
+    ${repeat(
+      rows,
+      ([group]) => group.groupId,
+      (row) => renderRow(send, row, row === caveatRow, numbers),
+    )}
     ${notes.map((note) => html`<p class="muted">${note}</p>`)}
   </div>`;
 }
 
-function renderGroup(
+/** Warnings come first, and plain commits share the last line. */
+function listRows({ id, groups }: SendProgress): readonly Row[] {
+  const isWarning = (group: MessageProgress): boolean => getSeverity(group) === 'warning';
+  const isPlain = ({ groupId, state, kind, note }: MessageProgress): boolean =>
+    state === 'committed' && kind !== 'share' && note === '' && findSkip(id, groupId) === undefined;
+  const sorted = groups.toSorted(
+    (a, b) => Number(isWarning(b)) - Number(isWarning(a)) || a.groupId.localeCompare(b.groupId),
+  );
+  const rows = sorted.filter((group) => !isPlain(group)).map((group): Row => [group]);
+  const [first, ...others] = sorted.filter(isPlain);
+  return first === undefined ? rows : [...rows, [first, ...others]];
+}
+
+function findSkip(sendId: string, groupId: string): SkipStatus | undefined {
+  return progress.value.skips.find(({ id, group }) => id === sendId && group === groupId);
+}
+
+function renderUnattributedCopy({
+  deadLetter,
+  deadLetterNote,
+}: SendProgress): TemplateResult | typeof nothing {
+  if (deadLetter === undefined) return nothing;
+  return html`<div class="group-row">
+    ${icon('warning', 'warn')}
+    <div>${deadLetterNote} ${renderLink(deadLetter, l10n.t('Show copy'))}</div>
+  </div>`;
+}
+
+function renderCopyLink({ state, copy }: MessageProgress): TemplateResult | typeof nothing {
+  if (copy === undefined || state === 'recovered') return nothing;
+  const label = copy.kind === 'deadLetter' ? l10n.t('Show dead letter') : l10n.t('Show copy');
+  return renderLink(copy, label + describeInference(copy, l10n));
+}
+
+function renderLink(position: RecordPosition, label: string): TemplateResult {
+  const open = (): void => openMessage(position.topic, position);
+  return html`<button type="button" class="link" title=${position.topic} @click=${open}>${label}</button>`;
+}
+
+function renderMark(group: MessageProgress): TemplateResult {
+  if (getSeverity(group) === 'warning') return icon('warning', 'warn');
+  return icon(pendingIcons[group.state] ?? 'circle-filled', 'muted');
+}
+
+function renderName({ groupId, program }: MessageProgress, index: number): TemplateResult {
+  return html`${index > 0 ? ', ' : ''}<b>${groupId}</b>${program && ` (${program})`}`;
+}
+
+function renderRow(
   { id, copies }: PublishResult,
-  group: MessageProgress,
+  row: Row,
+  hasCaveat: boolean,
   numbers: NumberFormatter,
 ): TemplateResult {
+  const [group] = row;
   const { text, note } = describeProgress(group, copies === 1, numbers);
-  const program = group.program === undefined ? '' : ` (${group.program})`;
-  const skip = progress.value.skips.find((status) => status.id === id && status.group === group.groupId);
+  const skip = findSkip(id, group.groupId);
+  const slowestMs = Math.max(...row.map(({ elapsedMs }) => elapsedMs));
   return html`<div class="group-row">
-    ${icon(...stateIcons[group.state])}
+    ${renderMark(group)}
     <div>
-      <span title=${group.state === 'committed' ? l10n.t('The time is an upper bound. A commit does not prove that processing succeeded.') : nothing}><b>${group.groupId}</b>${program} ${text}</span>
+      <span title=${group.state === 'committed' ? describeCommitTime(slowestMs, numbers) : nothing}>${row.map(renderName)} ${text}</span>
+      ${hasCaveat ? html`<span class="muted">· ${l10n.t('an error may be only in the log')}</span>` : nothing}
       ${note === '' || skip?.state === 'waiting' ? nothing : html`<p class="muted">${note}</p>`}
       ${skip === undefined ? nothing : html`<p role="status" class=${skip.state === 'waiting' ? '' : 'warn'}>${describeSkip(skip)}</p>`}
+      ${renderCopyLink(group)}
       ${renderSkipButton(id, group, skip)}
     </div>
   </div>`;

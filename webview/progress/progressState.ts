@@ -2,21 +2,15 @@
 
 import type {
   DashboardUpdate,
-  MessageProgress,
   ProgressUpdate,
+  SendProgress,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { clusterLifetime } from '../page/lifetime.ts';
 
 export const progress = clusterLifetime.signal<Omit<ProgressUpdate, 'type'>>({ sends: [], skips: [] });
 
-/** Returns the groups that are in one state with the send's messages. */
-export function listGroups(sendId: string, wanted: MessageProgress['state']): readonly string[] {
-  const groups = progress.value.sends.find(({ id }) => id === sendId)?.groups ?? [];
-  return groups.filter(({ state }) => state === wanted).map(({ groupId }) => groupId);
-}
-
-export function hasDeadLetter(sendId: string): boolean {
-  return progress.value.sends.some(({ id, deadLetterNote }) => id === sendId && deadLetterNote !== undefined);
+export function findSendProgress(sendId: string): SendProgress | undefined {
+  return progress.value.sends.find(({ id }) => id === sendId);
 }
 
 export function receive(message: DashboardUpdate): void {

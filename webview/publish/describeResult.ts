@@ -1,31 +1,24 @@
 /** Describes the result of a send, for the line below the form and for the publish history. */
 import * as l10n from '@vscode/l10n';
 import type { PublishResult } from '../../src/views/dashboard/dashboardProtocol.ts';
+import { summarizeSend } from '../../src/views/dashboard/progress/summarizeSend.ts';
 import type { IconName } from '../controls/icons.ts';
 import type { NumberFormatter } from '../format/format.ts';
-import { hasDeadLetter, listGroups } from '../progress/progressState.ts';
+import { findSendProgress } from '../progress/progressState.ts';
 import { remoteName } from '../state/state.ts';
 
 type PublishError = NonNullable<PublishResult['error']>;
 
-const unprocessedStates = ['waiting', 'missed', 'skipped', 'stuckEarlier', 'stopped'] as const;
-
-/**
- * Returns the colour and icon. A send with retries, warnings, or a stuck or retrying group is a warning, and
- * an unconfirmed (acks=0) or unprocessed send is neutral.
- */
+/** Returns the colour and icon. No send gets a check mark, because a consumer can still have failed. */
 export function getResultStyle(result: PublishResult): {
-  readonly className: 'bad' | 'warn' | 'muted' | 'ok';
+  readonly className: 'bad' | 'warn' | 'muted';
   readonly iconName: IconName;
 } {
   if (result.error !== null) return { className: 'bad', iconName: 'error' };
-  const hasTrouble = describeTrouble(result.id) !== undefined;
+  const hasTrouble = summarize(result)?.severity === 'warning';
   if (result.retries.count > 0 || result.warnings !== undefined || hasTrouble)
     return { className: 'warn', iconName: 'warning' };
-  const unprocessed = unprocessedStates.flatMap((state) => listGroups(result.id, state));
-  return result.acks === '0' || unprocessed.length > 0
-    ? { className: 'muted', iconName: 'send' }
-    : { className: 'ok', iconName: 'pass' };
+  return { className: 'muted', iconName: 'send' };
 }
 
 /** Returns the line below the form. */
@@ -40,12 +33,11 @@ function describeSend(result: PublishResult, numbers: NumberFormatter): string {
   if (result.acks === '0')
     return l10n.t('Messages sent: {0}. With acks=0, delivery is not confirmed.', numbers.count(sent));
   // In a narrow window, the history is below the visible area.
-  const trouble = describeTrouble(result.id);
-  if (trouble !== undefined) return trouble;
+  const summary = summarize(result);
+  if (summary?.severity === 'warning') return l10n.t('Published. {0}', summary.text);
   const success = describeSuccess(result, sent, numbers);
   const line = result.retries.count === 0 ? success : `${success}, ${describeRetries(result, numbers)}`;
-  const committed = listGroups(result.id, 'committed');
-  return committed.length === 0 ? line : l10n.t('{0}. Committed by {1}', line, committed.join(', '));
+  return summary?.severity === 'neutral' ? `${line}. ${summary.text}` : line;
 }
 
 function describeFailure(result: PublishResult, error: PublishError, numbers: NumberFormatter): string {
@@ -74,23 +66,9 @@ function describeOutcomes(result: PublishResult, numbers: NumberFormatter): stri
   );
 }
 
-function describeTrouble(sendId: string): string | undefined {
-  const stuck = listGroups(sendId, 'stuck').join(', ');
-  if (stuck !== '') return l10n.t('Published, but {0} may be stuck. See the publish history.', stuck);
-  const interrupted = listGroups(sendId, 'interrupted').join(', ');
-  if (interrupted !== '')
-    return l10n.t('Published, but {0} stopped before it committed. See the publish history.', interrupted);
-  const uncertain = listGroups(sendId, 'uncertain').join(', ');
-  if (uncertain !== '' && listGroups(sendId, 'forwarded').length === 0)
-    return l10n.t('Published, but {0} may have failed. See the publish history.', uncertain);
-  if (hasDeadLetter(sendId))
-    return l10n.t('Published, but a consumer could not process a message. See the publish history.');
-  const retried = listGroups(sendId, 'retried').join(', ');
-  if (retried !== '')
-    return l10n.t('Published, but {0} may have dropped a message. See the publish history.', retried);
-  const repeated = listGroups(sendId, 'repeated').join(', ');
-  if (repeated === '') return undefined;
-  return l10n.t('Published, but {0} received a message more than once. See the publish history.', repeated);
+function summarize({ id, copies }: PublishResult): ReturnType<typeof summarizeSend> {
+  const send = findSendProgress(id);
+  return send && summarizeSend(send, copies === 1, l10n);
 }
 
 /** Omits the name of an error that comes from Eddy's own client, because it is not a Kafka error. */

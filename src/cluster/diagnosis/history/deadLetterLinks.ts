@@ -25,6 +25,8 @@ export interface DeadLetterLink extends TopicPartition {
   readonly inferredFrom?: LinkEvidence | undefined;
 }
 
+export const maxLinksPerMessage = 10;
+
 /** Only an Eddy cluster reports the links. */
 export interface DeadLetterLinks {
   /** The copies of this message, dead letters first. A message with a copy is exceptional. */

@@ -61,6 +61,8 @@ export class DeliveryLog {
   repeats: Repeat[] = [];
   /** The offsets that a forward offset reset has passed. After a backward one, they can exceed the commit. */
   skips: OffsetSpan[] = [];
+  /** The overdue offsets that only the commit of a later message has passed. */
+  passedOver: OffsetSpan[] = [];
   committed: number | undefined;
   /** The lowest offset that the group has fetched or committed. */
   origin = Number.POSITIVE_INFINITY;
@@ -78,7 +80,13 @@ export class DeliveryLog {
   }
 
   get spanCount(): number {
-    return this.received.length + this.commits.length + this.repeats.length + this.skips.length;
+    return (
+      this.received.length +
+      this.commits.length +
+      this.repeats.length +
+      this.skips.length +
+      this.passedOver.length
+    );
   }
 
   /** The offset after the highest delivered one. */
@@ -109,6 +117,7 @@ export class DeliveryLog {
     if (next > previous) this.#append(this.commits, previous, next, at);
     if (next >= previous) return;
     replaceSpan(this.commits, { start: next, end: Number.POSITIVE_INFINITY });
+    replaceSpan(this.passedOver, { start: next, end: Number.POSITIVE_INFINITY });
     this.awaitedFrom = next;
   }
 
@@ -125,6 +134,10 @@ export class DeliveryLog {
     // A fetch that was already waiting can complete after the reset.
     if (start > Math.max(rewound.start, this.committed ?? start)) return;
     this.#rewound = end < rewound.end ? { start: end, end: rewound.end } : undefined;
+  }
+
+  addPassedOver(span: OffsetSpan): void {
+    this.#put(this.passedOver, span);
   }
 
   addSkip(start: number, end: number): void {
@@ -210,7 +223,9 @@ export class DeliveryLog {
     this.received = joinOldSpans(this.received, maxSpans);
     this.commits = joinOldSpans(this.commits, maxSpans).slice(-maxSpans);
     const start = Math.max(
-      ...[this.received, this.repeats, this.skips].map((spans) => spans.at(-maxSpans - 1)?.end ?? 0),
+      ...[this.received, this.repeats, this.skips, this.passedOver].map(
+        (spans) => spans.at(-maxSpans - 1)?.end ?? 0,
+      ),
     );
     if (start === 0) return;
     this.knownFrom = Math.max(this.knownFrom, start);
@@ -222,6 +237,7 @@ export class DeliveryLog {
     this.commits = clipSpans(this.commits, range);
     this.repeats = clipSpans(this.repeats, range);
     this.skips = clipSpans(this.skips, range);
+    this.passedOver = clipSpans(this.passedOver, range);
   }
 
   #append(spans: TimedSpan[], start: number, end: number, at: number): void {

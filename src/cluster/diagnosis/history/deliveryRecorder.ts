@@ -14,6 +14,7 @@ import {
   type Release,
 } from './classifyRelease.ts';
 import { type DeliveryLog, historyResolutionMs, type Repeat, type RepeatKind } from './deliveryLog.ts';
+import { findPassedOver, type TimedOffset } from './findPassedOver.ts';
 import { type Claim, explainHandover } from './handovers.ts';
 import type { RepeatReason } from './messageHistory.ts';
 import type { Reader } from './reader.ts';
@@ -62,6 +63,7 @@ export class DeliveryRecorder {
   /** The highest commit since the consumer last moved back. */
   #passedUntil = 0;
   #wasRewound = false;
+  #overdue: TimedOffset | undefined;
   /** The client IDs that have committed without being the reader. Once it is full, any client may have. */
   #otherCommitterIds: readonly string[] = [];
 
@@ -117,6 +119,11 @@ export class DeliveryRecorder {
     this.log.origin = Math.min(this.log.origin, claim.offset ?? this.log.origin);
   }
 
+  /** Records that the commit of a received message is overdue. */
+  markOverdue(offset: number, at: number): void {
+    if (offset >= (this.log.committed ?? 0)) this.#overdue ??= { offset, at };
+  }
+
   addCommit(offset: number | undefined, at: number): void {
     const next = offset ?? 0;
     const previous = this.log.committed ?? 0;
@@ -125,6 +132,8 @@ export class DeliveryRecorder {
     if (isReset) this.log.addSkip(Math.max(previous, this.#passedUntil), next);
     else this.log.removeSkips(previous, next);
     if (isReset && next < previous) this.log.startReplay(next);
+    if (isReset || next < previous) this.#overdue = undefined;
+    this.#settleOverdue({ offset: next, at });
     this.#requestedReset = undefined;
     this.#handledUntil = 0;
     this.#committedAt = at;
@@ -163,6 +172,13 @@ export class DeliveryRecorder {
     if (from <= (this.log.committed ?? from)) this.#wasRewound = false;
     this.activeAt = at;
     return seek;
+  }
+
+  #settleOverdue(commit: TimedOffset): void {
+    if (this.#overdue === undefined || commit.offset <= this.#overdue.offset) return;
+    const span = findPassedOver(this.log, this.#overdue, commit, this.#receiver?.client.family);
+    if (span !== undefined) this.log.addPassedOver(span);
+    this.#overdue = undefined;
   }
 
   #takeClaim(reader: Reader, hasMovedBack: boolean): RepeatReason | undefined {

@@ -59,6 +59,7 @@ export function describeDelivery(delivery: GroupDelivery, l10n: ProgressLocalize
   if (repeat?.reason === 'seek' && delivery.count === 2 && repeat.failedBroker === undefined)
     sentences.push(l10n.t('A single seek can also follow a pause, or the failure of an earlier message.'));
   if (committedAt !== undefined) sentences.push(l10n.t('Committed past it at {0}.', l10n.time(committedAt)));
+  if (delivery.wasPassedOver) sentences.push(l10n.t('That commit was for a later message.'));
   if (gap !== undefined) sentences.push(describeHistoryGap(gap, l10n));
   return sentences.join(' ');
 }

@@ -144,7 +144,7 @@ export class GroupRecord {
       if (this.#findLog(span.start) !== 'ambiguous') spans.push(span);
       else completeFrom = Math.max(completeFrom, span.end);
     }
-    return { spans: [...spans, ...listGaps(received, passed)], completeFrom };
+    return { spans: [...spans, ...this.#own.log.passedOver, ...listGaps(received, passed)], completeFrom };
   }
 
   /** A consumer that stores its own position reads no offset, so its fetches have no group. */
@@ -181,7 +181,7 @@ export class GroupRecord {
     const isSkipped = isCommitted && findSpan(this.#own?.log.skips ?? [], offset) !== undefined;
     const committedState = isSkipped ? 'skipped' : 'committed';
     const uncommittedState = log.isAwaited(offset) ? 'waiting' : 'received';
-    return {
+    const delivery: GroupDelivery = {
       group: this.#group.groupId,
       state: isCommitted ? committedState : uncommittedState,
       count: repeat?.count ?? 1,
@@ -190,6 +190,8 @@ export class GroupRecord {
       repeat: repeat && this.#toRepeatedDelivery(repeat, log),
       isExceptional: isSkipped || (repeat !== undefined && this.#isExceptional(repeat, log)),
     };
+    if (findSpan(log.passedOver, offset) === undefined) return delivery;
+    return { ...delivery, wasPassedOver: true, isExceptional: true };
   }
 
   #isExceptional(repeat: Repeat, log: DeliveryLog): boolean {

@@ -54,7 +54,7 @@ export interface RepeatedDelivery {
   /** True if the consumer has also moved back in another partition, whose message can be the failing one. */
   readonly isShared?: true | undefined;
   /** The group's coordinator, if its failure explains all repeats of the message. */
-  readonly failedBroker?: number;
+  readonly failedBroker?: number | undefined;
 }
 
 /** Times are in milliseconds since the epoch. */
@@ -77,6 +77,16 @@ export interface GroupDelivery {
    */
   readonly isExceptional: boolean;
   readonly gap?: HistoryGap | undefined;
+  /** True if its commit was overdue, and then came only with a later message. */
+  readonly wasPassedOver?: true;
+  /** The copies that this group has published after a failure. */
+  readonly copies?: readonly GroupCopy[];
+}
+
+export interface GroupCopy {
+  readonly link: DeadLetterLink;
+  /** The delivery of a retry copy to the group that retries it, if that is known. */
+  readonly retry?: GroupDelivery | undefined;
 }
 
 /** The offsets from `start` up to, but not including, `end`. */
@@ -99,13 +109,3 @@ export interface PartitionExceptions extends PartitionSpans {
 
 /** The limit of the offsets in one `readHistory` request. */
 export const maxHistoryOffsets = 1_000;
-
-/** If a copy does not name its group, the group is known only if no other can have received the message. */
-export function listFailedGroups(
-  copies: readonly DeadLetterLink[],
-  deliveries: readonly GroupDelivery[],
-): readonly string[] {
-  const [receiver, other] = deliveries.filter(({ count }) => count !== 0);
-  const onlyReceiver = other === undefined && receiver?.count !== undefined ? receiver.group : undefined;
-  return copies.flatMap(({ group }) => group ?? onlyReceiver ?? []);
-}

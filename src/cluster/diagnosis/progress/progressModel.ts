@@ -227,6 +227,11 @@ export class ProgressModel {
     for (const { view, measurement } of measurements) {
       const verdict = judgePause(membership, view, judgeMembers(membership, view, measurement));
       recordVerdict(view.history, verdict);
+      if (verdict.status === 'not-committing' && verdict.fact?.type === 'received')
+        this.deliveries
+          .find(view.history)
+          ?.recorders.get(group.groupId)
+          ?.markOverdue(verdict.fact.offset, source.now);
       if (isUnsubscribed(verdict)) {
         view.history.consumer = undefined;
         if (view.history.committed === undefined) continue;

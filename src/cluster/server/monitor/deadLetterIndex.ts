@@ -23,7 +23,11 @@ import type { Log } from '../../broker/log/log.ts';
 import type { LogSegment } from '../../broker/log/segment.ts';
 import type { Partition } from '../../broker/replica/partition.ts';
 import { formatPartition } from '../../diagnosis/clusterState.ts';
-import type { DeadLetterLink, DeadLetterLinks } from '../../diagnosis/history/deadLetterLinks.ts';
+import {
+  type DeadLetterLink,
+  type DeadLetterLinks,
+  maxLinksPerMessage,
+} from '../../diagnosis/history/deadLetterLinks.ts';
 import type { MessagePosition } from '../control.ts';
 import { type Match, OriginalFinder, type ProcessingCheck } from './originalFinder.ts';
 import { pairInOrder } from './pairInOrder.ts';
@@ -74,7 +78,6 @@ export const maxDeadLetters = 5_000;
 /** A letter with more text counts as several, so that the index stays below 5 MiB. */
 const charactersPerLetter = 300;
 const possibleOriginalsPerLetter = 10;
-const maxLinksPerMessage = 10;
 /** The scan runs on the brokers' thread. The next request continues it. */
 const maxBytesPerRequest = 64 * 1024 * 1024;
 const maxFileBytesPerRequest = 32 * 1024 * 1024;

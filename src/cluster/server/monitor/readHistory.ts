@@ -3,8 +3,8 @@
 import type { TopicPartition } from '../../../base/topicPartition.ts';
 import { type ClusterInspector, isMessageBatch } from '../../broker/clusterInspector.ts';
 import type { Partition } from '../../broker/replica/partition.ts';
-import type { GroupState } from '../../diagnosis/clusterState.ts';
-import type { DeadLetterLinks } from '../../diagnosis/history/deadLetterLinks.ts';
+import { formatPartition, type GroupState } from '../../diagnosis/clusterState.ts';
+import { attributeCopies, type CopySource } from '../../diagnosis/history/attributeCopies.ts';
 import {
   type GroupRecord,
   listGroupRecords,
@@ -12,7 +12,6 @@ import {
 } from '../../diagnosis/history/groupRecord.ts';
 import {
   type GroupDelivery,
-  listFailedGroups,
   type MessageHistory,
   type MessagePublisher,
   maxHistoryOffsets,
@@ -61,6 +60,7 @@ export function readHistory(
     const standalone = clients.listReaders(partition.topic);
     const leader = inspector.findLeader(partition);
     const stuck = listStuck(source, partition);
+    const copySource = createCopySource(source, partition, deadLetters, clients);
     const offsets = spans.flatMap(({ start, end }) =>
       Array.from({ length: end - start }, (_, index) => start + index),
     );
@@ -79,7 +79,7 @@ export function readHistory(
       const links = deadLetters.findLinks(position);
       const history = {
         ...clients.findPublisher(position),
-        deliveries: markFailedGroups(found, links),
+        deliveries: attributeCopies(found, links.deadLetters ?? [], copySource),
         ...links,
       };
       const readers = standalone.flatMap(
@@ -151,18 +151,27 @@ function listStuck({ stuck, deliveries }: HistorySource, name: TopicPartition): 
   });
 }
 
-function markFailedGroups(
-  deliveries: readonly GroupDelivery[],
-  { deadLetters }: DeadLetterLinks,
-): readonly GroupDelivery[] {
-  if (deadLetters === undefined) return deliveries;
-  const failed = listFailedGroups(deadLetters, deliveries);
-  return deliveries.map((delivery) => {
-    if (!failed.includes(delivery.group)) return delivery;
-    // The copy proves that this message has failed.
-    const repeat = delivery.repeat && { ...delivery.repeat, isShared: undefined };
-    return { ...delivery, repeat, isExceptional: true };
-  });
+function createCopySource(
+  source: HistorySource,
+  original: TopicPartition,
+  deadLetters: DeadLetterView,
+  clients: ClientLookup,
+): CopySource {
+  const recorders = source.deliveries.find(original)?.recorders;
+  const recordsByPartition = new Map<string, readonly GroupRecord[]>();
+  return {
+    findWriter: (copy) => clients.findPublisher(copy).publisherProcess,
+    findConsumer: (groupId) => recorders?.get(groupId)?.reader?.connection.processState?.process,
+    listCopies: (copy) => deadLetters.findLinks(copy).deadLetters ?? [],
+    listDeliveries(copy) {
+      const name = formatPartition(copy);
+      const records = recordsByPartition.get(name) ?? listGroupRecords(copy, source, source.groups);
+      recordsByPartition.set(name, records);
+      return records
+        .flatMap((record) => record.read(copy.offset, false) ?? [])
+        .map((delivery) => toWallClock(delivery, source.clock));
+    },
+  };
 }
 
 /** Spring seeks to the next message after it has forwarded one, also if it has not retried that one. */

@@ -6,19 +6,21 @@ import type { GroupDetail, PartitionOffset } from '../../../client/model.ts';
 import { isSamePartition } from '../../../cluster/diagnosis/clusterState.ts';
 import { historyResolutionMs } from '../../../cluster/diagnosis/history/deliveryLog.ts';
 import {
+  describeDeadLetterLink,
   describeDelivery,
   describeDeliveryState,
   describeInference,
 } from '../../../cluster/diagnosis/history/describeDelivery.ts';
 import {
-  type GroupDelivery,
-  listFailedGroups,
-  type MessageHistory,
-} from '../../../cluster/diagnosis/history/messageHistory.ts';
+  compareOutcomes,
+  judgeOutcome,
+  type Outcome,
+} from '../../../cluster/diagnosis/history/judgeOutcome.ts';
+import type { GroupDelivery, MessageHistory } from '../../../cluster/diagnosis/history/messageHistory.ts';
 import { describeNote } from '../../../cluster/diagnosis/progress/describeProgress.ts';
 import { findIdleReason, type ProgressFact } from '../../../cluster/diagnosis/progress/groupProgress.ts';
 import { isConnectSink, isStreamsApplication } from '../../../cluster/diagnosis/progress/judgePartition.ts';
-import type { MessageProgress } from './progressProtocol.ts';
+import type { MessageProgress, SendProgress } from './progressProtocol.ts';
 
 /** The messages of one send. */
 export interface PublishedMessages {
@@ -49,7 +51,7 @@ interface SampledDelivery extends SampledMessage {
 }
 
 type SentRange = ReturnType<typeof listRanges>[number];
-type Outcome = Pick<MessageProgress, 'state' | 'next'> & { readonly fact?: ProgressFact | undefined };
+type Wait = Pick<MessageProgress, 'state' | 'next'> & { readonly fact?: ProgressFact | undefined };
 
 export function followMessages(
   group: GroupDetail,
@@ -61,50 +63,66 @@ export function followMessages(
   const final = previous !== undefined && isFinal(previous) ? previous : undefined;
   const ranges = listRanges(group, messages, deliveries);
   const pending = ranges.filter((range) => !hasPassed(group, range));
-  // The result remains after an offset reset, and after the history has discarded the messages.
-  if (final !== undefined && (pending.length > 0 || deliveries.length === 0)) return final;
+  const outcome = judgeSamples(group.groupId, samples, l10n);
+  // The result remains after an offset reset, and after the cluster has discarded its evidence.
+  const hasEvidence = deliveries.length > 0 || outcome.copy !== undefined;
+  if (final !== undefined && (pending.length > 0 || !hasEvidence)) return final;
+  if (final?.state === 'forwarded' && !samples.some(({ history }) => hasCopyIn(history, final.copy?.topic)))
+    return final;
   const common = { groupId: group.groupId, kind: getKind(group), elapsedMs: now - messages.at };
   if (pending.length > 0) {
     const blocking = findBlockingSent(group, pending, previous);
     const { state, next, fact } = describeWait(group, pending, blocking);
+    const hasFailed = outcome.state === 'forwarded' || outcome.state === 'retrying';
+    if (hasFailed && state === 'waiting') return { ...common, ...outcome, isUncommitted: true };
     const note = describeNote({ fact }, l10n) ?? '';
     const isInterrupted = state === 'stopped' && hasReachedMessages(previous, deliveries);
-    return { ...common, state: isInterrupted ? 'interrupted' : state, next, blocking, note };
+    return {
+      ...common,
+      state: isInterrupted ? 'interrupted' : state,
+      copy: outcome.copy,
+      next,
+      blocking,
+      note,
+    };
   }
   const recordedMs =
     Math.max(...ranges.map(({ lastDelivery }) => lastDelivery?.committedAt ?? now)) - messages.at;
   const observedMs = final?.elapsedMs ?? common.elapsedMs;
   // The broker's clock can differ from this one, and it records one time for commits that are close together.
   const elapsedMs = recordedMs > 0 ? Math.min(recordedMs + historyResolutionMs, observedMs) : observedMs;
-  return { ...common, elapsedMs, ...describePassed(group.groupId, samples, l10n) };
+  return { ...common, elapsedMs, ...outcome };
 }
 
-/** Describes the latest dead letter of the messages, or else their latest copy in a retry topic. */
-export function describeCopy(
+/** Describes the latest dead letter that belongs to none of the groups, or else the latest such retry copy. */
+export function describeUnattributedCopy(
   samples: readonly SampledMessage[],
+  groupIds: readonly string[],
   l10n: FormattingLocalizer,
-): string | undefined {
-  const copies = samples.flatMap((sample) =>
-    (sample.history.deadLetters ?? []).map((link) => ({ ...sample, link })),
-  );
-  const copy = copies.findLast(({ link }) => link.kind === 'deadLetter') ?? copies.at(-1);
-  if (copy === undefined) {
-    const [possible] = samples.flatMap(({ history }) => history.possibleDeadLetter ?? []);
-    return possible && l10n.t('This message or another one was forwarded to {0}.', possible.topic);
+): Pick<SendProgress, 'deadLetter' | 'deadLetterNote'> {
+  const links = samples.flatMap(({ history: { deliveries, deadLetters = [] } }) => {
+    const attributed = deliveries
+      .filter(({ group }) => groupIds.includes(group))
+      .flatMap(({ copies = [] }) => copies.map(({ link }) => formatPosition(link)));
+    return deadLetters.filter((link) => !attributed.includes(formatPosition(link)));
+  });
+  const link = links.findLast(({ kind }) => kind === 'deadLetter') ?? links.at(-1);
+  if (link !== undefined) {
+    const label = describeDeadLetterLink(link, l10n);
+    const text = l10n.t('{0}: {1}', label, link.reason ?? link.topic);
+    return { deadLetter: link, deadLetterNote: text + describeInference(link, l10n) };
   }
-  const { offset, partition, link } = copy;
-  const target = link.topic + describeInference(link, l10n);
-  const sentence = l10n.t('Offset {0} of partition {1} was forwarded to {2}.', offset, partition, target);
-  const latest = link.reason === undefined ? sentence : `${sentence} ${link.reason}`;
-  // The samples can repeat a message, and they cover only a part of a large send.
-  const count = new Set(copies.map((message) => `${message.partition}:${message.offset}`)).size;
-  if (count === 1) return latest;
-  return `${l10n.t('At least {0} messages were forwarded.', count)} ${latest}`;
+  const [deadLetter] = samples.flatMap(({ history }) => history.possibleDeadLetter ?? []);
+  if (deadLetter === undefined) return {};
+  return {
+    deadLetter,
+    deadLetterNote: l10n.t('This message or another one was forwarded to {0}.', deadLetter.topic),
+  };
 }
 
 /** Returns true if the group is past the messages. */
-export function isFinal({ state }: MessageProgress): boolean {
-  return !['waiting', 'stopped', 'interrupted', 'stuck', 'stuckEarlier'].includes(state);
+export function isFinal({ state, isUncommitted }: MessageProgress): boolean {
+  return !isUncommitted && !['waiting', 'stopped', 'interrupted', 'stuck', 'stuckEarlier'].includes(state);
 }
 
 /** Returns the deliveries to the group that the cluster has recorded. */
@@ -144,52 +162,66 @@ function hasPassed(group: GroupDetail, range: SentRange): boolean {
   return (findCommittedOffset(group, range) ?? 0) > range.last;
 }
 
-/** Describes the most serious exception among the messages. */
-function describePassed(
+/** Returns the most serious outcome among the messages that the group has passed or forwarded. */
+function judgeSamples(
   groupId: string,
   samples: readonly SampledMessage[],
   l10n: FormattingLocalizer,
-): Pick<MessageProgress, 'state' | 'note'> {
-  if (samples.some(({ history }) => hasForwarded(groupId, history))) return { state: 'forwarded', note: '' };
-  const deliveries = listDeliveries(groupId, samples);
-  for (const state of ['skipped', 'retried', 'repeated', 'missed'] as const) {
-    const sample = deliveries.findLast((item) => classify(item) === state);
-    if (sample === undefined) continue;
-    const { offset, partition, delivery } = sample;
-    const summary = l10n.t(
-      'Offset {0} of partition {1}: {2}.',
-      offset,
-      partition,
-      describeDeliveryState(delivery, l10n),
-    );
-    return { state, note: `${summary} ${describeDelivery(delivery, l10n)}`.trimEnd() };
-  }
-  if (samples.some(({ history }) => hasUnattributedCopy(history))) return { state: 'uncertain', note: '' };
-  const hasGap = samples.some(({ history }) => history.hasDeadLetterGap);
-  const note = hasGap ? l10n.t('Not all dead letters were searched for this message.') : '';
-  return { state: 'committed', note };
+): Outcome & Pick<MessageProgress, 'note'> {
+  // The samples can repeat a message, and they cover only a part of a large send.
+  const messages = [...new Map(samples.map((sample) => [formatPosition(sample), sample])).values()];
+  const judged = messages
+    .flatMap((sample) => {
+      const delivery = sample.history.deliveries.find(({ group }) => group === groupId);
+      return delivery === undefined ? [] : { ...sample, delivery, outcome: judgeOutcome(delivery) };
+    })
+    .filter(({ outcome }) => outcome.state !== 'waiting' && outcome.state !== 'stuck');
+  const [worst] = judged.reverse().sort((a, b) => compareOutcomes(a.outcome, b.outcome));
+  const outcome = worst?.outcome ?? { state: 'committed' };
+  const notes: string[] = [];
+  if (worst !== undefined && outcome.copy === undefined)
+    notes.push(explainDelivery(worst, messages.length === 1, l10n));
+  const failedCount = judged.filter((message) => message.outcome.state === 'forwarded').length;
+  if (failedCount > 0 && messages.length > 1)
+    notes.push(l10n.t('Failed messages: at least {0}.', failedCount));
+  if (failedCount === 0 && samples.some(({ history }) => history.hasDeadLetterGap))
+    notes.push(l10n.t('Not all dead letters were searched for this message.'));
+  return { ...outcome, note: notes.join(' ').trim() };
 }
 
-function hasForwarded(groupId: string, { deadLetters = [], deliveries }: MessageHistory): boolean {
-  return listFailedGroups(deadLetters, deliveries).includes(groupId);
+function explainDelivery(
+  { offset, partition, delivery }: SampledDelivery,
+  isOnlyMessage: boolean,
+  l10n: FormattingLocalizer,
+): string {
+  const { isExceptional, state, repeat } = delivery;
+  const isOrdinary = !isExceptional && state === 'committed' && repeat?.failedBroker === undefined;
+  if (isOrdinary || (isOnlyMessage && repeat === undefined)) return '';
+  const summary = l10n.t(
+    'Offset {0} of partition {1}: {2}.',
+    offset,
+    partition,
+    describeDeliveryState(delivery, l10n),
+  );
+  return `${summary} ${describeDelivery({ ...delivery, receivedAt: undefined }, l10n)}`;
 }
 
-function hasUnattributedCopy({ deadLetters = [], possibleDeadLetter }: MessageHistory): boolean {
-  return possibleDeadLetter !== undefined || deadLetters.some(({ group }) => group === undefined);
+function hasCopyIn(
+  { deadLetters = [], possibleDeadLetter }: MessageHistory,
+  topic: string | undefined,
+): boolean {
+  return [...deadLetters, possibleDeadLetter].some((copy) => copy !== undefined && copy.topic === topic);
 }
 
-function classify({ delivery }: SampledDelivery): MessageProgress['state'] {
-  const { state, count, isExceptional, repeat } = delivery;
-  if (state === 'skipped') return count === 0 ? 'missed' : 'skipped';
-  if (!isExceptional || repeat === undefined) return 'committed';
-  return repeat.reason === 'seek' ? 'retried' : 'repeated';
+function formatPosition({ topic, partition, offset }: PartitionOffset): string {
+  return `${topic} ${partition} ${offset}`;
 }
 
 function describeWait(
   group: GroupDetail,
   pending: readonly SentRange[],
   blocking: PartitionOffset | undefined,
-): Outcome {
+): Wait {
   const suspects = pending.filter((range) => blocking === undefined || isSamePartition(range, blocking));
   for (const { topic, partition, first, last, progress } of suspects) {
     if (progress?.status !== 'retrying' && progress?.status !== 'not-committing') continue;

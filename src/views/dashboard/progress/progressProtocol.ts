@@ -2,6 +2,7 @@
 
 import type { SkipOutcome } from '../../../client/groups/skipMessage.ts';
 import type { PartitionOffset } from '../../../client/model.ts';
+import type { Outcome } from '../../../cluster/diagnosis/history/judgeOutcome.ts';
 import { type Infer, request, resourceName } from '../requestSchema.ts';
 
 export interface SendProgress {
@@ -9,39 +10,23 @@ export interface SendProgress {
   readonly groups: readonly MessageProgress[];
   /** The number of further groups that read the topic and are not followed. */
   readonly omittedGroups: number;
-  /** Names a dead letter of the messages. Its headers do not always name the group that failed. */
+  /** Describes a dead letter or a retry copy that belongs to none of `groups`. */
   readonly deadLetterNote?: string | undefined;
+  /** The position of that copy. */
+  readonly deadLetter?: PartitionOffset | undefined;
   /** False after the time limit. The groups then show their last observed state. */
   readonly isFollowed: boolean;
 }
 
 /** The progress of one group with the messages of one send. */
-export interface MessageProgress {
+export interface MessageProgress extends Outcome {
   readonly groupId: string;
   /** The name of the group's program, if it differs from the group ID. */
   readonly program?: string;
   /** Determines the normal commit interval, and whether the group commits offsets at all. */
   readonly kind: 'consumer' | 'streams' | 'sink' | 'share';
-  /**
-   * `retried` has committed a message after seeking back to it, and `repeated` after receiving it again for
-   * another reason. `missed` is past a message without having received it. `stuck` is on one of the messages,
-   * and `stuckEarlier` is on a message before them. `forwarded` has published a dead letter or a retry.
-   * `interrupted` has stopped after it reached one of the messages, and before it committed them.
-   * `uncertain` has committed a message, and a dead letter can belong to this group and message or to others.
-   */
-  readonly state:
-    | 'committed'
-    | 'retried'
-    | 'repeated'
-    | 'forwarded'
-    | 'uncertain'
-    | 'skipped'
-    | 'missed'
-    | 'waiting'
-    | 'stopped'
-    | 'interrupted'
-    | 'stuck'
-    | 'stuckEarlier';
+  /** True if the group has published a copy, and has not committed all messages yet. */
+  readonly isUncommitted?: boolean;
   /**
    * The time from the acknowledgement to the observation of this state. Kafka does not report the time of a
    * commit, so for `committed` it is an upper bound.

@@ -11,7 +11,7 @@ import type { GroupDetail, PartitionOffset } from '../../../client/model.ts';
 import type { PolledGroup } from '../../../services/clusters/live/clusterSnapshot.ts';
 import { findAckHint, type ListenerSource } from '../../../services/project/findAckHint.ts';
 import {
-  describeCopy,
+  describeUnattributedCopy,
   followMessages,
   isFinal,
   type PublishedMessages,
@@ -57,7 +57,7 @@ export class SendTracker {
         id,
         groups: [...send.groups.values()],
         omittedGroups: send.omittedGroups,
-        deadLetterNote: describeCopy(send.samples, this.#host.l10n),
+        ...describeUnattributedCopy(send.samples, [...send.groups.keys()], this.#host.l10n),
         isFollowed: this.#isFollowed(send),
       }));
   }

@@ -163,7 +163,7 @@ describe('publish result descriptions', () => {
     );
     assert.deepEqual(
       [getResultStyle(single).className, getResultStyle(retried).className, getResultStyle(failed).className],
-      ['ok', 'warn', 'bad'],
+      ['muted', 'warn', 'bad'],
     );
   });
 
@@ -214,15 +214,15 @@ describe('the result of a send that a group has not clearly processed', () => {
     assert.deepEqual(classNames, ['muted', 'muted', 'muted', 'warn']);
   });
 
-  it('claims neither a success nor a failure if the dead letter can belong to another message', () => {
+  it('warns about a dead letter that belongs to no group', () => {
     const send = sends.find(({ error, copies }) => error === null && copies === 1);
     assert.ok(send);
     const groups = [
-      { groupId: 'stock', kind: 'consumer', state: 'uncertain', elapsedMs: 1, note: '' },
+      { groupId: 'stock', kind: 'consumer', state: 'committed', elapsedMs: 1, note: '' },
     ] as const;
     const followed = { id: send.id, groups, omittedGroups: 0, isFollowed: true, deadLetterNote: 'note' };
     progress.value = { sends: [followed], skips: [] };
-    assert.match(describePublishResult(send, new NumberFormatter('en')), /stock may have failed/);
+    assert.match(describePublishResult(send, new NumberFormatter('en')), /^Published\. note$/);
     assert.equal(getResultStyle(send).className, 'warn');
   });
 });

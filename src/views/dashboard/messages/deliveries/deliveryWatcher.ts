@@ -7,6 +7,7 @@ import { toRanges } from '../../../../client/consume/partitionSpans.ts';
 import { readsTopic } from '../../../../client/groups/groupsOfTopic.ts';
 import { HistoryReader } from '../../../../client/history/historyReader.ts';
 import type { GroupDetail, PartitionOffsets } from '../../../../client/model.ts';
+import { compareOutcomes, judgeOutcome } from '../../../../cluster/diagnosis/history/judgeOutcome.ts';
 import type { ServiceNames } from '../../../../services/flow/serviceNames.ts';
 import type { ServiceNameReader } from '../../flow/serviceNameReader.ts';
 import type { DashboardFrame } from '../../viewSession.ts';
@@ -119,7 +120,9 @@ async function readShown(
   const histories = await reader.readHistories(positions);
   return positions.map(({ topic, partition, offset }, index) => {
     const history = histories[index] as MessageHistory;
-    const deliveries = history.deliveries.toSorted((a, b) => rank(a) - rank(b)).slice(0, maxGroups);
+    const deliveries = history.deliveries
+      .toSorted((a, b) => rank(a) - rank(b) || compareOutcomes(judgeOutcome(a), judgeOutcome(b)))
+      .slice(0, maxGroups);
     const omittedGroups = history.deliveries.length - deliveries.length;
     return { topic, partition, offset, history: { ...history, deliveries }, omittedGroups };
   });

@@ -7,6 +7,7 @@ import type {
 import type { PartitionProgress } from '../../../../../src/cluster/diagnosis/progress/groupProgress.ts';
 import type { HistorySource } from '../../../../../src/views/dashboard/progress/sampleSends.ts';
 import { SendTracker } from '../../../../../src/views/dashboard/progress/sendTracker.ts';
+import { summarizeSend } from '../../../../../src/views/dashboard/progress/summarizeSend.ts';
 import { FakeGroupService, topic } from '../../../client/groups/fakeGroupService.ts';
 import { withProgress } from '../withProgress.ts';
 
@@ -216,51 +217,45 @@ describe('SendTracker with the history of an Eddy cluster', () => {
     recordDelivery({ ...committed, count: undefined, gap: 'beyondHistory' });
     assert.equal((await progressAt(2))[0], 'retried');
   });
+});
 
-  it('counts each forwarded message of a send once', async () => {
-    const link = {
-      topic: 'dlt',
-      partition: 0,
-      offset: 0,
-      kind: 'deadLetter',
-      group: 'stock',
-      reason: 'No stock',
-    } as const;
+describe('SendTracker with dead letters', () => {
+  const link = {
+    topic: 'dlt',
+    partition: 0,
+    offset: 0,
+    kind: 'deadLetter',
+    group: undefined,
+    reason: 'No stock',
+  } as const;
+  const failed: GroupDelivery = { ...committed, isExceptional: true, copies: [{ link }] };
+  const failure = { deliveries: [failed], deadLetters: [link] };
+  const summarize = () => summarizeSend(tracker.progress[0] ?? assert.fail(), true, englishFormatter);
+  beforeEach(createTracker);
+
+  it('counts each failed message of a send once', async () => {
     tracker.add('send', { ...messages, partitions: [{ partition: 0, first: 2, last: 5 }] });
-    recorded = new Map([[5, { deadLetters: [link, { ...link, offset: 1 }] }]]);
-    await progressAt(1);
-    assert.match(tracker.progress[0]?.deadLetterNote ?? '', /^Offset 5 /);
-    recorded.set(4, { deadLetters: [link] });
-    await progressAt(2);
-    assert.match(tracker.progress[0]?.deadLetterNote ?? '', /^At least 2 messages were forwarded\. Offset/);
+    recorded = new Map([4, 5].map((offset) => [offset, failure]));
+    assert.equal((await progressAt(1))[3], 'Failed messages: at least 2.');
   });
 
-  it('reports a dead letter, and attributes it to the group that it names or to the only receiver', async () => {
-    const link = {
-      topic: 'orders-dlt',
-      partition: 0,
-      offset: 0,
-      kind: 'deadLetter',
-      reason: 'No stock',
-    } as const;
-    recorded = new Map([[2, { deadLetters: [{ ...link, group: undefined }] }]]);
-    assert.equal((await progressAt(1))[0], 'forwarded');
-    assert.match(tracker.progress[0]?.deadLetterNote ?? '', /forwarded to orders-dlt\. No stock/);
-    const deliveries = [committed, { ...committed, group: 'audit' }];
-    for (const [group, state] of [
-      ['stock', 'forwarded'],
-      ['audit', 'committed'],
-      [undefined, 'uncertain'],
-    ]) {
-      recorded.set(2, { deliveries, deadLetters: [{ ...link, group }] });
-      assert.equal((await progressAt(2))[0], state);
+  it('reports a failure before its commit, and after the dead letter was deleted', async () => {
+    const uncommitted = { ...failure, deliveries: [{ ...failed, state: 'received' }] } as const;
+    for (const evidence of [uncommitted, failure, {}]) {
+      recorded = new Map([[2, evidence]]);
+      await progressAt(1);
+      assert.deepEqual(summarize(), { severity: 'warning', text: 'stock failed: No stock' });
+      assert.equal(tracker.progress[0]?.deadLetterNote, undefined);
     }
   });
 
-  it('reports no plain commit if a dead letter can belong to the message', async () => {
-    recorded = new Map([[2, { possibleDeadLetter: { topic: 'dlt', partition: 0, offset: 0 } }]]);
-    assert.equal((await progressAt(1))[0], 'uncertain');
-    assert.match(tracker.progress[0]?.deadLetterNote ?? '', /or another one was forwarded to dlt/);
+  it('reports a dead letter without an owner under the message, and suspects no group', async () => {
+    recorded = new Map([[2, { deadLetters: [link] }]]);
+    assert.equal((await progressAt(1))[0], 'committed');
+    assert.deepEqual(summarize(), { severity: 'warning', text: 'Dead letter: No stock' });
+    recorded.set(2, { possibleDeadLetter: link });
+    assert.equal((await progressAt(2))[0], 'committed');
+    assert.match(summarize()?.text ?? '', /or another one was forwarded to dlt/);
   });
 });
 

@@ -1,0 +1,116 @@
+import assert from 'node:assert/strict';
+import { englishLocalizer } from '../../../../../src/base/localizer.ts';
+import {
+  attributeCopies,
+  type CopySource,
+} from '../../../../../src/cluster/diagnosis/history/attributeCopies.ts';
+import type { DeadLetterLink } from '../../../../../src/cluster/diagnosis/history/deadLetterLinks.ts';
+import { describeOutcome } from '../../../../../src/cluster/diagnosis/history/describeOutcome.ts';
+import { listGroupRecords } from '../../../../../src/cluster/diagnosis/history/groupRecord.ts';
+import { judgeOutcome } from '../../../../../src/cluster/diagnosis/history/judgeOutcome.ts';
+import type { GroupDelivery } from '../../../../../src/cluster/diagnosis/history/messageHistory.ts';
+import { ConsumerScenario, orders } from '../consumerScenario.ts';
+
+const letter: DeadLetterLink = {
+  topic: 'pots-dlt',
+  partition: 0,
+  offset: 0,
+  kind: 'deadLetter',
+  group: 'kiln',
+  reason: 'cracked',
+};
+const retry: DeadLetterLink = { ...letter, topic: 'pots-retry', kind: 'retry', reason: 'busy' };
+
+function deliver(group: string, state: GroupDelivery['state'] = 'committed'): GroupDelivery {
+  return { group, state, count: 1, isExceptional: false };
+}
+
+/** Returns the outcomes of the groups `kiln` and `glaze`. */
+function judgeCopies(links: readonly DeadLetterLink[], source: Partial<CopySource> = {}): readonly string[] {
+  const deliveries = attributeCopies([deliver('kiln'), deliver('glaze')], links, {
+    findWriter: () => undefined,
+    findConsumer: () => undefined,
+    listDeliveries: () => [deliver('kiln-retry')],
+    listCopies: () => [],
+    ...source,
+  });
+  return deliveries.map((delivery) => describeOutcome(judgeOutcome(delivery), englishLocalizer));
+}
+
+function judgeOffsets(scenario: ConsumerScenario, ...offsets: readonly number[]): readonly string[] {
+  scenario.run(1);
+  const [record] = listGroupRecords(orders, scenario.cluster.progress, scenario.cluster.groups);
+  return offsets.map((offset) => judgeOutcome(record?.read(offset, false) ?? assert.fail()).state);
+}
+
+describe('the outcome of a message with copies', () => {
+  it('has a separate reason for each group', () => {
+    assert.deepEqual(judgeCopies([letter, { ...letter, group: 'glaze', reason: 'wet' }]), [
+      'failed: cracked',
+      'failed: wet',
+    ]);
+  });
+
+  it('blames a group without a header only if it is alone in the writing program', () => {
+    const links = [{ ...letter, group: undefined }];
+    const findWriter = () => ({ id: 1, pid: 1, program: 'kiln' });
+    const findConsumer = (program: string) => ({ id: 2, pid: 2, program });
+    assert.deepEqual(judgeCopies(links, { findWriter, findConsumer }), ['failed: cracked', 'committed it']);
+    for (const source of [{ findWriter }, { findConsumer }, { findWriter, findConsumer: findWriter }])
+      assert.deepEqual(judgeCopies(links, source), ['committed it', 'committed it']);
+  });
+
+  it('follows a retry to its commit or its dead letter', () => {
+    assert.deepEqual(judgeCopies([retry]), ['committed it after one retry', 'committed it']);
+    assert.equal(judgeCopies([{ ...letter, group: 'kiln-retry' }, retry])[0], 'failed: cracked');
+    assert.equal(judgeCopies([retry], { listCopies: () => [letter] })[0], 'failed: cracked');
+  });
+
+  it('waits until its own retry group has committed every copy', () => {
+    const sources: readonly Partial<CopySource>[] = [
+      { listDeliveries: () => [] },
+      { listDeliveries: () => [deliver('glaze-retry')] },
+      { listDeliveries: ({ offset }) => [deliver('kiln-retry', offset === 0 ? 'received' : 'committed')] },
+      { listCopies: () => [retry] },
+    ];
+    for (const source of sources)
+      assert.equal(judgeCopies([retry, { ...retry, offset: 1 }], source)[0], 'scheduled a retry: busy');
+  });
+
+  it('does not treat a commit in a possible dead-letter topic as a recovery', () => {
+    assert.equal(judgeCopies([{ ...retry, kind: 'unknown' }])[0], 'failed: busy');
+  });
+});
+
+describe('the outcome of a message with a late commit', () => {
+  for (const family of ['java', 'librdkafka'] as const) {
+    it(`keeps the warning if ${family} commits only the next message`, () => {
+      const scenario = new ConsumerScenario(family).start().publish(1).fetch(0, 1);
+      scenario.run(20);
+      scenario.publish(1).fetch(1).commit(2);
+      assert.deepEqual(judgeOffsets(scenario, 0, 1), ['passedOver', 'committed']);
+    });
+  }
+
+  it('keeps the warning of several unacknowledged messages', () => {
+    const scenario = new ConsumerScenario('java').start().publish(1).fetch(0, 1);
+    scenario.run(3);
+    scenario.publish(1).fetch(1, 2).run(20);
+    scenario.publish(1).fetch(2).commit(3);
+    assert.deepEqual(judgeOffsets(scenario, 0, 1, 2), ['passedOver', 'passedOver', 'committed']);
+  });
+
+  it('is a plain commit after a slow handler', () => {
+    const scenario = new ConsumerScenario('java').start().publish(1).fetch(0, 1);
+    scenario.run(20, 'blocked');
+    scenario.publish(1).commit(1).fetch(1).commit(2);
+    assert.deepEqual(judgeOffsets(scenario, 0, 1), ['committed', 'committed']);
+  });
+
+  it('is a plain commit if the client has fetched ahead during a slow handler', () => {
+    const scenario = new ConsumerScenario('librdkafka').start().publish(1).fetch(0, 1);
+    scenario.run(20);
+    scenario.publish(1).fetch(1).run(10);
+    assert.deepEqual(judgeOffsets(scenario.commit(2), 0, 1), ['committed', 'committed']);
+  });
+});
