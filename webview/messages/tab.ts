@@ -2,6 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import { html } from 'lit-html';
 import { isContextMenuKey } from '../controls/contextMenu.ts';
+import { requestedCopy } from '../progress/progressState.ts';
 import * as frame from '../state/state.ts';
 import type { View } from '../state/view.ts';
 import {
@@ -16,7 +17,7 @@ import {
 import * as state from './messagesState.ts';
 import { renderMessagesView } from './messagesView.ts';
 import { sendBack } from './multiSelection.ts';
-import { selectWhenLoaded } from './openMessage.ts';
+import { openMessage, selectWhenLoaded } from './openMessage.ts';
 import { onListKey } from './recordTable.ts';
 import { openRowMenu } from './rowMenu.ts';
 import { renderResult, renderStatusLine } from './statusLine.ts';
@@ -25,6 +26,10 @@ import { renderTraceStatus } from './traceView.ts';
 
 export const messagesTab: View = {
   ...messagesModel,
+  start() {
+    messagesModel.start?.();
+    requestedCopy.subscribe((copy) => copy && openMessage(copy.topic, copy));
+  },
   receive(message) {
     messagesModel.receive(message);
     if (message.type !== 'show' || message.view !== 'messages') return;

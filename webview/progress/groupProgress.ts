@@ -14,11 +14,10 @@ import type {
 } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { type IconName, icon } from '../controls/icons.ts';
 import type { NumberFormatter } from '../format/format.ts';
-import { openMessage } from '../messages/openMessage.ts';
 import { post } from '../page/host.ts';
 import { cluster, isReadOnly } from '../state/state.ts';
 import { describeCommitTime, describeProgress, describeSkip } from './describeProgress.ts';
-import { findSendProgress, progress } from './progressState.ts';
+import { findSendProgress, progress, requestedCopy } from './progressState.ts';
 
 /** The groups that share one line. The first one represents them. */
 type Row = [MessageProgress, ...MessageProgress[]];
@@ -98,7 +97,9 @@ function renderCopyLink({ state, copy }: MessageProgress): TemplateResult | type
 }
 
 function renderLink(position: RecordPosition, label: string): TemplateResult {
-  const open = (): void => openMessage(position.topic, position);
+  const open = (): void => {
+    requestedCopy.value = { ...position };
+  };
   return html`<button type="button" class="link" title=${position.topic} @click=${open}>${label}</button>`;
 }
 

@@ -94,7 +94,7 @@ export function followMessages(
   return { ...common, elapsedMs, ...outcome };
 }
 
-/** Describes the latest dead letter that belongs to none of the groups, or else the latest such retry copy. */
+/** Describes the latest dead letter that belongs to none of the groups, or else such a retry copy. */
 export function describeUnattributedCopy(
   samples: readonly SampledMessage[],
   groupIds: readonly string[],
