@@ -20,6 +20,7 @@ import { registerTopicsInCode } from './editor/code/register.ts';
 import { registerCommands } from './editor/commands/register.ts';
 import { LensPacer } from './editor/common/lensPacer.ts';
 import { openManual } from './editor/common/manual.ts';
+import { vsCodeDialogs } from './editor/common/vsCodeDialogs.ts';
 import { registerDashboard } from './editor/dashboard/dashboardPanel.ts';
 import { exampleCommands } from './editor/dashboard/exampleCommands.ts';
 import { practiceCommands } from './editor/dashboard/practiceCommands.ts';
@@ -66,7 +67,8 @@ import { Example } from './views/dashboard/example/example.ts';
 import { createFlowCode } from './views/dashboard/flow/createFlowCode.ts';
 import { LiveFlow } from './views/dashboard/flow/liveFlow.ts';
 import { PracticePool } from './views/dashboard/groups/practicePool.ts';
-import { PublishedFiles } from './views/dashboard/publish/publishedFiles.ts';
+import { SendFollower } from './views/dashboard/progress/sendFollower.ts';
+import { PublishHistory } from './views/dashboard/publish/publishHistory.ts';
 
 let running:
   | {
@@ -138,8 +140,10 @@ function createServices(context: vscode.ExtensionContext, files: WindowFiles, lo
   const sources = { live, findings, programs: liveFlow.programs, treePanes };
   const explorer = new Explorer(sources, clusters, remotes, naming, activities, context.globalState);
   const practice = new PracticePool(activities, live);
+  const publishHistory = new PublishHistory();
+  const sendFollower = new SendFollower({ publishHistory, clusters, live, l10n: vsCodeDialogs.l10n });
   const disposables = { log, local, clusters, live, findings, topics, conventions, names, naming, explorer };
-  context.subscriptions.push(lensPacer, liveFlow, ...Object.values(disposables));
+  context.subscriptions.push(lensPacer, liveFlow, sendFollower, ...Object.values(disposables));
   return {
     ...disposables,
     files,
@@ -151,7 +155,8 @@ function createServices(context: vscode.ExtensionContext, files: WindowFiles, lo
     activities,
     practice,
     payloads,
-    publishedFiles: new PublishedFiles(),
+    publishHistory,
+    sendFollower,
   };
 }
 
@@ -160,7 +165,7 @@ function createServices(context: vscode.ExtensionContext, files: WindowFiles, lo
  */
 function registerFeatures(context: vscode.ExtensionContext, services: ReturnType<typeof createServices>) {
   const { log, clusters, remotes, keys, live, explorer, activities, practice } = services;
-  const { topics, conventions, names, naming, findings, payloads, publishedFiles, liveFlow } = services;
+  const { topics, conventions, names, naming, findings, payloads, publishHistory, liveFlow } = services;
   const { workspaceState } = context;
   const recreationNotice = new TopicRecreationNotice(live, clusters);
   context.subscriptions.push(recreationNotice);
@@ -175,7 +180,7 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
     every,
     topicsChanged,
   });
-  const publishing = { payloads, templates, publishedFiles };
+  const publishing = { payloads, templates, publishHistory, sendFollower: services.sendFollower };
   const sources = { topics, conventions, names };
   const shared = { clusters, live, liveFlow, practice, activities, dashboardState: new DashboardViewState() };
   const onClusterChanged = () => void topicsChanged();
@@ -197,7 +202,7 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
     }),
     ...registerSubjectCommands(context, clusters, explorer.registry),
     ...topicCommands({ clusters, explorer, recreationNotice, index: names.index, naming }),
-    ...topicActions(clusters, publishedFiles, payloads),
+    ...topicActions(clusters, publishHistory, payloads),
     ...groupActions(liveFlow.programs),
     ...exampleCommands(example, clusters),
     ...practiceCommands(practice),

@@ -73,8 +73,9 @@ describe('the Publish view', function () {
     await page.getByRole('button', { name: /^Stop \((?![01] sent)\d+ sent\)$/ }).click();
     await page.getByRole('button', { name: 'Start (every 1s)' }).waitFor();
     await page.getByText(/^\d+ messages$/).waitFor();
-    await page.locator('.sends summary').first().click();
+    await button(page, 'Details and actions').first().click();
     await page.getByText('ISR 3 of 3').first().waitFor();
+    await page.keyboard.press('Escape');
     await selectOption(page, 'Schedule', 'every 200ms');
     await page.getByRole('textbox', { name: 'Max sends' }).fill('3');
     await selectOption(page, 'Acks', '1 (leader only)');
@@ -87,8 +88,9 @@ describe('the Publish view', function () {
     await page.getByRole('button', { name: 'Publish', exact: true }).click();
     const unconfirmed = 'Messages sent: 1. With acks=0, delivery is not confirmed.';
     await page.getByRole('tabpanel').getByText(unconfirmed).waitFor();
-    await page.locator('.sends summary').first().click();
+    await button(page, 'Details and actions').first().click();
     await page.getByText('offset unknown').waitFor();
+    await page.keyboard.press('Escape');
     await selectOption(page, 'Schedule', 'every 1s');
     await page.getByRole('textbox', { name: 'Key', exact: true }).fill('{{no.such}}');
     await page.getByRole('button', { name: 'Start (every 1s)' }).click();
@@ -248,8 +250,9 @@ describe('the Publish view', function () {
     await page.getByRole('button', { name: 'Cancel' }).waitFor();
     await page.getByText('no leader can be elected. Start a stopped broker').first().waitFor();
     // Checks the duration shown in the publish history, because the page may render slowly.
-    await page.locator('.sends summary').first().click();
+    await button(page, 'Details and actions').first().click();
     await page.getByText(/^[12],\d{3} ms$/).waitFor();
+    await page.keyboard.press('Escape');
     await capture(page, 'publish-no-majority');
     for (const id of [2, 3]) eddy.control(`start ${id}`);
     await page.getByText('3 brokers', { exact: true }).waitFor();

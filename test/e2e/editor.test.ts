@@ -90,7 +90,7 @@ describe('editor integration', function () {
       );
       await page.locator('.view-line', { hasText: topic }).click();
       await runCommand(page, 'Eddy: Run Block at Cursor');
-      await page.locator('.statusbar-item', { hasText: `Published to ${topic}` }).waitFor();
+      await page.locator('.statusbar-item', { hasText: `Messages sent to ${topic}` }).waitFor();
     }
     await page
       .locator('.notification-toast', { hasText: 'Did you mean "shop.refund.event.paid.v1"?' })

@@ -225,7 +225,7 @@ describe('topic name linter in the workbench', function () {
       await page.getByRole('button', { name: 'Publish File to Topic' }).click();
       await pickItem(page, 'Publish the whole file to a topic on Embedded cluster', topic);
       await received('o-9001');
-      await page.locator('.statusbar-item', { hasText: `Messages sent to ${topic}: 1` }).waitFor();
+      await page.locator(`.statusbar-item[aria-label*="o-9001 · ${topic}"]`).waitFor();
       await page.locator('.view-line', { hasText: 'o-9001' }).click();
       for (const key of ['End', 'ArrowLeft', 'ArrowLeft', '7']) await page.keyboard.press(key);
       await page.getByRole('button', { name: 'Publish File Again' }).click();

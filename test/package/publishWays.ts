@@ -18,8 +18,8 @@ import { seedCluster } from '../../src/services/project/seedCluster.ts';
 import type { Draft } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { createSendBackDialogs } from '../../src/views/dashboard/messages/dialogs/sendBackDialogs.ts';
 import { sendBack } from '../../src/views/dashboard/messages/sendBack.ts';
-import { PublishedFiles } from '../../src/views/dashboard/publish/publishedFiles.ts';
 import { type FileDialogTarget, publishFile } from '../../src/views/dashboard/publish/publishFile.ts';
+import { PublishHistory } from '../../src/views/dashboard/publish/publishHistory.ts';
 import { publish } from '../../src/views/dashboard/publish/publishing.ts';
 import { publishText } from '../../src/views/dashboard/publish/publishText.ts';
 import { ScriptedHost } from '../unit/views/dashboard/host/scriptedHost.ts';
@@ -212,7 +212,7 @@ function toFileTarget(host: ScriptedHost, { client, topic, folder }: WayInput): 
     service: client,
     registry: undefined,
     project: { folders: () => [folder] },
-    publishedFiles: new PublishedFiles(),
+    publishHistory: new PublishHistory(),
     findPayloads: async () => undefined,
   };
 }

@@ -41,7 +41,7 @@ function renderNotice({ id, getCall, finish }: DialogContext<NoticeCall>): Templ
   const { severity, message, actions, hasProgress, progress } = getCall();
   if (severity === 'status') {
     const text = message || progress?.message;
-    return html`<p class="status-line">${hasProgress ? nothing : icon('check')}${text}</p>`;
+    return html`<p class="status-line">${hasProgress ? nothing : icon('info')}${text}</p>`;
   }
   const dismiss = (): void => finish({});
   const buttons = hasProgress

@@ -25,6 +25,7 @@ import { isLarge } from './largeValue.ts';
 import { findDifferences, type TrackedField, trackedFields } from './mergeSuggestion.ts';
 import * as state from './publishState.ts';
 import { rememberInput, restoreReplacedDrafts, saveReplacedDrafts } from './replacedDrafts.ts';
+import { revealHistory } from './revealHistory.ts';
 import { parseDraft, parseListener } from './savedDraft.ts';
 import { checkWhileTyping, handleSchemaMessage } from './schemaState.ts';
 import { withTypedKey } from './suggestedIds.ts';
@@ -349,6 +350,7 @@ function handleMessage(message: DashboardUpdate): void {
     editCopy(message.draft.topic === '' ? { ...message.draft, topic } : message.draft);
     openView('publish');
   }
+  if (message.type === 'show' && message.revealsHistory) revealHistory();
   if (message.type === 'show' && message.view === 'publish' && message.topic !== undefined) {
     if (message.listener === undefined) changeTopic(message.topic);
     else {

@@ -1,6 +1,6 @@
 /**
- * Renders this session's publish history: the key, topic, problems and consumer progress of each
- * send. The edit button loads an entry into the form without sending it.
+ * Renders this session's publish history: the key, origin, problems and outcomes of each send. The menu
+ * of an entry shows its offsets, and loads it into the form without sending it.
  */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
@@ -8,11 +8,13 @@ import { repeat } from 'lit-html/directives/repeat.js';
 import type { PublishResult } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { checkbox, iconButton } from '../controls/controls.ts';
 import { icon } from '../controls/icons.ts';
+import { menuItem, moreMenu } from '../controls/moreMenu.ts';
 import { formatClock, type NumberFormatter } from '../format/format.ts';
 import { renderGroupProgress } from '../progress/groupProgress.ts';
-import { countSent, getResultStyle, listSendDetails, listSendProblems } from './describeResult.ts';
+import { countSent, listSendDetails, listSendProblems } from './describeResult.ts';
 import { clearSends, editAgain } from './publishActions.ts';
 import * as state from './publishState.ts';
+import { reportVisibility } from './reportVisibility.ts';
 
 export interface HistoryInput {
   readonly sends: readonly PublishResult[];
@@ -40,57 +42,82 @@ export function renderPublishHistory({
       ${iconButton({ icon: 'trash', label: l10n.t('Clear list'), disabled: all.length === 0, onPress: clearSends })}</div>
     ${
       sends.length === 0
-        ? html`<p class="muted none">${l10n.t('Messages that you publish with this form appear here with their partition and offset.')}</p>`
+        ? html`<p class="muted none">${l10n.t('Messages that you publish appear here, with the outcome for each consumer group.')}</p>`
         : html`<div class="sends" role="list" aria-label=${l10n.t('Publish history')}>
             ${repeat(
               sends,
               ({ id }) => id,
-              (send) => renderEntry(send, numbers),
+              (send) => renderEntry(send, { formTopic: draft.topic, isNewest: send === all[0], numbers }),
             )}
           </div>`
     }
   </section>`;
 }
 
-function renderEntry(send: PublishResult, numbers: NumberFormatter): TemplateResult {
-  const { className, iconName } = getResultStyle(send);
+interface EntryContext {
+  readonly formTopic: string;
+  readonly isNewest: boolean;
+  readonly numbers: NumberFormatter;
+}
+
+function renderEntry(send: PublishResult, { formTopic, isNewest, numbers }: EntryContext): TemplateResult {
   const name = describeContent(send, numbers);
-  const hasNoName = send.copies === 1 && send.key === '' && send.file === undefined;
+  const hasNoName = send.copies === 1 && send.key === '';
+  const problemIcon = send.error === null ? icon('warning', 'warn') : icon('error', 'bad');
   return html`<div class="item" role="listitem">
-    ${icon(iconName, className)}
-    <span class="mono cut ${hasNoName ? 'muted' : ''}" title=${name}>${name}</span>
-    <span class="muted">
-      ${send.tombstone ? html`<span class="tag">${l10n.t('tombstone')}</span>` : nothing}
+    <div class="send-header">
+      <span class="send-title">
+        <span class="mono cut ${hasNoName ? 'muted' : ''}" title=${name}>${name}</span>
+        <span class="muted">${describeOrigin(send, formTopic)}</span>
+      </span>
+      ${renderTombstones(send, numbers)}
       ${send.acks === 'all' ? nothing : html`<span class="tag">acks=${send.acks}</span>`}
-      ${formatClock(send.at)}
-    </span>
-    ${iconButton({
-      icon: 'edit',
-      label: getEditLabel(send),
-      disabled: send.draft === null,
-      onPress: () => editAgain(send),
-    })}
-    <details class="send-line muted"><summary>${send.topic}</summary><p>${listSendDetails(send, numbers).join('\n')}</p></details>
-    ${renderFileCounts(send, numbers)}
-    ${listSendProblems(send, numbers).map((problem) => html`<span class="send-line">${problem}</span>`)}
+      <span class="muted">${formatClock(send.at)}</span>
+      ${renderMenu(send, numbers)}
+    </div>
+    ${listSendProblems(send, numbers).map((problem) => html`<div class="send-line">${problemIcon}<span>${problem}</span></div>`)}
     ${renderGroupProgress(send, numbers)}
+    ${isNewest ? html`<div ${reportVisibility()}></div>` : nothing}
   </div>`;
 }
 
-function describeContent({ file, copies, key }: PublishResult, numbers: NumberFormatter): string {
-  if (file !== undefined) return file.name;
-  return copies > 1 ? l10n.t('{0} messages', numbers.count(copies)) : key || l10n.t('no key');
+function describeContent(send: PublishResult, numbers: NumberFormatter): string {
+  if (send.copies > 1) return l10n.t('{0} messages', numbers.count(send.copies));
+  // Outside the form, only the key of an acknowledged message is known.
+  return send.key || (countSent(send) === 0 ? l10n.t('1 message') : l10n.t('no key'));
 }
 
-function getEditLabel({ file, draft }: PublishResult): string {
-  if (file !== undefined) return l10n.t('A file cannot be edited in the form');
-  return draft === null ? l10n.t('Too large to edit again') : l10n.t('Edit and resend');
+/** Omits the topic if the form already shows it. */
+function describeOrigin({ file, isSentBack, topic }: PublishResult, formTopic: string): string {
+  if (isSentBack) return l10n.t('sent back to {0}', topic);
+  if (file === undefined) return topic === formTopic ? '' : l10n.t('sent to {0}', topic);
+  return topic === formTopic
+    ? l10n.t('sent from {0}', file.name)
+    : l10n.t('sent from {0} to {1}', file.name, topic);
 }
 
-function renderFileCounts(send: PublishResult, numbers: NumberFormatter): TemplateResult | typeof nothing {
-  if (send.file === undefined) return nothing;
-  const { tombstoneCount } = send.file;
-  const sent = l10n.t('Sent: {0} of {1}', numbers.count(countSent(send)), numbers.count(send.copies));
-  const tombstones = tombstoneCount > 0 ? l10n.t('Tombstones: {0}', numbers.count(tombstoneCount)) : '';
-  return html`<span class="send-line muted">${[sent, tombstones].filter(Boolean).join(' · ')}</span>`;
+function renderTombstones(
+  { tombstone, file }: PublishResult,
+  numbers: NumberFormatter,
+): TemplateResult | typeof nothing {
+  if (file?.tombstoneCount)
+    return html`<span class="tag">${l10n.t('Tombstones: {0}', numbers.count(file.tombstoneCount))}</span>`;
+  return tombstone ? html`<span class="tag">${l10n.t('tombstone')}</span>` : nothing;
+}
+
+function renderMenu(send: PublishResult, numbers: NumberFormatter): TemplateResult {
+  const { id, topic, file, isSentBack, draft } = send;
+  const details = [topic, ...listSendDetails(send, numbers)];
+  const editItem = menuItem({
+    icon: 'edit',
+    label: draft === null ? l10n.t('Too large to edit again') : l10n.t('Edit and resend'),
+    disabled: draft === null,
+    onPress: () => editAgain(send),
+  });
+  return moreMenu({
+    id: `send-${id}`,
+    label: l10n.t('Details and actions'),
+    content: html`${file !== undefined || isSentBack ? nothing : editItem}
+      ${details.map((line) => html`<p class="send-details">${line}</p>`)}`,
+  });
 }

@@ -134,7 +134,9 @@ export function receive(message: DashboardUpdate): void {
       sends.value = message.sends;
       if (message.finished !== null && belongsToForm(message.finished)) {
         result.value = message.sends.find((send) => send.id === message.finished) ?? null;
-      } else if (message.sends.some(({ id, file }) => id === message.finished && file !== undefined)) {
+      } else if (
+        message.sends.some(({ id, file, isSentBack }) => id === message.finished && (file || isSentBack))
+      ) {
         result.value = null;
       }
       if (message.finished === sending.value?.id) sending.value = null;

@@ -18,7 +18,8 @@ import { Example } from '../../views/dashboard/example/example.ts';
 import { LiveFlow } from '../../views/dashboard/flow/liveFlow.ts';
 import { PracticePool } from '../../views/dashboard/groups/practicePool.ts';
 import type { DashboardHost } from '../../views/dashboard/host/dashboardHost.ts';
-import { PublishedFiles } from '../../views/dashboard/publish/publishedFiles.ts';
+import { SendFollower } from '../../views/dashboard/progress/sendFollower.ts';
+import { PublishHistory } from '../../views/dashboard/publish/publishHistory.ts';
 import { ConnectedCluster, type ConnectOptions } from './connectCluster.ts';
 import { FolderProject } from './folderProject.ts';
 import { openFocusStore } from './openFocusStore.ts';
@@ -53,7 +54,7 @@ export async function openFolderServices(options: FolderServicesOptions): Promis
   const project = new FolderProject(folder, scanner, { warn, showsProgress });
   const { live, liveFlow } = watchCluster(cluster, project, warn);
   const activities = new Activities();
-  const publishedFiles = new PublishedFiles();
+  const publishHistory = new PublishHistory();
   const practice = new PracticePool(activities, live);
   const access = toAccess(cluster, project, options);
   const state = new Map<string, unknown>();
@@ -77,36 +78,29 @@ export async function openFolderServices(options: FolderServicesOptions): Promis
     every,
     topicsChanged: () => live.refresh(),
   });
-  // Findings contain localized texts. Tabs with the same translations share them.
-  const findingsByTranslations = new Map<string, LiveFindings>();
+  // Findings and outcomes contain localized texts. Tabs with the same translations share them.
+  const servicesByTranslations = new Map<string, { findings: LiveFindings; sendFollower: SendFollower }>();
   cluster.onDidChange(() => void practice.switchCluster(cluster.current?.service.profile));
   const firstProbe = Promise.race([cluster.refresh(), sleep(maxFirstProbeMs, undefined, { ref: false })]);
   await Promise.all([firstProbe, project.settings.refresh()]);
   return {
     getInputs({ l10n, translations }) {
       const key = JSON.stringify(translations);
-      const findings =
-        findingsByTranslations.get(key) ?? watchFindings(cluster, live, project, liveFlow.programs, l10n);
-      findingsByTranslations.set(key, findings);
-      const onChanged = () => void live.refresh();
-      return {
-        cluster: {
-          access,
-          live,
-          liveFlow,
-          findings,
-          practice,
-          activities,
-          publishedFiles,
-          example,
-          onChanged,
-        },
-        project: project.toDashboardProject(l10n),
+      const localized = servicesByTranslations.get(key) ?? {
+        findings: watchFindings(cluster, live, project, liveFlow.programs, l10n),
+        sendFollower: new SendFollower({ publishHistory, clusters: access, live, l10n }),
       };
+      servicesByTranslations.set(key, localized);
+      const onChanged = () => void live.refresh();
+      const shared = { access, live, liveFlow, practice, activities, publishHistory, example, onChanged };
+      return { cluster: { ...shared, ...localized }, project: project.toDashboardProject(l10n) };
     },
     async close() {
       example.stop();
-      for (const findings of findingsByTranslations.values()) findings.dispose();
+      for (const { findings, sendFollower } of servicesByTranslations.values()) {
+        findings.dispose();
+        sendFollower.dispose();
+      }
       liveFlow.dispose();
       live.dispose();
       // The consumers cannot leave their group if the cluster is down.

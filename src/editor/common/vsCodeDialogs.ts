@@ -9,6 +9,7 @@ import { showMessage, showNotice } from './showNotice.ts';
 import { timeZoneOptions } from './timeZone.ts';
 
 export const vsCodeDialogs: HostDialogs = {
+  showsSendOutcome: true,
   l10n: createFormattingLocalizer(vscode.l10n, vscode.env.language, timeZoneOptions),
   confirm: async ({ severity, message, detail, actions }) =>
     await vscode.window[showMessage[severity]](

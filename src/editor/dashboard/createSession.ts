@@ -13,7 +13,8 @@ import type { Example } from '../../views/dashboard/example/example.ts';
 import { createFlowCode } from '../../views/dashboard/flow/createFlowCode.ts';
 import type { LiveFlow } from '../../views/dashboard/flow/liveFlow.ts';
 import type { PracticePool } from '../../views/dashboard/groups/practicePool.ts';
-import type { PublishedFiles } from '../../views/dashboard/publish/publishedFiles.ts';
+import type { SendFollower } from '../../views/dashboard/progress/sendFollower.ts';
+import type { PublishHistory } from '../../views/dashboard/publish/publishHistory.ts';
 import type { Target } from '../../views/sidebar/tree.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { readText } from '../code/findingLocations.ts';
@@ -33,7 +34,8 @@ export interface DashboardDependencies {
   readonly practice: PracticePool;
   readonly example: Example;
   readonly activities: Activities;
-  readonly publishedFiles: PublishedFiles;
+  readonly publishHistory: PublishHistory;
+  readonly sendFollower: SendFollower;
   readonly dashboardState: DashboardViewState;
   /** The rules for validating topic names. */
   readonly nameRules: DashboardProject['nameRules'];
@@ -58,7 +60,8 @@ export function createSession(
       liveFlow: dependencies.liveFlow,
       practice,
       activities,
-      publishedFiles: dependencies.publishedFiles,
+      publishHistory: dependencies.publishHistory,
+      sendFollower: dependencies.sendFollower,
       example,
       onChanged: onClusterChanged,
     },

@@ -26,6 +26,7 @@ import { createCorrectionCommands } from './correctionCommands.ts';
 import type { DashboardDependencies } from './createSession.ts';
 import { renderWebviewHtml } from './html.ts';
 import { MessageDiffDocuments } from './messageDiffDocuments.ts';
+import { createSendStatusItem } from './sendStatusItem.ts';
 import { createVsCodeHost } from './vsCodeHost.ts';
 
 /** The time for which Open Dashboard waits for the first scan, to choose its view. */
@@ -95,6 +96,7 @@ export function registerDashboard(
   context.subscriptions.push(
     serializer,
     diffs,
+    createSendStatusItem(dependencies),
     dependencies.onDidSelectRow((row) => openPanel?.follow(row)),
     clusters.onDidChange(() => session?.syncConnection()),
     { dispose },

@@ -16,8 +16,8 @@ import type { ClusterService } from '../../client/clusterService.ts';
 import { appendRemoteName, describeClusterResult, prefixRemoteName } from '../../client/remoteName.ts';
 import { identifyTopic } from '../../services/admin/plannedTopics.ts';
 import { executeTopicChange } from '../../services/admin/topicChange.ts';
-import type { PublishedFiles } from '../../views/dashboard/publish/publishedFiles.ts';
 import { publishFile } from '../../views/dashboard/publish/publishFile.ts';
+import type { PublishHistory } from '../../views/dashboard/publish/publishHistory.ts';
 import { topicConfigOwner } from '../../views/sidebar/configOwner.ts';
 import { electionSummary } from '../../views/sidebar/electionSummary.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
@@ -39,7 +39,7 @@ type TopicTarget = TargetOf<'topic'>;
 
 export function topicActions(
   clusters: ClusterAccess,
-  publishedFiles: PublishedFiles,
+  publishHistory: PublishHistory,
   payloads: WorkspacePayloads,
 ) {
   return {
@@ -54,7 +54,7 @@ export function topicActions(
         registry: clusters.current?.registry,
         findPayloads: (topic) => payloads.find(topic),
         openLine,
-        publishedFiles,
+        publishHistory,
       }),
     'eddy.topic.clone': (target) => runCloneWizard(clusters, target),
     async 'eddy.topic.copyAsCommand'(target) {

@@ -3,7 +3,7 @@
 import type { Activities } from '../../services/clusters/live/activities.ts';
 import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
 import type { TemplateFunctionLoader } from '../../services/run/templates.ts';
-import type { PublishedFiles } from '../../views/dashboard/publish/publishedFiles.ts';
+import type { PublishHistory } from '../../views/dashboard/publish/publishHistory.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import type { LensPacer } from '../common/lensPacer.ts';
 import type { Conventions } from '../naming/conventions.ts';
@@ -20,7 +20,7 @@ export interface KafkaFileDependencies {
   readonly conventions: Conventions;
   readonly names: WorkspaceNames;
   readonly payloads: Pick<WorkspacePayloads, 'find'>;
-  readonly publishedFiles: PublishedFiles;
+  readonly publishHistory: PublishHistory;
   readonly templates: TemplateFunctionLoader;
   /** Scheduled producers and consumers are listed as running activities. */
   readonly activities: Activities;

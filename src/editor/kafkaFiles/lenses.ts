@@ -119,7 +119,7 @@ function publishTitle(count: number | undefined, remoteName: string | undefined,
 function resultLens({ lastResult, messagesLocation }: ProducerState, l10n: Localizer): readonly Lens[] {
   if (lastResult === undefined) return [];
   const logLens = lens(
-    `$(check) ${lastResult}`,
+    `$(send) ${lastResult}`,
     l10n.t('Show published messages'),
     'eddy.kafkaFile.showProducerLog',
   );

@@ -73,7 +73,7 @@ async function chooseTarget(
   services: PublishServices,
   source: EditorText,
 ): Promise<FileDialogTarget | undefined> {
-  const { clusters, payloads, publishedFiles } = services;
+  const { clusters, payloads, publishHistory } = services;
   const connection = await clusters.ensureConnection();
   if (connection === undefined) return undefined;
   const topic = await chooseTopic(services, connection, source);
@@ -83,7 +83,7 @@ async function chooseTarget(
     service: connection.service,
     registry: connection.registry,
     topic,
-    publishedFiles,
+    publishHistory,
     findPayloads: () => payloads.find(topic),
   };
 }

@@ -2,6 +2,8 @@
  * Runs PRODUCER blocks once, several times or on a schedule, and tracks the state of each block. A schedule
  * stops when its connection closes.
  */
+
+import { posix } from 'node:path';
 import * as vscode from 'vscode';
 import { every } from '../../base/every.ts';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
@@ -22,22 +24,23 @@ import {
   type PublishFailure,
   type PublishOptions,
   prepareProducer,
-  publishPrepared,
 } from '../../services/run/publishBlock.ts';
 import { summarizeSent } from '../../services/run/sentSummary.ts';
 import { unknownTopicFailure } from '../../services/savedClusters/failure.ts';
 import { createCountReporter } from '../../views/dashboard/host/progress.ts';
 import { confirmMany } from '../../views/dashboard/publish/confirmMany.ts';
+import type { PublishHistory } from '../../views/dashboard/publish/publishHistory.ts';
 import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
 import { checkWritable } from '../commands/checkWritable.ts';
 import { type BlockReference, blockId } from '../common/blocks.ts';
 import { type OpenBlock, openBlock, revealProblem } from '../common/openBlock.ts';
 import { withProgress } from '../common/progress.ts';
-import { showNotice, showStatus } from '../common/showNotice.ts';
+import { showNotice } from '../common/showNotice.ts';
 import { showsUtc, timeZoneOptions } from '../common/timeZone.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
 import { createProducingContext } from '../schemas/encoders.ts';
+import { BlockHistoryEntry } from './blockHistoryEntry.ts';
 import { confirmSideEffect } from './confirmSideEffect.ts';
 import type { ConsumerOutput, ConsumerOutputs } from './consumerOutput.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
@@ -51,12 +54,14 @@ interface RunningSchedule {
   readonly scheduler: PublishSchedule;
   readonly connection: ClusterConnection;
   readonly topic: string;
+  readonly entry: BlockHistoryEntry;
 }
 
 /** A block that has passed its checks and has a connection. */
 interface PreparedBlock extends PreparedProducer {
   readonly openedBlock: OpenBlock<ProducerBlock>;
   readonly connection: ClusterConnection;
+  readonly entry: BlockHistoryEntry;
 }
 
 export class Producers implements vscode.Disposable {
@@ -65,6 +70,7 @@ export class Producers implements vscode.Disposable {
   readonly #autoCreatesTopics: () => boolean | undefined;
   readonly #environments: WorkspaceEnvironments;
   readonly #activities: Activities;
+  readonly #history: PublishHistory;
   readonly #failures: FailureNotifier;
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #states = new Map<string, ProducerState>();
@@ -93,6 +99,7 @@ export class Producers implements vscode.Disposable {
     this.#autoCreatesTopics = () => dependencies.autoCreatesTopics();
     this.#environments = environments;
     this.#activities = dependencies.activities;
+    this.#history = dependencies.publishHistory;
     this.#failures = failures;
     this.#log = outputs.getOrCreate(vscode.l10n.t('Published messages'), {
       keyFormat: plainText,
@@ -148,6 +155,7 @@ export class Producers implements vscode.Disposable {
       for (const problem of findAccidentalContent(prepared.openedBlock.block))
         this.#appendLog(`${topic}: ${localizeProblem(problem, vscode.l10n)}`);
     } finally {
+      prepared.entry.finish();
       this.#updateState(reference, { sending: false });
     }
   }
@@ -172,8 +180,8 @@ export class Producers implements vscode.Disposable {
       every,
     });
     const topic = prepared.plan.topic.text;
-    const { connection } = prepared;
-    const schedule: RunningSchedule = { reference, scheduler, connection, topic };
+    const { connection, entry } = prepared;
+    const schedule: RunningSchedule = { reference, scheduler, connection, topic, entry };
     this.#schedules.set(blockId(reference), schedule);
     const activity = { kind: 'schedule', topic, interval } as const;
     this.#activities.add(activityId(reference), activity, () => void this.stopSchedule(reference));
@@ -276,7 +284,13 @@ export class Producers implements vscode.Disposable {
     const isApproved =
       this.#topics.current.includes(topic) ||
       (await confirmSideEffect(vsCodeDialogs, connection.service, { kind: 'createTopic', topic }));
-    return isApproved ? { ...prepared, openedBlock, connection } : undefined;
+    if (!isApproved) return undefined;
+    const entry = new BlockHistoryEntry(
+      this.#history,
+      prepared,
+      posix.basename(openedBlock.document.uri.path),
+    );
+    return { ...prepared, openedBlock, connection, entry };
   }
 
   /**
@@ -329,7 +343,7 @@ export class Producers implements vscode.Disposable {
     const { profile } = prepared.connection.service;
     // For a remote cluster, the prompt has already suggested a similar name.
     const topicNames = profile.isRemote ? [] : this.#topics.current;
-    const result = await publishPrepared(prepared, options);
+    const result = await prepared.entry.publish(options);
     const { sent, failure } = result;
     for (const warning of result.warnings) this.#appendLog(vscode.l10n.t('Warning: {0}', warning));
     if (sent.count > 0) {
@@ -341,7 +355,6 @@ export class Producers implements vscode.Disposable {
         });
       const heading = vscode.l10n.t('{0} on {1}: {2}', topic, profile.name, lastResult);
       this.#appendLog(`${heading}\n${formatPublishedMessages(result, showsUtc(), vscode.l10n)}`);
-      showStatus(vscode.l10n.t('Published to {0}: {1}', describeTarget(prepared), lastResult));
       const warning = describeMisspeltTopic(topic, topicNames, vscode.l10n) ?? result.warnings[0];
       if (warning !== undefined && !this.#warnedBlocks.has(prepared)) {
         this.#warnedBlocks.add(prepared);
@@ -360,6 +373,7 @@ export class Producers implements vscode.Disposable {
     if (this.#schedules.get(blockId(reference)) !== schedule) return;
     this.#schedules.delete(blockId(reference));
     scheduler.stop();
+    schedule.entry.finish();
     this.#activities.remove(activityId(reference));
     const { scheduledCount } = this.state(reference);
     this.#updateState(reference, { scheduledCount: undefined });

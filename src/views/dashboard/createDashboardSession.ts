@@ -109,7 +109,8 @@ function clusterDependencies({ cluster }: DashboardInputs) {
     findings,
     practice,
     activities,
-    publishedFiles: cluster.publishedFiles,
+    publishHistory: cluster.publishHistory,
+    sendFollower: cluster.sendFollower,
     example: example ?? noExample,
     isExampleTopic: (topic) => example?.view?.topic === topic,
     connection: () => access.current,
@@ -133,9 +134,10 @@ function messagesDependencies(inputs: DashboardInputs) {
     showMessageDiff: (left, right) => showMessageDiff(host, left, right),
     pickColumn: (paths) => pickColumn(host, paths),
     pickFilter: (topic, filters, current) => pickFilter(host, topic, filters, current),
-    sendBackDialogs: createSendBackDialogs(host, ({ profile }) =>
-      checkWritable(host, cluster.access, profile),
-    ),
+    sendBackDialogs: {
+      ...createSendBackDialogs(host, ({ profile }) => checkWritable(host, cluster.access, profile)),
+      addToHistory: (profile, result) => cluster.publishHistory.add(profile, result),
+    },
     traceDialogs: createTraceDialogs(host),
     topicSchemas: createTopicSchemas(inputs),
   } satisfies Partial<SessionDependencies>;

@@ -22,10 +22,11 @@ import type { FlowCodeSource } from './flow/flowCode.ts';
 import type { LiveFlow } from './flow/liveFlow.ts';
 import type { PracticePool } from './groups/practicePool.ts';
 import type { DashboardHost, FileLine } from './host/dashboardHost.ts';
+import type { SendFollower } from './progress/sendFollower.ts';
 import type { AdvisorDependencies } from './publish/draftAdvisor.ts';
 import type { TopicNameRules } from './publish/inspectDraft.ts';
 import type { LargeValueStore } from './publish/largeValueStore.ts';
-import type { PublishedFiles } from './publish/publishedFiles.ts';
+import type { PublishHistory } from './publish/publishHistory.ts';
 
 export interface DashboardInputs {
   readonly host: DashboardHost;
@@ -47,7 +48,8 @@ export interface DashboardCluster {
   readonly findings: LiveFindings;
   readonly practice: PracticePool;
   readonly activities: Activities;
-  readonly publishedFiles: PublishedFiles;
+  readonly publishHistory: PublishHistory;
+  readonly sendFollower: SendFollower;
   /** The example runs only on the cluster with the ID `embedded`. */
   readonly example?: Example;
   /** Called after a topic is created or a message is sent, so that a tree can refresh. */

@@ -102,6 +102,8 @@ export type FrameUpdate =
       readonly start?: MessagesStart;
       /** The listener for which the Publish form is filled. */
       readonly listener?: ListenerLocation;
+      /** True to scroll to the newest entry of the publish history. */
+      readonly revealsHistory?: boolean;
     }
   /** Reports the row that is selected in the tree. The open view does not change. */
   | { readonly type: 'treeSelection'; readonly row: { readonly topic?: string; readonly group?: string } }

@@ -40,7 +40,7 @@ export interface SessionDependencies
     Omit<MessagesDependencies, 'live'>,
     FiltersDependencies,
     Omit<GroupsDependencies, 'flowCode'>,
-    Pick<ProgressDependencies, 'confirmSkip'>,
+    Pick<ProgressDependencies, 'confirmSkip' | 'sendFollower'>,
     ClusterDependencies,
     ComparisonDependencies,
     ExampleSessionDependencies {
@@ -69,7 +69,6 @@ export interface SessionDependencies
 export class DashboardSession implements DashboardFrame {
   readonly #deps: SessionDependencies;
   readonly #views: readonly ViewSession[];
-  readonly #progress: ProgressSession;
   readonly #subscription: Disposable;
   /** Keeps the cluster state refreshing while the dashboard is visible. */
   #liveWatch: Disposable | undefined;
@@ -85,13 +84,12 @@ export class DashboardSession implements DashboardFrame {
 
   constructor(dependencies: SessionDependencies) {
     this.#deps = dependencies;
-    this.#progress = new ProgressSession(this, dependencies);
     this.#views = [
       new FlowSession(this, dependencies),
       new MessagesSession(this, dependencies),
       new FiltersSession(this, dependencies),
       new PublishSession(this, dependencies),
-      this.#progress,
+      new ProgressSession(this, dependencies),
       new GroupsSession(this, dependencies),
       new ClusterSession(this, dependencies),
       new ComparisonSession(this, dependencies),
@@ -195,7 +193,6 @@ export class DashboardSession implements DashboardFrame {
   post(message: DashboardUpdate): void {
     this.#lastPosted.delete(message.type);
     this.#deps.post(message);
-    if (message.type === 'sends') this.#progress.onHistoryChange(message.sends, message.finished);
     for (const view of this.#views) view.onPost?.(message);
   }
 

@@ -2,6 +2,8 @@
  * The current content of the dashboard, for features that guide the user, such as lessons. The views keep it
  * up to date.
  */
+
+import { Emitter } from '../../base/emitter.ts';
 import type { DashboardViewId } from './dashboardProtocol.ts';
 
 export class DashboardViewState {
@@ -14,4 +16,11 @@ export class DashboardViewState {
    * is hidden.
    */
   comparedPartitions: number | undefined;
+  readonly #newestSendVisibility = new Emitter<boolean>();
+  /** Reports whether the newest entry of the publish history is on the screen. */
+  readonly onNewestSendVisibility = this.#newestSendVisibility.event;
+
+  setNewestSendVisible(isVisible: boolean): void {
+    this.#newestSendVisibility.fire(isVisible);
+  }
 }

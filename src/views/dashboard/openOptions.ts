@@ -12,6 +12,7 @@ export interface OpenDashboardOptions {
   readonly group?: string;
   readonly start?: MessagesStart;
   readonly listener?: ListenerLocation;
+  readonly revealsHistory?: boolean;
 }
 
 /** Returns the valid fields of the command's argument. Any extension can call the command. */
@@ -19,7 +20,7 @@ export function readOpenOptions(value: unknown): OpenDashboardOptions {
   if (typeof value !== 'object' || value === null) {
     return {};
   }
-  const { view, topic, topics, group, partition, offset, time, listener } = value as Readonly<
+  const { view, topic, topics, group, partition, offset, time, listener, revealsHistory } = value as Readonly<
     Record<string, unknown>
   >;
   const parsedView = dashboardViewId.safeParse(view).data;
@@ -27,6 +28,7 @@ export function readOpenOptions(value: unknown): OpenDashboardOptions {
   return {
     topics: Array.isArray(topics) ? topics.map(String) : undefined,
     ...(parsedView && { view: parsedView }),
+    ...(revealsHistory === true && { revealsHistory }),
     ...(parsedListener && { listener: parsedListener }),
     ...(typeof topic === 'string' ? { topic } : {}),
     ...(typeof group === 'string' ? { group } : {}),

@@ -10,6 +10,8 @@ import type { Translations } from '../dashboardProtocol.ts';
 
 /** The part of a host that dialogs need. The editor's commands use it without a dashboard. */
 export interface HostDialogs {
+  /** True if the host shows the newest send of the publish history, so that a send needs no status text. */
+  readonly showsSendOutcome?: boolean;
   readonly l10n: FormattingLocalizer;
   /** Shows a modal dialog with a Cancel button. Returns the action that the user selects. */
   confirm(options: ConfirmOptions): Promise<string | undefined>;

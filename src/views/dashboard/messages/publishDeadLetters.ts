@@ -8,7 +8,8 @@ import { chooseBatchMessages } from '../../../client/produce/streamPublisher.ts'
 import { LineError } from '../../../formats/messages/lineError.ts';
 import type { MessageToSend, StoredRecord } from '../../../formats/messages/message.ts';
 import { describeSendError } from '../publish/describeSendError.ts';
-import type { PublishError } from '../publish/publishProtocol.ts';
+import type { PublishError, PublishResult } from '../publish/publishProtocol.ts';
+import { SendRecorder } from '../publish/sendRecorder.ts';
 
 interface DeadLetterOptions {
   readonly service: ClusterService;
@@ -22,6 +23,8 @@ interface DeadLetterOptions {
 }
 
 export interface DeadLetterReport {
+  /** The entry for the publish history. */
+  readonly result: PublishResult;
   readonly acknowledged: readonly StoredRecord[];
   /** Undefined only if all records were acknowledged. A cancellation has the name `CANCELLED`. */
   readonly failure: PublishError | undefined;
@@ -34,6 +37,16 @@ export async function publishDeadLetters(options: DeadLetterOptions): Promise<De
   const acknowledged: StoredRecord[] = [];
   const warnings: string[] = [];
   const recordAt = (line: number): StoredRecord => records[line - 1] as StoredRecord;
+  const recorder = new SendRecorder();
+  const toReport = (failure: PublishError | undefined): DeadLetterReport => {
+    const result = recorder.toResult({
+      topic,
+      copies: records.length,
+      isSentBack: true,
+      error: failure ?? null,
+    });
+    return { acknowledged, warnings, failure, result };
+  };
   const pipeline = new PublishPipeline({
     service,
     registry: undefined,
@@ -41,10 +54,13 @@ export async function publishDeadLetters(options: DeadLetterOptions): Promise<De
     l10n,
     keepsPartition: true,
     retryHeaders: 'remove',
-    produceOptions: { ...followTopic(service), signal },
+    produceOptions: { ...followTopic(service), signal, onRetry: (error) => recorder.addRetry(error) },
     maxBatchMessages: chooseBatchMessages(records.length),
     onProgress,
-    onAcknowledged: ({ line }) => acknowledged.push(recordAt(line)),
+    onAcknowledged: (message, record) => {
+      acknowledged.push(recordAt(message.line));
+      recorder.addAcknowledged(message, record);
+    },
     onWarning: ({ text }) => warnings.push(text),
   });
   const messages = records.map((record, index) => ({ ...toMessage(record), line: index + 1 }));
@@ -52,7 +68,7 @@ export async function publishDeadLetters(options: DeadLetterOptions): Promise<De
     await pipeline.validate(() => splitIntoBatches(messages));
     const { failure, lineError } = await pipeline.send(() => splitIntoBatches(messages));
     if (lineError !== undefined) throw lineError;
-    return { acknowledged, warnings, failure: failure && describeSendError(failure.error) };
+    return toReport(failure && describeSendError(failure.error));
   } catch (error) {
     if (!(error instanceof LineError)) throw error;
     const { partition, offset } = recordAt(error.line);
@@ -62,7 +78,7 @@ export async function publishDeadLetters(options: DeadLetterOptions): Promise<De
       offset,
       error.localize(l10n),
     );
-    return { acknowledged, warnings, failure: { name: 'INVALID_RECORD', message, retriable: false } };
+    return toReport({ name: 'INVALID_RECORD', message, retriable: false });
   }
 }
 

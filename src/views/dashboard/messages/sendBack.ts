@@ -8,6 +8,7 @@ import { hasErrorHeaders, toRedeliveryMessage } from '../../../formats/messages/
 import type { MessageToSend, StoredRecord } from '../../../formats/messages/message.ts';
 import { byAge } from '../../../formats/messages/recordList.ts';
 import { isUserTopic } from '../../../formats/naming/derivedTopics.ts';
+import type { PublishHistory } from '../publish/publishHistory.ts';
 import type { SessionConnection } from '../viewSession.ts';
 import { createTargetFinder, type TargetFinder } from './createTargetFinder.ts';
 import { type DeadLetterReport, publishDeadLetters } from './publishDeadLetters.ts';
@@ -62,6 +63,7 @@ export interface SendBackDialogs {
     count: number,
     work: (signal: AbortSignal, onProgress: (sent: number) => void) => Promise<Result>,
   ): Promise<Result>;
+  addToHistory?: PublishHistory['add'];
   showResults(results: readonly SendBackResult[], profile?: Service['profile']): void;
 }
 
@@ -162,7 +164,7 @@ async function sendAll(
     const results: SendBackResult[] = [];
     let done = 0;
     for (const { topic, records } of routes) {
-      const { acknowledged, failure, warnings } = await publishDeadLetters({
+      const { acknowledged, failure, warnings, result } = await publishDeadLetters({
         service,
         topic,
         records,
@@ -172,6 +174,7 @@ async function sendAll(
         onProgress: (sent) => onProgress(done + sent),
       });
       selection.onSent(acknowledged);
+      dialogs.addToHistory?.(service.profile, result);
       results.push({ topic, count: records.length, sent: acknowledged.length, failure, warnings });
       done += records.length;
     }

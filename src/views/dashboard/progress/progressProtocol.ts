@@ -1,5 +1,6 @@
 /** The messages about the consumer groups' progress, which the Publish view shows below each send. */
 
+import * as z from 'zod/mini';
 import type { SkipOutcome } from '../../../client/groups/skipMessage.ts';
 import type { PartitionOffset } from '../../../client/model.ts';
 import type { Outcome } from '../../../cluster/diagnosis/history/judgeOutcome.ts';
@@ -42,10 +43,10 @@ export interface MessageProgress extends Outcome {
 
 /** `id` identifies the send. The host determines the offset, so the webview cannot skip another message. */
 export type ProgressRequest = Infer<typeof progressRequest>;
-export const progressRequest = request(['skipMessage', 'cancelSkip'], {
-  id: resourceName,
-  group: resourceName,
-});
+export const progressRequest = z.union([
+  request(['skipMessage', 'cancelSkip'], { id: resourceName, group: resourceName }),
+  request('newestSendVisibility', { isVisible: z.boolean() }),
+]);
 
 export interface ProgressUpdate {
   readonly type: 'groupProgress';

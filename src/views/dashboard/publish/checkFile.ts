@@ -10,14 +10,14 @@ import type { PublishWarning } from '../../../client/produce/stages/publishStage
 import type { TopicLimits } from '../../../client/produce/stages/topicLimits.ts';
 import type { RegistryService } from '../../../client/schemas/registryService.ts';
 import type { FileOptions } from './fileOptions.ts';
-import type { PublishedFiles } from './publishedFiles.ts';
+import type { PublishHistory } from './publishHistory.ts';
 import type { PublishScope } from './publishScope.ts';
 
 export interface FileTarget extends PublishScope {
   readonly service: ClusterService;
   readonly registry: RegistryService | undefined;
   readonly topic: string;
-  readonly publishedFiles: PublishedFiles;
+  readonly publishHistory: PublishHistory;
 }
 
 export interface FileSettings {

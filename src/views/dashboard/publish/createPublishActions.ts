@@ -56,7 +56,7 @@ async function register(
 }
 
 async function pickTopicAndPublish(
-  { host, project, cluster: { publishedFiles } }: ActionInputs,
+  { host, project, cluster: { publishHistory } }: ActionInputs,
   { service, registry }: DashboardConnection,
   knownTopic: string | undefined,
 ): Promise<void> {
@@ -68,5 +68,5 @@ async function pickTopicAndPublish(
   }
   if (topic === undefined) return;
   const findPayloads = (name: string) => project.findPayloads(name);
-  await publishFile({ host, project, service, registry, topic, publishedFiles, findPayloads });
+  await publishFile({ host, project, service, registry, topic, publishHistory, findPayloads });
 }

@@ -7,7 +7,7 @@ import type { ClusterChoices } from '../dashboardProtocol.ts';
 import type { AdvisorDependencies } from './draftAdvisor.ts';
 import type { TopicDefaults, TopicNameRules } from './inspectDraft.ts';
 import type { LargeValueStore } from './largeValueStore.ts';
-import type { PublishedFiles } from './publishedFiles.ts';
+import type { PublishHistory } from './publishHistory.ts';
 import type { TestMessageDependencies } from './testMessageActions.ts';
 
 export interface PublishDependencies extends TestMessageDependencies, AdvisorDependencies {
@@ -25,7 +25,7 @@ export interface PublishDependencies extends TestMessageDependencies, AdvisorDep
   /** Publishes messages from a file. Prompts for a topic if it is undefined. */
   publishFile(topic: string | undefined): Promise<void>;
   confirmMany(profile: ClusterProfile, topic: string, count: number): Promise<boolean>;
-  readonly publishedFiles: PublishedFiles;
+  readonly publishHistory: PublishHistory;
   every(intervalMs: number, tick: () => void): () => void;
   readonly activities: Activities;
   /** Persists a large form value across restarts. */

@@ -1,43 +1,45 @@
-/** The publish history of one dashboard, by cluster: the sends of its form, and all published files. */
-import type { Disposable } from '../../../base/disposable.ts';
+/** The results of all ways of sending, by cluster. It exists even if no dashboard is open. */
+import { Emitter } from '../../../base/emitter.ts';
 import type { ClusterProfile } from '../../../client/model.ts';
-import { getChoiceId, maxHistoryEntries, type PublishedFiles } from './publishedFiles.ts';
 import type { PublishResult } from './publishProtocol.ts';
 
-export class PublishHistory implements Disposable {
-  readonly #files: PublishedFiles;
-  readonly #subscription: Disposable;
-  readonly #sendsByCluster = new Map<string, readonly PublishResult[]>();
+const maxEntries = 100;
 
-  constructor(files: PublishedFiles, onFile: (id: string) => void) {
-    this.#files = files;
-    this.#subscription = files.onDidAdd(({ profile, result }) => {
-      this.add(profile, result);
-      onFile(result.id);
-    });
-  }
+export interface AddedSend {
+  readonly profile: ClusterProfile;
+  readonly result: PublishResult;
+  /** False while a schedule still adds messages to the result. */
+  readonly isFinished: boolean;
+}
+
+export class PublishHistory {
+  readonly #sendsByCluster = new Map<string, readonly PublishResult[]>();
+  readonly #changed = new Emitter<AddedSend | undefined>();
+  /** Fires with undefined after a list was cleared. */
+  readonly onDidChange = this.#changed.event;
 
   /** The newest result is first. */
   list(clusterId: string): readonly PublishResult[] {
-    return this.#sendsByCluster.get(clusterId) ?? this.#files.list(clusterId);
+    return this.#sendsByCluster.get(clusterId) ?? [];
   }
 
   /** Adds a result, or replaces the entry with the same ID. */
-  add(profile: ClusterProfile, send: PublishResult): void {
+  add(profile: ClusterProfile, result: PublishResult, { isFinished = true } = {}): void {
     const clusterId = getChoiceId(profile);
     const sends = this.list(clusterId);
-    const updated = sends.some(({ id }) => id === send.id)
-      ? sends.map((entry) => (entry.id === send.id ? send : entry))
-      : [send, ...sends].slice(0, maxHistoryEntries);
+    const index = sends.findIndex(({ id }) => id === result.id);
+    const updated = index < 0 ? [result, ...sends].slice(0, maxEntries) : sends.with(index, result);
     this.#sendsByCluster.set(clusterId, updated);
+    this.#changed.fire({ profile, result, isFinished });
   }
 
   clear(clusterId: string): void {
     this.#sendsByCluster.delete(clusterId);
-    this.#files.clear(clusterId);
+    this.#changed.fire(undefined);
   }
+}
 
-  dispose(): void {
-    this.#subscription.dispose();
-  }
+/** Returns the cluster's ID in `ClusterChoices`, where an attached cluster also counts as `embedded`. */
+export function getChoiceId({ id, isRemote }: ClusterProfile): string {
+  return isRemote ? id : 'embedded';
 }

@@ -181,7 +181,9 @@ export interface PublishResult {
   readonly tombstone: boolean;
   readonly copies: number;
   /** Set if the messages came from a file. Only acknowledged tombstones are counted. */
-  readonly file?: { readonly name: string; readonly tombstoneCount: number };
+  readonly file?: { readonly name: string; readonly tombstoneCount?: number };
+  /** True if the messages are dead letters that were sent back to their original topic. */
+  readonly isSentBack?: boolean;
   /** The first and last offset written to each partition. */
   readonly partitions: readonly {
     readonly partition: number;
@@ -201,7 +203,7 @@ export interface PublishResult {
   readonly error: PublishError | null;
   /** The localized differences from the topic's recent messages at the time of the send. */
   readonly warnings?: readonly string[];
-  /** The draft for "Edit and resend". null for a file, or if it was too large to retain. */
+  /** The draft for "Edit and resend". null if the form did not send it, or if it was too large. */
   readonly draft: Draft | null;
 }
 

@@ -2,6 +2,7 @@
  * The host side of the Publish view. Inspects the form, publishes messages, and keeps the publish history.
  */
 
+import type { Disposable } from '../../../base/disposable.ts';
 import { toKafkaError } from '../../../client/errors.ts';
 import { PublishSchedule } from '../../../client/produce/publishSchedule.ts';
 import { followTopic, type SendSettings } from '../../../client/produce/send/sendSettings.ts';
@@ -23,7 +24,6 @@ import { FormTestMessages } from './formTestMessages.ts';
 import { withIsrShortage } from './isrShortage.ts';
 import { LargeValue } from './largeValue.ts';
 import type { PublishDependencies } from './publishDependencies.ts';
-import { PublishHistory } from './publishHistory.ts';
 import { mergePublishResults, type PublishOutcome, publish } from './publishing.ts';
 import { type PublishRequest, publishRequest, type SendRequest } from './publishRequests.ts';
 
@@ -47,7 +47,7 @@ export class PublishSession implements ViewSession {
   readonly #testMessages: FormTestMessages;
   readonly #inspector: DraftInspector;
   #inspectedFields = { topic: '', key: '', keyFormat: '' };
-  readonly #history: PublishHistory;
+  readonly #historySubscription: Disposable;
   #schedule: { readonly runner: PublishSchedule; readonly status: ScheduleStatus } | undefined;
   readonly #largeValue: LargeValue;
   #isClosed = false;
@@ -62,8 +62,8 @@ export class PublishSession implements ViewSession {
     this.#advisor = new DraftAdvisor(frame, dependencies);
     this.#testMessages = new FormTestMessages(frame, dependencies, this.#advisor);
     this.#inspector = new DraftInspector(frame, dependencies, () => this.#postDraftInfo());
-    this.#history = new PublishHistory(dependencies.publishedFiles, (id) => {
-      this.#postHistory(id);
+    this.#historySubscription = dependencies.publishHistory.onDidChange((added) => {
+      this.#postHistory(added?.isFinished ? added.result.id : null);
       frame.notifyActivity();
     });
   }
@@ -95,7 +95,7 @@ export class PublishSession implements ViewSession {
 
   async close(): Promise<void> {
     this.#isClosed = true;
-    this.#history.dispose();
+    this.#historySubscription.dispose();
     this.#advisor.watchSaved(false);
     this.reconnect();
   }
@@ -145,8 +145,7 @@ export class PublishSession implements ViewSession {
       case 'publishFile':
         return await this.#deps.publishFile(this.#canSend(request) ? request.topic : undefined);
       case 'clearSends':
-        this.#history.clear(this.#deps.clusters().selected);
-        return this.#postHistory(null);
+        return this.#deps.publishHistory.clear(this.#deps.clusters().selected);
       case 'createTopic':
         return await this.#createTopic(request.topic);
       case 'explainNaming':
@@ -211,13 +210,13 @@ export class PublishSession implements ViewSession {
     if (result !== undefined && 'problem' in result) {
       return this.#postProblems(id, [{ field: null, message: result.problem }]);
     }
+    this.#inspector.expirePartitioner();
     if (result !== undefined && prepared !== undefined) {
       const { service } = prepared.connection;
-      this.#history.add(service.profile, await withIsrShortage(service, result.send));
+      this.#deps.publishHistory.add(service.profile, await withIsrShortage(service, result.send));
+    } else if (prepared !== undefined || !this.#canSend(draft)) {
+      this.#postHistory(id);
     }
-    this.#inspector.expirePartitioner();
-    if (prepared !== undefined || !this.#canSend(draft)) this.#postHistory(id);
-    this.#frame.notifyActivity();
   }
 
   /**
@@ -305,6 +304,7 @@ export class PublishSession implements ViewSession {
     const intervalMs = prepared?.plan.intervalMs;
     if (prepared === undefined || intervalMs === undefined || this.#schedule !== undefined) return;
     if (!this.#isCurrent(prepared)) return;
+    const { profile } = prepared.connection.service;
     let total: PublishResult | undefined;
     const runner: PublishSchedule = new PublishSchedule({
       intervalMs,
@@ -318,21 +318,20 @@ export class PublishSession implements ViewSession {
         }
         const send = await withIsrShortage(prepared.connection.service, result.send);
         total = total === undefined ? send : mergePublishResults(total, send);
-        this.#history.add(prepared.connection.service.profile, total);
-        this.#postHistory(null);
+        this.#deps.publishHistory.add(profile, total, { isFinished: false });
         const sent = total.partitions.reduce((sum, { count }) => sum + count, 0);
         if (this.#schedule?.runner === runner) {
           this.#schedule = { runner, status: { ...this.#schedule.status, sent } };
           this.#postSchedule();
         }
-        this.#frame.notifyActivity();
         return send;
       },
       ended: () => {
         if (this.#schedule?.runner !== runner) return;
         // Post the history before the schedule is cleared, so that the form shows how many records were sent
         // and why the schedule ended.
-        this.#postHistory(id);
+        if (total === undefined) this.#postHistory(id);
+        else this.#deps.publishHistory.add(profile, total);
         this.#endSchedule();
       },
       every: this.#deps.every,
@@ -397,6 +396,7 @@ export class PublishSession implements ViewSession {
   }
 
   #postHistory(finished: string | null): void {
-    this.#frame.post({ type: 'sends', sends: this.#history.list(this.#deps.clusters().selected), finished });
+    const sends = this.#deps.publishHistory.list(this.#deps.clusters().selected);
+    this.#frame.post({ type: 'sends', sends, finished });
   }
 }

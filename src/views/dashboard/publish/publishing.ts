@@ -21,9 +21,9 @@ import { LineError } from '../../../formats/messages/lineError.ts';
 import type { RecordToSend } from '../../../formats/messages/message.ts';
 import type { Draft, PublishResult } from '../dashboardProtocol.ts';
 import { describeSendError } from './describeSendError.ts';
+import { maxKeyLength } from './sendRecorder.ts';
 
 const maxRetainedDraftLength = 16 * 1024;
-const maxKeyLength = 100;
 const maxRenderedBytes = 512 * 1024;
 
 export interface PublishOptions {

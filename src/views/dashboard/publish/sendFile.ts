@@ -1,7 +1,5 @@
 /** Sends the messages of a file, and reports the result to the user and in the publish history. */
 
-import { randomUUID } from 'node:crypto';
-import { monotonicNow } from '../../../base/clock.ts';
 import { errorMessage } from '../../../base/errors.ts';
 import { describeOutcomeLines, describeOutcomes } from '../../../client/produce/describeOutcomes.ts';
 import type { LineMessage } from '../../../client/produce/input/messageReader.ts';
@@ -9,7 +7,6 @@ import { PublishPipeline, type PublishReport } from '../../../client/produce/pub
 import { cancelledError } from '../../../client/produce/send/sendCancellation.ts';
 import { countInDoubt } from '../../../client/produce/send/sendError.ts';
 import { followTopic } from '../../../client/produce/send/sendSettings.ts';
-import { SentOffsets } from '../../../client/produce/send/sentOffsets.ts';
 import { chooseBatchMessages } from '../../../client/produce/streamPublisher.ts';
 import { appendRemoteName } from '../../../client/remoteName.ts';
 import { LineError } from '../../../formats/messages/lineError.ts';
@@ -17,14 +14,13 @@ import { createCountReporter } from '../host/progress.ts';
 import { type FileInput, type FileTarget, toPipelineOptions } from './checkFile.ts';
 import { describeSendError } from './describeSendError.ts';
 import type { PublishError } from './publishProtocol.ts';
+import { SendRecorder } from './sendRecorder.ts';
 import { ensurePeriod } from './topicEncoding.ts';
 
 export async function sendFile(target: FileTarget, input: FileInput, messageCount: number): Promise<void> {
-  const { host, topic, publishedFiles } = target;
+  const { host, topic, publishHistory } = target;
   const { l10n } = host;
-  const startMs = monotonicNow();
-  const offsets = new SentOffsets();
-  const retries: string[] = [];
+  const recorder = new SendRecorder();
   const { profile } = target.service;
   const title = l10n.t('Publishing to {0}', appendRemoteName(topic, profile, l10n));
   const result = await host.withProgress(title, (signal, progress) =>
@@ -33,32 +29,20 @@ export async function sendFile(target: FileTarget, input: FileInput, messageCoun
       produceOptions: {
         ...followTopic(target.service),
         signal,
-        onRetry: (error) => retries.push(error.name),
+        onRetry: (error) => recorder.addRetry(error),
       },
       maxBatchMessages: chooseBatchMessages(messageCount),
       onProgress: createCountReporter(progress, messageCount, l10n),
-      onAcknowledged: (_message, record) => offsets.add(record),
+      onAcknowledged: (message, record) => recorder.addAcknowledged(message, record),
       // The user has confirmed the warnings in the preview.
       onWarning: () => {},
     }).send(() => readValidated(input)),
   );
   const tombstoneCount = result.sentTombstones;
-  publishedFiles.add(profile, {
-    id: randomUUID(),
-    at: startMs,
-    topic,
-    key: '',
-    tombstone: false,
-    copies: messageCount,
-    file: { name: input.name, tombstoneCount },
-    partitions: offsets.ranges,
-    durationMs: monotonicNow() - startMs,
-    acks: 'all',
-    replicas: offsets.smallestIsr,
-    retries: { count: retries.length, reasons: [...new Set(retries)] },
-    error: result.sent < messageCount ? toPublishError(result) : null,
-    draft: null,
-  });
+  const file = { name: input.name, tombstoneCount };
+  const error = result.sent < messageCount ? toPublishError(result) : null;
+  publishHistory.add(profile, recorder.toResult({ topic, copies: messageCount, file, error }));
+  if (error === null && host.showsSendOutcome) return;
   notifyResult(result, messageCount, tombstoneCount, target);
 }
 

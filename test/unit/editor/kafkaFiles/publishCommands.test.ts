@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import type { RecordToSend } from '../../../../src/formats/messages/message.ts';
 import type { DeclaredPayload } from '../../../../src/formats/messages/shape/declaredPayload.ts';
-import { PublishedFiles } from '../../../../src/views/dashboard/publish/publishedFiles.ts';
+import { PublishHistory } from '../../../../src/views/dashboard/publish/publishHistory.ts';
 import { listedRegistry } from '../../client/schemas/listedRegistry.ts';
 import { resetUser, stub, user, window, withStubs, workspace } from '../fakeVscode.ts';
 
@@ -63,7 +63,7 @@ describe('publishing from the editor to a topic with a schema', () => {
       registry: { ...listedRegistry, findSchema: async () => undefined },
       topic,
       findPayloads: async () => ({ payloads: [loan], useCount: 1, unreadCount: 0 }),
-      publishedFiles: new PublishedFiles(),
+      publishHistory: new PublishHistory(),
     });
     return sent.map(({ value }) => value);
   }

@@ -18,7 +18,8 @@ import type {
 import { DashboardSession } from '../../../../src/views/dashboard/dashboardSession.ts';
 import { DashboardViewState } from '../../../../src/views/dashboard/dashboardViewState.ts';
 import { PracticePool } from '../../../../src/views/dashboard/groups/practicePool.ts';
-import { PublishedFiles } from '../../../../src/views/dashboard/publish/publishedFiles.ts';
+import { SendFollower } from '../../../../src/views/dashboard/progress/sendFollower.ts';
+import { PublishHistory } from '../../../../src/views/dashboard/publish/publishHistory.ts';
 import { countingFunctions } from '../../formats/kafkaFile/countingFunctions.ts';
 import { FakeCluster } from './fakeCluster.ts';
 import { FakeFlowCode } from './flow/fakeFlowCode.ts';
@@ -105,6 +106,7 @@ describe('DashboardSession', () => {
       },
       onDidChangeStatus: () => ({ dispose: () => undefined }),
     });
+    const publishHistory = new PublishHistory();
     session = new DashboardSession({
       live,
       translations: { Topic: '토픽' },
@@ -157,7 +159,13 @@ describe('DashboardSession', () => {
       groupAction: async () => undefined,
       practice: new PracticePool(activities, live),
       activities,
-      publishedFiles: new PublishedFiles(),
+      publishHistory,
+      sendFollower: new SendFollower({
+        publishHistory,
+        clusters: { current: undefined },
+        live,
+        l10n: englishFormatter,
+      }),
       largeValueStore: {
         read: async () => storedValue,
         write: async (value) => {

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { Activities } from '../../../../src/services/clusters/live/activities.ts';
+import { DashboardViewState } from '../../../../src/views/dashboard/dashboardViewState.ts';
 import { PracticePool } from '../../../../src/views/dashboard/groups/practicePool.ts';
 import type { DashboardTarget, Lesson } from '../../../../src/views/learn/lesson.ts';
 import { LessonController } from '../../../../src/views/learn/lessonController.ts';
@@ -50,7 +51,7 @@ describe('LessonController', () => {
       globalState,
       workspaceState: globalState,
       l10n: englishLocalizer,
-      shown: { view: undefined, topic: undefined, comparedPartitions: undefined },
+      shown: new DashboardViewState(),
       now: () => 0,
       connection: () => undefined,
       embeddedCluster: () => ({ nodes, events: events as never, clients: [], ...changes }),

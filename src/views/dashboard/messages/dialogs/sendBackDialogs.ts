@@ -111,7 +111,8 @@ function showResults(host: HostDialogs, results: readonly SendBackResult[], prof
   ].join(' ');
   if (failures.some(({ name }) => name !== 'CANCELLED')) void host.notify('error', text);
   else if (failures.length > 0) void host.notify('info', `${l10n.t('Cancelled.')} ${text}`);
-  else void host.notify(warnings.length > 0 ? 'warning' : 'status', text);
+  else if (warnings.length > 0) void host.notify('warning', text);
+  else if (!host.showsSendOutcome) void host.notify('status', text);
 }
 
 function describeUnsent(

@@ -1,8 +1,12 @@
 import assert from 'node:assert/strict';
+import { Emitter } from '../../../../../src/base/emitter.ts';
 import { englishFormatter } from '../../../../../src/base/formattingLocalizer.ts';
 import type { ClusterSnapshot } from '../../../../../src/services/clusters/live/clusterSnapshot.ts';
 import type { ProgressUpdate, PublishResult } from '../../../../../src/views/dashboard/dashboardProtocol.ts';
+import { DashboardViewState } from '../../../../../src/views/dashboard/dashboardViewState.ts';
 import { ProgressSession } from '../../../../../src/views/dashboard/progress/progressSession.ts';
+import { SendFollower } from '../../../../../src/views/dashboard/progress/sendFollower.ts';
+import { getChoiceId, PublishHistory } from '../../../../../src/views/dashboard/publish/publishHistory.ts';
 import type { DashboardFrame } from '../../../../../src/views/dashboard/viewSession.ts';
 import { FakeGroupService, topic } from '../../../client/groups/fakeGroupService.ts';
 import { useFakeClock } from '../../../fakeClock.ts';
@@ -16,8 +20,14 @@ describe('ProgressSession', () => {
   let status: 'reading' | 'retrying';
   let confirmSkip: () => Promise<boolean>;
   let topics: { name: string; id: string }[];
+  let publishHistory: PublishHistory;
+  let sendFollower: SendFollower;
+  let clusters: { current: DashboardFrame['connection'] };
+  let watchCount: number;
+  const polled = new Emitter();
 
   beforeEach(() => {
+    watchCount = 0;
     service = new FakeGroupService();
     update = undefined;
     status = 'reading';
@@ -25,8 +35,6 @@ describe('ProgressSession', () => {
     topics = [{ name: topic, id: 'first' }];
     const frame = {
       connection: { service },
-      cluster: { topics },
-      now: () => Date.now(),
       notifyActivity: () => undefined,
       postIfChanged(message: ProgressUpdate) {
         update = message;
@@ -34,34 +42,57 @@ describe('ProgressSession', () => {
     };
     const live = {
       failure: undefined,
+      onDidChange: polled.event,
+      updateDemand: async () => polled.fire(),
+      watch() {
+        watchCount++;
+        return { dispose: () => void watchCount-- };
+      },
       describeGroup: () => service.describeGroup(),
       get snapshot() {
-        return { groups: [withProgress(service.group, { status })] } as unknown as ClusterSnapshot;
+        return {
+          cluster: { topics },
+          groups: [withProgress(service.group, { status })],
+        } as unknown as ClusterSnapshot;
       },
     };
+    publishHistory = new PublishHistory();
+    clusters = { current: frame.connection as never };
+    sendFollower = new SendFollower({ publishHistory, clusters, live, l10n: englishFormatter });
     session = new ProgressSession(frame as unknown as DashboardFrame, {
-      live,
-      l10n: englishFormatter,
+      sendFollower,
+      shown: new DashboardViewState(),
       confirmSkip: () => confirmSkip(),
       embedded: () => undefined,
     });
   });
 
-  afterEach(() => session.close());
+  afterEach(async () => {
+    await session.close();
+    sendFollower.dispose();
+  });
+
+  function disconnect(): void {
+    clusters.current = undefined;
+    polled.fire();
+  }
 
   function publish(acks = 'all'): void {
     const partitions = [{ partition: 0, first: 2, last: 2, count: 1 }];
-    session.onHistoryChange(
-      [{ id: 'a', at: Date.now(), topic, acks, partitions } as unknown as PublishResult],
-      'a',
-    );
+    publishHistory.add(service.profile, {
+      id: 'a',
+      at: Date.now(),
+      topic,
+      acks,
+      partitions,
+    } as unknown as PublishResult);
   }
 
   /** Publishes a message on which the group gets stuck, and starts to skip it. */
   async function startSkip(): Promise<void> {
     publish();
     status = 'retrying';
-    session.onMetadataUpdate();
+    polled.fire();
     await clock.advance(1);
     void session.receive({ type: 'skipMessage', id: 'a', group: 'stock' });
     await clock.advance(1);
@@ -78,20 +109,33 @@ describe('ProgressSession', () => {
     assert.deepEqual(update?.skips, [{ id: 'a', group: 'stock', state: 'waiting', members: 1 }]);
   });
 
-  it('describes a group on a remote cluster only twice, and not while the dashboard is hidden', async () => {
+  it('describes a group on a remote cluster only twice', async () => {
     publish();
     await clock.advance(5_000);
     assert.equal(service.describes, 2);
-    publish();
-    session.setActiveView(null);
-    await clock.advance(2_000);
-    assert.equal(service.describes, 2);
   });
+
+  for (const [outcome, committed, limitMinutes] of [
+    ['committed', 3, 1],
+    ['waiting', 2, 30],
+  ] as const) {
+    it(`polls for ${limitMinutes} min without a dashboard if the group is ${outcome}`, async () => {
+      await session.close();
+      service.committed = committed;
+      publish();
+      await clock.advance(limitMinutes * 60_000 - 1_000);
+      polled.fire();
+      assert.deepEqual([watchCount, sendFollower.progress[0]?.groups[0]?.state], [1, outcome]);
+      await clock.advance(2_000);
+      polled.fire();
+      assert.equal(watchCount, 0);
+    });
+  }
 
   const confirmations: Readonly<Record<string, () => Promise<boolean>>> = {
     'the user declines': async () => false,
     'another cluster is selected during the confirmation': async () => {
-      session.reconnect();
+      disconnect();
       return true;
     },
   };
@@ -110,7 +154,7 @@ describe('ProgressSession', () => {
   it('does not follow a send with acks=0', async () => {
     publish('0');
     await clock.advance(1);
-    assert.equal(update, undefined);
+    assert.deepEqual([update?.sends, watchCount], [[], 0]);
   });
 
   it('completes a skip while the dashboard is hidden', async () => {
@@ -126,11 +170,11 @@ describe('ProgressSession', () => {
 
   const cancellations: Readonly<Record<string, () => unknown>> = {
     'the user cancels it': () => session.receive({ type: 'cancelSkip', id: 'a', group: 'stock' }),
-    'the history is cleared': () => session.onHistoryChange([], null),
-    'another cluster is selected': () => session.reconnect(),
+    'the history is cleared': () => publishHistory.clear(getChoiceId(service.profile)),
+    'another cluster is selected': () => disconnect(),
     'the topic is created again': () => {
       topics[0] = { name: topic, id: 'second' };
-      session.onMetadataUpdate();
+      polled.fire();
     },
   };
   for (const [reason, cancel] of Object.entries(cancellations)) {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { RecordToSend } from '../../../../../src/formats/messages/message.ts';
 import { chooseKey } from '../../../../../src/views/dashboard/publish/chooseKey.ts';
-import { PublishedFiles } from '../../../../../src/views/dashboard/publish/publishedFiles.ts';
+import { PublishHistory } from '../../../../../src/views/dashboard/publish/publishHistory.ts';
 import { publishText, type TextChoices } from '../../../../../src/views/dashboard/publish/publishText.ts';
 import { listedRegistry } from '../../../client/schemas/listedRegistry.ts';
 import { withStubs } from '../../../editor/fakeVscode.ts';
@@ -47,7 +47,7 @@ class OpenFile {
         topic,
         registry: listedRegistry,
         project: { folders: () => [] },
-        publishedFiles: new PublishedFiles(),
+        publishHistory: new PublishHistory(),
         findPayloads: async () => undefined,
       }),
       saveChoices: async (choices) => {

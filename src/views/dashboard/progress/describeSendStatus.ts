@@ -1,0 +1,27 @@
+/** Describes a send in one line. Neither an acknowledgement nor a commit gets the icon of a success. */
+import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
+import type { PublishResult } from '../publish/publishProtocol.ts';
+import type { SendProgress } from './progressProtocol.ts';
+import { summarizeSend } from './summarizeSend.ts';
+
+const icons = { warning: 'warning', pending: 'history', neutral: 'circle-filled' } as const;
+
+export function describeSendStatus(
+  { topic, error, acks, copies, partitions }: PublishResult,
+  progress: SendProgress | undefined,
+  l10n: FormattingLocalizer,
+): { readonly icon: string; readonly text: string } {
+  if (error !== null)
+    return { icon: 'error', text: l10n.t('Sending to {0} failed. {1}', topic, error.message) };
+  const sent = l10n.count(partitions.reduce((sum, { count }) => sum + count, 0));
+  if (acks === '0')
+    return {
+      icon: 'send',
+      text: l10n.t('Messages sent: {0}. With acks=0, delivery is not confirmed.', sent),
+    };
+  const summary = progress && summarizeSend(progress, copies === 1, l10n);
+  if (summary === undefined) return { icon: 'send', text: l10n.t('Messages sent to {0}: {1}', topic, sent) };
+  const { severity, text } = summary;
+  const isOutdated = severity === 'pending' && !progress?.isFollowed;
+  return { icon: icons[severity], text: isOutdated ? `${l10n.t('No longer updated.')} ${text}` : text };
+}
