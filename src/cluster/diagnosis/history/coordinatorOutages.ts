@@ -67,8 +67,9 @@ export function findFailedBroker(
 }
 
 /**
- * Every client can receive its uncommitted messages once more when it rejoins. KafkaJS also abandons its batch
- * after each failed heartbeat, and moves back to the next message once. Further attempts have another cause.
+ * Every client can receive its uncommitted messages once more when it rejoins. KafkaJS also abandons its
+ * batch after each failed heartbeat, and moves back to the next message once. Further attempts have another
+ * cause.
  */
 function isExplained({ reason, attempts, hasSeek, at }: Repeat, { family, until }: Outage): boolean {
   if (reason === 'backoff' || reason === 'offsetReset' || reason === 'pollTimeout') return false;

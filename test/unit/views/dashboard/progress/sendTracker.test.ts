@@ -46,13 +46,26 @@ function recordDelivery(delivery: GroupDelivery, offset = 2): void {
   recorded = new Map([[offset, { deliveries: [delivery] }]]);
 }
 
+const forgetfulListener = {
+  name: topic,
+  act: 'reads',
+  service: 'stock',
+  path: 'src/Shelf.java',
+  line: 6,
+  groupId: { kind: 'inferred', value: 'stock', reason: 'application-name' },
+  neverAcknowledges: true,
+} as const;
+let locations: readonly (typeof forgetfulListener)[];
+
 function createTracker(): void {
   recorded = undefined;
   isHistoryDown = false;
+  locations = [];
   service = new FakeGroupService();
   now = 0;
   tracker = new SendTracker({
     history,
+    code: { read: () => ({ locations }) },
     l10n: englishFormatter,
     describeGroup: () => service.describeGroup(),
     now: () => now,
@@ -67,6 +80,24 @@ async function progressAt(timeMs: number, progress: Partial<PartitionProgress> =
   const { state, elapsedMs, next, note } = tracker.progress[0]?.groups[0] ?? {};
   return [state, elapsedMs, next?.offset, note] as const;
 }
+
+describe('The note of a send', () => {
+  beforeEach(createTracker);
+
+  it('names a listener that never acknowledges', async () => {
+    locations = [forgetfulListener];
+    const fact = { type: 'received', offset: 2, at: 0, hasCommitted: true } as const;
+    const [, , , note = ''] = await progressAt(1, { status: 'not-committing', fact });
+    assert.match(note, /Shelf\.java:7 never calls acknowledge/);
+  });
+
+  it('names the broker failure behind a repeat', async () => {
+    recordDelivery({ ...committed, count: 3, repeat: { reason: 'restart', at: 0, failedBroker: 2 } });
+    const [state, , , note = ''] = await progressAt(1);
+    assert.equal(state, 'committed');
+    assert.match(note, /after a failure of broker 2/);
+  });
+});
 
 describe('SendTracker', () => {
   beforeEach(createTracker);
