@@ -119,15 +119,16 @@ function createServices(context: vscode.ExtensionContext, files: WindowFiles, lo
     getProfileId: () => clusters.selected,
   });
   const findings = new LiveFindings();
+  const flowCode = createFlowCode(
+    names.index,
+    () => names.startScan(),
+    (reference) => names.getConvention(reference),
+  );
   const liveFlow = new LiveFlow({
     clusters,
     live,
     findings,
-    flowCode: createFlowCode(
-      names.index,
-      () => names.startScan(),
-      (reference) => names.getConvention(reference),
-    ),
+    flowCode,
     stateFolder: getUserStateFolder(),
     warn: (message) => log.warn(message),
   });
@@ -141,7 +142,13 @@ function createServices(context: vscode.ExtensionContext, files: WindowFiles, lo
   const explorer = new Explorer(sources, clusters, remotes, naming, activities, context.globalState);
   const practice = new PracticePool(activities, live);
   const publishHistory = new PublishHistory();
-  const sendFollower = new SendFollower({ publishHistory, clusters, live, l10n: vsCodeDialogs.l10n });
+  const sendFollower = new SendFollower({
+    publishHistory,
+    clusters,
+    live,
+    flowCode,
+    l10n: vsCodeDialogs.l10n,
+  });
   const disposables = { log, local, clusters, live, findings, topics, conventions, names, naming, explorer };
   context.subscriptions.push(lensPacer, liveFlow, sendFollower, ...Object.values(disposables));
   return {

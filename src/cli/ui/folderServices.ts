@@ -88,7 +88,13 @@ export async function openFolderServices(options: FolderServicesOptions): Promis
       const key = JSON.stringify(translations);
       const localized = servicesByTranslations.get(key) ?? {
         findings: watchFindings(cluster, live, project, liveFlow.programs, l10n),
-        sendFollower: new SendFollower({ publishHistory, clusters: access, live, l10n }),
+        sendFollower: new SendFollower({
+          publishHistory,
+          clusters: access,
+          live,
+          l10n,
+          flowCode: project.createFlowCode('once'),
+        }),
       };
       servicesByTranslations.set(key, localized);
       const onChanged = () => void live.refresh();

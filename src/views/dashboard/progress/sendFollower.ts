@@ -9,6 +9,7 @@ import { HistoryReader } from '../../../client/history/historyReader.ts';
 import type { GroupDetail, PartitionOffset } from '../../../client/model.ts';
 import type { Demand } from '../../../services/clusters/live/demand.ts';
 import type { LiveCluster } from '../../../services/clusters/live/liveCluster.ts';
+import type { ListenerSource } from '../../../services/project/findAckHint.ts';
 import { type AddedSend, getChoiceId, type PublishHistory } from '../publish/publishHistory.ts';
 import type { PublishResult } from '../publish/publishProtocol.ts';
 import type { SessionConnection } from '../viewSession.ts';
@@ -26,6 +27,7 @@ interface FollowerDependencies {
     LiveCluster,
     'snapshot' | 'failure' | 'describeGroup' | 'watch' | 'updateDemand' | 'onDidChange'
   >;
+  readonly flowCode?: ListenerSource;
   readonly l10n: FormattingLocalizer;
 }
 
@@ -129,6 +131,7 @@ export class SendFollower implements Disposable {
     if (this.#service === undefined) return;
     const { live, l10n, clusters } = this.#deps;
     this.#tracker ??= new SendTracker({
+      code: this.#deps.flowCode,
       history: new HistoryReader(this.#service),
       l10n,
       describeGroup: (groupId) => live.describeGroup(groupId),
