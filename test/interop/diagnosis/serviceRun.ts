@@ -29,16 +29,7 @@ export class ServiceRun {
   #publishedCount = 0;
 
   static async create(service: Service, partitions: number): Promise<ServiceRun> {
-    const defaults = { autoCreateTopics: true, defaultPartitions: 1, defaultReplicationFactor: 1 };
-    const topics = [topic, 'labels'].map((name) => ({ name, partitions }));
-    const server = await startCluster(
-      { ...defaults, ports: [0], memoryLimitMebibytes: 64, topics, fastRejoin: true },
-      {
-        onFailure: assert.ifError,
-        log: (line) => assert.doesNotMatch(line, /the diagnosis failed/),
-        memoryChanged() {},
-      },
-    );
+    const server = await startServiceCluster([topic, 'labels'], partitions);
     return new ServiceRun(service, server, partitions);
   }
 
@@ -182,7 +173,20 @@ export class ServiceRun {
   }
 }
 
-async function waitFor(subject: string, isMet: () => boolean): Promise<void> {
+export function startServiceCluster(topicNames: readonly string[], partitions: number): Promise<KafkaServer> {
+  const defaults = { autoCreateTopics: true, defaultPartitions: 1, defaultReplicationFactor: 1 };
+  const topics = topicNames.map((name) => ({ name, partitions }));
+  return startCluster(
+    { ...defaults, ports: [0], memoryLimitMebibytes: 64, topics, fastRejoin: true },
+    {
+      onFailure: assert.ifError,
+      log: (line) => assert.doesNotMatch(line, /the diagnosis failed/),
+      memoryChanged() {},
+    },
+  );
+}
+
+export async function waitFor(subject: string, isMet: () => boolean): Promise<void> {
   const deadline = Date.now() + timeoutMs;
   while (!isMet()) {
     assert.ok(Date.now() < deadline, `Timed out while waiting for ${subject}.`);

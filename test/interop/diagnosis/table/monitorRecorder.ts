@@ -8,8 +8,8 @@ import type { KafkaServer } from '../../../../src/cluster/server/server.ts';
 import { isDisturbed } from '../../../../src/cluster/server/status.ts';
 import {
   deserialize,
+  type MonitorInput,
   type Observation,
-  type Recording,
   serialize,
 } from '../../../unit/cluster/diagnosis/table/recording.ts';
 
@@ -46,7 +46,7 @@ export class MonitorRecorder {
     monitor.groups.observe = tap(monitor.groups.observe, (activity) => this.#addProcess(activity));
   }
 
-  finish(): Pick<Recording, 'startedAt' | 'endedAt' | 'observations'> {
+  finish(): MonitorInput {
     clearInterval(this.#timer);
     return {
       startedAt: this.#startedAt,

@@ -9,7 +9,7 @@ import {
   formatCell,
   type Recording,
   selectCells,
-  writeRecording,
+  writeRecordingFile,
 } from '../../../unit/cluster/diagnosis/table/recording.ts';
 import { buildSorter, type Service } from '../sorters.ts';
 import { recordCell } from './situations.ts';
@@ -23,7 +23,8 @@ try {
     const column = selected.filter((cell) => cell.client === client);
     const recordings = await Promise.all(column.map((cell) => record(cell, service)));
     // Writing blocks this thread, which also runs the brokers, so it waits for the last cell.
-    for (const recording of recordings) if (recording !== undefined) writeRecording(recording);
+    for (const recording of recordings)
+      if (recording !== undefined) writeRecordingFile(formatCell(recording), recording);
   }
 } finally {
   await rm(folder, { recursive: true, force: true, maxRetries: 3 });

@@ -97,12 +97,15 @@ export interface ServiceEvent {
   readonly key?: string | undefined;
 }
 
-export interface Recording extends Cell {
-  readonly groupId: string;
+export interface MonitorInput {
   readonly startedAt: number;
   readonly endedAt: number;
   /** Each delay counts from the previous observation, which compresses better than a time. */
   readonly observations: readonly (readonly [delayMs: number, observation: Observation])[];
+}
+
+export interface Recording extends Cell, MonitorInput {
+  readonly groupId: string;
   readonly truth: readonly ServiceEvent[];
 }
 
@@ -116,17 +119,21 @@ export function selectCells(patterns: readonly string[]): readonly Cell[] {
   return cells.filter((cell) => pattern.test(formatCell(cell)));
 }
 
-function getRecordingPath(cell: Cell): string {
-  return join(import.meta.dirname, 'recordings', `${formatCell(cell)}.json.br`);
+function getRecordingPath(name: string): string {
+  return join(import.meta.dirname, 'recordings', `${name}.json.br`);
 }
 
 export function readRecording(cell: Cell): Recording {
-  return deserialize(brotliDecompressSync(readFileSync(getRecordingPath(cell))).toString());
+  return readRecordingFile(formatCell(cell));
 }
 
-export function writeRecording(recording: Recording): void {
+export function readRecordingFile<Data extends MonitorInput>(name: string): Data {
+  return deserialize(brotliDecompressSync(readFileSync(getRecordingPath(name))).toString());
+}
+
+export function writeRecordingFile<Data extends MonitorInput>(name: string, recording: Data): void {
   const params = { [constants.BROTLI_PARAM_QUALITY]: 9 };
-  writeFileSync(getRecordingPath(recording), brotliCompressSync(serialize(recording), { params }));
+  writeFileSync(getRecordingPath(name), brotliCompressSync(serialize(recording), { params }));
 }
 
 /** Returns JSON that also preserves buffers and big integers. */
