@@ -18,10 +18,10 @@ export function attributeCopies(
   links: readonly DeadLetterLink[],
   source: CopySource,
 ): readonly GroupDelivery[] {
-  const byOwner = Map.groupBy(links, (link) => findOwner(link, deliveries, source));
+  const owners = links.map((link) => findOwner(link, deliveries, source));
   return deliveries.map((delivery) => {
-    const own = byOwner.get(delivery);
-    if (own === undefined) return delivery;
+    const own = links.filter((_, index) => owners[index] === delivery);
+    if (own.length === 0) return delivery;
     const chain = addLaterCopies(own, delivery.group, source);
     // An omitted copy can still be waiting, so the commits of the others prove nothing.
     const isComplete = Math.max(links.length, chain.length) < maxLinksPerMessage;

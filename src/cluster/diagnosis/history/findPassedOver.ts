@@ -32,7 +32,9 @@ export function findPassedOver(
   const receipts = clipSpans(log.received, { start: overdue.offset, end: commit.offset });
   const latest = receipts.pop();
   if (latest === undefined || latest.at < overdue.at) return undefined;
-  if (!pollingFamilies.includes(family) && commit.at - latest.at > maxPromptCommitMs) return undefined;
   const last = receipts.findLast(({ at }) => latest.at - at > maxNormalWaitMs);
+  // Under steady traffic, the commit of a slow handler also follows a message promptly.
+  const isCausedByLatest = commit.at - latest.at <= maxPromptCommitMs && last === receipts.at(-1);
+  if (!pollingFamilies.includes(family) && !isCausedByLatest) return undefined;
   return last && { start: overdue.offset, end: last.end };
 }

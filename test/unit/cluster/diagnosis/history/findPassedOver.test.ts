@@ -1,0 +1,21 @@
+/** Tests how a missing acknowledgement differs from a slow handler, in a client that fetches ahead. */
+import assert from 'node:assert/strict';
+import { DeliveryLog } from '../../../../../src/cluster/diagnosis/history/deliveryLog.ts';
+import { findPassedOver } from '../../../../../src/cluster/diagnosis/history/findPassedOver.ts';
+import type { OffsetSpan } from '../../../../../src/cluster/diagnosis/history/messageHistory.ts';
+
+describe('an overdue message of a client that fetches during its handler', () => {
+  it('is passed over if the commit promptly follows a single later message', () => {
+    assert.deepEqual(commitAfterReceipts([0, 20]), { start: 0, end: 1 });
+  });
+
+  it('is not passed over under steady traffic, where every commit follows a message', () => {
+    assert.equal(commitAfterReceipts([0, 4, 8, 12, 16, 20]), undefined);
+  });
+});
+
+function commitAfterReceipts(seconds: readonly number[]): OffsetSpan | undefined {
+  const log = new DeliveryLog({ spanCount: 0 }, 0);
+  for (const [offset, second] of seconds.entries()) log.addDelivery(offset, offset + 1, 1_000 * second);
+  return findPassedOver(log, { offset: 0, at: 15_000 }, { offset: seconds.length, at: 20_500 }, 'librdkafka');
+}
