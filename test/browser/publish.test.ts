@@ -120,7 +120,7 @@ describe('the Publish view', function () {
     await consumer.disconnect();
   });
 
-  it('reports new IDs only until they are published', async () => {
+  it('names the IDs that are new in each message', async () => {
     const producer = new kafkajs.Kafka({ brokers, logLevel: kafkajs.logLevel.NOTHING }).producer();
     await producer.connect();
     clean.defer(() => producer.disconnect());
@@ -128,11 +128,11 @@ describe('the Publish view', function () {
     await openView(page, 'Publish');
     await runAction('Clear form');
     await selectTopic(page, 'loans');
-    const note = page.getByText('These IDs have new values: key, id.');
+    const note = page.getByText('New each time: key, id');
     await note.waitFor();
     await fillValue(page, '{"id":8,"days":2}');
     await button(page, 'Publish').click();
-    await note.waitFor({ state: 'hidden' });
+    await page.locator('.result').getByText('Published').waitFor();
     await button(page, 'Reset to suggestion').click();
     await note.waitFor();
   });
@@ -149,7 +149,10 @@ describe('the Publish view', function () {
     async function publishCopies(count: number, description: string) {
       await field('Count').clear();
       await field('Count').pressSequentially(String(count));
-      await page.getByText(description).waitFor();
+      await eventually(
+        `the line "${description}"`,
+        async () => (await page.locator('#renewed-ids').allInnerTexts()).join().trim() === description,
+      );
       await button(page, `Publish ${count}`).click();
       await page.locator('.result').getByText(`Published ${count} messages`).waitFor();
       const records = (await sampleTopic(client, 'loans')).slice(0, count);
@@ -158,17 +161,19 @@ describe('the Publish view', function () {
       ];
       return { keys: listDistinct('key'), valueCount: listDistinct('value').length };
     }
-    assert.equal((await publishCopies(3, 'New in each copy: key, id')).keys.length, 3);
+    assert.equal((await publishCopies(3, 'New each time: key, id')).keys.length, 3);
     await field('Key').fill('user-7');
-    assert.deepEqual(await publishCopies(10, 'New in each copy: id'), { keys: ['user-7'], valueCount: 10 });
-    assert.deepEqual(await publishCopies(4, 'New in each copy: id'), { keys: ['user-7'], valueCount: 4 });
+    assert.deepEqual(await publishCopies(10, 'New each time: id'), { keys: ['user-7'], valueCount: 10 });
+    assert.deepEqual(await publishCopies(4, 'New each time: id'), { keys: ['user-7'], valueCount: 4 });
     await capture(page, 'publish-many');
-    await page.getByRole('checkbox', { name: 'Identical copies' }).click();
-    assert.deepEqual(await publishCopies(5, 'Only templates'), { keys: ['user-7'], valueCount: 1 });
+    await button(page, 'New each time: id').click();
+    await page.getByRole('checkbox', { name: 'Keep id' }).click();
+    await page.keyboard.press('Escape');
+    assert.deepEqual(await publishCopies(5, 'Same each time: id'), { keys: ['user-7'], valueCount: 1 });
     await button(page, 'Reset to suggestion').click();
     await button(page, 'Publish').waitFor();
     await fillValue(page, '{"id":900,"days":2}');
-    assert.deepEqual(await publishCopies(2, 'Only templates'), { keys: ['900'], valueCount: 1 });
+    assert.deepEqual(await publishCopies(2, ''), { keys: ['900'], valueCount: 1 });
     await button(page, 'Reset to suggestion').click();
   });
 

@@ -203,6 +203,7 @@ export interface CheckboxOptions {
  */
 export function checkbox(options: CheckboxOptions): TemplateResult {
   return html`<vscode-checkbox
+    aria-label=${options.label}
     @change=${(event: Event) => {
       const { checked } = event.target as EventTarget & { readonly checked: boolean };
       if (checked !== options.checked) options.onChange(checked);

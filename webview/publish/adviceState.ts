@@ -30,6 +30,7 @@ const checked = clusterLifetime.signal<{
   readonly draft: Draft;
   readonly warnings: readonly DraftWarning[];
   readonly variedIds?: Draft['suggestedIds'];
+  readonly replacesKey?: boolean | undefined;
 } | null>(null);
 const lastCheck = pageLifetime.variable({ id: 0, draft: state.initialDraft });
 
@@ -111,7 +112,6 @@ export function showsCopiedMessage(): boolean {
 export function acceptSuggestion(): void {
   rememberInput(getSuggestedFields());
   state.editedFields.value = new Set();
-  state.sendsIdentical.value = false;
   state.draft.value = { ...state.draft.value, copies: 1, tombstone: false };
   applySuggestion();
 }
@@ -130,9 +130,9 @@ export function getWarnings(field: DraftWarning['field']): readonly DraftWarning
   return isBroken ? warnings.filter(({ fix }) => fix?.change.valueFormat) : warnings;
 }
 
-/** Returns the IDs that get a new value in each copy, or undefined until the message has been checked. */
-export function getVariedIds(): Draft['suggestedIds'] {
-  return checked.value?.draft === state.draft.value ? checked.value.variedIds : undefined;
+/** Returns the last check of the form's topic. It stays in use while the user types, to avoid flicker. */
+export function getIdCheck(): typeof checked.value {
+  return checked.value?.draft.topic === state.draft.value.topic ? checked.value : null;
 }
 
 /** Returns the field from which the key is taken, until the user edits the key. */
@@ -167,6 +167,7 @@ export function handleAdviceMessage(message: DashboardUpdate): void {
       draft: lastCheck.value.draft,
       warnings: message.warnings,
       variedIds: message.variedIds,
+      replacesKey: message.replacesKey,
     };
   if (message.type !== 'suggestion' || message.topic !== state.draft.value.topic) return;
   const { types = [], typeName = '' } = message.suggestion;

@@ -1,26 +1,28 @@
-/** Decides what differs between the copies of the form's message. The request and all hints use this plan. */
-import type { Draft } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { getVariedIds } from './adviceState.ts';
+/** Decides which IDs of the form's message get new values. The request and all hints use this plan. */
+import { getIdCheck } from './adviceState.ts';
 import * as state from './publishState.ts';
+import { isSamePlace, type SuggestedIds } from './suggestedIds.ts';
 
 /** Templates are not part of the plan, because they always get new values. */
 interface CopyPlan {
   readonly varies: boolean;
-  /** The IDs that get new values. undefined until the host has checked the message. */
-  readonly ids: Draft['suggestedIds'];
+  /** The suggested IDs that the user has not changed, including the kept ones. */
+  readonly ids: SuggestedIds;
+  /** True until the host has checked the last edit. */
+  readonly isPending: boolean;
   readonly key: 'stays' | 'varies' | 'unknown';
 }
 
 export function getCopyPlan(): CopyPlan {
   const draft = state.draft.value;
-  if (!canVary(draft) || state.sendsIdentical.value) return { varies: false, ids: [], key: 'stays' };
-  const ids = getVariedIds();
-  const mayVaryKey = (ids ?? draft.suggestedIds)?.some(({ field }) => field === 'key');
-  if (!mayVaryKey) return { varies: true, ids, key: 'stays' };
-  return { varies: true, ids, key: ids === undefined ? 'unknown' : 'varies' };
-}
-
-/** A schedule and a tombstone repeat the message as it is. */
-export function canVary({ copies, every, tombstone, suggestedIds = [] }: Draft): boolean {
-  return copies > 1 && every === '' && !tombstone && suggestedIds.length > 0;
+  const { every, tombstone, suggestedIds = [] } = draft;
+  // A schedule and a tombstone repeat the message as it is.
+  if (every !== '' || tombstone || suggestedIds.length === 0)
+    return { varies: false, ids: [], isPending: false, key: 'stays' };
+  const check = getIdCheck();
+  const ids = suggestedIds.filter((id) => check?.variedIds?.some((other) => isSamePlace(id, other)) ?? true);
+  const plan = { varies: true, ids, isPending: check?.draft !== draft };
+  if (!ids.some(({ field, isKept }) => field === 'key' && !isKept)) return { ...plan, key: 'stays' };
+  if (check?.draft.key !== draft.key) return { ...plan, key: 'unknown' };
+  return { ...plan, key: check.replacesKey ? 'varies' : 'stays' };
 }

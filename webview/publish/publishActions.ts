@@ -28,8 +28,9 @@ import { rememberInput, restoreReplacedDrafts, saveReplacedDrafts } from './repl
 import { revealHistory } from './revealHistory.ts';
 import { parseDraft, parseListener } from './savedDraft.ts';
 import { checkWhileTyping, handleSchemaMessage } from './schemaState.ts';
-import { withTypedKey } from './suggestedIds.ts';
+import { isSamePlace, type SuggestedIds, withSuggestedIds, withTypedKey } from './suggestedIds.ts';
 import { markSynced, syncLargeValues } from './syncLargeValue.ts';
+import { loadOptions, restoreOptions, storedOptions } from './topicOptions.ts';
 import {
   enterTopic,
   formType,
@@ -80,6 +81,7 @@ export const publishModel: ViewModel = {
       existingTopic: state.existingTopic.value,
       lastListener: state.lastListener.value,
       types: saveTypeEdits(),
+      options: storedOptions.value,
       replaced: saveReplacedDrafts(),
       undo: savedUndoSteps.value,
     };
@@ -92,6 +94,7 @@ export const publishModel: ViewModel = {
     state.lastListener.value = parseListener(lastListener);
     restoreTypeEdits(asFields(saved).types);
     restoreReplacedDrafts(asFields(saved).replaced);
+    restoreOptions(asFields(saved).options);
     restoreUndoSteps(asFields(saved).undo);
     // Older versions did not track edits.
     const edited = Array.isArray(editedFields)
@@ -116,6 +119,7 @@ export function changeDraft(change: Partial<Draft>): void {
   batch(() => {
     state.editedFields.value = new Set([...state.editedFields.value, ...edited]);
     state.draft.value = changed.key === state.draft.value.key ? changed : withTypedKey(changed);
+    if (change.topic !== undefined) loadOptions();
     followField(keyField);
     state.keepConfirmation.value = undefined;
   });
@@ -132,6 +136,19 @@ export function changeTopic(topic: string): void {
     if (hasExisted || state.listener.value !== undefined) leaveTopic(topic);
     changeDraft({ topic });
     if (topic !== previous) enterTopic(topic);
+  });
+}
+
+/** A kept ID counts as input, so that the next suggestion does not replace it. */
+export function keepIds(ids: SuggestedIds, isKept: boolean): void {
+  const draft = state.draft.value;
+  const updated = (draft.suggestedIds ?? []).map((placed) =>
+    ids.some((other) => isSamePlace(placed, other)) ? { ...placed, isKept } : placed,
+  );
+  batch(() => {
+    // An edited value also retains the key and the headers of its suggestion.
+    state.editedFields.value = new Set([...state.editedFields.value, 'value']);
+    state.draft.value = withSuggestedIds(draft, updated);
   });
 }
 

@@ -9,12 +9,13 @@ import type { NumberFormatter } from '../format/format.ts';
 import { getStartAction } from '../state/actions.ts';
 import { remoteName } from '../state/state.ts';
 import { describeReadOnly } from '../texts/describeReadOnly.ts';
-import { renderCopyChoice, renderCountField } from './copyChoice.ts';
+import { renderCountField } from './countField.ts';
 import { describePublishResult, getResultStyle } from './describeResult.ts';
 import { renderFieldProblems } from './draftProblems.ts';
 import { cancelPublish, canPublish, getSetUpStep, runPrimaryAction } from './publishActions.ts';
 import type { FormInput } from './publishForm.ts';
 import { keepConfirmation } from './publishState.ts';
+import { renderRenewedIds } from './renewedIds.ts';
 
 const maxNameLength = 25;
 
@@ -24,7 +25,6 @@ export function renderFooter(input: FormInput): TemplateResult {
   const canCancel = sending !== null || schedule?.isStopping === true;
   return html`<div class="foot">
     ${renderFieldProblems(problems, null, 'topic', 'cluster')}
-    ${renderCopyChoice(input.draft)}
     ${button({
       label: getPublishLabel(input),
       appearance: 'primary',
@@ -34,6 +34,7 @@ export function renderFooter(input: FormInput): TemplateResult {
       onPress: runPrimaryAction,
     })}
     ${renderCountField(input.draft)}
+    ${renderRenewedIds()}
     ${isOffline(input) ? renderStartButton() : nothing}
     <span class="result">${renderFooterStatus(input)}</span>
     ${canCancel ? html`<span class="late">${button({ label: l10n.t('Cancel'), onPress: cancelPublish })}</span>` : nothing}

@@ -49,7 +49,6 @@ export const copiedDraft = pageLifetime.signal<Draft | null>(null);
 export const isKeyCopied = pageLifetime.signal(false);
 /** The input of the topic that the user has just left. */
 export const leftDraft = pageLifetime.signal<Draft | null>(null);
-export const sendsIdentical = pageLifetime.signal(false);
 /** The listener whose lens opened the form last. */
 export const lastListener = pageLifetime.signal<{
   readonly topic: string;

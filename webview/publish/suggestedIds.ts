@@ -3,7 +3,7 @@ import type { Draft } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { asFields } from '../page/saved.ts';
 import type { TrackedField } from './mergeSuggestion.ts';
 
-type SuggestedIds = NonNullable<Draft['suggestedIds']>;
+export type SuggestedIds = NonNullable<Draft['suggestedIds']>;
 
 /** The host's `draftLimits.suggestedIds`, which the webview cannot import. */
 const maxIds = 100;
@@ -26,10 +26,15 @@ export function withTypedKey(draft: Draft): Draft {
   return withSuggestedIds(draft, draft.suggestedIds?.filter(({ field }) => field !== 'key') ?? []);
 }
 
+export function isSamePlace(left: SuggestedIds[number], right: SuggestedIds[number]): boolean {
+  return left.field === right.field && left.name === right.name;
+}
+
 export function parseSuggestedIds(saved: unknown): SuggestedIds {
   if (!Array.isArray(saved)) return [];
-  return saved.map(asFields).flatMap(({ field, name, id }): SuggestedIds => {
+  return saved.map(asFields).flatMap(({ field, name, id, isKept }): SuggestedIds => {
     if (field !== 'key' && field !== 'value' && field !== 'headers') return [];
-    return typeof name === 'string' && typeof id === 'string' ? [{ field, name, id }] : [];
+    if (typeof name !== 'string' || typeof id !== 'string') return [];
+    return [isKept === true ? { field, name, id, isKept } : { field, name, id }];
   });
 }

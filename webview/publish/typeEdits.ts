@@ -9,6 +9,7 @@ import * as state from './publishState.ts';
 import { isUnchangedCopy, rememberInput } from './replacedDrafts.ts';
 import { parseDraft } from './savedDraft.ts';
 import { withSuggestedIds } from './suggestedIds.ts';
+import { storeOptions } from './topicOptions.ts';
 
 interface TopicType {
   readonly topic: string;
@@ -58,7 +59,9 @@ export function switchType(next: TopicType | null, isRequested: boolean): boolea
 /** Stores the input before another topic opens. A large value stays, or a reload would lose it. */
 export function leaveTopic(nextTopic: string): void {
   const { topic, value } = state.draft.value;
-  if (topic === '' || topic === nextTopic || isLarge(value)) return;
+  if (topic === '' || topic === nextTopic) return;
+  storeOptions();
+  if (isLarge(value)) return;
   const hasInput = state.editedFields.value.size > 0;
   storeEdits(formType.value?.topic === topic ? formType.value : { topic, name: '' });
   formType.value = null;

@@ -23,7 +23,7 @@ import type { LiveFlow } from './flow/liveFlow.ts';
 import type { PracticePool } from './groups/practicePool.ts';
 import type { DashboardHost, FileLine } from './host/dashboardHost.ts';
 import type { SendFollower } from './progress/sendFollower.ts';
-import type { AdvisorDependencies } from './publish/draftAdvisor.ts';
+import type { AdvisorDependencies } from './publish/advisorDependencies.ts';
 import type { TopicNameRules } from './publish/inspectDraft.ts';
 import type { LargeValueStore } from './publish/largeValueStore.ts';
 import type { PublishHistory } from './publish/publishHistory.ts';

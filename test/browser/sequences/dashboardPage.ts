@@ -14,7 +14,7 @@ export interface ShownList {
 
 export interface ShownForm extends Message {
   readonly count: number;
-  /** The fields that get a new value in each copy. */
+  /** The fields that get a new value in each message. */
   readonly variedNames: readonly string[];
 }
 
@@ -168,7 +168,7 @@ function inspectForm(pressesPublish: boolean): ShownForm | undefined {
   if (!form || !publish || publish.hasAttribute('disabled')) return undefined;
   const text = form.innerText;
   if (!/Suggested from|Reset to (suggestion|saved message)/.test(text)) return undefined;
-  const isPlanPending = text.includes('Only suggested IDs and templates');
+  const isPlanPending = form.querySelector('.renewed-ids')?.ariaBusy === 'true';
   if (pressesPublish && isPlanPending) return undefined;
   const lines = [...(form.querySelector('#value')?.shadowRoot?.querySelectorAll('.cm-line') ?? [])];
   if (lines.length === 0) return undefined;
@@ -176,7 +176,7 @@ function inspectForm(pressesPublish: boolean): ShownForm | undefined {
     key: form.querySelector<HTMLInputElement>('#key')?.value ?? '',
     value: lines.map((line) => line.textContent).join('\n'),
     count: Number(/\d+/.exec(publish.textContent)?.[0] ?? 1),
-    variedNames: /New in each copy: (.*)/.exec(text)?.[1]?.split(', ') ?? [],
+    variedNames: /New each time: (.*)/.exec(text)?.[1]?.split(', ') ?? [],
   };
   if (pressesPublish) publish.click();
   return shown;

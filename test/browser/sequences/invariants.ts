@@ -35,7 +35,7 @@ export async function checkPublished(
   form: ShownForm,
 ): Promise<readonly Message[]> {
   const received = subtract(await cluster.read(model.topic), model.current.messages);
-  const variedNames = form.count === 1 ? [] : form.variedNames;
+  const { variedNames } = form;
   const expected = new Array(form.count).fill(maskVaried(form, variedNames));
   assert.deepEqual(
     { received: received.map((message) => maskVaried(message, variedNames)) },

@@ -55,6 +55,8 @@ export function createTypeSample(
   return { types, type, noted: sample.noted, origin: 'code', sample };
 }
 
+export const renewedIdsNote = { template: 'These IDs have new values: {0}.' };
+
 function describeCopy({
   renewedIds = [],
   copiedIds = [],
@@ -68,8 +70,7 @@ function describeCopy({
       template: 'Eddy could not check whether a consumer failed on the copied message.',
       values: [],
     });
-  if (renewedIds.length > 0)
-    notes.push({ template: 'These IDs have new values: {0}.', values: [renewedIds.join(', ')] });
+  if (renewedIds.length > 0) notes.push({ ...renewedIdsNote, values: [renewedIds.join(', ')] });
   if (copiedIds.length > 0)
     notes.push({
       template: 'These IDs were copied, so a consumer may skip the message as a duplicate: {0}.',

@@ -1,4 +1,4 @@
-/** Gives each copy of the form's message new values for the suggested IDs. The user's input stays. */
+/** Gives each message of the form unused values for the suggested IDs. The user's input stays. */
 import { addTo } from '../../../base/multimap.ts';
 import { randomHex } from '../../../client/formats/loadTopicShape.ts';
 import type { ProducerPlan } from '../../../formats/kafkaFile/plan.ts';
@@ -42,13 +42,15 @@ interface IdPlace {
 }
 
 export interface Variation {
-  /** The IDs that get new values. */
+  /** True if the next message gets another key than the draft has. */
+  readonly replacesKey: boolean;
+  /** The IDs that get new values, unless the user keeps them. */
   readonly ids: readonly PlacedId[];
   apply(text: MessageText): MessageText;
 }
 
 const storageKey = 'publish.lastIds';
-const maxCounters = 100;
+const maxCounters = 500;
 const maxUsedDigits = 200_000;
 /** Random texts with this many hexadecimal digits do not repeat in practice. */
 const safeRandomLength = 14;
@@ -86,38 +88,53 @@ export class CopyVariation {
   }
 
   /** Marks the suggested IDs as used. Skips typed IDs, because they can be the maximum of their type. */
-  advanceCounters(original: Original, shape: TopicShape): void {
-    const { topic } = original.draft;
-    const found = findIds(original, shape, findTypedIds(original, shape));
+  advanceCounters(original: Original, shape: TopicShape | undefined): void {
+    const { topic, suggestedIds } = original.draft;
+    const found = suggestedIds && findIds(original, shape, findTypedIds(original, shape));
     if (found === undefined) return;
+    this.#savedIds = this.#loadCounters();
     for (const [id, places] of groupPlacesById(found, shape)) {
-      const next = incrementCounter(id, []);
-      if (next === undefined) continue;
       for (const { name } of places) {
-        const isHighest = incrementCounter(id, this.listLastIds(topic, name)) === next;
-        if (isHighest) this.#unsavedIds.set(getCounterName(topic, name, id), id);
+        if (!this.#isUsed(topic, name, id)) this.#unsavedIds.set(getCounterName(topic, name, id), id);
       }
     }
   }
 
+  /** A counter value is used if it does not exceed the last one. A random ID is used if it has an entry. */
+  #isUsed(topic: string, place: string, id: string): boolean {
+    const counter = getCounterName(topic, place, id);
+    return [this.#savedIds.get(counter), this.#unsavedIds.get(counter)].some(
+      (last) => last !== undefined && incrementCounter(last, [id]) === incrementCounter(last, []),
+    );
+  }
+
   /** Returns undefined for a tombstone, because new keys would delete other messages. */
   plan(original: Original, shape: TopicShape | undefined): Variation | undefined {
-    const found = original.draft.tombstone
-      ? undefined
-      : findIds(original, shape, findTypedIds(original, shape));
+    const { draft } = original;
+    if (draft.tombstone) return undefined;
+    const fixedIds = new Set(findTypedIds(original, shape));
+    // A key such as `anna` was not generated. It only gets a counter to distribute many copies.
+    if (draft.copies === 1 && !isRenewable(draft.key)) fixedIds.add(draft.key);
+    const found = findIds(original, shape, fixedIds);
     if (found === undefined) return undefined;
     this.#savedIds = this.#loadCounters();
-    const { key, fields, headers } = found;
-    const paths = fields.map(({ path }) => path);
+    const renewed = withoutKeptIds(found, draft);
+    const { key, fields, headers } = renewed;
+    // A single message has the IDs that the form shows, unless they have been published before.
+    const placesById = new Map(
+      [...groupPlacesById(renewed, shape)].filter(
+        ([id, places]) => draft.copies > 1 || places.some(({ name }) => this.#isUsed(draft.topic, name, id)),
+      ),
+    );
+    const paths = fields.filter((field) => placesById.has(scalarText(field) ?? '')).map(({ path }) => path);
     const headerNames = headers.map((header) => header.key);
-    const placesById = groupPlacesById(found, shape);
     const listVaried = (value: string | null): readonly JsonField[] =>
       paths.length === 0 ? [] : listFields(value).filter(({ path }) => paths.includes(path));
     const apply = (text: MessageText): MessageText => {
       const next = new Map(
-        [...placesById].map(([id, places]) => [id, this.#createId(original.draft.topic, id, places)]),
+        [...placesById].map(([id, places]) => [id, this.#createId(draft.topic, id, places)]),
       );
-      const renew = (id: string | null): string => next.get(id ?? '') ?? '';
+      const renew = (id: string | null): string => next.get(id ?? '') ?? id ?? '';
       return {
         key: key === undefined ? text.key : (text.key ?? '').replace(key, () => renew(key)),
         value: text.value && replaceFields(text.value, listVaried(text.value), next),
@@ -128,7 +145,7 @@ export class CopyVariation {
         ),
       };
     };
-    return { ids: toPlacedIds(found), apply };
+    return { ids: toPlacedIds(found), replacesKey: key !== undefined && placesById.has(key), apply };
   }
 
   #createId(topic: string, id: string, places: readonly IdPlace[]): string {
@@ -154,6 +171,16 @@ export class CopyVariation {
     this.#usedDigits.add(digits);
     return digits;
   }
+}
+
+function withoutKeptIds({ key, fields, headers }: MessageIds, { suggestedIds = [] }: Draft): MessageIds {
+  const isKept = (field: PlacedId['field'], name: string): boolean =>
+    suggestedIds.some((placed) => placed.isKept && placed.field === field && placed.name === name);
+  return {
+    key: isKept('key', 'key') ? undefined : key,
+    fields: fields.filter(({ path }) => !isKept('value', path)),
+    headers: headers.filter((header) => !isKept('headers', header.key)),
+  };
 }
 
 function getCounterName(topic: string, place: string, id: string): string {

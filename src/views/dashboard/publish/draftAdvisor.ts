@@ -8,7 +8,6 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Disposable } from '../../../base/disposable.ts';
 import { inBackground } from '../../../client/connection/inBackground.ts';
 import { loadTopicShape } from '../../../client/formats/loadTopicShape.ts';
-import type { RecordDecoder } from '../../../client/formats/recordDecoder.ts';
 import type { EncoderRequest, LoadedEncoder } from '../../../client/schemas/encoder.ts';
 import { RecentEncoders } from '../../../client/schemas/recentEncoders.ts';
 import type { ProducerPlan } from '../../../formats/kafkaFile/plan.ts';
@@ -27,13 +26,13 @@ import type { TopicShape } from '../../../formats/messages/shape/topicShape.ts';
 import { parseSchemaOrigin } from '../../../formats/schema/origin.ts';
 import type { RecordSide } from '../../../formats/schema/wire.ts';
 import { withEncoders } from '../../../services/run/planEncoders.ts';
-import type { DashboardHost } from '../host/dashboardHost.ts';
 import type { DashboardFrame, SessionConnection } from '../viewSession.ts';
+import type { AdvisorDependencies } from './advisorDependencies.ts';
 import type { CompletionSources } from './completeValue.ts';
 import { CopyVariation, listSuggestedIds, type Variation, withKeyFromField } from './copyVariation.ts';
-import { describeCopiedIds } from './describeCopiedIds.ts';
-import type { FormSchemas } from './draftSchemas.ts';
+import { listCopyNotes } from './listCopyNotes.ts';
 import { localizeWarning } from './localizeWarning.ts';
+import { OffsetWatch } from './offsetWatch.ts';
 import { PublishedValues } from './publishedValues.ts';
 import type { DraftWarning } from './publishProtocol.ts';
 import type { Draft, PlacedId, SendRequest } from './publishRequests.ts';
@@ -45,20 +44,6 @@ import {
   suggestWithoutMessages,
   toDraft,
 } from './suggestDraft.ts';
-
-export interface AdvisorDependencies {
-  readonly formSchemas: FormSchemas;
-  readonly workspaceState: DashboardHost['state'];
-  readonly flowCode: { onDidChange(listener: () => void): Disposable };
-  /** Creates a decoder that detects formats. Never rejects. */
-  createDecoder(topic: string): Promise<{ readonly decoder: RecordDecoder }>;
-  /** Loads the template functions when a record first needs them. */
-  loadTemplates(): Promise<TemplateFunctions>;
-  /** Returns undefined if the code cannot be read in time. Never rejects. */
-  findPayloads(topic: string, listener?: CodeLocation): Promise<TopicPayloads | undefined>;
-  openCode(location: CodeLocation): Promise<void>;
-  isExampleTopic(topic: string): boolean;
-}
 
 /** A draft that is ready to be rendered. Its plan has the encoders of its schemas. */
 export interface PlannedDraft {
@@ -103,6 +88,7 @@ export class DraftAdvisor {
   #codeSubscription: Disposable | undefined;
   /** Reading the blocks can start a scan, whose change event must not start the next read. */
   #isReadingSaved = false;
+  readonly #offsetWatch = new OffsetWatch();
 
   constructor(frame: Frame, dependencies: AdvisorDependencies) {
     this.#frame = frame;
@@ -163,6 +149,18 @@ export class DraftAdvisor {
     await post(await found);
   }
 
+  /** Suggests again when the application publishes the topic's first messages. */
+  async followTopic(): Promise<void> {
+    const { connection } = this.#frame;
+    if (connection === undefined || this.#suggested === undefined) return;
+    const { topic, listener, typeName, count } = this.#suggested;
+    if (count !== this.#suggestCount || this.#getShape(topic) !== undefined) return;
+    await this.#offsetWatch.poll(connection.service, topic, async () => {
+      const shape = await this.#loadShape(connection, topic);
+      if (shape !== undefined && count === this.#suggestCount) await this.suggest(topic, listener, typeName);
+    });
+  }
+
   /** While it is enabled, a change of the topic's PRODUCER blocks causes a new suggestion. */
   watchSaved(isEnabled: boolean): void {
     this.#codeSubscription?.dispose();
@@ -206,11 +204,12 @@ export class DraftAdvisor {
     await this.#declared?.loaded;
     const planned = await this.#plan(draft);
     const warnings = planned ? this.findWarnings(planned) : [];
-    const variedIds = planned && this.#variation.plan(planned, this.#getShape(draft.topic))?.ids;
-    this.#frame.post({ type: 'draftWarnings', id, warnings, variedIds: planned && (variedIds ?? []) });
+    const variation = planned && this.#variation.plan(planned, this.#getShape(draft.topic));
+    const variedIds = planned && (variation?.ids ?? []);
+    this.#frame.post({ type: 'draftWarnings', id, warnings, variedIds, replacesKey: variation?.replacesKey });
   }
 
-  /** Returns the function that sets the IDs and the key of each copy. */
+  /** Returns the function that sets the IDs and the key of each copy. Call it before `recordPublished`. */
   createAdjuster(planned: PlannedDraft, { varies, keyField }: SendRequest): Variation['apply'] {
     const variation = varies ? this.#variation.plan(planned, this.#getShape(planned.draft.topic)) : undefined;
     const templateField = isTemplate(planned.draft.key) ? keyField : undefined;
@@ -220,8 +219,7 @@ export class DraftAdvisor {
   /** Records the value and the IDs of a published draft, because `suggest` skips Eddy's own messages. */
   recordPublished(planned: PlannedDraft): void {
     this.#publishedValues.add(planned.draft);
-    const shape = this.#getShape(planned.draft.topic);
-    if (shape !== undefined) this.#variation.advanceCounters(planned, shape);
+    this.#variation.advanceCounters(planned, this.#getShape(planned.draft.topic));
   }
 
   /** Returns the types and the messages that `suggest` has read, and the last published draft. */
@@ -368,7 +366,7 @@ export class DraftAdvisor {
       const noted = value === undefined ? selected.noted : [];
       return { ...this.#publishedValues.updateLabel(topic, suggestion, l10n), ...choices, noted };
     }
-    const notes = [...selected.notes, ...describeCopiedIds(selected.shape)];
+    const notes = listCopyNotes(selected.notes, selected.shape);
     const copyNotes = notes.map(({ template, values }) => l10n.t(template, ...values));
     return { ...suggestFromMessages(selected.shape, { key, value }, l10n), copyNotes, ...choices };
   }

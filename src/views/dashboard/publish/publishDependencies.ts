@@ -4,7 +4,7 @@ import type { ClusterProfile } from '../../../client/model.ts';
 import type { KafkaFileProblem } from '../../../formats/kafkaFile/syntax.ts';
 import type { Activities } from '../../../services/clusters/live/activities.ts';
 import type { ClusterChoices } from '../dashboardProtocol.ts';
-import type { AdvisorDependencies } from './draftAdvisor.ts';
+import type { AdvisorDependencies } from './advisorDependencies.ts';
 import type { TopicDefaults, TopicNameRules } from './inspectDraft.ts';
 import type { LargeValueStore } from './largeValueStore.ts';
 import type { PublishHistory } from './publishHistory.ts';

@@ -43,7 +43,9 @@ export type PublishUpdate =
       readonly type: 'draftWarnings';
       readonly id: number;
       readonly warnings: readonly DraftWarning[];
-      /** The IDs that get a new value in each copy. */
+      /** True if the next message gets another key than the form shows. */
+      readonly replacesKey?: boolean | undefined;
+      /** The IDs that are new in each message, unless the user keeps them. */
       readonly variedIds?: readonly PlacedId[] | undefined;
     }
   /** Restores the form's large value after the webview has loaded again. */

@@ -32,6 +32,8 @@ const placedId = z.object({
   field: z.enum(['key', 'value', 'headers']),
   name: text(draftLimits.idLength),
   id: text(draftLimits.idLength),
+  /** True if the user chose to send this ID in every message. */
+  isKept: z.optional(z.boolean()),
 });
 
 /**
@@ -49,7 +51,7 @@ const draft = z
     partition: z.nullable(integer(0, draftLimits.partition)),
     /** The number of records that one click on Publish sends. Templates are expanded for each of them. */
     copies: integer(1, draftLimits.copies),
-    /** The IDs that a suggestion filled in. Only these can vary between copies, while they are unchanged. */
+    /** The IDs that a suggestion filled in. Only these get new values, while they are unchanged. */
     suggestedIds: z.optional(z.array(placedId).check(z.maxLength(draftLimits.suggestedIds))),
     keyFormat: format,
     valueFormat: format,
@@ -97,7 +99,7 @@ const send = {
   draft: draft.check(z.refine(({ topic }) => topic !== '')),
   /** Set while the key follows this field of the value. */
   keyField: z.optional(z.object({ path: key, isQuoted: z.boolean() })),
-  /** If true, each copy gets new values for the draft's suggested IDs. */
+  /** If true, no message repeats a suggested ID, unless the user keeps it. */
   varies: z.optional(z.boolean()),
 };
 

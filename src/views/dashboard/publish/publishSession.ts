@@ -100,6 +100,10 @@ export class PublishSession implements ViewSession {
     this.reconnect();
   }
 
+  async poll(): Promise<void> {
+    if (this.#frame.view === 'publish' && !this.#frame.isScheduled) void this.#advisor.followTopic();
+  }
+
   onMetadataUpdate(): void {
     this.#postDraftInfo();
   }
@@ -275,12 +279,13 @@ export class PublishSession implements ViewSession {
     if (topic === undefined || !this.#isCurrent(prepared)) return undefined;
     const controller = new AbortController();
     this.#abortControllers.set(id, controller);
+    const adjust = this.#advisor.createAdjuster(prepared, request);
     this.#advisor.recordPublished(prepared);
     return await publish(connection.service, {
       ...prepared,
       l10n: this.#deps.formSchemas.l10n,
       warnings: this.#advisor.findWarnings(prepared).map(({ message }) => message),
-      adjust: this.#advisor.createAdjuster(prepared, request),
+      adjust,
       partitions: topic.partitions.length,
       signal: controller.signal,
       now: () => this.#frame.now(),

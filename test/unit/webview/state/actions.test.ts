@@ -236,6 +236,7 @@ describe('dashboard actions', () => {
       existingTopic: topicName,
       lastListener: null,
       types: { form: null, picked: null, topic: topicName, edits: [] },
+      options: [],
       replaced: [],
       undo: { key: '', values: [] },
     });
@@ -675,6 +676,26 @@ describe('dashboard actions', () => {
       publishing.publishModel.restore(page.savedState.publish);
       publishing.changeTopic('orders');
       assert.deepEqual(draft.value.suggestedIds, [valueId]);
+    });
+
+    it('stores the count and the options with their topic', () => {
+      const options = { copies: 50, partition: 1, acks: '0', timestamp: '5', every: '1s', stopAfter: 3 };
+      publishing.changeDraft(options);
+      publishing.changeTopic(topicName);
+      assert.deepEqual([draft.value.copies, draft.value.partition, draft.value.every], [1, null, '']);
+      publishing.publishModel.restore(page.savedState.publish);
+      publishing.changeTopic('orders');
+      assert.deepEqual(draft.value, { ...draft.value, ...options });
+    });
+
+    it('retains a kept ID after a reload and a new suggestion', () => {
+      const ids = [{ field: 'key', name: 'key', id: '1' }] as const;
+      const suggestion = { ...label, fields: { key: '1', value: '{"id":1}' }, ids };
+      page.receive({ type: 'suggestion', topic: 'orders', suggestion });
+      publishing.keepIds(ids, true);
+      publishing.publishModel.restore(page.savedState.publish);
+      suggest('14');
+      assert.deepEqual([draft.value.key, draft.value.suggestedIds?.[0]?.isKept], ['1', true]);
     });
 
     it('keeps a selected format', () => {

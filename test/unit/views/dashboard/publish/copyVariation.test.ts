@@ -17,7 +17,7 @@ function createCopies(stored = new Map<string, unknown>()): CopyVariation {
 }
 
 function toOriginal(fields: Partial<Draft>) {
-  const draft = { ...initialDraft, topic: 'orders', ...fields };
+  const draft = { ...initialDraft, topic: 'orders', copies: 2, ...fields };
   const planned = planProducerText(draft);
   assert.ok('plan' in planned);
   return { draft, plan: planned.plan, functions: undefined };
@@ -42,6 +42,30 @@ describe('CopyVariation', () => {
     assert.deepEqual(type({ key: 'user-7' }), ['orderId', 'sagaId', 'event-id']);
     assert.deepEqual(type({ key: '9', value: value.replace('7', '9') }), ['event-id']);
     assert.deepEqual(type({ headers: [{ key: 'event-id', value: 'e-5' }] }), ['key', 'orderId', 'sagaId']);
+  });
+
+  it('sends the shown IDs once, and then new ones, also after a restart', async () => {
+    const stored = new Map<string, unknown>();
+    const headers = [{ key: 'messageId', value: '3f2b8c1e-5a4d-4e6f-8a7b-9c0d1e2f3a4b' }];
+    const original = toOriginal(suggest({ copies: 1, key: 'anna', value: '{"orderId":7}', headers }));
+    const sentIds: unknown[] = [];
+    for (const orderId of [7, 8, 9]) {
+      const copies = createCopies(stored);
+      const variation = copies.plan(original, undefined) ?? assert.fail();
+      copies.advanceCounters(original, undefined);
+      const sent = variation.apply(original.draft);
+      assert.deepEqual([sent.key, sent.value], ['anna', JSON.stringify({ orderId })]);
+      sentIds.push(sent.headers[0]?.value);
+      await copies.saveCounters();
+    }
+    assert.equal(sentIds[0], headers[0]?.value);
+    assert.equal(new Set(sentIds).size, 3);
+  });
+
+  it('repeats a kept ID, and renews another ID with the same value', () => {
+    const sample = suggest({ value: '{"orderId":7,"eventId":7}' });
+    const suggestedIds = sample.suggestedIds?.map((id) => ({ ...id, isKept: id.name === 'orderId' }));
+    assert.equal(vary({ ...sample, suggestedIds })?.value, '{"orderId":7,"eventId":8}');
   });
 
   it('retains a suggested field that a typed key repeats', () => {

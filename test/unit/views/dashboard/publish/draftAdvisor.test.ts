@@ -110,7 +110,7 @@ describe('DraftAdvisor', () => {
     const suggestion = await suggest('payments');
     const draft = { ...initialDraft, topic: 'payments', ...suggestion?.fields };
     assert.equal(suggestion?.source, 'Suggested from the last 3 messages');
-    assert.match(suggestion?.copyNotes?.join() ?? '', /key, id/);
+    assert.match(suggestion?.ids?.map(({ name }) => name).join(', ') ?? '', /key, id/);
     assert.deepEqual([draft.key, draft.keyFormat, draft.headers], ['4', 'long', [typeHeader]]);
     assert.deepEqual(JSON.parse(draft.value), { id: 4, price: 200 });
     assert.deepEqual(await check(draft), []);
@@ -270,15 +270,16 @@ describe('DraftAdvisor', () => {
   });
 
   for (const [id, note] of [
-    ['parcel_9f3a1c7e', /new values: id/],
-    ['ORD-2025-0007', /new values: id/],
-    ['01ARZ3NDEKTSV4RRFFQ69G5FAV', /new values: id/],
+    ['parcel_9f3a1c7e', /^id$/],
+    ['ORD-2025-0007', /^id$/],
+    ['01ARZ3NDEKTSV4RRFFQ69G5FAV', /^id$/],
     ['blue fox', /were copied.*: id/],
   ] as const) {
     it(`renews the ID ${id}, or notes that it was copied`, async () => {
       const { cluster, suggest } = setup();
       await cluster.add([record(0, { topic: 'logs', key: null, value: { id } })]);
-      assert.match((await suggest('logs'))?.copyNotes?.join() ?? '', note);
+      const { ids = [], copyNotes = [] } = (await suggest('logs')) ?? assert.fail();
+      assert.match([...ids.map(({ name }) => name), ...copyNotes].join(), note);
     });
   }
 
@@ -309,6 +310,17 @@ describe('DraftAdvisor', () => {
     const suggestion = await suggest('logs');
     assert.match(suggestion?.copyNotes?.join() ?? '', /were copied.*: sagaId, order_id\.$/);
     assert.deepEqual(JSON.parse(suggestion?.fields.value ?? ''), value);
+  });
+
+  it('suggests again, once, when the first messages arrive', async () => {
+    const { advisor, posted, suggest, addPayments } = setup();
+    await suggest('payments');
+    await advisor.followTopic();
+    await addPayments();
+    await advisor.followTopic();
+    await advisor.followTopic();
+    assert.equal(posted.length, 2);
+    assert.match(JSON.stringify(posted[1]), /price/);
   });
 
   it('responds only to the latest request', async () => {

@@ -1,0 +1,44 @@
+/** Renders the line that names the IDs that are new in each message, with a menu for keeping them. */
+import * as l10n from '@vscode/l10n';
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { checkbox } from '../controls/controls.ts';
+import { moreMenu } from '../controls/moreMenu.ts';
+import { getSuggestion } from './adviceState.ts';
+import { getCopyPlan } from './copyPlan.ts';
+import { keepIds } from './publishActions.ts';
+import type { SuggestedIds } from './suggestedIds.ts';
+
+export function renderRenewedIds(): TemplateResult {
+  const { ids, isPending } = getCopyPlan();
+  return html`<span class="renewed-ids" aria-busy=${isPending}>${ids.length === 0 ? nothing : renderMenu(ids)}</span>`;
+}
+
+function renderMenu(ids: SuggestedIds): TemplateResult {
+  const renewed = ids.filter(({ isKept }) => !isKept);
+  const text =
+    renewed.length === 0
+      ? l10n.t('Same each time: {0}', joinNames(ids))
+      : l10n.t('New each time: {0}', joinNames(renewed));
+  const choices = groupKeyWithField(ids).map((group) =>
+    checkbox({
+      label: l10n.t('Keep {0}: {1}', joinNames(group), group[0]?.id ?? ''),
+      checked: group.every(({ isKept }) => isKept),
+      onChange: (isKept) => keepIds(group, isKept),
+    }),
+  );
+  return moreMenu({ id: 'renewed-ids', label: text, text, content: html`${choices}` });
+}
+
+/** The key and the field that it repeats are one choice, so that they stay equal. */
+function groupKeyWithField(ids: SuggestedIds): readonly SuggestedIds[] {
+  const key = ids.find(({ field }) => field === 'key');
+  const repeats = ids.filter((placed) => placed !== key && placed.id === key?.id);
+  const keyField = repeats.find(({ name }) => name === getSuggestion()?.keyField?.path) ?? repeats[0];
+  if (key === undefined || keyField === undefined) return ids.map((placed) => [placed]);
+  const others = ids.filter((placed) => placed !== key && placed !== keyField);
+  return [[key, keyField], ...others.map((placed) => [placed])];
+}
+
+function joinNames(ids: SuggestedIds): string {
+  return [...new Set(ids.map(({ name }) => name))].join(', ');
+}
