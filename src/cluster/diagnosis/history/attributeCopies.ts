@@ -46,11 +46,10 @@ function findOwner(
     const exact = deliveries.find(({ group }) => group === named);
     return exact ?? deliveries.find(({ group }) => retriesFor(named, group));
   }
-  let candidates = deliveries.filter(({ count }) => count !== 0);
-  if (candidates.length > 1) {
-    const writer = source.findWriter(link);
-    candidates = candidates.filter(({ group }) => mayBeSameProgram(writer, source.findConsumer(group)));
-  }
+  const writer = source.findWriter(link);
+  const candidates = deliveries.filter(
+    ({ group, count }) => count !== 0 && mayBeSameProgram(writer, source.findConsumer(group)),
+  );
   const [owner] = candidates;
   return candidates.length === 1 && owner?.count !== undefined ? owner : undefined;
 }

@@ -67,8 +67,9 @@ export function followMessages(
   // The result remains after an offset reset, and after the cluster has discarded its evidence.
   const hasEvidence = deliveries.length > 0 || outcome.copy !== undefined;
   if (final !== undefined && (pending.length > 0 || !hasEvidence)) return final;
-  if (final?.state === 'forwarded' && !samples.some(({ history }) => hasCopyIn(history, final.copy?.topic)))
-    return final;
+  const isCopyDeleted = !samples.some(({ history }) => hasCopyIn(history, final?.copy?.topic));
+  if (final?.state === 'forwarded' && isCopyDeleted) return final;
+  if (final?.state === 'retrying' && isCopyDeleted && outcome.copy === undefined) return final;
   const common = { groupId: group.groupId, kind: getKind(group), elapsedMs: now - messages.at };
   if (pending.length > 0) {
     const blocking = findBlockingSent(group, pending, previous);

@@ -60,6 +60,16 @@ describe('the outcome of a message with copies', () => {
       assert.deepEqual(judgeCopies(links, source), ['committed it', 'committed it']);
   });
 
+  it('does not blame the only group for the copy of another program', () => {
+    const deliveries = attributeCopies([deliver('glaze')], [{ ...letter, group: undefined }], {
+      findWriter: () => ({ id: 1, pid: 1, program: 'kiln' }),
+      findConsumer: () => ({ id: 2, pid: 2, program: 'glaze' }),
+      listDeliveries: () => [],
+      listCopies: () => [],
+    });
+    assert.deepEqual(deliveries.map(judgeOutcome), [{ state: 'committed' }]);
+  });
+
   it('follows a retry to its commit or its dead letter', () => {
     assert.deepEqual(judgeCopies([retry]), ['committed it after one retry', 'committed it']);
     assert.equal(judgeCopies([{ ...letter, group: 'kiln-retry' }, retry])[0], 'failed: cracked');

@@ -109,6 +109,21 @@ describe('SendTracker', () => {
     assert.deepEqual(await progressAt(5_000), ['committed', 40, undefined, '']);
   });
 
+  it('keeps the failure if its retry copy is deleted before a commit', async () => {
+    const link = {
+      topic: 'retries',
+      partition: 0,
+      offset: 0,
+      kind: 'retry',
+      group: 'stock',
+      reason: 'busy',
+    } as const;
+    recordDelivery({ ...committed, copies: [{ link }] });
+    assert.equal((await progressAt(1))[0], 'retrying');
+    recordDelivery(committed);
+    assert.equal((await progressAt(2))[0], 'retrying');
+  });
+
   it('does not report that no group reads the topic while a group is still unread', async () => {
     await tracker.update([{ ...service.group, members: [], partitions: [], isPending: true }]);
     assert.equal(tracker.progress.length, 0);
