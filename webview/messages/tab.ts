@@ -1,4 +1,6 @@
 /** The Messages tab: connects the view to its state, and provides its status line and keyboard shortcuts. */
+
+import { computed } from '@preact/signals-core';
 import * as l10n from '@vscode/l10n';
 import { html } from 'lit-html';
 import { isContextMenuKey } from '../controls/contextMenu.ts';
@@ -28,7 +30,7 @@ export const messagesTab: View = {
   ...messagesModel,
   start() {
     messagesModel.start?.();
-    requestedCopy.subscribe((copy) => copy && openMessage(copy.topic, copy));
+    computed(() => requestedCopy.value).subscribe((copy) => copy && openMessage(copy.topic, copy));
   },
   receive(message) {
     messagesModel.receive(message);
