@@ -10,6 +10,7 @@ import {
   openEddy,
   openWorkbench,
   pickItem,
+  repeatUntil,
   runCommand,
   runContextMenuItem,
   showAllRows,
@@ -68,9 +69,19 @@ describe('the outcome of a send in the workbench', function () {
     await page.getByRole('button', { name: 'Publish File to Topic' }).click();
     await pickItem(page, 'Publish the whole file to a topic', topic);
     await waitForFailure(2);
-    await page.locator('.view-line', { hasText: 'loanId' }).click();
-    await page.keyboard.press('Control+A');
-    await runCommand(page, 'Eddy: Publish Selection to Topic');
+    await page.locator(`.statusbar-item[aria-label*="l-9 · ${topic}"]`).waitFor();
+    const menuItem = page.getByRole('menuitem', { name: 'Publish Selection to Topic' });
+    await repeatUntil(
+      page,
+      async () => {
+        await page.locator('.view-line', { hasText: 'loanId' }).click();
+        await page.keyboard.press('Control+A');
+        await page.keyboard.press('Shift+F10');
+      },
+      () => menuItem.waitFor({ timeout: 5_000 }),
+    );
+    await menuItem.hover();
+    await menuItem.press('Enter');
     await pickItem(page, 'Publish the selection to a topic', topic);
     await waitForFailure(3);
     assert.equal(await page.locator('.notification-toast', { hasText: /sent|published/i }).count(), 0);
