@@ -1,10 +1,17 @@
 /** Scrolls to the newest entry of the publish history, after the view has been rendered. */
+import { effect } from '@preact/signals-core';
+import { cluster } from '../state/state.ts';
 import * as state from './publishState.ts';
 
 export function revealHistory(): void {
   state.onlyThisTopic.value = false;
-  requestAnimationFrame(() => {
-    document.querySelector<HTMLElement>('.recent')?.focus();
-    document.querySelector('.sends .item')?.scrollIntoView({ block: 'nearest' });
+  const stop = effect(() => {
+    // A new page has its final layout only after it has received the cluster.
+    if (cluster.value.status === 'loading') return;
+    requestAnimationFrame(() => {
+      stop();
+      document.querySelector<HTMLElement>('.recent')?.focus();
+      document.querySelector('.sends .item')?.scrollIntoView();
+    });
   });
 }
