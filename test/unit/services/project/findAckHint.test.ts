@@ -19,6 +19,7 @@ const cases: readonly (readonly [hasHint: boolean, method: string, ackMode?: str
   [false, 'void on(String order, Acknowledgment ack) { save(order, ack); }'],
   [false, 'fun on(order: String, ack: Acknowledgment) = ack.acknowledge()', 'manual'],
   [false, 'void on(Message<String> order) { save(order); }', 'manual'],
+  [false, 'void on(GenericMessage<String> order) { save(order); }', 'manual'],
   [false, 'Mono<Void> on(String order) { return save(order); }', 'manual'],
   [false, 'suspend fun on(order: String) { save(order) }', 'manual'],
 ];

@@ -7,7 +7,7 @@ import { type Declaration, type Program, simpleTypeName } from '../program.ts';
 export type MissingAck = 'unused' | 'absent';
 
 /** A method can also commit through a parameter of these types. */
-const committingType = /^(?:Consumer|KafkaConsumer|Message|MessageHeaders|Map)$/;
+const committingType = /^(?:Consumer|KafkaConsumer|Message|GenericMessage|MessageHeaders|Map)$/;
 /** Spring acknowledges for a method with an asynchronous result. */
 const asyncSignature = /\bsuspend\s|\b(?:Mono|CompletableFuture)</;
 const commentOrString = /"(?:\\.|[^"\\\n])*"?|'\\?.'|\/\/.*|\/\*[\s\S]*?(?:\*\/|$)/g;
