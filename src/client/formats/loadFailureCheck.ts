@@ -15,7 +15,7 @@ type RecordTest = (record: ReceivedRecord) => boolean;
 
 interface GroupTests {
   readonly isBlocking: RecordTest;
-  /** True if the message's partition has groups, and all of them are past the message. */
+  /** True if the message's partition has groups, and all are past the message without a known skip. */
   readonly isPassed: RecordTest;
 }
 
@@ -42,9 +42,13 @@ const maxFailureTopics = 2;
 export const failureTimeoutMs = 1_000;
 
 /** A source that fails or is too slow is skipped, so this never rejects. */
-export async function loadFailureCheck(source: FailureSource, topic: string): Promise<FailureCheck> {
+export async function loadFailureCheck(
+  source: FailureSource,
+  topic: string,
+  records: readonly ReceivedRecord[],
+): Promise<FailureCheck> {
   const [groups, letters] = await Promise.all([
-    resolveInTime(loadGroupTests(source, topic)),
+    resolveInTime(loadGroupTests(source, topic, records)),
     resolveInTime(readDeadLetters(source, topic)),
   ]);
   const hasFailed: RecordTest = (record) =>
@@ -56,7 +60,11 @@ export async function loadFailureCheck(source: FailureSource, topic: string): Pr
   return { hasFailed, isConsumed, isComplete };
 }
 
-async function loadGroupTests({ service }: FailureSource, topic: string): Promise<GroupTests> {
+async function loadGroupTests(
+  { service }: FailureSource,
+  topic: string,
+  records: readonly ReceivedRecord[],
+): Promise<GroupTests> {
   const isOfTopic = (partition: { readonly topic: string }): boolean => partition.topic === topic;
   const control = await service.eddy();
   if (control === undefined) {
@@ -72,9 +80,21 @@ async function loadGroupTests({ service }: FailureSource, topic: string): Promis
   }
   const { groups } = await control.request({ type: 'readProgress', groupId: undefined }, 'progress');
   const read = groups.flatMap(({ partitions }) => partitions).filter(isOfTopic);
+  const partitions = records.map(({ partition, offset }) => ({
+    topic,
+    partition,
+    spans: [{ start: offset, end: offset + 1 }],
+  }));
+  const { histories } = await control.request({ type: 'readHistory', partitions }, 'history');
+  // A group that started at the end is also past the earlier messages.
+  const unskipped = records.filter((_, index) =>
+    histories[index]?.deliveries.every(({ state }) => state !== 'skipped'),
+  );
   return {
     isBlocking: (record) => read.some((progress) => isRetriedOrBlocking(record, progress)),
-    isPassed: (record) => isPassedByAll(record, read),
+    isPassed: (record) =>
+      isPassedByAll(record, read) &&
+      unskipped.some(({ partition, offset }) => partition === record.partition && offset === record.offset),
   };
 }
 

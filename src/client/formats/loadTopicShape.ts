@@ -64,7 +64,7 @@ export async function loadTopicShape(
     const [records, check] = await Promise.all([
       decoder.decode(sample).then((decoded) => decoded.map(withStoredJson)),
       // The check costs requests, and a comparison with the traffic alone does not need it.
-      avoidsFailed ? loadFailureCheck({ service, sample: sampleOther }, topic) : undefined,
+      avoidsFailed ? loadFailureCheck({ service, sample: sampleOther }, topic, sample) : undefined,
     ]);
     return await summarizeTopic(records, check, decoder, listUsedIds);
   };

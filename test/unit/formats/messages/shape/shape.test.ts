@@ -238,9 +238,12 @@ describe('a topic with several types', () => {
     event(3, 'PotGlazed', { potId: 2, size: 'M', glaze: 'tin' }),
   ];
   const readExample = (shape: TopicShape | undefined) => JSON.parse(shape?.example.value ?? '');
-  const withProgress = (progress: object): Partial<Source> => {
+  const withProgress = (progress: object, state = 'committed'): Partial<Source> => {
     const partitions = [{ topic: 'pots', partition: 0, redeliveries: [], ...progress }];
-    return { eddy: async () => ({ request: async () => ({ groups: [{ partitions }] }) }) as never };
+    const histories = events.map(() => ({ deliveries: [{ state }] }));
+    return {
+      eddy: async () => ({ request: async () => ({ groups: [{ partitions }], histories }) }) as never,
+    };
   };
 
   it('names the types by the marker that varies, and distinguishes equal short names', async () => {
@@ -346,7 +349,8 @@ describe('a topic with several types', () => {
     assert.equal(shape?.copiesUnchecked, true);
   });
 
-  for (const [title, sent, typed, progress, warningCount] of [
+  for (const [title, sent, typed, progress, warningCount, state] of [
+    ['the group started after such messages', ['7', '8'], '9', { from: 2 }, 1, 'skipped'],
     ['consumed messages have the same type', ['7', '8'], '9', { from: 2 }, 0],
     ['such messages are still waiting', ['7', '8'], '9', { from: 0 }, 1],
     ['such a message was retried', ['7'], '9', { from: 1, redeliveries: [{ offset: 0 }] }, 1],
@@ -355,7 +359,7 @@ describe('a topic with several types', () => {
   ] as const)
     it(`causes ${warningCount} type warnings if ${title}`, async () => {
       const records = sent.map((litres, offset) => record(offset, { topic: 'pots', value: { litres } }));
-      const shape = await tryLoad(records, withProgress(progress));
+      const shape = await tryLoad(records, withProgress(progress, state));
       const message = { value: Buffer.from(JSON.stringify({ litres: typed })) };
       const warnings = checkMessage(message, shape, [
         listener('Kiln.java', object('Pot', { litres: integer })),
