@@ -1,10 +1,51 @@
 /** Tests the way from Flow to a dead letter, to its original, and back. */
+
+import { cleanUp } from '../conformance/support.ts';
 import { assertAccessible } from '../e2e/accessibility.ts';
+import { startConsumerAtEnd } from '../e2e/startConsumerAtEnd.ts';
 import { button, capture, messageRows } from './controls.ts';
 import { TestBed } from './testBed.ts';
+import { fillValue } from './valueEditor.ts';
 
 describe('dead letters in the dashboard', () => {
+  const clean = cleanUp();
   const bed = new TestBed();
+
+  it('shows the outcome of each group below a send, and opens its dead letter', async () => {
+    const { page, client, brokers } = await bed.startCluster('--topic', 'cups:1', '--topic', 'cups-dlt:1');
+    const consumer = { brokers, topic: 'cups' };
+    const headers = Object.entries({
+      'original-topic': 'cups',
+      'original-partition': '0',
+      'original-offset': '0',
+      'original-consumer-group': 'kiln',
+      'exception-message': 'too thin',
+    }).map(([name, text]) => ({ key: `kafka_dlt-${name}`, value: Buffer.from(text) }));
+    const start = (groupId: string) =>
+      startConsumerAtEnd(clean, { ...consumer, groupId, clientId: groupId }, async () => {
+        if (groupId === 'kiln')
+          await client.produce([{ topic: 'cups-dlt', value: Buffer.from('cup'), headers }]);
+      });
+    const consumers = await Promise.all(['glaze', 'kiln', 'shop'].map(start));
+    await page.goto(new URL('#/publish?topic=cups', page.url()).href);
+    await fillValue(page, 'cup');
+    await page.getByRole('button', { name: 'Publish', exact: true }).click();
+    const rows = page.locator('.group-row');
+    await rows
+      .first()
+      .getByText(/kiln.* failed: too thin/)
+      .waitFor();
+    await rows
+      .last()
+      .getByText(/glaze.*, shop.* committed it$/)
+      .waitFor();
+    await rows.getByText('an error may be only in the log').waitFor();
+    await capture(page, 'outcomes');
+    await button(page, 'Show dead letter').click();
+    await button(page.locator('.message-failure'), 'cups, partition 0, offset 0').click();
+    await page.locator('.delivery-summary', { hasText: 'failed: too thin' }).waitFor();
+    await Promise.all(consumers.map((running) => running.disconnect()));
+  });
 
   it('shows the latest reason in Flow, and links a dead letter and its original', async () => {
     const { page, client } = await bed.startCluster('--topic', 'pots:1', '--topic', 'pots-dlt:1');
