@@ -8,6 +8,7 @@ import type { MessagesPhase, RecordPosition } from '../../src/views/dashboard/da
 import { post } from '../page/host.ts';
 import { pageLifetime } from '../page/lifetime.ts';
 import { openView } from '../state/actions.ts';
+import { selectedTopic } from '../state/state.ts';
 import { changeQuery } from './messagesActions.ts';
 import { isSamePosition, markedRows, query, records, rowHeight, trace } from './messagesState.ts';
 import { dismissFilter } from './topicFilters.ts';
@@ -20,6 +21,8 @@ const stopWaiting = pageLifetime.variable((): void => {});
 export function openMessage(topic: string, { partition, offset }: Omit<RecordPosition, 'topic'>): void {
   stopWaiting.value();
   changeQuery({ topic, from: { kind: 'offset', offset }, partitions: [partition] });
+  // The view opens on the selected topic, which does not follow the query until a batch has ended.
+  selectedTopic.value = topic;
   openView('messages');
   selectWhenLoaded({ topic, partition, offset });
 }
