@@ -43,7 +43,7 @@ describe('dead letters in the dashboard', () => {
     await capture(page, 'outcomes');
     await button(page, 'Show dead letter').click();
     await button(page.locator('.message-failure'), 'cups, partition 0, offset 0').click();
-    await page.locator('.delivery-summary', { hasText: 'failed: too thin' }).waitFor();
+    await page.locator('.detail-sections li', { hasText: 'failed: too thin' }).waitFor();
     await Promise.all(consumers.map((running) => running.disconnect()));
   });
 
