@@ -287,7 +287,8 @@ export class ClusterMonitor {
 
   #readHistorySource(): HistorySource {
     const findings = this.#latest?.findings.filter(({ rule }) => rule === 'stuck-consumer') ?? [];
-    return { ...this.groups.readHistorySource(), stuck: findings.map(({ subject }) => subject) };
+    const stuck = [...findings.map(({ subject }) => subject), ...this.groups.listStuckMessages()];
+    return { ...this.groups.readHistorySource(), stuck };
   }
 
   #addClient(connection: ClientConnection): ObservedClient {

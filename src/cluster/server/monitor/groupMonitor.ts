@@ -15,7 +15,8 @@ import type { MemberProcess } from '../../diagnosis/connections/clientProcess.ts
 import type { ConnectionIndex } from '../../diagnosis/connections/connectionIndex.ts';
 import type { ClientActivity } from '../../diagnosis/events.ts';
 import { DeliveryHistory } from '../../diagnosis/history/deliveryHistory.ts';
-import type { GroupProgress, Progress } from '../../diagnosis/progress/groupProgress.ts';
+import { findIdleReason, type GroupProgress, type Progress } from '../../diagnosis/progress/groupProgress.ts';
+import { judgeStalls } from '../../diagnosis/progress/judgeStalls.ts';
 import { type ConsumerState, ProgressModel } from '../../diagnosis/progress/progressModel.ts';
 import type { GroupCondition } from '../control.ts';
 import type { FetchIndex } from './fetchIndex.ts';
@@ -63,6 +64,7 @@ export class GroupMonitor {
   readonly #counter = new MessageCounter();
   /** The latest update, if there are many groups and nothing has changed since. */
   #reusable: { readonly at: number; readonly groups: readonly GroupProgress[] } | undefined;
+  #latestProgress: readonly GroupProgress[] = [];
 
   constructor(host: GroupMonitorHost) {
     this.#host = host;
@@ -103,6 +105,7 @@ export class GroupMonitor {
     this.#model.retain(new Set(groups.map(({ groupId }) => groupId)));
     const measurable = groups.filter(({ kind }) => kind !== 'share');
     const consumers = this.#model.update(source, measurable);
+    this.#latestProgress = consumers.groups;
     const isReusable = groups.length >= minGroupsForReuse && !this.#counter.isScanning;
     this.#reusable = isReusable ? { at: source.now, groups: consumers.groups } : undefined;
     this.lag.onMeasured({ source, groups, progress: consumers.groups, aheadMs: this.clock.aheadMs });
@@ -184,6 +187,15 @@ export class GroupMonitor {
     const leader = this.#host.inspector.findLeader(partition);
     const result = leader && this.#counter.count(leader, offset);
     return result?.isApproximate ? undefined : result?.count;
+  }
+
+  /** Returns the latest stalls. A silent consumer may be frozen, so its message is not blamed. */
+  listStuckMessages(): HistorySource['stuck'] {
+    return this.#latestProgress.flatMap((progress) =>
+      judgeStalls({ progress })
+        .filter(({ stall }) => stall.state === 'stuck' && findIdleReason(stall.fact) !== 'silent')
+        .map(({ topic, partition, offset }) => ({ groupId: progress.groupId, topic, partition, offset })),
+    );
   }
 
   readHistorySource(): Omit<HistorySource, 'stuck'> {

@@ -30,7 +30,7 @@ export interface HistorySource extends RecordSource {
   readonly inspector: ClusterInspector;
   readonly groups: readonly GroupState[];
   readonly clock: WallClock;
-  /** The messages of the latest `stuck-consumer` findings. */
+  /** The messages of the latest stalls and `stuck-consumer` findings. */
   readonly stuck: readonly Pick<Subject, 'groupId' | 'topic' | 'partition' | 'offset'>[];
 }
 

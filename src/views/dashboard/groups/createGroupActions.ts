@@ -1,10 +1,10 @@
 /** The actions of the Groups view: the dialogs of a group, and the actions of its findings. */
 
 import type { ClusterService } from '../../../client/clusterService.ts';
-import { findSkippableMessage } from '../../../client/groups/findBlockingMessages.ts';
 import { type HoldChange, holdConsumers } from '../../../client/groups/holdConsumers.ts';
 import type { SkipPlan } from '../../../client/groups/skipMessage.ts';
 import { appendRemoteName } from '../../../client/remoteName.ts';
+import { findSkippableMessage } from '../../../cluster/diagnosis/progress/findBlockingMessages.ts';
 import type { FindingAction } from '../../../services/clusters/live/displayedFinding.ts';
 import { type ActionInputs, runDirectWrite, runWrite } from '../actionInputs.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';

@@ -2,12 +2,12 @@
 import type { Localizer } from '../../../base/localizer.ts';
 import { escapeUnprintable, truncateToWidth } from '../../../base/textWidth.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
-import { countUncommitted } from '../../../client/groups/findBlockingMessages.ts';
 import { createGroupPlan } from '../../../client/groups/groupPlan.ts';
 import { findNextMessage } from '../../../client/groups/nextMessage.ts';
 import { type SkipPlan, skipMessage } from '../../../client/groups/skipMessage.ts';
 import { queryEddy } from '../../../client/queryEddy.ts';
 import { prefixRemoteName } from '../../../client/remoteName.ts';
+import { countUncommitted } from '../../../cluster/diagnosis/progress/findBlockingMessages.ts';
 import type { Subject } from '../../../cluster/diagnosis/rule.ts';
 import { decodeLosslessText } from '../../../formats/messages/bytes.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';

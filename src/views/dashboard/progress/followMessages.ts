@@ -1,6 +1,5 @@
 /** Summarizes a group's progress and the cluster's history for one send. It sends no requests. */
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
-import { findBlockingMessages, findSkippableMessage } from '../../../client/groups/findBlockingMessages.ts';
 import { findCommittedOffset } from '../../../client/history/inferHistories.ts';
 import type { GroupDetail, PartitionOffset } from '../../../client/model.ts';
 import { isSamePartition } from '../../../cluster/diagnosis/clusterState.ts';
@@ -18,8 +17,10 @@ import {
 } from '../../../cluster/diagnosis/history/judgeOutcome.ts';
 import type { GroupDelivery, MessageHistory } from '../../../cluster/diagnosis/history/messageHistory.ts';
 import { describeNote } from '../../../cluster/diagnosis/progress/describeProgress.ts';
+import { findSkippableMessage } from '../../../cluster/diagnosis/progress/findBlockingMessages.ts';
 import { findIdleReason, type ProgressFact } from '../../../cluster/diagnosis/progress/groupProgress.ts';
 import { isConnectSink, isStreamsApplication } from '../../../cluster/diagnosis/progress/judgePartition.ts';
+import { judgeStalls } from '../../../cluster/diagnosis/progress/judgeStalls.ts';
 import type { MessageProgress, SendProgress } from './progressProtocol.ts';
 
 /** The messages of one send. */
@@ -224,16 +225,11 @@ function describeWait(
   blocking: PartitionOffset | undefined,
 ): Wait {
   const suspects = pending.filter((range) => blocking === undefined || isSamePartition(range, blocking));
-  for (const { topic, partition, first, last, progress } of suspects) {
-    if (progress?.status !== 'retrying' && progress?.status !== 'not-committing') continue;
-    const { next: offset, fact } = progress;
-    if (offset === undefined || offset > last || fact?.type === 'slowOrBlocked') continue;
-    // The group cannot be stuck on a message that it has not received.
-    if (fact?.type === 'notReceived') return { state: 'stuckEarlier', fact };
-    const [cause] = findBlockingMessages(group);
-    const isBlockedElsewhere = cause?.topic === topic && cause.partition !== partition;
-    if (blocking === undefined && isBlockedElsewhere) return { state: 'stuckEarlier', next: cause };
-    return { state: offset < first ? 'stuckEarlier' : 'stuck', next: { topic, partition, offset }, fact };
+  const stalls = judgeStalls(group);
+  for (const range of suspects) {
+    const found = stalls.find((item) => isSamePartition(item, range) && item.offset <= range.last);
+    if (found === undefined) continue;
+    return found.offset < range.first ? { ...found.stall, state: 'stuckEarlier' } : found.stall;
   }
   const progress = pending.find((range) => range.progress?.fact !== undefined)?.progress;
   const { status = 'stopped', fact } = progress ?? group.progress ?? {};

@@ -72,8 +72,16 @@ describe("the outcome of a test message with Spring's error set-ups", () => {
           (view) => listTimeline(view, setup, invalidOffset).at(-1)?.text,
         );
         assert.equal(history, finalTexts[setup]);
-        // Without a repeat, Messages marks an uncommitted message only for a `stuck-consumer` finding.
-        assert.equal(messages, setup === 'deserializer' ? 'has not committed it yet' : history);
+        assert.equal(messages, history);
+      });
+
+      it('shows a stall in both views at the same time', () => {
+        const [history, messages] = views.map((view) =>
+          listTimeline(view, setup, invalidOffset)
+            .filter(({ outcome }) => outcome.state === 'stuck')
+            .map(({ at }) => at),
+        );
+        assert.deepEqual(messages, history);
       });
 
       it('withdraws a warning only if the handler has completed the message', () => {

@@ -1,6 +1,7 @@
 /** The properties that the progress of a group must have under any generated traffic. */
-import { findBlockingMessages } from '../../../../../src/client/groups/findBlockingMessages.ts';
+
 import type { GroupDetail } from '../../../../../src/client/model.ts';
+import { findBlockingMessages } from '../../../../../src/cluster/diagnosis/progress/findBlockingMessages.ts';
 import { needsAttention } from '../../../../../src/cluster/diagnosis/progress/needsAttention.ts';
 import { findProcessedRate } from '../../../../../src/views/dashboard/groups/processedRate.ts';
 import { summarize } from '../summarizeGroup.ts';

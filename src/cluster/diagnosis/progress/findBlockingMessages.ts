@@ -1,10 +1,21 @@
 /** Finds the messages that block a group, and the one that the user can skip. */
+
+import type { TopicPartition } from '../../../base/topicPartition.ts';
 import {
+  type GroupProgress,
   isAbruptDeparture,
   namesMessage,
   type PartitionProgress,
-} from '../../cluster/diagnosis/progress/groupProgress.ts';
-import type { GroupDetail, PartitionOffset } from '../model.ts';
+} from './groupProgress.ts';
+
+export interface MeasuredGroup {
+  readonly type?: string | undefined;
+  readonly progress?: GroupProgress | undefined;
+}
+
+export interface BlockingMessage extends TopicPartition {
+  readonly offset: number;
+}
 
 /** A consumer can process messages that are closer in time than this in any order. */
 const minAgeDifferenceMs = 1_000;
@@ -13,7 +24,7 @@ const minAgeDifferenceMs = 1_000;
  * A blocked consumer commits in none of its partitions. Clients fetch ahead, and KafkaJS also fetches healthy
  * messages again with each retry. A message therefore counts only if it is clearly the oldest suspect.
  */
-export function findBlockingMessages({ type, progress }: GroupDetail): readonly PartitionOffset[] {
+export function findBlockingMessages({ type, progress }: MeasuredGroup): readonly BlockingMessage[] {
   if (type === 'share' || progress === undefined) return [];
   return selectOldest(preferRetried(progress.partitions.filter(isSuspect))).flatMap(toNextMessage);
 }
@@ -22,7 +33,7 @@ export function findBlockingMessages({ type, progress }: GroupDetail): readonly 
  * Returns the blocking message, or else the oldest uncommitted one that a stopped or stuck group received.
  * That one may not have failed: KafkaJS leaves its group in the same way after a crash and after a stop.
  */
-export function findSkippableMessage(group: GroupDetail): PartitionOffset | undefined {
+export function findSkippableMessage(group: MeasuredGroup): BlockingMessage | undefined {
   if (group.type === 'share' || group.progress === undefined) return undefined;
   const received = preferRetried(group.progress.partitions.filter(hasHaltedAfterDelivery));
   const [oldest] = received.toSorted((a, b) => (b.oldestAgeMs ?? 0) - (a.oldestAgeMs ?? 0));
@@ -45,7 +56,7 @@ function preferRetried(suspects: readonly PartitionProgress[]): readonly Partiti
   return retried.length > 0 ? retried : suspects;
 }
 
-function toNextMessage({ topic, partition, next, fact }: PartitionProgress): readonly PartitionOffset[] {
+function toNextMessage({ topic, partition, next, fact }: PartitionProgress): readonly BlockingMessage[] {
   if (next === undefined) return [];
   const retriesLaterMessage = fact?.type === 'redelivered' && fact.offset > next;
   return retriesLaterMessage ? [] : [{ topic, partition, offset: next }];

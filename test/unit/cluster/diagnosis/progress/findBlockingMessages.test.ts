@@ -2,11 +2,11 @@ import assert from 'node:assert/strict';
 import {
   findBlockingMessages,
   findSkippableMessage,
-} from '../../../../src/client/groups/findBlockingMessages.ts';
-import type { PartitionProgress } from '../../../../src/cluster/diagnosis/progress/groupProgress.ts';
-import { summarizeProgress } from '../../../../src/cluster/diagnosis/progress/summarizeProgress.ts';
-import { withProgress } from '../../views/dashboard/withProgress.ts';
-import { FakeGroupService } from './fakeGroupService.ts';
+} from '../../../../../src/cluster/diagnosis/progress/findBlockingMessages.ts';
+import type { PartitionProgress } from '../../../../../src/cluster/diagnosis/progress/groupProgress.ts';
+import { summarizeProgress } from '../../../../../src/cluster/diagnosis/progress/summarizeProgress.ts';
+import { FakeGroupService } from '../../../client/groups/fakeGroupService.ts';
+import { withProgress } from '../../../views/dashboard/withProgress.ts';
 
 type Change = Partial<PartitionProgress>;
 
