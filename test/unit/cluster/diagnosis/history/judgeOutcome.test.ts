@@ -124,3 +124,17 @@ describe('the outcome of a message with a late commit', () => {
     assert.deepEqual(judgeOffsets(scenario.commit(2), 0, 1), ['committed', 'committed']);
   });
 });
+
+describe('the outcome of an exceptional delivery', () => {
+  const delivery = { group: 'billing', state: 'committed', count: 3, isExceptional: true } as const;
+
+  it('distinguishes a skipped message from one that was never received', () => {
+    assert.equal(judgeOutcome({ ...delivery, state: 'skipped' }).state, 'skipped');
+    assert.equal(judgeOutcome({ ...delivery, state: 'skipped', count: 0 }).state, 'missed');
+  });
+
+  it('distinguishes a commit after seeks from one after a restart', () => {
+    assert.equal(judgeOutcome({ ...delivery, repeat: { reason: 'seek', at: 1 } }).state, 'retried');
+    assert.equal(judgeOutcome({ ...delivery, repeat: { reason: 'restart', at: 1 } }).state, 'repeated');
+  });
+});
