@@ -124,6 +124,7 @@ const requiredFields: Readonly<Record<DashboardUpdate['type'], readonly [field: 
   testMessageSaved: ['draft', 'object'],
   testMessageRenamed: ['name', 'string'],
   draftWarnings: ['warnings', 'object'],
+  keptIds: ['draft', 'object'],
   valueCompletions: ['suggestions', 'object'],
   draftInfo: ['info', 'object'],
   schemaStatus: ['status', 'object'],

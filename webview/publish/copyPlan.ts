@@ -15,9 +15,9 @@ interface CopyPlan {
 
 export function getCopyPlan(): CopyPlan {
   const draft = state.draft.value;
-  const { every, tombstone, suggestedIds = [] } = draft;
-  // A schedule and a tombstone repeat the message as it is.
-  if (every !== '' || tombstone || suggestedIds.length === 0)
+  const { tombstone, suggestedIds = [] } = draft;
+  // A tombstone with a new key would delete another message.
+  if (tombstone || suggestedIds.length === 0)
     return { varies: false, ids: [], isPending: false, key: 'stays' };
   const check = getIdCheck();
   const ids = suggestedIds.filter((id) => check?.variedIds?.some((other) => isSamePlace(id, other)) ?? true);

@@ -21,6 +21,7 @@ import {
 } from './adviceState.ts';
 import { getCopyPlan } from './copyPlan.ts';
 import { followTestMessage } from './followTestMessage.ts';
+import { showKeptIds } from './keepIds.ts';
 import { isLarge } from './largeValue.ts';
 import { findDifferences, type TrackedField, trackedFields } from './mergeSuggestion.ts';
 import * as state from './publishState.ts';
@@ -28,7 +29,7 @@ import { rememberInput, restoreReplacedDrafts, saveReplacedDrafts } from './repl
 import { revealHistory } from './revealHistory.ts';
 import { parseDraft, parseListener } from './savedDraft.ts';
 import { checkWhileTyping, handleSchemaMessage } from './schemaState.ts';
-import { isSamePlace, type SuggestedIds, withSuggestedIds, withTypedKey } from './suggestedIds.ts';
+import { withTypedKey } from './suggestedIds.ts';
 import { markSynced, syncLargeValues } from './syncLargeValue.ts';
 import { loadOptions, restoreOptions, storedOptions } from './topicOptions.ts';
 import {
@@ -139,19 +140,6 @@ export function changeTopic(topic: string): void {
   });
 }
 
-/** A kept ID counts as input, so that the next suggestion does not replace it. */
-export function keepIds(ids: SuggestedIds, isKept: boolean): void {
-  const draft = state.draft.value;
-  const updated = (draft.suggestedIds ?? []).map((placed) =>
-    ids.some((other) => isSamePlace(placed, other)) ? { ...placed, isKept } : placed,
-  );
-  batch(() => {
-    // An edited value also retains the key and the headers of its suggestion.
-    state.editedFields.value = new Set([...state.editedFields.value, 'value']);
-    state.draft.value = withSuggestedIds(draft, updated);
-  });
-}
-
 export function applyFix(change: Partial<Draft>): void {
   if (change.value === undefined) changeDraft(change);
   else replaceText(change);
@@ -226,6 +214,7 @@ export function runPrimaryAction(): void {
       type: 'schedule',
       id: nanoid(),
       draft: withoutEmptyHeaders(state.draft.value),
+      varies: getCopyPlan().varies,
       keyField: getFollowedField(),
     });
   }
@@ -351,6 +340,7 @@ export function explainNaming(): void {
 
 /** Applies a message from the host, then selects the requested topic, or the cluster's only topic. */
 function handleMessage(message: DashboardUpdate): void {
+  if (message.type === 'keptIds') showKeptIds(message.id, message.draft);
   state.receive(message);
   handleAdviceMessage(message);
   handleCompletionMessage(message);

@@ -5,7 +5,7 @@ import { checkbox } from '../controls/controls.ts';
 import { moreMenu } from '../controls/moreMenu.ts';
 import { getSuggestion } from './adviceState.ts';
 import { getCopyPlan } from './copyPlan.ts';
-import { keepIds } from './publishActions.ts';
+import { keepIds } from './keepIds.ts';
 import type { SuggestedIds } from './suggestedIds.ts';
 
 export function renderRenewedIds(): TemplateResult {
@@ -21,7 +21,7 @@ function renderMenu(ids: SuggestedIds): TemplateResult {
       : l10n.t('New each time: {0}', joinNames(renewed));
   const choices = groupKeyWithField(ids).map((group) =>
     checkbox({
-      label: l10n.t('Keep {0}: {1}', joinNames(group), group[0]?.id ?? ''),
+      label: l10n.t('Keep {0}', joinNames(group)),
       checked: group.every(({ isKept }) => isKept),
       onChange: (isKept) => keepIds(group, isKept),
     }),

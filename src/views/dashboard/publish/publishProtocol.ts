@@ -48,6 +48,8 @@ export type PublishUpdate =
       /** The IDs that are new in each message, unless the user keeps them. */
       readonly variedIds?: readonly PlacedId[] | undefined;
     }
+  /** The draft of `keepIds`, in which the kept IDs have the values that were sent last. */
+  | { readonly type: 'keptIds'; readonly id: string; readonly draft: Draft }
   /** Restores the form's large value after the webview has loaded again. */
   | { readonly type: 'largeValue'; readonly value: string }
   /** The validation problems that prevented publishing. */

@@ -121,6 +121,12 @@ export const publishRequest = requestUnion(() => [
   request('openSuggestionSource', {}),
   // The host responds with `draftWarnings`.
   request('checkDraft', { id: integer(0, Number.MAX_SAFE_INTEGER), draft }),
+  // The host responds with `keptIds`.
+  request('keepIds', {
+    id: sendId,
+    draft,
+    ids: z.array(placedId).check(z.maxLength(draftLimits.suggestedIds)),
+  }),
   // With `setsUp`, the host first starts the local cluster and creates the topic, if necessary.
   request('publish', { ...send, setsUp: z.optional(z.boolean()) }),
   // Sends one part of a value that is too long for the webview's saved state. `length` is the length of the

@@ -26,6 +26,7 @@ import { LargeValue } from './largeValue.ts';
 import type { PublishDependencies } from './publishDependencies.ts';
 import { mergePublishResults, type PublishOutcome, publish } from './publishing.ts';
 import { type PublishRequest, publishRequest, type SendRequest } from './publishRequests.ts';
+import { SentIds } from './sentIds.ts';
 
 interface PreparedSend extends PlannedDraft {
   readonly id: string;
@@ -48,6 +49,7 @@ export class PublishSession implements ViewSession {
   readonly #inspector: DraftInspector;
   #inspectedFields = { topic: '', key: '', keyFormat: '' };
   readonly #historySubscription: Disposable;
+  readonly #sentIds = new SentIds();
   #schedule: { readonly runner: PublishSchedule; readonly status: ScheduleStatus } | undefined;
   readonly #largeValue: LargeValue;
   #isClosed = false;
@@ -124,6 +126,10 @@ export class PublishSession implements ViewSession {
         return await this.#schemas.complete(request, this.#advisor.getKnownValues(request.field.topic));
       case 'checkDraft':
         return await this.#advisor.check(request.id, request.draft);
+      case 'keepIds': {
+        const draft = this.#sentIds.copyInto(request.draft, request.ids);
+        return this.#frame.post({ type: 'keptIds', id: request.id, draft });
+      }
       case 'publish':
         if (!(await this.#confirm(request, request.draft.copies))) return;
         if (request.setsUp && !(await this.#setUp(request))) return;
@@ -285,7 +291,7 @@ export class PublishSession implements ViewSession {
       ...prepared,
       l10n: this.#deps.formSchemas.l10n,
       warnings: this.#advisor.findWarnings(prepared).map(({ message }) => message),
-      adjust,
+      adjust: (text) => this.#sentIds.record(draft.topic, adjust(text)),
       partitions: topic.partitions.length,
       signal: controller.signal,
       now: () => this.#frame.now(),
@@ -360,6 +366,7 @@ export class PublishSession implements ViewSession {
   #endSchedule(): void {
     if (this.#schedule === undefined) return;
     this.#schedule = undefined;
+    void this.#advisor.saveCounters();
     this.#deps.activities.remove(activityId);
     this.#postSchedule();
   }

@@ -27,6 +27,7 @@ import {
   isFixCurrent,
   selectType,
 } from '../../../../webview/publish/adviceState.ts';
+import { keepIds } from '../../../../webview/publish/keepIds.ts';
 import * as publishing from '../../../../webview/publish/publishActions.ts';
 import {
   draft,
@@ -278,6 +279,23 @@ describe('dashboard actions', () => {
     page.receive({ type: 'treeSelection', row: { topic: 'payments' } });
     publishing.runPrimaryAction();
     assert.equal(page.savedState.topic, topicName);
+  });
+
+  it('renews the suggested IDs in a schedule', () => {
+    publishing.changeDraft({ every: '1s', suggestedIds: [{ field: 'value', name: 'id', id: '7' }] });
+    publishing.runPrimaryAction();
+    assert.equal(page.posted.find((request) => request.type === 'schedule')?.varies, true);
+  });
+
+  it('shows the last sent value of a kept ID, but retains a later edit', () => {
+    keepIds([{ field: 'value', name: 'id', id: '7' }], true);
+    const { id } = page.posted.find((request) => request.type === 'keepIds') ?? assert.fail();
+    const response = { type: 'keptIds', id, draft: { ...draft.value, value: '{"id":9}' } } as const;
+    page.receive(response);
+    assert.equal(draft.value.value, '{"id":9}');
+    publishing.changeDraft({ value: 'typed' });
+    page.receive(response);
+    assert.equal(draft.value.value, 'typed');
   });
 
   it('publishes once when Publish is clicked repeatedly', () => {
@@ -692,7 +710,7 @@ describe('dashboard actions', () => {
       const ids = [{ field: 'key', name: 'key', id: '1' }] as const;
       const suggestion = { ...label, fields: { key: '1', value: '{"id":1}' }, ids };
       page.receive({ type: 'suggestion', topic: 'orders', suggestion });
-      publishing.keepIds(ids, true);
+      keepIds(ids, true);
       publishing.publishModel.restore(page.savedState.publish);
       suggest('14');
       assert.deepEqual([draft.value.key, draft.value.suggestedIds?.[0]?.isKept], ['1', true]);
