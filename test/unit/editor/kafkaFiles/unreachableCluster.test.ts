@@ -10,7 +10,7 @@ const { Producers } = await import('../../../../src/editor/kafkaFiles/producers.
 const { KnownTopics } = await import('../../../../src/editor/naming/knownTopics.ts');
 
 const text = 'CONSUMER billing\ntopic: orders\nfrom: latest\n###\nPRODUCER order\ntopic: orders\nhello\n';
-const uri = { scheme: 'untitled', fsPath: 'orders.kafka' };
+const uri = { path: '/orders.kafka', scheme: 'untitled', fsPath: 'orders.kafka' };
 const emptyCluster = { topics: [] };
 const missingText = 'The topic "orders" does not exist. The consumer starts as soon as it is created.';
 const fail = () => Promise.reject(localError('NETWORK', 'Connection refused.'));
