@@ -6,7 +6,10 @@ import { measureTexts, type TextBox } from './measureTexts.ts';
 import type { RunningCluster, TestBed } from './testBed.ts';
 
 const viewports = {
+  /** Beside an editor, above a terminal. */
   beside: { width: 500, height: 420 },
+  /** Beside an editor, where the dashboard opens. */
+  tall: { width: 500, height: 660 },
   full: { width: 1010, height: 670 },
   /** A window of 1366 × 768 at 200 % zoom, in CSS pixels. */
   zoomed: { width: 683, height: 384 },
@@ -44,7 +47,7 @@ export async function checkLayouts(
     await page.locator('.strip [data-status="running"]').waitFor();
     await page.goto(new URL(options.address, page.url()).href);
     await options.prepare(page, language);
-    for (const size of ['beside', 'full', 'zoomed'] as const) {
+    for (const size of ['beside', 'tall', 'full', 'zoomed'] as const) {
       await page.setViewportSize(viewports[size]);
       // Resize observers run in the first frame, and their changes are drawn in the second.
       await page.evaluate(async () => {

@@ -1,0 +1,147 @@
+/** The scene of the layout tests: a shop with eight services, four dead letters and a stopped group. */
+import {
+  type Consumer,
+  type EachMessagePayload,
+  Kafka,
+  logLevel,
+  Partitioners,
+  type Producer,
+} from 'kafkajs';
+import { eventually } from '../conformance/support.ts';
+
+/** The names and texts that tests look for. */
+export const shop = {
+  orders: 'ecommerce.order.event.created.v1',
+  deadLetters: 'ecommerce.order.event.created.v1.dlq',
+  payments: 'ecommerce.payment.event.paid.v1',
+  coupons: 'ecommerce.coupon.event.issued.v1',
+  /** Each dead letter of the scene contains this text twice, far from the start of its value. */
+  match: 'Jeju',
+  regionReason: 'no delivery to this region',
+  amountReason: 'amount must be positive',
+} as const;
+
+const orderCount = 24;
+const deadLetterCount = 4;
+
+/**
+ * Fills any cluster. `storefront` publishes orders, which `billing`, `stock` and `mailer` read. `shipping` and
+ * `loyalty` read the payments of `billing`. `coupons` and `analytics` read the coupons of `loyalty`.
+ * An order with a negative amount becomes a dead letter of `billing`, and crashes `stock`.
+ */
+export class ShopScene {
+  #brokers: string[] = [];
+  readonly #clients: Pick<Consumer, 'disconnect'>[] = [];
+
+  /** Resolves when the dead letters exist. By default, `stock` has then stopped with a lag of 11. */
+  async start(brokers: readonly string[], { isStockRunning = false } = {}): Promise<void> {
+    this.#brokers = [...brokers];
+    const admin = this.#connect('storefront').admin();
+    this.#clients.push(admin);
+    const topics = [shop.orders, shop.payments, shop.coupons].map((topic) => ({ topic, numPartitions: 3 }));
+    await admin.createTopics({ topics: [...topics, { topic: shop.deadLetters, numPartitions: 1 }] });
+    const storefront = await this.#startProducer('storefront');
+    const stock = await this.#startServices();
+    const publish = async (from: number, to: number, groupIds: readonly string[]): Promise<void> => {
+      const messages = Array.from({ length: to - from }, (_, index) => createOrder(from + index));
+      await storefront.send({ topic: shop.orders, messages });
+      for (const groupId of groupIds) {
+        await eventually(`the commits of ${groupId}`, async () => {
+          const [offsets] = await admin.fetchOffsets({ groupId, topics: [shop.orders] });
+          return offsets?.partitions.reduce((sum, { offset }) => sum + Math.max(0, Number(offset)), 0) === to;
+        });
+      }
+    };
+    await publish(0, 13, ['stock']);
+    if (!isStockRunning) await stock.disconnect();
+    await publish(13, orderCount, ['billing', 'mailer']);
+  }
+
+  async stop(): Promise<void> {
+    await Promise.all(this.#clients.splice(0).map((client) => client.disconnect()));
+  }
+
+  /** Returns the consumer of `stock`. */
+  async #startServices(): Promise<Consumer> {
+    const billing = await this.#startProducer('billing');
+    const loyalty = await this.#startProducer('loyalty');
+    const [stock] = await Promise.all([
+      this.#startConsumer('stock', shop.orders, async (payload) => {
+        if (findFailure(payload) === shop.amountReason) throw new Error(shop.amountReason);
+      }),
+      this.#startConsumer('billing', shop.orders, (payload) => bill(billing, payload)),
+      this.#startConsumer('mailer', shop.orders),
+      this.#startConsumer('shipping', shop.payments),
+      this.#startConsumer('loyalty', shop.payments, async ({ message: { key } }) => {
+        await loyalty.send({ topic: shop.coupons, messages: [{ key, value: '{"percent":5}' }] });
+      }),
+      this.#startConsumer('coupons', shop.coupons),
+      this.#startConsumer('analytics', shop.coupons),
+    ]);
+    return stock;
+  }
+
+  #connect(clientId: string): Kafka {
+    return new Kafka({ clientId, brokers: this.#brokers, logLevel: logLevel.NOTHING });
+  }
+
+  async #startProducer(clientId: string): Promise<Producer> {
+    const producer = this.#connect(clientId).producer({ createPartitioner: Partitioners.DefaultPartitioner });
+    this.#clients.push(producer);
+    await producer.connect();
+    return producer;
+  }
+
+  async #startConsumer(
+    groupId: string,
+    topic: string,
+    eachMessage: (payload: EachMessagePayload) => Promise<void> = async () => {},
+  ): Promise<Consumer> {
+    // A handler's error ends the consumer after a few deliveries.
+    const retry = { initialRetryTime: 100, maxRetryTime: 500, restartOnFailure: async () => false };
+    const consumer = this.#connect(groupId).consumer({ groupId, retry, maxWaitTimeInMs: 500 });
+    this.#clients.push(consumer);
+    await consumer.subscribe({ topic, fromBeginning: true });
+    await consumer.run({ eachMessage });
+    return consumer;
+  }
+}
+
+function createOrder(index: number): { key: string; value: string } {
+  const city = index % (orderCount / deadLetterCount) === 0 ? shop.match : 'Seoul';
+  const order = {
+    orderId: `o-${51 + index}`,
+    amount: 12_900,
+    status: 'NEW',
+    currency: 'KRW',
+    customer: { id: 'c-42', grade: 'GOLD' },
+    payment: { method: 'CARD', instalments: 3 },
+    address: { city, zip: '63309' },
+    items: [{ sku: 't-7', name: `${city} tea` }],
+  };
+  return { key: order.orderId, value: JSON.stringify(order) };
+}
+
+function findFailure({ message }: EachMessagePayload): string | undefined {
+  const text = String(message.value);
+  if (/"amount":\s*-/.test(text)) return shop.amountReason;
+  return text.includes(shop.match) ? shop.regionReason : undefined;
+}
+
+/** Publishes a payment, or a dead letter with Spring's headers. */
+async function bill(producer: Producer, payload: EachMessagePayload): Promise<void> {
+  const { key, value, offset } = payload.message;
+  const failure = findFailure(payload);
+  if (failure === undefined) {
+    await producer.send({ topic: shop.payments, messages: [{ key, value: '{"status":"PAID"}' }] });
+    return;
+  }
+  const headers = {
+    'kafka_dlt-original-topic': payload.topic,
+    'kafka_dlt-original-partition': String(payload.partition),
+    'kafka_dlt-original-offset': offset,
+    'kafka_dlt-original-consumer-group': 'billing',
+    'kafka_dlt-exception-message': failure,
+  };
+  await producer.send({ topic: shop.deadLetters, messages: [{ key, value, headers }] });
+}
