@@ -3,7 +3,7 @@
  * cached only briefly, so callers poll for changes.
  */
 
-import { nanoid } from 'nanoid';
+import { randomBytes } from 'node:crypto';
 import { partitionKey, type TopicPartition } from '../base/topicPartition.ts';
 import type { RecordToSend } from '../formats/messages/message.ts';
 import { listGroupsApi } from '../formats/protocol/messages/listGroups.ts';
@@ -230,7 +230,7 @@ export class ClusterClient implements ClusterService {
 
   #join(groupId: string, options: ConsumeOptions, handlers: ConsumeHandlers): Consumption {
     const { topics, from } = options;
-    const clientId = `${this.#clientId}-${nanoid(6)}`;
+    const clientId = `${this.#clientId}-${randomBytes(6).toString('hex')}`;
     const isolation = 'read_committed';
     return new GroupReader({ profile: this.profile, groupId, topics, from, clientId, isolation }, handlers);
   }

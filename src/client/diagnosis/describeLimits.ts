@@ -5,8 +5,8 @@ import type { ClusterService } from '../clusterService.ts';
 import { unlessForbidden } from '../errors.ts';
 
 const causeTexts = {
-  memoryLimit: 'the cluster reached its memory limit. Raise the limit, or delete topics',
-  diskLimit: 'the cluster reached its disk limit. Raise the limit, or delete topics',
+  memoryLimit: 'the cluster was near its memory limit. Raise the limit, or delete topics',
+  diskLimit: 'the cluster was near its disk limit. Raise the limit, or delete topics',
   freeSpace: 'the disk was almost full. Free disk space',
 };
 

@@ -150,6 +150,7 @@ export class Broker {
         this.groups.partitionChanged(partition, removed);
         this.transactions.partitionChanged(partition, removed);
         this.shareGroups.partitionChanged(partition, removed);
+        if (!removed) this.observer.replicaRoleChanged?.(nodeId, partition.topic.id, partition.index);
       },
     });
   }

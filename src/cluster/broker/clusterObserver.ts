@@ -78,6 +78,8 @@ export interface ClusterObserver {
   connectionClosed?(connection: ClientConnection, cause: CloseCause): void;
   /** Not called for the duplicate of an idempotent producer's batch. */
   batchAppended?(batch: AppendedBatch): void;
+  /** Called when a node's replica gets its first role, and after each later change of the leader. */
+  replicaRoleChanged?(nodeId: number, topicId: string, partition: number): void;
   groupEvent?(event: GroupEvent): void;
   clientHeld?(event: ClientHeldEvent): void;
   offsetChanged?(change: OffsetChange): void;

@@ -26,7 +26,7 @@ interface StoredLog extends PartitionName {
   readonly log: Log;
   readonly files: PartitionDirectory | undefined;
   highWatermark: number;
-  /** Undefined until Eddy itself publishes to this replica. */
+  /** Undefined until Eddy itself publishes to this partition. */
   ownRanges?: OwnRangeJournal;
 }
 

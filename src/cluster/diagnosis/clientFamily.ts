@@ -1,4 +1,6 @@
 /** Recognises client libraries, so that a fix can use the names of their settings. */
+import { isToolClientId } from '../../base/eddyIds.ts';
+import { isPracticeClientId } from '../../base/practiceClientId.ts';
 
 /**
  * Clients that behave alike. `java` includes Spring. `librdkafka` includes its bindings, such as those for
@@ -83,7 +85,7 @@ export function removeNestJsPostfix(id: string): string {
 
 /** Returns true for the clients of the editor and the command line, and for practice consumers. */
 export function isEddyClientId(clientId: string): boolean {
-  return /^(?:eddy(?:-.+)?|practice-[1-9]\d*)$/.test(clientId);
+  return isToolClientId(clientId) || isPracticeClientId(clientId);
 }
 
 /** Returns true if the family's consumers limit the time between their polls. */

@@ -25,6 +25,8 @@ export interface Disconnected extends ClientEvent {
   readonly type: 'disconnected';
   /** True if a broker or an injected fault has closed the connection. The client may still be running. */
   readonly isClosedByBroker?: boolean;
+  /** True if the broker was stopped or killed. A running broker also closes connections, such as idle ones. */
+  readonly isBrokerDown?: boolean | undefined;
 }
 
 /**

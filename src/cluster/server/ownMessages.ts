@@ -1,13 +1,13 @@
 /**
  * Records which messages Eddy itself has published, because they do not show what the application sends.
- * The ranges are stored with the leader's log, so they are saved, restored and deleted with the messages.
+ * The ranges are stored with each replica's log, so they are saved, restored and deleted with the messages.
  */
-import { maxRangesPerPartition, type PublishedRange } from '../../formats/protocol/publishedRange.ts';
+import type { PublishedRange } from '../../formats/protocol/publishedRange.ts';
 import type { Cluster } from '../broker/cluster.ts';
 import { ClusterInspector } from '../broker/clusterInspector.ts';
 import type { AppendedBatch } from '../broker/clusterObserver.ts';
 import type { Log } from '../broker/log/log.ts';
-import type { EpochRange } from '../broker/storage/ownRangeJournal.ts';
+import { type EpochRange, mergeEpochRanges } from '../broker/storage/ownRangeJournal.ts';
 import { isEddyClientId } from '../diagnosis/clientFamily.ts';
 
 export class OwnMessages {
@@ -30,10 +30,15 @@ export class OwnMessages {
     if (!isEddyClientId(clientId)) return;
     const range = { leaderEpoch, start: firstOffset, end: lastOffset + 1 };
     for (const nodeId of this.#cluster.nodeIds) {
-      const replica = this.#cluster.broker(nodeId)?.replicas.find(topicId, partition);
-      if (replica?.role === 'leader' && replica.leaderEpoch === leaderEpoch)
+      if (this.#cluster.broker(nodeId) !== undefined)
         this.#cluster.disk(nodeId).addOwnRange(topicId, partition, range);
     }
+  }
+
+  /** Updates a replica that is new or was down, because a reassignment can remove all others. */
+  copyToReplica(nodeId: number, topicId: string, partition: number): void {
+    for (const range of this.#listStoredRanges(topicId, partition))
+      this.#cluster.disk(nodeId).addOwnRange(topicId, partition, range);
   }
 
   /** Returns the newest ranges of each partition that has a leader, oldest first. */
@@ -45,12 +50,14 @@ export class OwnMessages {
   #listPartitionRanges(topic: string, partition: number): readonly PublishedRange[] {
     const leader = this.#inspector.findLeader({ topic, partition });
     if (leader === undefined) return [];
-    return this.#cluster.nodeIds
-      .flatMap((nodeId) => this.#cluster.disk(nodeId).listOwnRanges(leader.topic.id, partition))
+    return this.#listStoredRanges(leader.topic.id, partition)
       .map((range) => ({ partition, ...clipToLog(range, leader.log) }))
-      .filter(({ start, end }) => start < end)
-      .sort((left, right) => left.start - right.start)
-      .slice(-maxRangesPerPartition);
+      .filter(({ start, end }) => start < end);
+  }
+
+  #listStoredRanges(topicId: string, partition: number): readonly EpochRange[] {
+    const disks = this.#cluster.nodeIds.map((nodeId) => this.#cluster.disk(nodeId));
+    return mergeEpochRanges(disks.flatMap((disk) => disk.listOwnRanges(topicId, partition)));
   }
 }
 

@@ -122,6 +122,7 @@ export class KafkaServer {
       now: () => this.#clock.now(),
       findPorts: (connection) => (serverHost.processLookup ? this.#sockets.findPorts(connection) : undefined),
       holds: this.holds,
+      isBrokerDown: (brokerId) => this.#cluster.broker(brokerId) === undefined,
       isDisturbed: () => isDisturbed(this.nodes, this.schemaRegistry),
       log: (message) => serverHost.log(message),
     });

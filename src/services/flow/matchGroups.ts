@@ -1,4 +1,6 @@
 /** Assigns each subscription to a service of the workspace, or to a node with the group's own name. */
+
+import { exampleGroup } from '../../base/eddyIds.ts';
 import { addTo } from '../../base/multimap.ts';
 import { isEddyClientId, removeNestJsPostfix } from '../../cluster/diagnosis/clientFamily.ts';
 import { removeFailureSuffix } from '../../formats/naming/derivedTopics.ts';
@@ -89,12 +91,12 @@ function findOnlyReader(code: CodeIndex, subscriptions: readonly Subscription[])
 }
 
 function isEddyGroup({ groupId, members }: FlowGroup): boolean {
-  if (members.length === 0) return isEddyClientId(groupId);
+  if (members.length === 0) return groupId === exampleGroup;
   return members.every(({ clientId }) => isEddyClientId(clientId));
 }
 
 function toGroupOwner(group: FlowGroup): Owner {
   const isEddy = isEddyGroup(group);
-  const name = isEddy && !isEddyClientId(group.groupId) ? `${group.groupId} (Eddy)` : group.groupId;
+  const name = isEddy && group.groupId !== exampleGroup ? `${group.groupId} (Eddy)` : group.groupId;
   return { id: `group:${group.groupId}`, name, origin: 'group', isEddy };
 }

@@ -4,6 +4,7 @@
  */
 
 import type { Disposable } from '../../base/disposable.ts';
+import { isToolClientId } from '../../base/eddyIds.ts';
 import { Emitter } from '../../base/emitter.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import { isPracticeClientId } from '../../base/practiceClientId.ts';
@@ -264,7 +265,7 @@ export class LessonController {
 
 /** Returns true for Eddy's own client IDs, including those of practice consumers. */
 function isOwnClient(id: string): boolean {
-  return id === 'eddy' || id.startsWith('eddy-') || isPracticeClientId(id);
+  return isToolClientId(id) || isPracticeClientId(id);
 }
 
 function readStoredList(storage: UntypedStorage, key: string): readonly string[] {

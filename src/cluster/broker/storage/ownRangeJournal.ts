@@ -1,6 +1,7 @@
 /**
- * The offsets of the messages that Eddy itself has published to one replica. Each line has a leader
- * epoch, a start offset and an end offset. Kafka and earlier releases ignore the file.
+ * The offsets of the messages that Eddy itself has published to one partition. Each line has a leader
+ * epoch, a start offset and an end offset. Kafka and earlier releases ignore the file. For Kafka's
+ * `LogLoader`, the name must have neither an offset nor a suffix such as `.log` or `.swap`.
  */
 import { maxRangesPerPartition } from '../../../formats/protocol/publishedRange.ts';
 
@@ -21,14 +22,16 @@ interface JournalFile {
 }
 
 export class OwnRangeJournal {
-  readonly #ranges: EpochRange[] = [];
+  #ranges: readonly EpochRange[];
   #freeLines: number;
 
   /** @param stored the file's contents. Malformed lines are skipped. */
   constructor(stored?: Buffer) {
     const text = stored?.toString('latin1') ?? '';
+    const ranges: EpochRange[] = [];
     for (const [, leaderEpoch, start, end] of text.matchAll(/^(\d+) (\d+) (\d+)\n/gm))
-      this.#merge({ leaderEpoch: Number(leaderEpoch), start: Number(start), end: Number(end) });
+      ranges.push({ leaderEpoch: Number(leaderEpoch), start: Number(start), end: Number(end) });
+    this.#ranges = mergeEpochRanges(ranges);
     // A crash can leave an incomplete last line, so the first write replaces an existing file.
     this.#freeLines = stored === undefined ? maxLines : 0;
   }
@@ -40,7 +43,8 @@ export class OwnRangeJournal {
 
   /** @param file undefined for a disk in memory */
   add(range: EpochRange, file: JournalFile | undefined): void {
-    this.#merge(range);
+    if (this.#ranges.some((known) => contains(known, range))) return;
+    this.#ranges = mergeEpochRanges([...this.#ranges, range]);
     if (file === undefined) return;
     if (this.#freeLines > 0) {
       file.appendOwnRanges(Buffer.from(formatLine(range)));
@@ -54,14 +58,22 @@ export class OwnRangeJournal {
   encode(): Buffer {
     return Buffer.from(this.#ranges.map(formatLine).join(''));
   }
+}
 
-  #merge(range: EpochRange): void {
-    const last = this.#ranges.at(-1);
-    if (last?.leaderEpoch === range.leaderEpoch && last.end === range.start)
-      this.#ranges[this.#ranges.length - 1] = { ...last, end: range.end };
-    else this.#ranges.push(range);
-    if (this.#ranges.length > maxRangesPerPartition) this.#ranges.shift();
+/** Joins the ranges of one epoch that touch or overlap. Returns the newest ones, oldest first. */
+export function mergeEpochRanges(ranges: readonly EpochRange[]): readonly EpochRange[] {
+  const merged: EpochRange[] = [];
+  for (const range of ranges.toSorted((a, b) => a.leaderEpoch - b.leaderEpoch || a.start - b.start)) {
+    const last = merged.at(-1);
+    if (last?.leaderEpoch === range.leaderEpoch && last.end >= range.start)
+      merged[merged.length - 1] = { ...last, end: Math.max(last.end, range.end) };
+    else merged.push(range);
   }
+  return merged.slice(-maxRangesPerPartition);
+}
+
+function contains(outer: EpochRange, inner: EpochRange): boolean {
+  return outer.leaderEpoch === inner.leaderEpoch && outer.start <= inner.start && inner.end <= outer.end;
 }
 
 function formatLine({ leaderEpoch, start, end }: EpochRange): string {

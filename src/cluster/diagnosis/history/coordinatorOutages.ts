@@ -39,10 +39,10 @@ export class CoordinatorOutages {
     if (latest?.until === Infinity) latest.until = activity.at;
   }
 
-  #addDisconnect({ at, client: { connectionId, brokerId, family }, isClosedByBroker }: Disconnected): void {
+  #addDisconnect({ at, client: { connectionId, brokerId, family }, isBrokerDown }: Disconnected): void {
     const groupId = this.#groupIds.get(connectionId);
     this.#groupIds.delete(connectionId);
-    if (!isClosedByBroker || groupId === undefined || brokerId === undefined) return;
+    if (!isBrokerDown || groupId === undefined || brokerId === undefined) return;
     const earlier = this.list(groupId);
     if (earlier.at(-1)?.until === Infinity) return;
     const outage = { brokerId, family, from: at, until: Infinity };

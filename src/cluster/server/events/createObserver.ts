@@ -29,6 +29,8 @@ export function createObserver(
       server.ownMessages.onBatchAppended(batch);
       server.monitor.onBatchAppended(batch);
     },
+    replicaRoleChanged: (nodeId, topicId, partition) =>
+      server.ownMessages.copyToReplica(nodeId, topicId, partition),
     offsetChanged: (change) => server.monitor.onOffsetChanged(change),
     groupEvent: (event) => {
       server.monitor.onGroupEvent(event);

@@ -50,7 +50,7 @@ function* describeEffects(usage: MemoryUsage, last: MemoryUsage | undefined): Ge
   const place = usage.limitCause === undefined ? 'memory' : 'disk';
   const usageText = `${place}: ${toMebibytes(usage.heldBytes)} of ${toMebibytes(usage.limitBytes)} MiB in use`;
   // The usage is measured after the trimming, so it does not explain the deletion.
-  const limitText = `${place}: reached the limit of ${toMebibytes(usage.limitBytes)} MiB`;
+  const limitText = `${place}: near the limit of ${toMebibytes(usage.limitBytes)} MiB`;
   for (const { name, cause } of listNewlyTrimmed(usage, last)) {
     const reason = cause === 'freeSpace' ? 'disk: almost full' : limitText;
     yield `${reason}; the oldest messages are now deleted from ${name}`;

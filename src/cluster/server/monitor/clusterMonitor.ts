@@ -233,7 +233,8 @@ export class ClusterMonitor {
     if (client === undefined) return;
     this.#connections.delete(client);
     this.#processes.removeConnection(client);
-    this.#emit({ type: 'disconnected', at: this.#host.now(), client, isClosedByBroker });
+    const isBrokerDown = client.brokerId !== undefined && this.#host.isBrokerDown?.(client.brokerId);
+    this.#emit({ type: 'disconnected', at: this.#host.now(), client, isClosedByBroker, isBrokerDown });
   }
 
   onBatchAppended(batch: AppendedBatch): void {

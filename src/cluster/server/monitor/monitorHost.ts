@@ -15,5 +15,6 @@ export interface MonitorHost {
   readonly holds?: HoldSelector;
   /** Returns true while a fault is injected or the brokers have no majority. */
   isDisturbed(): boolean;
+  isBrokerDown?(brokerId: number): boolean;
   log(message: string): void;
 }

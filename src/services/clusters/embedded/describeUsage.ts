@@ -62,6 +62,6 @@ function describeLimit(cause: TrimCause, { limitBytes }: MemoryStatus, l10n: Loc
   if (cause === 'freeSpace')
     return l10n.t('Large topics stop growing while the disk has less than 2 GiB free.');
   if (cause === 'diskLimit')
-    return l10n.t('The cluster reached its disk limit of {0}.', formatSize(limitBytes));
-  return l10n.t('The cluster reached its memory limit of {0}.', formatSize(limitBytes));
+    return l10n.t('The cluster was near its disk limit of {0}.', formatSize(limitBytes));
+  return l10n.t('The cluster was near its memory limit of {0}.', formatSize(limitBytes));
 }

@@ -4,6 +4,7 @@
  * Code.
  */
 
+import { exampleGroup } from '../../../base/eddyIds.ts';
 import { Emitter } from '../../../base/emitter.ts';
 import { englishLocalizer } from '../../../base/localizer.ts';
 import type { UntypedStorage } from '../../../base/stateStorage.ts';
@@ -15,7 +16,7 @@ import { planProducerText } from '../../../formats/kafkaFile/producerText.ts';
 import { deletePracticeTopics } from '../../../services/admin/topicDeletion.ts';
 import type { Activities } from '../../../services/clusters/live/activities.ts';
 import type { TemplateFunctionLoader } from '../../../services/run/templates.ts';
-import { exampleGroup, type PracticePool } from '../groups/practicePool.ts';
+import type { PracticePool } from '../groups/practicePool.ts';
 import { publish } from '../publish/publishing.ts';
 import type { SessionConnection } from '../viewSession.ts';
 import type { ExampleView } from './exampleProtocol.ts';

@@ -1,6 +1,7 @@
 /** The host side of the Groups view. Samples the watched group and controls the practice consumers. */
 
 import type { Disposable } from '../../../base/disposable.ts';
+import { exampleGroup } from '../../../base/eddyIds.ts';
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
 import { isPracticeClientId } from '../../../base/practiceClientId.ts';
 import { toKafkaError } from '../../../client/errors.ts';
@@ -19,7 +20,6 @@ import type { GroupAction, GroupsRequest } from './groupsRequests.ts';
 import { groupsRequest } from './groupsRequests.ts';
 import { type GroupSource, GroupWatcher, missingSourceTopicsError } from './groupWatcher.ts';
 import type { PracticePool } from './practicePool.ts';
-import { exampleGroup } from './practicePool.ts';
 import { ScheduledGroupSource } from './scheduledGroupSource.ts';
 
 type PracticeRequest = Extract<GroupsRequest, { readonly type: 'practice' }>;

@@ -30,9 +30,6 @@ export interface ConsumerProgress {
   readonly read: readonly ProcessedRange[];
 }
 
-/** The group of the example's consumer. It is deleted together with the example. */
-export const exampleGroup = 'eddy-example';
-
 const defaultRate = 50;
 const activityId = 'practice';
 

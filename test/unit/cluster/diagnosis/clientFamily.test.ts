@@ -23,7 +23,10 @@ describe('the recognition of client libraries', () => {
     ['shop@laptop (github.com/segmentio/kafka-go)', '', 'billing', 'go', 'kafka-go'],
     ['shop', 'kafkajs', 'billing-server', 'kafkajs', 'kafkajs'],
     ['sarama', 'librdkafka', 'billing', 'librdkafka', 'librdkafka'],
-    ['eddy-cli', '', undefined, 'eddy', 'eddy'],
+    ['eddy-control', '', undefined, 'eddy', 'eddy'],
+    ['eddy-0123456789ab', '', undefined, 'eddy', 'eddy'],
+    ['eddy-orders', '', undefined, 'unknown', 'unknown'],
+    ['teddy', '', undefined, 'unknown', 'unknown'],
     ['practice-2', '', 'billing', 'eddy', 'eddy'],
     ['shop', '', 'billing', 'unknown', 'unknown'],
   ] as const;

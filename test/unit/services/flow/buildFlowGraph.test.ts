@@ -186,7 +186,9 @@ describe('buildFlowGraph: publishers', () => {
   });
 
   it('shows the messages of Eddy and of tools under their own names', () => {
-    const publishers = ['eddy', 'eddy-x1', 'console-producer'].map((id) => createPublisher(id, 'orders'));
+    const publishers = ['eddy', 'eddy-control', 'console-producer'].map((id) =>
+      createPublisher(id, 'orders'),
+    );
     const graph = build(
       { shop },
       { topics, publishers: [...publishers, createPublisher('eddy-probe', undefined)] },

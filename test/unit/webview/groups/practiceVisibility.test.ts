@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { exampleGroup } from '../../../../src/views/dashboard/groups/practicePool.ts';
+import { exampleGroup } from '../../../../src/base/eddyIds.ts';
 import { learnGroup } from '../../../../src/views/learn/lesson.ts';
 import { isPracticeGroup } from '../../../../webview/groups/practiceVisibility.ts';
 

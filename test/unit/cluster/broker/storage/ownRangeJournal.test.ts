@@ -24,6 +24,22 @@ describe('OwnRangeJournal', () => {
     assert.deepEqual(new OwnRangeJournal(Buffer.from(text)).ranges, journal.ranges);
   });
 
+  it('accepts the ranges of other replicas in any order, and writes only new ones', () => {
+    text = '';
+    const journal = new OwnRangeJournal();
+    const ranges = [
+      [1, 4, 6],
+      [0, 4, 5],
+      [0, 4, 5],
+      [0, 3, 7],
+      [0, 0, 1],
+      [0, 5, 6],
+    ] as const;
+    for (const [leaderEpoch, start, end] of ranges) journal.add({ leaderEpoch, start, end }, file);
+    assert.equal(text, '1 4 6\n0 4 5\n0 3 7\n0 0 1\n');
+    assert.equal(journal.encode().toString(), '0 0 1\n0 3 7\n1 4 6\n');
+  });
+
   it('joins the adjacent ranges of one epoch, and discards an incomplete line', () => {
     text = '0 0 1\n0 1 2\n0 2 3';
     new OwnRangeJournal(Buffer.from(text)).add({ leaderEpoch: 1, start: 2, end: 4 }, file);

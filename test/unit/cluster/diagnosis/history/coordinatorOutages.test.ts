@@ -9,7 +9,7 @@ import { fakeClient } from '../fakeCluster.ts';
 import { HistoryScenario, repeat } from '../historyScenario.ts';
 
 /** The consumer loses its coordinator, moves back to offset 1, restarts and commits. */
-function play(family: ClientFamily, seekCount: number, isClosedByBroker = true) {
+function play(family: ClientFamily, seekCount: number, isBrokerDown = true) {
   const scenario = new HistoryScenario();
   const { cluster } = scenario;
   cluster.append({ topic: 'orders', partition: 0 }, {}, {});
@@ -17,7 +17,7 @@ function play(family: ClientFamily, seekCount: number, isClosedByBroker = true) 
   const client = { ...fakeClient('app', family), brokerId: 3 };
   const memberId = cluster.groups[0]?.members[0]?.memberId ?? assert.fail();
   cluster.observe({ type: 'memberActive', client, groupId: 'billing', memberId });
-  cluster.observe({ type: 'disconnected', client, isClosedByBroker });
+  cluster.observe({ type: 'disconnected', client, isClosedByBroker: true, isBrokerDown });
   repeat(seekCount, () => consumer.fetch(1, 2));
   consumer.disconnect().remove('sessionTimeout');
   const successor = scenario.start().fetch(0, 3).commit(2);
@@ -54,7 +54,7 @@ describe('Repeats during an outage of the coordinator', () => {
     assert.match(describeGroup(), /^warning .* offset 2 repeatedly \(3 times\), then committed past it\.$/);
   });
 
-  it('are not assumed if the client has closed the connection', () => {
+  it('are not assumed if a running broker has closed the connection', () => {
     assert.match(play('kafkajs', 1, false).describeGroup(), /^warning .* offset 1 repeatedly/);
   });
 });

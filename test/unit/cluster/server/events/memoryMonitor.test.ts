@@ -32,7 +32,7 @@ describe('MemoryMonitor', () => {
       ...normalUsage,
       trimmedTopics: names.map((name) => ({ name, droppedBytes: 1, cause: 'memoryLimit' })),
     });
-    const line = 'memory: reached the limit of 64 MiB; the oldest messages are now deleted from';
+    const line = 'memory: near the limit of 64 MiB; the oldest messages are now deleted from';
     assert.deepEqual(monitor.check(trim('a'), 0)?.lines, [`${line} a`]);
     assert.deepEqual(monitor.check(trim('a', 'b', 'c'), 1_000)?.lines, [`${line} b`, `${line} c`]);
     assert.equal(monitor.check(trim('a', 'b', 'c'), 2_000), undefined);
