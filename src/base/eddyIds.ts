@@ -1,4 +1,4 @@
-/** The client IDs and the group ID that Eddy itself uses. An application's IDs can also start with `eddy-`. */
+/** The client and group IDs that Eddy itself uses. An application's IDs can also start with `eddy-`. */
 
 /** The group of the example's consumer. It is deleted together with the example. */
 export const exampleGroup = 'eddy-example';

@@ -25,7 +25,7 @@ export interface Disconnected extends ClientEvent {
   readonly type: 'disconnected';
   /** True if a broker or an injected fault has closed the connection. The client may still be running. */
   readonly isClosedByBroker?: boolean;
-  /** True if the broker was stopped or killed. A running broker also closes connections, such as idle ones. */
+  /** True if the broker was stopped or killed. A running broker can also close a connection. */
   readonly isBrokerDown?: boolean | undefined;
 }
 

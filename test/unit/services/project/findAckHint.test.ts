@@ -3,7 +3,8 @@ import assert from 'node:assert/strict';
 import { FolderScan } from '../../../../src/analysis/workspace/folderScan.ts';
 import { buildWorkspaceModel } from '../../../../src/analysis/workspace/model/workspaceModel.ts';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
-import { findAckHint } from '../../../../src/services/project/findAckHint.ts';
+import type { PartitionProgress } from '../../../../src/cluster/diagnosis/progress/groupProgress.ts';
+import { findAckHint, mayAwaitAck } from '../../../../src/services/project/findAckHint.ts';
 import { installedGrammars } from '../../analysis/workspace/analysis/installedGrammars.ts';
 import { TestFolder } from '../../analysis/workspace/testFolder.ts';
 import { HistoryScenario } from '../../cluster/diagnosis/historyScenario.ts';
@@ -59,6 +60,15 @@ class Desk {
     it(`${hasHint ? 'reports' : 'accepts'} ${method}`, async () => {
       assert.match((await find(method, { ackMode })) ?? '', hasHint ? /Desk\.\w+:3 never calls/ : /^$/);
     });
+
+  it('applies only to a client that can use Spring', () => {
+    const families = ['java', 'unknown', 'kafkajs', 'librdkafka'] as const;
+    const fact = { type: 'received', offset: 0, at: 0, hasCommitted: false } as const;
+    assert.deepEqual(
+      families.filter((family) => mayAwaitAck({ family, fact } as PartitionProgress)),
+      ['java', 'unknown'],
+    );
+  });
 
   it('ignores a group that commits, and the listener of another group', async () => {
     assert.equal(await find(forgetful, { commits: true }), undefined);
