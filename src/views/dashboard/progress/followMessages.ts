@@ -18,9 +18,8 @@ import {
 import type { GroupDelivery, MessageHistory } from '../../../cluster/diagnosis/history/messageHistory.ts';
 import { describeNote } from '../../../cluster/diagnosis/progress/describeProgress.ts';
 import { findSkippableMessage } from '../../../cluster/diagnosis/progress/findBlockingMessages.ts';
-import { findIdleReason, type ProgressFact } from '../../../cluster/diagnosis/progress/groupProgress.ts';
 import { isConnectSink, isStreamsApplication } from '../../../cluster/diagnosis/progress/judgePartition.ts';
-import { judgeStalls } from '../../../cluster/diagnosis/progress/judgeStalls.ts';
+import { judgePending } from '../../../cluster/diagnosis/progress/judgePending.ts';
 import type { MessageProgress, SendProgress } from './progressProtocol.ts';
 
 /** The messages of one send. */
@@ -52,7 +51,6 @@ interface SampledDelivery extends SampledMessage {
 }
 
 type SentRange = ReturnType<typeof listRanges>[number];
-type Wait = Pick<MessageProgress, 'state' | 'next'> & { readonly fact?: ProgressFact | undefined };
 
 export function followMessages(
   group: GroupDetail,
@@ -74,19 +72,16 @@ export function followMessages(
   const common = { groupId: group.groupId, kind: getKind(group), elapsedMs: now - messages.at };
   if (pending.length > 0) {
     const blocking = findBlockingSent(group, pending, previous);
-    const { state, next, fact } = describeWait(group, pending, blocking);
-    const hasFailed = outcome.state === 'forwarded' || outcome.state === 'retrying';
-    if (hasFailed && state === 'waiting') return { ...common, ...outcome, isUncommitted: true };
-    const note = describeNote({ fact }, l10n) ?? '';
-    const isInterrupted = state === 'stopped' && hasReachedMessages(previous, deliveries);
-    return {
-      ...common,
-      state: isInterrupted ? 'interrupted' : state,
-      copy: outcome.copy,
-      next,
+    const { fact, ...judged } = judgePending({
+      group,
+      pending,
       blocking,
-      note,
-    };
+      deliveries: deliveries.map(({ delivery }) => delivery),
+      outcome,
+      previous,
+    });
+    if (judged.isUncommitted) return { ...common, ...judged, note: outcome.note };
+    return { ...common, ...judged, blocking, note: describeNote({ fact }, l10n) ?? '' };
   }
   const recordedMs =
     Math.max(...ranges.map(({ lastDelivery }) => lastDelivery?.committedAt ?? now)) - messages.at;
@@ -149,15 +144,6 @@ function listRanges(
   });
 }
 
-/** Returns true if the group was stuck on one of the messages, or has received one without a commit. */
-function hasReachedMessages(
-  previous: MessageProgress | undefined,
-  deliveries: readonly SampledDelivery[],
-): boolean {
-  if (previous?.state === 'stuck' || previous?.state === 'interrupted') return true;
-  return deliveries.some(({ delivery }) => delivery.state === 'received');
-}
-
 function hasPassed(group: GroupDetail, range: SentRange): boolean {
   const state = range.lastDelivery?.state;
   if (state !== undefined) return state === 'committed' || state === 'skipped';
@@ -217,38 +203,6 @@ function hasCopyIn(
 
 function formatPosition({ topic, partition, offset }: PartitionOffset): string {
   return `${topic} ${partition} ${offset}`;
-}
-
-function describeWait(
-  group: GroupDetail,
-  pending: readonly SentRange[],
-  blocking: PartitionOffset | undefined,
-): Wait {
-  const suspects = pending.filter((range) => blocking === undefined || isSamePartition(range, blocking));
-  const stalls = judgeStalls(group);
-  for (const range of suspects) {
-    const found = stalls.find((item) => isSamePartition(item, range) && item.offset <= range.last);
-    if (found === undefined) continue;
-    return found.offset < range.first ? { ...found.stall, state: 'stuckEarlier' } : found.stall;
-  }
-  const progress = pending.find((range) => range.progress?.fact !== undefined)?.progress;
-  const { status = 'stopped', fact } = progress ?? group.progress ?? {};
-  // A consumer whose process has ended remains a member until its session expires.
-  const hasEnded = group.progress?.partitions.every((item) => item.fact?.type === 'disconnected');
-  if ((group.members.length === 0 || hasEnded) && status === 'stopped') {
-    const hasReason = findIdleReason(fact) !== undefined;
-    return { state: 'stopped', fact: hasReason ? fact : undefined };
-  }
-  if (pending.every(isBeforeStart)) return { state: 'missed', fact: progress?.fact };
-  // The other facts of the group are about other partitions, or about messages that it has passed.
-  const isRelevant =
-    progress === undefined ? fact?.type === 'noPartitions' : fact?.type !== 'redeliveredAndCommitted';
-  return { state: 'waiting', fact: isRelevant ? fact : undefined };
-}
-
-/** Returns true if the history lacks the messages, but a consumer is known to have started after them. */
-function isBeforeStart({ progress, last, lastDelivery }: SentRange): boolean {
-  return lastDelivery === undefined && progress?.fact?.type === 'startedLate' && progress.fact.offset > last;
 }
 
 /** Returns the message of the send that blocks the group. */
