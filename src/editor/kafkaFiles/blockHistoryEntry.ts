@@ -33,6 +33,7 @@ export class BlockHistoryEntry {
     const result = recorder.toResult({
       topic: plan.topic.text,
       key: messages[0]?.key ?? '',
+      tombstone: sent.count === 1 && messages[0]?.value === null,
       copies: (options.count ?? 1) * (rows?.length ?? 1),
       file: { name: this.#fileName },
       partitions: sent.ranges,

@@ -26,12 +26,21 @@ export async function sampleSends(
   if (exceptions === undefined) return sends.map(() => []);
   const selections = sends.map((send) => selectPositions(send, exceptions));
   const histories = [...((await source.readRecorded(selections.flat())) ?? [])];
-  return selections.map((positions) =>
-    positions.flatMap((position) => {
-      const history = histories.shift();
-      return history === undefined ? [] : { ...position, history };
-    }),
-  );
+  return selections
+    .map((positions) =>
+      positions.flatMap((position) => {
+        const history = histories.shift();
+        return history === undefined ? [] : { ...position, history };
+      }),
+    )
+    .map(omitOtherPublishers);
+}
+
+/** Other producers can write between the messages of a send. The first sample is always one of the send. */
+function omitOtherPublishers(samples: readonly SampledMessage[]): readonly SampledMessage[] {
+  const own = samples[0]?.history.publisher;
+  if (own === undefined) return samples;
+  return samples.filter(({ history: { publisher = own } }) => publisher === own);
 }
 
 function selectPositions(

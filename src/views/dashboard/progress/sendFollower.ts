@@ -175,7 +175,8 @@ export class SendFollower implements Disposable {
     if (this.#lastSend === undefined || !this.has(this.#lastSend.id)) return false;
     if (Date.now() - this.#lastSend.at < minWatchMs) return true;
     const progress = this.#lastProgress;
-    return progress?.isFollowed === true && !progress.groups.every(isFinal);
+    if (!progress?.isFollowed) return false;
+    return progress.groups.some((group) => !isFinal(group) || group.state === 'retrying');
   }
 
   #remove(id: string): void {

@@ -132,6 +132,17 @@ describe('ProgressSession', () => {
     });
   }
 
+  it('keeps polling while a committed message waits in a retry topic', async () => {
+    const link = { topic: `${topic}-retry`, partition: 0, offset: 0, kind: 'retry' };
+    const delivery = { group: 'stock', state: 'committed', count: 1, copies: [{ link }] };
+    const response = { partitions: [], histories: [{ deliveries: [delivery], deadLetters: [link] }] };
+    Object.assign(service, { committed: 3, eddy: async () => ({ request: async () => response }) });
+    publish();
+    await clock.advance(120_000);
+    polled.fire();
+    assert.deepEqual([watchCount, sendFollower.progress[0]?.groups[0]?.state], [1, 'retrying']);
+  });
+
   const confirmations: Readonly<Record<string, () => Promise<boolean>>> = {
     'the user declines': async () => false,
     'another cluster is selected during the confirmation': async () => {
