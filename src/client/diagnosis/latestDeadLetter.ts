@@ -2,11 +2,17 @@
 
 import type { LatestDeadLetter } from '../../cluster/diagnosis/history/deadLetterLinks.ts';
 import { withEnvelopeHeaders } from '../../formats/messages/deadLetters/failureEnvelope.ts';
-import { readFailureReason } from '../../formats/messages/deadLetters/readFailure.ts';
+import { readFailedGroup, readFailureReason } from '../../formats/messages/deadLetters/readFailure.ts';
 import { findDerivedTopics, isDeadLetterName } from '../../formats/naming/derivedTopics.ts';
 import { findDeadLetterOwner } from '../../formats/naming/findDeadLetterOwner.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { PartitionOffsets } from '../model.ts';
+import type { AttributedDeadLetter } from './countDeadLettersByGroup.ts';
+
+export interface DeadLetterTail extends LatestDeadLetter {
+  /** The last messages whose header names a group. */
+  readonly named: readonly AttributedDeadLetter[];
+}
 
 /** The number of topics whose newest message a caller reads together. */
 export const maxDeadLetterTopics = 20;
@@ -32,7 +38,7 @@ export function listDeadLetterTopics(
 export async function readLatestDeadLetter(
   service: Pick<ClusterService, 'read'>,
   offsets: readonly PartitionOffsets[],
-): Promise<LatestDeadLetter | undefined> {
+): Promise<DeadLetterTail | undefined> {
   const ranges = offsets
     .filter(({ low, high }) => high > low)
     .map(({ topic, partition, low, high }) => ({
@@ -43,19 +49,23 @@ export async function readLatestDeadLetter(
     }));
   const lastByPartition = new Map<number, LatestDeadLetter>();
   const owners = new Set<string>();
+  const named: AttributedDeadLetter[] = [];
   let hasFailed = false;
   const reading = await service
     .read(
       { ranges, isolation: 'read_committed', maxPartitionBytes: 256 * 1024, maxBytes: 1024 * 1024 },
       {
         onRecords(records) {
-          for (const { topic, partition, timestamp, headers, value } of records) {
+          for (const { topic, partition, offset, timestamp, headers, value } of records) {
             const owner = findDeadLetterOwner({ topic, headers }, new Map());
             if (owner !== undefined) owners.add(owner.topic);
+            const failureHeaders = withEnvelopeHeaders({ headers, value });
+            const group = readFailedGroup(failureHeaders);
+            if (group !== undefined) named.push({ topic, partition, offset, group });
             lastByPartition.set(partition, {
               topic,
               timestamp,
-              reason: readFailureReason(withEnvelopeHeaders({ headers, value })),
+              reason: readFailureReason(failureHeaders),
             });
           }
         },
@@ -73,5 +83,5 @@ export async function readLatestDeadLetter(
   clearTimeout(timer);
   const [latest] = [...lastByPartition.values()].sort((a, b) => b.timestamp - a.timestamp);
   if (hasFailed || latest === undefined) return undefined;
-  return { ...latest, owners: [...owners].sort() };
+  return { ...latest, owners: [...owners].sort(), named };
 }

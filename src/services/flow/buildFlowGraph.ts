@@ -24,6 +24,7 @@ import { listObservations, type MatchedTraffic } from './memory/listObservations
 import { directionByKind, type LiveObservation } from './memory/observation.ts';
 import { omitWorkers } from './omitWorkers.ts';
 import { findOnly, isToolId, type Owner, toOwner } from './owner.ts';
+import { placeDeadLetters } from './placeDeadLetters.ts';
 import { placeFindings } from './placeFindings.ts';
 import { isToolProcess } from './program.ts';
 import { resolveEdges } from './resolveEdges.ts';
@@ -117,9 +118,10 @@ class GraphBuilder {
       const mismatchedWith = mismatches.get(topic.name);
       return mismatchedWith === undefined ? topic : { ...topic, mismatchedWith, needsAttention: true };
     });
+    const markedServices = placeDeadLetters(marked.services, readings, this.#input.latestDeadLetters);
     const traffic = { code: this.#code, cluster: this.#cluster, groups, publishers: clients };
     return {
-      nodes: [...marked.services, ...markedTopics].sort((a, b) => compareIds(a.id, b.id)),
+      nodes: [...markedServices, ...markedTopics].sort((a, b) => compareIds(a.id, b.id)),
       edges: markUnsubscribedEdges(marked.edges, traffic).sort((a, b) => compareIds(a.id, b.id)),
       readings,
       otherProblems: problems.others,

@@ -64,12 +64,23 @@ export interface ServiceNode {
   /** The changelog and repartition topics of a Streams application. */
   readonly foldedTopics: readonly FoldedTopic[];
   readonly needsAttention: boolean;
+  /** The dead letters of the service's groups, the largest count first. Absent if none is known. */
+  readonly deadLetters?: readonly GroupDeadLetters[];
   /** The uses of a pattern, or of a name that is only known at run time. Their arrows may be missing. */
   readonly unresolvedUses?: readonly UnresolvedUse[];
   /** The topics of the service's inferred edges. */
   readonly inferredTopics?: readonly string[];
   /** True for Eddy's own publisher, and for a group in which only Eddy reads. */
   readonly isEddy?: boolean;
+}
+
+export interface GroupDeadLetters {
+  /** The dead-letter topic. */
+  readonly topic: string;
+  readonly group: string;
+  readonly count: number;
+  /** True if the topic also has messages of an unknown group, so that `count` is a lower bound. */
+  readonly isPartial: boolean;
 }
 
 export interface UnresolvedUse {
@@ -193,6 +204,9 @@ export interface FlowEdge {
 }
 
 export interface FlowDeadLetter extends LatestDeadLetter {
+  readonly groups?: readonly Pick<GroupDeadLetters, 'group' | 'count'>[];
+  /** True if `groups` does not cover all messages of the topic. */
+  readonly isPartial?: boolean;
   /** The time of the read, if the topic has changed since then. */
   readonly staleAt?: number;
 }

@@ -30,7 +30,7 @@ export interface FlowInput {
   readonly denials?: readonly WorkspaceDenial[];
   /** Each pair of mismatched topics in both orders, except for the pairs that the team accepts. */
   readonly mismatches: readonly (readonly [string, string])[];
-  readonly latestDeadLetters?: readonly Pick<FlowDeadLetter, 'topic' | 'owners'>[];
+  readonly latestDeadLetters?: readonly Pick<FlowDeadLetter, 'topic' | 'owners' | 'groups' | 'isPartial'>[];
   /** The remembered traffic. The graph ignores that of other projects. */
   readonly observations?: readonly Observation[] | undefined;
   /** Undefined if no cluster is running. */

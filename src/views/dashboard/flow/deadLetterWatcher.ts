@@ -1,11 +1,18 @@
-/** Holds the newest message of each dead-letter topic. It reads a topic only if its offsets change. */
+/**
+ * Holds the newest message of each dead-letter topic, and the counts of its groups. It reads a topic only if
+ * its offsets change.
+ */
 
 import { inBackground } from '../../../client/connection/inBackground.ts';
+import { countDeadLettersByGroup } from '../../../client/diagnosis/countDeadLettersByGroup.ts';
 import {
+  type DeadLetterTail,
   listDeadLetterTopics,
   maxDeadLetterTopics,
   readLatestDeadLetter,
 } from '../../../client/diagnosis/latestDeadLetter.ts';
+import { HistoryReader, type HistoryService } from '../../../client/history/historyReader.ts';
+import type { PartitionOffsets } from '../../../client/model.ts';
 import type { ClusterSnapshot } from '../../../services/clusters/live/clusterSnapshot.ts';
 import type { FlowDeadLetter } from '../../../services/flow/flowGraph.ts';
 import type { SessionConnection } from '../viewSession.ts';
@@ -14,10 +21,15 @@ interface Entry {
   /** The topic's ID and offsets at the time of the read. */
   readonly version: string;
   readonly at: number;
-  letter: FlowDeadLetter | undefined;
+  readonly ranges: readonly PartitionOffsets[];
+  readonly tail: DeadLetterTail | undefined;
+  letter?: FlowDeadLetter | undefined;
+  isRecounted?: boolean;
 }
 
 const retryDelayMs = 30_000;
+/** The cluster identifies the program of a new producer only after its first message. */
+const recountDelayMs = 3_000;
 /** On a shared cluster, one changed topic is read again per interval. */
 const sharedIntervalMs = 30_000;
 
@@ -38,8 +50,8 @@ export class DeadLetterWatcher {
    * @param focus the only topics that may be read, on a shared cluster
    */
   async refresh(
-    service: Pick<SessionConnection['service'], 'read'>,
-    { cluster, groups, offsets, at }: ClusterSnapshot,
+    service: Pick<SessionConnection['service'], 'read'> & HistoryService,
+    { cluster, groups, offsets, messageCounts, at }: ClusterSnapshot,
     focus: ReadonlySet<string> | undefined,
   ): Promise<boolean> {
     if (this.#isReading) return false;
@@ -67,15 +79,42 @@ export class DeadLetterWatcher {
       );
     if (due.length > 0) this.#lastReadAt = at;
     for (const { entry } of changed.filter((topic) => !due.includes(topic)))
-      if (entry?.letter !== undefined) entry.letter = { ...entry.letter, staleAt: entry.at };
+      if (entry?.letter !== undefined) entry.letter = { ...entry.letter, staleAt: entry.at, isPartial: true };
     this.#isReading = true;
-    for (const { name, ranges, version } of due)
-      this.#entries.set(name, {
-        version,
-        at,
-        letter: await inBackground(() => readLatestDeadLetter(service, ranges)),
-      });
+    for (const { name, ranges, version } of due) {
+      const tail = await inBackground(() => readLatestDeadLetter(service, ranges));
+      const entry = { version, at, ranges, tail };
+      this.#entries.set(name, { ...entry, letter: await toLetter(service, entry, messageCounts) });
+    }
+    const recounted = [...this.#entries.values()].filter((entry) => needsRecount(entry, at));
+    for (const entry of recounted) {
+      entry.isRecounted = true;
+      entry.letter = await toLetter(service, entry, messageCounts);
+    }
     this.#isReading = false;
-    return removed.length + changed.length > 0;
+    return removed.length + changed.length + recounted.length > 0;
   }
+}
+
+function needsRecount({ letter, isRecounted, at }: Entry, now: number): boolean {
+  if (isRecounted || !letter?.isPartial || letter.staleAt !== undefined) return false;
+  return now - at >= recountDelayMs;
+}
+
+async function toLetter(
+  service: HistoryService,
+  { tail, ranges }: Entry,
+  messageCounts: ClusterSnapshot['messageCounts'] = [],
+): Promise<FlowDeadLetter | undefined> {
+  if (tail === undefined) return undefined;
+  const { named, ...latest } = tail;
+  const groups = await inBackground(() => countDeadLettersByGroup(new HistoryReader(service), ranges, named));
+  const counts = messageCounts.filter(({ topic }) => topic === tail.topic);
+  // Offsets also count transaction markers, so they are only the fallback.
+  const total = ranges
+    .map(
+      ({ partition, low, high }) => counts.find((item) => item.partition === partition)?.count ?? high - low,
+    )
+    .reduce((sum, count) => sum + count, 0);
+  return { ...latest, groups, isPartial: groups.reduce((sum, { count }) => sum + count, 0) < total };
 }

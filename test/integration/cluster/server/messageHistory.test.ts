@@ -5,6 +5,8 @@ import { ClusterClient } from '../../../../src/client/clusterClient.ts';
 import { startPracticeConsumer } from '../../../../src/client/consume/practiceConsumer.ts';
 import { listExceptions, readHistory } from '../../../../src/cluster/server/monitor/readHistory.ts';
 import { startCluster } from '../../../../src/cluster/server/startCluster.ts';
+import type { ClusterSnapshot } from '../../../../src/services/clusters/live/clusterSnapshot.ts';
+import { DeadLetterWatcher } from '../../../../src/views/dashboard/flow/deadLetterWatcher.ts';
 import { cleanUp, eventually } from '../../../conformance/support.ts';
 
 describe('the history of messages', () => {
@@ -79,6 +81,50 @@ describe('the history of messages', () => {
       read().map((item) => item?.state),
       ['committed', 'skipped', 'skipped', 'received', 'received', 'received'],
     );
+  });
+
+  it('counts a dead letter in Flow for the named group, or for the only possible writer', async () => {
+    const { server, producer, profile } = await start();
+    const client = new ClusterClient({ profile });
+    clean.defer(() => client.close());
+    async function consume(groupId: string): Promise<void> {
+      const options = { groupId, clientId: groupId, topics: ['orders'], messagesPerSecond: 500 };
+      const consumer = startPracticeConsumer({ ...options, protocol: 'classic', profile });
+      clean.defer(() => consumer.close());
+      await eventually('the delivery', async () => {
+        const [history] = server.monitor.readHistory([{ topic: 'orders', partition: 0, spans }]);
+        return history?.deliveries.find(({ group, count }) => group === groupId && count === 1);
+      });
+    }
+    async function count(eddy = () => client.eddy()): Promise<unknown> {
+      const watcher = new DeadLetterWatcher();
+      const snapshot = {
+        cluster: await client.metadata(),
+        offsets: await client.offsets(['orders-dlt']),
+        groups: [],
+        at: 0,
+      };
+      const service = { eddy, read: client.read.bind(client), describeGroups: async () => [] };
+      await watcher.refresh(service, snapshot as unknown as ClusterSnapshot, undefined);
+      return watcher.letters.flatMap(({ groups, isPartial }) => [groups, isPartial]);
+    }
+    await consume('billing');
+    const unnamed = {
+      'dead-letter-topic': 'orders',
+      'dead-letter-partition': '0',
+      'dead-letter-offset': '0',
+    };
+    const named = { ...unnamed, 'kafka_dlt-original-consumer-group': 'billing' };
+    await producer.send({
+      topic: 'orders-dlt',
+      messages: [unnamed, named].map((headers) => ({ value: 'pot', headers })),
+    });
+    assert.deepEqual(await count(), [[{ group: 'billing', count: 2 }], false]);
+
+    const onlyNamed = [[{ group: 'billing', count: 1 }], true];
+    assert.deepEqual(await count(async () => undefined), onlyNamed, 'another Kafka');
+    await consume('mailer');
+    assert.deepEqual(await count(), onlyNamed, 'two groups in one program');
   });
 
   it('retains fewer dead letters if their headers are long, and reports the gap', async () => {

@@ -1,0 +1,38 @@
+/** Adds the dead letters of each group to the service that runs the group. */
+
+import { addTo } from '../../base/multimap.ts';
+import type { FlowReading, GroupDeadLetters, ServiceNode } from './flowGraph.ts';
+import type { FlowInput } from './flowInput.ts';
+import { findOnly } from './owner.ts';
+
+export function placeDeadLetters(
+  services: readonly ServiceNode[],
+  readings: readonly FlowReading[],
+  letters: FlowInput['latestDeadLetters'] = [],
+): readonly ServiceNode[] {
+  const byService = new Map<string, GroupDeadLetters[]>();
+  for (const { topic, owners = [], groups = [], isPartial = false } of letters) {
+    for (const { group, count } of groups) {
+      const service = findService(group, owners, readings);
+      if (service !== undefined) addTo(byService, service, { topic, group, count, isPartial });
+    }
+  }
+  return services.map((service) => {
+    const deadLetters = byService.get(service.id)?.sort((a, b) => b.count - a.count);
+    return deadLetters === undefined ? service : { ...service, deadLetters, needsAttention: true };
+  });
+}
+
+/** If several services share the group ID, only the reader of the original topics can have failed. */
+function findService(
+  group: string,
+  originalTopics: readonly string[],
+  readings: readonly FlowReading[],
+): string | undefined {
+  const ofGroup = readings.filter(
+    ({ groupId, foldedGroups }) => groupId === group || foldedGroups?.includes(group),
+  );
+  const ofTopics = ofGroup.filter(({ topic = '' }) => originalTopics.includes(topic));
+  const candidates = ofTopics.length > 0 ? ofTopics : ofGroup;
+  return findOnly([...new Set(candidates.map(({ service }) => service))]);
+}
