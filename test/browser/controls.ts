@@ -48,6 +48,7 @@ export async function pickItem(page: Page, name: string | RegExp): Promise<void>
 /** Completes the Create Topic wizard with its defaults. The name must follow the convention. */
 export async function createTopic(page: Page, topic: string): Promise<void> {
   await openView(page, 'Flow');
+  await button(page, 'More actions').click();
   await button(page, 'Create Topic…').click();
   const input = dialog(page).locator('input');
   await input.fill(topic);

@@ -63,9 +63,12 @@ describe('dead letters in the dashboard', () => {
     await client.produce([0, 1, 2].map(() => ({ topic: 'pots', value })));
     await publishLetter('0', 'too cold');
     await page.goto(new URL('#/flow', page.url()).href);
-    await page.getByText('Latest reason: CrackException: too cold.').first().waitFor();
+    await page.getByTitle('Latest reason in pots-dlt: CrackException: too cold.').first().waitFor();
     await publishLetter('2', 'too hot');
-    await page.getByText('Dead letters: 2. Latest reason: CrackException: too hot.').first().waitFor();
+    await page
+      .getByTitle(/has 2 dead letters\sLatest reason in pots-dlt: CrackException: too hot/)
+      .first()
+      .waitFor();
     // This group reads the same topic, but did not cause the failures.
     await client.admin.alterGroupOffsets('glaze', [{ topic: 'pots', partition: 0, offset: 3 }]);
     await page.getByRole('row', { name: 'glaze' }).getByText('dead letters of this topic: 2').waitFor();

@@ -28,7 +28,7 @@ describe('the Flow view', function () {
   });
 
   it('creates one missing topic, and then all others', async () => {
-    await headline(/No consumer group is reading\. Services not running: 2/).waitFor();
+    await page.getByTitle(/No consumer group is reading.*Services not running: 2/s).waitFor();
     await showTable('Topics');
     await row(/^orderCreated missing/)
       .getByRole('button', { name: 'Create: orderCreated' })

@@ -33,7 +33,7 @@ describe('unknowns and assignments in Flow', function () {
   });
 
   it('marks a mismatched pair, and does not offer to create it', async () => {
-    await page.getByText('Mismatched topics: parcel-shipped and parcel.shipped.').waitFor();
+    await page.getByText('Mismatched topics: parcel-shipped and parcel.shipped').waitFor();
     await showTable('Topics');
     await row(/parcel-shipped mismatched with parcel\.shipped/).waitFor();
     assert.equal(await page.getByRole('button', { name: /Create(?! Topic…)/ }).count(), 0);

@@ -1,9 +1,9 @@
-/** Tests that Flow shows a small application completely, in the space of an editor on a laptop. */
+/** Tests Flow with a chain of services that is wider than an editor on a laptop. */
 import assert from 'node:assert/strict';
 import { type Consumer, Kafka, logLevel, Partitioners } from 'kafkajs';
 import type { Page } from 'playwright-core';
 import { assertAccessible } from '../e2e/accessibility.ts';
-import { openView } from './controls.ts';
+import { button, openView } from './controls.ts';
 import { TestBed } from './testBed.ts';
 
 const services = ['checkout', 'payment', 'warehouse', 'notification'];
@@ -47,14 +47,15 @@ describe('the Flow view of a chain of services', () => {
     );
   });
 
-  it('shows the whole picture at a readable size', async () => {
+  it('shows the whole picture after Zoom to fit', async () => {
+    await button(page, 'Zoom to fit').click();
     await page.waitForFunction(() =>
       [...document.querySelectorAll('.flow-picture, .flow-face .cut')].every(
         (element) =>
           element.scrollWidth <= element.clientWidth && element.scrollHeight <= element.clientHeight + 1,
       ),
     );
-    assert.equal(await page.locator('.flow-zoom').count(), 0);
+    await button(page, 'Zoom to a readable size').click();
   });
 
   it('moves nothing when the user publishes a message', async () => {
@@ -64,7 +65,7 @@ describe('the Flow view of a chain of services', () => {
     await publish('eddy', topicOf('payment'));
     await page.locator('.flow-node', { hasText: 'your messages' }).waitFor();
     assert.deepEqual(await listPositions(), positions);
-    await assertAccessible(page, 'Flow with a folded picture');
+    await assertAccessible(page, 'Flow with a long chain');
   });
 
   it('breaks the topic names of the table only at their dots', async () => {

@@ -1,86 +1,148 @@
-/** Tests that Flow shows the whole picture of a small application beside an editor. */
+/** Tests that Flow is readable beside an editor, and opens on the worst problem. */
 import assert from 'node:assert/strict';
-import { Kafka, logLevel, Partitioners } from 'kafkajs';
-import type { Page } from 'playwright-core';
-import { cleanUp } from '../conformance/support.ts';
+import type { Locator, Page } from 'playwright-core';
+import { eventually } from '../conformance/support.ts';
 import { assertAccessible } from '../e2e/accessibility.ts';
+import { button, capture, openView } from './controls.ts';
 import { assertInView, checkLayouts } from './layout.ts';
-import { TestBed } from './testBed.ts';
+import { ShopScene, shop } from './shopScene.ts';
+import { type RunningCluster, TestBed } from './testBed.ts';
 
-const orders = 'ecommerce.order.event.created.v1';
-const payments = 'payments';
+const headlines = {
+  en: /^billing has 4 dead letters\s+and 1 more problem$/,
+  ko: /^billing에 데드 레터 4개\s+외 문제 1개$/,
+};
 
 describe('the layout of the Flow view', () => {
+  const scene = new ShopScene();
+  after('stop the services', () => scene.stop());
   const bed = new TestBed();
-  const clean = cleanUp();
-  let brokers: string[];
-  const connect = (clientId: string): Kafka => new Kafka({ clientId, brokers, logLevel: logLevel.NOTHING });
+  let cluster: RunningCluster;
 
-  async function publish(clientId: string, topic: string): Promise<void> {
-    const producer = connect(clientId).producer({ createPartitioner: Partitioners.DefaultPartitioner });
-    clean.defer(() => producer.disconnect());
-    await producer.connect();
-    await producer.send({ topic, messages: [{ value: 'done' }] });
-  }
+  before('run the shop', async () => {
+    cluster = await bed.startCluster();
+    await scene.start(cluster.brokers);
+    await cluster.client.produce([{ topic: shop.coupons, value: Buffer.from('{"percent":5}') }]);
+  });
 
-  async function consume(groupId: string, topic: string, eachMessage = async () => {}): Promise<void> {
-    // With the default retries, a failing consumer would leave and restart during the test.
-    const retry = { retries: 10_000, maxRetryTime: 500 };
-    const consumer = connect(groupId).consumer({ groupId, retry, maxWaitTimeInMs: 200 });
-    clean.defer(() => consumer.disconnect());
-    await consumer.subscribe({ topic, fromBeginning: true });
-    await consumer.run({ eachMessage });
-  }
-
-  it('shows a small application with a problem from top to bottom', async () => {
-    const cluster = await bed.startCluster();
-    ({ brokers } = cluster);
-    await cluster.page.close();
-    await Promise.all([publish('shop', orders), publish('billing', payments), publish('eddy', payments)]);
-    await Promise.all([
-      consume('billing', orders),
-      consume('stock', orders, () => Promise.reject(new Error('Unknown product.'))),
-      consume('shipping', payments),
-    ]);
+  it('shows the worst problem at full size, with all arrows in one direction', async () => {
     await checkLayouts(bed, cluster, {
       name: 'flow',
       address: '#/flow',
       async prepare(page) {
-        await page.locator('.flow-label.flow-problem').waitFor();
-        await page.locator('.flow-label').nth(2).waitFor();
+        await page.locator('.flow-lead', { hasText: /billing.* 4/ }).waitFor();
+        await page.locator('.flow-label').nth(6).waitFor();
         await assertAccessible(page, 'Flow from top to bottom');
       },
-      async check(page, { size }) {
-        await waitForFit(page, size === 'full' ? 'horizontal' : 'vertical');
-        await assertInView(page.locator('.flow-node'), 6);
-        await assertInView(page.locator('.flow-label'), 3);
-        if (size === 'full') await assertInView(page.locator('.flow-row:not(.head)'));
-        if (size === 'beside') await assertTopToBottom(page);
+      async check(page, { size, language }) {
+        const isWide = size === 'full';
+        // A worker computes the layout after a resize.
+        await page
+          .locator(`.flow-drawing[aria-orientation="${isWide ? 'horizontal' : 'vertical'}"]`)
+          .waitFor();
+        assert.match((await page.locator('.flow-headline').innerText()).trim(), headlines[language]);
+        await waitUntilInView(node(page, 'billing'));
+        await assertOneDirection(page, isWide ? 'x' : 'y');
+        assert.ok((await measureSmallestText(page)) >= 11);
+        assert.deepEqual(await listCoveredNames(page), []);
+        await waitUntilInView(isWide ? page.locator('.flow-row:not(.head)') : node(page, 'stock'));
       },
     });
   });
+
+  it('reaches the filter, the next node and each problem in a narrow window', async () => {
+    const { page } = cluster;
+    await page.setViewportSize({ width: 500, height: 660 });
+    await openView(page, 'Flow');
+    await page.locator('.flow-drawing[aria-orientation="vertical"]').waitFor();
+    await page.locator('.flow-face', { hasText: 'storefront' }).press('ArrowDown');
+    await page.locator('.flow-face:focus', { hasText: 'created.v1' }).waitFor();
+    assert.deepEqual(await listCoveredNames(page), []);
+    await button(page, 'More actions').click();
+    await capture(page, 'flow-menu');
+    await button(page, 'Filter (/)').click();
+    await page.keyboard.type('mailer');
+    await node(page, 'billing').waitFor({ state: 'detached' });
+    await page.keyboard.press('Escape');
+    await button(page, 'and 1 more problem').click();
+    await button(page, 'stock: stopped').click();
+    await page.getByRole('tab', { name: 'Groups', selected: true }).waitFor();
+    await openView(page, 'Flow');
+    await button(page, 'billing has 4 dead letters').click();
+    await page.waitForURL(({ hash }) => hash.includes(shop.deadLetters));
+  });
+
+  it('opens on the worst problem among 40 services, and zooms to fit', async () => {
+    const { page, client } = cluster;
+    await page.setViewportSize({ width: 500, height: 660 });
+    for (let index = 0; index < 32; index += 1) {
+      const topic = index % 2 === 0 ? shop.payments : shop.coupons;
+      await client.admin.alterGroupOffsets(`report-${index}`, [{ topic, partition: 0, offset: 0 }]);
+    }
+    await page.mouse.move(0, 0);
+    await openView(page, 'Flow');
+    await page.locator('.flow-node:not(.flow-topic)').nth(39).waitFor();
+    await capture(page, 'flow-40-services');
+    await waitUntilInView(node(page, 'billing'));
+    await button(page, 'Zoom to fit').click();
+    await waitUntilInView(page.locator('.flow-node:not(.flow-topic)'), 40);
+    await button(page, 'Zoom to a readable size').click();
+    await waitUntilInView(node(page, 'billing'));
+  });
 });
 
-/** A worker computes the layout after a resize. */
-async function waitForFit(page: Page, orientation: string): Promise<void> {
-  await page.waitForFunction((value) => {
-    const picture = document.querySelector(`.flow-drawing[aria-orientation="${value}"]`)?.parentElement;
-    return (
-      picture &&
-      picture.scrollHeight <= picture.clientHeight + 1 &&
-      picture.scrollWidth <= picture.clientWidth
-    );
-  }, orientation);
+function node(page: Page, name: string): Locator {
+  return page.locator('.flow-node', { hasText: name });
 }
 
-async function assertTopToBottom(page: Page): Promise<void> {
-  let bottom = 0;
-  for (const name of ['shop', 'created.v1', 'billing', payments, 'shipping']) {
-    const box = (await page.locator('.flow-node', { hasText: name }).boundingBox()) ?? assert.fail(name);
-    assert.ok(box.y > bottom, `${name} is not below its source`);
-    bottom = box.y + box.height;
+/** The picture scrolls in the frame after it is drawn. */
+function waitUntilInView(elements: Locator, count = 1): Promise<unknown> {
+  return eventually(`${elements} in view`, () =>
+    assertInView(elements, count).then(
+      () => true,
+      () => false,
+    ),
+  );
+}
+
+async function assertOneDirection(page: Page, axis: 'x' | 'y'): Promise<void> {
+  let previous = -Infinity;
+  for (const name of [
+    'storefront',
+    shop.orders,
+    'billing',
+    shop.payments,
+    'loyalty',
+    shop.coupons,
+    'analytics',
+  ]) {
+    const box = (await node(page, name).boundingBox()) ?? assert.fail(name);
+    assert.ok(box[axis] > previous, `${name} does not follow its source`);
+    previous = box[axis];
   }
-  assert.equal(await page.locator('.flow-zoom').count(), 0, 'the texts are too small');
-  await page.locator('.flow-face', { hasText: 'shop' }).press('ArrowDown');
-  await page.locator('.flow-face:focus', { hasText: 'created.v1' }).blur();
+}
+
+function measureSmallestText(page: Page): Promise<number> {
+  return page
+    .locator('.flow-drawing :is(span, small, button)')
+    .evaluateAll((elements) =>
+      Math.min(
+        ...elements.map(
+          (element) => Number.parseFloat(getComputedStyle(element).fontSize) * element.currentCSSZoom,
+        ),
+      ),
+    );
+}
+
+function listCoveredNames(page: Page): Promise<(string | null)[]> {
+  return page.locator('.flow-face > b').evaluateAll((names) => {
+    const badges = [...document.querySelectorAll('.flow-tags > *, .flow-publish, .flow-deny')];
+    const covers = (badge: Element, name: Element): boolean => {
+      const [a, b] = [badge.getBoundingClientRect(), name.getBoundingClientRect()];
+      return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+    };
+    return names
+      .filter((name) => badges.some((badge) => covers(badge, name)))
+      .map((name) => name.textContent);
+  });
 }

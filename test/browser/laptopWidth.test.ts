@@ -24,9 +24,9 @@ describe('a dashboard that is 930 px wide', () => {
     const { page } = cluster;
     await openView(page, 'Flow');
     await page.locator('.flow-node.flow-problem').waitFor();
-    await button(page, 'Show the whole picture').click();
+    await button(page, 'Zoom to fit').click();
     await button(page, 'Zoom to a readable size').click();
-    await button(page, 'Show the whole picture').waitFor();
+    await button(page, 'Zoom to fit').waitFor();
     await page.waitForFunction(() => {
       const [node, picture] = ['.flow-node.flow-problem', '.flow-picture'].map((selector) =>
         document.querySelector(selector)?.getBoundingClientRect(),

@@ -56,7 +56,7 @@ describe('the Flow view in the workbench', function () {
 
   it('starts the cluster, draws traffic solid, and assigns it to the services', async () => {
     await view.getByRole('button', { name: 'Start cluster' }).click();
-    await headline(/No consumer group is reading\. Services not running: 2/).waitFor();
+    await view.getByTitle(/No consumer group is reading.*Services not running: 2/s).waitFor();
     traffic = await startMailingTraffic([`127.0.0.1:${port}`]);
     await showTable('Groups');
     await row(/^mailing orders-service orderCreated 0 – caught up/).waitFor();

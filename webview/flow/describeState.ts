@@ -20,6 +20,11 @@ export function describeReadingStatus(reading: FlowReading): string {
   return reading.isUnmeasured ? l10n.t('state unknown') : describeStatus(reading, l10n);
 }
 
+/** Returns the group with its problem, or else with its status. */
+export function describeReading(reading: FlowReading): string {
+  return `${reading.groupId}: ${reading.problem?.label ?? describeReadingStatus(reading)}`;
+}
+
 /** Without a status, the connector's clients show whether it is connected. */
 export function describeConnector({ connectorState, state }: ServiceNode): string {
   const labels = {

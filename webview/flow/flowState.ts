@@ -3,6 +3,7 @@ import { batch, computed } from '@preact/signals-core';
 import type { DashboardUpdate, FlowPath, FlowUpdate } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { clusterLifetime, createActionLifetime, pageLifetime } from '../page/lifetime.ts';
 import * as frame from '../state/state.ts';
+import { describeFlow } from './describeFlow.ts';
 import { narrowToFocus } from './narrowToFocus.ts';
 import { omitInferredEdges } from './omitInferredEdges.ts';
 import { chooseVisibleNodes, type RecentProblems, trackProblems } from './visibleNodes.ts';
@@ -62,6 +63,16 @@ const problems = clusterLifetime.signal<RecentProblems>(new Map());
 export const reportedJson = pageLifetime.signal('');
 
 export const focusedGraph = computed(() => flow.value && narrowToFocus(flow.value.graph, flow.value.focus));
+
+export const headline = computed(() => {
+  const cluster = {
+    ...frame.cluster.value,
+    isResponding: !isStale.value,
+    hasLoginFailed: frame.error.value?.isLoginFailure,
+    isNarrowed: flow.value?.focus?.isNarrowed,
+  };
+  return focusedGraph.value && describeFlow(focusedGraph.value, cluster, frame.numbers.value);
+});
 
 /** A filter or a marked path can lead outside the focus. */
 const picturedGraph = computed(() => {

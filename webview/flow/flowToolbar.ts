@@ -5,11 +5,11 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import { button, iconButton } from '../controls/controls.ts';
 import { icon } from '../controls/icons.ts';
+import { type MenuItemOptions, menuItem, moreMenu } from '../controls/moreMenu.ts';
 import { isNarrowWindow } from '../rendering/windowSize.ts';
 import { getStartAction } from '../state/actions.ts';
 import * as frame from '../state/state.ts';
 import { describeReadOnly } from '../texts/describeReadOnly.ts';
-import { describeFlow } from './describeFlow.ts';
 import { explainInferredEdge } from './describeUncertainty.ts';
 import {
   clearPath,
@@ -21,29 +21,69 @@ import {
   toggleInferred,
   toggleTables,
 } from './flowActions.ts';
+import { renderHeadline } from './flowHeadline.ts';
 import { listTopicsToCreate } from './flowRows.ts';
 import * as state from './flowState.ts';
 import { renderLink } from './flowTable.ts';
 
-export const filterId = 'flow-filter';
+const filterId = 'flow-filter';
 
 export function renderFlowToolbar(snapshot: state.FlowSnapshot): TemplateResult {
-  const cluster = {
-    ...frame.cluster.value,
-    isResponding: !state.isStale.value,
-    hasLoginFailed: frame.error.value?.isLoginFailure,
-    isNarrowed: snapshot.focus?.isNarrowed,
-  };
-  const graph = state.focusedGraph.value ?? snapshot.graph;
-  const { isWarning, lead, details } = describeFlow(graph, cluster, frame.numbers.value);
-  const rest = details.join(' ');
+  const headline = state.headline.value;
   return html`<div class="bar flow-bar" data-region>
-    <p class="flow-headline" title="${lead} ${rest}">${isWarning ? icon('warning', 'warn') : nothing}
-      <b class=${isWarning ? 'warn' : ''}>${lead}</b> ${rest}</p>
-    ${renderPath()}${renderButton({ ...snapshot, graph })}${renderNewTopicButton()}${renderFilter()}${renderTablesButton()}
+    ${headline && renderHeadline(headline)}${renderStartButton()}
+    ${isNarrowWindow.value ? renderNarrowControls() : renderWideControls()}
   </div>
   ${renderFocus(snapshot)}${renderOmissions()}
   ${snapshot.assignmentProblems?.map((problem) => html`<p class="flow-file-problem">${icon('warning', 'warn')} ${problem}</p>`)}`;
+}
+
+export function focusFilter(): void {
+  document.getElementById(filterId)?.focus();
+}
+
+/** The action is in the toolbar of a wide window, and in the status line of a narrow one. */
+export function getMissingTopicsAction(): MenuItemOptions | undefined {
+  const graph = state.focusedGraph.value;
+  if (graph === undefined || frame.cluster.value.status === 'stopped') return undefined;
+  const missing = listTopicsToCreate(graph);
+  if (missing.length === 0) return undefined;
+  return {
+    label: l10n.t('Create missing topics ({0})', frame.numbers.value.count(missing.length)),
+    tooltip: explainReadOnly() ?? missing.slice(0, 20).join('\n'),
+    disabled: !state.flow.value?.canCreateTopics,
+    onPress: () => createTopics(missing),
+  };
+}
+
+function renderWideControls(): TemplateResult {
+  const createMissing = getMissingTopicsAction();
+  return html`${renderPath()}${createMissing && button(createMissing)}${renderFilter()}${renderMenu()}`;
+}
+
+function renderNarrowControls(): TemplateResult {
+  const label = state.prefersTables.value ? l10n.t('Picture') : l10n.t('Tables');
+  return html`${button({ label, onPress: toggleTables })}${renderMenu()}${renderFilter()}${renderPath()}`;
+}
+
+function renderMenu(): TemplateResult {
+  const details = state.headline.value?.details ?? [];
+  const filter = menuItem({ icon: 'filter', label: l10n.t('Filter (/)'), onPress: focusFilter });
+  const label = l10n.t('Create Topic…');
+  const createTopic = menuItem({
+    icon: 'add',
+    label,
+    tooltip: explainReadOnly() ?? label,
+    disabled: frame.cluster.value.status !== 'running' || frame.isReadOnly.value,
+    onPress: promptForTopic,
+  });
+  const content = html`${isNarrowWindow.value ? filter : nothing}${createTopic}
+    ${details.length > 0 ? html`<hr />` : nothing}${details.map((detail) => html`<p class="muted">${detail}</p>`)}`;
+  return moreMenu({ id: 'flow-more', label: l10n.t('More actions'), content });
+}
+
+function explainReadOnly(): string | undefined {
+  return frame.isReadOnly.value ? describeReadOnly(l10n.t('The cluster is read-only.')) : undefined;
 }
 
 function renderFocus({ focus }: state.FlowSnapshot): TemplateResult | typeof nothing {
@@ -90,34 +130,10 @@ function renderPath(): TemplateResult | typeof nothing {
     ${iconButton({ icon: 'close', label: l10n.t('Clear the marked path (Escape)'), onPress: clearPath })}</span>`;
 }
 
-function renderButton({ graph, canCreateTopics }: state.FlowSnapshot): TemplateResult | typeof nothing {
-  if (frame.cluster.value.status === 'stopped') {
-    const start = getStartAction();
-    return start === undefined ? nothing : button({ ...start, appearance: 'primary' });
-  }
-  const missing = listTopicsToCreate(graph);
-  if (missing.length === 0) return nothing;
-  return button({
-    label: l10n.t('Create missing topics ({0})', frame.numbers.value.count(missing.length)),
-    tooltip: frame.isReadOnly.value
-      ? describeReadOnly(l10n.t('The cluster is read-only.'))
-      : missing.slice(0, 20).join('\n'),
-    disabled: !canCreateTopics,
-    onPress: () => createTopics(missing),
-  });
-}
-
-function renderNewTopicButton(): TemplateResult | typeof nothing {
-  if (frame.cluster.value.status !== 'running' || frame.isReadOnly.value) return nothing;
-  return iconButton({ icon: 'add', label: l10n.t('Create Topic…'), onPress: promptForTopic });
-}
-
-function renderTablesButton(): TemplateResult | typeof nothing {
-  if (!isNarrowWindow.value) return nothing;
-  return button({
-    label: state.prefersTables.value ? l10n.t('Picture') : l10n.t('Tables'),
-    onPress: toggleTables,
-  });
+function renderStartButton(): TemplateResult | typeof nothing {
+  if (frame.cluster.value.status !== 'stopped') return nothing;
+  const start = getStartAction();
+  return start === undefined ? nothing : button({ ...start, appearance: 'primary' });
 }
 
 function renderFilter(): TemplateResult {

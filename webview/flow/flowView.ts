@@ -13,7 +13,7 @@ import { clearPath, selectTable, setFilter, startExample, toggleShowAll } from '
 import { listGroupRows, listServiceRows, listTopicRows } from './flowRows.ts';
 import * as state from './flowState.ts';
 import { renderLink } from './flowTable.ts';
-import { filterId, renderFlowToolbar } from './flowToolbar.ts';
+import { focusFilter, renderFlowToolbar } from './flowToolbar.ts';
 import { groupTable } from './groupTable.ts';
 import { serviceTable, topicTable } from './nodeTables.ts';
 import { flowPicture } from './picture/flowPicture.ts';
@@ -41,7 +41,7 @@ export function onFlowKey(event: KeyboardEvent): boolean {
   const hasModifier = event.ctrlKey || event.metaKey;
   const isTyping = event.target instanceof HTMLInputElement;
   if (hasModifier ? event.key === 'f' : event.key === '/' && !isTyping) {
-    document.getElementById(filterId)?.focus();
+    focusFilter();
     return true;
   }
   if (event.key !== 'Escape') return false;
@@ -55,9 +55,9 @@ function onControlKey(event: KeyboardEvent): void {
   if (onFlowKey(event)) event.preventDefault();
 }
 
-function renderEmpty(snapshot: state.FlowSnapshot | undefined): TemplateResult | typeof nothing {
+function renderEmpty(snapshot: state.FlowSnapshot | undefined): TemplateResult {
   const isStopped = frame.cluster.value.status === 'stopped';
-  if (snapshot === undefined) return nothing;
+  if (snapshot === undefined) return renderEmptyState({ message: l10n.t('Loading the cluster…') });
   if (snapshot.code === 'reading') {
     const message = l10n.t('Looking for services and topics in the code…');
     if (!isStopped) return renderEmptyState({ message });
@@ -98,7 +98,7 @@ function renderHiddenNote({ nodes, basis, hiddenCount }: VisibleNodes): Template
   const hidden = l10n.t('Hidden services and topics: {0}.', frame.numbers.value.count(hiddenCount));
   return html`<p class="flow-hidden">
     <span class="muted cut">${sentences[basis]} ${hiddenCount > 0 ? hidden : nothing}</span>
-    ${renderLink(l10n.t('Filter'), () => document.getElementById(filterId)?.focus())}
+    ${renderLink(l10n.t('Filter'), focusFilter)}
     ${canToggle ? renderLink(hiddenCount > 0 ? l10n.t('Show all') : l10n.t('Show fewer'), toggleShowAll) : nothing}
   </p>`;
 }

@@ -4,12 +4,14 @@ import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { icon } from '../controls/icons.ts';
 import { formatClock } from '../format/format.ts';
+import { isNarrowWindow } from '../rendering/windowSize.ts';
 import type { View } from '../state/view.ts';
 import { describeScan } from './describeScan.ts';
 import { flowModel, forgetArrows } from './flowActions.ts';
 import { listServices } from './flowRows.ts';
 import * as state from './flowState.ts';
 import { renderLink } from './flowTable.ts';
+import { getMissingTopicsAction } from './flowToolbar.ts';
 import { onFlowKey, renderFlowView } from './flowView.ts';
 
 export const flowTab: View = {
@@ -24,7 +26,7 @@ export const flowTab: View = {
 
 function renderStatus(): TemplateResult {
   const snapshot = state.flow.value;
-  if (snapshot === undefined) return html`<span>${l10n.t('Loading the cluster…')}</span>`;
+  if (snapshot === undefined) return html``;
   const { at, code, graph, connectGap } = snapshot;
   const notes = [describeSource(code, graph.publishersFrom === 'code')];
   if (connectGap !== undefined)
@@ -34,10 +36,17 @@ function renderStatus(): TemplateResult {
   if (graph.edges.some(({ lastSeenAt }) => lastSeenAt !== undefined))
     notes.push(l10n.t('Dotted arrows are remembered.'));
   const forget = renderForgetLink(snapshot);
+  const create = renderCreateLink();
   const text = notes.join(' ').trim();
   const age = html`<span>${icon('history')}${l10n.t('as of {0}', formatClock(at))}</span>`;
-  if (text === '' && forget === nothing && !state.isStale.value) return html``;
-  return html`<span class="grow"><span class="cut" title=${text}>${text}</span></span>${forget}${state.isStale.value ? age : nothing}`;
+  if (text === '' && forget === nothing && create === nothing && !state.isStale.value) return html``;
+  return html`<span class="grow"><span class="cut" title=${text}>${text}</span></span>${forget}${create}${state.isStale.value ? age : nothing}`;
+}
+
+function renderCreateLink(): TemplateResult | typeof nothing {
+  const action = getMissingTopicsAction();
+  if (action === undefined || !isNarrowWindow.value) return nothing;
+  return html`<button type="button" class="link" title=${action.tooltip} ?disabled=${action.disabled} @click=${action.onPress}>${action.label}</button>`;
 }
 
 function renderStoppedStatus(): TemplateResult | undefined {

@@ -20,7 +20,7 @@ export interface ArrangedEdge extends LayoutEdge {
   readonly lanes: readonly number[];
 }
 
-export interface Arrangement {
+interface Arrangement {
   readonly nodes: readonly ArrangedNode[];
   readonly edges: readonly ArrangedEdge[];
 }
@@ -30,27 +30,6 @@ export function arrangeColumns({ nodes, edges }: LayoutRequest): Arrangement {
   const connected = sortConnectedNodes({ nodes, edges });
   if (connected.length === 0) return { nodes: [], edges: [] };
   const backEdges = findBackEdges(connected, edges);
-  return runDagre(connected, edges, (edge) => (backEdges.has(edge) ? -1 : 1));
-}
-
-/**
- * Makes the arrangement narrower: a chain turns around after `columnCount` columns, which must be at least 2.
- * Services and topics keep alternating, so no edge has both ends in one column.
- */
-export function foldColumns({ nodes, edges }: Arrangement, columnCount: number): Arrangement {
-  const last = columnCount - 1;
-  const columns = new Map(nodes.map(({ id, column }) => [id, last - Math.abs(last - (column % (2 * last)))]));
-  return runDagre(nodes, edges, ({ from, to }) =>
-    Math.sign((columns.get(to) ?? 0) - (columns.get(from) ?? 0)),
-  );
-}
-
-/** @param getDirection returns 1 for an edge that points to the right, and otherwise -1 */
-function runDagre(
-  connected: readonly LayoutNode[],
-  edges: readonly LayoutEdge[],
-  getDirection: (edge: LayoutEdge) => number,
-): Arrangement {
   // Dagre uses IDs as object keys, so it gets indexes instead of names such as `constructor`.
   const keys = new Map(connected.map(({ id }, index) => [id, `n${index}`]));
   const getKey = (id: string): string => keys.get(id) ?? '';
@@ -59,7 +38,7 @@ function runDagre(
   // Only the order of the columns is used, so the width does not matter.
   for (const key of keys.values()) graph.setNode(key, { width: 100, height: nodeHeight });
   const getEnds = (edge: LayoutEdge): [string, string] =>
-    getDirection(edge) < 0 ? [getKey(edge.to), getKey(edge.from)] : [getKey(edge.from), getKey(edge.to)];
+    backEdges.has(edge) ? [getKey(edge.to), getKey(edge.from)] : [getKey(edge.from), getKey(edge.to)];
   for (const [index, edge] of edges.entries()) graph.setEdge(...getEnds(edge), {}, `e${index}`);
   layout(graph);
 

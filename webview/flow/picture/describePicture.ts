@@ -27,6 +27,7 @@ import {
   explainInferredEdge,
   explainMismatch,
 } from '../describeUncertainty.ts';
+import { describeServiceDeadLetters } from '../listProblems.ts';
 
 const maxListedItems = 8;
 
@@ -150,6 +151,7 @@ function summarizeService(service: ServiceNode): string {
 function listServiceFacts(service: ServiceNode): string[] {
   const { origin, state, processState, consumerCount, publishRate = 0 } = service;
   const facts: string[] = [];
+  if (service.deadLetters !== undefined) facts.push(describeServiceDeadLetters(service, numbers.value));
   if (origin === 'connector') facts.push(describeConnector(service));
   else if (processState !== undefined) facts.push(describeProcessState(processState));
   else if (state === 'notRunning') facts.push(l10n.t('not running'));

@@ -9,14 +9,15 @@ export const labelSize = { width: 104, height: 42 } as const;
 export interface LayoutRequest {
   readonly nodes: readonly LayoutNode[];
   readonly edges: readonly LayoutEdge[];
-  /** True in a narrow window. The flow then runs from top to bottom, except in the folded layout. */
+  /** True in a narrow window. The flow then runs from top to bottom. */
   readonly isVertical?: boolean;
 }
 
 export interface LayoutNode {
   readonly id: string;
   readonly minWidth: number;
-  readonly hasTwoLines: boolean;
+  /** The width with the name in one line. At a smaller width, the name has two lines. */
+  readonly oneLineWidth: number;
   /** True for a topic, whose ends are semicircles. */
   readonly isRound: boolean;
 }
@@ -56,6 +57,4 @@ export interface FlowLayout extends Size {
   readonly labelSize: Size;
   readonly nodes: ReadonlyMap<string, NodeBox>;
   readonly edges: ReadonlyMap<string, EdgeRoute>;
-  /** The same graph in fewer columns, from the most columns to the fewest. */
-  readonly foldedLayouts?: readonly FlowLayout[];
 }

@@ -11,37 +11,27 @@ import { inlineStyle } from '../../rendering/inlineStyle.ts';
 import { island } from '../../rendering/island.ts';
 import { isNarrowWindow } from '../../rendering/windowSize.ts';
 import { numbers } from '../../state/state.ts';
-import { flow, flowPath } from '../flowState.ts';
-import {
-  chooseFittingLayout,
-  getFittingScale,
-  minFittingScale,
-  readableScale,
-} from './chooseFittingLayout.ts';
-import { findDensestArea } from './findDensestArea.ts';
+import { flow, flowPath, headline } from '../flowState.ts';
 import type { FlowLayout, Size } from './flowLayout.ts';
 import { LayoutQueue } from './layoutQueue.ts';
 import { edgeKey, findNeighbourhood, listFocusStops, nodeKey } from './navigation.ts';
 import * as focus from './pictureFocus.ts';
 import { limitGraph, omitOwnPublisher, type PictureGraph, toLayoutRequest } from './pictureGraph.ts';
 import { type PictureContext, renderArrow, renderLabel, renderNode } from './pictureItems.ts';
+import { followWorstProblem, revealStart } from './pictureScroll.ts';
 import { runLayoutWorker } from './runLayoutWorker.ts';
 
-const minOverviewScale = 0.1;
-/** The part of the window that the scroll bar, the toolbars and the smallest table take. */
-const reservedSize: Size = { width: 16, height: 260 };
-/** A vertical picture has no table below it. */
-const verticalReservedHeight = 96;
+/** The height that the toolbars and the smallest table take. */
+const reservedHeight = 260;
+const scrollBarHeight = 16;
 
 const givenGraph = pageLifetime.signal(omitOwnPublisher({ nodes: [], edges: [] }));
 const drawnGraph = computed(() => limitGraph(givenGraph.value));
-/** The visible size of the picture, which determines the scale. It is undefined until it is measured. */
+/** The visible size of the picture, to which the overview is scaled. It is undefined until it is measured. */
 const visibleSize = pageLifetime.signal<Size | undefined>(undefined);
-/** The user's choice between the whole picture and readable texts. */
-const prefersOverview = clusterLifetime.signal<boolean | undefined>(undefined);
+/** True after Zoom to fit. Otherwise, the picture has its full size and scrolls. */
+const isOverview = clusterLifetime.signal(false);
 const layouts = new LayoutQueue(runLayoutWorker);
-const hadProblem = clusterLifetime.variable(false);
-const wasOverview = clusterLifetime.variable(false);
 const resizeObserver = pageLifetime.variable<ResizeObserver | undefined>(undefined);
 const textContext = pageLifetime.variable<CanvasRenderingContext2D | null | undefined>(undefined);
 
@@ -54,39 +44,36 @@ export function flowPicture(graph: PictureGraph): TemplateResult {
 
 function renderPicture(): TemplateResult {
   const { layout, error } = layouts.state.value;
-  if (layout !== undefined) return renderFitted(layout);
+  if (layout !== undefined) return renderLayout(layout);
   return html`${renderNotice(error)}<div class="flow-picture" aria-busy=${error === undefined}></div>`;
 }
 
-function renderFitted(unfolded: FlowLayout): TemplateResult {
-  // Only the window's size selects the layout, so that a new line in the toolbar moves no node.
-  const space = {
-    width: window.innerWidth - reservedSize.width,
-    height: window.innerHeight - (unfolded.isVertical ? verticalReservedHeight : reservedSize.height),
-  };
-  const layout = chooseFittingLayout(unfolded, space);
-  const bestScale = getFittingScale(layout, space);
-  const canFit = bestScale >= minFittingScale;
-  // A picture takes space from the table only if it then fits, and only until it is readable.
-  const preferredHeight = canFit ? Math.ceil(layout.height * Math.min(bestScale, readableScale)) + 1 : 0;
-  const fittingScale = getFittingScale(layout, visibleSize.value ?? space);
-  const isOverview = prefersOverview.value ?? canFit;
-  if (wasOverview.value && !isOverview) revealStart(document.querySelector('.flow-drawing') ?? undefined);
-  wasOverview.value = isOverview;
-  const scale = Math.max(isOverview ? minOverviewScale : readableScale, fittingScale);
+function renderLayout(layout: FlowLayout): TemplateResult {
+  const problem = headline.value?.problems.find(({ nodeId = '' }) => layout.nodes.has(nodeId));
+  const problemKey = problem?.nodeId === undefined ? undefined : nodeKey(problem.nodeId);
+  followWorstProblem({ layout, problemKey, isOverview: isOverview.value });
+  // A picture takes space from the table only if its whole height then fits.
+  const canFit = layout.height <= window.innerHeight - reservedHeight;
+  const preferredHeight = canFit ? layout.height + scrollBarHeight : 0;
+  const fittingScale = getFittingScale(layout, visibleSize.value ?? layout);
+  const scale = isOverview.value ? fittingScale : 1;
   return html`${renderNotice(undefined)}
-    <div class="flow-picture" ${inlineStyle({ height: `${preferredHeight}px` })} ${ref(observeSize)}>
+    <div class="flow-picture ${scale > fittingScale ? 'flow-scrolling' : ''}" ${inlineStyle({ height: `${preferredHeight}px` })} ${ref(observeSize)}>
       ${renderDrawing(drawnGraph.value, layout, scale)}
     </div>
-    ${fittingScale < readableScale ? renderZoomButton(isOverview) : nothing}`;
+    ${fittingScale < 1 ? renderZoomButton() : nothing}`;
 }
 
-function renderZoomButton(isOverview: boolean): TemplateResult {
+function getFittingScale({ width, height }: Size, space: Size): number {
+  return Math.floor(1_000 * Math.min(1, space.width / width, space.height / height)) / 1_000;
+}
+
+function renderZoomButton(): TemplateResult {
   const button = iconButton({
-    icon: isOverview ? 'zoom-in' : 'zoom-out',
-    label: isOverview ? l10n.t('Zoom to a readable size') : l10n.t('Show the whole picture'),
+    icon: isOverview.value ? 'zoom-in' : 'zoom-out',
+    label: isOverview.value ? l10n.t('Zoom to a readable size') : l10n.t('Zoom to fit'),
     onPress: () => {
-      prefersOverview.value = !isOverview;
+      isOverview.value = !isOverview.value;
     },
   });
   return html`<div class="flow-zoom">${button}</div>`;
@@ -114,7 +101,6 @@ function renderDrawing(graph: PictureGraph, layout: FlowLayout, scale: number): 
   const context = createContext(graph, tabStop?.key);
   const nodes = withGeometry(graph.nodes, layout.nodes);
   const edges = withGeometry(graph.edges, layout.edges);
-  revealNewProblem(nodes.some(([node]) => node.needsAttention));
   return html`<div
     class="flow-drawing ${context.highlighted.size > 1 ? 'flow-highlighting' : ''}"
     role="toolbar"
@@ -161,33 +147,6 @@ function withGeometry<Item extends { readonly id: string }, Geometry>(
 
 function getId([{ id }]: readonly [{ readonly id: string }, unknown]): string {
   return id;
-}
-
-/** A large picture opens at its first problem, or else at the last used item, or at the most nodes. */
-function revealStart(drawing: Element | undefined): void {
-  requestAnimationFrame(() => {
-    const picture = drawing?.parentElement;
-    if (!picture) return;
-    const view = picture.getBoundingClientRect();
-    const boxes = listStartItems(picture).map((item) => item.getBoundingClientRect());
-    const centre = findDensestArea(boxes, view);
-    if (centre === undefined) return;
-    picture.scrollBy(centre.x - view.x - view.width / 2, centre.y - view.y - view.height / 2);
-  });
-}
-
-function listStartItems(picture: Element): readonly Element[] {
-  const problem = picture.querySelector('.flow-node.flow-problem');
-  if (problem !== null) return [problem];
-  return [...picture.querySelectorAll(focus.hasLastStop() ? '[tabindex="0"]' : '.flow-node')];
-}
-
-/** A problem outside the visible part would look like health. The picture holds still while it is in use. */
-function revealNewProblem(hasProblem: boolean): void {
-  if (hasProblem && !hadProblem.value && focus.getActiveItem() === undefined) {
-    revealStart(document.querySelector('.flow-drawing') ?? undefined);
-  }
-  hadProblem.value = hasProblem;
 }
 
 function observeSize(picture: Element | undefined): void {

@@ -1,5 +1,5 @@
 /** Computes the layout: connected nodes in columns from left to right, and the others in rows below. */
-import { type ArrangedNode, type Arrangement, arrangeColumns, foldColumns } from './arrangeColumns.ts';
+import { type ArrangedNode, arrangeColumns } from './arrangeColumns.ts';
 import { createSegments, getClearance, type Segment } from './createSegments.ts';
 import { type FlowLayout, type LayoutRequest, labelSize, type NodeBox, nodeHeight } from './flowLayout.ts';
 import { layOutVertically } from './layOutVertically.ts';
@@ -8,37 +8,14 @@ import { type Column, labelGapWidth, routeEdges } from './routeEdges.ts';
 
 const margin = { x: 12, y: 20 } as const;
 const minGapWidth = 44;
-const wideWindowLimits = { maxCurveWidth: 200, minRowWidth: 800 } as const;
-const narrowWindowLimits = { maxCurveWidth: minGapWidth, minRowWidth: 440 } as const;
-const foldedColumnCounts = [7, 6, 5, 4, 3];
-const narrowColumnCount = 3;
-/** A graph with more edges does not fit in any shape, and each layout takes time. */
-const maxFoldedEdges = 50;
+const maxCurveWidth = 200;
+const minRowWidth = 800;
 
 export function layOutFlow(request: LayoutRequest): FlowLayout {
-  if (request.isVertical) return layOutForNarrowWindow(request);
+  if (request.isVertical) return layOutVertically(request);
   const arrangement = arrangeColumns(request);
-  const layout = placeArrangement(request, arrangement);
-  if (request.edges.length > maxFoldedEdges) return layout;
-  const foldedLayouts = foldedColumnCounts
-    .filter((count) => arrangement.nodes.some(({ column }) => column >= count))
-    .map((count) => placeArrangement(request, foldColumns(arrangement, count)));
-  return { ...layout, foldedLayouts };
-}
-
-/** If a service has many topics, they need less width in a column than in a row. */
-function layOutForNarrowWindow(request: LayoutRequest): FlowLayout {
-  const layout = layOutVertically(request);
-  if (request.edges.length === 0 || request.edges.length > maxFoldedEdges) return layout;
-  const folded = placeArrangement(request, foldColumns(arrangeColumns(request), narrowColumnCount));
-  if (folded.width >= layout.width) return layout;
-  return { ...layout, foldedLayouts: [folded] };
-}
-
-function placeArrangement(request: LayoutRequest, arrangement: Arrangement): FlowLayout {
-  const { maxCurveWidth, minRowWidth } = request.isVertical ? narrowWindowLimits : wideWindowLimits;
   const segments = createSegments(arrangement.edges);
-  const columns = placeColumns(arrangement.nodes, segments, maxCurveWidth);
+  const columns = placeColumns(arrangement.nodes, segments);
   const ys = [
     ...arrangement.nodes.flatMap(({ y }) => [y - nodeHeight / 2, y + nodeHeight / 2]),
     ...arrangement.edges.flatMap(({ lanes }) => lanes),
@@ -71,11 +48,7 @@ function placeArrangement(request: LayoutRequest, arrangement: Arrangement): Flo
 }
 
 /** All nodes of a column have the same width. A gap is wider if it has labels or steep edges. */
-function placeColumns(
-  nodes: readonly ArrangedNode[],
-  segments: readonly Segment[],
-  maxCurveWidth: number,
-): Column[] {
+function placeColumns(nodes: readonly ArrangedNode[], segments: readonly Segment[]): Column[] {
   const widths: number[] = [];
   for (const { column, minWidth } of nodes) widths[column] = Math.max(widths[column] ?? 0, minWidth);
   const gapWidths: number[] = [];

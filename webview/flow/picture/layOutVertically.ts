@@ -7,13 +7,16 @@ import { findBackEdges, sortConnectedNodes } from './arrangeColumns.ts';
 import { groupBy } from './createSegments.ts';
 import type { EdgeRoute, FlowLayout, LayoutEdge, LayoutNode, LayoutRequest, Point } from './flowLayout.ts';
 import { placeInRows } from './placeInRows.ts';
+import { splitIntoComponents } from './splitIntoComponents.ts';
 
-/** A node, a label, or the place where an edge passes a row. `y` is its centre. */
+/** A node, a label, or the place where an edge passes a row. `x` and `y` are its centre. */
 interface Cell {
-  readonly x: number;
+  x: number;
   y: number;
-  readonly width: number;
-  readonly height: number;
+  width: number;
+  height: number;
+  /** Set only for a node. */
+  readonly oneLineWidth?: number;
 }
 
 interface Path {
@@ -23,51 +26,100 @@ interface Path {
   readonly label: Cell | undefined;
 }
 
-const labelSize = { width: 180, height: 28 } as const;
-const nodeHeights = { oneLine: 38, twoLines: 52 } as const;
-const margin = 12;
-const gapHeights = { min: 10, max: 80, perSidewaysPixel: 0.12 } as const;
+const labelSize = { width: 136, height: 38 } as const;
+const nodeHeights = { oneLine: 42, twoLines: 56 } as const;
+const margin = { x: 12, y: 20 } as const;
+const gapHeights = { min: 8, max: 80, perSidewaysPixel: 0.1 } as const;
+const cellGap = 12;
 /** The tags of a node extend this far below it. */
 const tagHeight = 15;
-const minRowWidth = 440;
+/** A row of this width fits beside an editor on a laptop. */
+const preferredRowWidth = 456;
 const arrowheadLength = 7;
 
+/** Components are stacked, so the picture scrolls sideways only if a single row is too wide. */
 export function layOutVertically(request: LayoutRequest): FlowLayout {
-  const { nodes, paths } = arrangeRows(request);
-  const cells = [...new Set(paths.flatMap((path) => path.cells))];
-  const rowHeights = placeRows(cells, paths);
-  const connected = measure(cells);
+  const nodes = new Map<string, Cell>();
+  const edges = new Map<string, EdgeRoute>();
+  let width = preferredRowWidth;
+  for (const componentEdges of splitIntoComponents(request.edges)) {
+    const component = arrangeRows({ nodes: request.nodes, edges: componentEdges });
+    const cells = [...new Set(component.paths.flatMap((path) => path.cells))];
+    cells.sort((a, b) => a.y - b.y || a.x - b.x);
+    const rows = groupBy(cells, ({ y }) => y);
+    for (const row of rows) joinNameLines(row);
+    width = Math.max(width, compactRows(rows));
+    const rowHeights = placeRows(rows, component.paths, measureHeight(nodes) + margin.y);
+    for (const [id, cell] of component.nodes) nodes.set(id, cell);
+    for (const path of component.paths) edges.set(path.edge.id, routePath(path, rowHeights));
+  }
   const unconnected = request.nodes.filter(({ id }) => !nodes.has(id));
-  const area = {
-    x: margin,
-    y: connected.height + margin,
-    width: Math.max(minRowWidth, connected.width - 2 * margin),
+  const firstRow = {
+    x: margin.x,
+    y: measureHeight(nodes) + margin.y,
+    width: preferredRowWidth,
     height: Math.max(0, ...unconnected.map(getHeight)),
   };
-  for (const [id, box] of placeInRows(unconnected, area)) nodes.set(id, box);
+  for (const [id, box] of placeInRows(unconnected, firstRow)) nodes.set(id, box);
   return {
-    ...measure([...cells, ...nodes.values()]),
+    width: width + 2 * margin.x,
+    height: measureHeight(nodes),
     isVertical: true,
     labelSize,
     nodes,
-    edges: new Map(paths.map((path) => [path.edge.id, routePath(path, rowHeights)])),
+    edges,
   };
 }
 
-function getHeight({ hasTwoLines }: LayoutNode): number {
-  return hasTwoLines ? nodeHeights.twoLines : nodeHeights.oneLine;
+function getHeight({ minWidth, oneLineWidth }: LayoutNode): number {
+  return minWidth < oneLineWidth ? nodeHeights.twoLines : nodeHeights.oneLine;
 }
 
-function measure(cells: readonly Cell[]): Pick<FlowLayout, 'width' | 'height'> {
-  return {
-    width: Math.max(0, ...cells.map(({ x, width }) => x + width / 2 + margin)),
-    height: Math.max(0, ...cells.map(({ y, height }) => y + height / 2 + margin)),
-  };
+function measureHeight(nodes: ReadonlyMap<string, Cell>): number {
+  return Math.max(0, ...[...nodes.values()].map(({ y, height }) => y + height / 2 + margin.y));
+}
+
+function measureRow(widths: readonly number[]): number {
+  return widths.reduce((sum, width) => sum + cellGap + width);
+}
+
+/** Gives each name a single line if the row has room for that. */
+function joinNameLines(row: readonly Cell[]): void {
+  if (measureRow(row.map((cell) => cell.oneLineWidth ?? cell.width)) > preferredRowWidth) return;
+  for (const cell of row) {
+    if (cell.oneLineWidth === undefined) continue;
+    cell.width = cell.oneLineWidth;
+    cell.height = nodeHeights.oneLine;
+  }
+}
+
+/**
+ * Dagre spends width on straight edges. This moves the cells into the width that the fullest row needs,
+ * without changing their order, and returns that width.
+ */
+function compactRows(rows: readonly (readonly Cell[])[]): number {
+  const width = Math.max(preferredRowWidth, ...rows.map((row) => measureRow(row.map((cell) => cell.width))));
+  const xs = rows.flat().map(({ x }) => x);
+  const [minX, maxX] = [Math.min(...xs), Math.max(...xs)];
+  const scale = Math.min(1, (width - labelSize.width) / (maxX - minX));
+  for (const row of rows) {
+    let left: number = margin.x;
+    for (const cell of row) {
+      const preferredX = Math.round(margin.x + width / 2 + (cell.x - (minX + maxX) / 2) * scale);
+      cell.x = Math.max(preferredX, left + cell.width / 2);
+      left = cell.x + cell.width / 2 + cellGap;
+    }
+    let right = margin.x + width;
+    for (const cell of row.toReversed()) {
+      cell.x = Math.min(cell.x, right - cell.width / 2);
+      right = cell.x - cell.width / 2 - cellGap;
+    }
+  }
+  return width;
 }
 
 function arrangeRows(request: LayoutRequest): { nodes: Map<string, Cell>; paths: Path[] } {
   const connected = sortConnectedNodes(request);
-  if (connected.length === 0) return { nodes: new Map(), paths: [] };
   const backEdges = findBackEdges(connected, request.edges);
   // Dagre uses IDs as object keys, so a name such as `constructor` needs a prefix.
   const getKey = (id: string): string => `n:${id}`;
@@ -84,19 +136,16 @@ function arrangeRows(request: LayoutRequest): { nodes: Map<string, Cell>; paths:
 
   const getRoute = (edge: LayoutEdge): { points: Point[]; y?: number } =>
     graph.edge(...getEnds(edge), edge.id);
-  // Dagre's own margin ignores an edge that passes to the left of all nodes.
-  const xs = request.edges.flatMap((edge) => getRoute(edge).points.map(({ x }) => x));
-  const offsetX = margin - Math.min(0, ...xs);
   const nodes = new Map<string, Cell>();
-  for (const { id } of connected) {
+  for (const { id, oneLineWidth } of connected) {
     const { x, y, width, height }: Cell = graph.node(getKey(id));
-    nodes.set(id, { x: x + offsetX, y, width, height });
+    nodes.set(id, { x, y, width, height, oneLineWidth });
   }
   const paths = request.edges.map((edge): Path => {
     const route = getRoute(edge);
     const between = route.points.slice(1, -1).map(({ x, y }): Cell => {
       const size = y === route.y ? labelSize : { width: 0, height: 0 };
-      return { x: x + offsetX, y, ...size };
+      return { x, y, ...size };
     });
     if (backEdges.has(edge)) between.reverse();
     const cells = [nodes.get(edge.from), ...between, nodes.get(edge.to)].filter((cell) => cell !== undefined);
@@ -106,16 +155,19 @@ function arrangeRows(request: LayoutRequest): { nodes: Map<string, Cell>; paths:
 }
 
 /** Moves the rows together, and returns their heights by `y`. A wide curve gets a higher gap. */
-function placeRows(cells: readonly Cell[], paths: readonly Path[]): ReadonlyMap<number, number> {
+function placeRows(
+  rows: readonly (readonly Cell[])[],
+  paths: readonly Path[],
+  firstTop: number,
+): ReadonlyMap<number, number> {
   const sideways = new Map<Cell, number>();
   for (const [from, to] of paths.flatMap((path) => listSteps(path.cells))) {
     const upper = from.y < to.y ? from : to;
     sideways.set(upper, Math.max(sideways.get(upper) ?? 0, Math.abs(to.x - from.x)));
   }
   const heights = new Map<number, number>();
-  const sorted = cells.toSorted((a, b) => a.y - b.y);
-  let top = margin;
-  for (const row of groupBy(sorted, ({ y }) => y)) {
+  let top = firstTop;
+  for (const row of rows) {
     const height = Math.max(...row.map((cell) => cell.height));
     const distance = Math.max(...row.map((cell) => sideways.get(cell) ?? 0));
     const y = top + height / 2;

@@ -1,6 +1,6 @@
 /** Limits the graph to a size that can be drawn, and extracts its structure for the layout. */
 import type { FlowEdge, FlowGraph, FlowNode } from '../../../src/views/dashboard/dashboardProtocol.ts';
-import type { LayoutEdge, LayoutRequest } from './flowLayout.ts';
+import type { LayoutEdge, LayoutNode, LayoutRequest } from './flowLayout.ts';
 import { splitName } from './splitName.ts';
 
 export type PictureGraph = Pick<FlowGraph, 'nodes' | 'edges'>;
@@ -61,18 +61,15 @@ export function limitGraph(graph: PictureGraph): PictureGraph {
 
 /** `measureName` returns the width of a node's name in pixels. */
 export function toLayoutRequest(graph: PictureGraph, measureName: (name: string) => number): LayoutRequest {
-  const getWidth = ({ type, name }: FlowNode): number => {
+  const toLayoutNode = ({ id, type, name }: FlowNode): LayoutNode => {
     const padding = type === 'topic' ? 36 : 24;
-    const nameWidth = Math.max(...splitName(name).map(measureName));
-    return Math.min(maxNodeWidth, Math.max(minNodeWidths[type], 2 * Math.ceil((nameWidth + padding) / 2)));
+    const getWidth = (text: string): number =>
+      Math.max(minNodeWidths[type], 2 * Math.ceil((measureName(text) + padding) / 2));
+    const minWidth = Math.min(maxNodeWidth, Math.max(...splitName(name).map(getWidth)));
+    return { id, minWidth, oneLineWidth: getWidth(name), isRound: type === 'topic' };
   };
   return {
-    nodes: graph.nodes.map((node) => ({
-      id: node.id,
-      minWidth: getWidth(node),
-      hasTwoLines: splitName(node.name).length > 1,
-      isRound: node.type === 'topic',
-    })),
+    nodes: graph.nodes.map(toLayoutNode),
     edges: graph.edges.map(toLayoutEdge),
   };
 }

@@ -22,6 +22,7 @@ import {
   openPublish,
   openUnresolved,
 } from '../flowActions.ts';
+import { describeDeadLetterCount } from '../listProblems.ts';
 import {
   describeEdge,
   describeNode,
@@ -59,10 +60,11 @@ export function renderNode(node: FlowNode, box: NodeBox, context: PictureContext
   const isMarked = context.marked.has(key);
   const action = findAction(node, context);
   const lines = describeNode(node);
-  const hasOwnMessages = context.publishedTopics.has(node.id);
-  if (hasOwnMessages) lines.push(l10n.t('{0} publishes to {1}', 'Eddy', node.name));
+  if (context.publishedTopics.has(node.id)) lines.push(l10n.t('{0} publishes to {1}', 'Eddy', node.name));
   if (isMarked) lines.push(l10n.t('On the marked path'));
   if (action !== undefined) lines.push(action.hint);
+  // The tag of the dead letters has its own icon.
+  const hasWarningIcon = node.needsAttention && countDeadLetters(node) === 0;
   const isMissing = node.state === 'missing';
   const canPublish = node.state === 'exists';
   const canCreate = isMissing && action !== undefined;
@@ -97,12 +99,10 @@ export function renderNode(node: FlowNode, box: NodeBox, context: PictureContext
       @keydown=${onKeyDown}
     >
       <b>${splitName(node.name).map(renderNameLine)}</b>
-      <span class="flow-summary">${summarizeNode(node)}${
+      <span class="flow-summary">${hasWarningIcon ? icon('warning', 'warn') : nothing}${summarizeNode(node)}${
         canCreate ? html` · <span class="link">${l10n.t('Create')}</span>` : nothing
       }</span>
     </button>
-    ${hasOwnMessages ? html`<div class="flow-tags flow-own" aria-hidden="true"><span>${l10n.t('your messages')}</span></div>` : nothing}
-    ${node.needsAttention ? icon('warning', 'flow-warning') : nothing}
     ${canPublish ? renderPublishButton(node.name) : nothing}${renderDenyBadge(node)}${renderTags(node, context)}
   </div>`;
 }
@@ -162,10 +162,13 @@ function renderTags(node: FlowNode, context: PictureContext): TemplateResult | t
   const foldedCount = node.foldedTopics.length;
   const isUnresolved = node.type === 'service' && (node.unresolvedUses?.length ?? 0) > 0;
   const isMismatched = node.type === 'topic' && node.mismatchedWith !== undefined;
-  if (foldedCount === 0 && !isInferred(node) && !isUnresolved && !isMismatched) return nothing;
+  const hasOwnMessages = context.publishedTopics.has(node.id);
+  const hasTag = foldedCount > 0 || isInferred(node) || isUnresolved || isMismatched || hasOwnMessages;
+  if (!hasTag) return nothing;
   const hasDeadLetters = countDeadLetters(node) > 0;
   const folded = foldedCount === 1 ? l10n.t('+1 topic') : l10n.t('+{0} topics', foldedCount);
   return html`<div class="flow-tags">
+    ${hasOwnMessages ? html`<span aria-hidden="true">${l10n.t('your messages')}</span>` : nothing}
     ${isInferred(node) ? html`<span aria-hidden="true">${l10n.t('inferred')}</span>` : nothing}
     ${isUnresolved ? renderUnresolvedTag(node) : nothing}
     ${isMismatched ? html`<span aria-hidden="true">${l10n.t('mismatched')}</span>` : nothing}
@@ -184,9 +187,7 @@ function renderUnresolvedTag(service: ServiceNode): TemplateResult {
 /** If a node has several dead-letter topics, the button opens the one with the most messages. */
 function renderDeadLetters(node: FlowNode, { tabStop }: PictureContext): TemplateResult {
   const key = deadLettersKey(node.id);
-  const count = countDeadLetters(node);
-  const text =
-    count === 1 ? l10n.t('1 dead letter') : l10n.t('{0} dead letters', numbers.value.shortCount(count));
+  const text = describeDeadLetterCount(numbers.value.shortCount(countDeadLetters(node)));
   const [fullest] = node.foldedTopics
     .filter(({ kind }) => kind === 'deadLetter')
     .sort((a, b) => (b.messageCount ?? 0) - (a.messageCount ?? 0));

@@ -16,8 +16,9 @@ function headline(graph: FlowGraph, change: Partial<FlowCluster> = {}): string {
     isResponding: true,
     ...change,
   } as const;
-  const { isWarning, lead, details } = describeFlow(graph, cluster, new NumberFormatter('en'));
-  return [...(isWarning ? ['!'] : []), lead, ...details].join(' ');
+  const { isWarning, lead, details, problems } = describeFlow(graph, cluster, new NumberFormatter('en'));
+  const others = problems.slice(1).map(({ text }) => `+ ${text}`);
+  return [...(isWarning ? ['!'] : []), lead, ...others, ...details].join(' ');
 }
 
 function createProblem(name: string, label: string, rank = 0): FlowProblem {
@@ -29,10 +30,13 @@ describe('the headline of the Flow view', () => {
   const deadLetters = topicNode('orders', {
     foldedTopics: [{ name: 'orders.DLT', kind: 'deadLetter', messageCount: 3 }],
   });
+  const billing = (count: number, isPartial: boolean) =>
+    serviceNode('billing', { deadLetters: [{ topic: 'orders.DLT', group: 'billing', count, isPartial }] });
+  const stopped = groupReading('stock', 'orders', { status: 'stopped', waiting: 11 });
   const cases: Readonly<Record<string, readonly [FlowGraph, string, Partial<FlowCluster>?]>> = {
     'counts a group once, whatever the number of its topics': [
       graphOf([groupReading('ledger', 'a', stuck), groupReading('ledger', 'b', stuck), audit]),
-      '! Groups that need attention: 1 of 2. ledger: not committing.',
+      '! ledger: not committing',
     ],
     'names a listener without a subscription, but does not warn': [
       {
@@ -68,31 +72,31 @@ describe('the headline of the Flow view', () => {
           }),
         ],
       },
-      '! Dead letters: ~6. No consumer group is reading.',
+      '! dlq has ~6 dead letters',
     ],
     'names the finding of a group that has caught up': [
       graphOf([
         { ...audit, needsAttention: true, problem: createProblem('audit', 'skipped existing messages') },
       ]),
-      '! Groups that need attention: 1 of 1. audit: skipped existing messages.',
+      '! audit: skipped existing messages The evidence.',
     ],
     'warns about the findings of publishers': [
       {
         ...graphOf([audit]),
         otherProblems: [createProblem('orders', 'mixed formats'), createProblem('ordrs', 'misspelt topic')],
       },
-      '! orders: mixed formats. Other problems: 1. Groups that are reading: 1 of 1. No group has lag.',
+      '! orders: mixed formats + ordrs: misspelt topic The evidence.',
     ],
     'starts with the first finding of the report': [
       {
         ...graphOf([{ ...audit, needsAttention: true, problem: createProblem('audit', 'slow', 1) }]),
         otherProblems: [createProblem('orders', 'mixed formats')],
       },
-      '! orders: mixed formats. Groups that need attention: 1 of 1. audit: slow.',
+      '! orders: mixed formats + audit: slow The evidence.',
     ],
     'names the offline topics first': [
       graphOf([groupReading('ledger', 'a', stuck)], [topicNode('refunds', { outage: 'noLeader' })]),
-      '! Topics with offline partitions: refunds. Groups that need attention: 1 of 1. ledger: not committing.',
+      '! refunds has offline partitions + ledger: not committing',
     ],
     'does not report an unmeasured group as not reading': [
       graphOf([{ ...audit, status: 'stopped', waiting: undefined, isUnmeasured: true }]),
@@ -132,17 +136,26 @@ describe('the headline of the Flow view', () => {
     ],
     'warns about dead letters although no group has lag': [
       graphOf([audit], [deadLetters]),
-      '! Dead letters: 3. Groups that are reading: 1 of 1. No group has lag.',
+      '! orders.DLT has 3 dead letters',
     ],
     'counts a dead-letter topic that several topics share': [
       graphOf([], [deadLetters, topicNode('dead-letters', { isDeadLetter: true, messageCount: 2 })]),
-      '! Dead letters: 5. No consumer group is reading.',
+      '! dead-letters has 2 dead letters + orders.DLT has 3 dead letters',
     ],
     'warns about a coordinator that does not respond': [
       graphOf([audit]),
-      '! Groups whose coordinator is not responding: 1. Groups that are reading: 1 of 1. No group has lag.',
+      '! Groups whose coordinator is not responding: 1',
       { staleGroups: ['audit'] },
     ],
+    'counts the dead letters of a service once, and before a stopped group': [
+      graphOf([stopped], [deadLetters, billing(3, false)]),
+      '! billing has 3 dead letters + stock: stopped',
+    ],
+    'does not attribute the dead letters of an unknown group to a service': [
+      graphOf([], [deadLetters, billing(1, true)]),
+      '! billing has 1+ dead letters + orders.DLT has 3 dead letters',
+    ],
+    'names a stopped group with lag, but does not warn': [graphOf([stopped]), 'stock: stopped'],
     'does not judge old data': [
       graphOf([audit]),
       '! The cluster is not responding. This is the last known state.',

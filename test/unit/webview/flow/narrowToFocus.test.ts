@@ -50,10 +50,10 @@ describe('Flow with a focus', () => {
   it('reports a stuck group outside the focus, but after one inside', () => {
     const other = createGroup('auction', ['ads'], stuck);
     assert.deepEqual(show(other).names, ['orders', 'refunds', 'shop']);
-    assert.equal(show(other).headline.details[0], 'auction: not committing.');
+    assert.equal(show(other).headline.lead, 'auction: not committing');
     assert.equal(
-      show(other, createGroup('billing', ['orders'], stuck)).headline.details[0],
-      'billing: not committing.',
+      show(other, createGroup('billing', ['orders'], stuck)).headline.lead,
+      'billing: not committing',
     );
   });
 

@@ -65,14 +65,9 @@ describe('layOutFlow', () => {
   });
 
   it('keeps all nodes and labels within the picture, and apart from each other', () => {
-    const cases = selectCases(listSampleGraphs()).flatMap((graph) => {
-      const unfolded = [layOut(graph), layOut(graph, true)];
-      const folded = unfolded.flatMap((layout) => layout.foldedLayouts ?? []);
-      return [...unfolded, ...folded].map((layout) => ({
-        graph,
-        ...layout,
-      }));
-    });
+    const cases = selectCases(listSampleGraphs()).flatMap((graph) =>
+      [layOut(graph), layOut(graph, true)].map((layout) => ({ graph, ...layout })),
+    );
     for (const { graph, nodes, edges, width, height, labelSize } of cases) {
       assert.deepEqual([nodes.size, edges.size], [graph.nodes.length, graph.edges.length]);
       for (const { line } of edges.values()) assert.doesNotMatch(line, /NaN|-/);

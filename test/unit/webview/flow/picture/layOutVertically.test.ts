@@ -20,6 +20,19 @@ describe('layOutVertically', () => {
     assert.match(edges.get('orders>A')?.arrowhead ?? '', /,7h/);
   });
 
+  it('fits branches and separate applications beside an editor, with every arrow pointing down', () => {
+    const graph = graphOf('A>a>B>b>C', 'a>D', 'a>E', 'b>F>f>G', 'b>H', 'f>I', 'f>J', 'X>x>Y', 'V>v>W');
+    const { width, edges } = layOut(graph, true);
+    assert.equal(width, 480);
+    for (const { arrowhead } of edges.values()) assert.match(arrowhead, /,-7h/);
+  });
+
+  it('breaks a name only if its row is full', () => {
+    const name = 'ecommerce.order.event.created.v1';
+    const getHeight = (...chains: string[]) => layOut(graphOf(...chains), true).nodes.get(name)?.height;
+    assert.deepEqual([getHeight(`A>${name}`), getHeight(`A>${name}`, `A>${name}0`)], [42, 56]);
+  });
+
   it('accepts an empty graph, and names that are properties of Object', () => {
     assert.equal(layOut(graphOf(), true).height, 0);
     assert.equal(layOut(graphOf('__proto__>A>constructor'), true).nodes.size, 3);

@@ -6,7 +6,7 @@ import { LayoutQueue } from '../../../../../webview/flow/picture/layoutQueue.ts'
 import { clusterLifetime } from '../../../../../webview/page/lifetime.ts';
 
 const requestOf = (id: string): LayoutRequest => ({
-  nodes: [{ id, minWidth: 100, hasTwoLines: false, isRound: true }],
+  nodes: [{ id, minWidth: 100, oneLineWidth: 100, isRound: true }],
   edges: [],
 });
 

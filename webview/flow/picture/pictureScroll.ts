@@ -1,0 +1,73 @@
+/** Scrolls a picture that is larger than its view to the part that matters most. */
+import { clusterLifetime } from '../../page/lifetime.ts';
+import { findDensestArea } from './findDensestArea.ts';
+import type { FlowLayout } from './flowLayout.ts';
+import { getActiveItem, hasLastStop } from './pictureFocus.ts';
+
+interface PictureState {
+  readonly layout: FlowLayout;
+  readonly isOverview: boolean;
+  /** The key of the drawn node with the worst problem. */
+  readonly problemKey: string | undefined;
+}
+
+const tagRoomPx = 16;
+
+const lastState = clusterLifetime.variable<PictureState | undefined>(undefined);
+/** The position after the last automatic scroll. Any other position is the user's choice. */
+const revealedPosition = clusterLifetime.variable('');
+/** Two problems can take turns as the worst one, so each moves the picture only once per layout. */
+const revealedKeys = clusterLifetime.variable<readonly (string | undefined)[]>([]);
+
+/** Call this before each rendering. */
+export function followWorstProblem(state: PictureState): void {
+  const previous = lastState.value;
+  lastState.value = state;
+  if (previous?.layout !== state.layout) revealedKeys.value = [];
+  const drawing = document.querySelector('.flow-drawing');
+  if (previous === undefined || !drawing?.parentElement) return;
+  if (shouldReveal(previous, state, drawing.parentElement)) revealStart(drawing);
+}
+
+/** Shows the worst problem, or else the last used item, or else the start of the picture. */
+export function revealStart(drawing: Element | undefined): void {
+  requestAnimationFrame(() => {
+    const picture = drawing?.parentElement;
+    const state = lastState.value;
+    if (!picture || state === undefined) return;
+    picture.scrollTo(0, 0);
+    const view = picture.getBoundingClientRect();
+    const boxes = [...picture.querySelectorAll(getStartSelector(state))].map((item) =>
+      item.getBoundingClientRect(),
+    );
+    const centre = findDensestArea(boxes, view);
+    if (centre === undefined) return;
+    const fitsWidth = boxes.every(({ right }) => right <= view.left + picture.clientWidth);
+    const fitsHeight = boxes.every(({ bottom }) => bottom + tagRoomPx <= view.top + picture.clientHeight);
+    if (!fitsWidth) picture.scrollLeft = centre.x - view.x - view.width / 2;
+    if (!fitsHeight) picture.scrollTop = centre.y - view.y - view.height / 2;
+    revealedPosition.value = getPosition(picture);
+    revealedKeys.value = [...new Set([...revealedKeys.value, state.problemKey])];
+  });
+}
+
+function shouldReveal(previous: PictureState, state: PictureState, picture: Element): boolean {
+  if (previous.isOverview !== state.isOverview) return true;
+  if (previous.layout.isVertical !== state.layout.isVertical) return true;
+  if (getActiveItem() !== undefined) return false;
+  const hasScrolled = getPosition(picture) !== revealedPosition.value;
+  if (state.problemKey === undefined) return !hasScrolled && previous.layout !== state.layout;
+  // A picture whose only problem is out of view would look healthy.
+  if (previous.problemKey === undefined) return true;
+  return !hasScrolled && !revealedKeys.value.includes(state.problemKey);
+}
+
+/** The first column of a wide picture can be almost empty, so it starts where it has the most nodes. */
+function getStartSelector({ problemKey, layout }: PictureState): string {
+  if (problemKey !== undefined) return `[data-item="${CSS.escape(problemKey)}"]`;
+  return hasLastStop() || layout.isVertical ? '[tabindex="0"]' : '.flow-node';
+}
+
+function getPosition({ scrollLeft, scrollTop }: Element): string {
+  return `${scrollLeft},${scrollTop}`;
+}
