@@ -1,6 +1,6 @@
 /** Operates the controls and dialogs of the dashboard in a browser. */
 import { join } from 'node:path';
-import type { Locator, Page } from 'playwright-core';
+import type { FrameLocator, Locator, Page } from 'playwright-core';
 import { screenshotDir } from '../e2e/workbench.ts';
 
 export const viewNames = ['Flow', 'Messages', 'Publish', 'Groups', 'Cluster'] as const;
@@ -34,6 +34,17 @@ export async function selectOption(page: Page, dropdown: string, option: string)
 /** The rows of the Messages view. */
 export function messageRows(page: Page): Locator {
   return page.locator('.records .rows .tr');
+}
+
+/** The first entry of the publish history. */
+export function newestSend(scope: Pick<FrameLocator, 'locator'>): Locator {
+  return scope.locator('.sends .item').first();
+}
+
+/** Waits until the form's send has ended, and the newest entry of the history has no error. */
+export async function waitForPublish(scope: Pick<FrameLocator, 'locator'>): Promise<void> {
+  await scope.locator('.form-status .sending').waitFor({ state: 'detached' });
+  await newestSend(scope).locator(':scope:not(:has(.bad))').waitFor();
 }
 
 export function dialog(page: Page): Locator {

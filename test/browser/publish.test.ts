@@ -11,7 +11,16 @@ import { cleanUp, eventually } from '../conformance/support.ts';
 import { assertAccessible } from '../e2e/accessibility.ts';
 import { parcelFiles, parcelLabel, parcelTopic } from '../e2e/parcelListener.ts';
 import { startConsumerAtEnd } from '../e2e/startConsumerAtEnd.ts';
-import { button, capture, createTopic, openView, selectOption, selectTopic } from './controls.ts';
+import {
+  button,
+  capture,
+  createTopic,
+  newestSend,
+  openView,
+  selectOption,
+  selectTopic,
+  waitForPublish,
+} from './controls.ts';
 import type { EddyProcess } from './eddyProcess.ts';
 import { TestBed } from './testBed.ts';
 import { fillValue, readValue } from './valueEditor.ts';
@@ -116,7 +125,6 @@ describe('the Publish view', function () {
     const progress = page.locator('.group-row', { hasText: 'refunds' }).first();
     await progress.getByText('committed, but may have dropped a message').waitFor();
     await progress.getByText(/committed after \d+ deliveries.*after a seek/).waitFor();
-    await page.locator('.result').getByText('refunds committed, but may have dropped a message').waitFor();
     await consumer.disconnect();
   });
 
@@ -132,7 +140,7 @@ describe('the Publish view', function () {
     await note.waitFor();
     await fillValue(page, '{"id":8,"days":2}');
     await button(page, 'Publish').click();
-    await page.locator('.result').getByText('Published').waitFor();
+    await waitForPublish(page);
     await button(page, 'Reset to suggestion').click();
     await note.waitFor();
   });
@@ -154,7 +162,7 @@ describe('the Publish view', function () {
         async () => (await page.locator('#renewed-ids').allInnerTexts()).join().trim() === description,
       );
       await button(page, `Publish ${count}`).click();
-      await page.locator('.result').getByText(`Published ${count} messages`).waitFor();
+      await waitForPublish(page);
       const records = (await sampleTopic(client, 'loans')).slice(0, count);
       const listDistinct = (side: 'key' | 'value') => [
         ...new Set(records.map((record) => Buffer.from(record[side] ?? []).toString())),
@@ -166,10 +174,19 @@ describe('the Publish view', function () {
     assert.deepEqual(await publishCopies(10, 'New each time: id'), { keys: ['user-7'], valueCount: 10 });
     assert.deepEqual(await publishCopies(4, 'New each time: id'), { keys: ['user-7'], valueCount: 4 });
     await capture(page, 'publish-many');
+    const readNewestValue = async () =>
+      Buffer.from((await sampleTopic(client, 'loans'))[0]?.value ?? []).toString();
+    const { id: lastId } = JSON.parse(await readNewestValue());
+    assert.notEqual(JSON.parse(await readValue(page)).id, lastId);
     await button(page, 'New each time: id').click();
     await page.getByRole('checkbox', { name: 'Keep id' }).click();
     await page.keyboard.press('Escape');
+    await eventually(
+      'the ID that was sent last',
+      async () => JSON.parse(await readValue(page)).id === lastId,
+    );
     assert.deepEqual(await publishCopies(5, 'Same each time: id'), { keys: ['user-7'], valueCount: 1 });
+    assert.equal(JSON.parse(await readNewestValue()).id, lastId);
     await button(page, 'Reset to suggestion').click();
     await button(page, 'Publish').waitFor();
     await fillValue(page, '{"id":900,"days":2}');
@@ -182,7 +199,7 @@ describe('the Publish view', function () {
     await page.locator('.foot vscode-button:not([disabled])').first().waitFor();
     await page.keyboard.down('Control');
     await page.keyboard.down('Enter');
-    await page.locator('.result').getByText('Published to partition').waitFor();
+    await waitForPublish(page);
     // A second key-down event without a release is a repeat.
     await page.keyboard.down('Enter');
     await page.keyboard.up('Enter');
@@ -190,7 +207,7 @@ describe('the Publish view', function () {
     await field('Key').fill('released');
     await field('Count').fill('2');
     await button(page, 'Publish 2').click();
-    await page.locator('.result').getByText('Published 2 messages').waitFor();
+    await waitForPublish(page);
     const keys = (await sampleTopic(client, 'loans')).map(({ key }) => Buffer.from(key ?? []).toString());
     assert.equal(keys.filter((key) => key === 'held').length, 1);
     await button(page, 'Reset to suggestion').click();
@@ -243,7 +260,7 @@ describe('the Publish view', function () {
     await field('Key').fill('a');
     await page.getByText('to partition 3', { exact: true }).waitFor();
     await page.getByRole('button', { name: 'Publish', exact: true }).click();
-    await page.getByText('Published to partition 3').first().waitFor();
+    await newestSend(page).getByText('partition 3: offset').waitFor({ state: 'attached' });
   });
 
   it('reports within 3 s that publishing fails without a majority', async () => {
@@ -262,7 +279,7 @@ describe('the Publish view', function () {
     for (const id of [2, 3]) eddy.control(`start ${id}`);
     await page.getByText('3 brokers', { exact: true }).waitFor();
     await page.getByRole('button', { name: 'Publish', exact: true }).click();
-    await page.getByRole('form', { name: 'Publish message' }).getByText('Published to partition').waitFor();
+    await waitForPublish(page);
   });
 
   it('publishes an upload with a key and the current time, and lists it in the history', async () => {

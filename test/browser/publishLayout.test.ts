@@ -1,24 +1,41 @@
-/** Tests that the Publish view shows the message first, and that its rare controls work by keyboard. */
+/** Tests that the Publish view shows the message and its outcome, and that its rare controls work by keyboard. */
 
 import assert from 'node:assert/strict';
 import type { Locator, Page } from 'playwright-core';
+import { eventually } from '../conformance/support.ts';
 import { assertAccessible } from '../e2e/accessibility.ts';
-import { button, capture, openView, selectOption, selectTopic } from './controls.ts';
+import {
+  button,
+  capture,
+  newestSend,
+  openView,
+  selectOption,
+  selectTopic,
+  waitForPublish,
+} from './controls.ts';
 import { assertInView, assertReadable, checkLayouts } from './layout.ts';
+import { ShopScene, shop } from './shopScene.ts';
 import { type RunningCluster, TestBed } from './testBed.ts';
 import { fillValue } from './valueEditor.ts';
 
 const order = {
   orderId: 'o-75',
-  amount: 12_900,
+  amount: -1,
   status: 'NEW',
   currency: 'KRW',
   customer: { id: 'c-42', grade: 'GOLD' },
+  items: ['t-7', 't-8', 't-9'].map((sku) => ({ sku, quantity: 1 })),
 };
-const block = `topic: orders\nkey: o-75\nheaders: source=web\n${JSON.stringify(order, null, 2)}\n`;
+const block = `topic: ${shop.orders}\nkey: o-75\nheaders: source=web\n${JSON.stringify(order, null, 2)}\n`;
 const lines = (page: Page): Locator => page.locator('.editor .cm-line');
+const reason = (page: Page): Locator => newestSend(page).getByText(shop.amountReason);
+const skipLink = (page: Page): Locator =>
+  newestSend(page).getByRole('button', { name: /Skip message|건너뛰기/ });
+const lineHeightPx = 18;
 
 describe('the layout of the Publish view', () => {
+  const scene = new ShopScene();
+  after('stop the services', () => scene.stop());
   const bed = new TestBed({
     files: { 'orders.kafka': `PRODUCER created\n${block}\n###\nPRODUCER paid\n${block}` },
   });
@@ -29,27 +46,55 @@ describe('the layout of the Publish view', () => {
   }
 
   before('start the cluster', async () => {
-    cluster = await bed.startCluster('--topic', 'orders:3');
+    cluster = await bed.startCluster();
+    await scene.start(cluster.brokers);
     await cluster.page.setViewportSize({ width: 500, height: 420 });
     await openView(cluster.page, 'Publish');
-    await selectTopic(cluster.page, 'orders');
+    await selectTopic(cluster.page, shop.orders);
     await cluster.page.getByText('Suggested from orders.kafka').waitFor();
   });
 
-  it('shows the topic, the key, ten lines of the value, the button and the last result', async () => {
+  it("shows the topic's name, the reason of a failure and Skip, although the value is long", async () => {
     await checkLayouts(bed, cluster, {
       name: 'publish',
-      address: '#/publish?topic=orders',
-      prepare: async (page) => {
+      address: `#/publish?topic=${shop.orders}`,
+      async prepare(page) {
+        await scene.restartStock();
         await lines(page).nth(9).waitFor();
         await page.locator('.foot > vscode-button:not([disabled])').click();
-        await page.locator('.result .codicon-send').waitFor();
+        await waitForPublish(page);
+        await reason(page).waitFor();
+        await skipLink(page).waitFor();
       },
-      check: async (page) => {
-        await assertInView(page.locator('#topic, #key, .foot > vscode-button, .result .codicon-send'), 4);
-        await assertInView(lines(page), 10);
+      async check(page, { size }) {
+        await assertInView(page.locator('#topic, #key, .foot > vscode-button'), 3);
+        assert.ok(await page.locator('#topic').evaluate((field) => field.scrollWidth <= field.clientWidth));
+        await assertInView(reason(page));
+        const isTall = size === 'tall' || size === 'full';
+        await assertInView(lines(page), isTall ? 14 : 6);
+        if (isTall) await assertInView(skipLink(page));
       },
     });
+  });
+
+  it('fits the editor to its text, from eight lines to half of the view', async () => {
+    const { page } = cluster;
+    await page.setViewportSize({ width: 500, height: 1_400 });
+    for (const [lineCount, expected] of [
+      [1, 8],
+      [12, 12],
+      [3_000, 38],
+    ] as const) {
+      await fillValue(page, new Array(lineCount).fill('line').join('\n'));
+      await eventually(`an editor of ${expected} lines`, async () => {
+        const box = await page.locator('.editor').boundingBox();
+        return Math.floor((box?.height ?? 0) / lineHeightPx) === expected;
+      });
+      await assertInView(lines(page).last());
+      await capture(page, `layout-publish-lines-${lineCount}`);
+    }
+    await fillValue(page, JSON.stringify(order, null, 2));
+    await page.setViewportSize({ width: 500, height: 420 });
   });
 
   it('operates a menu by keyboard, and returns the focus to its button', async () => {
@@ -96,10 +141,8 @@ describe('the layout of the Publish view', () => {
     assert.equal(hiddenWidth, 0);
   });
 
-  it('scrolls to the history and to the practice consumers', async () => {
+  it('scrolls to the practice consumers', async () => {
     const { page } = cluster;
-    await button(page, 'History').click();
-    await assertInView(page.getByRole('heading', { name: 'Publish history' }));
     await button(page, 'Message actions').click();
     await button(page, 'Show practice consumers').click();
     await capture(page, 'layout-publish-history');

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import type { Page } from 'playwright-core';
 import { assertAccessible } from '../e2e/accessibility.ts';
-import { button, openView, selectTopic } from './controls.ts';
+import { button, openView, selectTopic, waitForPublish } from './controls.ts';
 import { TestBed } from './testBed.ts';
 import { fillValue, valueEditor } from './valueEditor.ts';
 
@@ -53,7 +53,7 @@ describe('schemas in the dashboard', function () {
     await button(page, 'Random data').click();
     await page.getByText('Matches the schema').waitFor();
     await button(page, 'Publish').click();
-    await page.getByRole('tabpanel').getByText('Published to partition').waitFor();
+    await waitForPublish(page);
   });
 
   it('decodes an Avro long without losing precision, and filters by a field', async () => {

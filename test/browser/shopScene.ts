@@ -31,17 +31,18 @@ const deadLetterCount = 4;
  */
 export class ShopScene {
   #brokers: string[] = [];
+  #stock: Consumer | undefined;
   readonly #clients: Pick<Consumer, 'disconnect'>[] = [];
 
-  /** Resolves when the dead letters exist. By default, `stock` has then stopped with a lag of 11. */
-  async start(brokers: readonly string[], { isStockRunning = false } = {}): Promise<void> {
+  /** Resolves when the dead letters exist. `stock` has then stopped with a lag of 11. */
+  async start(brokers: readonly string[]): Promise<void> {
     this.#brokers = [...brokers];
     const admin = this.#connect('storefront').admin();
     this.#clients.push(admin);
     const topics = [shop.orders, shop.payments, shop.coupons].map((topic) => ({ topic, numPartitions: 3 }));
     await admin.createTopics({ topics: [...topics, { topic: shop.deadLetters, numPartitions: 1 }] });
     const storefront = await this.#startProducer('storefront');
-    const stock = await this.#startServices();
+    await this.#startServices();
     const publish = async (from: number, to: number, groupIds: readonly string[]): Promise<void> => {
       const messages = Array.from({ length: to - from }, (_, index) => createOrder(from + index));
       await storefront.send({ topic: shop.orders, messages });
@@ -53,22 +54,35 @@ export class ShopScene {
       }
     };
     await publish(0, 13, ['stock']);
-    if (!isStockRunning) await stock.disconnect();
+    await this.#stock?.disconnect();
     await publish(13, orderCount, ['billing', 'mailer']);
+  }
+
+  /** Starts `stock` again without a lag, so that it receives the next order. */
+  async restartStock(): Promise<void> {
+    await this.#stock?.disconnect();
+    const admin = this.#connect('stock').admin();
+    this.#clients.push(admin);
+    const partitions = await admin.fetchTopicOffsets(shop.orders);
+    await admin.setOffsets({ groupId: 'stock', topic: shop.orders, partitions });
+    await this.#startStock();
   }
 
   async stop(): Promise<void> {
     await Promise.all(this.#clients.splice(0).map((client) => client.disconnect()));
   }
 
-  /** Returns the consumer of `stock`. */
-  async #startServices(): Promise<Consumer> {
+  async #startStock(): Promise<void> {
+    this.#stock = await this.#startConsumer('stock', shop.orders, async (payload) => {
+      if (findFailure(payload) === shop.amountReason) throw new Error(shop.amountReason);
+    });
+  }
+
+  async #startServices(): Promise<void> {
     const billing = await this.#startProducer('billing');
     const loyalty = await this.#startProducer('loyalty');
-    const [stock] = await Promise.all([
-      this.#startConsumer('stock', shop.orders, async (payload) => {
-        if (findFailure(payload) === shop.amountReason) throw new Error(shop.amountReason);
-      }),
+    await Promise.all([
+      this.#startStock(),
       this.#startConsumer('billing', shop.orders, (payload) => bill(billing, payload)),
       this.#startConsumer('mailer', shop.orders),
       this.#startConsumer('shipping', shop.payments),
@@ -78,7 +92,6 @@ export class ShopScene {
       this.#startConsumer('coupons', shop.coupons),
       this.#startConsumer('analytics', shop.coupons),
     ]);
-    return stock;
   }
 
   #connect(clientId: string): Kafka {

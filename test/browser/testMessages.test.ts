@@ -1,7 +1,15 @@
 /** Tests the picker of test messages, and the confirmation of Keep as test message. */
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
-import { button, capture, openView, selectOption, selectTopic } from './controls.ts';
+import {
+  button,
+  capture,
+  newestSend,
+  openView,
+  selectOption,
+  selectTopic,
+  waitForPublish,
+} from './controls.ts';
 import { assertInView } from './layout.ts';
 import { type RunningCluster, TestBed } from './testBed.ts';
 import { fillValue, valueEditor } from './valueEditor.ts';
@@ -38,16 +46,17 @@ describe('the test messages of the Publish form', () => {
     await fillValue(page, 'round');
     await button(page, 'Message actions').click();
     await button(page, 'Keep as test message').click();
-    const status = page.locator('.result');
+    const status = page.locator('.form-status');
     await assertInView(status.getByText('Saved the test message "kept-boxes"'));
     assert.equal(await page.locator('.notices .notice').count(), 0);
     await capture(page, 'publish-kept');
     await button(page, 'Publish').click();
-    await status.getByText('Published to partition').waitFor();
+    await waitForPublish(page);
   });
 
   it('publishes with Ctrl+Enter after a click on the button or on the tab', async () => {
-    const waitForOffset = (offset: number) => page.locator('.result').getByText(`offset ${offset}`).waitFor();
+    const waitForOffset = (offset: number) =>
+      newestSend(page).getByText(`offset ${offset}`).waitFor({ state: 'attached' });
     await page.keyboard.press('ControlOrMeta+Enter');
     await waitForOffset(2);
     await openView(page, 'Messages');

@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core';
 import { sampleTopic } from '../../src/client/formats/loadTopicShape.ts';
 import { assertAccessible } from '../e2e/accessibility.ts';
 import { parcelFiles, parcelLabel, parcelTopic } from '../e2e/parcelListener.ts';
-import { button, capture, openView, selectTopic } from './controls.ts';
+import { button, capture, openView, selectTopic, waitForPublish } from './controls.ts';
 import { type RunningCluster, TestBed } from './testBed.ts';
 import { fillValue, readValue, valueEditor } from './valueEditor.ts';
 
@@ -118,7 +118,7 @@ describe('the value editor', () => {
       await session.send('Input.insertText', { text: steps.slice(-1) });
     }
     await pressKeys('ControlOrMeta+Enter');
-    await page.locator('.result .codicon-send').waitFor();
+    await waitForPublish(page);
     const [message] = await sampleTopic(cluster.client, 'notes', { readTimeoutMs: 30_000 });
     assert.equal(Buffer.from(message?.value ?? []).toString(), '[9007199254740993, "한글"]');
   });

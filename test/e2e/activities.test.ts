@@ -156,7 +156,7 @@ describe('closing the dashboard', function () {
       .getByText(/ committed it$/)
       .waitFor();
     await progress('audit').getByText('has no running consumers').waitFor();
-    await dashboard.locator('.result').getByText('stock may be stuck').waitFor();
+    await progress('stock').getByText('may be stuck').first().waitFor();
     assert.equal(await progress('audit').getByRole('button').count(), 0);
     await progress('stock').getByRole('button', { name: 'Skip message…' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Skip This Message' }).click();

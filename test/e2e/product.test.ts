@@ -7,6 +7,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { join } from 'node:path';
 import type { FrameLocator, Locator, Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
+import { waitForPublish } from '../browser/controls.ts';
 import { eventually } from '../conformance/support.ts';
 import { assertAccessible } from './accessibility.ts';
 import { publishOrderFlow } from './publishOrderFlow.ts';
@@ -124,7 +125,7 @@ describe('packaged extension', function () {
     await page.keyboard.press('e');
     await dashboard.getByRole('tab', { name: 'Publish', selected: true }).waitFor();
     await dashboard.getByRole('button', { name: 'Publish', exact: true }).click();
-    await dashboard.getByRole('tabpanel').getByText('Published to partition').waitFor();
+    await waitForPublish(dashboard);
     await dashboard.getByRole('tab', { name: 'Messages' }).click();
     await dashboard.getByText('11 of 12 messages shown').waitFor();
     await goToLatest.click();

@@ -10,6 +10,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
+import { waitForPublish } from '../browser/controls.ts';
 import { eventually } from '../conformance/support.ts';
 import { fixture } from '../unit/services/savedClusters/keyStore/support.ts';
 import {
@@ -135,12 +136,11 @@ describe('remote cluster', function () {
     }
   });
 
-  it('names the cluster on the Publish button and in the result', async () => {
+  it('names the cluster on the Publish button', async () => {
     await runContextMenuItem(page, topic, 'Publish Test Message');
     const dashboard = dashboardFrame(page);
     await dashboard.getByRole('button', { name: 'Publish to staging' }).click();
-    await dashboard.locator('.result').getByText('staging: Published').waitFor();
-    await dashboard.getByRole('list', { name: 'Publish history' }).waitFor();
+    await waitForPublish(dashboard);
   });
 
   it('marks a read-only cluster and rejects changes to it', async () => {

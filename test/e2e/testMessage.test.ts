@@ -5,6 +5,7 @@ import type { Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
 import { sampleTopic } from '../../src/client/formats/loadTopicShape.ts';
+import { waitForPublish } from '../browser/controls.ts';
 import { fillValue, readValue, valueEditor } from '../browser/valueEditor.ts';
 import { assertAccessible } from './accessibility.ts';
 import { parcelFiles, parcelLabel, parcelTopic } from './parcelListener.ts';
@@ -77,7 +78,7 @@ describe('test message for a listener', function () {
   it('starts the cluster, creates the topic and publishes with Ctrl+Enter', async () => {
     await button('Start cluster and publish').waitFor();
     await page.keyboard.press('ControlOrMeta+Enter');
-    await dashboardFrame(page).getByRole('tabpanel').getByText('Published to partition').waitFor();
+    await waitForPublish(dashboardFrame(page));
     const [message] = await sampleTopic(client ?? assert.fail('no client'), parcelTopic, {
       readTimeoutMs: 30_000,
     });

@@ -8,6 +8,7 @@ import { live } from 'lit-html/directives/live.js';
 import type { ClusterView } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { renderComparison, renderFaultPicker } from '../comparison/comparisonView.ts';
 import { button, checkbox, iconButton, radioGroup } from '../controls/controls.ts';
+import { renderLoading } from '../controls/emptyState.ts';
 import { icon } from '../controls/icons.ts';
 import { sectionToggle } from '../controls/sectionToggle.ts';
 import { formatClock } from '../format/format.ts';
@@ -27,7 +28,7 @@ export const clusterTab: View = {
   template() {
     const view = state.view.value;
     return view === null
-      ? html`<div class="main" id="view" role="tabpanel" aria-labelledby="tab-cluster"></div>`
+      ? html`<div class="main" id="view" role="tabpanel" aria-labelledby="tab-cluster">${renderLoading()}</div>`
       : html`<div class="bar quorum ${state.showsDetails.value ? '' : 'brief'}" role="toolbar" aria-label=${l10n.t('Quorum')} data-region>${renderToolbar(view)}</div>
           <div class="main cluster-view" id="view" role="tabpanel" aria-labelledby="tab-cluster">
             ${renderTransactions()}
@@ -178,7 +179,7 @@ function renderPausedCount(): TemplateResult | typeof nothing {
 
 function renderStatus(): TemplateResult {
   const view = state.view.value;
-  if (view === null) return html`<span>${l10n.t('Loading the cluster…')}</span>`;
+  if (view === null) return html``;
   const { shared } = frame.cluster.value;
   return html`${renderHealth(view)}
     ${shared === undefined ? nothing : html`<span>${icon('history')}${l10n.t('as of {0}', formatClock(shared.topicsAt))}</span>`}

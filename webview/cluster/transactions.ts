@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import type { TransactionRow } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { button } from '../controls/controls.ts';
 import * as frame from '../state/state.ts';
+import { disableIfReadOnly } from '../texts/disableIfReadOnly.ts';
 import { abortTransaction } from './clusterActions.ts';
 import * as state from './clusterState.ts';
 
@@ -39,13 +40,15 @@ function renderTransaction(row: TransactionRow): TemplateResult {
     <span>${descriptions[status]}</span>
     <span class="muted cut" title=${partitionList}>${partitionList}</span>
     ${
-      status !== 'open' || frame.isReadOnly.value
+      status !== 'open'
         ? nothing
-        : button({
-            label: l10n.t('Abort'),
-            tooltip: l10n.t('Abort the transaction of {0}', transactionalId),
-            onPress: () => abortTransaction(transactionalId),
-          })
+        : button(
+            disableIfReadOnly({
+              label: l10n.t('Abort'),
+              tooltip: l10n.t('Abort the transaction of {0}', transactionalId),
+              onPress: () => abortTransaction(transactionalId),
+            }),
+          )
     }
   </div>`;
 }

@@ -49,6 +49,17 @@ export function button(options: ButtonOptions): TemplateResult {
   >`;
 }
 
+/** Renders a button that looks like a link. */
+export function linkButton(options: ButtonOptions): TemplateResult {
+  return html`<button
+    type="button"
+    class="link"
+    title=${options.tooltip ?? nothing}
+    ?disabled=${options.disabled ?? false}
+    @click=${options.onPress}
+  >${options.label}</button>`;
+}
+
 export interface IconButtonOptions {
   readonly icon: IconName;
   /** The accessible name and the tooltip. */

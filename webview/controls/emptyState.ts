@@ -1,4 +1,5 @@
 /** Renders an empty view with a message, an optional explanation, and at most one button. */
+import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { button } from './controls.ts';
 import type { IconName } from './icons.ts';
@@ -17,4 +18,9 @@ export function renderEmptyState(options: EmptyStateOptions): TemplateResult {
     ${options.detail === undefined ? nothing : html`<p class="muted">${options.detail}</p>`}
     ${options.action === undefined ? nothing : button({ ...options.action, appearance: 'primary' })}
   </div>`;
+}
+
+/** Renders a view whose first data has not arrived. */
+export function renderLoading(message = l10n.t('Loading…')): TemplateResult {
+  return html`<div class="empty loading"><p class="muted">${message}</p></div>`;
 }

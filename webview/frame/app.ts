@@ -5,7 +5,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import type { ClusterSummary, DashboardError } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { describeLostMajority } from '../cluster/describeLostMajority.ts';
 import { button, dropdown, iconButton } from '../controls/controls.ts';
-import { renderEmptyState } from '../controls/emptyState.ts';
+import { renderEmptyState, renderLoading } from '../controls/emptyState.ts';
 import { icon } from '../controls/icons.ts';
 import { renderExampleStrip } from '../example/exampleStrip.ts';
 import { formatClock } from '../format/format.ts';
@@ -37,12 +37,8 @@ function renderBody(view: View, cluster: ClusterSummary): TemplateResult {
     return view.template();
   }
   return html`<div class="main" id="view" role="tabpanel" aria-labelledby="tab-${view.id}">
-    ${cluster.status === 'loading' ? renderConnecting(cluster) : renderEmptyState({ message: l10n.t('The cluster is not running.'), action: getStartAction() })}
+    ${cluster.status === 'loading' ? renderLoading(describeLoading(cluster)) : renderEmptyState({ message: l10n.t('The cluster is not running.'), action: getStartAction() })}
   </div>`;
-}
-
-function renderConnecting(cluster: ClusterSummary): TemplateResult | typeof nothing {
-  return cluster.name === '' ? nothing : renderEmptyState({ message: describeLoading(cluster) });
 }
 
 /** The name is empty until the host reports a connection attempt. */
@@ -56,7 +52,7 @@ function describeLoading({ name }: ClusterSummary): string {
  */
 function renderStatus(view: View, cluster: ClusterSummary): TemplateResult {
   if (cluster.status === 'running') return view.status();
-  if (cluster.status === 'loading') return html`<span>${describeLoading(cluster)}</span>`;
+  if (cluster.status === 'loading') return html``;
   return view.stoppedStatus?.() ?? html`<span>${l10n.t('No cluster is running')}</span>`;
 }
 

@@ -12,10 +12,12 @@ import type {
   SendProgress,
   SkipStatus,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
+import { linkButton } from '../controls/controls.ts';
 import { type IconName, icon } from '../controls/icons.ts';
 import type { NumberFormatter } from '../format/format.ts';
 import { post } from '../page/host.ts';
-import { cluster, isReadOnly } from '../state/state.ts';
+import { cluster } from '../state/state.ts';
+import { disableIfReadOnly } from '../texts/disableIfReadOnly.ts';
 import { describeCommitTime, describeProgress, describeSkip } from './describeProgress.ts';
 import { findSendProgress, progress, requestedCopy } from './progressState.ts';
 
@@ -141,11 +143,9 @@ function renderSkipButton(
   { groupId: group, blocking }: MessageProgress,
   skip: SkipStatus | undefined,
 ): TemplateResult | typeof nothing {
-  const isWaiting = skip?.state === 'waiting';
-  if (!isWaiting && (blocking === undefined || isReadOnly.value)) return nothing;
-  return html`<button
-    type="button"
-    class="link"
-    @click=${() => post({ type: isWaiting ? 'cancelSkip' : 'skipMessage', id, group })}
-  >${isWaiting ? l10n.t('Cancel') : l10n.t('Skip message…')}</button>`;
+  if (skip?.state === 'waiting')
+    return linkButton({ label: l10n.t('Cancel'), onPress: () => post({ type: 'cancelSkip', id, group }) });
+  if (blocking === undefined) return nothing;
+  const onPress = (): void => post({ type: 'skipMessage', id, group });
+  return linkButton(disableIfReadOnly({ label: l10n.t('Skip message…'), onPress }));
 }

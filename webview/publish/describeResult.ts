@@ -1,27 +1,14 @@
-/** Describes the result of a send, for the line below the form and for the publish history. */
+/** Describes the result of a send, for screen readers and for the publish history. */
 import * as l10n from '@vscode/l10n';
 import type { PublishResult } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { summarizeSend } from '../../src/views/dashboard/progress/summarizeSend.ts';
-import type { IconName } from '../controls/icons.ts';
 import type { NumberFormatter } from '../format/format.ts';
 import { findSendProgress } from '../progress/progressState.ts';
 import { remoteName } from '../state/state.ts';
 
 type PublishError = NonNullable<PublishResult['error']>;
 
-/** Returns the colour and icon. No send gets a check mark, because a consumer can still have failed. */
-export function getResultStyle(result: PublishResult): {
-  readonly className: 'bad' | 'warn' | 'muted';
-  readonly iconName: IconName;
-} {
-  if (result.error !== null) return { className: 'bad', iconName: 'error' };
-  const hasTrouble = summarize(result)?.severity === 'warning';
-  if (result.retries.count > 0 || result.warnings !== undefined || hasTrouble)
-    return { className: 'warn', iconName: 'warning' };
-  return { className: 'muted', iconName: 'send' };
-}
-
-/** Returns the line below the form. */
+/** Returns the announcement for screen readers. */
 export function describePublishResult(result: PublishResult, numbers: NumberFormatter): string {
   const text = describeSend(result, numbers);
   return remoteName.value === undefined ? text : `${remoteName.value}: ${text}`;
@@ -30,14 +17,19 @@ export function describePublishResult(result: PublishResult, numbers: NumberForm
 function describeSend(result: PublishResult, numbers: NumberFormatter): string {
   const sent = countSent(result);
   if (result.error !== null) return describeFailure(result, result.error, numbers);
-  if (result.acks === '0')
-    return l10n.t('Messages sent: {0}. With acks=0, delivery is not confirmed.', numbers.count(sent));
-  // In a narrow window, the history is below the visible area.
+  if (result.acks === '0') return describeUnconfirmed(result, numbers);
   const summary = summarize(result);
   if (summary?.severity === 'warning') return l10n.t('Published. {0}', summary.text);
   const success = describeSuccess(result, sent, numbers);
   const line = result.retries.count === 0 ? success : `${success}, ${describeRetries(result, numbers)}`;
   return summary?.severity === 'neutral' ? `${line}. ${summary.text}` : line;
+}
+
+export function describeUnconfirmed(result: PublishResult, numbers: NumberFormatter): string {
+  return l10n.t(
+    'Messages sent: {0}. With acks=0, delivery is not confirmed.',
+    numbers.count(countSent(result)),
+  );
 }
 
 function describeFailure(result: PublishResult, error: PublishError, numbers: NumberFormatter): string {

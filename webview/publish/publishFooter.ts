@@ -1,16 +1,13 @@
-/** Renders the form's buttons, and the last result or the reason why publishing is disabled. */
+/** Renders the form's buttons, and the progress of a send or the reason why publishing is disabled. */
 
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { PublishResult } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { button } from '../controls/controls.ts';
 import { icon } from '../controls/icons.ts';
-import type { NumberFormatter } from '../format/format.ts';
 import { getStartAction } from '../state/actions.ts';
 import { remoteName } from '../state/state.ts';
 import { describeReadOnly } from '../texts/describeReadOnly.ts';
 import { renderCountField } from './countField.ts';
-import { describePublishResult, getResultStyle } from './describeResult.ts';
 import { renderFieldProblems } from './draftProblems.ts';
 import { cancelPublish, canPublish, getSetUpStep, runPrimaryAction } from './publishActions.ts';
 import type { FormInput } from './publishForm.ts';
@@ -36,20 +33,13 @@ export function renderFooter(input: FormInput): TemplateResult {
     ${renderCountField(input.draft)}
     ${renderRenewedIds()}
     ${isOffline(input) ? renderStartButton() : nothing}
-    <span class="result">${renderFooterStatus(input)}</span>
+    <span class="form-status">${renderFooterStatus(input)}</span>
     ${canCancel ? html`<span class="late">${button({ label: l10n.t('Cancel'), onPress: cancelPublish })}</span>` : nothing}
-    <button type="button" class="link to-history" @click=${showHistory}>${l10n.t('History')}</button>
   </div>`;
 }
 
 function isOffline({ cluster }: FormInput): boolean {
   return cluster.status !== 'running' && getSetUpStep() === undefined;
-}
-
-function showHistory(): void {
-  const history = document.querySelector<HTMLElement>('.recent');
-  history?.scrollIntoView();
-  history?.focus();
 }
 
 function renderStartButton(): TemplateResult | typeof nothing {
@@ -103,27 +93,14 @@ function getDisabledReason(input: FormInput): string | undefined {
   return undefined;
 }
 
-function renderFooterStatus(input: FormInput): TemplateResult | string | typeof nothing {
-  const { numbers, sending, result, isReadOnly } = input;
+function renderFooterStatus(input: FormInput): TemplateResult | typeof nothing {
+  const { numbers, sending, isReadOnly } = input;
   const confirmation = keepConfirmation.value;
   if (confirmation !== undefined)
     return html`<span class="fact" title=${confirmation}>${icon('pin')}<span>${confirmation}</span></span>`;
   const reason = getDisabledReason(input);
   if (reason !== undefined)
     return html`<span class="fact" title=${reason}>${icon(isReadOnly ? 'lock' : 'warning')}<span>${reason}</span></span>`;
-  return sending === null
-    ? renderResult(result, numbers)
-    : l10n.t('Publishing {0} of {1}…', numbers.count(sending.sent), numbers.count(sending.total));
-}
-
-function renderResult(
-  result: PublishResult | null,
-  numbers: NumberFormatter,
-): TemplateResult | typeof nothing {
-  if (result === null) {
-    return nothing;
-  }
-  const { className, iconName } = getResultStyle(result);
-  const text = describePublishResult(result, numbers);
-  return html`<span class="fact ${className}" title=${text}>${icon(iconName)}<span>${text}</span></span>`;
+  if (sending === null) return nothing;
+  return html`<span class="sending">${l10n.t('Publishing {0} of {1}…', numbers.count(sending.sent), numbers.count(sending.total))}</span>`;
 }

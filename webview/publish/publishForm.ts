@@ -10,7 +10,6 @@ import type {
   Draft,
   DraftInfo,
   DraftProblem,
-  PublishResult,
   ScheduleStatus,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { Combobox } from '../controls/combobox.ts';
@@ -19,6 +18,7 @@ import { icon } from '../controls/icons.ts';
 import { sectionToggle } from '../controls/sectionToggle.ts';
 import type { NumberFormatter } from '../format/format.ts';
 import { remoteName } from '../state/state.ts';
+import { disableIfReadOnly } from '../texts/disableIfReadOnly.ts';
 import {
   renderEarlierInput,
   renderSuggestionNotes,
@@ -52,7 +52,6 @@ export interface FormInput {
   readonly draftInfo: DraftInfo | null;
   readonly keptNames: ReadonlySet<string>;
   readonly sending: { readonly sent: number; readonly total: number } | null;
-  readonly result: PublishResult | null;
   readonly problems: readonly DraftProblem[];
   readonly schedule: ScheduleStatus | null;
   readonly isReadOnly: boolean;
@@ -146,14 +145,16 @@ function renderMissingTopic(info: DraftInfo): TemplateResult {
   if (info.access === 'unchecked') return html`<span>${l10n.t('Looking up topic {0}…', info.topic)}</span>`;
   if (getSetUpStep() !== undefined) return html`<span>${l10n.t('This topic does not exist yet.')}</span>`;
   return html`<span class="fact warn">${icon('warning')}<span>${l10n.t('This topic does not exist yet.')}</span></span>
-    ${button({
-      label:
-        remoteName.value === undefined
-          ? l10n.t('Create topic (partitions: {0})', info.partitions)
-          : l10n.t('Create topic on {0} (partitions: {1})', remoteName.value, info.partitions),
-      icon: 'add',
-      onPress: () => createTopic(info.topic),
-    })}`;
+    ${button(
+      disableIfReadOnly({
+        label:
+          remoteName.value === undefined
+            ? l10n.t('Create topic (partitions: {0})', info.partitions)
+            : l10n.t('Create topic on {0} (partitions: {1})', remoteName.value, info.partitions),
+        icon: 'add',
+        onPress: () => createTopic(info.topic),
+      }),
+    )}`;
 }
 
 function renderKeyField(input: FormInput): TemplateResult {

@@ -4,6 +4,7 @@
  */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { ref } from 'lit-html/directives/ref.js';
 import { repeat } from 'lit-html/directives/repeat.js';
 import type { PublishResult } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { checkbox, iconButton } from '../controls/controls.ts';
@@ -11,7 +12,7 @@ import { icon } from '../controls/icons.ts';
 import { menuItem, moreMenu } from '../controls/moreMenu.ts';
 import { formatClock, type NumberFormatter } from '../format/format.ts';
 import { renderGroupProgress } from '../progress/groupProgress.ts';
-import { countSent, listSendDetails, listSendProblems } from './describeResult.ts';
+import { countSent, describeUnconfirmed, listSendDetails, listSendProblems } from './describeResult.ts';
 import { clearSends, editAgain } from './publishActions.ts';
 import * as state from './publishState.ts';
 import { reportVisibility } from './reportVisibility.ts';
@@ -63,7 +64,6 @@ interface EntryContext {
 function renderEntry(send: PublishResult, { formTopic, isNewest, numbers }: EntryContext): TemplateResult {
   const name = describeContent(send, numbers);
   const hasNoName = send.copies === 1 && send.key === '';
-  const problemIcon = send.error === null ? icon('warning', 'warn') : icon('error', 'bad');
   return html`<div class="item" role="listitem">
     <div class="send-header">
       <span class="send-title">
@@ -75,10 +75,28 @@ function renderEntry(send: PublishResult, { formTopic, isNewest, numbers }: Entr
       <span class="muted">${formatClock(send.at)}</span>
       ${renderMenu(send, numbers)}
     </div>
-    ${listSendProblems(send, numbers).map((problem) => html`<div class="send-line">${problemIcon}<span>${problem}</span></div>`)}
-    ${renderGroupProgress(send, numbers)}
-    ${isNewest ? html`<div ${reportVisibility()}></div>` : nothing}
+    ${renderOutcome(send, numbers)}
+    ${isNewest ? html`<div ${reportVisibility()} ${ref(scrollToNewest)}></div>` : nothing}
   </div>`;
+}
+
+function scrollToNewest(): void {
+  document.querySelector('.sends')?.scrollTo(0, 0);
+}
+
+/** The reason of a failure comes first, whether the send or a consumer has failed. */
+function renderOutcome(send: PublishResult, numbers: NumberFormatter): TemplateResult {
+  const mark = send.error === null ? icon('warning', 'warn') : icon('error', 'bad');
+  const problems = listSendProblems(send, numbers).map((problem) => renderLine(mark, problem));
+  const groups = renderGroupProgress(send, numbers);
+  if (send.error !== null) return html`${problems}${groups}`;
+  if (send.acks === '0')
+    return html`${renderLine(icon('info', 'muted'), describeUnconfirmed(send, numbers))}${problems}`;
+  return html`${groups}${problems}`;
+}
+
+function renderLine(mark: TemplateResult, text: string): TemplateResult {
+  return html`<div class="send-line">${mark}<span>${text}</span></div>`;
 }
 
 function describeContent(send: PublishResult, numbers: NumberFormatter): string {

@@ -3,6 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { menuItem, moreMenu } from '../controls/moreMenu.ts';
 import { hostCan } from '../state/state.ts';
+import { disableIfReadOnly } from '../texts/disableIfReadOnly.ts';
 import { getSuggestion, isAwaitingSuggestion } from './adviceState.ts';
 import {
   clearForm,
@@ -16,19 +17,21 @@ import {
 import type { FormInput } from './publishForm.ts';
 import { showsPractice } from './publishState.ts';
 
-export function renderPublishMenu({ cluster, isReadOnly, isPracticeTopic }: FormInput): TemplateResult {
+export function renderPublishMenu({ cluster, isPracticeTopic }: FormInput): TemplateResult {
   const practiceLabel = showsPractice.value
     ? l10n.t('Hide practice consumers')
     : l10n.t('Show practice consumers');
   return moreMenu({
     id: 'publish-actions',
     label: l10n.t('Message actions'),
-    content: html`${menuItem({
-      label: l10n.t('Publish a file…'),
-      icon: 'folder-opened',
-      disabled: cluster.status !== 'running' || isReadOnly,
-      onPress: publishFile,
-    })}
+    content: html`${menuItem(
+      disableIfReadOnly({
+        label: l10n.t('Publish a file…'),
+        icon: 'folder-opened',
+        disabled: cluster.status !== 'running',
+        onPress: publishFile,
+      }),
+    )}
       ${hostCan('readClipboard') ? menuItem({ label: l10n.t('Fill form from copied .kafka block'), icon: 'copy', onPress: pasteKafka }) : nothing}
       ${menuItem({ label: l10n.t('Keep as test message'), icon: 'pin', onPress: keepDraft })}
       ${renderTestMessageItems()}
@@ -48,5 +51,7 @@ function renderTestMessageItems(): TemplateResult | typeof nothing {
 
 function togglePractice(): void {
   showsPractice.value = !showsPractice.value;
-  if (showsPractice.value) document.querySelector<HTMLElement>('.side')?.focus();
+  if (!showsPractice.value) return;
+  document.querySelector<HTMLElement>('.side')?.focus();
+  document.querySelector('.side .practice')?.scrollIntoView({ block: 'nearest' });
 }

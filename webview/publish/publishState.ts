@@ -80,7 +80,7 @@ const formSendId = targetLifetime.variable<string | undefined>(undefined);
 computed(() => sending.value?.id).subscribe((id) => {
   formSendId.value = id;
 });
-/** The result shown below the form. Publishing a file clears it. */
+/** The result of the form's last send. Publishing a file clears it. */
 export const result = topicLifetime.signal<PublishResult | null>(null);
 /** The problems that prevented publishing. */
 export const problems = editLifetime.signal<readonly DraftProblem[]>([]);
@@ -88,7 +88,7 @@ export const problems = editLifetime.signal<readonly DraftProblem[]>([]);
 export const schedule = clusterLifetime.signal<ScheduleStatus | null>(null);
 /** Ends when a publish or a schedule starts or finishes. */
 const statusLifetime = createActionLifetime(topicLifetime, () => sending.value?.id ?? schedule.value?.id);
-/** The result of Keep as test message. It is shown in place of the last publish, until the next edit. */
+/** The result of Keep as test message. It is shown next to the Publish button until the next edit. */
 export const keepConfirmation = statusLifetime.signal<string | undefined>(undefined);
 /** If true, the history shows only the form's topic. */
 export const onlyThisTopic = pageLifetime.signal(false);

@@ -10,8 +10,8 @@ export function revealHistory(): void {
     if (cluster.value.status === 'loading') return;
     requestAnimationFrame(() => {
       stop();
-      document.querySelector<HTMLElement>('.recent')?.focus();
-      document.querySelector('.sends .item')?.scrollIntoView();
+      document.querySelector<HTMLElement>('.recent')?.focus({ preventScroll: true });
+      document.querySelector('.sends .item')?.scrollIntoView({ block: 'nearest' });
     });
   });
 }

@@ -27,7 +27,6 @@ export const publishTab: View = {
       draftInfo: state.draftInfo.value,
       keptNames: state.keptNames.value,
       sending: state.sending.value,
-      result: state.result.value,
       problems: state.problems.value,
       schedule: state.schedule.value,
       isReadOnly: frame.isReadOnly.value,

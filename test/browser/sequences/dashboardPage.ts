@@ -1,6 +1,6 @@
 /** The page object of the sequences. No other file of this folder uses a selector or a label. */
 import type { Locator, Page } from 'playwright-core';
-import { button, messageRows, openView, selectOption, topicBox } from '../controls.ts';
+import { button, messageRows, openView, selectOption, topicBox, waitForPublish } from '../controls.ts';
 import { fillValue } from '../valueEditor.ts';
 import type { Message, ViewName } from './model.ts';
 
@@ -103,7 +103,7 @@ export class DashboardPage {
   /** Presses Publish, and returns the form as it was at that moment. */
   async publish(): Promise<ShownForm> {
     const shown = await this.#page.waitForFunction(inspectForm, true);
-    await this.#form.locator('.result').getByText('Published').waitFor();
+    await waitForPublish(this.#page);
     return (await shown.jsonValue()) as ShownForm;
   }
 
@@ -123,10 +123,6 @@ export class DashboardPage {
 
   get #focusedValue(): Locator {
     return this.#page.locator('#value:focus-within');
-  }
-
-  get #form(): Locator {
-    return this.#page.getByRole('form', { name: 'Publish message' });
   }
 
   #field(name: string): Locator {

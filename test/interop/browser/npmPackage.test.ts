@@ -6,7 +6,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Kafka, logLevel } from 'kafkajs';
 import type { Page } from 'playwright-core';
-import { button, killBroker, messageRows, openView, selectTopic, viewNames } from '../../browser/controls.ts';
+import {
+  button,
+  killBroker,
+  messageRows,
+  openView,
+  selectTopic,
+  viewNames,
+  waitForPublish,
+} from '../../browser/controls.ts';
 import { TestBed } from '../../browser/testBed.ts';
 import { fillValue } from '../../browser/valueEditor.ts';
 import { cleanUp, eventually, unique } from '../../conformance/support.ts';
@@ -137,7 +145,7 @@ describe('the dashboard of the npm package', function () {
     await openView(page, 'Publish');
     await fillValue(page, 'from the browser');
     await page.getByRole('button', { name: /^Publish to / }).click();
-    await page.getByRole('tabpanel').getByText('Published to partition').waitFor();
+    await waitForPublish(page);
     assert.equal(await getEndOffset(), 2);
   });
 });

@@ -3,7 +3,6 @@ import { NumberFormatter } from '../../../../webview/format/format.ts';
 import { progress } from '../../../../webview/progress/progressState.ts';
 import {
   describePublishResult,
-  getResultStyle,
   listSendDetails,
   listSendProblems,
 } from '../../../../webview/publish/describeResult.ts';
@@ -161,20 +160,11 @@ describe('publish result descriptions', () => {
       describePublishResult(retried, numbers),
       'Published to partition 0, offset 20288, in 4 ms, retries: 2 (NOT_LEADER_OR_FOLLOWER)',
     );
-    assert.deepEqual(
-      [getResultStyle(single).className, getResultStyle(retried).className, getResultStyle(failed).className],
-      ['muted', 'warn', 'bad'],
-    );
-  });
-
-  it('shows a warning icon for a message that differs from the recent ones', () => {
-    assert.equal(getResultStyle({ ...single, warnings: ['The message has no key.'] }).iconName, 'warning');
   });
 
   it('does not claim delivery with acks=0', () => {
     const line = 'Messages sent: 10. With acks=0, delivery is not confirmed.';
     assert.equal(describePublishResult({ ...many, acks: '0' }, numbers), line);
-    assert.equal(getResultStyle({ ...many, acks: '0' }).className, 'muted');
     assert.deepEqual(listSendDetails({ ...single, acks: '0' }, numbers), [
       '4 ms',
       'partition 0: offset unknown',
@@ -206,12 +196,12 @@ describe('the result of a send that a group has not clearly processed', () => {
   it('is neutral if the group has not read it, and a warning if it was interrupted', () => {
     const send = sends.find(({ error, copies }) => error === null && copies === 1);
     assert.ok(send);
-    const classNames = (['waiting', 'missed', 'stopped', 'interrupted'] as const).map((state) => {
+    const startsWithProblem = (['waiting', 'missed', 'stopped', 'interrupted'] as const).map((state) => {
       const groups = [{ groupId: 'stock', kind: 'consumer', state, elapsedMs: 1, note: '' }] as const;
       progress.value = { sends: [{ id: send.id, groups, omittedGroups: 0, isFollowed: true }], skips: [] };
-      return getResultStyle(send).className;
+      return describePublishResult(send, new NumberFormatter('en')).startsWith('Published. stock');
     });
-    assert.deepEqual(classNames, ['muted', 'muted', 'muted', 'warn']);
+    assert.deepEqual(startsWithProblem, [false, false, false, true]);
   });
 
   it('warns about a dead letter that belongs to no group', () => {
@@ -223,6 +213,5 @@ describe('the result of a send that a group has not clearly processed', () => {
     const followed = { id: send.id, groups, omittedGroups: 0, isFollowed: true, deadLetterNote: 'note' };
     progress.value = { sends: [followed], skips: [] };
     assert.match(describePublishResult(send, new NumberFormatter('en')), /^Published\. note$/);
-    assert.equal(getResultStyle(send).className, 'warn');
   });
 });
