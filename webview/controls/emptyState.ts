@@ -1,15 +1,12 @@
 /** Renders an empty view with a message, an optional explanation, and at most one button. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { button } from './controls.ts';
-import type { IconName } from './icons.ts';
+import { type ButtonOptions, button } from './controls.ts';
 
 export interface EmptyStateOptions {
   readonly message: string;
   readonly detail?: string;
-  readonly action?:
-    | { readonly label: string; readonly icon: IconName; readonly key?: string; readonly onPress: () => void }
-    | undefined;
+  readonly action?: ButtonOptions | undefined;
 }
 
 export function renderEmptyState(options: EmptyStateOptions): TemplateResult {

@@ -1,4 +1,4 @@
-/** Renders the Flow view's toolbar: the headline, the marked path, the buttons and the filter. */
+/** RenddisableIfReadOnly(e)rs the Flow view's toolbar: the headline, the marked path, the buttons and the filter. */
 
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
@@ -9,7 +9,7 @@ import { type MenuItemOptions, menuItem, moreMenu } from '../controls/moreMenu.t
 import { isNarrowWindow } from '../rendering/windowSize.ts';
 import { getStartAction } from '../state/actions.ts';
 import * as frame from '../state/state.ts';
-import { describeReadOnly } from '../texts/describeReadOnly.ts';
+import { disableIfReadOnly } from '../texts/disableIfReadOnly.ts';
 import { explainInferredEdge } from './describeUncertainty.ts';
 import {
   clearPath,
@@ -50,7 +50,7 @@ export function getMissingTopicsAction(): MenuItemOptions | undefined {
   if (missing.length === 0) return undefined;
   return {
     label: l10n.t('Create missing topics ({0})', frame.numbers.value.count(missing.length)),
-    tooltip: explainReadOnly() ?? missing.slice(0, 20).join('\n'),
+    tooltip: missing.slice(0, 20).join('\n'),
     disabled: !state.flow.value?.canCreateTopics,
     onPress: () => createTopics(missing),
   };
@@ -70,20 +70,17 @@ function renderMenu(): TemplateResult {
   const details = state.headline.value?.details ?? [];
   const filter = menuItem({ icon: 'filter', label: l10n.t('Filter (/)'), onPress: focusFilter });
   const label = l10n.t('Create Topic…');
-  const createTopic = menuItem({
-    icon: 'add',
-    label,
-    tooltip: explainReadOnly() ?? label,
-    disabled: frame.cluster.value.status !== 'running' || frame.isReadOnly.value,
-    onPress: promptForTopic,
-  });
+  const createTopic = menuItem(
+    disableIfReadOnly({
+      icon: 'add',
+      label,
+      disabled: frame.cluster.value.status !== 'running',
+      onPress: promptForTopic,
+    }),
+  );
   const content = html`${isNarrowWindow.value ? filter : nothing}${createTopic}
     ${details.length > 0 ? html`<hr />` : nothing}${details.map((detail) => html`<p class="muted">${detail}</p>`)}`;
   return moreMenu({ id: 'flow-more', label: l10n.t('More actions'), content });
-}
-
-function explainReadOnly(): string | undefined {
-  return frame.isReadOnly.value ? describeReadOnly(l10n.t('The cluster is read-only.')) : undefined;
 }
 
 function renderFocus({ focus }: state.FlowSnapshot): TemplateResult | typeof nothing {

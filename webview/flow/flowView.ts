@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
 import type { FlowGraph } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { radioGroup } from '../controls/controls.ts';
-import { renderEmptyState } from '../controls/emptyState.ts';
+import { renderEmptyState, renderLoading } from '../controls/emptyState.ts';
 import { island } from '../rendering/island.ts';
 import { isNarrowWindow } from '../rendering/windowSize.ts';
 import { getStartAction } from '../state/actions.ts';
@@ -57,7 +57,7 @@ function onControlKey(event: KeyboardEvent): void {
 
 function renderEmpty(snapshot: state.FlowSnapshot | undefined): TemplateResult {
   const isStopped = frame.cluster.value.status === 'stopped';
-  if (snapshot === undefined) return renderEmptyState({ message: l10n.t('Loading the cluster…') });
+  if (snapshot === undefined) return renderLoading();
   if (snapshot.code === 'reading') {
     const message = l10n.t('Looking for services and topics in the code…');
     if (!isStopped) return renderEmptyState({ message });

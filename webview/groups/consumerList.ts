@@ -10,6 +10,7 @@ import { icon } from '../controls/icons.ts';
 import { groupPracticeFailures } from '../practice/failures.ts';
 import { killPractice } from '../practice/practiceActions.ts';
 import { type PracticeInput, renderRateDropdown } from '../practice/practiceBar.ts';
+import { disableIfReadOnly } from '../texts/disableIfReadOnly.ts';
 import { isIdle, splitConsumers } from './links.ts';
 import { renderPartitionMarker } from './partitionStyles.ts';
 
@@ -67,13 +68,15 @@ function renderNoConsumers({
           'Committed offsets are kept for {0} (offsets.retention.minutes).',
           numbers.span(retentionMinutes),
         );
-  const addButton = button({
-    label: l10n.t('Add practice consumer'),
-    icon: 'add',
-    appearance: 'primary',
-    disabled: !canAddConsumers,
-    onPress: () => setCount(1),
-  });
+  const addButton = button(
+    disableIfReadOnly({
+      label: l10n.t('Add practice consumer'),
+      icon: 'add',
+      appearance: 'primary',
+      disabled: !canAddConsumers,
+      onPress: () => setCount(1),
+    }),
+  );
   return html`<div class="nobody">
     <p class="muted">${state === 'Dead' ? l10n.t('The group appears when its first consumer joins.') : text}</p>
     ${offersPractice ? addButton : nothing}

@@ -6,6 +6,7 @@ import { type ButtonOptions, button } from '../controls/controls.ts';
 import { icon } from '../controls/icons.ts';
 import { menuItem, moreMenu } from '../controls/moreMenu.ts';
 import { post } from '../page/host.ts';
+import { disableIfReadOnly } from '../texts/disableIfReadOnly.ts';
 
 type Action = FindingRow['actions'][number];
 
@@ -34,10 +35,14 @@ function renderActions({ id, actions }: FindingRow, index: number): TemplateResu
     goToCode: l10n.t('Go to code'),
     disableRule: l10n.t('Turn off rule for this project'),
   };
-  const toControl = (action: Action): ButtonOptions => ({
-    label: labels[action],
-    onPress: () => post({ type: 'findingAction', action, finding: id }),
-  });
+  const toControl = (action: Action): ButtonOptions => {
+    const control = {
+      label: labels[action],
+      onPress: () => post({ type: 'findingAction', action, finding: id }),
+    };
+    const isWrite = action === 'skipMessage' || action === 'resetOffsets' || action === 'createTopics';
+    return isWrite ? disableIfReadOnly(control) : control;
+  };
   const isRare = (action: Action): boolean =>
     action === 'disableRule' || (action === 'resetOffsets' && actions.includes('skipMessage'));
   const buttons = actions.filter((action) => !isRare(action)).map((action) => button(toControl(action)));

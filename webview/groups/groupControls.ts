@@ -7,6 +7,7 @@ import { menuItem, moreMenu } from '../controls/moreMenu.ts';
 import { isUnsupportedGroupType } from '../practice/practiceBar.ts';
 import { isNarrowWindow, isShortWindow } from '../rendering/windowSize.ts';
 import { hostCan } from '../state/state.ts';
+import { disableIfReadOnly } from '../texts/disableIfReadOnly.ts';
 import { runGroupAction, setSpan, setUnit, spans, togglePause, togglePracticeBar } from './groupsActions.ts';
 import { type ChartSpan, type LagUnit, showsRates } from './groupsState.ts';
 import { isPracticeGroup } from './practiceVisibility.ts';
@@ -79,13 +80,15 @@ function renderActions(snapshot: GroupTopicSnapshot, practice: PracticeStatus): 
     icon: 'file-code',
     onPress: () => runGroupAction('goToCode'),
   });
-  const removeItem = menuItem({
-    label: l10n.t('Remove member…'),
-    icon: 'circle-slash',
-    onPress: () => runGroupAction('removeMember'),
-  });
-  return html`${menuItem({ label: l10n.t('Reset offsets…'), icon: 'debug-step-back', onPress: () => runGroupAction('resetOffsets') })}
+  const removeItem = menuItem(
+    disableIfReadOnly({
+      label: l10n.t('Remove member…'),
+      icon: 'circle-slash',
+      onPress: () => runGroupAction('removeMember'),
+    }),
+  );
+  return html`${menuItem(disableIfReadOnly({ label: l10n.t('Reset offsets…'), icon: 'debug-step-back', onPress: () => runGroupAction('resetOffsets') }))}
     ${hostCan('editorCommands') ? codeItem : nothing}
     ${offersPractice ? practiceItem : nothing}${canRemove ? removeItem : nothing}
-    ${menuItem({ label: l10n.t('Delete group…'), icon: 'trash', onPress: () => runGroupAction('delete') })}`;
+    ${menuItem(disableIfReadOnly({ label: l10n.t('Delete group…'), icon: 'trash', onPress: () => runGroupAction('delete') }))}`;
 }

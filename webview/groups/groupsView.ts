@@ -12,7 +12,7 @@ import type {
   WatchTarget,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { Combobox } from '../controls/combobox.ts';
-import { renderEmptyState } from '../controls/emptyState.ts';
+import { renderEmptyState, renderLoading } from '../controls/emptyState.ts';
 import type { NumberFormatter } from '../format/format.ts';
 import { getPracticeCount, practiceGroup, setPracticeConsumers } from '../practice/practiceActions.ts';
 import {
@@ -28,6 +28,7 @@ import { inlineStyle } from '../rendering/inlineStyle.ts';
 import { isShortWindow } from '../rendering/windowSize.ts';
 import { openView } from '../state/actions.ts';
 import { describeEmptyList } from '../texts/describeEmptyList.ts';
+import { disableIfReadOnly } from '../texts/disableIfReadOnly.ts';
 import { renderConsumerList } from './consumerList.ts';
 import { renderFindings } from './findingList.ts';
 import { renderGroupControls } from './groupControls.ts';
@@ -109,7 +110,7 @@ function renderMissingGroup(input: GroupsInput): TemplateResult | typeof nothing
   }
   if (watch.group !== '') {
     return group === undefined
-      ? nothing
+      ? renderLoading()
       : renderEmptyState({
           message: l10n.t('This group does not read any topic yet.'),
           detail: l10n.t('Select a topic above to see the offsets and lag of this group.'),
@@ -137,11 +138,11 @@ function renderMissingGroup(input: GroupsInput): TemplateResult | typeof nothing
   });
   return renderEmptyState({
     ...text,
-    action: {
+    action: disableIfReadOnly({
       label: l10n.t('Add practice consumer'),
       icon: 'add',
       onPress: () => setPracticeConsumers({ group: practiceGroup, topic: input.firstTopic }, 1),
-    },
+    }),
   });
 }
 

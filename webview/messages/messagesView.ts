@@ -13,7 +13,7 @@ import type {
   TimeRange,
   TraceState,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { renderEmptyState } from '../controls/emptyState.ts';
+import { renderEmptyState, renderLoading } from '../controls/emptyState.ts';
 import type { NumberFormatter } from '../format/format.ts';
 import { island } from '../rendering/island.ts';
 import { openView } from '../state/actions.ts';
@@ -116,7 +116,7 @@ function renderList(input: MessagesInput, loading: boolean): TemplateResult | ty
     });
   }
   if (records === null || records.phase === 'idle' || (total === 0 && loading)) {
-    return html`<div></div>`;
+    return renderLoading();
   }
   if (total > 0) {
     return html`${island(renderTable)}`;

@@ -15,6 +15,7 @@ import type {
 import { dropdown, radioGroup } from '../controls/controls.ts';
 import { icon } from '../controls/icons.ts';
 import type { NumberFormatter } from '../format/format.ts';
+import { isReadOnly } from '../state/state.ts';
 import { describeConsumerCount } from './describeConsumerCount.ts';
 import { groupPracticeFailures } from './failures.ts';
 import { choosePracticeProtocol, setPracticeRate } from './practiceActions.ts';
@@ -90,7 +91,7 @@ function renderControls(input: PracticeBarInput, otherMembers: number): Template
   return html`${radioGroup({
     label: l10n.t('Number of practice consumers'),
     value: String(input.count),
-    disabled: !input.canAddConsumers,
+    disabled: !input.canAddConsumers || isReadOnly.value,
     options: counts.map((count) => ({
       value: count,
       label: count,
@@ -114,6 +115,8 @@ function renderHint(input: PracticeBarInput, otherMembers: number): TemplateResu
     const text = `${failure.names.join(', ')} ${failure.error}`;
     return html`<span class="fact bad grow" title=${text}>${icon('error')}<span class="cut">${text}</span></span>`;
   }
+  if (isReadOnly.value)
+    return html`<span class="muted cut grow">${l10n.t('The cluster is read-only.')}</span>`;
   const text =
     snapshot !== undefined && isUnsupportedGroupType(snapshot)
       ? l10n.t('Practice consumers cannot join this kind of group.')

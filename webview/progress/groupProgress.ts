@@ -64,14 +64,17 @@ export function renderGroupProgress(
   </div>`;
 }
 
+/** A dead letter has the reason of a failure, so it precedes the other warnings. */
+function rankGroup(group: MessageProgress): number {
+  if (getSeverity(group) !== 'warning') return 2;
+  return group.state === 'forwarded' ? 0 : 1;
+}
+
 /** Warnings come first, and plain commits share the last line. */
 function listRows({ id, groups }: SendProgress): readonly Row[] {
-  const isWarning = (group: MessageProgress): boolean => getSeverity(group) === 'warning';
   const isPlain = ({ groupId, state, kind, note }: MessageProgress): boolean =>
     state === 'committed' && kind !== 'share' && note === '' && findSkip(id, groupId) === undefined;
-  const sorted = groups.toSorted(
-    (a, b) => Number(isWarning(b)) - Number(isWarning(a)) || a.groupId.localeCompare(b.groupId),
-  );
+  const sorted = groups.toSorted((a, b) => rankGroup(a) - rankGroup(b) || a.groupId.localeCompare(b.groupId));
   const rows = sorted.filter((group) => !isPlain(group)).map((group): Row => [group]);
   const [first, ...others] = sorted.filter(isPlain);
   return first === undefined ? rows : [...rows, [first, ...others]];

@@ -5,6 +5,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { ref } from 'lit-html/directives/ref.js';
 import { repeat } from 'lit-html/directives/repeat.js';
 import { iconButton } from '../../controls/controls.ts';
+import { renderLoading } from '../../controls/emptyState.ts';
 import { icon } from '../../controls/icons.ts';
 import { clusterLifetime, pageLifetime } from '../../page/lifetime.ts';
 import { inlineStyle } from '../../rendering/inlineStyle.ts';
@@ -45,7 +46,7 @@ export function flowPicture(graph: PictureGraph): TemplateResult {
 function renderPicture(): TemplateResult {
   const { layout, error } = layouts.state.value;
   if (layout !== undefined) return renderLayout(layout);
-  return html`${renderNotice(error)}<div class="flow-picture" aria-busy=${error === undefined}></div>`;
+  return html`${renderNotice(error)}<div class="flow-picture" aria-busy=${error === undefined}>${error === undefined ? renderLoading() : nothing}</div>`;
 }
 
 function renderLayout(layout: FlowLayout): TemplateResult {
