@@ -89,6 +89,6 @@ describe('dead letters in the dashboard', () => {
     await messageRows(page).getByText('dead-lettered').first().waitFor();
     await capture(page, 'dead-letter-original');
     await back.click();
-    await failure.getByText('Original message').waitFor();
+    await failure.getByText('Original:').waitFor();
   });
 });

@@ -90,12 +90,13 @@ describe('the Messages view', function () {
     await client.createTopic({ name: 'cities', partitions: 1, replicationFactor: 3 });
     await client.produce([{ topic: 'cities', value: Buffer.from('Seoul') }]);
     await selectTopic(page, 'cities');
-    await messageRows(page).filter({ hasText: 'Seoul' }).click();
-    await page.getByText('Paused, 0 new').waitFor();
-    await client.produce([{ topic: 'cities', value: Buffer.from('Oslo') }]);
+    await messageRows(page).filter({ hasText: 'Seoul' }).waitFor();
     await page.getByRole('button', { name: /^Expression/ }).click();
     await filter.fill('Oslo');
     await button(page, 'Search as text').click();
+    await button(page, 'Pause').click();
+    await page.getByText('Paused, 0 new').waitFor();
+    await client.produce([{ topic: 'cities', value: Buffer.from('Oslo') }]);
     await button(page, 'Show new messages').click();
     await messageRows(page).filter({ hasText: 'Oslo' }).waitFor();
     await filter.fill('');
@@ -111,7 +112,7 @@ describe('the Messages view', function () {
     await button(page.locator('#key-schema-line'), 'Decode as…').click();
     await pickItem(page, /^double/);
     await page.locator('.detail .key').getByText('6.097e-321').waitFor();
-    await button(page, 'Send back to pages').click();
+    await button(page, 'Send back').click();
     await button(dialog(page), 'Send Back').click();
     await page.locator('.status-line', { hasText: 'Messages sent back: 1 to pages.' }).waitFor();
     await capture(page, 'messages-sent-back');
@@ -174,7 +175,7 @@ describe('the Messages view', function () {
     await page.locator('#records:focus').waitFor();
     await selectTopic(page, 'pages-dlt');
     await messageRows(page).filter({ hasText: 'failed page' }).click({ button: 'right' });
-    await menuItem('Send back to pages').waitFor();
+    await menuItem('Send back').waitFor();
     await menuItem('Compare with selected').click();
     await dialog(page)
       .getByRole('row', { name: /^value.*potId.*failed page/ })

@@ -119,6 +119,8 @@ describe('the layout of the Messages view', function () {
       await page.setViewportSize({ width, height: 420 });
       await assertInView(button(page, 'Go to latest'));
       await assertInView(button(page, 'Show them'));
+      const warning = page.locator('.filter-warning').last();
+      assert.equal(await warning.evaluate((text) => text.scrollWidth - text.clientWidth), 0);
       await assertReadable(page);
     }
     await capture(page, 'layout-messages-warning');
@@ -143,17 +145,14 @@ describe('the layout of the Messages view', function () {
       const headers = [{ key: 'kafka_dlt-original-topic', value: Buffer.from(topic) }];
       await client.produce([{ topic: 'orders-dlt', value: Buffer.from(topic), headers }]);
       await messageRows(page).filter({ hasText: topic }).click();
-      await assertInView(button(page, `Send back to ${topic}`));
-      await capture(page, `layout-messages-${topic}`);
-      const label = page.locator('.send-back [part="content"]');
-      assert.equal(await label.evaluate((text) => text.scrollWidth - text.clientWidth), 0);
-      assert.ok((await label.evaluate((text) => text.clientHeight)) < 24, 'The label fits in one line.');
+      await assertInView(page.getByText(`Original topic: ${topic}`));
+      await assertInView(button(page, 'Send back'));
       await button(page, 'Go to latest').click();
     }
     await selectTopic(page, 'notes');
   });
 
-  it('shows the reason of a dead letter below its value, and opens the rest by keyboard', async () => {
+  it('shows the reason of a dead letter above its value, and opens the rest by keyboard', async () => {
     const { page, client } = cluster;
     const headers = Object.entries({
       'original-topic': 'orders',
@@ -168,7 +167,7 @@ describe('the layout of the Messages view', function () {
     await messageRows(page).filter({ hasText: 'failed-3' }).click();
     await assertInView(page.locator('.message-failure strong'));
     await assertInView(page.locator('.ln-row'), 4);
-    await assertInView(button(page, 'Send back to orders'));
+    await assertInView(button(page, 'Send back'));
     await capture(page, 'layout-messages-failure');
     await page.getByText('Stack trace', { exact: true }).press('Enter');
     await page.locator('.message-failure pre').waitFor();
@@ -221,6 +220,7 @@ describe('the layout of the Messages view', function () {
     await page.locator('.ln-row', { hasText: 'orderId' }).hover();
     await button(page, 'Filter by "orderId"').click();
     await page.getByText(/^1 of 32 messages shown/).waitFor();
+    await messageRows(page).first().click();
     await page.locator('#records').press('f');
     await pickItem(page, 'value.currency');
     await page.getByText('30 of 32 messages shown').waitFor();

@@ -100,10 +100,11 @@ describe('the outcome of a send in the workbench', function () {
     await runContextMenuItem(page, `${deadLetterTopic} ·`, 'View Messages');
     await dashboardFrame(page).getByRole('row', { name: 'l-9' }).first().click();
     await dashboardFrame(page)
-      .getByRole('button', { name: /^Send back( to|$)/ })
+      .getByRole('button', { name: /^Send back$/ })
       .click();
     await page.getByRole('button', { name: 'Send Back', exact: true }).click();
     await waitForFailure(4);
+    await dashboardFrame(page).getByRole('row', { name: 'sent back' }).click();
     await button('Edit and resend').click();
     await dashboardFrame(page).locator('#value:focus').waitFor();
     await button('Publish').click();

@@ -60,6 +60,8 @@ export class CodeView {
   readonly #visibleCount: Signal<number> = signal(40);
   readonly #element: Ref<HTMLElement> = createRef();
   #resizeObserver: ResizeObserver | undefined;
+  #revealedIndex: number | undefined;
+  #heightPx = 0;
 
   template({ label, count, line }: CodeInput): TemplateResult {
     const first = Math.max(0, Math.min(this.#firstVisibleIndex.value, count - 1) - overscanLines);
@@ -85,10 +87,39 @@ export class CodeView {
 
   /** Scrolls to the top. Called when another value is shown. */
   scrollToTop(): void {
+    this.#revealedIndex = undefined;
     this.#firstVisibleIndex.value = 0;
     if (this.#element.value !== undefined) {
       this.#element.value.scrollTop = 0;
     }
+  }
+
+  /** Centres a line after the current render, unless it is visible. */
+  reveal(index: number): void {
+    this.#revealedIndex = index;
+    requestAnimationFrame(() => this.#scrollToRevealed());
+  }
+
+  #scrollToRevealed(): void {
+    const element = this.#element.value;
+    if (element === undefined || this.#revealedIndex === undefined) return;
+    if (this.#showsRevealed(element.scrollTop, element.clientHeight)) return;
+    const linesAbove = Math.floor((element.clientHeight / lineHeight - 1) / 2);
+    element.scrollTop = (this.#revealedIndex - linesAbove) * lineHeight;
+    this.#measure();
+  }
+
+  #showsRevealed(topPx: number, heightPx: number): boolean {
+    if (this.#revealedIndex === undefined) return false;
+    const distancePx = this.#revealedIndex * lineHeight - topPx;
+    return distancePx > -1 && distancePx + lineHeight <= heightPx;
+  }
+
+  /** A section that opens can take the space of the revealed line. */
+  #onResize({ scrollTop, clientHeight }: Element): void {
+    if (this.#showsRevealed(scrollTop, this.#heightPx)) this.#scrollToRevealed();
+    this.#heightPx = clientHeight;
+    this.#measure();
   }
 
   #observe(element: Element | undefined): void {
@@ -96,7 +127,7 @@ export class CodeView {
       this.#resizeObserver?.disconnect();
       this.#resizeObserver = undefined;
     } else if (this.#resizeObserver === undefined) {
-      this.#resizeObserver = new ResizeObserver(() => this.#measure());
+      this.#resizeObserver = new ResizeObserver(() => this.#onResize(element));
       this.#resizeObserver.observe(element);
     }
   }

@@ -7,7 +7,7 @@ import { icon } from '../controls/icons.ts';
 import { pageLifetime } from '../page/lifetime.ts';
 import { numbers } from '../state/state.ts';
 import { renderDeliveries, renderDeliverySummary } from './deliveries.ts';
-import { deliveries } from './messagesState.ts';
+import { currentMatch, deliveries, matchStep } from './messagesState.ts';
 import { renderRecordFacts, renderRecordHeaders } from './recordFacts.ts';
 import { describeDecodingWarning } from './schemaLine.ts';
 
@@ -23,6 +23,8 @@ interface Section {
 
 /** The sections that the user has opened or closed. The choices also apply to the next message. */
 const choices = pageLifetime.signal<Partial<Readonly<Record<SectionName, boolean>>>>({});
+/** The step to a match after which the user last opened or closed a section. */
+const overriddenStep = pageLifetime.signal<object | null>(null);
 const largeWindow = matchMedia('(width > 800px) and (height >= 600px)');
 const isLarge = pageLifetime.signal(largeWindow.matches);
 largeWindow.addEventListener('change', ({ matches }) => {
@@ -66,7 +68,17 @@ function renderKeyWarning({ key }: RecordDetail): TemplateResult | undefined {
   return html`${icon('warning', 'warn')}<span title=${warning}>${l10n.t('Key')}</span>`;
 }
 
+/** Returns the section that is open because it contains the current match. */
+function findMatchSection(): SectionName | undefined {
+  const part = currentMatch.value?.part;
+  if (part === undefined || part === 'value' || overriddenStep.value === matchStep.value) return undefined;
+  return part === 'key' ? 'metadata' : 'headers';
+}
+
 function isOpen(name: SectionName): boolean {
+  const matchSection = findMatchSection();
+  if (matchSection === name) return true;
+  if (matchSection !== undefined && !isLarge.value) return false;
   const choice = choices.value[name];
   if (choice !== undefined) return choice;
   if (name !== 'deliveries') return isLarge.value;
@@ -77,6 +89,7 @@ function isOpen(name: SectionName): boolean {
 /** A small window has room for only one open section. */
 function toggle(name: SectionName): void {
   const opens = !isOpen(name);
+  overriddenStep.value = matchStep.value;
   if (isLarge.value) choices.value = { ...choices.value, [name]: opens };
   else if (opens) choices.value = { deliveries: false, [name]: true };
   else choices.value = { [name]: false };

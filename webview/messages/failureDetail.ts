@@ -15,17 +15,19 @@ import { openMessage } from './openMessage.ts';
 
 type Part = TemplateResult | typeof nothing;
 
-export function renderFailure({ failure }: RecordDetail, links: DeadLetterLinks = {}): Part {
+export function renderFailure({ failure, originalTopic }: RecordDetail, links: DeadLetterLinks = {}): Part {
   const { deadLetters = [], original } = links;
   const ambiguity = renderAmbiguity(links);
-  if (failure === undefined && original === undefined && deadLetters.length === 0) return ambiguity;
+  if ((failure ?? original ?? originalTopic) === null && deadLetters.length === 0) return ambiguity;
   const copies = deadLetters.map((link, index) => {
     const isNewReason = link.reason !== deadLetters[index - 1]?.reason;
     return html`${isNewReason ? renderReason(link.reason) : nothing}
       <div>${describeDeadLetterLink(link, l10n)}: ${renderLink(link)}${describeInference(link, l10n)}${renderGroup(link.group)}</div>`;
   });
   return html`<div class="message-failure">
-    ${renderReason(failure?.reason)}${renderOriginal(failure, original)}${ambiguity}${renderStackTrace(failure?.stackTrace)}${copies}
+    ${renderCause(failure)}
+    <div class="failure-origin">${renderOriginal(failure, original)}${renderTarget(originalTopic, failure?.original ?? original)}${renderStackTrace(failure?.stackTrace)}</div>
+    ${ambiguity}${copies}
   </div>`;
 }
 
@@ -34,6 +36,18 @@ function renderAmbiguity({ possibleOriginalCount, possibleDeadLetter }: DeadLett
     return html`<p class="muted">${l10n.t('The original is not known, because {0} messages match.', possibleOriginalCount)}</p>`;
   if (possibleDeadLetter === undefined) return nothing;
   return html`<p class="muted">${l10n.t('Dead letter of this or another message')}: ${renderLink(possibleDeadLetter)}</p>`;
+}
+
+function renderCause(failure: RecordDetail['failure']): Part {
+  if (failure?.group === undefined) return renderReason(failure?.reason);
+  if (failure.reason === undefined) return renderGroup(failure.group);
+  return html`<div>${icon('warning', 'warn')} <strong>${failure.group}</strong> ${l10n.t('failed: {0}', failure.reason)}</div>`;
+}
+
+/** Names the topic of Send Back, unless the link to the original already does. */
+function renderTarget(topic: string | null, original: RecordPosition | undefined): Part {
+  if (topic === null || topic === original?.topic) return nothing;
+  return html`<div>${l10n.t('Original topic: {0}', topic)}</div>`;
 }
 
 function renderReason(reason: string | undefined): Part {
@@ -47,8 +61,8 @@ function renderOriginal(failure: RecordDetail['failure'], link: DeadLetterLinks[
   if (original === undefined) return nothing;
   const target = link?.isDeleted
     ? l10n.t('{0} (not in this cluster)', formatPosition(original))
-    : renderLink(original);
-  return html`<div>${l10n.t('Original message')}: ${target}${describeInference(link ?? {}, l10n)}${renderGroup(failure?.group)}</div>`;
+    : renderLink(original, original.topic);
+  return html`<div>${l10n.t('Original')}: ${target}${describeInference(link ?? {}, l10n)}</div>`;
 }
 
 function renderGroup(group: string | undefined): Part {
@@ -60,9 +74,9 @@ function renderStackTrace(trace: string | undefined): Part {
   return html`<details class="expandable"><summary>${l10n.t('Stack trace')}</summary><pre class="mono" tabindex="0">${trace}</pre></details>`;
 }
 
-function renderLink(position: RecordPosition): TemplateResult {
+function renderLink(position: RecordPosition, text = formatPosition(position)): TemplateResult {
   const open = (): void => openMessage(position.topic, position);
-  return html`<button type="button" class="link" @click=${open}>${formatPosition(position)}</button>`;
+  return html`<button type="button" class="link" aria-label=${formatPosition(position)} title=${formatPosition(position)} @click=${open}>${text}</button>`;
 }
 
 function formatPosition({ topic, partition, offset }: RecordPosition): string {

@@ -4,6 +4,7 @@ import { isTopicList } from '../../src/base/topicList.ts';
 import type {
   DashboardUpdate,
   DeliveriesState,
+  DetailMatches,
   Histogram,
   MessageFilter,
   MessagesActionResult,
@@ -76,6 +77,11 @@ const emptyCells = { topic: '', partition: 0, offset: 0, key: 0, type: 0, value:
 /** The longest cells among the topic's rows so far. They only grow, so that the columns stay still. */
 export const longestCells = clusterLifetime.signal(emptyCells);
 export const detail = clusterLifetime.signal<RecordDetail | null>(null);
+const detailLifetime = createActionLifetime(clusterLifetime, () => detail.value);
+export const matches = detailLifetime.signal<DetailMatches | null>(null);
+/** A new object for each step, so that a step to the only match also scrolls to it. */
+export const matchStep = detailLifetime.signal({ index: 0 });
+export const currentMatch = computed(() => matches.value?.items[matchStep.value.index]);
 export const deliveries = clusterLifetime.signal<DeliveriesState>({
   selected: null,
   rows: [],
@@ -205,6 +211,10 @@ export function receive(message: DashboardUpdate): void {
       break;
     case 'recordDetail':
       detail.value = message.detail;
+      break;
+    case 'recordMatches':
+      matches.value = message.matches;
+      matchStep.value = { index: 0 };
       break;
     case 'deliveries':
       deliveries.value = message.deliveries;

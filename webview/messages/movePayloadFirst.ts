@@ -13,6 +13,18 @@ export function movePayloadFirst(json: string): string {
   return `{${json.slice(schemaEnd + 1, -1)},${json.slice(1, schemaEnd)}}`;
 }
 
+/** Returns a function that converts an offset in the result of `movePayloadFirst` to one in its input. */
+export function createOffsetRestorer(json: string, moved: string): (offset: number) => number {
+  const schemaEnd = json === moved ? undefined : findSchemaEnd(json);
+  if (schemaEnd === undefined) return (offset) => offset;
+  const comma = json.length - schemaEnd - 1;
+  return (offset) => {
+    if (offset === 0 || offset === json.length - 1) return offset;
+    if (offset === comma) return schemaEnd;
+    return offset < comma ? offset + schemaEnd : offset - comma;
+  };
+}
+
 function findSchemaEnd(json: string): number | undefined {
   const lexer = new Lexer(json);
   lexer.at = envelopeStart.length;

@@ -7,6 +7,7 @@ import { type MenuItemOptions, menuItem, moreMenu } from '../controls/moreMenu.t
 import { formatSize, type NumberFormatter } from '../format/format.ts';
 import { renderDetailSections } from './detailSections.ts';
 import { renderFailure } from './failureDetail.ts';
+import { openFind, renderFindBar } from './findBar.ts';
 import { chooseFormat, clearSelection, selectRow, showAll } from './messagesActions.ts';
 import { hasTopicList, selectedHistory, selectedStep, trace, type ValueFormat } from './messagesState.ts';
 import { listRecordCommands } from './recordCommands.ts';
@@ -15,9 +16,6 @@ import { scrollToRow } from './recordTable.ts';
 import { renderSchemaLine } from './schemaLine.ts';
 import { selectStep } from './traceActions.ts';
 import { getDisplayBytes, isJson, renderValueView, resolveValueFormat } from './valueView.ts';
-
-/** With a longer topic, the title and the buttons of a dead letter do not fit in one row beside an editor. */
-const maxInlineTopicLength = 6;
 
 export interface DetailInput {
   readonly numbers: NumberFormatter;
@@ -30,6 +28,9 @@ export interface DetailInput {
 export function renderRecordDetail(input: DetailInput): TemplateResult {
   const { detail } = input;
   const { resend, sendBack, others } = listRecordCommands(detail);
+  const failure = renderFailure(detail, selectedHistory.value);
+  // The links of other messages arrive late, and would move the value if they were above it.
+  const isDeadLetter = detail.failure !== undefined || detail.originalTopic !== null;
   return html`<aside
     class="detail"
     id="record-detail"
@@ -38,12 +39,14 @@ export function renderRecordDetail(input: DetailInput): TemplateResult {
     tabindex="-1"
   >
     <div class="top">
-      ${renderTitle(detail)}${sendBack ? renderSendBack(detail, sendBack) : nothing}
+      ${renderTitle(detail)}${sendBack ? button({ ...omitIcon(sendBack), appearance: 'primary' }) : nothing}
       ${button(omitIcon(resend))}
       ${renderMenu(input, others)}
       ${iconButton({ icon: 'close', label: l10n.t('Close (Esc)'), onPress: clearSelection })}
     </div>
-    ${renderValue(input)}${renderFailure(detail, selectedHistory.value)}${renderDetailSections(detail)}
+    ${isDeadLetter ? failure : nothing}
+    ${renderFindBar(resolveValueFormat(detail, input.format))}${renderValue(input)}
+    ${isDeadLetter ? nothing : failure}${renderDetailSections(detail)}
   </aside>`;
 }
 
@@ -56,11 +59,6 @@ function renderTitle({ topic, key, keyPayload, partition, offset }: RecordDetail
     <span class="muted record-position">${l10n.t('partition {0}, offset {1}', partition, offset)}</span></h2>`;
 }
 
-function renderSendBack({ originalTopic }: RecordDetail, command: MenuItemOptions): TemplateResult {
-  const isLong = (originalTopic ?? '').length > maxInlineTopicLength;
-  return html`<span class="send-back" ?data-long=${isLong}>${button({ ...omitIcon(command), appearance: 'primary' })}</span>`;
-}
-
 /** The row of buttons has no room for icons. */
 function omitIcon({ icon: _icon, ...command }: MenuItemOptions): MenuItemOptions {
   return command;
@@ -71,6 +69,7 @@ function renderMenu(input: DetailInput, commands: readonly MenuItemOptions[]): T
     id: 'record-menu',
     label: l10n.t('Message actions'),
     content: html`${renderFormatPicker(input)}${commands.map(menuItem)}
+      ${menuItem({ icon: 'search', label: l10n.t('Find in this message'), onPress: () => requestAnimationFrame(openFind) })}
       ${renderNavigation(input)}`,
   });
 }

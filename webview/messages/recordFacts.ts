@@ -6,12 +6,13 @@ import { iconButton } from '../controls/controls.ts';
 import { formatSize, formatTimestamp, type NumberFormatter } from '../format/format.ts';
 import { isUtc } from '../format/timeZone.ts';
 import { renderFieldButtons } from './fieldButtons.ts';
+import { listMatches, type MarkedText, markText } from './matchMarks.ts';
 import { addColumn, filterByField } from './messagesActions.ts';
 import { records, selectedHistory } from './messagesState.ts';
 import { renderUncommittedTag } from './recordTable.ts';
 import { renderDecodeAs, renderSchemaLine, schemaTypeNames } from './schemaLine.ts';
 import { startTrace } from './traceActions.ts';
-import { isJson } from './valueView.ts';
+import { getDisplayBytes, isJson } from './valueView.ts';
 
 const maxKeyBytes = 4_000;
 /** Longer header values, such as stack traces, are collapsed. */
@@ -39,10 +40,10 @@ export function renderRecordFacts(detail: RecordDetail, numbers: NumberFormatter
 }
 
 function renderKey(key: RecordBytes, numbers: NumberFormatter): TemplateResult {
-  const decoded = key.decoding?.json;
-  const text = decoded
-    ? renderExpandable(formatKey(decoded), formatKey({ ...key, text: false }), l10n.t('Show the bytes'))
-    : formatKey(key);
+  const content = renderKeyText(getDisplayBytes(key));
+  const text = key.decoding?.json
+    ? renderExpandable(content, formatKey({ ...key, text: false }), l10n.t('Show the bytes'))
+    : content;
   return html`<div class="key-line">
       <div class="mono key">${text}</div><span class="muted">${formatTypeAndSize(key, false, numbers)}</span>
       ${iconButton({ icon: 'filter', label: l10n.t('Filter by {0}', 'key'), onPress: () => filterByField(['key']) })}
@@ -51,27 +52,40 @@ function renderKey(key: RecordBytes, numbers: NumberFormatter): TemplateResult {
     ${renderSchemaLine('key', key)}`;
 }
 
+function renderKeyText(key: RecordBytes): MarkedText {
+  const matches = listMatches('key');
+  const last = matches.at(-1);
+  if (last === undefined) return [formatKey(key)];
+  return markText(new TextDecoder().decode(key.bytes).slice(0, last.end + maxKeyBytes), matches);
+}
+
 export function renderRecordHeaders({ headers, moreHeaders }: RecordDetail): TemplateResult {
   return html`<table class="mono"><tbody>
-      ${headers.map((header, index) => html`<tr><th scope="row"><button type="button" title=${l10n.t('Add as a column')} @click=${() => addColumn(['headers', header.key])}>${header.key}</button></th><td>${renderHeaderValue(header)}${header.value ? renderFieldButtons(header.key, () => ['headers', header.key, index]) : nothing}</td></tr>`)}
+      ${headers.map((header, index) => html`<tr><th scope="row"><button type="button" title=${l10n.t('Add as a column')} @click=${() => addColumn(['headers', header.key])}>${markText(header.key, listMatches(`headerName:${index}`))}</button></th><td>${renderHeaderValue(header, index)}${header.value ? renderFieldButtons(header.key, () => ['headers', header.key, index]) : nothing}</td></tr>`)}
     </tbody></table>${moreHeaders > 0 ? html`<span class="muted">${l10n.t('{0} more not shown', moreHeaders)}</span>` : nothing}`;
 }
 
 /** Renders a text that reveals more, such as its bytes, when it is clicked. */
-function renderExpandable(text: string, more: string | TemplateResult, tooltip: string): TemplateResult {
+function renderExpandable(
+  text: string | MarkedText,
+  more: string | TemplateResult,
+  tooltip: string,
+): TemplateResult {
   return html`<details class="expandable"><summary title=${tooltip}>${text}</summary><span class="muted">${more}</span></details>`;
 }
 
-function renderHeaderValue({ key, value, hex }: HeaderDetail): TemplateResult | string {
+function renderHeaderValue({ key, value, hex }: HeaderDetail, index: number): TemplateResult | MarkedText {
   if (value === null) return html`<span class="muted">null</span>`;
+  const matches = listMatches(`headerValue:${index}`);
+  const marked = markText(value, matches);
   if (hex === undefined) {
     const preview = `${value.slice(0, headerPreviewLength)}…`;
-    return value.length > maxInlineHeaderLength
+    return value.length > maxInlineHeaderLength && matches.length === 0
       ? renderExpandable(preview, value, l10n.t('Show all'))
-      : value;
+      : marked;
   }
-  const bytes = html`${hex} ${renderDecodeAs(`header:${key}`)}`;
-  return value === hex ? bytes : renderExpandable(value, bytes, l10n.t('Show the bytes'));
+  const bytes = html`${value === hex ? marked : hex} ${renderDecodeAs(`header:${key}`)}`;
+  return value === hex ? bytes : renderExpandable(marked, bytes, l10n.t('Show the bytes'));
 }
 
 function formatTypeAndSize(

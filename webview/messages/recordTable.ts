@@ -20,6 +20,7 @@ import { inlineStyle } from '../rendering/inlineStyle.ts';
 import { buildColumnStyles, renderTableHeader } from './columns.ts';
 import { renderExceptionMark } from './deliveries.ts';
 import { formatLabelText } from './formatLabel.ts';
+import { renderExcerpt } from './matchMarks.ts';
 import { handleScroll, resumeFollowing } from './messagesActions.ts';
 import * as state from './messagesState.ts';
 import { changeSelection, isRowSelected, type SelectionMode } from './multiSelection.ts';
@@ -167,7 +168,7 @@ function renderCells(
   return html`<span role="gridcell" class="mono time">${row.isNew ? html`<span class="vh">${l10n.t('new')} </span>` : nothing}${renderRowTime(row.timestamp, showsDate)}</span
     >${state.hasTopicList.value ? html`<span role="gridcell" class="mono cut" title=${row.topic}>${row.topic}</span>` : nothing}<span role="gridcell" class="num position">${row.partition}</span
     ><span role="gridcell" class="num mono position">${row.offset}</span
-    ><span role="gridcell" class="mono cut ${row.key === null || row.binaryKey ? 'muted' : ''}" title=${describeDecoding('key')}>${renderUndecodedIcon(row.undecoded?.key)}${row.key ?? l10n.t('none')}</span
+    ><span role="gridcell" class="mono cut ${row.key === null || row.binaryKey ? 'muted' : ''}" title=${describeDecoding('key')}>${renderUndecodedIcon(row.undecoded?.key)}${renderRowKey(row)}</span
     >${records.hasTypes ? html`<span role="gridcell" class="mono cut" title=${row.typeName ?? nothing}>${row.typeName}</span>` : nothing}${row.cells.map((cell) => html`<span role="gridcell" class="mono cut">${cell ?? ''}</span>`)}<span role="gridcell" class="cut" title=${describeDecoding('value')}>${renderExceptionMark(row)}${row.sentBack ? html`<span class="tag">${l10n.t('sent back')}</span> ` : nothing}${renderUncommittedTag(row.uncommitted)}${renderUndecodedIcon(row.undecoded?.value)}${renderRowValue(row)}</span
     ><span role="gridcell" class="num">${row.headers}</span
     ><span role="gridcell" class="num">${bytes}</span>`;
@@ -204,7 +205,17 @@ function renderOperationTag(operation: ChangeOperation | undefined): TemplateRes
   return html`<span class="tag" title=${title}>${operation}</span> `;
 }
 
+function renderRowKey({ key, matches }: RecordRow): TemplateResult | string {
+  if (matches?.key !== undefined) return renderExcerpt(matches.key);
+  return key ?? l10n.t('none');
+}
+
 export function renderRowValue(row: RecordRow): TemplateResult {
+  const { value, header } = row.matches ?? {};
+  if (value !== undefined)
+    return html`${renderOperationTag(row.operation)}<span class="mono excerpt">${renderExcerpt(value)}</span>`;
+  if (header !== undefined)
+    return html`<span class="tag">${l10n.t('header')}</span> <span class="mono excerpt">${renderExcerpt(header)}</span>`;
   switch (row.kind) {
     case 'text':
       return html`${renderOperationTag(row.operation)}<span class="mono">${row.value}</span>`;

@@ -30,7 +30,7 @@ export function renderStatusLine(input: StatusInput): TemplateResult {
   }
   const error = startInputError ?? describeFilterError(records);
   return html`${renderCounts(input, records)}${renderTopics(input, records)}
-    ${error === undefined ? nothing : html`<span class="bad" role="alert">${icon('error')}<span class="cut">${error}</span></span>`}
+    ${error === undefined ? nothing : html`<span class="bad" role="alert">${icon('error')}<span class="filter-warning">${error}</span></span>`}
     ${records.filterError ? renderTextSearchButton() : nothing}
     ${error === undefined ? html`${renderPartitionProblem(records)}${renderUnevaluated(records, input.numbers)}${renderDeliveriesError()}${renderLimit(input, records)}` : nothing}
     ${renderResult(input)}${renderPause(input, records)}`;

@@ -7,6 +7,7 @@ import { isContextMenuKey } from '../controls/contextMenu.ts';
 import { requestedCopy } from '../progress/progressState.ts';
 import * as frame from '../state/state.ts';
 import type { View } from '../state/view.ts';
+import { openFind, stepToMatch, watchFind } from './findBar.ts';
 import {
   cancelReading,
   clearSelection,
@@ -14,13 +15,14 @@ import {
   editAndResend,
   filterByField,
   messagesModel,
+  resumeFollowing,
   togglePause,
 } from './messagesActions.ts';
 import * as state from './messagesState.ts';
 import { renderMessagesView } from './messagesView.ts';
 import { sendBack } from './multiSelection.ts';
 import { openMessage, selectWhenLoaded } from './openMessage.ts';
-import { onListKey } from './recordTable.ts';
+import { onListKey, scrollToRow } from './recordTable.ts';
 import { openRowMenu } from './rowMenu.ts';
 import { renderResult, renderStatusLine } from './statusLine.ts';
 import { cancelTrace, closeTrace, onTraceKey, startTrace } from './traceActions.ts';
@@ -30,10 +32,13 @@ export const messagesTab: View = {
   ...messagesModel,
   start() {
     messagesModel.start?.();
+    watchFind();
+    state.filter.subscribe(({ text }) => text.trim() !== '' && resumeList());
     computed(() => requestedCopy.value).subscribe((copy) => copy && openMessage(copy.topic, copy));
   },
   receive(message) {
     messagesModel.receive(message);
+    if (message.type === 'recordsSentBack' && resumeList()) document.getElementById('records')?.focus();
     if (message.type !== 'show' || message.view !== 'messages') return;
     const { topic, start } = message;
     if (topic !== undefined && start !== undefined && 'offset' in start)
@@ -70,11 +75,31 @@ export const messagesTab: View = {
       : html`${renderTraceStatus(trace, input)}${renderResult(input)}`;
   },
   onKey,
+  onShortcut,
 };
+
+/**
+ * A paused list would hide the newest matches, or a message that fails again after Send Back. Returns true
+ * if the list was paused.
+ */
+function resumeList(): boolean {
+  const records = state.records.value;
+  if (!records?.isPaused || records.search !== null || state.trace.value !== null) return false;
+  resumeFollowing();
+  scrollToRow(0);
+  return true;
+}
+
+function onShortcut({ key, target, shiftKey, altKey }: KeyboardEvent): boolean {
+  if (key.toLowerCase() !== 'f' || shiftKey || altKey) return false;
+  if (target instanceof Element && target.closest('#record-detail') !== null) openFind();
+  else document.getElementById('records-filter')?.focus();
+  return true;
+}
 
 function onKey(event: KeyboardEvent): boolean {
   const isPlain = !event.ctrlKey && !event.metaKey && !event.altKey;
-  if ((event.key === '/' && isPlain) || (event.key === 'f' && (event.ctrlKey || event.metaKey))) {
+  if (event.key === '/' && isPlain) {
     document.getElementById('records-filter')?.focus();
     return true;
   }
@@ -92,6 +117,8 @@ function onKey(event: KeyboardEvent): boolean {
     case ' ':
       if (trace === null) togglePause();
       return true;
+    case 'f3':
+      return stepToMatch(event.shiftKey ? -1 : 1);
     case 'enter':
       document.querySelector<HTMLElement>('#record-detail .code, #record-detail .section-toggle')?.focus();
       return hasSelection;

@@ -15,6 +15,8 @@ import { Combobox } from '../controls/combobox.ts';
 import { dropdown, textField } from '../controls/controls.ts';
 import { icon } from '../controls/icons.ts';
 import { formatClock, formatTimestamp } from '../format/format.ts';
+import { inlineStyle } from '../rendering/inlineStyle.ts';
+import { isNarrowWindow } from '../rendering/windowSize.ts';
 import { renderListMenu } from './listMenu.ts';
 import {
   changeFilter,
@@ -45,19 +47,21 @@ export function renderToolbar(input: ToolbarInput): TemplateResult {
   const { cluster, query } = input;
   const partitions = cluster.topics.find((topic) => topic.name === query.topic)?.partitions ?? 0;
   return html`<div class="bar records-bar" role="toolbar" aria-label=${l10n.t('Messages to read')} data-region>
-    <span class="topic">${topicCombobox.template({
-      label: l10n.t('Topic'),
-      icon: 'list-flat',
-      value: query.topic,
-      options: cluster.topics.map((topic) => topic.name),
-      placeholder: l10n.t('Select a topic'),
-      noMatch: l10n.t('No matches'),
-      more: (count) => l10n.t('{0} more. Type to filter.', count),
-      selectsFirstMatch: true,
-      listHint: l10n.t('For several topics, enter a list or a pattern: orders, *-events'),
-      onChoose: (text) => changeQuery({ topic: splitTopicList(text).join(', ') }),
-    })}</span>
-    ${renderFilterField(input)}
+    <span class="topic" ${inlineStyle({ '--name-length': String(query.topic.length) })}>${topicCombobox.template(
+      {
+        label: l10n.t('Topic'),
+        icon: 'list-flat',
+        value: query.topic,
+        options: cluster.topics.map((topic) => topic.name),
+        placeholder: l10n.t('Select a topic'),
+        noMatch: l10n.t('No matches'),
+        more: (count) => l10n.t('{0} more. Type to filter.', count),
+        selectsFirstMatch: true,
+        listHint: l10n.t('For several topics, enter a list or a pattern: orders, *-events'),
+        onChoose: (text) => changeQuery({ topic: splitTopicList(text).join(', ') }),
+      },
+    )}</span>
+    ${isNarrowWindow.value ? nothing : renderFilterField(input)}
     <span class="from">${dropdown({
       label: l10n.t('Start position'),
       value: query.from.kind,
@@ -68,6 +72,7 @@ export function renderToolbar(input: ToolbarInput): TemplateResult {
       },
     })}</span>
     ${renderListMenu(partitions)}
+    ${isNarrowWindow.value ? renderFilterField(input) : nothing}
     <span class="set-options">${renderStartField(input)}${renderGroupField(query.from)}${renderTimeChip(input)}${renderPartitionChip(query)}${renderTransactionChip(query)}</span>
   </div>`;
 }

@@ -27,12 +27,12 @@ export function renderUnevaluated(
   const renderedWarnings =
     warnings === ''
       ? nothing
-      : html`<span class="unjudged warn" role="status">${icon('warning')}<span class="cut" title=${warnings}>${warnings}</span>${binarySide === undefined ? nothing : renderDecodeAs(binarySide)}</span>`;
+      : html`<span class="unjudged warn" role="status">${icon('warning')}<span class="filter-warning">${warnings}</span>${binarySide === undefined ? nothing : renderDecodeAs(binarySide)}</span>`;
   if (unevaluated === null) {
     return renderedWarnings;
   }
   const text = describeUnevaluated(unevaluated, numbers);
-  return html`${renderedWarnings}<span class="unjudged"><span class="cut" title=${text}>${text}</span>
+  return html`${renderedWarnings}<span class="unjudged"><span class="filter-warning">${text}</span>
     <button type="button" class="mini" @click=${() => showUnevaluated(!unevaluated.only)}>${unevaluated.only ? l10n.t('Back to the filter') : l10n.t('Show them')}</button></span>`;
 }
 

@@ -21,7 +21,7 @@ export function* rawLines(text: string): Generator<ValueLine> {
   for (let start = 0; start <= text.length; number++) {
     const newline = text.indexOf('\n', start);
     const end = newline === -1 ? text.length : newline;
-    yield { number, tokens: [{ kind: 'plain', text: text.slice(start, end).replace(/\r$/, '') }] };
+    yield { number, tokens: [{ kind: 'plain', text: text.slice(start, end).replace(/\r$/, ''), start }] };
     start = end + 1;
   }
 }

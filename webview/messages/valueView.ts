@@ -1,16 +1,18 @@
 /** Renders a value as raw text, pretty-printed JSON, or hex. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { RecordBytes, RecordDetail } from '../../src/views/dashboard/dashboardProtocol.ts';
+import type { DetailMatch, RecordBytes, RecordDetail } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { pageLifetime } from '../page/lifetime.ts';
 import { CodeView, LineBuffer } from './codeView.ts';
 import { renderFieldButtons } from './fieldButtons.ts';
 import { findFieldPath } from './findFieldPath.ts';
 import { countHexLines, fitBytesPerLine, formatHexLine } from './hexLines.ts';
+import { locateTokens } from './locateTokens.ts';
 import { markFields } from './markFields.ts';
+import { listMatches, type MarkedText, markText } from './matchMarks.ts';
 import { addColumn } from './messagesActions.ts';
-import type { ValueFormat } from './messagesState.ts';
-import { movePayloadFirst } from './movePayloadFirst.ts';
+import { currentMatch, matchStep, type ValueFormat } from './messagesState.ts';
+import { createOffsetRestorer, movePayloadFirst } from './movePayloadFirst.ts';
 import type { Token } from './token.ts';
 import { prettyLines, rawLines, type ValueLine } from './valueLines.ts';
 import { wrapLines } from './wrapLines.ts';
@@ -25,6 +27,8 @@ interface PreparedValue {
   format: ValueFormat | undefined;
   columns: number;
   lineBuffer: LineBuffer<ValueLine> | undefined;
+  /** The search for the line of the current match. It continues while lines are generated. */
+  reveal?: { readonly step: object; nextLine: number } | undefined;
 }
 
 const prepared = pageLifetime.variable<PreparedValue | undefined>(undefined);
@@ -61,9 +65,9 @@ export function renderValueView(
     current.lineBuffer?.stop();
     current.format = format;
     current.columns = columns;
-    const split = format === 'raw' ? rawLines : prettyLines;
+    current.reveal = undefined;
     current.lineBuffer =
-      format === 'hex' ? undefined : new LineBuffer(wrapLines(markFields(split(text)), columns));
+      format === 'hex' ? undefined : new LineBuffer(wrapLines(splitLines(current), columns));
   }
   if (current.lineBuffer === undefined) {
     const { bytes } = value;
@@ -75,11 +79,37 @@ export function renderValueView(
     });
   }
   const { lines, count } = current.lineBuffer;
+  const matches = listMatches('value');
+  revealCurrentMatch(current, lines);
   return codeView.template({
     label: l10n.t('Value'),
     count: count.value,
-    line: (index) => renderLine(lines[index], text),
+    line: (index) => renderLine(lines[index], text, matches),
   });
+}
+
+function splitLines({ format, text, prettyText }: PreparedValue): Iterable<ValueLine> {
+  if (format === 'raw') return rawLines(text);
+  return locateTokens(
+    markFields(prettyLines(prettyText)),
+    prettyText,
+    createOffsetRestorer(text, prettyText),
+  );
+}
+
+function revealCurrentMatch(current: PreparedValue, lines: readonly ValueLine[]): void {
+  const match = currentMatch.value;
+  const step = matchStep.value;
+  if (match?.part !== 'value') return;
+  if (current.reveal?.step !== step) current.reveal = { step, nextLine: 0 };
+  const { reveal } = current;
+  const overlaps = ({ start, text }: Token): boolean =>
+    start !== undefined && start < match.end && start + text.length > match.start;
+  for (; reveal.nextLine < lines.length; reveal.nextLine++) {
+    if (!lines[reveal.nextLine]?.tokens.some(overlaps)) continue;
+    codeView.reveal(reveal.nextLine);
+    reveal.nextLine = Number.POSITIVE_INFINITY;
+  }
 }
 
 function prepareValue(detail: RecordDetail): PreparedValue {
@@ -119,9 +149,13 @@ function looksLikeJson(text: string, value: RecordBytes | null): boolean {
   }
 }
 
-function renderLine(line: ValueLine | undefined, text: string): TemplateResult {
+function renderLine(
+  line: ValueLine | undefined,
+  text: string,
+  matches: readonly DetailMatch[],
+): TemplateResult {
   return html`<div class="ln-row"><span class="ln" aria-hidden="true">${line?.number ?? ''}</span><span>${line?.tokens.map(
-    (token, index) => html`${renderToken(token, text)}${renderFieldEnd(line.tokens, index, text)}`,
+    (token, index) => html`${renderToken(token, text, matches)}${renderFieldEnd(line.tokens, index, text)}`,
   )}</span></div>`;
 }
 
@@ -140,7 +174,13 @@ function renderFieldEnd(
  * Renders a token. Clicking a JSON key adds its field as a column. Keyboard users can add a column with the
  * button in the table's header.
  */
-function renderToken({ kind, text: tokenText, at }: Token, text: string): TemplateResult | string {
+function renderToken(
+  token: Token,
+  text: string,
+  matches: readonly DetailMatch[],
+): TemplateResult | MarkedText {
+  const { kind, at, start } = token;
+  const tokenText = start === undefined ? [token.text] : markText(token.text, matches, start);
   if (kind === 'key' && at !== undefined) {
     const add = (): void => addColumn(['value', ...findFieldPath(text, at)]);
     return html`<button type="button" class="t-key" tabindex="-1" title=${l10n.t('Add as a column')} @click=${add}>${tokenText}</button>`;

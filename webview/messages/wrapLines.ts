@@ -29,7 +29,7 @@ function* wrapTokens(tokens: readonly Token[], maxColumns: number): Generator<re
     for (const character of token.text) {
       const width = countColumns(character);
       if (columns + width > maxColumns) {
-        yield appendPiece(row, token, token.text.slice(start, end));
+        yield appendPiece(row, token, start, end);
         row = [];
         start = end;
         columns = 0;
@@ -37,15 +37,17 @@ function* wrapTokens(tokens: readonly Token[], maxColumns: number): Generator<re
       end += character.length;
       columns += width;
     }
-    row = appendPiece(row, token, token.text.slice(start, end));
+    row = appendPiece(row, token, start, end);
   }
   yield row;
 }
 
-function appendPiece(row: Token[], token: Token, text: string): Token[] {
-  return text === '' ? row : [...row, { ...token, text }];
+function appendPiece(row: Token[], token: Token, from: number, to: number): Token[] {
+  if (from === to) return row;
+  const start = token.start === undefined ? undefined : token.start + from;
+  return [...row, { ...token, text: token.text.slice(from, to), start }];
 }
 
-function countColumns(character: string): number {
+export function countColumns(character: string): number {
   return character === '\t' || character >= firstWideCharacter ? 2 : 1;
 }

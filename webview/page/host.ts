@@ -113,6 +113,8 @@ const requiredFields: Readonly<Record<DashboardUpdate['type'], readonly [field: 
   recordRows: ['rows', 'object'],
   deliveries: ['deliveries', 'object'],
   recordDetail: ['detail', 'object'],
+  recordMatches: ['matches', 'object'],
+  recordsSentBack: ['type', 'string'],
   trace: ['trace', 'object'],
   recordsResult: ['result', 'object'],
   filterChosen: ['filter', 'object'],

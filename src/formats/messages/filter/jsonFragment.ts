@@ -3,8 +3,15 @@
  * comes from the display, so it must match a message that has other whitespace between the same tokens.
  */
 
+/** The offsets of a match, in UTF-16 code units. `end` is exclusive. */
+export interface MatchRange {
+  readonly start: number;
+  readonly end: number;
+}
+
 export interface JsonFragment {
   readonly isIn: (field: string) => boolean;
+  readonly locate: (field: string, maxCount: number) => readonly MatchRange[];
   /** The names and values, which every matching text contains. */
   readonly literals: readonly string[];
 }
@@ -45,6 +52,17 @@ export function parseJsonFragment(text: string): JsonFragment | undefined {
   const createSearch = exactTokens.length > maxDirectTokens ? createCompactSearch : createDirectSearch;
   return {
     isIn: createSearch(exactTokens, matchesAt),
+    locate(field, maxCount) {
+      const ranges: MatchRange[] = [];
+      const collect: PositionTest = (_field, start) => {
+        if (ranges.length >= maxCount) return true;
+        const end = skipTokens(field, start, exactTokens);
+        if (end !== undefined && matchesAt(field, start)) ranges.push({ start, end });
+        return false;
+      };
+      createSearch(exactTokens, collect)(field);
+      return ranges;
+    },
     literals: tokens.filter((token) => !/^[{}[\],:]$/.test(token)),
   };
 }

@@ -6,9 +6,11 @@
 import type { EvaluationFailure, FilterWarning } from '../../../formats/messages/filter/evaluationFailure.ts';
 import { compileFilter, type RecordTest } from '../../../formats/messages/filter/filter.ts';
 import { FilterWarningCollector } from '../../../formats/messages/filter/filterWarnings.ts';
+import { createMatchFinder, type MatchFinder } from '../../../formats/messages/filter/matchFinder.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 import { suggestExpression } from './fieldExpressions.ts';
 import type { FilterError, MessageFilter, MessagesState, UnevaluatedRecords } from './messagesProtocol.ts';
+import { RowExcerpts } from './rowExcerpts.ts';
 import { UnevaluatedTally } from './unevaluatedTally.ts';
 
 export class ActiveFilter {
@@ -16,6 +18,9 @@ export class ActiveFilter {
   error: FilterError | null = null;
   /** True while the filter is being applied to the records that were already read. */
   isFiltering = false;
+  /** Undefined unless the filter is a text or a regular expression, like `excerpts`. */
+  finder: MatchFinder | undefined;
+  excerpts: RowExcerpts | undefined;
   #test: RecordTest | undefined;
   /** The text of the filter, if it is an expression. */
   #expressions: readonly string[] = [];
@@ -76,6 +81,8 @@ export class ActiveFilter {
     this.error = 'error' in compiled ? compiled.error : null;
     if ('error' in compiled) return false;
     this.#test = compiled.test;
+    this.finder = createMatchFinder(filter);
+    this.excerpts = this.finder && new RowExcerpts(this.finder);
     this.#expressions = filter.mode === 'expression' && compiled.test !== undefined ? [filter.text] : [];
     this.#text = filter.mode === 'text' ? filter.text : '';
     this.#cachedSuggestion = undefined;

@@ -40,16 +40,19 @@ export class DeadLetters {
     const service = this.#frame.connection?.service;
     if (service === undefined || records.length === 0) return;
     const toKey = this.#createKeyFunction();
+    let sentCount = 0;
     const selection = {
       records,
       isPartial,
       groupIds: this.#listGroupIds(),
       wasSent: (record: StoredRecord) => this.#sentKeys.has(toKey(record)),
       onSent: (sent: readonly StoredRecord[]) => {
+        sentCount += sent.length;
         for (const record of sent) this.#sentKeys.add(toKey(record));
       },
     };
     await sendBack(selection, service, this.#dialogs);
+    if (sentCount > 0) this.#frame.post({ type: 'recordsSentBack' });
     this.#frame.notifyActivity();
   }
 

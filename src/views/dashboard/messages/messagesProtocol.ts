@@ -5,6 +5,7 @@ import type { TimeRange } from '../../../formats/messages/buckets.ts';
 import type { SchemaInfo } from '../../../formats/messages/decoded.ts';
 import type { EvaluationFailure, FilterWarning } from '../../../formats/messages/filter/evaluationFailure.ts';
 import type { FilterError } from '../../../formats/messages/filter/filter.ts';
+import type { MatchRange } from '../../../formats/messages/filter/jsonFragment.ts';
 import type { ChangeOperation } from '../../../formats/messages/summarizeSide.ts';
 import type { RecordSide } from '../../../formats/schema/wire.ts';
 import type { Draft } from '../publish/publishRequests.ts';
@@ -25,6 +26,10 @@ export type MessagesUpdate =
   | { readonly type: 'records'; readonly records: MessagesState }
   | { readonly type: 'recordRows'; readonly rows: RecordRows }
   | { readonly type: 'recordDetail'; readonly detail: RecordDetail | null }
+  /** The matches in the last `recordDetail`. null if no text is searched. */
+  | { readonly type: 'recordMatches'; readonly matches: DetailMatches | null }
+  /** The broker has acknowledged at least one message of Send Back. */
+  | { readonly type: 'recordsSentBack' }
   /** `histogram` is null if there is nothing to count. `error` is set if counting failed. */
   | {
       readonly type: 'histogram';
@@ -174,6 +179,7 @@ export interface RecordRow extends RecordPosition {
   /** The start of the value on one line, as text or hex. */
   readonly value: string;
   readonly kind: ValueKind;
+  readonly matches?: RowMatches | undefined;
   /** Set for a change event. `value` is then its table row, if it has one. */
   readonly operation?: ChangeOperation;
   /** The reason why a key or value that seems to have a schema could not be decoded. */
@@ -190,6 +196,26 @@ export interface RecordRow extends RecordPosition {
   /** The total size of key, value and headers in bytes. */
   readonly size: number;
   readonly uncommitted: UncommittedStatus | null;
+}
+
+/** The first match in each part of a row. Headers are searched only if the key and the value have none. */
+export type RowMatches = { readonly [part in RecordSide | 'header']?: Excerpt | undefined };
+
+/** A match and the text around it, on one line. */
+export interface Excerpt {
+  readonly before: string;
+  readonly match: string;
+  readonly after: string;
+}
+
+export interface DetailMatch extends MatchRange {
+  /** The number is the header's index. */
+  readonly part: RecordSide | `headerName:${number}` | `headerValue:${number}`;
+}
+
+export interface DetailMatches {
+  readonly items: readonly DetailMatch[];
+  readonly hasMore: boolean;
 }
 
 export interface FormatLabel {

@@ -120,6 +120,8 @@ export const messagesRequest = requestUnion(() => [
   // Shows a record in full and pauses the list. null clears the selection. `all` includes data beyond the
   // first 256 KB.
   request('selectRecord', { position: z.nullable(position), all: z.boolean() }),
+  // Marks a text in the details. If it is empty, the filter's matches are marked.
+  request('findInRecord', { text: text(maxFilterLength) }),
   request('cancelRecords', {}),
   // The time range of the histogram. If null, the host picks one.
   request('recordsRange', { range: z.nullable(timeRange) }),

@@ -21,8 +21,9 @@ import type { DashboardFrame, ViewSession } from '../viewSession.ts';
 import { ActiveFilter } from './activeFilter.ts';
 import { type DeadLetterDependencies, DeadLetters } from './deadLetters.ts';
 import { type DeliveryDependencies, DeliveryWatcher } from './deliveries/deliveryWatcher.ts';
+import { DetailPoster } from './detailPoster.ts';
 import { HistogramUpdater } from './histogramUpdater.ts';
-import { hasBinaryField, type InspectedSides, MessagesDecoder } from './messagesDecoder.ts';
+import { hasBinaryField, MessagesDecoder } from './messagesDecoder.ts';
 import { streamIntervalMs } from './messagesReader.ts';
 import type { MessagesOrder, MessagesQuery, MessagesRequest, RecordPosition } from './messagesRequests.ts';
 import { messagesRequest } from './messagesRequests.ts';
@@ -31,7 +32,7 @@ import { mayHaveMoreMessages, summarizeMessages } from './messagesSummary.ts';
 import { RecordActions, type RecordActionsDependencies } from './recordActions.ts';
 import { type ColumnsDependencies, RecordColumns } from './recordColumns.ts';
 import { RecordStore, type StoreBounds } from './recordStore.ts';
-import { toRecordDetail, toRecordRow } from './recordViews.ts';
+import { toRecordRow } from './recordViews.ts';
 import { refreshHistogram } from './refreshHistogram.ts';
 import { removeDeleted } from './removeDeleted.ts';
 import { SearchController } from './search/searchController.ts';
@@ -61,6 +62,7 @@ export class MessagesSession implements ViewSession {
   readonly #saveSubscription: Disposable;
   readonly #actions: RecordActions;
   readonly #deadLetters: DeadLetters;
+  readonly #detail: DetailPoster;
   readonly #histogram: HistogramUpdater;
   readonly #source: MessagesSource;
   readonly #search: SearchController;
@@ -86,6 +88,8 @@ export class MessagesSession implements ViewSession {
     this.#saveSubscription = dependencies.topicSchemas.onDidSave(() => void this.#decodeAgain());
     this.#actions = new RecordActions(frame, dependencies, this.#decoder);
     this.#deadLetters = new DeadLetters(frame, dependencies);
+    const getFilterFinder = () => (this.#trace.isOpen ? undefined : this.#filter.finder);
+    this.#detail = new DetailPoster(frame, this.#decoder, this.#deadLetters, getFilterFinder);
     this.#histogram = new HistogramUpdater(frame);
     this.#columns = new RecordColumns(dependencies);
     this.#trace = new MessageTrace(frame, dependencies);
@@ -131,7 +135,7 @@ export class MessagesSession implements ViewSession {
 
   sendInitialState(): void {
     this.#postAll();
-    this.#postDetail(false);
+    this.#detail.show(this.#selected);
     this.#trace.post();
     this.#histogram.resend();
   }
@@ -177,7 +181,6 @@ export class MessagesSession implements ViewSession {
   async #handle(request: MessagesRequest): Promise<void> {
     switch (request.type) {
       case 'readRecords':
-        this.#viewState.topic = request.query.topic;
         return this.#read(request.query);
       case 'filterRecords':
         this.#search.followFilter(request.filter);
@@ -199,6 +202,8 @@ export class MessagesSession implements ViewSession {
         return this.#setPaused(request.isPaused);
       case 'selectRecord':
         return this.#select(request.position, request.all);
+      case 'findInRecord':
+        return this.#detail.find(request.text);
       case 'cancelRecords':
         return this.#search.current ? this.#search.current.stop() : await this.#source.cancel();
       case 'recordsRange':
@@ -245,6 +250,7 @@ export class MessagesSession implements ViewSession {
   }
 
   #read(query: MessagesQuery): void {
+    this.#viewState.topic = query.topic;
     const { query: previous, reader } = this.#source;
     const isInUse = reader?.isActive || this.#search.current !== undefined;
     if (JSON.stringify(query) === JSON.stringify(previous) && isInUse) return;
@@ -311,11 +317,12 @@ export class MessagesSession implements ViewSession {
     this.#search.followSchemas();
     await Promise.all([this.#source.decodeAgain(), this.#trace.restart()]);
     this.#selected &&= this.#find(this.#selected);
-    this.#postDetail(false);
+    this.#detail.show(this.#selected);
     await this.#refilter();
   }
 
   async #refilter(): Promise<void> {
+    this.#detail.updateMatches();
     this.#filter.isFiltering = true;
     this.#schedulePost();
     const isLatest = await this.#source.refilter(this.#filter.test);
@@ -337,13 +344,13 @@ export class MessagesSession implements ViewSession {
     this.#selected = position === null ? undefined : this.#find(position);
     if (this.#selected !== undefined) this.#source.store.pause();
     this.#deliveries.refresh();
-    this.#postDetail(all);
+    this.#detail.show(this.#selected, all);
     this.#postAll();
   }
 
   #clearSelection(): void {
     this.#selected = undefined;
-    this.#postDetail(false);
+    this.#detail.show(this.#selected);
   }
 
   #find(position: RecordPosition): StoredRecord | undefined {
@@ -381,22 +388,16 @@ export class MessagesSession implements ViewSession {
     const { visibleStore } = this.#source;
     const { first, count } = this.#window;
     const isSent = this.#deadLetters.createSentCheck();
-    const items = list.rows(first, count).map((record) => ({
+    const records = list.rows(first, count);
+    const matches = this.#filter.excerpts?.list(records);
+    if (matches?.includes(undefined)) this.#schedulePost();
+    const items = records.map((record, index) => ({
       ...toRecordRow(record, visibleStore.isNew(record), this.#columns.cells(record), isSent(record)),
       typeName: this.#typeColumn.getName(record),
+      matches: matches?.[index],
     }));
     const hasNewRows = items.some(({ isNew }) => isNew);
     this.#rowsDueAt = hasNewRows ? this.#monotonicNow() + streamIntervalMs : Number.POSITIVE_INFINITY;
     this.#frame.postIfChanged({ type: 'recordRows', rows: { first, total: list.shown.length, items } });
-  }
-
-  #postDetail(all: boolean): void {
-    const record = this.#selected;
-    const post = (inspected?: InspectedSides): void => {
-      const detail = record && toRecordDetail(record, all, inspected, this.#deadLetters.findTarget(record));
-      if (record === this.#selected) this.#frame.post({ type: 'recordDetail', detail: detail ?? null });
-    };
-    if (record?.decoded === undefined) post();
-    else void this.#decoder.inspect(record).then(post);
   }
 }

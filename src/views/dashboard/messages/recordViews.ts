@@ -105,7 +105,7 @@ export function toRecordDetail(
     ...(keyPayload && { keyPayload: toSingleLine(keyPayload, maxKeyLength) }),
     headers: headers
       .slice(0, maxHeaders)
-      .map((header, index) => toHeaderDetail(header, record.decoded?.headers?.[index])),
+      .map((header, index) => toHeaderDetail(header, record.decoded?.headers?.[index], isComplete)),
     originalTopic,
     failure: toFailureDetail(record),
     moreHeaders: Math.max(0, headers.length - maxHeaders),
@@ -145,10 +145,15 @@ function toFieldBytes(bytes: Uint8Array, inspected: InspectedSides['key'], maxBy
   };
 }
 
-function toHeaderDetail({ key, value }: RecordHeader, decoded: string | undefined): HeaderDetail {
+function toHeaderDetail(
+  { key, value }: RecordHeader,
+  decoded: string | undefined,
+  isComplete: boolean,
+): HeaderDetail {
   if (value === null) return { key, value };
+  const maxTextBytes = isComplete ? previewBytes : maxHeaderBytes;
   if (decoded === undefined && isReadableText(value))
-    return { key, value: decodeUtf8(trimPartialCharacter(value.subarray(0, maxHeaderBytes))) };
+    return { key, value: decodeUtf8(trimPartialCharacter(value.subarray(0, maxTextBytes))) };
   const hex = formatHex(value, maxHeaderBytes);
   return { key, value: decoded ?? hex, hex };
 }

@@ -11,6 +11,8 @@ import {
 } from '../../../../webview/messages/brush.ts';
 import { findFieldPath } from '../../../../webview/messages/findFieldPath.ts';
 import { countHexLines, fitBytesPerLine, formatHexLine } from '../../../../webview/messages/hexLines.ts';
+import { locateTokens } from '../../../../webview/messages/locateTokens.ts';
+import { createOffsetRestorer, movePayloadFirst } from '../../../../webview/messages/movePayloadFirst.ts';
 import { renderRowTime } from '../../../../webview/messages/recordTable.ts';
 import { parseSavedState } from '../../../../webview/messages/savedState.ts';
 import {
@@ -231,5 +233,17 @@ describe('saved state of the Messages view', () => {
     });
     assert.deepEqual(query, { topic: '', from: { kind: 'tail' }, partitions: null, uncommitted: false });
     assert.deepEqual([formats, widths], [{}, {}]);
+  });
+});
+
+describe('the offsets of displayed tokens', () => {
+  it('refer to the stored value after reordering, formatting and wrapping', () => {
+    const value = `{"schema":{"type":"struct"},"payload":{ "to" : {"a":1,"b":"1"}, "note":"${'far away '.repeat(9)}"}}`;
+    const moved = movePayloadFirst(value);
+    const lines = wrapLines(locateTokens(prettyLines(moved), moved, createOffsetRestorer(value, moved)), 24);
+    for (const { text, start } of [...lines].flatMap(({ tokens }) => tokens)) {
+      if (start === undefined) assert.equal(text.trim(), '');
+      else assert.equal(value.slice(start, start + text.length), text);
+    }
   });
 });

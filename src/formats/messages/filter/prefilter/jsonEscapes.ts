@@ -6,7 +6,7 @@ export type RangeTest = (start: number, end: number) => boolean;
 const backslash = 0x5c;
 /** Escapes are often close together, and a loop over this many bytes is faster than a call of `indexOf`. */
 const nearbyBytes = 24;
-const maxNestingLevels = 4;
+export const maxNestingLevels = 4;
 const letterU = 0x75;
 const shortEscapes: ReadonlyMap<number | undefined, number> = new Map(
   Array.from('"\\/bfnrt', (letter, index) => [letter.charCodeAt(0), '"\\/\b\f\n\r\t'.charCodeAt(index)]),

@@ -1,0 +1,78 @@
+/** Selects the text around the first match of each row. */
+import { decodeUtf8 } from '../../../formats/messages/bytes.ts';
+import { decodedText, headerText } from '../../../formats/messages/decoded.ts';
+import type { MatchFinder } from '../../../formats/messages/filter/matchFinder.ts';
+import { maxJsonBytes } from '../../../formats/messages/filter/recordFields.ts';
+import type { StoredRecord } from '../../../formats/messages/message.ts';
+import { summarizeSide } from '../../../formats/messages/summarizeSide.ts';
+import type { Excerpt, RecordSide, RowMatches } from './messagesProtocol.ts';
+
+const maxBeforeLength = 120;
+const maxMatchLength = 200;
+const maxAfterLength = 300;
+/** One update searches about this much. Large messages get their excerpts in the following updates. */
+const maxBytesPerUpdate = 1024 * 1024;
+
+export class RowExcerpts {
+  readonly #find: MatchFinder;
+  readonly #cache = new WeakMap<StoredRecord, { decoded: StoredRecord['decoded']; matches: RowMatches }>();
+
+  constructor(find: MatchFinder) {
+    this.#find = find;
+  }
+
+  /** An item is undefined if its record has to wait for the next call. */
+  list(records: readonly StoredRecord[]): readonly (RowMatches | undefined)[] {
+    let searchedBytes = 0;
+    return records.map((record) => {
+      const cached = this.#cache.get(record);
+      if (cached !== undefined && cached.decoded === record.decoded) return cached.matches;
+      if (searchedBytes >= maxBytesPerUpdate) return undefined;
+      searchedBytes += record.size;
+      const matches = this.#search(record);
+      this.#cache.set(record, { decoded: record.decoded, matches });
+      return matches;
+    });
+  }
+
+  #search(record: StoredRecord): RowMatches {
+    const key = this.#searchSide(record, 'key');
+    const value = this.#searchSide(record, 'value');
+    if (key !== undefined || value !== undefined) return { key, value };
+    for (const [index, { key: name }] of record.headers.entries()) {
+      const text = headerText(record, index) ?? '';
+      const header = this.#cut(text, `${name}: `) ?? this.#cut(name, '', `: ${text}`);
+      if (header !== undefined) return { header };
+    }
+    return {};
+  }
+
+  /** Prefers the part that the row shows without a filter, such as the payload of an envelope. */
+  #searchSide(record: StoredRecord, side: RecordSide): Excerpt | undefined {
+    const bytes = record[side];
+    if (bytes === null) return undefined;
+    const summary = summarizeSide(record, side).bytes ?? bytes;
+    const inSummary = summary === bytes ? undefined : this.#cut(decodeUtf8(summary));
+    if (inSummary !== undefined) return inSummary;
+    return this.#cut(decodedText(record.decoded?.[side]) ?? decodeUtf8(bytes.subarray(0, maxJsonBytes)));
+  }
+
+  /** The prefix and the suffix are displayed, but not searched. */
+  #cut(text: string, prefix = '', suffix = ''): Excerpt | undefined {
+    const [range] = this.#find(text, 1);
+    if (range === undefined) return undefined;
+    const before = prefix + text.slice(0, range.start);
+    const isLong = range.end - range.start > maxMatchLength;
+    const end = isLong ? range.start + maxMatchLength : range.end;
+    return {
+      before: copyAsLine(before.length > maxBeforeLength ? `…${before.slice(-maxBeforeLength)}` : before),
+      match: copyAsLine(text.slice(range.start, end)),
+      after: copyAsLine((text.slice(end) + suffix).slice(0, maxAfterLength)),
+    };
+  }
+}
+
+/** Drops the half of a cut character. Without the copy, a cached slice would retain the whole value. */
+function copyAsLine(text: string): string {
+  return Buffer.from(text.replace(/\s+/g, ' ').replace(/\p{Surrogate}/gu, '')).toString();
+}

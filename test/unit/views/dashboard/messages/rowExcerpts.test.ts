@@ -1,0 +1,26 @@
+/** Tests the text that a row shows around its first match. */
+import assert from 'node:assert/strict';
+import { useFakeClock } from '../../../fakeClock.ts';
+import { MessagesPage } from './messagesPage.ts';
+import { record } from './recordFixtures.ts';
+
+describe('the excerpts of rows', () => {
+  const clock = useFakeClock();
+
+  it('arrive for more large values than one update searches, and end with the filter', async () => {
+    const page = new MessagesPage(clock);
+    const filterBy = (text: string) =>
+      page.send({ type: 'filterRecords', filter: { text, mode: 'text', matchCase: false } });
+    await page.createTopics('orders');
+    await page.cluster.add([0, 1, 2].map((id) => record(id, { value: `${'x'.repeat(600_000)}Tea\n${id}` })));
+    await page.read('orders');
+    await filterBy('tea');
+    assert.deepEqual(
+      page.rows.map(({ matches }) => matches?.value),
+      [2, 1, 0].map((id) => ({ before: `…${'x'.repeat(120)}`, match: 'Tea', after: ` ${id}` })),
+    );
+    await filterBy('');
+    assert.ok(page.rows.every(({ matches }) => matches === undefined));
+    await page.session.close();
+  });
+});

@@ -1,0 +1,37 @@
+/** Renders texts with the matches that the host has located in them. */
+import { html, type TemplateResult } from 'lit-html';
+import type { DetailMatch, Excerpt } from '../../src/views/dashboard/dashboardProtocol.ts';
+import { inlineStyle } from '../rendering/inlineStyle.ts';
+import { currentMatch, matches } from './messagesState.ts';
+import { countColumns } from './wrapLines.ts';
+
+export type MarkedText = readonly (TemplateResult | string)[];
+
+/** The stylesheet cuts the start of the text, so that the match is visible in a cell of any width. */
+export function renderExcerpt({ before, match, after }: Excerpt): TemplateResult {
+  const reserved = [...match, ...after.slice(0, 2)];
+  const columns = reserved.reduce((sum, character) => sum + countColumns(character), 0);
+  return html`<span class="before-match" ${inlineStyle({ '--reserved': `${columns}ch` })}><span dir="ltr">${before}</span></span><mark class="match">${match}</mark>${after}`;
+}
+
+export function listMatches(part: DetailMatch['part']): readonly DetailMatch[] {
+  return matches.value?.items.filter((match) => match.part === part) ?? [];
+}
+
+/** @param offset the position of the text within the part that was searched */
+export function markText(text: string, partMatches: readonly DetailMatch[], offset = 0): MarkedText {
+  const pieces: (TemplateResult | string)[] = [];
+  let position = 0;
+  for (const match of partMatches) {
+    if (match.end <= offset) continue;
+    const start = Math.max(0, match.start - offset);
+    if (start >= text.length) break;
+    const end = match.end - offset;
+    pieces.push(
+      text.slice(position, start),
+      html`<mark class="match" aria-current=${match === currentMatch.value}>${text.slice(start, end)}</mark>`,
+    );
+    position = end;
+  }
+  return [...pieces, text.slice(position)];
+}
