@@ -40,7 +40,8 @@ function buildCommands(): readonly object[] {
   return contributed.map(([command, { icon, enablement }]) => ({
     command,
     title: `%${titlePrefix}${command}%`,
-    category: 'Eddy',
+    // The palette matches words in order, so both "kafka topic" and "Eddy: Create Topic" find a command.
+    category: 'Eddy Kafka',
     ...(icon !== undefined && { icon: `$(${icon})` }),
     ...(enablement !== undefined && { enablement }),
   }));

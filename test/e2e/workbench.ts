@@ -205,7 +205,9 @@ export async function createTopic(page: Page, topic: string): Promise<void> {
 
 export async function runCommand(page: Page, title: string): Promise<void> {
   const input = page.locator('.quick-input-widget input[type="text"]');
-  const entry = page.locator('.quick-input-list .monaco-list-row', { hasText: title }).first();
+  // Users type only the first word of the category.
+  const label = title.replace(/^Eddy:/, 'Eddy Kafka:');
+  const entry = page.locator('.quick-input-list .monaco-list-row', { hasText: label }).first();
   // The palette closes if the workbench is still rendering, and it lacks the extension's commands if it opens
   // too early.
   await repeatUntil(

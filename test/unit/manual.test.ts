@@ -106,7 +106,7 @@ describe('the manual', () => {
     // Bold text at the start of a list item is a heading, not a label.
     const bold = findAll(manual.replaceAll(/^- \*\*.*?\*\*/gm, ''), /\*\*([^*[]+)\*\*/g);
     assert.deepEqual(
-      bold.filter((label) => !uiTexts.includes(label.replace('\n', ' ').replace(/^Eddy: /, ''))),
+      bold.filter((label) => !uiTexts.includes(label.replace('\n', ' ').replace(/^Eddy Kafka: /, ''))),
       [],
     );
   });
@@ -120,7 +120,7 @@ describe('the manual', () => {
     const bold = findAll(read(koreanReadme), /\*\*([^*]+)\*\*/g);
     assert.ok(bold.length > 10);
     assert.deepEqual(
-      bold.filter((label) => !labels.has(label.replace(/^Eddy: /, ''))),
+      bold.filter((label) => !labels.has(label.replace(/^Eddy Kafka: /, ''))),
       [],
     );
   });

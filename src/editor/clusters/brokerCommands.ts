@@ -6,23 +6,41 @@ import type { NodeRequest } from '../../cluster/server/control.ts';
 import { defaultSlowDelayMs, validateDelayInput } from '../../services/clusters/embedded/delay.ts';
 import { promptForFault } from '../../views/dashboard/cluster/faultWizard.ts';
 import type { Handlers } from '../commands/register.ts';
-import { showInputBox } from '../common/prompts.ts';
+import type { Row } from '../commands/targets.ts';
+import { showInputBox, showQuickPick } from '../common/prompts.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { WindowClusters } from './windowClusters.ts';
 
+type BrokerChoice = 'running' | 'down';
+
 export function brokerCommands(clusters: WindowClusters) {
+  const withBroker = (offered: BrokerChoice, run: (nodeId: number) => Promise<void>) => async (row: Row) => {
+    const nodeId = row.broker ?? (await pickBroker(clusters, offered));
+    if (nodeId !== undefined) await run(nodeId);
+  };
   return {
-    'eddy.broker.kill': (nodeId) => changeNode(clusters, { type: 'killNode', nodeId }),
-    'eddy.broker.stop': (nodeId) => changeNode(clusters, { type: 'stopNode', nodeId }),
-    'eddy.broker.start': (nodeId) => changeNode(clusters, { type: 'startNode', nodeId }),
-    'eddy.broker.isolate': (nodeId) => changeNode(clusters, { type: 'isolateNode', nodeId }),
-    'eddy.broker.heal': (nodeId) => changeNode(clusters, { type: 'healNode', nodeId }),
-    'eddy.broker.slow': (nodeId) => addLatency(clusters, nodeId),
-    'eddy.broker.injectFault': (nodeId) => injectFault(clusters, nodeId),
+    'eddy.broker.kill': withBroker('running', (nodeId) => changeNode(clusters, { type: 'killNode', nodeId })),
+    'eddy.broker.stop': withBroker('running', (nodeId) => changeNode(clusters, { type: 'stopNode', nodeId })),
+    'eddy.broker.start': withBroker('down', (nodeId) => changeNode(clusters, { type: 'startNode', nodeId })),
+    'eddy.broker.isolate': withBroker('running', (nodeId) =>
+      changeNode(clusters, { type: 'isolateNode', nodeId }),
+    ),
+    'eddy.broker.heal': withBroker('running', (nodeId) => changeNode(clusters, { type: 'healNode', nodeId })),
+    'eddy.broker.slow': withBroker('running', (nodeId) => addLatency(clusters, nodeId)),
+    'eddy.broker.injectFault': withBroker('running', (nodeId) => injectFault(clusters, nodeId)),
     'eddy.cluster.failRegistry': () => changeNode(clusters, { type: 'failRegistry' }),
     'eddy.cluster.healAll': () => changeNode(clusters, { type: 'healAll' }),
   } satisfies Handlers;
+}
+
+async function pickBroker({ control }: WindowClusters, offered: BrokerChoice): Promise<number | undefined> {
+  const items = (control?.nodes ?? [])
+    .filter(({ state }) => (state === 'running') === (offered === 'running'))
+    .map(({ nodeId }) => ({ label: vscode.l10n.t('Broker {0}', nodeId), nodeId }));
+  if (items.length === 0)
+    return void showNotice('info', vscode.l10n.t('This command does not apply to any broker now.'));
+  return (await showQuickPick(items, { title: vscode.l10n.t('Select a broker') }))?.nodeId;
 }
 
 async function addLatency(clusters: WindowClusters, nodeId: number): Promise<void> {

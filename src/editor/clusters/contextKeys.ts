@@ -14,11 +14,19 @@ export function trackContextKeys(
   const update = (): void => {
     const { status } = clusters.local;
     const registry = clusters.control?.schemaRegistry;
+    const nodes = clusters.control?.nodes ?? [];
+    const hasBrokerFault = nodes.some(
+      ({ networkFault, faults = [] }) => networkFault !== undefined || faults.length > 0,
+    );
     const kinds = new Set(activities.running.map(({ activity }) => activity.kind));
     const values = {
       'eddy.cluster.readOnly': clusters.remote?.readOnly === true,
       'eddy.cluster.runsInMemory': status.kind === 'running' && !clusters.local.isPersistent,
       'eddy.cluster.canFailRegistry': registry?.url !== undefined && registry.isUnavailable !== true,
+      'eddy.cluster.canControl': nodes.length > 0,
+      'eddy.cluster.hasDownBroker': nodes.some(({ state }) => state !== 'running'),
+      'eddy.cluster.hasFault': hasBrokerFault || registry?.isUnavailable === true,
+      'eddy.cluster.hasRegistry': clusters.current?.registry !== undefined,
       'eddy.cluster.hasSaved': remotes.list.length > 0,
       'eddy.example.isActive': kinds.has('example'),
       'eddy.kafkaFile.hasSchedule': kinds.has('schedule'),

@@ -61,7 +61,6 @@ export const argumentResolvers = {
     const topicRows = rows.filter(({ group, partition }) => group === undefined && partition === undefined);
     return [...new Set(topicRows.flatMap(({ topic }) => topic ?? []))];
   },
-  broker: ([row]) => readRow(row).broker,
   user: ([row]) => ({ user: typeof row === 'string' ? row : readRow(row).user }),
   clusterId: ([row]) => ({ id: readClusterId(row) }),
   savedCluster: ([row], saved) => findSavedCluster(saved, readClusterId(row)),

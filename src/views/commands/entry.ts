@@ -23,7 +23,7 @@ export interface CommandEntry {
 /** `src/editor/commands/targets.ts` describes and resolves each type. */
 export type TargetType = ConnectedTarget | RowTarget | 'block' | 'blockAtCursor' | 'document';
 export type ConnectedTarget = 'cluster' | 'topic' | 'group' | 'registry' | 'subject' | 'schema';
-type RowTarget = 'row' | 'topics' | 'broker' | 'user' | 'clusterId' | 'savedCluster';
+type RowTarget = 'row' | 'topics' | 'user' | 'clusterId' | 'savedCluster';
 
 /** A command appears once for each group, for example `inline@1` and `1_topic@2`. */
 export interface MenuItem {

@@ -13,6 +13,8 @@ import type { TreeViewOptions } from './viewOptions.ts';
 
 /** Longer names get a folder, which is easier to read than a shortened name. */
 const maxUngroupedLength = 20;
+/** This length leaves space for a short count. Each folder indents a row by about one character. */
+const maxWholeTopicLength = 26;
 /** A list up to this length fits a laptop's side bar, and has only one level of folders. */
 const maxShortListLength = 10;
 /** With more topics, the folders start collapsed. */
@@ -120,6 +122,7 @@ function buildLevel(
         entries.map(({ row }) => row),
         'tree',
         toPrefix(parent),
+        maxWholeTopicLength - depth,
       )
     : [];
   return entries.flatMap(({ row, path, derivedRows }, index) => {

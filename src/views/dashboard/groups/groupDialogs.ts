@@ -59,7 +59,8 @@ export async function removeMember(
   const described = await service.describeGroup(group);
   const detail = programs?.addPrograms(described) ?? described;
   const members = detail.members.filter((candidate) => isRemovable(detail, candidate));
-  if (members.length === 0 && detail.members.length > 0) {
+  if (detail.members.length === 0) return void host.notify('info', l10n.t('{0} has no members.', group));
+  if (members.length === 0) {
     const message = l10n.t(
       'Kafka does not remove members of this kind of group. Stop the application instead.',
     );

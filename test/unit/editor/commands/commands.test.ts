@@ -21,7 +21,7 @@ import {
 
 const { activate, deactivate } = await import('../../../../src/extension.ts');
 const { WindowClusters } = await import('../../../../src/editor/clusters/windowClusters.ts');
-
+const { LocalCluster } = await import('../../../../src/editor/clusters/localCluster.ts');
 const { Explorer } = await import('../../../../src/editor/explorer/explorer.ts');
 const { TreePanes } = await import('../../../../src/editor/explorer/treePane.ts');
 
@@ -93,6 +93,37 @@ describe('commands of the extension', () => {
       assert.match(user.messages.join(), /^information: Eddy found no (topics|consumer groups)/);
     });
   }
+
+  it('offers only the brokers to which a command applies', async () => {
+    const changeNode = mock.fn();
+    const control = {
+      nodes: [
+        { nodeId: 1, state: 'running' },
+        { nodeId: 2, state: 'killed' },
+      ],
+      changeNode,
+    };
+    mock.method(Explorer.prototype, 'refresh', async () => {});
+    mock.getter(LocalCluster.prototype, 'control', () => control);
+    await commands.executeCommand('eddy.broker.kill');
+    user.selects = 'Broker 2';
+    await commands.executeCommand('eddy.broker.start');
+    assert.deepEqual(
+      user.quickPicks.map((items) => items.map(({ label }) => label)),
+      [['Broker 1'], ['Broker 2']],
+    );
+    assert.deepEqual(
+      changeNode.mock.calls.map((call) => call.arguments),
+      [[{ type: 'startNode', nodeId: 2 }]],
+    );
+  });
+
+  it('shows a hint instead of an empty list of members', async () => {
+    mock.method(Explorer.prototype, 'refresh', async () => {});
+    selectCluster({ describeGroup: async () => ({ members: [] }) });
+    await commands.executeCommand('eddy.group.removeMember', { group: 'billing' });
+    assert.deepEqual(user.messages, ['information: billing has no members.']);
+  });
 
   // VS Code calls a row's command with the row and the selection. During a redraw, it cannot resolve them.
   for (const [id, ...args] of [

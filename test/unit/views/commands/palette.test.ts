@@ -1,4 +1,4 @@
-/** The Command Palette and a topic's menu stay short, and the commands that they omit stay available. */
+/** The Command Palette finds every feature, and a topic's menu stays short. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -31,10 +31,11 @@ const contexts: Readonly<Record<string, ContextKeys>> = {
 
 /** Evaluates a `when` clause. An absent clause is true. */
 function matches(clause: string | undefined, keys: ContextKeys): boolean {
-  const term = /([\w.]+)(?: (==|!=|>) ([\w.-]+)| =~ \/(.*?)\/)?/g;
+  const term = /([\w.]+)(?: (==|!=|>|in) ([\w.-]+)| =~ \/(.*?)\/)?/g;
   const expression = clause?.replace(term, (_, key, operator, operand, pattern) => {
     const value = keys[key];
     if (pattern !== undefined) return String(new RegExp(pattern).test(String(value)));
+    if (operator === 'in') return String([keys[operand] ?? []].flat().includes(String(value)));
     if (operator === undefined) return String(Boolean(value));
     return `(${JSON.stringify(value)} ${operator} "${operand}")`;
   });
@@ -59,27 +60,6 @@ function readRootFile(name: string) {
   return JSON.parse(readFileSync(join(import.meta.dirname, '../../../..', name), 'utf8'));
 }
 
-/** Returns every combination of the context keys that add commands to the palette. */
-function listCrowdedContexts(): readonly ContextKeys[] {
-  const states = ['stopped', 'starting', 'running', 'attached', 'failed', 'gone'];
-  const dimensions: readonly (readonly ContextKeys[])[] = [
-    states.map((state) => ({ 'eddy.cluster.state': state })),
-    [{}, { 'eddy.cluster.remote': true }],
-    [{}, { 'eddy.isActive': true }],
-    [{ 'eddy.cluster.hasSaved': true, 'config.eddy.cluster.securityProtocol': 'SASL_SSL' }],
-    [
-      { editorLangId: 'kafka', resourceLangId: 'kafka' },
-      { resourceLangId: 'json', resourceFilename: 'order.schema.json' },
-      { resourceScheme: 'eddy-audit' },
-    ],
-  ];
-  return dimensions.reduce(
-    (combinations, options) =>
-      combinations.flatMap((keys) => options.map((option) => ({ ...keys, ...option }))),
-    [project],
-  );
-}
-
 describe("a topic's menu", () => {
   for (const viewItem of ['topic.user', 'topic.user.pinned', 'topic.internal']) {
     it(`has at most nine entries for ${viewItem}`, () => {
@@ -96,14 +76,55 @@ describe("a topic's menu", () => {
 });
 
 describe('the Command Palette', () => {
-  it('lists at most 30 commands in every state, including those that VS Code generates', () => {
-    const views: readonly { name: string }[] = readRootFile('package.json').contributes.views.eddy;
-    // VS Code adds Show Eddy, and a Focus command for each view. Views with the same name exclude each other.
-    const generatedCount = 1 + new Set(views.map(({ name }) => name)).size;
-    const lists = listCrowdedContexts().map(listPalette);
-    for (const listed of lists) assert.ok(listed.length + generatedCount <= 30, listed.join(', '));
-    const uncounted = titled.filter(([id, { palette }]) => palette && !lists.flat().includes(id));
-    assert.deepEqual(uncounted, [], 'add their context keys to listCrowdedContexts');
+  for (const [query, id] of Object.entries({
+    lesson: 'eddy.learn.open',
+    snapshot: 'eddy.cluster.saveSnapshot',
+    'reset cluster': 'eddy.cluster.reset',
+    mcp: 'eddy.mcp.copyConfiguration',
+    install: 'eddy.commandLine.install',
+    audit: 'eddy.naming.audit',
+    refresh: 'eddy.refresh',
+    'kafka topic': 'eddy.topic.create',
+    produce: 'eddy.topic.publish',
+  } as const)) {
+    it(`finds ${id} by "${query}"`, () => {
+      const [{ category }] = readRootFile('package.json').contributes.commands;
+      assert.ok(listPalette({ ...contexts.embedded }).includes(id));
+      assert.match(`${category}: ${commandTable[id].title}`, new RegExp(query.replace(' ', '.* '), 'i'));
+    });
+  }
+
+  it('omits only commands that need a row, or that repeat a listed command', () => {
+    const needsRow = ['finding.skipMessage', 'schemas.deletePermanently', 'acl.delete', 'explorer.showMore'];
+    const repeats = [
+      'cluster.menu',
+      'schemas.comparePrevious',
+      'schemas.check',
+      'schemas.add',
+      'schemas.refresh',
+    ];
+    const omitted = titled
+      .filter(([, { palette, target }]) => palette === undefined && target !== 'row' && target !== 'topics')
+      .map(([id]) => id.replace('eddy.', ''));
+    assert.deepEqual(omitted.sort(), [...needsRow, ...repeats].sort());
+  });
+
+  it('finds no other deletion by "delete topic"', () => {
+    const found = titled.filter(([, { title = '' }]) => /delete.* topic/i.test(title)).map(([id]) => id);
+    assert.deepEqual(found, ['eddy.topic.delete']);
+  });
+
+  it('lists each title once', () => {
+    const titles = titled.filter(([, { palette }]) => palette).map(([, { title }]) => title);
+    assert.deepEqual(titles, [...new Set(titles)]);
+  });
+
+  it("omits the commands for the embedded cluster's data while a remote cluster is selected", () => {
+    const listed = listPalette({ ...contexts.embedded, 'eddy.cluster.remote': true });
+    assert.deepEqual(
+      listed.filter((id) => /cluster\.(reset|stop|restart|\w+Snapshot)$/.test(id)),
+      [],
+    );
   });
 
   for (const [file, query] of [
@@ -124,7 +145,7 @@ describe('the Command Palette', () => {
         assert.ok(listed.includes(`eddy.${id}`), id);
     });
 
-    it(`leaves the view options of the ${name} cluster to the title bar`, () => {
+    it(`shares the view options of the ${name} cluster with the title bar`, () => {
       for (const option of ['showInternal', 'viewAsList', 'sortByRecords'] as const) {
         const { menus } = commandTable[`eddy.explorer.${option}`];
         assert.ok(

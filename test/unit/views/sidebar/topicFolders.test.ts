@@ -47,6 +47,10 @@ describe('topic folders', () => {
     assert.deepEqual([rows[1]?.view.collapsible, rows[1]?.view.description], ['expanded', '']);
   });
 
+  it("shows the whole name of the sample's topic", () => {
+    assert.equal(outline(build(['shop.order.event.placed.v1'])), 'shop.order.event.placed.v1');
+  });
+
   it('groups a long list under compact folders', () => {
     assert.equal(
       outline(buildLong([refund, shipped, created, `${created}.dlq`, 'shop.order.event.created.v2'])),
