@@ -138,6 +138,9 @@ function messagesDependencies(inputs: DashboardInputs) {
       ...createSendBackDialogs(host, ({ profile }) => checkWritable(host, cluster.access, profile)),
       addToHistory: (profile, result) => cluster.publishHistory.add(profile, result),
     },
+    showSendWarning(text) {
+      if (!host.showsSendOutcome) void host.notify('status', text);
+    },
     traceDialogs: createTraceDialogs(host),
     topicSchemas: createTopicSchemas(inputs),
   } satisfies Partial<SessionDependencies>;

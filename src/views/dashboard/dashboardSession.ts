@@ -40,7 +40,7 @@ export interface SessionDependencies
     Omit<MessagesDependencies, 'live'>,
     FiltersDependencies,
     Omit<GroupsDependencies, 'flowCode'>,
-    Pick<ProgressDependencies, 'confirmSkip' | 'sendFollower'>,
+    Pick<ProgressDependencies, 'confirmSkip' | 'sendFollower' | 'showSendWarning'>,
     ClusterDependencies,
     ComparisonDependencies,
     ExampleSessionDependencies {

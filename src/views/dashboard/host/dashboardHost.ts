@@ -106,7 +106,7 @@ export interface FieldDifference {
 export type Severity = 'info' | 'warning' | 'error';
 
 /**
- * `status` is for a complete success that needs no further step. It is a transient line without buttons. The
+ * `status` is for a complete success, or the outcome of a send. It is a transient line without buttons. The
  * other severities show a notification.
  */
 export type NoticeSeverity = Severity | 'status';

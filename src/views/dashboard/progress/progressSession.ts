@@ -4,6 +4,7 @@
  */
 
 import type { Disposable } from '../../../base/disposable.ts';
+import type { Localizer } from '../../../base/localizer.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { toKafkaError } from '../../../client/errors.ts';
 import { createGroupPlan } from '../../../client/groups/groupPlan.ts';
@@ -16,6 +17,7 @@ import type { DashboardFrame, ViewSession } from '../viewSession.ts';
 import type { MessageProgress } from './progressProtocol.ts';
 import { type ProgressRequest, progressRequest, type SkipStatus } from './progressProtocol.ts';
 import type { SendFollower } from './sendFollower.ts';
+import { summarizeSend } from './summarizeSend.ts';
 
 export interface ProgressDependencies {
   readonly sendFollower: SendFollower;
@@ -24,6 +26,9 @@ export interface ProgressDependencies {
   embedded(): object | undefined;
   readonly programs?: ProgramNames;
   confirmSkip(service: ClusterService, plan: SkipPlan): Promise<boolean>;
+  readonly l10n: Localizer;
+  /** Shows a status line, unless the host has its own display for the newest send. */
+  showSendWarning?(text: string): void;
 }
 
 const skipIntervalMs = { embedded: 250, remote: 2_000 };
@@ -41,13 +46,18 @@ export class ProgressSession implements ViewSession {
   readonly #deps: ProgressDependencies;
   readonly #subscription: Disposable;
   readonly #skips = new Set<Skip>();
+  /** The send and the text of the last warning, which is shown only once. */
+  #lastWarning = '';
   #isViewActive = false;
   #isNewestSendVisible = false;
 
   constructor(frame: DashboardFrame, dependencies: ProgressDependencies) {
     this.#frame = frame;
     this.#deps = dependencies;
-    this.#subscription = dependencies.sendFollower.onDidChange(() => this.#post());
+    this.#subscription = dependencies.sendFollower.onDidChange(() => {
+      this.#post();
+      this.#reportWarning();
+    });
   }
 
   receive(message: unknown): Promise<void> | undefined {
@@ -75,6 +85,19 @@ export class ProgressSession implements ViewSession {
   async close(): Promise<void> {
     this.#subscription.dispose();
     for (const skip of this.#skips) this.#endSkip(skip);
+  }
+
+  #reportWarning(): void {
+    const { sendFollower, l10n } = this.#deps;
+    const [send] = sendFollower.sends;
+    const progress = sendFollower.progress.find(({ id }) => id === send?.id);
+    if (send === undefined || progress === undefined) return;
+    const summary = summarizeSend(progress, send.copies === 1, l10n);
+    if (summary?.severity !== 'warning') return;
+    const warning = `${send.id} ${summary.text}`;
+    if (warning === this.#lastWarning) return;
+    this.#lastWarning = warning;
+    if (!this.#isViewActive) this.#deps.showSendWarning?.(summary.text);
   }
 
   #reportVisibility(): void {

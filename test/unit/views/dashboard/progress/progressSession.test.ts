@@ -23,11 +23,13 @@ describe('ProgressSession', () => {
   let publishHistory: PublishHistory;
   let sendFollower: SendFollower;
   let clusters: { current: DashboardFrame['connection'] };
+  let warnings: string[];
   let watchCount: number;
   const polled = new Emitter();
 
   beforeEach(() => {
     watchCount = 0;
+    warnings = [];
     service = new FakeGroupService();
     update = undefined;
     status = 'reading';
@@ -61,6 +63,8 @@ describe('ProgressSession', () => {
     sendFollower = new SendFollower({ publishHistory, clusters, live, l10n: englishFormatter });
     session = new ProgressSession(frame as unknown as DashboardFrame, {
       sendFollower,
+      l10n: englishFormatter,
+      showSendWarning: (text) => warnings.push(text),
       shown: new DashboardViewState(),
       confirmSkip: () => confirmSkip(),
       embedded: () => undefined,
@@ -142,6 +146,21 @@ describe('ProgressSession', () => {
     polled.fire();
     assert.deepEqual([watchCount, sendFollower.progress[0]?.groups[0]?.state], [1, 'retrying']);
   });
+
+  for (const [view, count] of [
+    ['messages', 1],
+    ['publish', 0],
+  ] as const) {
+    it(`shows ${count} status lines for a failure while the ${view} view is open`, async () => {
+      session.setActiveView(view);
+      status = 'retrying';
+      publish();
+      await clock.advance(1);
+      session.setActiveView('flow');
+      polled.fire();
+      assert.equal(warnings.length, count);
+    });
+  }
 
   const confirmations: Readonly<Record<string, () => Promise<boolean>>> = {
     'the user declines': async () => false,
