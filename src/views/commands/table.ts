@@ -336,7 +336,7 @@ export const commandTable = {
 
   // The next three commands check for a read-only cluster themselves, because a block can name its own
   // cluster.
-  'eddy.kafkaFile.produce': { title: 'Publish Message at Cursor', target: 'block', palette: kafkaEditor,
+  'eddy.kafkaFile.produce': { title: 'Publish Message at Cursor', target: 'block',
     menus: [submenuItem('eddy.kafkaFile.more', '1_block@1')] },
   'eddy.kafkaFile.produceMany': { title: 'Publish Multiple Messages at Cursor…', target: 'block',
     palette: kafkaEditor, menus: [submenuItem('eddy.kafkaFile.more', '1_block@2')] },
@@ -345,10 +345,9 @@ export const commandTable = {
   'eddy.kafkaFile.stopSchedule': { title: 'Stop Scheduled Producer at Cursor', target: 'block',
     palette: `${kafkaEditor} && ${hasSchedule}`,
     menus: [onlyIf(hasSchedule, submenuItem('eddy.kafkaFile.more', '9_stop@1'))] },
-  'eddy.kafkaFile.startConsumer': { title: 'Start Consumer at Cursor', target: 'block', palette: kafkaEditor,
+  'eddy.kafkaFile.startConsumer': { title: 'Start Consumer at Cursor', target: 'block',
     menus: [submenuItem('eddy.kafkaFile.more', '1_block@4')] },
   'eddy.kafkaFile.stopConsumer': { title: 'Stop Consumer at Cursor', target: 'block',
-    palette: `${kafkaEditor} && ${hasConsumer}`,
     menus: [onlyIf(hasConsumer, submenuItem('eddy.kafkaFile.more', '9_stop@2'))] },
   'eddy.kafkaFile.runFile': { title: 'Run File', icon: 'run-all', palette: kafkaEditor,
     menus: [menu('editor/title', kafkaFile, 'navigation@8')] },
@@ -365,7 +364,7 @@ export const commandTable = {
   'eddy.kafkaFile.editEnvironments': { title: 'Edit Environments', target: 'document',
     enablement: kafkaFile, palette: true, menus: [submenuItem('eddy.kafkaFile.more', '2_file@3')] },
   'eddy.kafkaFile.chooseLenses': { title: 'Select Extension for Actions in .kafka Files',
-    palette: kafkaEditor, menus: [submenuItem('eddy.kafkaFile.more', '2_file@4')] },
+    menus: [submenuItem('eddy.kafkaFile.more', '2_file@4')] },
   'eddy.produceSelection': { title: 'Publish Selection to Topic…', writes: true, refreshes: false,
     palette: 'editorHasSelection',
     menus: [menu('editor/context', 'editorTextFocus && editorHasSelection', 'eddy@1')] },

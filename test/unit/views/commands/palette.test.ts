@@ -103,10 +103,15 @@ describe('the Command Palette', () => {
       'schemas.add',
       'schemas.refresh',
     ];
+    const repeatsRunBlock = ['kafkaFile.produce', 'kafkaFile.startConsumer', 'kafkaFile.stopConsumer'];
+    const needsOtherExtension = 'kafkaFile.chooseLenses';
     const omitted = titled
       .filter(([, { palette, target }]) => palette === undefined && target !== 'row' && target !== 'topics')
       .map(([id]) => id.replace('eddy.', ''));
-    assert.deepEqual(omitted.sort(), [...needsRow, ...repeats].sort());
+    assert.deepEqual(
+      omitted.sort(),
+      [...needsRow, ...repeats, ...repeatsRunBlock, needsOtherExtension].sort(),
+    );
   });
 
   it('finds no other deletion by "delete topic"', () => {
