@@ -150,12 +150,11 @@ describe('the Groups view', function () {
       await page.getByText('2 received, but not committed').waitFor();
       await produce(0);
       await page.getByText('1 not yet received').waitFor();
-      await page.locator('.lb.end', { hasText: /received\s*2/ }).waitFor();
       await capture(page, 'groups-received');
     } finally {
       handler.resolve();
     }
-    await page.getByText('0 received, but not committed').waitFor();
+    await page.getByText('received, but not committed').waitFor({ state: 'detached' });
   });
 
   it('holds and releases a consumer that has timed out', async () => {
@@ -165,6 +164,8 @@ describe('the Groups view', function () {
     try {
       await produce(0);
       await openGroup('refunds');
+      await button(page, 'Hold consumer').waitFor();
+      await page.getByRole('button', { name: 'Advice' }).click();
       await page.getByText('If you stop kafkajs at breakpoints').waitFor();
       await capture(page, 'groups-hold');
       await button(page, 'Hold consumer').click();

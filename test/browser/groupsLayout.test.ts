@@ -6,40 +6,62 @@ import { assertAccessible } from '../e2e/accessibility.ts';
 import { startConsumerAtEnd } from '../e2e/startConsumerAtEnd.ts';
 import { button, capture } from './controls.ts';
 import { assertInView, checkLayouts } from './layout.ts';
+import { ShopScene, shop } from './shopScene.ts';
 import { type RunningCluster, TestBed } from './testBed.ts';
 
-const topic = 'ecommerce.order.event.created.v1';
-const maxMarginPx = 16;
+const topic = shop.orders;
 const addressOf = (group: string): string => `#/groups?group=${group}&topic=${topic}`;
 
 async function assertLagInView(page: Page): Promise<void> {
+  const isCut = await page
+    .locator('.pick input')
+    .evaluateAll((fields) => fields.map((field) => field.scrollWidth > field.clientWidth));
+  assert.deepEqual(isCut, [false, false], 'the names of the group and the topic are whole');
   await assertInView(page.locator('.group-lag'));
   await assertInView(page.locator('.group-headline'));
   await assertInView(page.locator('.prow .lag'), 3);
+  await assertInView(page.locator('.prow:not(.h) .offset'), 6);
   await assertInView(page.locator('.prow .owner'), 3);
 }
 
-/** In a short window, a finding moves the chart below the tables. Its space must not stay reserved. */
-async function assertNoGapBelowOverview(page: Page): Promise<void> {
-  const gapPx = await page.locator('.group-overview').evaluate((overview) => {
-    const bottoms = [...overview.children].map((child) => child.getBoundingClientRect().bottom);
-    return overview.getBoundingClientRect().bottom - Math.max(...bottoms);
-  });
-  assert.ok(gapPx <= maxMarginPx, `the overview ends with a gap of ${gapPx} px`);
-}
-
 describe('the layout of the Groups view', () => {
+  const scene = new ShopScene();
+  after(() => scene.stop());
   const bed = new TestBed();
   const clean = cleanUp();
   let cluster: RunningCluster;
 
   before('start the cluster', async () => {
-    cluster = await bed.startCluster('--topic', `${topic}:3`);
+    cluster = await bed.startCluster();
+    await scene.start(cluster.brokers);
     await cluster.page.setViewportSize({ width: 500, height: 420 });
   });
 
+  it('shows a stopped group with its chart and offsets, and reports once that it has no consumers', async () => {
+    await checkLayouts(bed, cluster, {
+      name: 'groups-stopped',
+      address: addressOf('stock'),
+      prepare: (page) => page.locator('.group-lag', { hasText: '11' }).waitFor(),
+      async check(page, { language }) {
+        await assertLagInView(page);
+        await assertInView(page.locator('.group-status'));
+        await assertInView(page.locator('.plots'));
+        if (language === 'en') assert.equal(await page.getByText(/(no|0) (consumers|members)/i).count(), 1);
+      },
+    });
+  });
+
+  it('shows a rebalance as one row of the timeline', async () => {
+    const { page } = cluster;
+    await page.getByRole('tab', { name: 'Cluster' }).click();
+    await page.getByRole('button', { name: 'mailer: rebalanced in' }).first().waitFor();
+    assert.equal(await page.locator('.event.after', { hasText: 'mailer' }).count(), 0);
+  });
+
   it('shows the lag, the chart, three partitions and the idle consumers', async () => {
-    await cluster.page.goto(new URL(addressOf('billing'), cluster.page.url()).href);
+    // The services would otherwise process the whole backlog of this test.
+    await scene.stop();
+    await cluster.page.goto(new URL(addressOf('reports'), cluster.page.url()).href);
     await cluster.page.getByRole('radio', { name: /^5:/ }).click();
     await cluster.page.getByText('2 of 5 consumers idle').waitFor();
     const value = Buffer.from('order');
@@ -48,11 +70,11 @@ describe('the layout of the Groups view', () => {
     );
     await checkLayouts(bed, cluster, {
       name: 'groups',
-      address: addressOf('billing'),
+      address: addressOf('reports'),
       prepare: (page) => page.locator('.crow.idle').nth(1).waitFor(),
       async check(page) {
         await assertLagInView(page);
-        await assertInView(page.locator('.lag-parts'));
+        await assertInView(page.locator('.lb.area'));
         await assertInView(page.locator('.plots'));
         await assertInView(page.locator('.status').getByText(/2 of 5|5개 중 2개/));
       },
@@ -103,15 +125,6 @@ describe('the layout of the Groups view', () => {
       .waitFor();
   });
 
-  it('reports once that a stopped group has no consumers', async () => {
-    const { page, client } = cluster;
-    await client.admin.alterGroupOffsets('archive', [{ topic, partition: 0, offset: 0 }]);
-    await page.goto(new URL(addressOf('archive'), page.url()).href);
-    await page.locator('.group-status', { hasText: 'stopped' }).waitFor();
-    await capture(page, 'layout-groups-stopped');
-    assert.equal(await page.getByText(/(no|0) (consumers|members)/i).count(), 1);
-  });
-
   it('shows a problem once, above the partitions', async () => {
     const { brokers, client } = cluster;
     const fail = (): Promise<void> => Promise.reject(new Error('Unknown currency.'));
@@ -126,8 +139,13 @@ describe('the layout of the Groups view', () => {
         await assertInView(page.locator('.findings'));
         await page.locator('.group-status').waitFor({ state: 'detached' });
         await page.locator('.group-headline').getByText('steady').waitFor({ state: 'detached' });
-        assert.equal(await page.locator('.plots').count(), 1);
-        await assertNoGapBelowOverview(page);
+        await assertInView(page.locator('.plots'));
+        assert.equal(await page.locator('.advice').count(), 0);
+        const toggle = page.locator('.group-headline .section-toggle');
+        await toggle.press('Enter');
+        await assertInView(page.locator('.findings .advice'));
+        await toggle.press('Enter');
+        await page.locator('.advice').waitFor({ state: 'detached' });
       },
     });
   });

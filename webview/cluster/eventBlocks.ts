@@ -37,9 +37,9 @@ function isConsequence(
   if (event.type === 'clientHeld' || cause.type === 'clientHeld') return false;
   // Each rebalance starts its own block, which contains only events of that group.
   if (event.type === 'group') {
-    const isSameGroup = cause.type === 'group' && cause.event.groupId === event.event.groupId;
+    if (cause.type !== 'group' || cause.event.type !== 'rebalance') return false;
     const isResult = event.event.type === 'generation' || event.event.type === 'stable';
-    return isSameGroup && isResult && elapsedMs < 120_000;
+    return isResult && cause.event.groupId === event.event.groupId;
   }
   const last = consequences.at(-1)?.at ?? cause.at;
   return (

@@ -7,33 +7,27 @@ import { formatClock } from '../format/format.ts';
 import * as frame from '../state/state.ts';
 import { openEventTarget } from './clusterActions.ts';
 import * as state from './clusterState.ts';
-import { describeEvent } from './describeEvent.ts';
 import { groupEventsByCause } from './eventBlocks.ts';
 import { findEventTarget } from './eventTarget.ts';
+import { type TimelineRow, toTimelineRows } from './timelineRows.ts';
 
 /** The maximum number of rendered rows. The filter also searches the rows beyond this limit. */
 const maxRows = 300;
 
 export function renderTimeline(): TemplateResult {
   const filterText = state.filter.value.toLowerCase();
-  const toSearchText = (event: ClusterEvent): string => {
-    const { kind, what, why } = describeEvent(event);
-    return `${kind} ${what} ${why}`.toLowerCase();
-  };
-  const blocks = groupEventsByCause(state.shownEvents.value).filter(({ cause, consequences }) =>
-    [cause, ...consequences].some((event) => toSearchText(event).includes(filterText)),
-  );
-  if (blocks.length === 0)
+  const matches = ({ kind, what, why }: TimelineRow): boolean =>
+    `${kind} ${what} ${why}`.toLowerCase().includes(filterText);
+  const rows = groupEventsByCause(state.shownEvents.value)
+    .map((block) => toTimelineRows(block, frame.numbers.value))
+    .filter((blockRows) => blockRows.some(matches))
+    .flat();
+  if (rows.length === 0)
     return html`<p class="muted nothing">${l10n.t('No events yet. Kill a broker to see how the cluster reacts.')}</p>`;
-  const rows = blocks.flatMap(({ cause, consequences }) => [
-    renderEventRow(cause, undefined),
-    ...consequences.map((event) => renderEventRow(event, event.at - cause.at)),
-  ]);
-  return html`<div class="events" role="list" tabindex="0" aria-label=${l10n.t('Timeline')}>${rows.slice(0, maxRows)}</div>`;
+  return html`<div class="events" role="list" tabindex="0" aria-label=${l10n.t('Timeline')}>${rows.slice(0, maxRows).map(renderEventRow)}</div>`;
 }
 
-function renderEventRow(event: ClusterEvent, sinceCauseMs: number | undefined): TemplateResult {
-  const description = describeEvent(event);
+function renderEventRow({ event, sinceCauseMs, ...description }: TimelineRow): TemplateResult {
   const time =
     sinceCauseMs === undefined
       ? `${formatClock(event.at)}.${String(new Date(event.at).getMilliseconds()).padStart(3, '0')}`

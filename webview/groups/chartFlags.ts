@@ -20,6 +20,7 @@ const maxLabelFraction = 0.45;
 const mergeDistancePx = 12;
 const maxRows = 3;
 const rowHeightPx = 16;
+export const maxFlagsHeightPx = maxRows * rowHeightPx;
 
 /** One vertical line on the chart, with its label. */
 export interface ChartFlag {

@@ -35,6 +35,18 @@ export function explainsStatus(
   return fact.topic === undefined || subject.topic === undefined || fact.topic === subject.topic;
 }
 
+/** Sorts errors first. Within a severity, the finding that explains the status comes first. */
+export function rankFindings(
+  findings: readonly FindingRow[],
+  snapshot: GroupTopicSnapshot,
+): readonly FindingRow[] {
+  return findings.toSorted(
+    (finding, other) =>
+      Number(other.severity === 'error') - Number(finding.severity === 'error') ||
+      Number(explainsStatus(other, snapshot)) - Number(explainsStatus(finding, snapshot)),
+  );
+}
+
 /** Returns what the view knows beyond the status and the note. */
 export function describeGroup(snapshot: GroupTopicSnapshot, numbers: NumberFormatter): string {
   const sentences = [...explainStatus(snapshot, numbers)];

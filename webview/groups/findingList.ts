@@ -10,7 +10,10 @@ import { disableIfReadOnly } from '../texts/disableIfReadOnly.ts';
 
 type Action = FindingRow['actions'][number];
 
-export function renderFindings(findings: readonly FindingRow[]): TemplateResult | typeof nothing {
+export function renderFindings(
+  findings: readonly FindingRow[],
+  { showsFixes }: { readonly showsFixes: boolean },
+): TemplateResult | typeof nothing {
   if (findings.length === 0) return nothing;
   return html`<ul class="findings" aria-label=${l10n.t('Problems')} data-region tabindex="-1">
     ${findings.map(
@@ -18,7 +21,7 @@ export function renderFindings(findings: readonly FindingRow[]): TemplateResult 
         ${icon(finding.severity)}
         <div>
           <p>${finding.message}</p>
-          <p class="muted">${finding.fix} (${finding.rule})</p>
+          ${showsFixes ? html`<p class="muted advice">${finding.fix} (${finding.rule})</p>` : nothing}
           ${renderActions(finding, index)}
         </div>
       </li>`,

@@ -1,4 +1,4 @@
-/** Renders the lag of a group with its trend, status and note, and a link to the waiting message. */
+/** Renders the text above the chart: one headline, and one finding or note. Advice opens on request. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { FindingRow, GroupTopicSnapshot } from '../../src/views/dashboard/dashboardProtocol.ts';
@@ -6,8 +6,10 @@ import { icon } from '../controls/icons.ts';
 import { formatLagCount, type NumberFormatter } from '../format/format.ts';
 import { openMessage } from '../messages/openMessage.ts';
 import { isReadOnly } from '../state/state.ts';
-import { describeGroup, explainLag, explainsStatus, showsCheckMark } from './describeGroup.ts';
+import { describeGroup, explainLag, explainsStatus, rankFindings, showsCheckMark } from './describeGroup.ts';
+import { renderFindings } from './findingList.ts';
 import { runGroupAction } from './groupsActions.ts';
+import { adviceOpenFor } from './groupsState.ts';
 import { renderHoldNote } from './holdNote.ts';
 import { renderTrend } from './partitionTable.ts';
 
@@ -19,36 +21,47 @@ interface SummaryInput {
 }
 
 export function renderSummary(snapshot: GroupTopicSnapshot, input: SummaryInput): TemplateResult {
-  const { numbers, isStale, findings } = input;
+  const { numbers, isStale } = input;
+  const showsAdvice = adviceOpenFor.value === snapshot.group;
+  const ranked = rankFindings(input.findings, snapshot);
+  const findings = showsAdvice ? ranked : ranked.slice(0, 1);
   const isExplained = !isStale && findings.some((finding) => explainsStatus(finding, snapshot));
+  const note = isExplained
+    ? describeGroup({ ...snapshot, pace: null, topology: [] }, numbers)
+    : describeStatus(snapshot, input);
+  const showsNote = showsAdvice || isStale || findings.length === 0;
+  const isStatusCurrent = !isStale && !isExplained;
+  const advice = isStatusCurrent ? describeAdvice(snapshot, input) : '';
+  const hasHoldOffer = !isStale && (snapshot.hold?.candidates.length ?? 0) > 0;
+  const hasAdvice = advice !== '' || findings.length > 0 || hasHoldOffer;
   return html`<div class="reading">
     <div class="group-headline">
       <h2 class="group-lag" title=${explainLag(snapshot, snapshot.partitions, numbers) || nothing}>${l10n.t('Lag')} <b>${formatLagCount(snapshot, numbers)}</b></h2>
-      ${renderCoverage(snapshot)}${isTrendMisleading(snapshot) ? nothing : renderTrend(snapshot.trend, numbers)}
-      ${isExplained ? nothing : renderStatus(snapshot, isStale)}
-      ${isExplained && snapshot.message !== null ? nothing : renderLagParts(snapshot, numbers)}${renderTimeLag(snapshot, numbers)}
+      ${isExplained ? nothing : renderStatus(snapshot, isStale)}${renderCoverage(snapshot)}
+      ${hasUsefulTrend(snapshot) ? renderTrend(snapshot.trend, numbers) : nothing}${renderTimeLag(snapshot, numbers)}
+      ${hasAdvice ? renderAdviceToggle(snapshot.group, showsAdvice, ranked.length) : nothing}
     </div>
-    <p class="muted">${isExplained ? describeGroup({ ...snapshot, pace: null, topology: [] }, numbers) : renderNote(snapshot, input)}</p>
-    ${isStale ? nothing : renderHoldNote(snapshot)}
+    <p class="muted">${showsNote ? note : nothing} ${isStatusCurrent ? renderMessageLinks(snapshot, findings) : nothing}</p>
+    ${renderFindings(findings, { showsFixes: showsAdvice })}
+    ${showsAdvice && advice !== '' ? html`<p class="muted advice">${advice}</p>` : nothing}
+    ${isStale ? nothing : renderHoldNote(snapshot, showsAdvice)}
   </div>`;
 }
 
-/** The total lag can be steady while a partition is stuck or falls behind. */
-function isTrendMisleading({ trend, partitions }: GroupTopicSnapshot): boolean {
-  if (trend.kind !== 'steady' && trend.kind !== 'stalled') return false;
-  return partitions.some((row) => row.progress?.isWarning || row.trend.kind === 'rising');
+function renderAdviceToggle(group: string, isOpen: boolean, findingCount: number): TemplateResult {
+  const label = findingCount > 1 ? l10n.t('Advice for {0} problems', findingCount) : l10n.t('Advice');
+  const toggle = (): void => {
+    adviceOpenFor.value = isOpen ? null : group;
+  };
+  return html`<button type="button" class="link section-toggle" aria-expanded=${isOpen} @click=${toggle}
+    >${icon('chevron-down')}${label}</button>`;
 }
 
-/** The parts are also the legend of the chart's two areas, so they remain while there is no lag. */
-function renderLagParts(
-  { lag, received }: GroupTopicSnapshot,
-  numbers: NumberFormatter,
-): TemplateResult | typeof nothing {
-  if (lag === null || received === null) return nothing;
-  return html`<span class="lag-parts">
-    <span title=${l10n.t('Consumers have fetched these messages, and may have processed some of them. Lag falls only when they commit.')}><i class="swatch received"></i>${l10n.t('{0} received, but not committed', numbers.count(received))}</span>
-    <span><i class="swatch"></i>${l10n.t('{0} not yet received', numbers.count(lag - received))}</span>
-  </span>`;
+/** The total lag can be steady while a partition is stuck or falls behind. */
+function hasUsefulTrend({ trend, partitions }: GroupTopicSnapshot): boolean {
+  if (trend.kind === 'unknown') return false;
+  if (trend.kind === 'rising' || trend.kind === 'falling') return true;
+  return !partitions.some((row) => row.progress?.isWarning || row.trend.kind === 'rising');
 }
 
 function renderCoverage({ partitions }: GroupTopicSnapshot): TemplateResult | typeof nothing {
@@ -72,22 +85,34 @@ function renderStatus(snapshot: GroupTopicSnapshot, isStale: boolean): TemplateR
   return html`<b class="group-status">${renderStatusIcon(snapshot)}<span>${progress.label}</span></b>`;
 }
 
-function renderNote(
-  snapshot: GroupTopicSnapshot,
-  { numbers, findings, isStale, isDiagnosisPaused }: SummaryInput,
-): TemplateResult {
+function describeStatus(snapshot: GroupTopicSnapshot, { numbers, isStale }: SummaryInput): string {
   const { progress, state } = snapshot;
-  if (isStale)
-    return html`${progress?.isWarning ? progress.note : ''} ${l10n.t('The group coordinator is not responding. This is the last known state.')}`;
+  if (isStale) {
+    const outage = l10n.t('The group coordinator is not responding. This is the last known state.');
+    return progress?.isWarning ? joinSentences(progress.note, outage) : outage;
+  }
   const description = describeGroup(snapshot, numbers);
-  if (progress === null)
-    return html`${state === 'Dead' ? l10n.t('Group does not exist') : l10n.t('The progress of this group is unknown.')} ${description}`;
+  if (progress !== null) return joinSentences(progress.note, description);
+  const reason =
+    state === 'Dead' ? l10n.t('Group does not exist') : l10n.t('The progress of this group is unknown.');
+  return joinSentences(reason, description);
+}
+
+function describeAdvice(
+  { progress, commitHint }: GroupTopicSnapshot,
+  { isDiagnosisPaused }: SummaryInput,
+): string {
+  const advice = joinSentences(progress?.advice, commitHint);
   // The user expects a finding only for a group that has a warning.
-  const pausedText =
-    isDiagnosisPaused && progress.isWarning
-      ? l10n.t('The diagnosis is paused during a fault or broker failure, and shortly after it.')
-      : '';
-  return html`${progress.note} ${description} ${snapshot.commitHint} ${pausedText} ${renderMessageLink(snapshot)}${snapshot.canSkipMessage ? renderSkipLink(findings) : nothing}`;
+  if (!isDiagnosisPaused || !progress?.isWarning) return advice;
+  return joinSentences(
+    advice,
+    l10n.t('The diagnosis is paused during a fault or broker failure, and shortly after it.'),
+  );
+}
+
+function joinSentences(...sentences: readonly (string | null | undefined)[]): string {
+  return sentences.filter(Boolean).join(' ');
 }
 
 function renderStatusIcon(snapshot: GroupTopicSnapshot): TemplateResult {
@@ -100,8 +125,11 @@ function renderSkipLink(findings: readonly FindingRow[]): TemplateResult | typeo
   return html` · <button type="button" class="link" @click=${() => runGroupAction('skipMessage')}>${l10n.t('Skip message…')}</button>`;
 }
 
-function renderMessageLink({ message }: GroupTopicSnapshot): TemplateResult | typeof nothing {
+function renderMessageLinks(
+  { message, canSkipMessage }: GroupTopicSnapshot,
+  findings: readonly FindingRow[],
+): TemplateResult | typeof nothing {
   if (message === null) return nothing;
   const label = l10n.t('Show the message at offset {0}', message.offset);
-  return html`<button type="button" class="link" @click=${() => openMessage(message.topic, message)}>${label}</button>`;
+  return html`<button type="button" class="link" @click=${() => openMessage(message.topic, message)}>${label}</button>${canSkipMessage ? renderSkipLink(findings) : nothing}`;
 }

@@ -25,7 +25,6 @@ import {
 import type { LiveGroup } from '../practice/watchedGroup.ts';
 import { watchGroup } from '../practice/watchedGroup.ts';
 import { inlineStyle } from '../rendering/inlineStyle.ts';
-import { isShortWindow } from '../rendering/windowSize.ts';
 import { openView } from '../state/actions.ts';
 import { describeEmptyList } from '../texts/describeEmptyList.ts';
 import { disableIfReadOnly } from '../texts/disableIfReadOnly.ts';
@@ -89,7 +88,7 @@ function renderContent(input: GroupsInput): TemplateResult {
   if (group !== null && group !== undefined && group.snapshot.partitions.length > 0) {
     return renderGroup(input, group);
   }
-  return html`${renderFindings(findings)}${renderMissingGroup(input)}`;
+  return html`${renderFindings(findings, { showsFixes: true })}${renderMissingGroup(input)}`;
 }
 
 function renderMissingGroup(input: GroupsInput): TemplateResult | typeof nothing {
@@ -146,23 +145,20 @@ function renderMissingGroup(input: GroupsInput): TemplateResult | typeof nothing
   });
 }
 
-/** In a short window, a finding takes the place of the chart, which then follows the tables. */
 function renderGroup(input: GroupsInput, group: LiveGroup): TemplateResult {
   const { numbers } = input;
   const { snapshot } = group;
   const height = getRowHeight(snapshot.partitions.length);
   const groupInUnit = input.unit === 'seconds' ? { ...group, points: toTimeLagPoints(group.points) } : group;
-  const isChartLast = isShortWindow.value && input.findings.length > 0;
-  const lagChart = renderChart(input, group);
   return html`<div class="group-overview">
-      ${renderSummary(snapshot, input)}${renderFindings(input.findings)}${isChartLast ? nothing : lagChart}
+      ${renderSummary(snapshot, input)}${renderChart(input, group)}
     </div>
     <section class="assign" aria-label=${l10n.t('Partition assignment')} data-region tabindex="-1" ${inlineStyle({ '--prow': `${height}px` })}>
       ${renderPartitionTable({ group: groupInUnit, numbers })}
       ${renderLinks(snapshot, height)}
       ${renderConsumerList({ ...buildPracticeInput(input, snapshot), snapshot, offersPractice: isPracticeGroup(snapshot, input.practice) })}
     </section>
-    ${isChartLast ? lagChart : nothing}${renderTopology(snapshot)}${renderGroupState(snapshot, input.isStale, numbers)}`;
+    ${renderTopology(snapshot)}${renderGroupState(snapshot, input.isStale, numbers)}`;
 }
 
 function renderChart({ numbers, theme, unit, span }: GroupsInput, group: LiveGroup): TemplateResult {
@@ -219,31 +215,37 @@ function renderOwnerNames(snapshot: GroupTopicSnapshot): TemplateResult {
 function renderToolbar(input: GroupsInput): TemplateResult {
   const { cluster, watch } = input;
   const snapshot = input.group?.snapshot;
+  const topicName = watch.topic === '' ? (snapshot?.topic ?? '') : watch.topic;
   const formatMoreOptions = (count: number): string => l10n.t('{0} more. Type to filter.', count);
-  return html`<span class="pick group">${groupCombobox.template({
-    label: l10n.t('Group'),
-    icon: 'organization',
-    value: watch.group,
-    options: cluster.groups,
-    // Most group IDs end with the same word, such as `-service` or `-group`.
-    cutsEnd: true,
-    placeholder: l10n.t('Select a group'),
-    noMatch: l10n.t('No matching group. Press Enter to use this name for practice consumers.'),
-    more: formatMoreOptions,
-    onChoose: (group) => watchGroup({ group, topic: cluster.groups.includes(group) ? '' : input.firstTopic }),
-  })}</span>
-    <span class="muted">${l10n.t('on')}</span>
-    <span class="pick topic">${topicCombobox.template({
-      label: l10n.t('Topic'),
-      icon: 'list-flat',
-      value: watch.topic === '' ? (snapshot?.topic ?? '') : watch.topic,
-      options: sortTopicOptions(cluster, snapshot),
-      placeholder: l10n.t('Select a topic'),
-      noMatch: l10n.t('No matches'),
+  return html`<span class="pick group" ${inlineStyle({ '--name-length': String(watch.group.length) })}>${groupCombobox.template(
+    {
+      label: l10n.t('Group'),
+      icon: 'organization',
+      value: watch.group,
+      options: cluster.groups,
+      // Most group IDs end with the same word, such as `-service` or `-group`.
+      cutsEnd: true,
+      placeholder: l10n.t('Select a group'),
+      noMatch: l10n.t('No matching group. Press Enter to use this name for practice consumers.'),
       more: formatMoreOptions,
-      selectsFirstMatch: true,
-      onChoose: (topic) => watchGroup({ group: watch.group, topic }),
-    })}</span>
+      onChoose: (group) =>
+        watchGroup({ group, topic: cluster.groups.includes(group) ? '' : input.firstTopic }),
+    },
+  )}</span>
+    <span class="muted">${l10n.t('on')}</span>
+    <span class="pick topic" ${inlineStyle({ '--name-length': String(topicName.length) })}>${topicCombobox.template(
+      {
+        label: l10n.t('Topic'),
+        icon: 'list-flat',
+        value: topicName,
+        options: sortTopicOptions(cluster, snapshot),
+        placeholder: l10n.t('Select a topic'),
+        noMatch: l10n.t('No matches'),
+        more: formatMoreOptions,
+        selectsFirstMatch: true,
+        onChoose: (topic) => watchGroup({ group: watch.group, topic }),
+      },
+    )}</span>
     ${snapshot === undefined ? nothing : renderGroupControls(snapshot, input)}`;
 }
 

@@ -5,7 +5,10 @@ import { describeHeld, describeHoldOffer } from '../../src/cluster/diagnosis/pro
 import type { GroupTopicSnapshot } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { post } from '../page/host.ts';
 
-export function renderHoldNote({ group, hold }: GroupTopicSnapshot): TemplateResult | typeof nothing {
+export function renderHoldNote(
+  { group, hold }: GroupTopicSnapshot,
+  showsAdvice: boolean,
+): TemplateResult | typeof nothing {
   if (hold === undefined) return nothing;
   const { candidates, held } = hold;
   // Without a second line, the same button changes its label, so it retains the keyboard focus.
@@ -20,6 +23,7 @@ export function renderHoldNote({ group, hold }: GroupTopicSnapshot): TemplateRes
   ].filter(({ clientIds }) => clientIds.length > 0);
   return html`${lines.map(({ clientIds, isHeld, text, label }) => {
     const send = (): void => post({ type: 'holdConsumers', groupId: group, clientIds, isHeld });
-    return html`<p class="muted">${text} <button type="button" class="link" @click=${send}>${label}</button></p>`;
+    const showsText = showsAdvice || !isHeld;
+    return html`<p class="muted">${showsText ? text : nothing} <button type="button" class="link" title=${text} @click=${send}>${label}</button></p>`;
   })}`;
 }

@@ -11,6 +11,7 @@ import { formatClock, type NumberFormatter } from '../format/format.ts';
 import { clusterLifetime } from '../page/lifetime.ts';
 import type { LiveGroup } from '../practice/watchedGroup.ts';
 import { inlineStyle } from '../rendering/inlineStyle.ts';
+import { renderAreaLabels } from './areaLabels.ts';
 import { renderFlagLines, renderFlags } from './chartFlags.ts';
 import {
   type ChartFrame,
@@ -111,6 +112,7 @@ export class LagChart {
         ${ticks.map((tick) => renderYLabel(formatTick(tick, input), tick / frame.lag.top))}
         ${this.#renderCursor(frame)}${renderUnknownLag(input.group, frame)}
         ${renderFlags(input.group.snapshot.events, frame, width, height)}
+        ${input.unit === 'messages' ? renderAreaLabels(input.group.snapshot, frame.lag, height, input.numbers) : nothing}
         ${this.#renderEndLabels(columns, frame, input)}
       </div>
       <div class="plot rates">
@@ -150,12 +152,14 @@ export class LagChart {
   #draw(columns: LagColumns, frame: ChartFrame, theme: number): void {
     const axis = { x: columns.x, from: frame.from / 1_000, to: frame.to / 1_000 };
     const foreground = ['--vscode-charts-foreground'];
-    // The two fills overlap. Their opacities match the swatches in `chart.css`.
-    const lines: PlotLine[] = [
-      { values: columns.received, hue: foreground, dash: [], width: 0, fill: 20 },
-      { values: columns.total, hue: foreground, dash: [], width: 1.5, fill: 6 },
-    ];
+    const blue = ['--vscode-charts-blue'];
     const { highlighted } = columns;
+    // A highlighted partition can also be blue, so the total is then neutral.
+    const hue = highlighted === undefined ? blue : foreground;
+    const lines: PlotLine[] = [
+      { values: columns.received, hue, dash: [], width: 0, fill: 22 },
+      { values: columns.total, hue, dash: [], width: 2, fill: 12 },
+    ];
     if (highlighted !== undefined)
       lines.push({ values: highlighted.values, ...getPartitionStyle(highlighted.partition), width: 2.5 });
     this.#lagPlot.draw({ ...axis, lines, top: frame.lag.top }, theme);
@@ -176,10 +180,6 @@ export class LagChart {
     const labels = [
       { legend: html`<span>${getTotalLabel(input)}</span><span></span>`, value: last?.total ?? null },
     ];
-    if (columns.received.some((count) => count !== null)) {
-      const legend = html`<i class="swatch received"></i><span>${l10n.t('received')}</span>`;
-      labels.push({ legend, value: last?.received ?? null });
-    }
     if (columns.highlighted !== undefined) {
       const { partition, values } = columns.highlighted;
       const legend = html`${renderPartitionMarker(partition)}<span class="muted">${l10n.t('partition {0}', partition)}</span>`;

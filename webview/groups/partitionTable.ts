@@ -35,10 +35,10 @@ export function renderPartitionTable(input: PartitionTableInput): TemplateResult
     <div class="prow h" role="row">
       <span role="columnheader">${l10n.t('Partition')}</span>
       <span role="columnheader" class="num offset">${l10n.t('End offset')}</span>
-      <span role="columnheader" class="num offset" title=${l10n.t('The offset up to which the consumer has fetched. Only an Eddy cluster reports it.')}>${l10n.t('Position')}</span>
+      <span role="columnheader" class="num position" title=${l10n.t('The offset up to which the consumer has fetched. Only an Eddy cluster reports it.')}>${l10n.t('Position')}</span>
       <span role="columnheader" class="num offset" title=${isShare ? l10n.t('All messages before the start offset are acknowledged or archived. Some later messages may also be acknowledged or archived.') : nothing}>${isShare ? l10n.t('Start offset') : l10n.t('Committed')}</span>
       <span role="columnheader" class="num">${l10n.t('Lag')}</span>
-      <span role="columnheader" class="num" title=${isShare ? l10n.t('Time lag: age of the oldest message that is not acknowledged yet') : l10n.t('Time lag: age of the oldest message that is not committed yet')}>${l10n.t('Time lag')}</span>
+      <span role="columnheader" class="num time-lag" title=${isShare ? l10n.t('Time lag: age of the oldest message that is not acknowledged yet') : l10n.t('Time lag: age of the oldest message that is not committed yet')}>${l10n.t('Time lag')}</span>
       <span role="columnheader">${l10n.t('Lag trend')}</span>
       <span role="columnheader" class="owner-heading">${l10n.t('Consumer')}</span>
     </div>
@@ -68,10 +68,10 @@ function renderPartitionRow(row: PartitionRow, { group, numbers }: PartitionTabl
     <span class="pname" role="rowheader">${renderPartitionMarker(row.partition)}<b>${row.partition}</b>
       <span class="muted cut">${row.leader < 0 ? l10n.t('no leader') : l10n.t('broker {0}', row.leader)}</span></span>
     <span class="num offset mono" role="cell">${renderOffsetLink(row, row.end, formatOffset(row.end), group)}</span>
-    <span class="num offset mono muted" role="cell">${row.position ?? '–'}</span>
+    <span class="num position mono muted" role="cell">${row.position ?? '–'}</span>
     <span class="num offset mono ${committed === null ? 'muted' : ''}" role="cell">${renderOffsetLink(row, committed, formatCommitted(row), group)}</span>
     <span class="num lag ${row.trend.kind === 'rising' ? 'hot' : ''}" role="cell" title=${explainLag(row, [row], numbers) || nothing}>${formatLagCount(row, numbers)}</span>
-    <span class="num" role="cell">${formatTimeLag(row, numbers)}</span>
+    <span class="num time-lag" role="cell">${formatTimeLag(row, numbers)}</span>
     <span class="trend" role="cell">${trend}</span>
     <span class="owner cut ${row.consumer === null ? 'muted' : ''}" role="cell" title=${owner}>${owner}</span>
   </div>`;
@@ -140,7 +140,8 @@ function formatRowTooltip(
     row.removed === 0
       ? ''
       : l10n.t('Messages removed before they were read: {0}.', numbers.count(row.removed));
-  return [offsets, row.progress?.label, row.progress?.note, removed].filter(Boolean).join('\n');
+  const timeLag = row.timeLagMs === null ? '' : `${l10n.t('Time lag')} ${numbers.age(row.timeLagMs)}`;
+  return [offsets, timeLag, row.progress?.label, row.progress?.note, removed].filter(Boolean).join('\n');
 }
 
 function formatOffset(value: number | null): string {

@@ -9,7 +9,7 @@ import type { Pace, ScalingAdvice } from './pace.ts';
 export function describePace(pace: Pace, l10n: ProgressLocalizer): string {
   const { advice } = pace;
   const sentences = [describeRates(pace, l10n), describeOutlook(pace, l10n)];
-  if (advice !== undefined) sentences.push(describeAdvice(advice, l10n));
+  if (advice !== undefined) sentences.push(describeScalingAdvice(advice, l10n));
   return sentences.join(' ');
 }
 
@@ -37,7 +37,7 @@ function describeOutlook(
   return l10n.t('It does not catch up at this rate.');
 }
 
-function describeAdvice(advice: ScalingAdvice, l10n: Localizer): string {
+export function describeScalingAdvice(advice: ScalingAdvice, l10n: Localizer): string {
   switch (advice.type) {
     case 'addConsumers':
       return l10n.t('More consumers would help, up to {0}, one per partition.', advice.partitionCount);

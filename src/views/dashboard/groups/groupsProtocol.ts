@@ -127,6 +127,8 @@ export interface StatusText {
   readonly label: string;
   /** Empty if there is no note. */
   readonly note: string;
+  /** The change that would help a slow group. */
+  readonly advice?: string;
   /** The fact that a group's note describes, with its topic if the note names one. */
   readonly fact?: { readonly type: ProgressFact['type']; readonly topic: string | undefined } | undefined;
   readonly isFine: boolean;

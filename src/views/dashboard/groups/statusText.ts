@@ -1,7 +1,7 @@
 /** Formats the progress of a group or a partition for the webview, which cannot import the model. */
 
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
-import { describePace } from '../../../cluster/diagnosis/progress/describePace.ts';
+import { describePace, describeScalingAdvice } from '../../../cluster/diagnosis/progress/describePace.ts';
 import { describeNote, describeStatus } from '../../../cluster/diagnosis/progress/describeProgress.ts';
 import type { GroupProgress, PartitionProgress } from '../../../cluster/diagnosis/progress/groupProgress.ts';
 import { needsAttention } from '../../../cluster/diagnosis/progress/needsAttention.ts';
@@ -13,17 +13,19 @@ export function toStatusText(
 ): StatusText {
   const { status, isFine } = progress;
   const note = isInStatusLine(progress) ? undefined : describeNote(progress, l10n);
-  const pace = 'groupId' in progress && progress.pace && describePace(progress.pace, l10n);
+  const pace = 'groupId' in progress ? progress.pace : undefined;
+  const rates = pace && describePace({ ...pace, advice: undefined }, l10n);
   return {
     status,
     label: describeStatus(progress, l10n),
-    note: [note, pace].filter(Boolean).join(' '),
+    note: [note, rates].filter(Boolean).join(' '),
+    ...(pace?.advice && { advice: describeScalingAdvice(pace.advice, l10n) }),
     isFine,
     isWarning: needsAttention(progress),
   };
 }
 
-/** Omits the size of an unfinished batch if the headline already shows it among the `received` messages. */
+/** Omits the size of an unfinished batch if the chart already shows it among the `received` messages. */
 export function toHeadlineText(
   progress: GroupProgress,
   received: number | null,

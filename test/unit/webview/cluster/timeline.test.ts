@@ -6,6 +6,8 @@ import { buildGroupTimeline } from '../../../../src/views/dashboard/groups/group
 import { describeEvent } from '../../../../webview/cluster/describeEvent.ts';
 import { groupEventsByCause } from '../../../../webview/cluster/eventBlocks.ts';
 import { findEventTarget } from '../../../../webview/cluster/eventTarget.ts';
+import { toTimelineRows } from '../../../../webview/cluster/timelineRows.ts';
+import { NumberFormatter } from '../../../../webview/format/format.ts';
 
 const kill = { type: 'nodeAction', at: 0, request: { type: 'killNode', nodeId: 1 } } as const;
 const elected = { type: 'controller', at: 600, nodeId: 2, before: 1 } as const;
@@ -32,6 +34,27 @@ const rebalance = (at: number, groupId: string, generation: number) =>
   }) as const;
 const stable = (at: number, groupId: string, generation: number) =>
   ({ type: 'group', at, event: { type: 'stable', at, groupId, generation } }) as const;
+const joined = (at: number, memberIds: readonly string[]): ClusterEvent => ({
+  type: 'group',
+  at,
+  event: {
+    type: 'generation',
+    at,
+    groupId: 'a',
+    generation: 2,
+    protocolName: 'range',
+    leaderId: null,
+    memberIds,
+    removedMemberIds: [],
+  },
+});
+
+function formatRows(...events: readonly ClusterEvent[]): string {
+  return groupEventsByCause(events)
+    .flatMap((block) => toTimelineRows(block, new NumberFormatter('en')))
+    .map(({ what, why }) => `${what}; ${why}`)
+    .join('\n');
+}
 
 function groupTimes(events: readonly ClusterEvent[]): unknown {
   return groupEventsByCause(events).map(({ cause, consequences }) => [
@@ -99,6 +122,20 @@ describe('timeline', () => {
       [10, 30],
       [0, 20],
     ]);
+  });
+
+  it('shows a rebalance as one row, however long it takes', () => {
+    const start = rebalance(0, 'a', 1);
+    assert.equal(
+      formatRows(start, joined(20, ['app-1']), stable(30, 'a', 2)),
+      'a: rebalanced in 30 ms; app-1 joined · generation 2, members: 1 · assignor range',
+    );
+    assert.match(formatRows(start, joined(300_000, ['app-1']), stable(300_010, 'a', 2)), /^a: rebalanced.*$/);
+  });
+
+  it('completes a rebalance without an assignment only if the group is empty', () => {
+    assert.match(formatRows(rebalance(0, 'a', 1), joined(20, ['app-1'])), /^a: rebalance started.*$/);
+    assert.match(formatRows(rebalance(0, 'a', 1), joined(20, [])), /^a: rebalanced in 20 ms.*members: 0.*$/);
   });
 
   it('links an event to its group or topic', () => {

@@ -17,7 +17,7 @@ import { skippedMessages } from '../../../../src/cluster/diagnosis/rules/skipped
 import { stuckConsumer } from '../../../../src/cluster/diagnosis/rules/stuckConsumer.ts';
 import type { FindingRow, GroupTopicSnapshot } from '../../../../src/views/dashboard/dashboardProtocol.ts';
 import { toHeadlineText } from '../../../../src/views/dashboard/groups/statusText.ts';
-import { explainsStatus } from '../../../../webview/groups/describeGroup.ts';
+import { explainsStatus, rankFindings } from '../../../../webview/groups/describeGroup.ts';
 import { sampleGroupTopicSnapshot } from '../fixtures/sampleData.ts';
 
 const l10n = createFormattingLocalizer(englishLocalizer, 'en');
@@ -33,6 +33,19 @@ function createFinding(rule: string, location: Partial<FindingRow['subject']>): 
   const subject = { ...location, role: 'consumer' } as const;
   return { id: rule, rule, subject, severity: 'warning', label: '', message: '', fix: '', actions: [] };
 }
+
+describe('rankFindings', () => {
+  it('starts with an error, followed by the finding that explains the status', () => {
+    const unrelated = createFinding(openTransaction.id, {});
+    const explanation = createFinding(skippedMessages.id, {});
+    const error = { ...createFinding(stuckConsumer.id, {}), severity: 'error' } as const;
+    assert.deepEqual(rankFindings([unrelated, explanation, error], createSnapshot(skip)), [
+      error,
+      explanation,
+      unrelated,
+    ]);
+  });
+});
 
 describe('explainsStatus', () => {
   for (const [{ id }, fact] of [

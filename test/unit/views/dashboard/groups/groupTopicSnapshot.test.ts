@@ -141,7 +141,16 @@ describe('group snapshot', () => {
 });
 
 describe('toHeadlineText', () => {
-  it('counts the messages of a batch only if the headline does not', () => {
+  it('separates the advice for a slow group from its note', () => {
+    const advice = { type: 'addConsumers', partitionCount: 3 } as const;
+    const pace = { processedPerSecond: 1, arrivingPerSecond: 2, catchUpMs: undefined, advice };
+    const progress = withProgress(detail, { status: 'reading' }).progress ?? assert.fail();
+    const text = toHeadlineText({ ...progress, pace }, null, englishFormatter);
+    assert.match(text.note, /It does not catch up at this rate\.$/);
+    assert.match(text.advice ?? '', /^More consumers would help/);
+  });
+
+  it('counts the messages of a batch only if the chart does not', () => {
     const fact = { type: 'slowOrBlocked', count: 50, isReceived: true, isOverdue: false } as const;
     const progress = withProgress(detail, { status: 'not-committing', fact }).progress ?? assert.fail();
     assert.match(toHeadlineText(progress, 50, englishFormatter).note, /^Until a consumer commits/);

@@ -1,0 +1,44 @@
+/** Converts a block of events into rows of the timeline. All phases of a rebalance share one row. */
+import * as l10n from '@vscode/l10n';
+import type { ClusterEvent } from '../../src/views/dashboard/dashboardProtocol.ts';
+import type { NumberFormatter } from '../format/format.ts';
+import { describeEvent, type EventDescription } from './describeEvent.ts';
+import type { EventBlock } from './eventBlocks.ts';
+
+export interface TimelineRow extends EventDescription {
+  readonly event: ClusterEvent;
+  /** Undefined in the row of a cause. */
+  readonly sinceCauseMs?: number;
+}
+
+export function toTimelineRows(
+  { cause, consequences }: EventBlock,
+  numbers: NumberFormatter,
+): readonly TimelineRow[] {
+  const causeRow = { event: cause, ...describeEvent(cause) };
+  if (cause.type === 'group') return [addRebalanceResult(causeRow, consequences, numbers)];
+  return [
+    causeRow,
+    ...consequences.map((event) => ({ event, ...describeEvent(event), sinceCauseMs: event.at - cause.at })),
+  ];
+}
+
+/** A rebalance is complete when its partitions are assigned, or when no member is left. */
+function addRebalanceResult(
+  row: TimelineRow,
+  consequences: readonly ClusterEvent[],
+  numbers: NumberFormatter,
+): TimelineRow {
+  const phases = consequences.filter((event) => event.type === 'group').map(({ event }) => event);
+  const joined = phases.find((phase) => phase.type === 'generation');
+  const details = [row.why];
+  if (joined !== undefined) {
+    details.push(l10n.t('generation {0}, members: {1}', joined.generation, joined.memberIds.length));
+    if (joined.protocolName !== null) details.push(l10n.t('assignor {0}', joined.protocolName));
+  }
+  const why = details.join(' · ');
+  const end = joined?.memberIds.length === 0 ? joined : phases.find((phase) => phase.type === 'stable');
+  if (end === undefined) return { ...row, why };
+  const what = l10n.t('{0}: rebalanced in {1}', end.groupId, numbers.elapsed(end.at - row.event.at));
+  return { ...row, what, why };
+}
