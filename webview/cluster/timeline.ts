@@ -16,8 +16,8 @@ const maxRows = 300;
 
 export function renderTimeline(): TemplateResult {
   const filterText = state.filter.value.toLowerCase();
-  const matches = ({ kind, what, why }: TimelineRow): boolean =>
-    `${kind} ${what} ${why}`.toLowerCase().includes(filterText);
+  const matches = ({ kind, what, why, detail = '' }: TimelineRow): boolean =>
+    `${kind} ${what} ${why} ${detail}`.toLowerCase().includes(filterText);
   const rows = groupEventsByCause(state.shownEvents.value)
     .map((block) => toTimelineRows(block, frame.numbers.value))
     .filter((blockRows) => blockRows.some(matches))
@@ -27,16 +27,16 @@ export function renderTimeline(): TemplateResult {
   return html`<div class="events" role="list" tabindex="0" aria-label=${l10n.t('Timeline')}>${rows.slice(0, maxRows).map(renderEventRow)}</div>`;
 }
 
-function renderEventRow({ event, sinceCauseMs, ...description }: TimelineRow): TemplateResult {
+function renderEventRow({ event, sinceCauseMs, detail, ...description }: TimelineRow): TemplateResult {
   const time =
     sinceCauseMs === undefined
       ? `${formatClock(event.at)}.${String(new Date(event.at).getMilliseconds()).padStart(3, '0')}`
       : `+${frame.numbers.value.elapsed(sinceCauseMs)}`;
   return html`<div class="event ${sinceCauseMs === undefined ? '' : 'after'}" role="listitem">
     <span class="mono num">${time}</span>${icon(description.icon)}<span>${description.kind}</span>
-    <span class="cut" title="${description.what} ${description.why}">${renderSubject(event, description.what)} ${
+    <span class="cut" title=${[description.what, description.why, detail].filter(Boolean).join('\n')}>${renderSubject(event, description.what)} ${
       description.why === '' ? nothing : html`<span class="muted">${description.why}</span>`
-    }</span>
+    }${detail ? html`<span class="muted event-detail"> · ${detail}</span>` : nothing}</span>
   </div>`;
 }
 

@@ -7,6 +7,8 @@ import type { EventBlock } from './eventBlocks.ts';
 
 export interface TimelineRow extends EventDescription {
   readonly event: ClusterEvent;
+  /** The result of a rebalance. A narrow window shows it only in the tooltip. */
+  readonly detail?: string;
   /** Undefined in the row of a cause. */
   readonly sinceCauseMs?: number;
 }
@@ -31,14 +33,14 @@ function addRebalanceResult(
 ): TimelineRow {
   const phases = consequences.filter((event) => event.type === 'group').map(({ event }) => event);
   const joined = phases.find((phase) => phase.type === 'generation');
-  const details = [row.why];
+  const details: string[] = [];
   if (joined !== undefined) {
     details.push(l10n.t('generation {0}, members: {1}', joined.generation, joined.memberIds.length));
     if (joined.protocolName !== null) details.push(l10n.t('assignor {0}', joined.protocolName));
   }
-  const why = details.join(' · ');
+  const detail = details.join(', ');
   const end = joined?.memberIds.length === 0 ? joined : phases.find((phase) => phase.type === 'stable');
-  if (end === undefined) return { ...row, why };
+  if (end === undefined) return { ...row, detail };
   const what = l10n.t('{0}: rebalanced in {1}', end.groupId, numbers.elapsed(end.at - row.event.at));
-  return { ...row, what, why };
+  return { ...row, what, detail };
 }

@@ -37,8 +37,8 @@ export function renderSummary(snapshot: GroupTopicSnapshot, input: SummaryInput)
   return html`<div class="reading">
     <div class="group-headline">
       <h2 class="group-lag" title=${explainLag(snapshot, snapshot.partitions, numbers) || nothing}>${l10n.t('Lag')} <b>${formatLagCount(snapshot, numbers)}</b></h2>
-      ${isExplained ? nothing : renderStatus(snapshot, isStale)}${renderCoverage(snapshot)}
-      ${hasUsefulTrend(snapshot) ? renderTrend(snapshot.trend, numbers) : nothing}${renderTimeLag(snapshot, numbers)}
+      ${renderCoverage(snapshot)}${hasUsefulTrend(snapshot) ? renderTrend(snapshot.trend, numbers) : nothing}
+      ${isExplained ? nothing : renderStatus(snapshot, isStale)}${renderTimeLag(snapshot, numbers)}
       ${hasAdvice ? renderAdviceToggle(snapshot.group, showsAdvice, ranked.length) : nothing}
     </div>
     <p class="muted">${showsNote ? note : nothing} ${isStatusCurrent ? renderMessageLinks(snapshot, findings) : nothing}</p>

@@ -52,7 +52,7 @@ const joined = (at: number, memberIds: readonly string[]): ClusterEvent => ({
 function formatRows(...events: readonly ClusterEvent[]): string {
   return groupEventsByCause(events)
     .flatMap((block) => toTimelineRows(block, new NumberFormatter('en')))
-    .map(({ what, why }) => `${what}; ${why}`)
+    .map(({ what, why, detail }) => `${what}; ${why}; ${detail}`)
     .join('\n');
 }
 
@@ -128,7 +128,7 @@ describe('timeline', () => {
     const start = rebalance(0, 'a', 1);
     assert.equal(
       formatRows(start, joined(20, ['app-1']), stable(30, 'a', 2)),
-      'a: rebalanced in 30 ms; app-1 joined · generation 2, members: 1 · assignor range',
+      'a: rebalanced in 30 ms; app-1 joined; generation 2, members: 1, assignor range',
     );
     assert.match(formatRows(start, joined(300_000, ['app-1']), stable(300_010, 'a', 2)), /^a: rebalanced.*$/);
   });
