@@ -50,6 +50,16 @@ describe('the layout of the Flow view', () => {
     });
   });
 
+  it('lists the dead letters only in the rows of their service', async () => {
+    const { page } = cluster;
+    await openView(page, 'Flow');
+    await button(page, 'billing has 4 dead letters').waitFor();
+    const rows = page.getByRole('row').filter({ hasText: 'dead letters' });
+    assert.match(await rows.innerText(), /billing/);
+    await page.getByRole('radio', { name: 'Services' }).click();
+    assert.match(await rows.innerText(), /billing.*4 dead letters/s);
+  });
+
   it('reaches the filter, the next node and each problem in a narrow window', async () => {
     const { page } = cluster;
     await page.setViewportSize({ width: 500, height: 660 });

@@ -5,12 +5,14 @@ import * as frame from '../state/state.ts';
 import { describeProcessState } from '../texts/describeProcessState.ts';
 import { describeMissingService } from './describeScan.ts';
 import { describeConnector } from './describeState.ts';
+import { describeServiceDeadLetters } from './listProblems.ts';
 
 export function describeService(service: ServiceNode, isRemembered = false): string {
   const { origin, isEddy, consumerCount, publishRate = 0 } = service;
   if (isEddy && origin === 'client') return l10n.t('your messages');
   const numbers = frame.numbers.value;
   const parts = [origin === 'connector' ? describeConnector(service) : describeState(service, isRemembered)];
+  if (service.deadLetters !== undefined) parts.push(describeServiceDeadLetters(service, numbers));
   if (origin === 'group' || origin === 'client') parts.push(describeMissingService());
   if (consumerCount > 0) parts.push(l10n.t('consumers: {0}', numbers.count(consumerCount)));
   if (publishRate > 0) parts.push(l10n.t('publishes {0}/s', numbers.rate(publishRate)));

@@ -10,7 +10,7 @@ import * as frame from '../state/state.ts';
 import { describeMissingService } from './describeScan.ts';
 import { describeReadingStatus } from './describeState.ts';
 import { canOpenCode, openCode, openGroup, openMessages } from './flowActions.ts';
-import { type GroupRow, isWorking, listDeadLetters } from './flowRows.ts';
+import { type GroupRow, isWorking, listDeadLetters, listServices } from './flowRows.ts';
 import * as state from './flowState.ts';
 import { FlowTable, renderBreakable, renderCellLabel, renderLink } from './flowTable.ts';
 import {
@@ -64,14 +64,23 @@ function renderService({ service, reading }: GroupRow): TemplateResult {
   return html`<span class="flow-name">${renderBreakable(service.name)}</span>${renderMatch(match)}`;
 }
 
-function renderStatus({ reading, topic }: GroupRow): TemplateResult {
+function renderStatus({ reading, topic, service }: GroupRow): TemplateResult {
+  const deadLetters = listDeadLetters(topic).filter(({ name }) => !belongsToOtherServices(name, service));
   const status = describeReadingStatus(reading);
   const isStale = frame.cluster.value.staleGroups.includes(reading.groupId);
   const note = isStale ? l10n.t('This is the last known state.') : describeReadingNote(reading);
   const isWarning = reading.needsAttention && reading.problem === undefined;
   return html`<span role="cell" class="sentence" title=${note || nothing}>${isStale ? icon('history') : nothing}${renderStaleTime(reading.staleAt)}${renderProblem(reading.problem)}<span class=${isWarning ? 'warn' : ''}>${status}</span>${
     note === '' ? nothing : html` · <span class=${isWorking(reading) ? 'muted' : ''}>${note}</span>`
-  }${listDeadLetters(topic).map((folded) => html` · ${renderFoldedTopic(folded, describeDeadLetters)}`)}</span>`;
+  }${deadLetters.map((folded) => html` · ${renderFoldedTopic(folded, describeDeadLetters)}`)}</span>`;
+}
+
+/** Returns true if all dead letters of a topic have a known group, and only other services show them. */
+function belongsToOtherServices(name: string, service: GroupRow['service']): boolean {
+  const hasShare = (node: GroupRow['service']): boolean =>
+    node?.deadLetters?.some(({ topic, isPartial }) => topic === name && !isPartial) ?? false;
+  const graph = state.flow.value?.graph;
+  return graph !== undefined && !hasShare(service) && listServices(graph).some(hasShare);
 }
 
 /** Any group that reads the topic may have caused them, so the text must not blame the row's group. */
