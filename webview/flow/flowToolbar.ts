@@ -1,4 +1,4 @@
-/** RenddisableIfReadOnly(e)rs the Flow view's toolbar: the headline, the marked path, the buttons and the filter. */
+/** Renders the Flow view's toolbar: the headline, the marked path, the buttons and the filter. */
 
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
