@@ -2,10 +2,11 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { FindingRow, GroupTopicSnapshot } from '../../src/views/dashboard/dashboardProtocol.ts';
+import { linkButton } from '../controls/controls.ts';
 import { icon } from '../controls/icons.ts';
 import { formatLagCount, type NumberFormatter } from '../format/format.ts';
 import { openMessage } from '../messages/openMessage.ts';
-import { isReadOnly } from '../state/state.ts';
+import { disableIfReadOnly } from '../texts/disableIfReadOnly.ts';
 import { describeGroup, explainLag, explainsStatus, rankFindings, showsCheckMark } from './describeGroup.ts';
 import { renderFindings } from './findingList.ts';
 import { runGroupAction } from './groupsActions.ts';
@@ -121,8 +122,9 @@ function renderStatusIcon(snapshot: GroupTopicSnapshot): TemplateResult {
 }
 
 function renderSkipLink(findings: readonly FindingRow[]): TemplateResult | typeof nothing {
-  if (isReadOnly.value || findings.some(({ actions }) => actions.includes('skipMessage'))) return nothing;
-  return html` · <button type="button" class="link" @click=${() => runGroupAction('skipMessage')}>${l10n.t('Skip message…')}</button>`;
+  if (findings.some(({ actions }) => actions.includes('skipMessage'))) return nothing;
+  const skip = { label: l10n.t('Skip message…'), onPress: () => runGroupAction('skipMessage') };
+  return html` · ${linkButton(disableIfReadOnly(skip))}`;
 }
 
 function renderMessageLinks(

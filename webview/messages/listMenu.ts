@@ -3,7 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { checkbox } from '../controls/controls.ts';
 import { menuItem, moreMenu } from '../controls/moreMenu.ts';
-import { isReadOnly } from '../state/state.ts';
+import { disableIfReadOnly } from '../texts/disableIfReadOnly.ts';
 import {
   changeFilter,
   changeQuery,
@@ -30,7 +30,7 @@ export function renderListMenu(partitionCount: number): TemplateResult {
       ${menuItem({ label: l10n.t('Saved and recent filters'), icon: 'history', onPress: chooseFilter, disabled: topic === '' })}
       <hr />
       ${menuItem({ label: l10n.t('Export…'), icon: 'export', onPress: exportRecords, disabled: retained === 0 })}
-      ${hasDeadLetters ? menuItem({ label: l10n.t('Send the shown messages back to their original topics…'), icon: 'reply', onPress: sendAllBack, disabled: isReadOnly.value }) : nothing}`,
+      ${hasDeadLetters ? menuItem(disableIfReadOnly({ label: l10n.t('Send the shown messages back to their original topics…'), icon: 'reply', onPress: sendAllBack })) : nothing}`,
   });
 }
 

@@ -4,8 +4,7 @@ import type { RecordDetail, RecordPosition } from '../../src/views/dashboard/das
 import type { MenuItemOptions } from '../controls/moreMenu.ts';
 import { post } from '../page/host.ts';
 import { clusterLifetime } from '../page/lifetime.ts';
-import { isReadOnly } from '../state/state.ts';
-import { describeReadOnly } from '../texts/describeReadOnly.ts';
+import { disableIfReadOnly } from '../texts/disableIfReadOnly.ts';
 import {
   copySelected,
   editAndResend,
@@ -70,11 +69,8 @@ function createSendBack(detail: RecordDetail): MenuItemOptions | undefined {
   const count = selectedPositions.value.length;
   const hasOthers = markedRows.value !== null && (count > 1 || !isRowSelected(detail));
   const label = hasOthers ? l10n.t('Send back selected ({0})', count) : l10n.t('Send back');
-  const command: MenuItemOptions = { label, icon: 'reply', onPress: sendBack };
-  if (isReadOnly.value)
-    return { ...command, disabled: true, tooltip: describeReadOnly(l10n.t('The cluster is read-only.')) };
   const description = hasOthers ? label : l10n.t('Send back to {0}', detail.originalTopic);
-  return { ...command, tooltip: `${description} (B)` };
+  return disableIfReadOnly({ label, icon: 'reply', onPress: sendBack, tooltip: `${description} (B)` });
 }
 
 /** Follows the commands with which VS Code's Explorer compares files. */
