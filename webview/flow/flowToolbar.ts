@@ -48,12 +48,12 @@ export function getMissingTopicsAction(): MenuItemOptions | undefined {
   if (graph === undefined || frame.cluster.value.status === 'stopped') return undefined;
   const missing = listTopicsToCreate(graph);
   if (missing.length === 0) return undefined;
-  return {
+  return disableIfReadOnly({
     label: l10n.t('Create missing topics ({0})', frame.numbers.value.count(missing.length)),
     tooltip: missing.slice(0, 20).join('\n'),
     disabled: !state.flow.value?.canCreateTopics,
     onPress: () => createTopics(missing),
-  };
+  });
 }
 
 function renderWideControls(): TemplateResult {
