@@ -72,6 +72,11 @@ describe('the states of the views', () => {
 
   it('disables the writing controls of a read-only cluster, with the reason', async () => {
     await openPage((update) => {
+      if (update.type === 'group' && update.group) {
+        const message = { topic: shop.orders, partition: 0, offset: 0 };
+        const hold = { candidates: ['stock'], held: [] };
+        return { ...update, group: { ...update.group, message, canSkipMessage: true, hold } };
+      }
       if (update.type !== 'clusters') return update;
       const all = update.clusters.all.map((entry) => ({ ...entry, readOnly: true }));
       return { ...update, clusters: { ...update.clusters, all } };
@@ -86,7 +91,7 @@ describe('the states of the views', () => {
     await capture(page, 'read-only-messages');
     await show('groups');
     await button(page, 'More group actions').click();
-    await assertDisabled('Reset offsets…', 'Delete group…');
+    await assertDisabled('Skip message…', 'Hold consumer', 'Reset offsets…', 'Delete group…');
     await show('flow');
     await button(page, 'More actions').click();
     await assertDisabled('Create Topic…');

@@ -3,7 +3,9 @@ import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { describeHeld, describeHoldOffer } from '../../src/cluster/diagnosis/progress/describeHold.ts';
 import type { GroupTopicSnapshot } from '../../src/views/dashboard/dashboardProtocol.ts';
+import { linkButton } from '../controls/controls.ts';
 import { post } from '../page/host.ts';
+import { disableIfReadOnly } from '../texts/disableIfReadOnly.ts';
 
 export function renderHoldNote(
   { group, hold }: GroupTopicSnapshot,
@@ -24,6 +26,6 @@ export function renderHoldNote(
   return html`${lines.map(({ clientIds, isHeld, text, label }) => {
     const send = (): void => post({ type: 'holdConsumers', groupId: group, clientIds, isHeld });
     const showsText = showsAdvice || !isHeld;
-    return html`<p class="muted">${showsText ? text : nothing} <button type="button" class="link" title=${text} @click=${send}>${label}</button></p>`;
+    return html`<p class="muted">${showsText ? text : nothing} ${linkButton(disableIfReadOnly({ label, tooltip: text, onPress: send }))}</p>`;
   })}`;
 }

@@ -7,9 +7,10 @@ import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { lineNumberAt } from '../../src/base/lineIndex.ts';
 import type { SchemaStatus } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { button } from '../controls/controls.ts';
+import { button, linkButton } from '../controls/controls.ts';
 import { icon } from '../controls/icons.ts';
 import { hostCan } from '../state/state.ts';
+import { disableIfReadOnly } from '../texts/disableIfReadOnly.ts';
 import { getWarnings } from './adviceState.ts';
 import { parseSchemaFormat } from './formats.ts';
 import { changeDraft } from './publishActions.ts';
@@ -19,7 +20,7 @@ import { withValueEditor } from './valueEditor.ts';
 
 type Rendered = TemplateResult | typeof nothing;
 
-export function renderSchemaSection(side: SchemaSide, { draft, isReadOnly }: FormInput): Rendered {
+export function renderSchemaSection(side: SchemaSide, { draft }: FormInput): Rendered {
   const format = draft[`${side}Format`];
   const status = getSchemaStatus(side);
   if (side === 'value' && draft.tombstone) return nothing;
@@ -39,7 +40,7 @@ export function renderSchemaSection(side: SchemaSide, { draft, isReadOnly }: For
       </span>
     </div>
     <div class="mismatches" aria-live="polite">
-      ${failure ? renderFailure(side, failure.message, failure.canRegister && !isReadOnly) : nothing}
+      ${failure ? renderFailure(side, failure.message, failure.canRegister) : nothing}
       ${problems.map((problem) => renderProblem(side, problem, draft.value))}
     </div>`;
 }
@@ -56,8 +57,8 @@ function renderSuggestion(side: SchemaSide, status: SchemaStatus | undefined): R
 
 function renderFailure(side: SchemaSide, message: string, canRegister: boolean): Rendered {
   return html`<span class="fact bad">${icon('error')}<span>${message}
-    ${canRegister ? renderLink(l10n.t('Register'), () => runSchemaAction('register', side)) : nothing}
-    ${renderLink(l10n.t('Check again'), () => runSchemaAction('retry', side))}</span></span>`;
+    ${canRegister ? linkButton(disableIfReadOnly({ label: l10n.t('Register'), onPress: () => runSchemaAction('register', side) })) : nothing}
+    ${linkButton({ label: l10n.t('Check again'), onPress: () => runSchemaAction('retry', side) })}</span></span>`;
 }
 
 function renderProblem(
@@ -67,15 +68,16 @@ function renderProblem(
 ): Rendered {
   const line = lineNumberAt(value.replaceAll('\r\n', '\n'), start);
   const select = (): void => withValueEditor((editor) => editor.select(start, end));
-  const lineLink = side === 'key' ? nothing : renderLink(l10n.t('Line {0}', line), select);
+  const lineLink =
+    side === 'key' ? nothing : linkButton({ label: l10n.t('Line {0}', line), onPress: select });
   return html`<span class="fact bad">${icon('error')}<span>${lineLink} ${message}</span></span>`;
 }
 
 function renderSchemaDetail(detail: string, side: SchemaSide): TemplateResult {
   if (!hostCan('openCode')) return html`<span class="cut muted" title=${detail}>${detail}</span>`;
-  return renderLink(detail, () => runSchemaAction('open', side), l10n.t('Open schema'));
-}
-
-function renderLink(label: string, onPress: () => void, title?: string): TemplateResult {
-  return html`<button type="button" class="link" title=${title ?? nothing} @click=${onPress}>${label}</button>`;
+  return linkButton({
+    label: detail,
+    tooltip: l10n.t('Open schema'),
+    onPress: () => runSchemaAction('open', side),
+  });
 }

@@ -41,8 +41,16 @@ export async function openBlock(
   const document = await vscode.workspace.openTextDocument(vscode.Uri.parse(reference.uri));
   const file = parseDocument(document);
   const match = keyedBlocks(file).find(({ key }) => key === reference.key);
-  if (match?.block.kind !== kind) {
+  if (match === undefined) {
     void showNotice('warning', vscode.l10n.t('This block no longer exists in the file.'));
+    return undefined;
+  }
+  if (match.block.kind !== kind) {
+    const keyword = kind.toUpperCase();
+    void showNotice(
+      'info',
+      vscode.l10n.t('This command needs a {0} block. Place the cursor in one.', keyword),
+    );
     return undefined;
   }
   return { document, block: match.block, start: match.start, end: match.end, file };

@@ -120,9 +120,9 @@ export class Consumers implements vscode.Disposable {
   /** Stops the block's consumer. A group member leaves its group. */
   async stop(reference: BlockReference): Promise<void> {
     const running = this.#running.get(blockId(reference));
-    if (running?.state !== 'running') {
-      return;
-    }
+    if (running === undefined)
+      return void showNotice('info', vscode.l10n.t('This block has no running consumer.'));
+    if (running.state !== 'running') return;
     this.#track({ ...running, state: 'stopping' });
     await running.consumption?.close().catch(() => undefined);
     this.#finish(running, vscode.l10n.t('Stopped. Messages received: {0}.', running.output.receivedCount));

@@ -12,7 +12,7 @@ import { appendRemoteName, prefixRemoteName } from '../../client/remoteName.ts';
 import { findAccidentalContent } from '../../formats/kafkaFile/findProblems.ts';
 import { plainText } from '../../formats/kafkaFile/formats.ts';
 import { type ProducerPlan, planProducer } from '../../formats/kafkaFile/plan.ts';
-import type { ProducerBlock } from '../../formats/kafkaFile/syntax.ts';
+import { findProperty, type ProducerBlock } from '../../formats/kafkaFile/syntax.ts';
 import { clusterAt } from '../../formats/kafkaFile/variables/definitions.ts';
 import type { Activities } from '../../services/clusters/live/activities.ts';
 import { describeMisspeltTopic } from '../../services/run/describeMisspeltTopic.ts';
@@ -165,6 +165,10 @@ export class Producers implements vscode.Disposable {
    * occurs.
    */
   async startSchedule(reference: BlockReference): Promise<void> {
+    const openedBlock = await openBlock(reference, 'producer');
+    if (openedBlock === undefined) return;
+    const hint = vscode.l10n.t('This block has no schedule. Add a line such as "every: 5s".');
+    if (findProperty(openedBlock.block, 'every') === undefined) return void showNotice('info', hint);
     const prepared = await this.#prepare(reference, () => void this.startSchedule(reference));
     if (prepared === undefined || !(await confirmBlock(prepared, Number.POSITIVE_INFINITY))) return;
     const interval = prepared.plan.intervalMs;
@@ -198,8 +202,10 @@ export class Producers implements vscode.Disposable {
   /** Stops the schedule and waits for the send in progress. */
   async stopSchedule(reference: BlockReference): Promise<void> {
     const schedule = this.#schedules.get(blockId(reference));
-    schedule?.scheduler.stop();
-    await schedule?.scheduler.idle();
+    if (schedule === undefined)
+      return void showNotice('info', vscode.l10n.t('This block has no running scheduled producer.'));
+    schedule.scheduler.stop();
+    await schedule.scheduler.idle();
   }
 
   async stopAll(): Promise<void> {

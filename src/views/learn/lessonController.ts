@@ -4,13 +4,12 @@
  */
 
 import type { Disposable } from '../../base/disposable.ts';
-import { isToolClientId } from '../../base/eddyIds.ts';
 import { Emitter } from '../../base/emitter.ts';
 import type { Localizer } from '../../base/localizer.ts';
-import { isPracticeClientId } from '../../base/practiceClientId.ts';
 import type { UntypedStorage } from '../../base/stateStorage.ts';
 import { TaskQueue } from '../../base/taskQueue.ts';
 import { toKafkaError } from '../../client/errors.ts';
+import { isEddyClientId } from '../../cluster/diagnosis/clientFamily.ts';
 import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
 import type { DashboardViewState } from '../dashboard/dashboardViewState.ts';
 import type { LearnRequest } from './learnProtocol.ts';
@@ -88,7 +87,7 @@ export class LessonController {
       reading: snapshot,
       nodes: embedded.nodes,
       consumers: this.#deps.practice.listConsumers(learnGroup),
-      clients: embedded.clients.filter((id) => !isOwnClient(id)),
+      clients: embedded.clients.filter((id) => !isEddyClientId(id)),
       written: this.#written.all,
       shown: { ...this.#deps.shown },
     };
@@ -261,11 +260,6 @@ export class LessonController {
   #fireChange(): void {
     this.#changed.fire();
   }
-}
-
-/** Returns true for Eddy's own client IDs, including those of practice consumers. */
-function isOwnClient(id: string): boolean {
-  return isToolClientId(id) || isPracticeClientId(id);
 }
 
 function readStoredList(storage: UntypedStorage, key: string): readonly string[] {

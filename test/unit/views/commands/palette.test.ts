@@ -114,10 +114,22 @@ describe('the Command Palette', () => {
     );
   });
 
-  it('finds no other deletion by "delete topic"', () => {
-    const found = titled.filter(([, { title = '' }]) => /delete.* topic/i.test(title)).map(([id]) => id);
-    assert.deepEqual(found, ['eddy.topic.delete']);
-  });
+  for (const [file, lessonTitle, offsetsTitle] of [
+    ['package.nls.json', 'Delete Lesson Topics', 'Delete Offsets for Topic…'],
+    ['package.nls.ko.json', '레슨 토픽 삭제', '토픽의 오프셋 삭제…'],
+  ] as const) {
+    const getTitle = (id: string): string => readRootFile(file)[`command.eddy.${id}`];
+
+    it(`finds the deletions by their titles of 0.7.0 in ${file}`, () => {
+      assert.ok(getTitle('learn.remove').includes(lessonTitle));
+      assert.ok(getTitle('group.deleteOffsets').includes(offsetsTitle));
+    });
+
+    // The palette sorts by title, and Enter runs the first match of "delete topic".
+    it(`lists Delete Topic before the deletion that has no confirmation in ${file}`, () => {
+      assert.ok(getTitle('topic.delete').localeCompare(getTitle('learn.remove')) < 0);
+    });
+  }
 
   it('lists each title once', () => {
     const titles = titled.filter(([, { palette }]) => palette).map(([, { title }]) => title);

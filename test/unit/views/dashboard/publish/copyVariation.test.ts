@@ -62,6 +62,12 @@ describe('CopyVariation', () => {
     assert.equal(new Set(sentIds).size, 3);
   });
 
+  it('reports a replaced key only if the next message gets another one', () => {
+    const replacesKey = (copies: number) =>
+      createCopies().plan(toOriginal(suggest({ key: 'o-7', copies })), undefined)?.replacesKey;
+    assert.deepEqual([replacesKey(1), replacesKey(2)], [false, true]);
+  });
+
   it('repeats a kept ID, and renews another ID with the same value', () => {
     const sample = suggest({ value: '{"orderId":7,"eventId":7}' });
     const suggestedIds = sample.suggestedIds?.map((id) => ({ ...id, isKept: id.name === 'orderId' }));
