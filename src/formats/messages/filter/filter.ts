@@ -17,7 +17,7 @@ import { findUnsearchedPart } from './findUnsearchedPart.ts';
 import { parseJsonFragment } from './jsonFragment.ts';
 import { listUnescapedTexts, mayBeEscaped } from './prefilter/jsonEscapes.ts';
 import { maxJsonBytes } from './recordFields.ts';
-import { convertEnvelope, listUnicodeForms, readNumericKey } from './searchedForms.ts';
+import { convertEnvelope, listUnicodeForms, readNumericKey, toSearchCase } from './searchedForms.ts';
 
 type TextTest = (text: string) => boolean;
 
@@ -67,8 +67,8 @@ export function compileFilter({ text, mode, matchCase }: MessageFilter): Compile
 }
 
 function compileText(text: string, matchCase: boolean): RecordTest {
-  const containsText = createTextTest(matchCase ? text : text.toLowerCase());
-  const contains: TextTest = matchCase ? containsText : (field) => containsText(field.toLowerCase());
+  const containsText = createTextTest(matchCase ? text : toSearchCase(text));
+  const contains: TextTest = matchCase ? containsText : (field) => containsText(toSearchCase(field));
   const test = createRecordTest(mayBeEscaped(text) ? alsoUnescaped(contains) : contains);
   if (!/^-?\d+$/.test(text)) return test;
   return (record) => readNumericKey(record) === text || test(record);

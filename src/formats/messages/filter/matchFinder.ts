@@ -3,9 +3,18 @@ import { RE2JS } from 're2js';
 import type { MessageFilter } from './filter.ts';
 import { type MatchRange, parseJsonFragment } from './jsonFragment.ts';
 import { maxNestingLevels, mayBeEscaped } from './prefilter/jsonEscapes.ts';
+import { toSearchCase } from './searchedForms.ts';
 
-/** Returns the first matches in ascending order. They are not empty, and do not overlap. */
-export type MatchFinder = (text: string, maxCount: number) => readonly MatchRange[];
+/**
+ * Returns the first matches in ascending order. They are not empty, and do not overlap.
+ * @param shouldStop is called between the matches of a regular expression. A pattern such as `a.*z|a` scans
+ * the rest of the text for each match, so even RE2 needs quadratic time for all of them.
+ */
+export type MatchFinder = (
+  text: string,
+  maxCount: number,
+  shouldStop: () => boolean,
+) => readonly MatchRange[];
 
 const jsonEscape = /\\u[\da-fA-F]{4}|\\["\\/bfnrt]/g;
 const decomposedLetter = /[\u1100-\u115f][\u1160-\u11ff]{1,2}|\P{M}\p{M}{1,8}/gu;
@@ -23,10 +32,17 @@ export function createMatchFinder({ text, mode, matchCase }: MessageFilter): Mat
   return findEscaped;
 }
 
+/** Normalization replaces some characters, such as compatibility Hanja, so the typed form is searched too. */
 function createTextFinder(typed: string, matchCase: boolean): MatchFinder {
+  const finders = [...new Set([typed.normalize(), typed])].map((form) => createFormFinder(form, matchCase));
+  return (text, maxCount, shouldStop) =>
+    removeOverlaps(finders.flatMap((find) => find(text, maxCount, shouldStop))).slice(0, maxCount);
+}
+
+function createFormFinder(form: string, matchCase: boolean): MatchFinder {
   // "İ" is the only letter whose lower case is longer, which would shift the offsets.
-  const fold = (text: string): string => (matchCase ? text : text.replaceAll('İ', 'i').toLowerCase());
-  const searched = fold(typed.normalize());
+  const fold = (text: string): string => (matchCase ? text : toSearchCase(text.replaceAll('İ', 'i')));
+  const searched = fold(form);
   const fragment = parseJsonFragment(searched);
   return (text, maxCount) => {
     const folded = fold(text);
@@ -44,13 +60,14 @@ function createTextFinder(typed: string, matchCase: boolean): MatchFinder {
 
 function createRegexFinder(pattern: string, matchCase: boolean): MatchFinder {
   const regex = RE2JS.compile(pattern, matchCase ? 0 : RE2JS.CASE_INSENSITIVE);
-  return (text, maxCount) => {
+  return (text, maxCount, shouldStop) => {
     // A test is much faster than a search for positions.
     if (!regex.test(text)) return [];
     const matcher = regex.matcher(text);
     const ranges: MatchRange[] = [];
     while (ranges.length < maxCount && matcher.find()) {
       if (matcher.end() > matcher.start()) ranges.push({ start: matcher.start(), end: matcher.end() });
+      if (shouldStop()) break;
     }
     return ranges;
   };
@@ -63,8 +80,8 @@ function alsoRewritten(
   pattern: RegExp,
   replace: (found: string) => string,
 ): MatchFinder {
-  return (text, maxCount) => {
-    const direct = find(text, maxCount);
+  return (text, maxCount, shouldStop) => {
+    const direct = find(text, maxCount, shouldStop);
     const rewritten = text.replace(pattern, replace);
     if (rewritten === text) return direct;
     const occurrences = text.matchAll(pattern);
@@ -78,7 +95,7 @@ function alsoRewritten(
       }
       return offset + shift;
     };
-    const restored = findRewritten(rewritten, maxCount).map(({ start, end }) => ({
+    const restored = findRewritten(rewritten, maxCount, shouldStop).map(({ start, end }) => ({
       start: restore(start),
       end: restore(end),
     }));

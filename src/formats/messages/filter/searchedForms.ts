@@ -59,3 +59,8 @@ function readPayload(text: string | undefined): string | undefined {
   if (payload === undefined) return undefined;
   return payload.type === 'string' ? payload.value : printJson(payload);
 }
+
+/** The lower case of "Σ" depends on the next letter, so the start of a word would not match the word. */
+export function toSearchCase(text: string): string {
+  return text.toLowerCase().replaceAll('ς', 'σ');
+}

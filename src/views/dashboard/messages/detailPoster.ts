@@ -9,6 +9,7 @@ import type { DetailMatch, DetailMatches, RecordBytes, RecordDetail } from './me
 import { previewBytes, toRecordDetail } from './recordViews.ts';
 
 const maxMatches = 5_000;
+const maxSearchMs = 300;
 
 export class DetailPoster {
   readonly #frame: DashboardFrame;
@@ -75,8 +76,14 @@ export class DetailPoster {
 
 function findInDetail({ key, value, headers }: RecordDetail, find: MatchFinder): DetailMatches {
   const items: DetailMatch[] = [];
+  const deadline = performance.now() + maxSearchMs;
+  let hasStopped = false;
+  const shouldStop = (): boolean => {
+    hasStopped = performance.now() > deadline;
+    return hasStopped;
+  };
   const search = (part: DetailMatch['part'], text: string): void => {
-    for (const range of find(text, maxMatches + 1 - items.length)) items.push({ part, ...range });
+    for (const range of find(text, maxMatches + 1 - items.length, shouldStop)) items.push({ part, ...range });
   };
   search('value', toDisplayedText(value));
   search('key', toDisplayedText(key).slice(0, previewBytes));
@@ -84,7 +91,7 @@ function findInDetail({ key, value, headers }: RecordDetail, find: MatchFinder):
     search(`headerName:${index}`, header.key);
     search(`headerValue:${index}`, header.value ?? '');
   }
-  return { items: items.slice(0, maxMatches), hasMore: items.length > maxMatches };
+  return { items: items.slice(0, maxMatches), hasMore: hasStopped || items.length > maxMatches };
 }
 
 /** Uses the same decoder as the webview, so that the offsets agree. */

@@ -215,6 +215,7 @@ export interface DetailMatch extends MatchRange {
 
 export interface DetailMatches {
   readonly items: readonly DetailMatch[];
+  /** True if the search ended at its count or time limit. */
   readonly hasMore: boolean;
 }
 

@@ -12,6 +12,8 @@ const maxMatchLength = 200;
 const maxAfterLength = 300;
 /** One update searches about this much. Large messages get their excerpts in the following updates. */
 const maxBytesPerUpdate = 1024 * 1024;
+/** Limits the time for skipping the empty matches of a regular expression in one text. */
+const maxSkipMs = 5;
 
 export class RowExcerpts {
   readonly #find: MatchFinder;
@@ -59,7 +61,8 @@ export class RowExcerpts {
 
   /** The prefix and the suffix are displayed, but not searched. */
   #cut(text: string, prefix = '', suffix = ''): Excerpt | undefined {
-    const [range] = this.#find(text, 1);
+    const deadline = performance.now() + maxSkipMs;
+    const [range] = this.#find(text, 1, () => performance.now() > deadline);
     if (range === undefined) return undefined;
     const before = prefix + text.slice(0, range.start);
     const isLong = range.end - range.start > maxMatchLength;

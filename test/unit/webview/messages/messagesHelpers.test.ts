@@ -238,7 +238,7 @@ describe('saved state of the Messages view', () => {
 
 describe('the offsets of displayed tokens', () => {
   it('refer to the stored value after reordering, formatting and wrapping', () => {
-    const value = `{"schema":{"type":"struct"},"payload":{ "to" : {"a":1,"b":"1"}, "note":"${'far away '.repeat(9)}"}}`;
+    const value = `{"schema":{"type":"struct"},"payload":{ "to" : {"a":[ ],"b":"1","c":{ } ,"d":[],"e":[[ 1 ] , { }]\n}\n, "note":"${'far away '.repeat(9)}"}}`;
     const moved = movePayloadFirst(value);
     const lines = wrapLines(locateTokens(prettyLines(moved), moved, createOffsetRestorer(value, moved)), 24);
     for (const { text, start } of [...lines].flatMap(({ tokens }) => tokens)) {

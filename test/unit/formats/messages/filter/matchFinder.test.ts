@@ -5,7 +5,7 @@ import { createMatchFinder } from '../../../../../src/formats/messages/filter/ma
 
 function listMarked(text: string, field: string, options: Partial<MessageFilter> = {}): string[] | undefined {
   const find = createMatchFinder({ text, mode: 'text', matchCase: false, ...options });
-  return find?.(field, 3).map(({ start, end }) => field.slice(start, end));
+  return find?.(field, 3, () => false).map(({ start, end }) => field.slice(start, end));
 }
 
 describe('the positions of matches', () => {
@@ -17,6 +17,11 @@ describe('the positions of matches', () => {
   it('covers escaped and decomposed letters', () => {
     const forms = [String.raw`\uc81c\uc8fc`, '제주'.normalize('NFD'), String.raw`\\uc81c\\uc8fc`];
     assert.deepEqual(listMarked('제주', `"\\n${forms.join(' and ')}!"`), forms);
+  });
+
+  it('finds a text that normalization or the next letter would change', () => {
+    assert.deepEqual(listMarked('\uf9e1', 'Mr \uf9e1'), ['\uf9e1']);
+    assert.deepEqual(listMarked('ΚΟΣ', 'ΚΟΣΤΟΣ'), ['ΚΟΣ']);
   });
 
   it('covers a JSON field with other spacing', () => {

@@ -7,6 +7,16 @@ import { record } from './recordFixtures.ts';
 describe('the excerpts of rows', () => {
   const clock = useFakeClock();
 
+  it('show the start of a Greek word in a header', async () => {
+    const page = new MessagesPage(clock);
+    await page.createTopics('orders');
+    await page.cluster.add([{ ...record(0), headers: [{ key: 'field', value: Buffer.from('ΚΟΣΤΟΣ') }] }]);
+    await page.read('orders');
+    await page.send({ type: 'filterRecords', filter: { text: 'ΚΟΣ', mode: 'text', matchCase: false } });
+    assert.deepEqual(page.rows[0]?.matches, { header: { before: 'field: ', match: 'ΚΟΣ', after: 'ΤΟΣ' } });
+    await page.session.close();
+  });
+
   it('arrive for more large values than one update searches, and end with the filter', async () => {
     const page = new MessagesPage(clock);
     const filterBy = (text: string) =>
