@@ -1,11 +1,13 @@
-/** Tests the states that all views share: loading, and a read-only cluster. */
+/** Tests the states that all views share: loading, a read-only cluster, and a tab that opens later. */
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
 import type { DashboardUpdate } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { button, capture, messageRows } from './controls.ts';
+import { topicNode } from '../unit/webview/fixtures/flowGraphs.ts';
+import { button, capture, messageRows, newestSend, selectOption } from './controls.ts';
 import { assertInView } from './layout.ts';
 import { ShopScene, shop } from './shopScene.ts';
 import { type RunningCluster, TestBed } from './testBed.ts';
+import { fillValue } from './valueEditor.ts';
 
 const addresses = {
   flow: '#/flow',
@@ -77,11 +79,23 @@ describe('the states of the views', () => {
         const hold = { candidates: ['stock'], held: [] };
         return { ...update, group: { ...update.group, message, canSkipMessage: true, hold } };
       }
+      if (update.type === 'flow') {
+        const nodes = [...update.graph.nodes, topicNode('refunds', { state: 'missing' })];
+        return { ...update, graph: { ...update.graph, nodes } };
+      }
+      if (update.type === 'schemaStatus')
+        return {
+          ...update,
+          status: { ...update.status, failure: { message: 'Unknown.', canRegister: true } },
+        };
       if (update.type !== 'clusters') return update;
       const all = update.clusters.all.map((entry) => ({ ...entry, readOnly: true }));
       return { ...update, clusters: { ...update.clusters, all } };
     });
     await show('publish');
+    await button(page, 'Options').click();
+    await selectOption(page, 'Value format', 'avro');
+    await assertDisabled('Register');
     await button(page, 'Message actions').click();
     await assertDisabled('Publish a file…', 'Publish');
     await capture(page, 'read-only-publish');
@@ -95,5 +109,28 @@ describe('the states of the views', () => {
     await show('flow');
     await button(page, 'More actions').click();
     await assertDisabled('Create Topic…');
+    await page.getByRole('button', { name: /refunds.*Create.*read-only/s, disabled: true }).waitFor();
+    await page.keyboard.press('Escape');
+    await button(page, 'Tables').click();
+    await page.getByRole('radio', { name: 'Topics' }).click();
+    await page
+      .getByRole('row', { name: 'refunds' })
+      .getByRole('button', { name: 'Create', disabled: true })
+      .waitFor();
+  });
+
+  it('shows the outcomes of an earlier send in a new tab of each language', async () => {
+    await openPage((update) => update);
+    await show('publish');
+    await fillValue(page, '{"amount":-1}');
+    await page.locator('.foot > vscode-button:not([disabled])').click();
+    await newestSend(page).getByText(shop.amountReason).waitFor();
+    for (const locale of ['en-US', 'ko-KR']) {
+      await page.close();
+      page = await bed.newPage({ locale });
+      await page.goto(cluster.eddy.printed('ui'));
+      await show('publish');
+      await newestSend(page).getByText(shop.amountReason).waitFor();
+    }
   });
 });

@@ -6,7 +6,9 @@ import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { explainUnsubscribed } from '../../src/cluster/diagnosis/progress/describeProgress.ts';
 import type { ServiceNode, TopicNode, UnresolvedUse } from '../../src/views/dashboard/dashboardProtocol.ts';
+import { linkButton } from '../controls/controls.ts';
 import * as frame from '../state/state.ts';
+import { disableIfReadOnly } from '../texts/disableIfReadOnly.ts';
 import { describeFlowReader } from './describeReaders.ts';
 import { describeService } from './describeService.ts';
 import { describeOutage } from './describeState.ts';
@@ -151,7 +153,9 @@ function renderTopicAction({
   if (topicState === 'denied') return nothing;
   if (topicState !== 'missing') return link(l10n.t('Publish'), () => openPublish(name));
   if (mismatchedWith !== undefined) return nothing;
-  return state.flow.value?.canCreateTopics ? link(l10n.t('Create'), () => createTopics([name])) : nothing;
+  const create = { label: l10n.t('Create'), onPress: () => createTopics([name]) };
+  if (frame.isReadOnly.value) return linkButton(disableIfReadOnly(create));
+  return state.flow.value?.canCreateTopics ? link(create.label, create.onPress) : nothing;
 }
 
 function renderFoldedTopics({ foldedTopics }: ServiceNode | TopicNode): readonly TemplateResult[] {

@@ -96,6 +96,8 @@ export async function openFolderServices(options: FolderServicesOptions): Promis
           flowCode: project.createFlowCode('once'),
         }),
       };
+      const [first] = servicesByTranslations.values();
+      if (first && !servicesByTranslations.has(key)) localized.sendFollower.copyFrom(first.sendFollower);
       servicesByTranslations.set(key, localized);
       const onChanged = () => void live.refresh();
       const shared = { access, live, liveFlow, practice, activities, publishHistory, example, onChanged };

@@ -6,7 +6,8 @@ import { classMap } from 'lit-html/directives/class-map.js';
 import type { FlowEdge, FlowNode, ServiceNode } from '../../../src/views/dashboard/dashboardProtocol.ts';
 import { icon } from '../../controls/icons.ts';
 import { inlineStyle } from '../../rendering/inlineStyle.ts';
-import { numbers } from '../../state/state.ts';
+import { isReadOnly, numbers } from '../../state/state.ts';
+import { describeReadOnly } from '../../texts/describeReadOnly.ts';
 import { describeLatestReason } from '../describeLatestReason.ts';
 import { summarizeReaders } from '../describeReaders.ts';
 import {
@@ -49,7 +50,8 @@ export interface PictureContext {
 
 interface NodeAction {
   readonly hint: string;
-  readonly run: () => void;
+  /** Absent if the action is disabled. The hint is then the reason. */
+  readonly run?: () => void;
 }
 
 /** Names of topics often share a long prefix, so a long name is cut before its last characters. */
@@ -67,9 +69,9 @@ export function renderNode(node: FlowNode, box: NodeBox, context: PictureContext
   const hasWarningIcon = node.needsAttention && countDeadLetters(node) === 0;
   const isMissing = node.state === 'missing';
   const canPublish = node.state === 'exists';
-  const canCreate = isMissing && action !== undefined;
+  const showsCreate = isMissing && action !== undefined;
   // The accessible name must contain the visible text, which the tooltip of a missing topic does not repeat.
-  const missingText = canCreate ? `${summarizeNode(node)} · ${l10n.t('Create')}` : summarizeNode(node);
+  const missingText = showsCreate ? `${summarizeNode(node)} · ${l10n.t('Create')}` : summarizeNode(node);
   const label = isMissing ? lines.toSpliced(1, 0, missingText) : lines;
   const classes = {
     'flow-node': true,
@@ -93,14 +95,14 @@ export function renderNode(node: FlowNode, box: NodeBox, context: PictureContext
       data-stop=${key}
       tabindex=${context.tabStop === key ? 0 : -1}
       aria-label=${label.join('\n')}
-      aria-disabled=${action === undefined ? 'true' : nothing}
+      aria-disabled=${action?.run === undefined ? 'true' : nothing}
       aria-keyshortcuts=${canPublish ? 'Shift+Enter' : nothing}
       @click=${action?.run}
       @keydown=${onKeyDown}
     >
       <b>${splitName(node.name).map(renderNameLine)}</b>
       <span class="flow-summary">${hasWarningIcon ? icon('warning', 'warn') : nothing}${summarizeNode(node)}${
-        canCreate ? html` · <span class="link">${l10n.t('Create')}</span>` : nothing
+        showsCreate ? html` · <span class="link">${l10n.t('Create')}</span>` : nothing
       }</span>
     </button>
     ${canPublish ? renderPublishButton(node.name) : nothing}${renderDenyBadge(node)}${renderTags(node, context)}
@@ -118,7 +120,9 @@ function findAction(node: FlowNode, { canCreateTopics }: PictureContext): NodeAc
   }
   if (node.state === 'exists')
     return { hint: l10n.t('Open in Messages'), run: () => openMessages(node.name) };
-  if (!canCreateTopics || node.state !== 'missing' || node.mismatchedWith !== undefined) return undefined;
+  if (node.state !== 'missing' || node.mismatchedWith !== undefined) return undefined;
+  if (isReadOnly.value) return { hint: describeReadOnly(l10n.t('The cluster is read-only.')) };
+  if (!canCreateTopics) return undefined;
   return { hint: l10n.t('Create the topic'), run: () => createTopics([node.name]) };
 }
 

@@ -75,6 +75,16 @@ export class SendFollower implements Disposable {
     return this.#tracker?.progress ?? [];
   }
 
+  /** Continues with the sends that a follower of another language has followed so far. */
+  copyFrom(other: SendFollower): void {
+    this.#service = other.#service;
+    this.#connectedAt = other.#connectedAt;
+    if (this.#service === undefined || other.#tracker === undefined) return;
+    for (const [id, topic] of other.#topics) this.#topics.set(id, { ...topic });
+    this.#tracker = this.#createTracker(this.#service);
+    this.#tracker.copyFrom(other.#tracker);
+  }
+
   has(id: string): boolean {
     return this.#tracker?.has(id) === true;
   }
@@ -127,16 +137,21 @@ export class SendFollower implements Disposable {
     this.#fireChange();
   }
 
-  async #follow({ id, topic, partitions }: PublishResult, at: number): Promise<void> {
-    if (this.#service === undefined) return;
-    const { live, l10n, clusters } = this.#deps;
-    this.#tracker ??= new SendTracker({
-      code: this.#deps.flowCode,
-      history: new HistoryReader(this.#service),
+  #createTracker(service: SessionConnection['service']): SendTracker {
+    const { live, l10n, flowCode } = this.#deps;
+    return new SendTracker({
+      code: flowCode,
+      history: new HistoryReader(service),
       l10n,
       describeGroup: (groupId) => live.describeGroup(groupId),
       now: () => Date.now(),
     });
+  }
+
+  async #follow({ id, topic, partitions }: PublishResult, at: number): Promise<void> {
+    if (this.#service === undefined) return;
+    const { live, clusters } = this.#deps;
+    this.#tracker ??= this.#createTracker(this.#service);
     const tracker = this.#tracker;
     tracker.add(id, { topic, partitions, at });
     this.#topics.set(id, { name: topic, id: undefined });

@@ -68,6 +68,11 @@ export class SendTracker {
     for (const oldest of [...this.#sends.keys()].slice(0, -maxSends)) this.remove(oldest);
   }
 
+  /** Copies the sends of another tracker. An update translates each note whose evidence still exists. */
+  copyFrom(other: SendTracker): void {
+    for (const [id, send] of other.#sends) this.#sends.set(id, { ...send, groups: new Map(send.groups) });
+  }
+
   has(id: string): boolean {
     return this.#sends.has(id);
   }
