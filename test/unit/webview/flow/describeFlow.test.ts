@@ -155,6 +155,16 @@ describe('the headline of the Flow view', () => {
       graphOf([], [deadLetters, billing(1, true)]),
       '! billing has 1+ dead letters + orders.DLT has 3 dead letters',
     ],
+    'gives the reason from the topic that it names': [
+      {
+        ...graphOf([], [deadLetters]),
+        latestDeadLetters: [
+          { topic: 'refunds.DLT', timestamp: 2, reason: 'Too late' },
+          { topic: 'orders.DLT', timestamp: 1, reason: 'Sold out' },
+        ],
+      },
+      '! orders.DLT has 3 dead letters Latest reason in orders.DLT: Sold out.',
+    ],
     'names a stopped group with lag, but does not warn': [graphOf([stopped]), 'stock: stopped'],
     'does not judge old data': [
       graphOf([audit]),
