@@ -6,7 +6,7 @@ import * as l10n from '@vscode/l10n';
 import { explainIncompleteList } from '../../src/base/completeness.ts';
 import type { ClusterSummary, FlowGraph, FlowReading } from '../../src/views/dashboard/dashboardProtocol.ts';
 import type { NumberFormatter } from '../format/format.ts';
-import { describeReading } from './describeState.ts';
+import { describeReading, isStopped } from './describeState.ts';
 import { isWorking, listServices, listTopics } from './flowRows.ts';
 import { type ListedProblem, listProblems } from './listProblems.ts';
 
@@ -75,9 +75,7 @@ export function describeForAnnouncement(graph: FlowGraph): string {
   const { readings } = graph;
   const troubled = new Set(toGroupIds(readings.filter(({ needsAttention }) => needsAttention)));
   for (const { name, problem } of listServices(graph)) if (problem !== undefined) troubled.add(name);
-  const stopped = toGroupIds(
-    readings.filter(({ status, isUnmeasured }) => status === 'stopped' && !isUnmeasured),
-  );
+  const stopped = toGroupIds(readings.filter(isStopped));
   const attention =
     troubled.size === 0
       ? l10n.t('No group has a warning.')

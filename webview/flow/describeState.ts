@@ -20,9 +20,16 @@ export function describeReadingStatus(reading: FlowReading): string {
   return reading.isUnmeasured ? l10n.t('state unknown') : describeStatus(reading, l10n);
 }
 
-/** Returns the group with its problem, or else with its status. */
+export function isStopped({ status, isUnmeasured }: FlowReading): boolean {
+  return status === 'stopped' && !isUnmeasured;
+}
+
+/** Returns the group with its problem, or else with its status. A problem never hides that it has stopped. */
 export function describeReading(reading: FlowReading): string {
-  return `${reading.groupId}: ${reading.problem?.label ?? describeReadingStatus(reading)}`;
+  const { groupId, problem } = reading;
+  const status = describeReadingStatus(reading);
+  if (problem !== undefined && isStopped(reading)) return `${groupId}: ${status} (${problem.label})`;
+  return `${groupId}: ${problem?.label ?? status}`;
 }
 
 /** Without a status, the connector's clients show whether it is connected. */

@@ -19,7 +19,7 @@ import { numbers } from '../../state/state.ts';
 import { describeProcessState } from '../../texts/describeProcessState.ts';
 import { describeFlowReader } from '../describeReaders.ts';
 import { describeMissingService } from '../describeScan.ts';
-import { describeConnector, describeOutage, describeReadingStatus } from '../describeState.ts';
+import { describeConnector, describeOutage, describeReadingStatus, isStopped } from '../describeState.ts';
 import {
   describeLastSeen,
   describeUnresolvedUse,
@@ -62,6 +62,7 @@ export function summarizeReading(
   // Next to a warning icon, the label has no room for "unknown".
   const isTooLong = worst.needsAttention && slowest.waiting === undefined;
   const lag = isTooLong ? l10n.t('lag {0}', '?') : describeLag(slowest, formatShortCount);
+  if (isStopped(worst)) return { lag, status };
   return { lag, status: worst.problem?.label ?? status };
 }
 
@@ -144,7 +145,10 @@ function describeService(service: ServiceNode): string[] {
 }
 
 function summarizeService(service: ServiceNode): string {
-  return listServiceFacts(service)[0] ?? '';
+  const [fact = ''] = listServiceFacts(service);
+  if (fact !== describeProcessState('silent')) return fact;
+  // The full text does not fit into a node, and "running" would seem to contradict a stopped group.
+  return service.groups.length > 0 && service.consumerCount === 0 ? l10n.t('no consumer') : l10n.t('silent');
 }
 
 /** Returns at least one fact. The most important one is first. */

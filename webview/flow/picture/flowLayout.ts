@@ -45,6 +45,8 @@ export interface EdgeRoute {
   readonly arrowhead: string;
   /** The centre of the label. */
   readonly label: Point | undefined;
+  /** True if the edge passes a row of other nodes. Only the vertical layout sets it. */
+  readonly isLong?: boolean;
 }
 
 export interface Size {

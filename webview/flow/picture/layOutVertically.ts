@@ -205,7 +205,8 @@ function routePath({ edge, cells, label }: Path, rowHeights: ReadonlyMap<number,
     line += `V${tipY}`;
     arrowhead = `M${endX},${tipY}l-4.5,${-direction * arrowheadLength}h9z`;
   }
-  return { line, arrowhead: edge.hasArrowhead ? arrowhead : '', label };
+  const isLong = cells.slice(1, -1).some((cell) => 2 * getHalfRow(cell) >= nodeHeights.oneLine);
+  return { line, arrowhead: edge.hasArrowhead ? arrowhead : '', label, isLong };
 }
 
 /** An edge meets the straight part of a node's outline, on the side of its next cell. */

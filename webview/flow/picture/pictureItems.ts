@@ -206,6 +206,7 @@ export function renderArrow(edge: FlowEdge, route: EdgeRoute, context: PictureCo
   const key = edgeKey(edge.id);
   const classes = {
     'flow-arrow': true,
+    'flow-long': route.isLong === true,
     'flow-unseen': !edge.isSeen,
     'flow-remembered': edge.lastSeenAt !== undefined && !edge.isUnsubscribed,
     'flow-unsubscribed': edge.isUnsubscribed === true,

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { describeReading } from '../../../../../webview/flow/describeState.ts';
 import {
   describeNode,
   isInferred,
@@ -36,6 +37,24 @@ describe('the texts of the Flow picture', () => {
     assert.deepEqual(summarizeReading(reading()), { lag: 'lag 0', status: undefined });
     const retrying = reading({ status: 'retrying', waiting: 5, isApproximate: true });
     assert.deepEqual(summarizeReading(retrying), { lag: 'lag ~5', status: 'retrying' });
+  });
+
+  it('shortens the state of a process without an active client, except in the tooltip', () => {
+    const groups = [{ id: 'a', match: 'process' }] as const;
+    const silent = { ...service('A'), processState: 'silent', consumerCount: 0, groups } as const;
+    assert.equal(summarizeNode(silent), 'no consumer');
+    assert.equal(summarizeNode({ ...silent, consumerCount: 1 }), 'silent');
+    assert.equal(summarizeNode({ ...silent, groups: [] }), 'silent');
+    assert.equal(describeNode(silent)[1], 'running, but silent');
+  });
+
+  it('shows that a group has stopped, even if it has a finding', () => {
+    const problem = { name: 'stock', label: 'stuck on a message', message: '', rank: 0 };
+    const stopped = reading({ groupId: 'stock', status: 'stopped', problem });
+    assert.equal(summarizeReading(stopped).status, 'stopped');
+    assert.equal(describeReading(stopped), 'stock: stopped (stuck on a message)');
+    assert.equal(summarizeReading({ ...stopped, status: 'retrying' }).status, problem.label);
+    assert.equal(describeReading({ ...stopped, isUnmeasured: true }), 'stock: stuck on a message');
   });
 
   it('marks an inferred match, and gives its reason', () => {

@@ -27,6 +27,12 @@ describe('layOutVertically', () => {
     for (const { arrowhead } of edges.values()) assert.match(arrowhead, /,-7h/);
   });
 
+  it('marks only the arrows that pass a row of other nodes as long', () => {
+    const { edges } = layOut(graphOf('A>a>B>b>C', 'a>C', 'A>b'), true);
+    const longIds = [...edges].filter(([, { isLong }]) => isLong).map(([id]) => id);
+    assert.deepEqual(longIds.sort(), ['A>b', 'a>C']);
+  });
+
   it('breaks a name only if its row is full', () => {
     const name = 'ecommerce.order.event.created.v1';
     const getHeight = (...chains: string[]) => layOut(graphOf(...chains), true).nodes.get(name)?.height;
