@@ -93,6 +93,7 @@ describe('the layout of the Groups view', () => {
     await button(page, 'More group actions').press('Enter');
     await page.getByRole('radio', { name: 'messages' }).press('ArrowRight');
     await page.locator('.lag .lb.y', { hasText: /s$/ }).first().waitFor();
+    for (const tick of await page.locator('.lag .lb.y').allTextContents()) assert.match(tick, /^\d+ s$/);
     await capture(page, 'layout-groups-menu');
     await page.keyboard.press('Escape');
     await assertAccessible(page, 'narrow Groups');

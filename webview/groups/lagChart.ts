@@ -292,8 +292,10 @@ function getTotalLabel({ unit }: ChartInput): string {
   return unit === 'seconds' ? l10n.t('max') : l10n.t('total');
 }
 
-function formatTick(value: number, input: ChartInput): string {
-  return input.unit === 'seconds' ? formatLag(value, input) : input.numbers.shortCount(value);
+/** The axis has no room for a duration such as "2 min 30 s". */
+function formatTick(value: number, { unit, numbers }: ChartInput): string {
+  const count = numbers.shortCount(value);
+  return unit === 'seconds' ? l10n.t('{0} s', count) : count;
 }
 
 function formatLag(value: number | null, { unit, numbers }: ChartInput): string {

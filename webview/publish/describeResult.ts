@@ -91,7 +91,9 @@ function describeSuccess(result: PublishResult, sent: number, numbers: NumberFor
 
 /** Returns the error or the retries, and the warnings. A history entry always shows them. */
 export function listSendProblems(result: PublishResult, numbers: NumberFormatter): readonly string[] {
-  const { error, retries, warnings = [] } = result;
+  const { error, retries } = result;
+  // Without a subject, a warning seems to belong to the consumer group above it.
+  const warnings = (result.warnings ?? []).map((warning) => l10n.t('Your message: {0}', warning));
   if (error !== null) return [describeFailure(result, error, numbers), ...warnings];
   return retries.count > 0 ? [describeRetries(result, numbers), ...warnings] : warnings;
 }

@@ -1,8 +1,8 @@
-/** Shows the outcome of the newest send in the status bar, while its history entry is not on the screen. */
+/** Shows the worst outcome of the newest action in the status bar, unless its history entry is visible. */
 import * as vscode from 'vscode';
 import { prefixRemoteName } from '../../client/remoteName.ts';
 import type { OpenDashboardOptions } from '../../views/dashboard/openOptions.ts';
-import { describeSendStatus } from '../../views/dashboard/progress/describeSendStatus.ts';
+import { describeWorstSend } from '../../views/dashboard/progress/describeSendStatus.ts';
 import { timeZoneOptions } from '../common/timeZone.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { DashboardDependencies } from './createSession.ts';
@@ -22,11 +22,14 @@ export function createSendStatusItem({
   // The number distinguishes two sends with the same outcome.
   let newest = { id: '', number: 0 };
   const update = (): void => {
-    const [send] = sendFollower.sends;
-    if (send !== undefined && send.id !== newest.id) newest = { id: send.id, number: newest.number + 1 };
-    if (send === undefined || isEntryVisible) return void item.hide();
-    const progress = sendFollower.progress.find(({ id }) => id === send.id);
-    const { icon, text: outcome } = describeSendStatus(send, progress, vsCodeDialogs.l10n);
+    const { newestSends, progress } = sendFollower;
+    const worst = describeWorstSend(newestSends, progress, vsCodeDialogs.l10n);
+    if (worst === undefined) return void item.hide();
+    const { send, icon, text: outcome } = worst;
+    const id = send.actionId ?? send.id;
+    if (id !== newest.id) newest = { id, number: newest.number + 1 };
+    // Only the newest entry reports its visibility.
+    if (isEntryVisible && send === newestSends[0]) return void item.hide();
     const text = prefixRemoteName(outcome, clusters.current?.service.profile);
     const time = new Date(send.at).toLocaleTimeString(undefined, timeZoneOptions());
     item.text = `$(${icon}) #${newest.number} ${toItemText(text)}`;

@@ -3,6 +3,7 @@
  * caller provides the dialogs.
  */
 
+import { randomUUID } from 'node:crypto';
 import type { Localizer } from '../../../base/localizer.ts';
 import { hasErrorHeaders, toRedeliveryMessage } from '../../../formats/messages/deadLetters/deadLetter.ts';
 import type { MessageToSend, StoredRecord } from '../../../formats/messages/message.ts';
@@ -162,6 +163,7 @@ async function sendAll(
   const total = routes.reduce((sum, { records }) => sum + records.length, 0);
   return await dialogs.withProgress(total, async (signal, onProgress) => {
     const results: SendBackResult[] = [];
+    const actionId = randomUUID();
     let done = 0;
     for (const { topic, records } of routes) {
       const { acknowledged, failure, warnings, result } = await publishDeadLetters({
@@ -174,7 +176,7 @@ async function sendAll(
         onProgress: (sent) => onProgress(done + sent),
       });
       selection.onSent(acknowledged);
-      dialogs.addToHistory?.(service.profile, result);
+      dialogs.addToHistory?.(service.profile, { ...result, actionId });
       results.push({ topic, count: records.length, sent: acknowledged.length, failure, warnings });
       done += records.length;
     }

@@ -6,11 +6,31 @@ import { summarizeSend } from './summarizeSend.ts';
 
 const icons = { warning: 'warning', pending: 'history', neutral: 'circle-filled' } as const;
 
+const iconsWorstFirst = ['error', icons.warning, icons.pending, 'send', icons.neutral] as const;
+
+interface SendStatus {
+  readonly icon: (typeof iconsWorstFirst)[number];
+  readonly text: string;
+}
+
+/** Describes the first of the sends that have the worst outcome. */
+export function describeWorstSend(
+  sends: readonly PublishResult[],
+  progress: readonly SendProgress[],
+  l10n: FormattingLocalizer,
+): (SendStatus & { readonly send: PublishResult }) | undefined {
+  const statuses = sends.map((send) => {
+    const sendProgress = progress.find(({ id }) => id === send.id);
+    return { send, ...describeSendStatus(send, sendProgress, l10n) };
+  });
+  return statuses.sort((a, b) => iconsWorstFirst.indexOf(a.icon) - iconsWorstFirst.indexOf(b.icon))[0];
+}
+
 export function describeSendStatus(
   { topic, error, acks, copies, partitions }: PublishResult,
   progress: SendProgress | undefined,
   l10n: FormattingLocalizer,
-): { readonly icon: string; readonly text: string } {
+): SendStatus {
   if (error !== null)
     return { icon: 'error', text: l10n.t('Sending to {0} failed. {1}', topic, error.message) };
   const sent = l10n.count(partitions.reduce((sum, { count }) => sum + count, 0));

@@ -89,15 +89,16 @@ export class ProgressSession implements ViewSession {
 
   #reportWarning(): void {
     const { sendFollower, l10n } = this.#deps;
-    const [send] = sendFollower.sends;
-    const progress = sendFollower.progress.find(({ id }) => id === send?.id);
-    if (send === undefined || progress === undefined) return;
-    const summary = summarizeSend(progress, send.copies === 1, l10n);
-    if (summary?.severity !== 'warning') return;
-    const warning = `${send.id} ${summary.text}`;
-    if (warning === this.#lastWarning) return;
-    this.#lastWarning = warning;
-    if (!this.#isViewActive) this.#deps.showSendWarning?.(summary.text);
+    for (const send of sendFollower.newestSends) {
+      const progress = sendFollower.progress.find(({ id }) => id === send.id);
+      const summary = progress && summarizeSend(progress, send.copies === 1, l10n);
+      if (summary?.severity !== 'warning') continue;
+      const warning = `${send.id} ${summary.text}`;
+      if (warning === this.#lastWarning) return;
+      this.#lastWarning = warning;
+      if (!this.#isViewActive) this.#deps.showSendWarning?.(summary.text);
+      return;
+    }
   }
 
   #reportVisibility(): void {

@@ -1,6 +1,6 @@
 /**
  * Follows the sends of the publish history on the selected cluster, with or without a dashboard. It uses the
- * groups that `LiveCluster` polls, and keeps it polling while the newest send has no final outcome.
+ * groups that `LiveCluster` polls, and keeps it polling while the newest action has no final outcome.
  */
 import { type Disposable, DisposableStore } from '../../../base/disposable.ts';
 import { Emitter } from '../../../base/emitter.ts';
@@ -69,6 +69,11 @@ export class SendFollower implements Disposable {
     if (this.#service === undefined) return [];
     const sends = this.#deps.publishHistory.list(getChoiceId(this.#service.profile));
     return sends.filter(({ at }) => at >= this.#connectedAt);
+  }
+
+  /** The newest send, followed by the other sends of the same user action. */
+  get newestSends(): readonly PublishResult[] {
+    return this.#listActionSends(this.sends[0]?.id);
   }
 
   get progress(): readonly SendProgress[] {
@@ -178,20 +183,29 @@ export class SendFollower implements Disposable {
     this.#fireChange();
   }
 
-  get #lastProgress(): SendProgress | undefined {
-    return this.progress.find(({ id }) => id === this.#lastSend?.id);
+  #listActionSends(sendId: string | undefined): readonly PublishResult[] {
+    const { sends } = this;
+    const send = sends.find(({ id }) => id === sendId);
+    if (send === undefined) return [];
+    return send.actionId === undefined ? [send] : sends.filter(({ actionId }) => actionId === send.actionId);
+  }
+
+  get #lastProgress(): readonly SendProgress[] {
+    const sends = this.#listActionSends(this.#lastSend?.id);
+    return this.progress.filter(({ id }) => sends.some((send) => send.id === id));
   }
 
   #getDemand(): Demand {
-    return { groups: this.#lastProgress?.groups.map(({ groupId }) => groupId) ?? [] };
+    return { groups: this.#lastProgress.flatMap(({ groups }) => groups.map(({ groupId }) => groupId)) };
   }
 
   #needsPolling(): boolean {
     if (this.#lastSend === undefined || !this.has(this.#lastSend.id)) return false;
     if (Date.now() - this.#lastSend.at < minWatchMs) return true;
-    const progress = this.#lastProgress;
-    if (!progress?.isFollowed) return false;
-    return progress.groups.some((group) => !isFinal(group) || group.state === 'retrying');
+    return this.#lastProgress
+      .filter(({ isFollowed }) => isFollowed)
+      .flatMap(({ groups }) => groups)
+      .some((group) => !isFinal(group) || group.state === 'retrying');
   }
 
   #remove(id: string): void {

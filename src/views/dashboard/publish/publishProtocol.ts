@@ -188,6 +188,8 @@ export interface PublishResult {
   readonly file?: { readonly name: string; readonly tombstoneCount?: number };
   /** True if the messages are dead letters that were sent back to their original topic. */
   readonly isSentBack?: boolean;
+  /** Shared by the results of one user action that can send to several topics. */
+  readonly actionId?: string;
   /** The first and last offset written to each partition. */
   readonly partitions: readonly {
     readonly partition: number;

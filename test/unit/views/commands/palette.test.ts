@@ -126,8 +126,9 @@ describe('the Command Palette', () => {
     });
 
     // The palette sorts by title, and Enter runs the first match of "delete topic".
-    it(`lists Delete Topic before the deletion that has no confirmation in ${file}`, () => {
-      assert.ok(getTitle('topic.delete').localeCompare(getTitle('learn.remove')) < 0);
+    it(`lists Delete Topic before the other deletions in ${file}`, () => {
+      for (const id of ['learn.remove', 'group.deleteOffsets'])
+        assert.ok(getTitle('topic.delete').localeCompare(getTitle(id)) < 0, id);
     });
   }
 

@@ -180,6 +180,8 @@ describe('publish result descriptions', () => {
   it("shows the error's name and cause, and how many messages were published", () => {
     assert.equal(describePublishResult(failed, numbers), 'NOT_ENOUGH_REPLICAS: ISR 1, min 2');
     assert.deepEqual(listSendProblems(failed, numbers), ['NOT_ENOUGH_REPLICAS: ISR 1, min 2']);
+    const warned = { ...failed, warnings: ['The field id is missing.'] };
+    assert.equal(listSendProblems(warned, numbers)[1], 'Your message: The field id is missing.');
     const partial = { ...failed, copies: 1_000, partitions: many.partitions };
     assert.equal(
       describePublishResult(partial, numbers),

@@ -159,6 +159,16 @@ describe('sending dead letters back', () => {
     assert.deepEqual(markedOffsets(), [2, 1, 0]);
   });
 
+  it('gives the history entries of one action the same action ID', async () => {
+    const ids: (string | undefined)[] = [];
+    dialogs.addToHistory = (_profile, { actionId }) => void ids.push(actionId);
+    await sendBack();
+    await sendBack(0);
+    assert.equal(ids.length, 3);
+    assert.equal(ids[0], ids[1]);
+    assert.notEqual(ids[1], ids[2]);
+  });
+
   it('sends several selected messages oldest first, and none if one has left the list', async () => {
     const at = (offset: number) => ({ topic, partition: 0, offset });
     await session.receive({ type: 'sendBack', position: at(2), others: [at(99)] });

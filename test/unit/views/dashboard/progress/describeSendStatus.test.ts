@@ -1,7 +1,10 @@
 import assert from 'node:assert/strict';
 import { englishFormatter } from '../../../../../src/base/formattingLocalizer.ts';
 import type { MessageProgress } from '../../../../../src/views/dashboard/dashboardProtocol.ts';
-import { describeSendStatus } from '../../../../../src/views/dashboard/progress/describeSendStatus.ts';
+import {
+  describeSendStatus,
+  describeWorstSend,
+} from '../../../../../src/views/dashboard/progress/describeSendStatus.ts';
 import { SendRecorder } from '../../../../../src/views/dashboard/publish/sendRecorder.ts';
 
 const partitions = [{ partition: 0, first: 4, last: 4, count: 1 }];
@@ -24,6 +27,19 @@ describe('describeSendStatus', () => {
   it('reports a send that failed after some acknowledgements', () => {
     const error = { name: 'NETWORK', message: 'Timed out.', retriable: true };
     assert.equal(describeSendStatus({ ...send, error }, undefined, englishFormatter).icon, 'error');
+  });
+
+  it('selects the worst outcome of several sends', () => {
+    const progress = (['committed', 'waiting', 'retrying'] as const).map((state) => ({
+      id: state,
+      groups: [{ groupId: 'fees', kind: 'consumer', state, elapsedMs: 5, note: '' }] as const,
+      omittedGroups: 0,
+      isFollowed: true,
+    }));
+    const error = { name: 'NETWORK', message: 'Timed out.', retriable: true };
+    const sends = [...progress.map(({ id }) => ({ ...send, id })), { ...send, error }];
+    for (const [index, worst] of sends.entries())
+      assert.equal(describeWorstSend(sends.slice(0, index + 1), progress, englishFormatter)?.send, worst);
   });
 
   it('marks a wait that is no longer followed', () => {

@@ -81,7 +81,7 @@ describe('ProgressSession', () => {
     polled.fire();
   }
 
-  function publish(acks = 'all'): void {
+  function publish(acks = 'all', fields: Partial<PublishResult> = {}): void {
     const partitions = [{ partition: 0, first: 2, last: 2, count: 1 }];
     publishHistory.add(service.profile, {
       id: 'a',
@@ -89,6 +89,7 @@ describe('ProgressSession', () => {
       topic,
       acks,
       partitions,
+      ...fields,
     } as unknown as PublishResult);
   }
 
@@ -135,6 +136,23 @@ describe('ProgressSession', () => {
       assert.equal(watchCount, 0);
     });
   }
+
+  it('follows and reports every topic of the newest action', async () => {
+    publish('0', { id: 'earlier' });
+    publish('all', { actionId: 'back' });
+    publish('all', { actionId: 'back', id: 'b', topic: 'refunds' });
+    assert.deepEqual(
+      sendFollower.newestSends.map(({ id }) => id),
+      ['b', 'a'],
+    );
+    await clock.advance(120_000);
+    status = 'retrying';
+    polled.fire();
+    await clock.advance(1);
+    assert.deepEqual([watchCount, warnings.length], [1, 1]);
+    publish('0', { id: 'later' });
+    assert.equal(sendFollower.newestSends.length, 1);
+  });
 
   it('keeps polling while a committed message waits in a retry topic', async () => {
     const link = { topic: `${topic}-retry`, partition: 0, offset: 0, kind: 'retry' };
