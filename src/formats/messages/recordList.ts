@@ -166,6 +166,11 @@ export function byOffset(a: StoredRecord, b: StoredRecord): number {
   return a.offset - b.offset || byPartition(a, b);
 }
 
+export const recordOrders: Readonly<Record<'time' | 'offset', RecordOrder>> = {
+  time: byTime,
+  offset: byOffset,
+};
+
 /** The topic can be omitted if all records have the same one. */
 type RecordPosition = Pick<StoredRecord, 'partition' | 'offset' | 'timestamp'> & { readonly topic?: string };
 

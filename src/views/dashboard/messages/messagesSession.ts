@@ -7,13 +7,7 @@ import { toMonotonic } from '../../../base/clock.ts';
 import type { Disposable } from '../../../base/disposable.ts';
 import type { RecordField } from '../../../client/schemas/topicChoices.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
-import {
-  byOffset,
-  byTime,
-  isSameRecord,
-  type RecordList,
-  type RecordOrder,
-} from '../../../formats/messages/recordList.ts';
+import { isSameRecord, type RecordList, recordOrders } from '../../../formats/messages/recordList.ts';
 import type { Demand } from '../../../services/clusters/live/demand.ts';
 import type { DashboardViewId } from '../dashboardProtocol.ts';
 import type { DashboardViewState } from '../dashboardViewState.ts';
@@ -51,8 +45,6 @@ export interface MessagesDependencies
 
 /** The minimum interval between updates that the user did not trigger. */
 const postIntervalMs = 50;
-
-const orders: Readonly<Record<MessagesOrder, RecordOrder>> = { time: byTime, offset: byOffset };
 
 export class MessagesSession implements ViewSession {
   readonly #frame: DashboardFrame;
@@ -98,13 +90,17 @@ export class MessagesSession implements ViewSession {
       decoder: this.#decoder,
       live: dependencies.live,
       createStore: (bounds) => this.#createStore(bounds),
-      onChange: () => this.#schedulePost(),
+      onChange: () => {
+        if (this.#selected !== undefined && this.#source.pauseIfLoaded())
+          this.#selected = this.#find(this.#selected) ?? this.#selected;
+        this.#schedulePost();
+      },
     });
     this.#search = new SearchController({
       frame,
       source: this.#source,
       schemas: dependencies.topicSchemas,
-      getOrder: () => orders[this.#order],
+      getOrder: () => recordOrders[this.#order],
       onChange: () => this.#schedulePost(),
       onListReplaced: () => this.#setPaused(false),
     });
@@ -191,8 +187,8 @@ export class MessagesSession implements ViewSession {
         return this.#refilter();
       case 'orderRecords':
         this.#order = request.order;
-        this.#source.sort(orders[request.order]);
-        this.#search.current?.options.list.sort(orders[request.order]);
+        this.#source.sort(recordOrders[request.order]);
+        this.#search.current?.options.list.sort(recordOrders[request.order]);
         return this.#postAll();
       case 'recordsWindow':
         this.#window = { first: request.first, count: request.count };
@@ -268,7 +264,7 @@ export class MessagesSession implements ViewSession {
 
   #createStore(bounds: StoreBounds): RecordStore {
     const decode = (records: readonly StoredRecord[]) => this.#decoder.decode(records);
-    return new RecordStore(bounds, this.#filter.test, orders[this.#order], this.#monotonicNow, decode);
+    return new RecordStore(bounds, this.#filter.test, recordOrders[this.#order], this.#monotonicNow, decode);
   }
 
   async #startTrace(position: RecordPosition, names: TraceField['names'] | null): Promise<void> {
@@ -342,7 +338,7 @@ export class MessagesSession implements ViewSession {
 
   #select(position: RecordPosition | null, all: boolean): void {
     this.#selected = position === null ? undefined : this.#find(position);
-    if (this.#selected !== undefined) this.#source.store.pause();
+    if (this.#selected !== undefined) this.#source.visibleStore.pause();
     this.#deliveries.refresh();
     this.#detail.show(this.#selected, all);
     this.#postAll();

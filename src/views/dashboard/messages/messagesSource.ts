@@ -197,6 +197,16 @@ export class MessagesSource {
     return !results.includes(false);
   }
 
+  /**
+   * Pauses the list for a selection that was made among the previous query's rows. An earlier pause would
+   * leave the list empty. Returns true if this call has paused it.
+   */
+  pauseIfLoaded(): boolean {
+    if (this.#store.isPaused || this.#reader === undefined || this.#reader.phase === 'loading') return false;
+    this.#store.pause();
+    return true;
+  }
+
   sort(order: RecordOrder): void {
     this.#store.list.sort(order);
     this.#previousStore?.list.sort(order);

@@ -375,6 +375,26 @@ describe('MessagesSession', () => {
     assert.deepEqual([state().isPaused, state().selected, state().retained], [false, null, 4]);
   });
 
+  it('shows the next query if the user selects an old row while it loads', async () => {
+    await cluster.add([0, 1].map((offset) => record(offset)));
+    await read();
+    const { service } = cluster.connection;
+    const readOffsets = service.offsets.bind(service);
+    const responseDelayMs = 1_000;
+    service.offsets = async (...args) => {
+      await new Promise((resolve) => setTimeout(resolve, responseDelayMs));
+      return await readOffsets(...args);
+    };
+    await read({ kind: 'tail' }, [0]);
+    assert.equal(state().phase, 'loading');
+    await send({ type: 'selectRecord', position: position(0), all: false });
+    await clock.advance(responseDelayMs);
+    await cluster.add([record(2)]);
+    await settle();
+    assert.deepEqual(rows(), [1, 0]);
+    assert.deepEqual([state().isPaused, state().newer, state().selected?.index], [true, 1, 1]);
+  });
+
   it('stops reading while the view is hidden and resumes where it stopped', async () => {
     await cluster.add([record(0)]);
     await read();
