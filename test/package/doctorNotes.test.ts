@@ -52,7 +52,11 @@ describe('The notes of doctor', function () {
     const { session, last } = (await open(profile)).openTab();
     await session.receive({ type: 'ready', view: 'groups' });
     await session.receive({ type: 'watch', watch: { group: 'billing', topic: 'orders' } });
-    const hint = await eventually('the hint', () => last('group')?.group?.commitHint ?? undefined, 60_000);
+    const pollHint = async (): Promise<string | undefined> => {
+      await session.poll();
+      return last('group')?.group?.commitHint ?? undefined;
+    };
+    const hint = await eventually('the hint', pollHint, 60_000);
     assert.match(hint, /Desk\.java:3 never calls acknowledge/);
     assert.match(
       await runDoctor(port),
