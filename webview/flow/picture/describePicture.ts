@@ -145,18 +145,19 @@ function describeService(service: ServiceNode): string[] {
 }
 
 function summarizeService(service: ServiceNode): string {
-  const [fact = ''] = listServiceFacts(service);
-  if (fact !== describeProcessState('silent')) return fact;
-  // The full text does not fit into a node, and "running" would seem to contradict a stopped group.
-  return service.groups.length > 0 && service.consumerCount === 0 ? l10n.t('no consumer') : l10n.t('silent');
+  // "running, but silent" does not fit into a node, and would seem to contradict a stopped group.
+  const hasStoppedGroup = service.groups.length > 0 && service.consumerCount === 0;
+  const [fact = ''] = listServiceFacts(service, hasStoppedGroup ? l10n.t('no consumer') : l10n.t('silent'));
+  return fact;
 }
 
 /** Returns at least one fact. The most important one is first. */
-function listServiceFacts(service: ServiceNode): string[] {
+function listServiceFacts(service: ServiceNode, silentText = describeProcessState('silent')): string[] {
   const { origin, state, processState, consumerCount, publishRate = 0 } = service;
   const facts: string[] = [];
   if (service.deadLetters !== undefined) facts.push(describeServiceDeadLetters(service, numbers.value));
   if (origin === 'connector') facts.push(describeConnector(service));
+  else if (processState === 'silent') facts.push(silentText);
   else if (processState !== undefined) facts.push(describeProcessState(processState));
   else if (state === 'notRunning') facts.push(l10n.t('not running'));
   if (origin === 'group' || origin === 'client') facts.push(describeMissingService());
