@@ -80,7 +80,7 @@ export interface ClusterService {
 
   /**
    * Returns the newest offsets that Eddy has published to the topic. An Eddy cluster reports those of all
-   * editors and commands since it started. On any other cluster, only those of this client are known.
+   * editors and commands. On any other cluster, only those of this client are known.
    */
   listOwnRanges(topic: string): Promise<readonly PublishedRange[]>;
 
