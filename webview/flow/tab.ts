@@ -27,8 +27,9 @@ export const flowTab: View = {
 function renderStatus(): TemplateResult {
   const snapshot = state.flow.value;
   if (snapshot === undefined) return html``;
-  const { at, code, graph, connectGap } = snapshot;
+  const { at, code, graph, connectGap, scanGap } = snapshot;
   const notes = [describeSource(code, graph.publishersFrom === 'code')];
+  if (scanGap !== undefined) notes.unshift(scanGap);
   if (connectGap !== undefined)
     notes.unshift(`${l10n.t('Connectors not checked: {0}', connectGap.replace(/\.$/, ''))}.`);
   if (graph.edges.some(({ isSeen, lastSeenAt }) => !isSeen && lastSeenAt === undefined))

@@ -48,6 +48,7 @@ import { findEnclosingProject } from './files/findEnclosingProject.ts';
 import { type Corrections, readCorrections } from './files/readCorrections.ts';
 import { type SkippedFile, walkFiles } from './files/walk.ts';
 import { type FileLinker, type LinkedFacts, type LinkedFolder, linkFolder } from './linker/linkFolder.ts';
+import { listScanGapNotes, listUnanalyzedPaths } from './model/scanGap.ts';
 import { type ServicesFile, servicesFilePath } from './model/servicesFile.ts';
 import type { TypeIdQuery, TypeIdRejection } from './model/typeIdCheck.ts';
 import { BuildFiles } from './modules/buildFiles.ts';
@@ -116,7 +117,8 @@ export interface FolderScanOptions {
   readonly limits?: ScanLimits;
 }
 
-type ScannedUses = ScannedFiles & Pick<FolderScanResult, 'uses'> & { readonly settings: FolderSettings };
+type ScannedUses = ScannedFiles &
+  Pick<FolderScanResult, 'uses' | 'skipped'> & { readonly settings: FolderSettings };
 
 interface TextContext {
   readonly analysis: FolderAnalysis;
@@ -214,8 +216,9 @@ export class FolderScan {
     // A kept message applies before the next scan, and also if Git ignores its file.
     const keptFile = await readKeptFile(this.#folder);
     const others = scanned.files.filter(({ path }) => path !== keptMessagesPath);
-    const files = [keptFile, ...others];
-    return { ...found, serializers, ...findSavedMessages(topic, files) };
+    const { saved, searchNotes = [] } = findSavedMessages(topic, [keptFile, ...others]);
+    const gapNotes = found.payloads.length > 0 ? [] : listScanGapNotes(listUnanalyzedPaths(scanned.skipped));
+    return { ...found, serializers, saved, searchNotes: [...searchNotes, ...gapNotes] };
   }
 
   async checkTypeId(query: TypeIdQuery, options: ScanOptions = {}): Promise<TypeIdRejection | undefined> {
@@ -231,10 +234,10 @@ export class FolderScan {
 
   async #scan(options: ScanOptions): Promise<FolderScanResult> {
     const listing = await this.#listFiles(options);
-    const { files, paths, build, skipped, readCount } = listing;
+    const { files, paths, build, readCount } = listing;
     const projects = [...build.projects];
     const analysis = await this.#analyse(listing, options);
-    const origins = readNameOrigins(this.#folder, build, paths);
+    const origins = readNameOrigins(this.#folder, listing, [...analysis.results.values()]);
     const { corrections, servicesFile } = await readCorrections(this.#folder);
     const linked = await this.#link(listing, analysis, origins.connectorRules, corrections);
     const { facts, modules, settings, fileLinker, profiles } = linked;
@@ -245,13 +248,14 @@ export class FolderScan {
     if (paths.length >= minFilesToCache && (readCount >= minFilesToCache || analysis.steps >= minStepsToSave))
       this.#options.cache?.save(new Map(files.map(({ path, record }) => [path, record])));
     this.#lastScan = { analysis, fileLinker };
-    this.#scannedFiles = { files, projects, modules, uses: facts.uses, settings };
+    const skipped = [...listing.skipped, ...files.flatMap((file) => analysis.getProblem(file) ?? [])];
+    this.#scannedFiles = { files, projects, modules, uses: facts.uses, settings, skipped };
     return {
       ...facts,
       projects,
       enclosingProject: await findEnclosingProject(this.#folder),
       origins,
-      skipped: [...skipped, ...files.flatMap((file) => analysis.getProblem(file) ?? [])],
+      skipped,
       servicesFile: { ...servicesFile, problems: [...servicesFile.problems, ...problems] },
       correctionProblems: [
         ...corrections.problems,

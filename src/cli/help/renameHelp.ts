@@ -7,7 +7,8 @@ export const renameHelp: CommandHelp = {
   text: `Prints the diff that renames a topic in the current folder, and the remaining places that you must check.
 Without NEW, it uses the suggestion of "eddy lint". Retry and dead-letter topics follow their topic.
 It also searches ignored files, but prints only their paths and line numbers. It never connects to a cluster.
-If the folder only reads or only publishes a topic, standard error has the commands for other repositories.
+Unless the folder both reads and publishes a topic, standard error has the commands for other repositories.
+Standard error also lists the object keys and enum constants that have the old name.
 
   --yes                   apply the diff, to all files or none; the remaining places are not changed
   --all                   instead of OLD, rename every name that breaks the convention

@@ -1,17 +1,19 @@
 /** The `init` command: writes the project's cluster file, from its Compose file if there is one. */
 import { join } from 'node:path';
+import { describeScanGap } from '../../analysis/workspace/model/scanGap.ts';
 import { longScanTimeoutMs, type WorkspaceIndex } from '../../analysis/workspace/workspaceIndex.ts';
 import { UsageError } from '../../base/errors.ts';
 import { parseOptions } from '../../base/parseOptions.ts';
+import { quoteArgument } from '../../base/quoteArgument.ts';
 import { configRules } from '../../cluster/server/configRules.ts';
 import { validateTopicConfig } from '../../cluster/server/validateConfigs.ts';
 import { getFolderIndex } from '../../services/lint/folderIndexes.ts';
 import { type ClusterFile, clusterFilePath } from '../../services/project/clusterFile.ts';
-import { quoteArgument, readCommandFiles } from '../../services/project/compose/composeCommand.ts';
+import { readCommandFiles } from '../../services/project/compose/composeCommand.ts';
 import { overridePath } from '../../services/project/compose/composeOverride.ts';
 import { describeImport, type ImportReport } from '../../services/project/compose/describeImport.ts';
 import { addTopics, type CodeTopics, findCodeTopics } from '../../services/project/compose/findCodeTopics.ts';
-import { findComposeFiles } from '../../services/project/compose/findComposeFiles.ts';
+import { describeComposeSearch, findComposeFiles } from '../../services/project/compose/findComposeFiles.ts';
 import { type ComposeImport, importCompose } from '../../services/project/compose/importCompose.ts';
 import {
   findExistingFiles,
@@ -23,7 +25,7 @@ import {
 import { ComposeError, ProjectFolder } from '../../services/project/compose/projectFolder.ts';
 import { ClusterFileError, loadClusterFile } from '../../services/project/loadClusterFile.ts';
 import { type PromptStreams, prompt } from '../common/confirm.ts';
-import { escapeControls, getTerminal, writeStdout, writeStyled } from '../common/output.ts';
+import { escapeControls, getTerminal, printError, writeStdout, writeStyled } from '../common/output.ts';
 import { withCodeProgress } from '../common/withCodeProgress.ts';
 
 const options = {
@@ -39,6 +41,8 @@ export interface InitDependencies {
   /** Without it, no topics are offered. */
   readonly code?: Pick<WorkspaceIndex, 'read'>;
   readonly environment?: NodeJS.ProcessEnv;
+  /** Receives the notes for standard error. */
+  readonly note?: (text: string) => void;
 }
 
 const maxListedItems = 8;
@@ -55,6 +59,7 @@ export async function initCommand(args: readonly string[]): Promise<number> {
       terminal,
       code: getFolderIndex(root),
       environment: process.env,
+      note: (note) => printError(`note: ${note}`),
     });
     if (!getTerminal()?.isColoured) await writeStdout(text);
     else await writeStyled(escapeControls(text).replace(warningsTitle, '\x1b[1;33m$&\x1b[0m'));
@@ -78,6 +83,7 @@ export async function initFolder(
   const from = values.from ?? (hasAddTopics || isOverrideOnly ? readImportedFiles(root) : undefined);
   const candidates = from === undefined ? await findComposeFiles(root) : [];
   const paths = from ?? (await selectFile(candidates, dependencies.terminal));
+  if (paths.length === 0) for (const text of describeComposeSearch(root)) dependencies.note?.(text);
   const imported = paths.length === 0 ? undefined : await importCompose(root, paths, configRules);
   if (isOverrideOnly) return await updateOverride(root, imported);
   const files = formatProjectFiles(imported);
@@ -155,13 +161,15 @@ async function selectFile(
 async function offerTopics(
   content: ClusterFile,
   hasAddTopics: boolean | undefined,
-  { code, terminal }: InitDependencies,
+  { code, terminal, note }: InitDependencies,
 ): Promise<{ topics: CodeTopics; hints: readonly string[]; warnings: readonly string[] }> {
   const none = { topics: new Map(), hints: [], warnings: [] };
   const model = await withCodeProgress(async (progress) =>
     code?.read({ timeoutMs: longScanTimeoutMs, progress }),
   );
-  const { references = [], declaredTopics = [], problem } = model ?? {};
+  const { references = [], declaredTopics = [], unanalyzedPaths = [], problem } = model ?? {};
+  const gap = describeScanGap(unanalyzedPaths);
+  if (gap !== undefined) note?.(gap);
   if (problem !== undefined) {
     const warning = `No topics were added from your code ("eddy init --add-topics"). ${problem}`;
     return { ...none, warnings: [warning] };

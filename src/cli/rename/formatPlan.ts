@@ -21,6 +21,8 @@ import { applyToText } from '../../services/rename/writeEdits.ts';
 
 /** The number of characters on each side of a remaining name. */
 const maxContextLength = 60;
+/** A one-word topic can share its name with the keys of many unrelated objects. */
+const maxKeysOnTerminal = 5;
 
 export function formatRenames({ renames }: RenamePlan): readonly string[] {
   return [...renames].map(([oldName, newName]) => `${oldName} → ${newName}`).sort();
@@ -72,8 +74,15 @@ export function formatRemainingPlaces(
 }
 
 /** Returns the warnings for standard error. They do not affect the exit code. */
-export function formatNotes({ sideEffects, otherEnds }: RenamePlan, requested: Renames): readonly string[] {
-  const notes = sideEffects.map(formatWarning);
+export function formatNotes(
+  { sideEffects, keys, otherEnds }: RenamePlan,
+  requested: Renames,
+  isTerminal: boolean,
+): readonly string[] {
+  const listedKeys = isTerminal ? keys.slice(0, maxKeysOnTerminal) : keys;
+  const notes = [...sideEffects, ...listedKeys].map(formatWarning);
+  if (listedKeys.length < keys.length)
+    notes.push(`more keys or constants: ${keys.length - listedKeys.length}. To list all, pipe the output.`);
   const commands = formatRenameCommands(requested);
   if (otherEnds.length === 0 || commands.length === 0) return notes;
   const advice = 'the other end may be in another repository. Run this there, and add --yes to apply it:';

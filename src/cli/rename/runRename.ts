@@ -1,10 +1,13 @@
 /** Plans a rename in a folder that the linter has checked, and prints or applies the plan. */
 import { findWorkTree } from '../../analysis/workspace/files/ignoreRules.ts';
+import { describeScanGap, listUnanalyzedPaths } from '../../analysis/workspace/model/scanGap.ts';
 import { UsageError } from '../../base/errors.ts';
 import { findSimilarName } from '../../base/findSimilarName.ts';
 import { containsService } from '../../formats/naming/serviceNames.ts';
 import { findCollidingName, findPlaceholder } from '../../formats/naming/validity.ts';
 import type { CheckedFolder } from '../../services/lint/command.ts';
+import { formatRenameCommand } from '../../services/rename/describeRename.ts';
+import { isComplete } from '../../services/rename/planRename.ts';
 import { prepareRename } from '../../services/rename/prepareRename.ts';
 import type { RenamePlan, Renames } from '../../services/rename/renamePlan.ts';
 import { suggestRenames } from '../../services/rename/suggestRenames.ts';
@@ -32,6 +35,12 @@ export async function runRename(
       `only the current folder is searched. To include the whole repository, run the command in ${workTree}.`,
     );
   }
+  const noteGap = (paths: readonly string[]): void => {
+    const gap = describeScanGap(paths);
+    if (gap !== undefined) note(gap);
+  };
+  // Only the linter selects and suggests names, so the search of all text cannot close its gaps.
+  if (request.newName === undefined) noteGap(listUnanalyzedPaths(result.skipped));
   const occurrences = names.map(({ location, verdict, findings }) => ({ ...location, verdict, findings }));
   const topics = [...new Set(occurrences.filter(({ mention }) => !mention).map(({ name }) => name))];
   const { renames, unresolved } = selectRenames(request, occurrences, topics);
@@ -47,19 +56,21 @@ export async function runRename(
     plan.certain.length + plan.doubtful.length > 0 ||
     plan.warnings.some(({ kind }) => kind === 'migration') ||
     result.uses.some(({ name }) => name === oldName);
-  if (oldName !== undefined && !isFound && !topics.includes(oldName))
+  if (oldName !== undefined && !isFound && !topics.includes(oldName)) {
+    const unsearched = [...plan.warnings, ...plan.sideEffects].filter(({ kind }) => kind === 'unsearched');
+    noteGap(unsearched.map(({ path }) => path));
     throw createNotFoundError(oldName, topics);
+  }
   for (const text of describeConflicts(plan.renames, topics)) note(text);
   const summary = applies ? applyPlan(plan) : describePreview(plan);
   const places = formatRemainingPlaces(plan, isTerminal);
-  const remaining =
-    places.length === 0 ? ['No other place remains.'] : ['Check these places yourself:', ...places];
+  const remaining = describeRemaining(places, plan, isTerminal);
   const sections = [formatRenames(plan), formatDiff(plan), remaining, [summary]].filter(
     ({ length }) => length > 0,
   );
   await write(sections.map((lines) => `${lines.join('\n')}\n`).join('\n'));
   const guessNotes = request.newName === undefined ? describeGuess(guessedService, renames) : [];
-  for (const text of [...guessNotes, ...formatNotes(plan, renames)]) note(text);
+  for (const text of [...guessNotes, ...formatNotes(plan, renames, isTerminal)]) note(text);
   return places.length + unresolved.length === 0 ? 0 : 1;
 }
 
@@ -89,7 +100,7 @@ function describeMissingSuggestion(name: string, occurrences: Occurrences): stri
   const [suggestion] = occurrences
     .filter((occurrence) => occurrence.name === name)
     .flatMap(({ findings }) => findings.flatMap((finding) => finding.suggestion ?? []));
-  const advice = `Specify the new name: eddy rename ${name} NEW`;
+  const advice = `Specify the new name: ${formatRenameCommand(name, 'NEW')}`;
   if (suggestion === undefined || findPlaceholder(suggestion) === undefined)
     return `there is no unused name to suggest for ${name}. ${advice}`;
   const subject = `the suggestion ${suggestion} for ${name}`;
@@ -115,6 +126,16 @@ function describeConflicts(renames: Renames, topics: readonly string[]): readonl
     const colliding = findCollidingName(newName, unchanged);
     return colliding === undefined ? [] : `Kafka does not allow both ${newName} and ${colliding}.`;
   });
+}
+
+function describeRemaining(
+  places: readonly string[],
+  plan: RenamePlan,
+  isTerminal: boolean,
+): readonly string[] {
+  if (places.length > 0) return ['Check these places yourself:', ...places];
+  // Scripts can match this line, so the notes on standard error replace it only on a terminal.
+  return isTerminal && !isComplete(plan) ? [] : ['No other place remains.'];
 }
 
 function describePreview({ certain }: RenamePlan): string {

@@ -1,8 +1,9 @@
 /** The `sample` command: prints a message that fits the topic's schema, code or recent messages. */
 import { stat } from 'node:fs/promises';
-import { join, relative, resolve } from 'node:path';
+import { join, relative, resolve, sep } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
+import { quoteArgument } from '../../base/quoteArgument.ts';
 import { createTopicDecoder } from '../../client/formats/createTopicDecoder.ts';
 import { loadTopicShape } from '../../client/formats/loadTopicShape.ts';
 import { findTopicFormat } from '../../client/produce/encoding/topicEncoders.ts';
@@ -78,7 +79,7 @@ async function printSample(
       printError(`no message types were found for ${topic}`);
       suggestCluster(values);
     }
-    for (const note of found.savedNotes ?? [])
+    for (const note of found.searchNotes ?? [])
       printError(`note: ${englishLocalizer.t(note.template, ...note.values)}`);
     await writeStdout(types.map(({ name }) => `${name}\n`).join(''));
     return 0;
@@ -98,15 +99,17 @@ async function printSample(
   if (text.value === '{}') suggestCluster(values);
   const others = typeNames.filter((name) => name !== typeName);
   if (values.type === undefined && others.length > 0)
-    printError(`To select another message type, add --type with one of: ${others.join(', ')}`);
+    printError(
+      `To select another message type, add --type with one of: ${others.map(quoteArgument).join(', ')}`,
+    );
   for (const side of ['key', 'value'] as const) {
     if (!usesSchema(text, side) || findTopicFormat(schemas.choices, topic, side) !== undefined) continue;
     const file = findTopicChoice(schemas.choices, topic, side)?.file;
     let schema = text[`${side}Schema`] || file;
     if (schema && parseSchemaOrigin(schema).type !== 'subject')
-      schema = relative('.', resolve(values.workspace, schema));
+      schema = relative('.', resolve(values.workspace, schema)).replaceAll(sep, '/');
     let option = `--${side}-format ${text[`${side}Format`]}`;
-    if (schema) option = `--${side}-schema ${schema.includes(' ') ? `"${schema}"` : schema}`;
+    if (schema) option = `--${side}-schema ${quoteArgument(schema)}`;
     printError(`note: To encode the ${side}, add ${option} to publish.`);
   }
   await writeStdout(`${line}\n`);

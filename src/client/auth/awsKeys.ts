@@ -4,6 +4,7 @@
  * example for SSO, it must use `credential_process`.
  */
 
+import { quoteArgument } from '../../base/quoteArgument.ts';
 import { localError } from '../errors.ts';
 import type { AwsKeys, IamOptions } from '../model.ts';
 import { type AwsProfile, readAwsProfiles } from './awsProfiles.ts';
@@ -57,7 +58,7 @@ async function resolveProfileKeys(name: string, settings: AwsProfile): Promise<A
   throw localError(
     'AUTHENTICATION',
     unsupportedSetting === undefined
-      ? `The AWS profile "${name}" has no access key. Add one with: aws configure --profile ${name}`
+      ? `The AWS profile "${name}" has no access key. Add one with: aws configure --profile ${quoteArgument(name)}`
       : `The AWS profile "${name}" uses ${unsupportedSetting}, which is not supported here. Add a profile with this line to ~/.aws/config and choose it: credential_process = aws configure export-credentials --profile ${name}`,
   );
 }
@@ -81,7 +82,7 @@ function noSuchProfile(name: string, names: readonly string[]): Error {
     names.slice(0, maxListedProfiles).join(', ') + (names.length > maxListedProfiles ? ', …' : '');
   const hint =
     names.length === 0
-      ? `There is none in ~/.aws. Create it with: aws configure --profile ${name}`
+      ? `There is none in ~/.aws. Create it with: aws configure --profile ${quoteArgument(name)}`
       : `Choose one of these: ${profileList}.`;
   return localError('AUTHENTICATION', `The AWS profile "${name}" does not exist. ${hint}`);
 }

@@ -4,8 +4,8 @@ import type { Subject } from '../../cluster/diagnosis/rule.ts';
 import type { LiveFlow } from '../../views/dashboard/flow/liveFlow.ts';
 import { showTextDocument } from '../common/openEditor.ts';
 import { createQuickPick } from '../common/prompts.ts';
-import { showNotice } from '../common/showNotice.ts';
 import { scanWithProgress } from '../naming/scanWithProgress.ts';
+import { showNotFound } from '../naming/showNotFound.ts';
 import { type NameSources, occurrencesInSourceFile } from '../naming/topicOccurrences.ts';
 import { createFindingLocator } from './findingLocations.ts';
 
@@ -20,7 +20,8 @@ export async function findInCode(sources: NameSources, topic: string): Promise<v
     .flatMap((folder) => sources.names.filesIn(folder))
     .flatMap(({ uri }) => occurrencesInSourceFile(uri, sources))
     .filter(({ name }) => name === topic);
-  await showLocations(topic, locations);
+  if (locations.length > 0) return await showLocations(topic, locations);
+  showNotFound(sources.names, vscode.l10n.t('No use of topic {0} was found in this workspace.', topic));
 }
 
 /** Without a matching listener or producer, shows all references to the topic. */
@@ -32,7 +33,7 @@ export async function goToCode(subject: Subject, sources: NameSources, flow: Liv
   else if (topic !== undefined) await findInCode(sources, topic);
   else {
     const text = vscode.l10n.t('No consumer of group {0} was found in this workspace.', groupId);
-    void showNotice('info', text);
+    showNotFound(sources.names, text);
   }
 }
 
@@ -47,9 +48,8 @@ async function scanWorkspace({ names }: NameSources): Promise<boolean> {
 /** Opens the reference if there is only one. Otherwise, shows a quick pick that previews each reference. */
 export async function showLocations(topic: string, locations: readonly vscode.Location[]): Promise<void> {
   const [first] = locations;
-  if (first === undefined) {
-    void showNotice('info', vscode.l10n.t('Topic {0} was not found in any file of this workspace.', topic));
-  } else if (locations.length === 1) await openLocation(first, false);
+  if (first === undefined) return;
+  if (locations.length === 1) await openLocation(first, false);
   else await pickLocation(topic, locations);
 }
 

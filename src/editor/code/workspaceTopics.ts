@@ -15,9 +15,9 @@ import { defaultViewOptions, type TopicLayout } from '../../views/sidebar/viewOp
 import { type TopicReference, workspaceTopicsTree } from '../../views/sidebar/workspaceTopicsTree.ts';
 import type { Handlers } from '../commands/register.ts';
 import { showTextDocument } from '../common/openEditor.ts';
-import { showNotice } from '../common/showNotice.ts';
 import type { TreePane, TreePanes } from '../explorer/treePane.ts';
 import { scanWithProgress } from '../naming/scanWithProgress.ts';
+import { showNotFound } from '../naming/showNotFound.ts';
 import type { NameSources } from '../naming/topicOccurrences.ts';
 
 const viewId = 'eddy.workspaceTopics';
@@ -86,7 +86,7 @@ export class WorkspaceTopics implements vscode.Disposable {
     const topics = serviceTopics(names.topicReferences);
     if (topics.length === 0) {
       const text = vscode.l10n.t('No topic names were found in this workspace.');
-      void showNotice('info', text);
+      showNotFound(names, text);
       return;
     }
     const document = await vscode.workspace.openTextDocument({ language, content: format(topics) });

@@ -1,7 +1,9 @@
 /** Registers the diagnostics, quick fixes and commands of the topic name linter. */
 
 import * as vscode from 'vscode';
+import { describeScanGap } from '../../analysis/workspace/model/scanGap.ts';
 import type { Handlers } from '../commands/register.ts';
+import { showNotice } from '../common/showNotice.ts';
 import { adoptConvention, ignoreName } from './adopt.ts';
 import { TopicAudits } from './auditTopics.ts';
 import { NamingDiagnostics } from './diagnostics.ts';
@@ -50,6 +52,8 @@ async function checkWorkspace(names: WorkspaceNames): Promise<void> {
   for (const folder of vscode.workspace.workspaceFolders ?? []) {
     if (!(await scanWithProgress(names, folder))) return;
   }
+  const gap = describeScanGap(names.index.model.unanalyzedPaths, vscode.l10n);
+  if (gap !== undefined) void showNotice('info', gap);
   // Use the focus command, because the toggle command would hide the panel if it already has the focus.
   await vscode.commands.executeCommand('workbench.panel.markers.view.focus');
 }

@@ -2,11 +2,11 @@
 import * as vscode from 'vscode';
 import { findPlaceholder } from '../../formats/naming/validity.ts';
 import { showInputBox, showQuickPick } from '../common/prompts.ts';
-import { showNotice } from '../common/showNotice.ts';
 import { confirmSuggestion } from './confirmSuggestion.ts';
 import { type RenameSources, runRename } from './runRename.ts';
 import { scanWorkspace } from './scanWithProgress.ts';
 import { findingText } from './settings.ts';
+import { showNotFound } from './showNotFound.ts';
 import { type NameSources, occurrencesInSourceFile, type TopicOccurrence } from './topicOccurrences.ts';
 
 /**
@@ -23,12 +23,12 @@ export async function renameEverywhere(
 ): Promise<void> {
   const occurrences = await findOccurrences(sources);
   if (occurrences === undefined) return;
-  const oldName = typeof name === 'string' ? name : await pickTopicName(occurrences);
+  const oldName = typeof name === 'string' ? name : await pickTopicName(sources, occurrences);
   if (oldName === undefined) return;
   const match = occurrences.find((occurrence) => occurrence.name === oldName && occurrence.isVerbatim);
   if (match === undefined) {
     const text = vscode.l10n.t('No references to topic {0} can be renamed in this workspace.', oldName);
-    return void showNotice('info', text);
+    return showNotFound(sources.names, text);
   }
   const otherNames = new Set(occurrences.map((occurrence) => occurrence.name));
   const selected = typeof suggestion === 'string' ? suggestion : undefined;
@@ -51,7 +51,10 @@ async function findOccurrences(sources: NameSources): Promise<readonly TopicOccu
   return [...uris.values()].flatMap((uri) => occurrencesInSourceFile(uri, sources));
 }
 
-async function pickTopicName(occurrences: readonly TopicOccurrence[]): Promise<string | undefined> {
+async function pickTopicName(
+  sources: NameSources,
+  occurrences: readonly TopicOccurrence[],
+): Promise<string | undefined> {
   const editor = vscode.window.activeTextEditor;
   const atCursor = occurrences.find(
     ({ uri, range }) =>
@@ -60,7 +63,7 @@ async function pickTopicName(occurrences: readonly TopicOccurrence[]): Promise<s
   if (atCursor !== undefined) return atCursor.name;
   const names = [...new Set(occurrences.map(({ name }) => name))].sort();
   if (names.length === 0) {
-    void showNotice('info', vscode.l10n.t('No topic names were found in this workspace.'));
+    showNotFound(sources.names, vscode.l10n.t('No topic names were found in this workspace.'));
     return undefined;
   }
   return showQuickPick(names, {

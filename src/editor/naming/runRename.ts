@@ -39,7 +39,8 @@ export async function runRename(
 ): Promise<boolean> {
   const title = vscode.l10n.t('Searching all files for the old name');
   const plan = await runCancellable(title, (signal) => planInWorkspace(sources, renames, signal));
-  if (plan === undefined || !(await confirmWarnings([...plan.sideEffects, ...plan.warnings]))) return false;
+  if (plan === undefined) return false;
+  if (!(await confirmWarnings([...plan.sideEffects, ...plan.warnings, ...plan.keys]))) return false;
   const edits =
     isAccepted && isComplete(plan) ? plan.certain : await previewEdits(renames, plan, skipsOnlyRead);
   if (edits === undefined) return false;

@@ -48,7 +48,7 @@ export class WorkspacePayloads {
     return {
       payloads: results.flatMap(({ payloads }) => payloads),
       saved: results.flatMap(({ saved = [] }) => saved),
-      savedNotes: results.flatMap(({ savedNotes = [] }) => savedNotes),
+      searchNotes: results.flatMap(({ searchNotes = [] }) => searchNotes),
       serializers: results.toSorted((a, b) => b.useCount - a.useCount)[0]?.serializers,
       useCount: results.reduce((sum, { useCount }) => sum + useCount, 0),
       unreadCount: results.reduce((sum, { unreadCount }) => sum + unreadCount, 0),

@@ -58,13 +58,7 @@ function toComposeFile(resource: unknown): ComposeFile | undefined {
 
 async function pickComposeFile(): Promise<ComposeFile | undefined> {
   const files = await withViewProgress(listComposeFiles);
-  if (files.length === 0)
-    void showNotice(
-      'info',
-      vscode.l10n.t(
-        'Found no Compose file with Kafka. To import a file in a deeper folder, use its context menu in the Explorer.',
-      ),
-    );
+  if (files.length === 0) await notifyNoComposeFile();
   if (files.length <= 1) return files[0];
   const isMultiRoot = listProjectFolders().length > 1;
   const items = files.map((file) => ({
@@ -77,6 +71,15 @@ async function pickComposeFile(): Promise<ComposeFile | undefined> {
     placeHolder: vscode.l10n.t('Select a Compose file'),
   };
   return (await showQuickPick(items, options))?.file;
+}
+
+async function notifyNoComposeFile(): Promise<void> {
+  const { describeComposeSearch } = await import('../../services/threads/projectBundle.ts');
+  const notes = listProjectFolders().flatMap(({ uri }) => describeComposeSearch(uri.fsPath, vscode.l10n));
+  const text = vscode.l10n.t(
+    'Found no Compose file with Kafka. To import a file in a deeper folder, use its context menu in the Explorer.',
+  );
+  void showNotice('info', joinSentences([text, ...new Set(notes)]));
 }
 
 function confirmReplace(paths: readonly string[]): Promise<boolean> {

@@ -1,5 +1,6 @@
 /** Offers to add the topics that the code uses to an imported cluster file. */
 import * as vscode from 'vscode';
+import { describeScanGap } from '../../analysis/workspace/model/scanGap.ts';
 import { errorMessage } from '../../base/errors.ts';
 import type { ClusterFile } from '../../services/project/clusterFile.ts';
 import type { CodeTopics } from '../../services/project/compose/findCodeTopics.ts';
@@ -15,7 +16,7 @@ export async function pickCodeTopics(
   content: ClusterFile,
 ): Promise<CodeTopics> {
   await scanFolder(names, folder);
-  const { references, declaredTopics } = names.index.model;
+  const { references, declaredTopics, unanalyzedPaths } = names.index.model;
   const isInFolder = ({ root }: { readonly root: string }) => root === folder.uri.fsPath;
   const code = {
     references: references.filter(isInFolder),
@@ -23,7 +24,8 @@ export async function pickCodeTopics(
   };
   const { findCodeTopics, configChecks } = await import('../../services/threads/projectBundle.ts');
   const { topics, notes } = findCodeTopics(code, content, configChecks.topic, vscode.l10n);
-  if (notes.length > 0) void showNotice('info', notes.join(' '));
+  const sentences = notes.concat(describeScanGap(unanalyzedPaths, vscode.l10n) ?? []);
+  if (sentences.length > 0) void showNotice('info', sentences.join(' '));
   if (topics.size === 0) return topics;
   const items = [...topics].map(([label, topic]) => ({
     label,

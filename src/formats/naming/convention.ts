@@ -78,6 +78,8 @@ export interface TopicOrigin {
   readonly isPrefix?: boolean;
   /** True if the workspace publishes to the topic or declares it, and no connector derives the name. */
   readonly isOwn?: boolean;
+  /** True if a key such as `offset.storage.topic` has this name. */
+  readonly isConnectStorage?: boolean;
   /**
    * Set if a tool such as Debezium derives the name from its configuration. The text explains which setting
    * to change instead of renaming the topic.

@@ -46,6 +46,7 @@ const debeziumNames: readonly RegExp[] = [
 /** Returns true if the name belongs to a framework or matches one of the team's ignore globs. */
 export function isIgnored(name: string, convention: NamingConvention, context: NameContext): boolean {
   return (
+    context.origin?.isConnectStorage === true ||
     frameworkNames.some((pattern) => pattern.test(name)) ||
     convention.ignore.some((glob) => globPattern(glob).test(name)) ||
     looksLikeDebezium(name, convention, context)

@@ -1,5 +1,6 @@
 /** The `describe` tool: the cluster, one topic, one group or one subject, or the check of a topic name. */
 
+import { describeScanGap } from '../../analysis/workspace/model/scanGap.ts';
 import { explainIncompleteList, type ListCompleteness } from '../../base/completeness.ts';
 import { errorMessage } from '../../base/errors.ts';
 import { englishFormatter } from '../../base/formattingLocalizer.ts';
@@ -96,7 +97,7 @@ async function describeTopic(
   typeName: string | undefined,
 ) {
   const { service } = cluster;
-  const [metadata, { references, problem }] = await Promise.all([
+  const [metadata, { references, problem, unanalyzedPaths }] = await Promise.all([
     service.metadata(),
     getFolderIndex(root).read(),
   ]);
@@ -109,10 +110,11 @@ async function describeTopic(
       isServiceInferred,
       at: `${path}:${line + 1}`,
     }));
+  const codeNote = describeScanGap(unanalyzedPaths);
   const topic = metadata.topics.find((candidate) => candidate.name === name);
   const denial = topic === undefined ? await explainDeniedTopics(service, [name]) : undefined;
   if (denial !== undefined && code.length === 0) throw new Error(denial);
-  if (denial !== undefined) return { partitions: describeFailure(denial), code };
+  if (denial !== undefined) return { partitions: describeFailure(denial), code, codeNote };
   if (topic === undefined && code.length === 0) throw notFound('topic', name);
   const sampling = describeSample(cluster, name, {
     root,
@@ -120,7 +122,7 @@ async function describeTopic(
     scanProblem: problem,
     typeName,
   }).catch(describeFailure);
-  if (topic === undefined) return { exists: false, code, sample: await sampling };
+  if (topic === undefined) return { exists: false, code, codeNote, sample: await sampling };
   const choices = await findNearestChoices(root, root);
   const describeSide = async (side: 'key' | 'value') => {
     const { file, format, subject = `${name}-${side}` } = findTopicChoice(choices, name, side) ?? {};
@@ -152,6 +154,7 @@ async function describeTopic(
     groupsNote,
     schemas: { key, value },
     code,
+    codeNote,
     sample: await sampling,
     partitions,
   };
@@ -180,13 +183,17 @@ async function describeSubject({ registry }: ClusterHandle, subject: string) {
 
 async function checkName({ service }: ClusterHandle, name: string, root: string) {
   const code = getFolderIndex(root);
-  const [{ topics }, { references, problem }] = await Promise.all([service.metadata(), code.read()]);
+  const [{ topics }, { references, problem, unanalyzedPaths }] = await Promise.all([
+    service.metadata(),
+    code.read(),
+  ]);
   const linter = new NameLinter({
     ...toLintConfig(await findNearestConfig(root, new Map())),
     originOf: (topic) => ({
       // A folder without Kafka code is no evidence for the service.
       project: references.length === 0 ? undefined : code.origins.getOrigin(topic).project,
       derivation: explainDerivedName(topic),
+      isConnectStorage: code.origins.getOrigin(topic).isConnectStorage === true,
     }),
   });
   const place = { path: '', mention: false };
@@ -204,7 +211,7 @@ async function checkName({ service }: ClusterHandle, name: string, root: string)
       suggestion,
       existingName,
     })),
-    note: problem,
+    note: problem ?? describeScanGap(unanalyzedPaths),
   };
 }
 

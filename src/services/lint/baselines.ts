@@ -85,7 +85,7 @@ export async function describeUnusedEntries(targets: readonly LintTarget[]): Pro
     const listed = unused.slice(0, maxListedNames).map(escapeUnprintable).join(', ');
     const moreLabel = unused.length > maxListedNames ? `, and ${unused.length - maxListedNames} more` : '';
     notes.push(
-      `baseline entries in ${displayFile(loaded)} that no file uses: ${listed}${moreLabel}. To remove them, run with --write-baseline.`,
+      `baseline entries in ${displayFile(loaded)} that no checked file uses: ${listed}${moreLabel}. To remove them, run with --write-baseline.`,
     );
   }
   return notes;

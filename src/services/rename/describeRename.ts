@@ -1,5 +1,6 @@
 /** The texts that explain the doubts and warnings of a rename. They quote no line of a file. */
 import type { Localizer } from '../../base/localizer.ts';
+import { quoteArgument } from '../../base/quoteArgument.ts';
 import { validateTopicName } from '../../formats/naming/validity.ts';
 import type { EditGroup } from './rankDoubtfulEdits.ts';
 import type { OtherEnd, RenameDoubt, Renames, RenameWarning } from './renamePlan.ts';
@@ -60,6 +61,8 @@ export function describeWarning(warning: RenameWarning, l10n: Localizer): string
         'The file is named after {0}. Rename it if code finds it by the topic name.',
         warning.name,
       );
+    case 'key':
+      return l10n.t('A key or constant is named {0}. Change it if the topic name selects it.', warning.name);
     case 'unknownTopic':
       return l10n.t('The topic is known only at run time.');
     case 'unsearched':
@@ -73,6 +76,7 @@ export function describeOtherEnd({ missing, clientIds }: OtherEnd, l10n: Localiz
   const facts: string[] = [];
   if (missing === 'publisher') facts.push(l10n.t('no publisher found here'));
   if (missing === 'reader') facts.push(l10n.t('no reader found here'));
+  if (missing === 'both') facts.push(l10n.t('no publisher or reader found here'));
   const ids = clientIds.slice(0, maxListedClients);
   if (clientIds.length > ids.length) ids.push('…');
   if (ids.length > 0) facts.push(l10n.t('also used by {0}', ids.join(', ')));
@@ -83,8 +87,10 @@ export function describeOtherEnd({ missing, clientIds }: OtherEnd, l10n: Localiz
 export function formatRenameCommands(renames: Renames): readonly string[] {
   return [...renames]
     .filter((names) => names.every((name) => validateTopicName(name) === undefined))
-    .map((names) => {
-      const endOfOptions = names.some((name) => name.startsWith('-')) ? '-- ' : '';
-      return `eddy rename ${endOfOptions}${names.join(' ')}`;
-    });
+    .map((names) => formatRenameCommand(...names));
+}
+
+export function formatRenameCommand(...names: readonly string[]): string {
+  const endOfOptions = names.some((name) => name.startsWith('-')) ? '-- ' : '';
+  return `eddy rename ${endOfOptions}${names.map(quoteArgument).join(' ')}`;
 }

@@ -1,23 +1,31 @@
 /** Finds the evidence that a publisher or a reader of a topic is in another repository. */
+import type { LocatedUse } from '../../analysis/workspace/control.ts';
 import { isTestPath } from '../../base/projectPaths.ts';
 import type { OtherEnd, RenameInput } from './renamePlan.ts';
 
 export function findOtherEnd(
   name: string,
   family: readonly string[],
-  { folders, outsideClients = [] }: RenameInput,
+  input: RenameInput,
 ): OtherEnd | undefined {
-  const roles = folders
-    .flatMap(({ uses }) => uses.filter((use) => use.name === name))
-    // Tests and `.kafka` files often stand in for the other service.
-    .filter(
-      ({ path, isAdministrative }) => !isAdministrative && !isTestPath(path) && !path.endsWith('.kafka'),
-    )
-    .map(({ role }) => role);
-  const clients = outsideClients.filter(({ topic }) => family.includes(topic));
+  const clients = input.outsideClients?.filter(({ topic }) => family.includes(topic)) ?? [];
   const clientIds = [...new Set(clients.map(({ id }) => id))];
-  const isRead = roles.includes('reads');
-  if (isRead !== roles.includes('writes'))
-    return { name, family, missing: isRead ? 'publisher' : 'reader', clientIds };
-  return clientIds.length === 0 ? undefined : { name, family, missing: undefined, clientIds };
+  const missing = findMissingEnd(name, input);
+  if (missing === undefined && clientIds.length === 0) return undefined;
+  return { name, family, missing, clientIds };
+}
+
+function findMissingEnd(name: string, { folders, renames }: RenameInput): OtherEnd['missing'] {
+  const applicationUses = folders.flatMap(({ uses }) => uses).filter(isInApplication);
+  const uses = applicationUses.filter((use) => use.name === name);
+  // A test that changes to a topic of this application affects no other repository.
+  if (uses.length === 0 && applicationUses.some((use) => use.name === renames.get(name))) return undefined;
+  const roles = uses.filter(({ isAdministrative }) => !isAdministrative).map(({ role }) => role);
+  if (roles.includes('reads')) return roles.includes('writes') ? undefined : 'publisher';
+  return roles.includes('writes') ? 'reader' : 'both';
+}
+
+/** Tests and `.kafka` files often stand in for the other service. */
+function isInApplication({ path }: LocatedUse): boolean {
+  return !isTestPath(path) && !path.endsWith('.kafka');
 }

@@ -1,10 +1,12 @@
 /** Decides which places a rename changes, and which places the user must check. It reads no files. */
 import { isTestPath } from '../../base/projectPaths.ts';
+import { mayHideNames } from '../../formats/naming/baseline.ts';
 import { listRenames } from '../../formats/naming/listRenames.ts';
 import { mayBeOnlyUse } from '../../formats/naming/nameHint.ts';
 import { adaptTopicResource } from './adaptTopicResource.ts';
 import { findBrokenPatterns, patternMarkers } from './findBrokenPatterns.ts';
 import { findBuiltNames, placeholderMarker } from './findBuiltNames.ts';
+import { findNamedKeys } from './findNamedKeys.ts';
 import { findNameMatches, type NameMatch } from './findNameMatches.ts';
 import { findOtherEnd } from './findOtherEnd.ts';
 import { findSideEffects } from './findSideEffects.ts';
@@ -24,8 +26,6 @@ import {
 } from './renamePlan.ts';
 import { findOtherUse, findTopicConstant } from './topicConstants.ts';
 
-const unanalyzedReasons: ReadonlySet<string> = new Set(['failed', 'incomplete', 'unreadable']);
-
 export function planRename<File extends RenameText>(request: RenameInput<File>): RenamePlan<File> {
   const topics = listTopics(request.folders);
   const renames = addDerivedRenames(request.renames, topics);
@@ -42,7 +42,8 @@ export function planRename<File extends RenameText>(request: RenameInput<File>):
     certain,
     doubtful,
     warnings: [...warnings, ...listWarnings(input, matches, topics)],
-    sideEffects: findSideEffects(input, matches),
+    sideEffects: [...findSideEffects(input, matches), ...input.folders.flatMap(listUndecodedFiles)],
+    keys: findNamedKeys(input, matches),
     otherEnds,
   };
 }
@@ -76,8 +77,8 @@ function findDoubt({ edit, kind }: NameMatch): RenameDoubt | undefined {
 }
 
 /** Returns true if the certain edits leave nothing to check. */
-export function isComplete({ doubtful, warnings, sideEffects, otherEnds }: RenamePlan): boolean {
-  return [doubtful, warnings, sideEffects, otherEnds].every(({ length }) => length === 0);
+export function isComplete({ doubtful, warnings, sideEffects, keys, otherEnds }: RenamePlan): boolean {
+  return [doubtful, warnings, sideEffects, keys, otherEnds].every(({ length }) => length === 0);
 }
 
 /**
@@ -185,9 +186,16 @@ function listUnmatchedNames(
   return warnings;
 }
 
+/** The search skips a source file with a zero byte, as it skips a picture. */
+function listUndecodedFiles({ root, skipped }: RenameFolder): readonly RenameWarning[] {
+  return skipped
+    .filter(({ reason }) => reason === 'binary')
+    .map(({ path }) => ({ kind: 'unsearched', root, path }));
+}
+
 function listScanGaps({ root, skipped, uses }: RenameFolder, renames: Renames): readonly RenameWarning[] {
   const oldNames = [...renames.keys()];
-  const unanalyzed = skipped.filter(({ reason }) => unanalyzedReasons.has(reason));
+  const unanalyzed = skipped.filter(mayHideNames);
   const unknown = uses
     // In a test, an unknown topic is usually a matcher of a mock, such as `anyString()`.
     .filter(({ name, isAdministrative, path }) => name === '' && !isAdministrative && !isTestPath(path))

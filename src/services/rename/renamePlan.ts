@@ -48,7 +48,7 @@ export interface OtherEnd {
   /** The name, and those of its retry and dead-letter topics. */
   readonly family: readonly string[];
   /** Undefined if only `clientIds` shows the other end. */
-  readonly missing: 'publisher' | 'reader' | undefined;
+  readonly missing: 'publisher' | 'reader' | 'both' | undefined;
   readonly clientIds: readonly string[];
 }
 
@@ -96,7 +96,7 @@ export interface DoubtfulEdit<File extends RenameText = RenameText> extends Rena
 
 /** A place that may still use an old name, and that no replacement can fix. */
 export type RenameWarning =
-  | (RenamePlace & { readonly kind: 'built' | 'migration' | 'sink'; readonly name: string })
+  | (RenamePlace & { readonly kind: 'built' | 'migration' | 'sink' | 'key'; readonly name: string })
   /** Another topic, whose name is built from `oldName`. */
   | (RenamePlace & { readonly kind: 'dependent'; readonly name: string; readonly oldName: string })
   | (RenamePlace & {
@@ -115,8 +115,10 @@ export interface RenamePlan<File extends RenameText = RenameText> {
   readonly certain: readonly RenameEdit<File>[];
   readonly doubtful: readonly DoubtfulEdit<File>[];
   readonly warnings: readonly RenameWarning[];
-  /** The tables, indexes and files that may be named after a topic. */
+  /** The tables, indexes and files that may be named after a topic, and undecodable source files. */
   readonly sideEffects: readonly RenameWarning[];
+  /** The object keys and enum constants that have an old name, with the likely uses first. */
+  readonly keys: readonly RenameWarning[];
   readonly otherEnds: readonly OtherEnd[];
 }
 

@@ -6,6 +6,7 @@ import { randomInt } from 'node:crypto';
 import { basename } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
+import { quoteArgument } from '../../base/quoteArgument.ts';
 import type { PayloadEncoders } from '../../client/produce/encoding/payloadEncoders.ts';
 import { loadTopicEncoders } from '../../client/produce/encoding/topicEncoders.ts';
 import type { EncoderContext } from '../../client/schemas/encoder.ts';
@@ -63,15 +64,18 @@ export async function createTopicSample(
   if (typeName !== undefined && !typeNames.includes(typeName)) {
     // Names can come from messages, which an agent receives only in fields that are marked as untrusted.
     const choices =
-      typeOption === 'type' ? 'Omit type to list the types' : `Use one of: ${typeNames.join(', ')}`;
+      typeOption === 'type'
+        ? 'Omit type to list the types'
+        : `Use one of: ${typeNames.map(quoteArgument).join(', ')}`;
     const advice = typeNames.length > 0 ? choices : 'No types were found';
     throw new UsageError(`${topic} has no message type ${typeName}. ${advice}`);
   }
-  const notes = found?.savedNotes?.map(toEnglish) ?? [];
+  const notes = found?.searchNotes?.map(toEnglish) ?? [];
   // Any block except the kept one can be a bad message for a test, so a script gets it only on request.
   if (typeName === undefined && selected.origin === 'user' && selected.saved.kind !== 'kept') {
     const names = selected.types.filter(({ saved }) => saved).map(({ name }) => name);
-    notes.push(`To use a PRODUCER block, set ${typeOption} to one of: ${names.join(', ')}`);
+    const choices = typeOption === 'type' ? names : names.map(quoteArgument);
+    notes.push(`To use a PRODUCER block, set ${typeOption} to one of: ${choices.join(', ')}`);
     selected = createTypeSample(topic, found && { ...found, saved: [] }, shape, { now: Date.now() });
   }
   const [draft, functions] = await Promise.all([

@@ -14,7 +14,7 @@ export { configRules } from '../../cluster/server/configRules.ts';
 export { checkClusterFile } from '../project/checkClusterFile.ts';
 export { describeImport } from '../project/compose/describeImport.ts';
 export { addTopics, findCodeTopics } from '../project/compose/findCodeTopics.ts';
-export { findComposeFiles } from '../project/compose/findComposeFiles.ts';
+export { describeComposeSearch, findComposeFiles } from '../project/compose/findComposeFiles.ts';
 export { importCompose } from '../project/compose/importCompose.ts';
 export { findExistingFiles, formatProjectFiles, writeProjectFiles } from '../project/compose/initProject.ts';
 export { listServicePorts } from '../project/compose/listServicePorts.ts';

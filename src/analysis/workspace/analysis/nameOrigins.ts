@@ -14,6 +14,9 @@ import type { NameOrigins } from '../model/topicOrigins.ts';
 import type { BuildFiles } from '../modules/buildFiles.ts';
 import { readServiceSettings } from '../settings/readServiceSettings.ts';
 import { SettingsFiles } from '../settings/settingsFiles.ts';
+import { listConnectStorageTopics } from './connectStorage.ts';
+import type { FileAnalysis } from './fileAnalysis.ts';
+import type { SourceFile } from './sourceFile.ts';
 
 export type { NameOrigins };
 
@@ -21,8 +24,18 @@ const maxFileBytes = 256 * 1024;
 const resources = 'src/main/resources';
 const springConfigPattern = /\/(?:application|bootstrap)\.(?:properties|ya?ml)$/;
 
+interface ListedFolder {
+  readonly build: BuildFiles;
+  readonly paths: readonly string[];
+  readonly files: readonly SourceFile[];
+}
+
 /** `paths` are relative to `folder`. Files that cannot be read are skipped. */
-export function readNameOrigins(folder: string, build: BuildFiles, paths: readonly string[]): NameOrigins {
+export function readNameOrigins(
+  folder: string,
+  { build, paths, files }: ListedFolder,
+  analyses: readonly FileAnalysis[],
+): NameOrigins {
   const modules = [...build.projects].map((project) => {
     const read = (name: string): string => build.read(posix.join(project, name));
     return [project, readDeclaredNames(join(folder, project), read)] as const;
@@ -36,6 +49,10 @@ export function readNameOrigins(folder: string, build: BuildFiles, paths: readon
   return {
     serviceNames: { ...Object.fromEntries(modules), '.': rootNames },
     productNames: listAncestors(resolve(folder)).toReversed().flatMap(readProductNames),
+    connectStorageTopics: listConnectStorageTopics(
+      new Set(files.flatMap(({ record }) => record.connectStorageValues)),
+      analyses.flatMap(({ settings }) => settings),
+    ),
     connectorRules: paths
       .filter(mayDefineConnector)
       .flatMap((path) => findConnectorRules(path, readText(join(folder, path)))),

@@ -26,6 +26,7 @@ import { describeError, type SkippedFile } from '../files/walk.ts';
 import type { JvmMember } from '../modules/jvmMembers.ts';
 import type { PropertySource } from '../settings/springSources.ts';
 import type { CachedAnalysis } from './analysisCache.ts';
+import { findConnectStorageValues } from './connectStorage.ts';
 import type { ConfiguredId } from './findConfiguredIds.ts';
 import { mayNameTopics } from './findNamesInFile.ts';
 import { type LocatedName, locateNames } from './locatedName.ts';
@@ -55,6 +56,7 @@ export interface FileRecord {
   readonly projectWide: { readonly needsBroker: boolean; readonly namesOtherBroker: boolean } | undefined;
   /** The string literals that are labelled as topics. */
   readonly labelledNames: readonly LocatedName[];
+  readonly connectStorageValues: readonly string[];
   /** Set if the encoding was guessed. */
   readonly encoding: TextEncoding | undefined;
   /**
@@ -202,6 +204,7 @@ function createRecord(
     mayNameTopics: mayNameTopics(recogniser, text),
     projectWide: getProjectWideFlags(recogniser, text),
     labelledNames: findLabelledNames(recogniser, text),
+    connectStorageValues: findConnectStorageValues(text),
     encoding: isGuessed ? encoding : undefined,
     analyses: [],
     hasPropertySource: recogniser.language !== undefined && /@PropertySources?\(/.test(text),

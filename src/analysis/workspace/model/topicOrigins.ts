@@ -23,6 +23,7 @@ export interface NameOrigins {
   /** The names of the repository and its root build file, with the best name first. */
   readonly productNames?: readonly string[];
   readonly connectorRules: readonly ConnectorRule[];
+  readonly connectStorageTopics?: readonly string[];
 }
 
 export interface ScannedFolder {
@@ -57,6 +58,7 @@ export class TopicOrigins {
   readonly #declaredNames = new Set<string>();
   readonly #usedNames = new Set<string>();
   readonly #rules: readonly ConnectorRule[];
+  readonly #connectStorageTopics: readonly string[];
   /**
    * The services of all modules. Each service is indexed by its name, and by each word of its name that no
    * other service has. The keys are in the singular.
@@ -78,6 +80,7 @@ export class TopicOrigins {
   /** @param chosenService the value of `--service` */
   constructor(folders: readonly ScannedFolder[], chosenService?: string) {
     this.#rules = folders.flatMap(({ origins }) => origins.connectorRules);
+    this.#connectStorageTopics = folders.flatMap(({ origins }) => origins.connectStorageTopics ?? []);
     this.#project = folders[0] && findService('.', folders[0].origins);
     for (const folder of folders) this.#add(folder);
     this.#establishedService = [...this.#references.keys()]
@@ -99,6 +102,7 @@ export class TopicOrigins {
       [...this.#declaredNames],
       [...this.#usedNames],
       this.#rules,
+      this.#connectStorageTopics,
       [...this.#services],
       [...this.#systemNames],
       this.#project,
@@ -122,6 +126,7 @@ export class TopicOrigins {
       isPrefix,
       isOwn: derivation === undefined && (isPublishedByCode || this.#declaredNames.has(name)),
       derivation,
+      isConnectStorage: this.#connectStorageTopics.includes(name),
     };
   }
 

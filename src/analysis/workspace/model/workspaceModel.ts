@@ -7,6 +7,7 @@ import { addTo } from '../../../base/multimap.ts';
 import { type AssignmentModel, linkAssignments } from './assignment.ts';
 import type { DeclaredTopic } from './declaredTopic.ts';
 import type { WorkspaceDenial } from './denial.ts';
+import { listUnanalyzedPaths, type SkippedEntry } from './scanGap.ts';
 import type { Service } from './service.ts';
 import { uniquePathSuffixes } from './services.ts';
 import type { ServicesFile } from './servicesFile.ts';
@@ -20,6 +21,8 @@ export interface WorkspaceModel extends AssignmentModel {
   readonly declaredTopics: readonly (DeclaredTopic & ServiceFile)[];
   /** The other fields already omit the denied items. */
   readonly denials: readonly WorkspaceDenial[];
+  /** The files whose facts may be missing. See `describeScanGap`. */
+  readonly unanalyzedPaths: readonly string[];
 }
 
 export type TopicReference = ServiceLocation & ServiceFile;
@@ -49,6 +52,7 @@ export interface FolderFacts {
     readonly names: readonly Omit<NameOccurrence, 'path'>[];
   }[];
   readonly uses: readonly UsedTopic[];
+  readonly skipped?: readonly SkippedEntry[];
   readonly servicesFile?: ServicesFile;
   readonly enclosingProject?: string | undefined;
   readonly projects?: readonly string[];
@@ -62,6 +66,7 @@ export const emptyModel: WorkspaceModel = {
   services: [],
   declaredTopics: [],
   denials: [],
+  unanalyzedPaths: [],
   assignments: [],
   assignmentProblems: [],
 };
@@ -78,6 +83,7 @@ export function buildWorkspaceModel(scans: readonly FolderFacts[]): WorkspaceMod
       models.flatMap(({ services }) => services),
     ),
     denials: models.flatMap(({ denials }) => denials),
+    unanalyzedPaths: scans.flatMap(({ skipped = [] }) => listUnanalyzedPaths(skipped)),
     references: mergeScans(
       models.map(({ references }) => references),
       ({ file, line, act, name }) => `${file}:${line} ${act} ${name}`,
@@ -103,7 +109,7 @@ export function toAbsolutePath(root: string, path: string): string {
 function buildFolderModel(
   scan: FolderFacts,
   names: ReadonlyMap<string, string>,
-): Omit<WorkspaceModel, 'assignments' | 'assignmentProblems'> {
+): Omit<WorkspaceModel, 'assignments' | 'assignmentProblems' | 'unanalyzedPaths'> {
   const { root, files, uses, services = [], declaredTopics = [] } = scan;
   const projects = new Set(scan.projects);
   const owners = new Map(scan.folderServices);

@@ -125,8 +125,8 @@ export interface TopicPayloads {
   readonly unreadCount: number;
   readonly serializers?: ConfiguredSerializers | undefined;
   readonly saved?: readonly SavedMessage[] | undefined;
-  /** Notes on the topic's PRODUCER blocks that are not in `saved`. */
-  readonly savedNotes?: readonly { readonly template: string; readonly values: readonly string[] }[];
+  /** Notes on the topic's PRODUCER blocks that are not in `saved`, and on files that were not analyzed. */
+  readonly searchNotes?: readonly { readonly template: string; readonly values: readonly string[] }[];
 }
 
 /** A PRODUCER block in the workspace. */

@@ -31,7 +31,7 @@ const skipTemplates = {
 export function findSavedMessages(
   topic: string,
   files: readonly ReadableFile[],
-): Pick<TopicPayloads, 'saved' | 'savedNotes'> {
+): Pick<TopicPayloads, 'saved' | 'searchNotes'> {
   const saved: SavedMessage[] = [];
   const skipped = new Map<keyof typeof skipTemplates, string[]>();
   const kafkaFiles = files.filter(({ path }) => path.endsWith('.kafka'));
@@ -61,11 +61,11 @@ export function findSavedMessages(
     }
   }
   for (const { path } of kafkaFiles.slice(maxFiles)) addTo(skipped, 'limit', path);
-  const savedNotes = [...skipped].map(([problem, places]) => ({
+  const searchNotes = [...skipped].map(([problem, places]) => ({
     template: skipTemplates[problem],
     values: [places.slice(0, maxNamedPlaces).join(', ') + (places.length > maxNamedPlaces ? ', …' : '')],
   }));
-  return { saved, savedNotes };
+  return { saved, searchNotes };
 }
 
 function findKind(path: string, label: string, topic: string): SavedMessage['kind'] {

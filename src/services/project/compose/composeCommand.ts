@@ -1,5 +1,6 @@
 /** The command that starts the user's Compose project with the override. */
 import { dirname, join } from 'node:path';
+import { quoteArgument } from '../../../base/quoteArgument.ts';
 import { overridePath } from './composeOverride.ts';
 import { type ComposeService, splitWords } from './composeService.ts';
 import { findEnvFiles, readEnvFiles } from './dotEnv.ts';
@@ -52,14 +53,4 @@ function selectProfiles(brokers: readonly ComposeService[], variable: string): r
     if (profile !== undefined) selected.push(profile);
   }
   return selected.length > active.length ? selected : [];
-}
-
-/**
- * POSIX shells and PowerShell escape an apostrophe differently, so double quotes are used if they are safe.
- */
-export function quoteArgument(argument: string): string {
-  if (/^[\w./-]+$/.test(argument)) return argument;
-  const text = argument.replace(/[\p{Cc}\u2028\u2029\uFFFD]/gu, '*');
-  if (text.includes("'") && !/["$`\\!“”„]/.test(text)) return `"${text}"`;
-  return `'${text.replaceAll("'", "'\\''")}'`;
 }

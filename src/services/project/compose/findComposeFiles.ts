@@ -1,6 +1,7 @@
 /** Finds the Compose files of a project that have a Kafka broker. */
 import { basename, dirname, join, resolve } from 'node:path';
 import { listFiles, listFolder } from '../../../base/listFiles.ts';
+import { englishLocalizer, type Localizer } from '../../../base/localizer.ts';
 import { buildFolders, containerFolders, packageFolders } from '../../../base/skippedFolders.ts';
 import { findFileList } from './dotEnv.ts';
 import { defaultNames, developmentName, isProductionName, testName } from './fileNames.ts';
@@ -37,6 +38,18 @@ export async function findComposeFiles(folder: string): Promise<readonly string[
     for (const covered of paths) coveredPaths.add(covered);
   }
   return found;
+}
+
+/** Returns the limits of a search that found no file, and the reason for each unreadable Compose file. */
+export function describeComposeSearch(folder: string, l10n: Localizer = englishLocalizer): readonly string[] {
+  const notes: ImportNotes = new Set();
+  for (const path of listCandidates(resolve(folder))) new ProjectFolder(folder).tryRead(path, notes);
+  const limits = l10n.t(
+    'The search for Compose files covers {0} folder levels and {1} folders, and skips most hidden folders.',
+    searchOptions.maxDepth,
+    searchOptions.maxFolders,
+  );
+  return [...[...notes].map((note) => note(l10n)), limits];
 }
 
 /** Returns all files of the project to which the file belongs, or none if the file has no broker. */

@@ -50,6 +50,7 @@ export function createFlowCode(
         assignments,
         assignmentProblems,
         denials: model.denials,
+        unanalyzedPaths: model.unanalyzedPaths,
       };
       if (code === undefined || !isDeepStrictEqual(current, code)) code = current;
       return code;

@@ -12,6 +12,7 @@ export interface FlowCode
     AssignmentModel {
   /** `reading` during the first scan. `unavailable` without a folder, or if it cannot be scanned. */
   readonly status: 'read' | 'reading' | 'unavailable';
+  readonly unanalyzedPaths?: readonly string[];
 }
 
 export interface FlowCodeSource {

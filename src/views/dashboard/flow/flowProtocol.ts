@@ -23,6 +23,8 @@ export type FlowUpdate =
       readonly denialCount?: number;
       /** The first reason why connectors or their states may be missing. It is localized. */
       readonly connectGap?: string | undefined;
+      /** Names the files whose publishers and listeners may be missing. */
+      readonly scanGap?: string | undefined;
       /** Undefined on a local cluster, which is shown completely. */
       readonly focus?: FlowFocus | undefined;
     }

@@ -9,6 +9,7 @@ import {
   describeAssignmentProblems,
 } from '../../../analysis/workspace/model/assignment.ts';
 import type { Claim } from '../../../analysis/workspace/model/claim.ts';
+import { describeScanGap } from '../../../analysis/workspace/model/scanGap.ts';
 import type { Disposable } from '../../../base/disposable.ts';
 import { describeConnectGap } from '../../../client/diagnosis/connect/connectGap.ts';
 import type { GroupDetail, TopicInfo } from '../../../client/model.ts';
@@ -208,6 +209,7 @@ export class FlowSession implements ViewSession {
       type: 'flow',
       graph: { ...graph, latestDeadLetters },
       code: code.status,
+      scanGap: describeScanGap(code.unanalyzedPaths ?? [], l10n),
       canCreateTopics,
       isStale,
       assignmentProblems,

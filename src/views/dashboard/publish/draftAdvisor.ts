@@ -126,7 +126,7 @@ export class DraftAdvisor {
         differences,
       };
       const { l10n } = this.#deps.formSchemas;
-      const savedNotes = code?.savedNotes?.map(({ template, values }) => l10n.t(template, ...values)) ?? [];
+      const searchNotes = code?.searchNotes?.map(({ template, values }) => l10n.t(template, ...values)) ?? [];
       const copyNotes = [
         ...(suggestion.copyNotes ?? []),
         ...differences.map((text) => l10n.t('In the suggestion: {0}', text)),
@@ -136,7 +136,7 @@ export class DraftAdvisor {
         topic,
         suggestion: {
           ...suggestion,
-          notes: [...suggestion.notes, ...savedNotes],
+          notes: [...suggestion.notes, ...searchNotes],
           fields,
           ids,
           copyNotes,

@@ -29,6 +29,7 @@ describe('the report of eddy rename', () => {
       'try.kafka': 'PRODUCER a\ntopic: loans\nx\n',
     },
     reader: { 'send.js': producerSource('loans') },
+    'publisher or reader': { 'topics.yaml': resource },
   };
   for (const [missing, files] of Object.entries(oneEnd)) {
     it(`has the command for other repositories if the application has no ${missing}`, async () => {
@@ -41,6 +42,102 @@ describe('the report of eddy rename', () => {
   it('has no warning if both ends are here', async () => {
     assert.deepEqual((await rename(bothEnds)).notes, []);
   });
+
+  it('has no warning if only a test changes to a topic of the application', async () => {
+    const { notes } = await rename({ 'a.test.js': producerSource('loans'), 'a.js': producerSource(newName) });
+    assert.doesNotMatch(notes.join(), /repository/);
+  });
+
+  it('does not claim on a terminal that nothing remains if an end is missing', async () => {
+    assert.doesNotMatch((await rename({ 'topics.yaml': resource }, true)).stdout, /No other place/);
+    assert.match((await rename(bothEnds, true)).stdout, /No other place/);
+  });
+
+  it('quotes the name in a suggested command', async () => {
+    folder.write({ 'a.kafka': 'PRODUCER a\ntopic: 도서 대출\nx\n' });
+    assert.match((await renameIn(folder.root, ['--all'])).notes.join(), /eddy rename '도서 대출' NEW/);
+  });
+
+  it('lists exact keys and enum constants, without editing them or changing the exit code', async () => {
+    const files = {
+      'Channel.cs': 'enum Channel\n{ fines = 1, loans = 2 }',
+      'Channel.java': 'enum Channel { fines("}"),\n  loans(""); }',
+      'Channel.kt': 'enum class Channel(val size: Int = 1) {\n  loans\n}',
+      'assigned.js': 'const routes = {};\nroutes.loans = onLoan;',
+      'channel.py': 'class Channel(StrEnum):\n    loans = auto()',
+      'method.ts': 'export default { fines() {},\n  async loans(event) {} };',
+      'routes.groovy': 'def routes =\n  [loans: onLoan]',
+      'routes.py': 'routes = dict(\n    loans=on_loan)',
+      'short.js': 'register({\n  fines, loans });',
+      'value.ts': 'const routes: Routes = {\n  loans: onLoan };\nconst sizes = { loans: 1 };',
+    };
+    const { code, notes } = await rename({ ...bothEnds, ...files });
+    const places = notes.map((note) => note.split(': A key or constant')[0]);
+    assert.deepEqual([code, places], [0, Object.keys(files).map((path) => `${path}:2`)]);
+    assert.deepEqual(Object.keys(files).map(read), Object.values(files));
+  });
+
+  it('omits variables, parameters and types with the name', async () => {
+    const { notes } = await rename({
+      ...bothEnds,
+      'Page.java': 'enum Size { A; void f() { g(a, loans, b);\n loans = 1; } }',
+      'page.py': 'class Size(Enum):\n    a = 1\nloans = 1\ndef f():\n    loans = g(loans=1)',
+      'page.tsx': `import a, { loans } from 'a';
+type A = { loans: Loan[] };
+interface B { loans: Loan[] }
+function f(id: string, loans: Loan[]) { const { loans } = g(); this.loans = []; }
+const Page = ({ loans }) => <List items={loans} />;`,
+    });
+    assert.deepEqual(notes, []);
+  });
+
+  it('shortens a long list of keys on a terminal, and starts with the likely ones', async () => {
+    const paths = [...'abcdefg', 'handlers'].map((name) => `${name}.js`);
+    const files = { ...bothEnds, ...Object.fromEntries(paths.map((path) => [path, 'use({ loans: x });'])) };
+    assert.match(
+      (await rename(files, true)).notes.join('\n'),
+      /^handlers.js(?:.*\n){5}more keys or constants: 3/,
+    );
+    assert.equal((await rename(files)).notes.length, paths.length);
+  });
+
+  it('names a source file that it cannot decode', async () => {
+    const { notes } = await rename({ ...bothEnds, 'zero.js': `${producerSource('loans')}split('\0');` });
+    assert.deepEqual(notes, ['zero.js: Eddy could not search it.']);
+  });
+
+  const workerSettings: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+    properties: { 'worker.properties': 'status.storage.topic = sync_state' },
+    'an environment file': { '.env': 'CONNECT_CONFIG_STORAGE_TOPIC="sync_state"' },
+    'a default value': { 'compose.yaml': `environment:\n  - OFFSET_STORAGE_TOPIC=\${STATE:-sync_state}` },
+    'a variable in another file': {
+      'compose.yaml': `environment:\n  OFFSET_STORAGE_TOPIC: \${KAFKA_STATE_TOPIC}`,
+      '.env': 'KAFKA_STATE_TOPIC=sync_state',
+    },
+    Kubernetes: { 'pod.yaml': 'env:\n  - name: OFFSET_STORAGE_TOPIC\n    value: sync_state' },
+    Strimzi: { 'worker.yaml': 'kind: KafkaConnect\nspec:\n  configStorageTopic: sync_state' },
+    'nested YAML': { 'application.yml': 'kafka:\n  offset:\n    storage:\n      topic: sync_state' },
+    JSON: { 'source.json': '{"schema.history.internal.kafka.topic": "sync_state"}' },
+    'a script': { 'run.sh': 'STATE=sync_state\ndocker run -e STATUS_STORAGE_TOPIC=$STATE debezium/connect' },
+    'a Dockerfile': { Dockerfile: 'ENV OFFSET_STORAGE_TOPIC sync_state' },
+    Java: {
+      'Worker.java': `import org.apache.kafka.connect.runtime.distributed.DistributedConfig;
+class Worker { String STATE = "sync_state"; void f() { p.put(DistributedConfig.CONFIG_TOPIC_CONFIG, STATE); } }`,
+    },
+  };
+  for (const [notation, files] of Object.entries(workerSettings)) {
+    it(`keeps a storage topic of Kafka Connect in ${notation}`, async () => {
+      const creation = ['sync_state', 'loan_returned'].map((name) => `kafka-topics --create --topic ${name}`);
+      folder.write({
+        ...files,
+        'app.env': 'LOAN_HISTORY_KAFKA_TOPIC=loan_returned',
+        'create.sh': creation.join('\n'),
+      });
+      const { stdout, notes } = await renameIn(folder.root, ['--all', '--service', 'library']);
+      assert.match(stdout, /loan_returned →/);
+      assert.doesNotMatch(stdout + notes.join(), /sync_state/);
+    });
+  }
 
   it('names --service only for a guessed word', async () => {
     folder.write({ 'package.json': '{"name":"library"}', 'send.js': producerSource('loan-returned') });

@@ -41,7 +41,7 @@ describe('the project commands', () => {
       const names = {
         scan: async () => {},
         index: {
-          model: { references: topicReferences, declaredTopics: [] },
+          model: { references: topicReferences, unanalyzedPaths: [], declaredTopics: [] },
         },
       };
       return importFromCompose(names as never, undefined);

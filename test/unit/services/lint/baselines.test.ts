@@ -55,7 +55,7 @@ describe('the baseline of eddy lint', () => {
     });
     const before = await lint(folder.root);
     assert.equal(before.code, 0);
-    assert.match(before.stderr, /that no file uses: faxes\. To remove them/);
+    assert.match(before.stderr, /that no checked file uses: faxes\. To remove them/);
     folder.write({ 'b.ts': producerSource('parcels') });
     const { stderr } = await lint('--write-baseline', folder.root);
     assert.deepEqual(stderr.split('\n').slice(1), ['  added parcels', '  removed faxes', '']);

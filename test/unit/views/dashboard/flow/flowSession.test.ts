@@ -95,6 +95,12 @@ describe('FlowSession', () => {
     assert.deepEqual(flow.findings.state.findings, []);
   });
 
+  it('names the files that were not analyzed', async () => {
+    flow.code.change({ unanalyzedPaths: ['Inbox.java'] });
+    await flow.open();
+    assert.equal(flow.last.scanGap, 'Eddy could not fully analyze Inbox.java.');
+  });
+
   it('reports why connectors may be missing', async () => {
     const connectGaps = [{ reason: 'unreadable', topic: 'states' }] as const;
     const read = async () => ({ findings: [], unavailableRules: [], isPaused: false, connectGaps });
