@@ -217,7 +217,8 @@ export class FolderScan {
     const keptFile = await readKeptFile(this.#folder);
     const others = scanned.files.filter(({ path }) => path !== keptMessagesPath);
     const { saved, searchNotes = [] } = findSavedMessages(topic, [keptFile, ...others]);
-    const gapNotes = found.payloads.length > 0 ? [] : listScanGapNotes(listUnanalyzedPaths(scanned.skipped));
+    const hasType = found.payloads.some(({ value }) => value !== undefined);
+    const gapNotes = hasType ? [] : listScanGapNotes(listUnanalyzedPaths(scanned.skipped));
     return { ...found, serializers, saved, searchNotes: [...searchNotes, ...gapNotes] };
   }
 

@@ -61,16 +61,16 @@ export async function createTopicSample(
 ): Promise<TopicSample> {
   let selected = createTypeSample(topic, found, shape, { now: Date.now(), typeName });
   const typeNames = selected.types.map(({ name }) => name);
+  const notes = found?.searchNotes?.map(toEnglish) ?? [];
   if (typeName !== undefined && !typeNames.includes(typeName)) {
     // Names can come from messages, which an agent receives only in fields that are marked as untrusted.
     const choices =
       typeOption === 'type'
         ? 'Omit type to list the types'
         : `Use one of: ${typeNames.map(quoteArgument).join(', ')}`;
-    const advice = typeNames.length > 0 ? choices : 'No types were found';
+    const advice = typeNames.length > 0 ? choices : ['No types were found.', ...notes].join(' ');
     throw new UsageError(`${topic} has no message type ${typeName}. ${advice}`);
   }
-  const notes = found?.searchNotes?.map(toEnglish) ?? [];
   // Any block except the kept one can be a bad message for a test, so a script gets it only on request.
   if (typeName === undefined && selected.origin === 'user' && selected.saved.kind !== 'kept') {
     const names = selected.types.filter(({ saved }) => saved).map(({ name }) => name);
