@@ -156,6 +156,7 @@ describe('a command without connection options', () => {
     const redirect = { NODE_OPTIONS: '--require ./redirect.cjs' };
     for (const [brokers, line] of [
       [1, 'topic delete orders'],
+      [1, 'topic purge orders'],
       [1, 'topic alter orders --set retention.ms=1'],
       [1, 'group reset billing --topic orders --to latest'],
       [1, 'group delete billing'],

@@ -8,6 +8,7 @@ const subcommands = {
   create: { action: 'create', operands: ['NAME'], options: ['partitions', 'replication-factor', 'set'] },
   describe: { action: 'describe', operands: ['NAME'], options: ['all'] },
   alter: { action: 'alter', operands: ['NAME'], options: ['partitions', 'set', 'unset', 'yes'] },
+  purge: { action: 'purge', operands: ['NAME'], options: ['yes'] },
   delete: { action: 'delete', operands: ['NAME'], options: ['yes'] },
 } as const;
 

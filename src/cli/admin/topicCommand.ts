@@ -1,16 +1,25 @@
-/** The `topic` command: creates, describes, alters or deletes one topic. */
+/** The `topic` command: creates, describes, alters, purges or deletes one topic. */
 
 import { UsageError } from '../../base/errors.ts';
 import { findSimilarName } from '../../base/findSimilarName.ts';
+import { englishLocalizer } from '../../base/localizer.ts';
 import { requireDone } from '../../client/actionResult.ts';
 import type { ConfigEntry } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { findTopicInfo } from '../../client/connection/metadata.ts';
 import { ProgressReader } from '../../client/diagnosis/progressReader.ts';
+import { localError } from '../../client/errors.ts';
 import { explainDeniedTopics } from '../../client/explainDeniedTopics.ts';
 import { planConfigChange } from '../../services/admin/configChange.ts';
 import { readResourceConfigs } from '../../services/admin/configResource.ts';
 import { identifyTopic, type PlannedTopic } from '../../services/admin/plannedTopics.ts';
+import {
+  countPurgedOffsets,
+  executePurge,
+  findPurgeObstacle,
+  listPurgeWarnings,
+  planPurge,
+} from '../../services/admin/purge.ts';
 import { executeTopicChange, validateTopicChange } from '../../services/admin/topicChange.ts';
 import { executeTopicDeletion } from '../../services/admin/topicDeletion.ts';
 import { withCluster } from '../common/clusterCommand.ts';
@@ -26,12 +35,18 @@ const clusterDefault = -1;
 /** The configs whose change needs a confirmation. Scripts change all others without `--yes`. */
 const confirmedConfigs = /retention\.|^cleanup\.policy$|\.compaction\.lag\.ms$/;
 
-const actions = { create: createTopic, describe: describeTopic, alter: alterTopic, delete: deleteTopic };
+const actions = {
+  create: createTopic,
+  describe: describeTopic,
+  alter: alterTopic,
+  purge: purgeTopic,
+  delete: deleteTopic,
+};
 
 export async function topicCommand(args: readonly string[]): Promise<number> {
   const request = parseTopicArguments(args);
   const isChange = request.action !== 'describe';
-  const canDelete = request.action === 'delete' || request.action === 'alter';
+  const canDelete = isChange && request.action !== 'create';
   return await withCluster({ ...request.cluster, isChange, canDelete }, (service) =>
     actions[request.action](service, request),
   );
@@ -166,6 +181,21 @@ function listDifferences(
     const override = entry?.source === 'dynamic-topic' ? entry.value : null;
     return override === to ? [] : [{ name, from: entry?.value ?? null, to }];
   });
+}
+
+async function purgeTopic(service: ClusterService, { topic, yes, format }: TopicArguments): Promise<number> {
+  await requireTopic(service, topic);
+  const plan = await planPurge(service, topic);
+  const obstacle = findPurgeObstacle(plan, englishLocalizer);
+  if (obstacle !== undefined) throw localError('NOT_COMPLETED', obstacle);
+  const messages = countOf(countPurgedOffsets(plan), 'message');
+  const loss = `This deletes up to ${messages} from ${countOf(plan.ranges.length, 'partition')} of ${topic}.`;
+  printPreview(`${[loss, ...listPurgeWarnings(plan, englishLocalizer)].join('\n')}\n`);
+  if (!(await confirm(`Delete the messages from ${topic}?`, yes))) return 1;
+  requireDone(await executePurge(service, plan));
+  const partitions = plan.ranges.map(({ partition, low, high }) => ({ partition, from: low, to: high }));
+  await printResult(format, [{ topic, partitions }], `Deleted the messages from ${topic}.\n`);
+  return 0;
 }
 
 async function deleteTopic(service: ClusterService, { topic, yes, format }: TopicArguments): Promise<number> {

@@ -7,10 +7,10 @@ const exitCodes =
   'Exit codes: 0 success, 1 not confirmed, 2 invalid arguments or missing --yes, 3 a cluster request failed.';
 
 export const topicHelp: CommandHelp = {
-  summary: 'create, describe, alter or delete a topic',
-  usage: 'create|describe|alter|delete NAME [options]',
-  text: `Manages one topic. To list the topics, run "eddy topics". Deleting a topic, adding partitions, and changing
-retention or compaction need confirmation after a preview.
+  summary: 'create, describe, alter, purge or delete a topic',
+  usage: 'create|describe|alter|purge|delete NAME [options]',
+  text: `Manages one topic. To list the topics, run "eddy topics". purge deletes all messages and keeps the topic.
+Purging, deleting, adding partitions, and changing retention or compaction need confirmation after a preview.
 
   --partitions N            create, alter: total number of partitions; default: the cluster's
   --replication-factor N    create: number of replicas of each partition; default: the cluster's
@@ -25,6 +25,7 @@ ${exitCodes}`,
   examples: [
     'create orders --partitions 3 --set cleanup.policy=compact',
     'alter orders --partitions 6 --unset cleanup.policy',
+    'purge orders',
     'delete orders --yes',
   ],
 };

@@ -2,10 +2,16 @@
 import * as vscode from 'vscode';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { parseOffset } from '../../base/parseOffset.ts';
-import { formatNameList } from '../../client/actionResult.ts';
 import { describeClusterResult } from '../../client/remoteName.ts';
-import { formatPartition } from '../../cluster/diagnosis/clusterState.ts';
-import { executePurge, limitPurge, type PurgePlan, planPurge } from '../../services/admin/purge.ts';
+import {
+  countPurgedOffsets,
+  executePurge,
+  findPurgeObstacle,
+  limitPurge,
+  listPurgeWarnings,
+  type PurgePlan,
+  planPurge,
+} from '../../services/admin/purge.ts';
 import { offsetRangeText } from '../../views/sidebar/labels.ts';
 import { messagesText, upperBound } from '../../views/sidebar/messageCounts.ts';
 import type { TargetOf } from '../commands/targets.ts';
@@ -18,13 +24,8 @@ type TopicTarget = TargetOf<'topic'>;
 export async function deleteMessages(target: TopicTarget): Promise<void> {
   const { service, topic, l10n } = target;
   const wholeTopic = await planPurge(service, topic);
-  if (wholeTopic.isOnlyCompacted) {
-    const text = l10n.t(
-      'Kafka does not delete messages from the compacted topic {0}. Publish tombstones, or set its cleanup.policy to "compact,delete" first.',
-      topic,
-    );
-    return void showNotice('warning', text);
-  }
+  const obstacle = findPurgeObstacle(wholeTopic, l10n);
+  if (obstacle !== undefined) return void showNotice('warning', obstacle);
   const plan = await promptForPlan(wholeTopic, target);
   if (plan === undefined) return;
   const result = await withViewProgress(() => executePurge(service, plan));
@@ -53,20 +54,14 @@ async function confirm(
   { service, topic, l10n }: TopicTarget,
   ...actions: readonly string[]
 ): Promise<string | undefined> {
-  const paragraphs = [l10n.t('No consumer can read them afterwards. This cannot be undone.')];
-  if (plan.omitted.length > 0) {
-    const names = formatNameList(plan.omitted.map(formatPartition), l10n);
-    paragraphs.push(l10n.t('These partitions are unavailable and keep their messages: {0}', names));
-  }
-  paragraphs.push(l10n.t('Cluster: {0}', service.profile.name));
+  const paragraphs = [...listPurgeWarnings(plan, l10n), l10n.t('Cluster: {0}', service.profile.name)];
   const question = l10n.t('Delete {0} of {1}?', describeLoss(plan, l10n), topic);
   const options = { modal: true, detail: paragraphs.join('\n\n') };
   return await vscode.window.showWarningMessage(question, options, ...actions);
 }
 
-/** The exact count would understate the loss, because it omits open and aborted transactions. */
-function describeLoss({ ranges }: PurgePlan, l10n: FormattingLocalizer): string {
-  return messagesText(upperBound(ranges.reduce((sum, { low, high }) => sum + high - low, 0)), l10n);
+function describeLoss(plan: PurgePlan, l10n: FormattingLocalizer): string {
+  return messagesText(upperBound(countPurgedOffsets(plan)), l10n);
 }
 
 async function promptForRange(plan: PurgePlan, target: TopicTarget): Promise<PurgePlan | undefined> {

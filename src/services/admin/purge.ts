@@ -1,9 +1,16 @@
 /** The action that deletes the oldest messages of a topic, or all of them. It cannot be undone. */
 
-import { type ActionResult, fromPartitionResults, LeaderlessError } from '../../client/actionResult.ts';
+import type { Localizer } from '../../base/localizer.ts';
+import {
+  type ActionResult,
+  formatNameList,
+  fromPartitionResults,
+  LeaderlessError,
+} from '../../client/actionResult.ts';
 import type { PartitionFailure } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { PartitionOffsets } from '../../client/model.ts';
+import { formatPartition } from '../../cluster/diagnosis/clusterState.ts';
 import { checkPlannedTopics, identifyTopic, type PlannedTopic } from './plannedTopics.ts';
 
 export interface PurgePlan {
@@ -36,6 +43,30 @@ export function limitPurge(plan: PurgePlan, partition: number, beforeOffset = In
     .filter((range) => range.partition === partition)
     .map((range) => ({ ...range, high: Math.min(range.high, beforeOffset) }));
   return { ...plan, ranges, omitted: plan.omitted.filter((failure) => failure.partition === partition) };
+}
+
+/** Returns an upper bound. The exact count omits open and aborted transactions, which are deleted too. */
+export function countPurgedOffsets({ ranges }: PurgePlan): number {
+  return ranges.reduce((sum, { low, high }) => sum + high - low, 0);
+}
+
+/** Returns undefined unless Kafka is known to reject the plan. */
+export function findPurgeObstacle(plan: PurgePlan, l10n: Localizer): string | undefined {
+  if (!plan.isOnlyCompacted) return undefined;
+  return l10n.t(
+    'Kafka does not delete messages from the compacted topic {0}. Publish tombstones, or set its cleanup.policy to "compact,delete" first.',
+    plan.topic.name,
+  );
+}
+
+/** Returns the paragraphs of the confirmation. */
+export function listPurgeWarnings({ omitted }: PurgePlan, l10n: Localizer): readonly string[] {
+  const warnings = [l10n.t('No consumer can read them afterwards. This cannot be undone.')];
+  if (omitted.length > 0) {
+    const names = formatNameList(omitted.map(formatPartition), l10n);
+    warnings.push(l10n.t('These partitions are unavailable and keep their messages: {0}', names));
+  }
+  return warnings;
 }
 
 export async function executePurge(service: ClusterService, plan: PurgePlan): Promise<ActionResult> {

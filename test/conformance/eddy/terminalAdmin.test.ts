@@ -60,6 +60,33 @@ describe('administration on the command line', () => {
     await eventually('the topic to disappear', async () => !(await exists()) || undefined);
   }).timeout(60_000);
 
+  it('purges a topic only with --yes, and neither in read-only mode nor if it is compacted', async () => {
+    const client = openClient(clean);
+    const topic = await createTestTopic(clean, client, 2);
+    await client.produce([0, 1, 1].map((partition) => ({ topic, partition, value: bytes('a') })));
+    const purge = ['topic', 'purge', topic];
+    const [unconfirmed, readOnly] = await Promise.all([
+      run(purge, 'y\n'),
+      run([...purge, '--yes', '--read-only']),
+    ]);
+    assert.deepEqual([unconfirmed.code, unconfirmed.stdout, readOnly.stdout], [2, '', '']);
+    assert.match(unconfirmed.stderr, /up to 3 messages from 2 partitions.*cannot be undone.*Add --yes/s);
+    assert.match(readOnly.stderr, /read-only/);
+    const partitions = [
+      { partition: 0, from: 0, to: 1 },
+      { partition: 1, from: 0, to: 2 },
+    ];
+    assert.deepEqual(await runJson(...purge, '--yes'), [{ topic, partitions }]);
+    assert.deepEqual(
+      (await client.offsets([topic])).map(({ low, high }) => high - low),
+      [0, 0],
+    );
+    await runJson('topic', 'alter', topic, '--set', 'cleanup.policy=compact', '--yes');
+    const compacted = await run([...purge, '--yes']);
+    assert.deepEqual([compacted.code, compacted.stdout], [3, '']);
+    assert.match(compacted.stderr, /compacted topic.*"compact,delete"/);
+  }).timeout(60_000);
+
   it('resets, describes and deletes a group, but not while it has members', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 1);

@@ -17,6 +17,12 @@ eddy topic alter loans --partitions 2 --yes --format json
 eddy topic alter loans --set max.message.bytes=2000 --format json
 eddy topic alter loans --set segment.ms=3600000 --unset max.message.bytes --format json
 
+## purge a topic (since 0.8.0)
+start_filled
+eddy topic purge loans > /dev/null
+eddy topic purge loans --yes --format json
+eddy topics
+
 ## delete a topic
 start_project
 eddy topic delete loans > /dev/null
