@@ -1,8 +1,10 @@
 /** Chooses how an input is read, from the options and its start. Warns if that choice may lose keys. */
+
 import { isUtf8 } from 'node:buffer';
 import type { Localizer } from '../../../base/localizer.ts';
 import { truncateText } from '../../../formats/kafkaFile/syntax.ts';
 import { findMessageTable } from '../../../formats/messages/csv/csvRow.ts';
+import { detectCompression } from '../../../formats/messages/formats/detectCompression.ts';
 import { isConsumerOutput } from '../../../formats/messages/input/consoleLineReader.ts';
 import { detectPayloadKind, type PayloadKind } from '../../../formats/messages/input/detectPayloadKind.ts';
 import {
@@ -54,8 +56,10 @@ export interface LayoutOptions {
 }
 
 const maxListedFields = 5;
-/** A short Avro or Protobuf message can look like text in a legacy encoding. */
-const binaryFileName = /\.(?:avro|bin|binpb|pb)$/i;
+/** A short binary message can look like text in a legacy encoding. */
+const binaryFileName = /\.(?:avro|bin|binpb|cbor|mpk|msgpack|pb)$/i;
+/** A compressed list of messages is rejected, because it is not meant as one value. */
+const listFileName = /\.(?:[ct]sv|jsonl|ndjson)(?:\.gz)?$/i;
 
 export function findToolOfLines(sample: string | undefined, options: LayoutOptions): ToolFormat | undefined {
   const { format } = options;
@@ -70,9 +74,14 @@ export function findPayloadKind(
   sample: string | undefined,
   options: LayoutOptions,
 ): PayloadKind | undefined {
-  if (sample === undefined || options.format !== undefined) return undefined;
-  const isNamedBinary = binaryFileName.test(options.fileName ?? '') && !isUtf8(head);
-  const kind = isNamedBinary ? 'binary' : detectPayloadKind(head, sample);
+  const { format, fileName = '', allowsText } = options;
+  if (format !== undefined) return undefined;
+  if (sample === undefined)
+    return detectCompression(head) === 'gzip' && !listFileName.test(fileName) ? 'binary' : undefined;
+  // The only other choice would be CSV, which needs a header and a row.
+  const isOnlyLine = !allowsText && !sample.includes('\n');
+  const isBinary = (isOnlyLine || binaryFileName.test(fileName)) && !isUtf8(head);
+  const kind = isBinary ? 'binary' : detectPayloadKind(head, sample);
   return kind !== undefined && detectLayout(sample, options.fileName) === 'text' ? kind : undefined;
 }
 

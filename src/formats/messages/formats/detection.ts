@@ -30,7 +30,7 @@ const maxLikelyFieldNumber = 2_000;
 const likelyTimesMs = { min: Date.UTC(2001, 0), max: Date.UTC(2100, 0) };
 
 const formatTests: readonly (readonly [format: string, fits: (bytes: Buffer) => boolean])[] = [
-  ['msgpack', (bytes) => startsWithCollection(bytes) && isMessagePack(bytes)],
+  ['msgpack', isLikelyMessagePack],
   ['double', (bytes) => bytes.length === 8 && isLikelyFraction(bytes.readDoubleBE())],
   ['float', (bytes) => bytes.length === 4 && isLikelyFraction(bytes.readFloatBE())],
   [
@@ -81,6 +81,8 @@ export function guessFormat(sample: readonly PayloadTraits[]): FormatGuess | und
 }
 
 /** Almost any single byte is a MessagePack value, so only maps and arrays with content count. */
-function startsWithCollection([type = 0]: Buffer): boolean {
-  return (type > 0x80 && type <= 0x9f && type !== 0x90) || (type >= 0xdc && type <= 0xdf);
+export function isLikelyMessagePack(bytes: Uint8Array): boolean {
+  const [type = 0] = bytes;
+  const isCollection = (type > 0x80 && type <= 0x9f && type !== 0x90) || (type >= 0xdc && type <= 0xdf);
+  return isCollection && isMessagePack(bytes);
 }

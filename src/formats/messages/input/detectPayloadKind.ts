@@ -1,4 +1,5 @@
 /** Detects an input that is one payload, whose line feeds do not separate messages. */
+import { isLikelyMessagePack } from '../formats/detection.ts';
 
 export type PayloadKind = 'binary' | 'xml';
 
@@ -23,6 +24,8 @@ export function detectPayloadKind(head: Uint8Array, sample: string): PayloadKind
   const losesLineFeeds = !sample.includes('\n') && head.subarray(0, -1).includes(0x0a);
   const isFalseUtf16 = losesLineFeeds && head.includes(0) && (head[0] ?? 0) < 0xfe;
   if (isProtobufString || isFalseUtf16 || binaryCharacter.test(text)) return 'binary';
+  // MessagePack with only strings has no control characters.
+  if (isLikelyMessagePack(head)) return 'binary';
   // One document per line can have lines that exceed the examined length.
   const [firstLine = '', secondLine = ''] = sample.trimStart().split('\n', 2);
   if (firstLine.length >= maxExaminedLength && secondLine.startsWith(firstLine.slice(0, 3))) return undefined;

@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { gzipSync } from 'node:zlib';
+import { encode } from '@msgpack/msgpack';
 import iconv from 'iconv-lite';
 import { englishLocalizer as l10n } from '../../../../../src/base/localizer.ts';
 import type { PayloadEncoders } from '../../../../../src/client/produce/encoding/payloadEncoders.ts';
@@ -39,6 +41,10 @@ describe('MessageFile', () => {
     'small.bin': Buffer.from('0a03412d37100a', 'hex'),
     'large.bin': Buffer.alloc(700_000, '0a03ff000d0a', 'hex'),
     'no-control-characters.bin': Buffer.from(`H${'7a'.repeat(18)}\xf6\x93\xd1\xd3\xd9h`, 'latin1'),
+    'packed-lines': Buffer.from(encode({ city: 'Oslo, "Nord"', note: 'a\nb', count: 10 })),
+    'large.msgpack': Buffer.from(encode(Array(60_000).fill('one line\n'))),
+    'cbor.dat': Buffer.from('a1626964617a', 'hex'),
+    'parcel.json.gz': gzipSync('{"id":7}'),
     'line.xml': Buffer.from('<a>1</a>\n'),
     'large.xml': Buffer.from(`<a>\n${'<b>1</b>\r\n'.repeat(70_000)}</a>`),
     'long.xml': Buffer.from(`<?xml version="1.0"?>\n<a>${'<b>1</b>'.repeat(70_000)}</a>`),
@@ -64,9 +70,10 @@ describe('MessageFile', () => {
     }
   });
 
-  it('rejects a workbook and a damaged CSV file, instead of sending them whole', async () => {
+  it('rejects a workbook, a compressed export and a damaged CSV file, instead of sending them whole', async () => {
     for (const { file } of [
       open('a.xlsx', Buffer.from('PK\x03\x04\0')),
+      open('a.jsonl.gz', gzipSync('{"value":1}\n')),
       open('a.csv', Buffer.from('id\n\0\0')),
     ])
       await assert.rejects(listValues(file.read()), /not a text file/);
