@@ -138,7 +138,7 @@ ${formatList}
 For reading, also: auto (detect from a sample), bytes (do not decode), protobuf-raw (field numbers),
 windowed, session-windowed, windowed-changelog (each also with a format, as in windowed(long)),
 consumer-offsets, transaction-state, json (objects instead of strings in --format json),
-connect-json (json with the decimals and dates of Kafka Connect and Debezium).
+connect-json (json with the decimals and dates of Kafka Connect and Debezium), gzip (unpack up to 16 MB).
 Text on a terminal uses auto by default. Other output uses only the formats from options or .eddy/schemas.json.
 
 A time is 2026-11-22T14:05, 14:05 (today), epoch milliseconds, or an age such as 10m or -1.5h (ms, s, m, h, d).

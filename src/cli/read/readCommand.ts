@@ -67,8 +67,11 @@ async function read(
   };
   const hint = new ExpressionHint(query.search);
   const prefilter = selection.createPrefilter((topic) => decoding?.getDecoder(topic));
+  // The first batch of a topic shows whether a text search has only examined binary values.
+  const unsampledTopics = new Set(query.search ? topics : []);
+  const isSample = (topic: string): boolean => unsampledTopics.delete(topic) || hint.requestBatch();
   const pipeline: ReadPipeline = {
-    prefilter: prefilter && ((topic, batch) => (hint.requestBatch() ? undefined : prefilter(topic, batch))),
+    prefilter: prefilter && ((topic, batch) => (isSample(topic) ? undefined : prefilter(topic, batch))),
     select: async (records) => {
       const decoded = (await decoding?.decode(records)) ?? records;
       hint.sample(decoded);

@@ -1,6 +1,8 @@
 /** Holds the format of one field of a topic: its keys, its values, or the headers with one name. */
+
 import { asBuffer, isReadableText } from '../../formats/messages/bytes.ts';
 import { namesLogicalType, startsLikeConnectJson } from '../../formats/messages/formats/connectJson.ts';
+import { detectCompression } from '../../formats/messages/formats/detectCompression.ts';
 import { guessFormat, type PayloadTraits } from '../../formats/messages/formats/detection.ts';
 import { parseReadFormat, type ReadFormat } from '../../formats/messages/formats/readFormats.ts';
 
@@ -12,6 +14,7 @@ export interface NamedFormat {
 }
 
 const detectedConnectJson = toNamedFormat('connect-json', true);
+const detectedGzip = toNamedFormat('gzip', true);
 const sampleSize = 100;
 /** A full sample is renewed slowly, so that detection costs little and still follows a change of format. */
 const renewalsPerBatch = 5;
@@ -43,6 +46,8 @@ export class FieldFormat {
 
   /** Returns undefined if no format applies to these bytes. */
   formatOf(bytes: Uint8Array): NamedFormat | undefined {
+    // The sample does not decide this, because many applications compress only their large values.
+    if (this.detects && detectCompression(bytes) === 'gzip') return detectedGzip;
     const isEnvelope = this.detectsConnectJson && startsLikeConnectJson(bytes, 0, bytes.length);
     if (isEnvelope && namesLogicalType(asBuffer(bytes))) return detectedConnectJson;
     return this.#appliesToText || !isReadableText(bytes) ? this.#current : undefined;

@@ -1,8 +1,11 @@
 /** Decodes the keys or the values of one topic: with their format if they have one, or else with a schema. */
-import { errorMessage } from '../../base/errors.ts';
+
+import { isUtf8 } from 'node:buffer';
+import { gunzipSync } from 'node:zlib';
+import { errorCode, errorMessage } from '../../base/errors.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import type { ValueOrProblem } from '../../formats/kafkaFile/syntax.ts';
-import { decodeLosslessText, isReadableText } from '../../formats/messages/bytes.ts';
+import { decodeLosslessText, isReadableText, startsLikeBinary } from '../../formats/messages/bytes.ts';
 import type { DecodedPayload } from '../../formats/messages/decoded.ts';
 import { ConnectJsonDecoder } from '../../formats/messages/formats/connectJson.ts';
 import {
@@ -10,8 +13,10 @@ import {
   decodeToJson,
   isPlainFormat,
 } from '../../formats/messages/formats/decodeToJson.ts';
+import { detectCompression } from '../../formats/messages/formats/detectCompression.ts';
 import {
   findWindow,
+  isLikelyMessagePack,
   listFittingFormats,
   type PayloadTraits,
   toPayloadTraits,
@@ -45,6 +50,7 @@ const internalFormats = new Map([
 ]);
 /** Larger payloads are not part of the sample. */
 const maxSampledBytes = 1024 * 1024;
+const maxUnpackedMb = 16;
 
 export class PayloadDecoder {
   readonly #options: PayloadDecoderOptions;
@@ -66,7 +72,7 @@ export class PayloadDecoder {
     const traits: PayloadTraits[] = [];
     for (const record of this.field.pickSample(records)) {
       const bytes = record[this.#options.side];
-      if (!bytes?.length || bytes.length > maxSampledBytes) continue;
+      if (!bytes?.length || bytes.length > maxSampledBytes || detectCompression(bytes) === 'gzip') continue;
       traits.push(
         toPayloadTraits(bytes, isReadableText(bytes) ? [] : await this.#listFormats(record, bytes)),
       );
@@ -87,6 +93,10 @@ export class PayloadDecoder {
     const named = bytes === null ? undefined : this.field.formatOf(bytes);
     if (bytes === null || named === undefined || named.format.name === 'schema')
       return await this.#decodeWithSchema(record);
+    if (named.format.name === 'gzip') {
+      if (detectCompression(bytes) !== 'gzip') return await this.#decodeWithSchema(record);
+      return { ...(await this.#decodeGzip(record, bytes)), format: 'gzip', isDetected: named.isDetected };
+    }
     const isJson = isJsonFormat(named.format.name);
     // A schema also produces JSON, so `json` works for a topic of either kind.
     if (isJson && this.#hasSchema(record)) return await this.#decodeWithSchema(record);
@@ -125,8 +135,8 @@ export class PayloadDecoder {
     bytes: Uint8Array,
     format: ReadFormat,
   ): Promise<DecodedPayload | undefined> {
-    const isUtf8 = format.name === 'string' && format.encoding === 'utf8';
-    if (isUtf8 && isReadableText(bytes)) return undefined;
+    const isPlainText = format.name === 'string' && format.encoding === 'utf8';
+    if (isPlainText && isReadableText(bytes)) return undefined;
     if (isPlainFormat(format)) return this.#toDecoded(decodeToJson(bytes, format));
     if ('inner' in format) return await this.#decodeWindowed(record, bytes, format.name, format.inner);
     if (format.name !== 'consumer-offsets' && format.name !== 'transaction-state') return undefined;
@@ -135,6 +145,27 @@ export class PayloadDecoder {
     } catch (error) {
       return { reason: errorMessage(error) };
     }
+  }
+
+  /** The result names no schema, because encoding the JSON with it would not produce these bytes. */
+  async #decodeGzip(record: ReceivedRecord, bytes: Uint8Array): Promise<DecodedPayload> {
+    const { side, l10n } = this.#options;
+    let content: Buffer;
+    try {
+      content = gunzipSync(bytes, { maxOutputLength: maxUnpackedMb * 1024 * 1024 });
+    } catch (error) {
+      if (errorCode(error) === 'ERR_BUFFER_TOO_LARGE')
+        return { reason: l10n.t('The gzip data unpacks to more than {0} MB.', maxUnpackedMb) };
+      return { reason: l10n.t('The gzip data is damaged: {0}.', errorMessage(error)) };
+    }
+    const withSchema = await this.#decodeWithSchema({ ...record, [side]: content });
+    if (withSchema !== undefined) return { ...withSchema, schema: undefined };
+    if (isUtf8(content) && !startsLikeBinary(content))
+      return this.#toDecoded(decodeToJson(content, { name: 'string', encoding: 'utf8' }));
+    if (isLikelyMessagePack(content)) return this.#toDecoded(decodeToJson(content, { name: 'msgpack' }));
+    return {
+      reason: l10n.t('The gzip data contains neither UTF-8 text nor MessagePack, and has no schema.'),
+    };
   }
 
   async #decodeWindowed(

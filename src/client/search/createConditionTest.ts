@@ -10,6 +10,7 @@ import { maxJsonBytes } from '../../formats/messages/filter/recordFields.ts';
 import { readInteger } from '../../formats/messages/filter/searchedForms.ts';
 import { namesLogicalType, startsLikeConnectJson } from '../../formats/messages/formats/connectJson.ts';
 import { decodeToJson, isPlainFormat } from '../../formats/messages/formats/decodeToJson.ts';
+import { detectCompression } from '../../formats/messages/formats/detectCompression.ts';
 import {
   decodeKnownHeader,
   isKnownHeader,
@@ -77,9 +78,14 @@ function createPayloadTest(
   if (!condition.appliesTo(side)) return never;
   const readsField = condition.readsFieldOf(side);
   const testConnectJson = createConnectJsonTest(search);
+  // Compressed data is either unpacked, or reported as not searched.
+  const isCompressed: RangeTest = (start, end) => detectCompression(bytes, start, end) !== undefined;
   // A value without fields cannot match, but the filter must report that it could not be evaluated.
   const testText: RangeTest = (start, end) =>
-    hasText(start, end) || testConnectJson(start, end) || (readsField && !looksLikeObject(bytes, start, end));
+    hasText(start, end) ||
+    isCompressed(start, end) ||
+    testConnectJson(start, end) ||
+    (readsField && !looksLikeObject(bytes, start, end));
   if (decoder === undefined) return testText;
   const field = decoder.getFormat(topic, side);
   const testFormat = createFormatTest(search, field, side === 'value');
@@ -89,6 +95,7 @@ function createPayloadTest(
   return (start, end) => {
     if (!hasChosenSchema && !mayStartFrame(bytes, start, end))
       return testText(start, end) || testFormat(start, end);
+    if (isCompressed(start, end)) return true;
     // Data with a known schema is not detected as another format, except within a windowed key.
     return testSchemaData(start, end) || ((hasFormat || side === 'key') && testFormat(start, end));
   };

@@ -49,16 +49,21 @@ export function createTextPrefilter(
   return (topic) => (records) => {
     const decoder = getDecoder(topic);
     const tests = conditions.map((condition) => createConditionTest(condition, records, topic, decoder));
-    // Decoding reports a malformed record or header, after it has delivered the records before it.
-    try {
-      const keyStarts = findKeyStarts(records, combineTests(tests));
-      if (keyStarts === undefined) return () => true;
-      return keyStarts.size === 0 ? undefined : (keyStart) => keyStarts.has(keyStart);
-    } catch (error) {
-      if (error instanceof RecordError) return () => true;
-      throw error;
-    }
+    return filterRecords(records, combineTests(tests));
   };
+}
+
+/** Tests all records of a batch in advance, so that a batch without a candidate is not decoded. */
+export function filterRecords(records: Buffer, test: RecordBytesTest): ReturnType<RecordFilter> {
+  // Decoding reports a malformed record or header, after it has delivered the records before it.
+  try {
+    const keyStarts = findKeyStarts(records, test);
+    if (keyStarts === undefined) return () => true;
+    return keyStarts.size === 0 ? undefined : (keyStart) => keyStarts.has(keyStart);
+  } catch (error) {
+    if (error instanceof RecordError) return () => true;
+    throw error;
+  }
 }
 
 /** A record must pass all tests. Most searches have only one, which needs no loop. */

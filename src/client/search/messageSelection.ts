@@ -36,6 +36,8 @@ export interface SelectionQuery extends Pick<ReadScope, 'from' | 'to'> {
 const maxReasons = 5;
 const encodedFieldsWarning =
   '--where: The decimals and dates of Kafka Connect were not decoded. To compare them, add --value-format connect-json.';
+const opaqueValuesWarning =
+  'Some values are binary, so only their bytes were searched. To decode them, add --value-format or --value-schema.';
 
 export class MessageSelection {
   readonly #query: SelectionQuery;
@@ -45,6 +47,7 @@ export class MessageSelection {
   #remaining: number;
   #hasSelected = false;
   #hasEncodedFields = false;
+  #hasOpaqueValues = false;
   #isPastEnd = false;
   #isFollowing = false;
 
@@ -120,6 +123,7 @@ export class MessageSelection {
         `${count} ${count === 1 ? 'message' : 'messages'} could not be evaluated: ${escapeUnprintable(reason)}`,
     );
     if (this.#hasEncodedFields && this.hasNoMatch) warnings.push(encodedFieldsWarning);
+    if (this.#hasOpaqueValues && this.hasNoMatch) warnings.push(opaqueValuesWarning);
     return warnings;
   }
 
@@ -157,12 +161,23 @@ export class MessageSelection {
   }
 
   #countFailure(failure: EvaluationFailure): void {
+    // A count would be too low, because the prefilter can skip such values.
+    if (failure.undecoded !== undefined && failure.undecoded.compression === undefined) {
+      this.#hasOpaqueValues = true;
+      return;
+    }
     const counts = this.#filterErrorCounts;
-    const text = failure.suggestion ? describeEvaluationFailure(failure, englishLocalizer) : failure.reason;
+    const text = describeFailure(failure);
     const hasOwnCount = counts.has(text) || counts.size < maxReasons;
     const reason = hasOwnCount ? text : 'for other reasons';
     counts.set(reason, (counts.get(reason) ?? 0) + 1);
   }
+}
+
+function describeFailure(failure: EvaluationFailure): string {
+  const { reason, suggestion, undecoded } = failure;
+  if (undecoded?.compression === 'gzip') return `${reason}. Add --${undecoded.side}-format gzip.`;
+  return suggestion ? describeEvaluationFailure(failure, englishLocalizer) : reason;
 }
 
 function describeWarning(warning: FilterWarning): string {

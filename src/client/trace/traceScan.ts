@@ -1,7 +1,9 @@
 /** Runs the scanner for a trace, collects the steps, and accounts for every offset that it did not search. */
+
 import { forEachInSlices } from '../../base/slices.ts';
 import { partitionKey } from '../../base/topicPartition.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
+import { memoryCost } from '../../formats/messages/recordList.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { BoundedRange } from '../consume/readRanges.ts';
 import type { KafkaError } from '../errors.ts';
@@ -68,7 +70,8 @@ export class TraceScan {
       order: 'newestFirst',
       isUnmerged: true,
       maxMatches: maxSteps - before.steps.length,
-      maxSize: before.steps.reduce((rest, { record }) => rest - record.size, maxStepBytes),
+      maxSize: before.steps.reduce((rest, { record }) => rest - memoryCost(record), maxStepBytes),
+      measure: memoryCost,
       stallTimeoutMs,
       signal,
       prefilter: (topic) => this.#selector.prefilter.createBatchFilter(topic),

@@ -3,6 +3,7 @@ import { isUtf8 } from 'node:buffer';
 
 /** Only this many bytes of a long value are checked to decide whether it is text. */
 const maxExaminedBytes = 64 * 1024;
+const maxStartBytes = 128;
 /**
  * Control characters that indicate binary data. Tab, line feed, form feed, carriage return and escape are
  * allowed.
@@ -14,6 +15,21 @@ const controlCharacters = /[\0-\x08\x0b\x0e-\x1a\x1c-\x1f]/;
 export function isReadableText(bytes: Uint8Array): boolean {
   const sample = trimPartialCharacter(bytes.subarray(0, maxExaminedBytes));
   return isUtf8(sample) && !controlCharacters.test(decodeUtf8(sample));
+}
+
+/**
+ * Returns true if the first bytes have a control character that no text uses. Unlike `isReadableText`, it
+ * accepts legacy encodings and the separators of FIX and HL7, and is fast enough for every searched message.
+ */
+export function startsLikeBinary(bytes: Uint8Array): boolean {
+  const isJsonObject = bytes[0] === 0x7b && bytes[1] === 0x22;
+  if (isJsonObject) return false;
+  const end = Math.min(bytes.length, maxStartBytes);
+  for (let index = 0; index < end; index++) {
+    const byte = bytes[index] as number;
+    if (byte <= 0x1a && byte !== 0x01 && (byte < 0x09 || byte > 0x0f)) return true;
+  }
+  return false;
 }
 
 /**

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { avroOrder, avroText, bytes, orderJson } from '../../unit/client/schemas/orders.ts';
 import { isEddy } from '../cluster.ts';
 import { cleanUp } from '../support.ts';
@@ -62,6 +63,18 @@ describe('decoding with the CLI', () => {
       (await run(['read', topic, '--value-format', format, '--where', filter])).stdout;
     assert.match(await read('auto', 'value.payload == 31'), /"payload":31/);
     assert.match(await read('connect-json', 'value.payload == "1970-02-01"'), /"payload":"1970-02-01"/);
+  });
+
+  it('reports the gzip and binary values that a piped search has not decoded', async () => {
+    const client = openClient(clean);
+    const topic = await createTestTopic(clean, client, 1);
+    const values = [Buffer.from('c19e05f377', 'hex'), gzipSync('to Bergen '.repeat(9))];
+    await client.produce(values.map((value) => ({ topic, value })));
+    const search = ['read', topic, '--search', 'bergen'];
+    const [plain, unpacked] = await Promise.all([run(search), run([...search, '--value-format', 'gzip'])]);
+    assert.deepEqual([plain.code, plain.stdout], [0, '']);
+    assert.match(plain.stderr, /1 message .* Add --value-format gzip\.\n.*Some values are binary/);
+    assert.match(unpacked.stdout, /to Bergen/);
   });
 
   it('warns once about messages that differ from those of an application, and sends them anyway', async () => {

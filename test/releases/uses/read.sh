@@ -51,6 +51,11 @@ eddy trace m-1 --key
 eddy trace 2 --field id --format json
 eddy trace nowhere
 
+## read a gzip value (since 0.8.0)
+start_empty --topic packed:1
+echo '{"state":"DUE"}' | gzip | eddy publish packed --format whole
+eddy read packed --value-format gzip --search DUE --format json | jq -c .value
+
 ## read one key, objects and deliveries (since 0.4.0)
 start_filled
 eddy read loans --key m-1

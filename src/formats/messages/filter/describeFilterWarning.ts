@@ -25,9 +25,13 @@ export function describeFilterWarning(warning: FilterWarning, l10n: Localizer): 
 }
 
 export function describeEvaluationFailure(
-  { parts, reason, suggestion }: EvaluationFailure,
+  { parts, reason, suggestion, undecoded }: EvaluationFailure,
   l10n: Localizer,
 ): string {
+  if (undecoded?.compression !== undefined)
+    return l10n.t('{0} is compressed with {1}', undecoded.side, undecoded.compression);
+  if (undecoded !== undefined)
+    return l10n.t('{0} is binary, so only its bytes were searched', undecoded.side);
   const text = parts.length === 0 ? reason : parts.map((part) => describeOperand(part, l10n)).join(', ');
   return suggestion === undefined ? text : l10n.t('{0}. Did you mean {1}?', text, suggestion);
 }

@@ -6,6 +6,7 @@
 import { EvaluationError } from '@marcbachmann/cel-js';
 import { errorMessage } from '../../../base/errors.ts';
 import type { RecordSide } from '../../schema/wire.ts';
+import type { PayloadCompression } from '../formats/detectCompression.ts';
 
 /** The type of a subexpression's value in a message. */
 export type ValueType = 'null' | 'text' | 'number' | 'bool' | 'list' | 'object' | 'time';
@@ -23,6 +24,8 @@ export interface EvaluationFailure {
   readonly parts: readonly TypedOperand[];
   /** The whole expression with a correction. */
   readonly suggestion?: string;
+  /** Set if no format or schema applied to binary data. */
+  readonly undecoded?: { readonly side: RecordSide; readonly compression?: PayloadCompression };
 }
 
 /** A probable mistake in an expression that evaluates without an error. */

@@ -13,7 +13,7 @@ import { decodeKnownHeader } from '../formats/headers.ts';
 import type { RecordHeader, StoredRecord } from '../message.ts';
 import type { EvaluationFailure } from './evaluationFailure.ts';
 import { compileExpression } from './expression.ts';
-import { findUnsearchedPart } from './findUnsearchedPart.ts';
+import { findOpaqueValue, findUnsearchedPart } from './findUnsearchedPart.ts';
 import { parseJsonFragment } from './jsonFragment.ts';
 import { listUnescapedTexts, mayBeEscaped } from './prefilter/jsonEscapes.ts';
 import { maxJsonBytes } from './recordFields.ts';
@@ -131,7 +131,7 @@ function createRecordTest(test: TextTest): RecordTest {
       const envelope = convertEnvelope(record, side);
       if (envelope !== undefined && test(envelope)) return true;
     }
-    return findUnsearchedPart(record, sides) ?? false;
+    return findUnsearchedPart(record, sides) ?? findOpaqueValue(record) ?? false;
   };
 }
 

@@ -1,6 +1,8 @@
 /** Explains why a message that did not match may still contain the searched text. */
+
 import type { RecordSide } from '../../schema/wire.ts';
-import { isReadableText } from '../bytes.ts';
+import { isReadableText, startsLikeBinary } from '../bytes.ts';
+import { detectCompression } from '../formats/detectCompression.ts';
 import type { StoredRecord } from '../message.ts';
 import type { EvaluationFailure } from './evaluationFailure.ts';
 import { maxJsonBytes } from './recordFields.ts';
@@ -14,10 +16,28 @@ export function findUnsearchedPart(
   for (const side of sides) {
     const reason = findDecodingProblem(record, side);
     if (reason !== undefined) return { reason, parts: [] };
-    if (record.decoded?.[side]?.json === undefined && (record[side]?.length ?? 0) > maxJsonBytes)
+    const bytes = record[side];
+    if (bytes === null || record.decoded?.[side]?.json !== undefined) continue;
+    const compression = detectCompression(bytes);
+    // A key that is a hash can start with the two bytes of zlib by chance.
+    if (compression !== undefined && (side === 'value' || compression !== 'zlib')) {
+      const undecoded = { side, compression };
+      return { reason: `${side} is compressed with ${compression}`, parts: [], undecoded };
+    }
+    if (bytes.length > maxJsonBytes)
       return { reason: `${side} > ${maxJsonBytes / 1024 / 1024} MB`, parts: [] };
   }
   return undefined;
+}
+
+/** Reports a value in an unknown format. Its bytes hide its numbers, and all its text if it is encrypted. */
+export function findOpaqueValue({ value, decoded }: StoredRecord): EvaluationFailure | undefined {
+  if (value === null || decoded?.value?.json !== undefined || !startsLikeBinary(value)) return undefined;
+  return {
+    reason: 'value is binary, so only its bytes were searched',
+    parts: [],
+    undecoded: { side: 'value' },
+  };
 }
 
 /** Returns the decoder's error, unless the bytes can be searched as text or as a numeric key. */

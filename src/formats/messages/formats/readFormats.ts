@@ -10,6 +10,7 @@ const simpleFormats = [
   'bytes',
   ...jsonFormats,
   'protobuf-raw',
+  'gzip',
   'consumer-offsets',
   'transaction-state',
 ] as const;

@@ -1,10 +1,15 @@
 /** Tests the decoding of keys, values and headers with chosen and detected formats. */
+
 import assert from 'node:assert/strict';
+import { gzipSync } from 'node:zlib';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { RecordDecoder } from '../../../../src/client/formats/recordDecoder.ts';
 import { writeJsonLine } from '../../../../src/formats/messages/jsonLines/jsonLine.ts';
+import { readJsonLine } from '../../../../src/formats/messages/jsonLines/readJsonLine.ts';
 import type { StoredRecord } from '../../../../src/formats/messages/message.ts';
 import { toProducerText } from '../../../../src/formats/messages/producerForm.ts';
+import { compareShape } from '../../../../src/formats/messages/shape/compareShape.ts';
+import { summarizeShape } from '../../../../src/formats/messages/shape/topicShape.ts';
 import type { RecordSide } from '../../../../src/formats/schema/wire.ts';
 import { writeRecords } from '../../../../src/views/dashboard/messages/exportRecords.ts';
 import { toRecordDetail, toRecordRow } from '../../../../src/views/dashboard/messages/recordViews.ts';
@@ -187,5 +192,54 @@ describe('a dead letter with a long key', () => {
     const write = async (chunk: string): Promise<void> => void chunks.push(chunk);
     await writeRecords([decoded], 'jsonl', { write }, () => {});
     assert.equal(chunks.join(''), `${writeJsonLine(stored)}\n`);
+  });
+});
+
+describe('the gzip format', () => {
+  const gzip = (content: string | Uint8Array): string => gzipSync(content).toString('hex');
+
+  for (const format of ['auto', 'gzip']) {
+    it(`unpacks only the compressed values of a topic with ${format}`, async () => {
+      const contents = ['{ "id": 9007199254740993 }', '<a>서울</a>', '', bytes('81a16101')];
+      assert.deepEqual(await decode('value', format, text('{"id":1}'), ...contents.map(gzip)), [
+        '',
+        'gzip {"id":9007199254740993}',
+        'gzip "<a>서울</a>"',
+        'gzip ""',
+        'gzip {"a":1}',
+      ]);
+    });
+
+    it(`reports large, truncated and unknown content with ${format}`, async () => {
+      const payloads = [
+        gzip(Buffer.alloc(16 * 2 ** 20 + 1)),
+        gzip('a short note').slice(0, -12),
+        gzip(bytes('c105')),
+      ];
+      assert.deepEqual(await decode('value', format, ...payloads), [
+        'gzip The gzip data unpacks to more than 16 MB.',
+        'gzip The gzip data is damaged: unexpected end of file.',
+        'gzip The gzip data contains neither UTF-8 text nor MessagePack, and has no schema.',
+      ]);
+    });
+  }
+
+  it('still detects the format of the uncompressed values', async () => {
+    assert.deepEqual(await decode('value', 'auto', '81a16101', gzip('[2]')), ['msgpack {"a":1}', 'gzip [2]']);
+  });
+
+  it('keeps the bytes in an export and in the Publish form, and warns about an uncompressed value', async () => {
+    const value = gzipSync('{"id": 4}');
+    const [message] = await createDecoder('gzip').decode([record(0, { key: null, value })]);
+    assert.ok(message);
+    const line = Buffer.from(writeJsonLine(message));
+    const imported = readJsonLine(line, 0, line.length);
+    assert.ok('message' in imported);
+    assert.deepEqual([JSON.parse(String(line)).value, imported.message.value], [{ id: 4 }, value]);
+    const form = toProducerText(message);
+    assert.deepEqual([form.value, form.valueFormat], [value.toString('base64'), 'string(base64)']);
+    const shape = summarizeShape([message, message], form);
+    assert.deepEqual(compareShape({ value }, shape), []);
+    assert.deepEqual(compareShape({ value: Buffer.from('{"id":5}') }, shape)[0]?.values, ['2', 'gzip']);
   });
 });

@@ -1,5 +1,7 @@
 /** Generates one parcel, and stores it in every format that Eddy decodes. */
+
 import assert from 'node:assert/strict';
+import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import type { SubjectVersion } from '../../../../src/client/schemas/registryService.ts';
 import { encodeWithFormat, readFormat } from '../../../../src/formats/kafkaFile/formats.ts';
@@ -148,6 +150,13 @@ export const storedForms: Readonly<Record<string, StoredForm>> = {
   'protobuf-raw': { choice: { format: 'protobuf-raw' }, encode: (parcel) => withSchema(2, parcel) },
   'JSON Schema': { encode: (parcel) => confluentFrame(3, toJson(parcel)) },
   MessagePack: inFormat('msgpack', (parcel) => JSON.stringify(parcel)),
+  'detected gzip': { encode: (parcel) => gzipSync(toJson(parcel)) },
+  'a gzip key': { side: 'key', choice: { format: 'gzip' }, encode: ({ label }) => gzipSync(label) },
+  'Avro in gzip': { encode: (parcel) => gzipSync(confluentFrame(1, withSchema(1, parcel))) },
+  'Avro without an ID in gzip': {
+    choice: { format: 'gzip', subject: 'parcels' },
+    encode: (parcel) => gzipSync(withSchema(1, parcel)),
+  },
   'UTF-16': inFormat('string(utf16le)', (parcel) => JSON.stringify(parcel)),
   'a long key': { side: 'key', ...inFormat('long', ({ id }) => String(id)) },
   integer: inFormat('integer', ({ id }) => String(id)),

@@ -1,5 +1,7 @@
 /** Tests that Search and Trace find whatever Eddy displays. `EDDY_SEED` selects other messages. */
+
 import assert from 'node:assert/strict';
+import { deflateSync, gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { parseReadArguments } from '../../../../src/cli/read/readArguments.ts';
@@ -265,6 +267,57 @@ describe('messages that were not searched completely', () => {
     for (const option of ['--search=Oslo', '--where=has(value.city)'])
       assert.deepEqual(listWarnings(option, messages), ['1 message could not be evaluated: value > 16 MB']);
     assert.deepEqual(listWarnings('--where=key == "value"', messages), []);
+  });
+
+  const route = Buffer.from(JSON.stringify({ stops: Array(20).fill('Bergen'), id: 880_011 }));
+
+  it('are counted with the option that unpacks gzip', () => {
+    for (const [side, option] of [
+      ['value', '--search=Bergen'],
+      ['value', '--where=has(value.stops)'],
+      ['key', '--key=Bergen'],
+    ] as const)
+      assert.deepEqual(listWarnings(option, [createMessage({ [side]: gzipSync(route) })]), [
+        `1 message could not be evaluated: ${side} is compressed with gzip. Add --${side}-format gzip.`,
+      ]);
+  });
+
+  it('pass the prefilters of Search and Trace if they have another compression', async () => {
+    const values = {
+      zlib: deflateSync(route),
+      snappy: codecs.compress(2, route),
+      lz4: codecs.compress(3, route),
+      zstd: codecs.compress(4, route),
+    };
+    for (const [name, value] of Object.entries(values)) {
+      const message = createMessage({ value });
+      const prefilter = select('--search=Oslo').createPrefilter(() => undefined);
+      assert.ok(passes(message, prefilter?.(message.topic, message.batch)), name);
+      assert.deepEqual(listWarnings('--search=Oslo', [message]), [
+        `1 message could not be evaluated: value is compressed with ${name}`,
+      ]);
+      const selector = new TraceSelector({ value: '770022' }, new Map([[message.topic, createDecoder()]]));
+      assert.ok(passes(message, selector.prefilter.createBatchFilter(message.topic)), name);
+      await selector.select([message], signal);
+      assert.equal(selector.gaps[0]?.messages, 1, name);
+    }
+  });
+
+  it('are reported if they are binary, but not if they are FIX or Latin-1 text', () => {
+    const opaque = [createMessage({ value: bytes('c1 9e 05 f3 77 12 ab') })];
+    assert.match(listWarnings('--search=Oslo', opaque).join(), /only their bytes.*--value-format/);
+    const filter = new ActiveFilter();
+    filter.change({ text: 'Oslo', mode: 'text', matchCase: false });
+    assert.deepEqual(
+      opaque.filter((message) => filter.test?.(message)),
+      [],
+    );
+    assert.equal(filter.summarizeUnevaluated(opaque)?.count, 1);
+    for (const text of ['8=FIX.4.4\x0135=D\x01', 'Tromsø sentrum'])
+      assert.deepEqual(
+        listWarnings('--search=Oslo', [createMessage({ value: Buffer.from(text, 'latin1') })]),
+        [],
+      );
   });
 
   it('are counted by a text filter in Messages', async () => {

@@ -127,6 +127,7 @@ function formatItems({ host, side, userChoice, current }: DecodingOptions): read
   ];
   if (side === 'key' || side === 'value')
     plainItems.push(
+      toItem('gzip', l10n.t('Data that the application has compressed.')),
       toItem('connect-json', l10n.t('JSON of Kafka Connect or Debezium, with readable decimals and dates.')),
     );
   const windowDescriptions = {
