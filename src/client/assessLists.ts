@@ -2,24 +2,33 @@
  * Determines whether the lists of topics and groups are complete. It sends no request, because Kafka logs a
  * denial for a query of the cluster permissions, even for the authorized operations of DescribeCluster.
  */
-import type { ListCompleteness } from '../base/completeness.ts';
+import type { Completeness, ListCompleteness } from '../base/completeness.ts';
 import type { ClusterService } from './clusterService.ts';
 import type { ClusterInfo, GroupDetail } from './model.ts';
 
 /**
  * ListGroups is filtered unless the user has the Describe permission on the cluster. The controller lookup
  * requires the same permission, so its result is reused. No permission guarantees a complete topic list. That
- * list counts as filtered if the cluster or a group is denied.
+ * list counts as filtered if the cluster is denied.
+ */
+export function assessPermissions(
+  lookup: Pick<ClusterInfo, 'controllerId' | 'hasQuorum' | 'isControllerAccessDenied'>,
+): Completeness {
+  if (lookup.isControllerAccessDenied) return 'filtered';
+  return lookup.hasQuorum === false || lookup.controllerId === -1 ? 'unavailable' : 'complete';
+}
+
+/**
+ * Combines the completeness of the metadata with the evidence from reading the groups.
  * @param groups the described groups, if the caller depends on their topics or members
  */
 export function assessLists(
   cluster: ClusterInfo,
   groups: readonly Pick<GroupDetail, 'failure'>[] = [],
 ): ListCompleteness {
-  if (cluster.isControllerAccessDenied || groups.some(isDeniedGroup))
+  if (cluster.completeness === 'filtered' || groups.some(isDeniedGroup))
     return { topics: 'filtered', groups: 'filtered' };
-  const isPermissionUnknown = cluster.hasQuorum === false || cluster.controllerId === -1;
-  if (isPermissionUnknown) return { topics: 'unavailable', groups: 'unavailable' };
+  if (cluster.completeness === 'unavailable') return { topics: 'unavailable', groups: 'unavailable' };
   // Every broker lists all topics, but only the groups that it coordinates.
   const hasUnreachableBroker = cluster.brokers.some(({ unreachable }) => unreachable);
   const hasUnreadGroup = cluster.isGroupListPartial || groups.some(({ failure }) => failure !== undefined);

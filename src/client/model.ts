@@ -3,6 +3,7 @@
  * tests. It contains only types.
  */
 
+import type { Completeness } from '../base/completeness.ts';
 import type { TopicPartition } from '../base/topicPartition.ts';
 import type { GroupProgress } from '../cluster/diagnosis/progress/groupProgress.ts';
 
@@ -162,6 +163,8 @@ export interface ClusterInfo {
   readonly isGroupListPartial?: true;
   readonly brokers: readonly BrokerInfo[];
   readonly topics: readonly TopicInfo[];
+  /** Unless it is `complete`, even a request for all topics may have omitted some. */
+  readonly completeness: Completeness;
 }
 
 export interface PartitionOffset extends TopicPartition {

@@ -3,6 +3,7 @@ import { monotonicNow } from '../base/clock.ts';
 import { pollUntil, retry } from '../base/retry.ts';
 import { describeQuorumApi } from '../formats/protocol/messages/describeQuorum.ts';
 import { metadataApi } from '../formats/protocol/messages/metadata.ts';
+import { assessPermissions } from './assessLists.ts';
 import type { BrokerAddress } from './connection/brokerConnection.ts';
 import { ConnectionPool } from './connection/connectionPool.ts';
 import { ControllerWatch } from './connection/controllerWatch.ts';
@@ -88,7 +89,8 @@ export class OpenCluster {
     const controller =
       quorumLeader === undefined ? { hasQuorum: false as const } : toControllerFields(quorumLeader);
     const silentQuorumFields = this.#controllerWatch.isSilent ? { controllerId: -1 } : {};
-    const cluster = { ...described, brokers, ...controller, ...silentQuorumFields };
+    const merged = { ...described, brokers, ...controller, ...silentQuorumFields };
+    const cluster = { ...merged, completeness: assessPermissions(merged) };
     this.#store(cluster, isPartial);
     return cluster;
   }

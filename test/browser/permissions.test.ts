@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
-import { capture, openView } from './controls.ts';
+import { capture, openView, topicBox } from './controls.ts';
 import { TestBed } from './testBed.ts';
 
 const topic = 'shop.orders';
@@ -39,6 +39,14 @@ describe('the dashboard of a user who may only write to one topic', function () 
     await page.getByText('You have no permission to read these messages.').waitFor();
     assert.equal(await page.getByText('No messages yet.').count(), 0);
     await capture(page, 'permissions-messages');
+  });
+
+  it('reports that a pattern may also match hidden topics', async () => {
+    await topicBox(page).fill('*');
+    await topicBox(page).press('Enter');
+    await page.getByText('visible topics: 1').waitFor();
+    await page.getByText('The cluster hides topics').waitFor();
+    await capture(page, 'permissions-pattern');
   });
 
   it('reports in Groups and Flow that groups may be hidden', async () => {

@@ -66,6 +66,7 @@ describe('a user with few permissions', () => {
     ['read salaries', denied],
     ['topic describe salaries', denied],
     ['read sal*', /No visible topic matches "sal\*".*Describe permission/],
+    ['trace order-1 --topic sal*', /No visible topic matches sal\*/],
     ['read shop.ref*', /topic not found: shop\.ref\*/],
     ['groups payroll', /No Describe permission on group "payroll"/],
     ['read shop.refunds', /topic not found: shop\.refunds/],
@@ -84,6 +85,18 @@ describe('a user with few permissions', () => {
       assert.match(stderr, new RegExp(`The cluster hides ${kind}`));
       assert.doesNotMatch(stdout, /hides/);
       assert.equal(code, 0);
+    });
+  }
+
+  for (const [command, hasNote] of [
+    ['trace order-1', true],
+    ['read s*', true],
+    ['trace order-1 --topic shop.orders', false],
+    ['read shop.orders', false],
+  ] as const) {
+    it(`${command} prints ${hasNote ? 'a' : 'no'} note on hidden topics`, async () => {
+      const { code, stdout, stderr } = await runEddy(command);
+      assert.deepEqual([code, stdout, stderr.includes('The cluster hides topics')], [0, '', hasNote]);
     });
   }
 
@@ -128,6 +141,8 @@ describe('a user with few permissions', () => {
       assert.equal(partitions.length, 2);
       assert.match(groupsNote, /hides groups/);
       assert.match((await mcp.call('describe', { cluster: 'team' })).topicsNote, /hides topics/);
+      const { notes } = await mcp.call('trace', { cluster: 'team', value: 'order-1' });
+      assert.match(notes.join(), /hides topics/);
       const { exists, existsNote } = await mcp.call('describe', { cluster: 'team', checkName: 'salaries' });
       assert.equal(exists, false);
       assert.match(existsNote, /may exist/);

@@ -120,10 +120,14 @@ function describeGroups(
   }
   const slowest = active.reduce((a, b) => ((b.waiting ?? 0) > (a.waiting ?? 0) ? b : a));
   const { groupId, waiting = 0 } = slowest;
-  const noLag = gap === undefined ? l10n.t('No group has lag.') : l10n.t('No visible group has lag.');
+  const noLag =
+    gap === undefined && !isNarrowed ? l10n.t('No group has lag.') : l10n.t('No visible group has lag.');
   if (waiting === 0 && listTopics(graph).every(({ rate }) => rate === 0)) {
-    const details = [noLag];
-    return { lead: l10n.t('No messages are being published.'), details };
+    const lead =
+      isNarrowed || completeness.topics !== 'complete'
+        ? l10n.t('No messages are being published to these topics.')
+        : l10n.t('No messages are being published.');
+    return { lead, details: [noLag] };
   }
   const lag = waiting === 0 ? noLag : l10n.t('Highest lag: {0} ({1}).', numbers.count(waiting), groupId);
   return {

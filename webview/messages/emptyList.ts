@@ -4,6 +4,7 @@
  */
 import * as l10n from '@vscode/l10n';
 import type { TemplateResult } from 'lit-html';
+import { explainIncompleteList } from '../../src/base/completeness.ts';
 import type { MessagesState } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { type EmptyStateOptions, renderEmptyState } from '../controls/emptyState.ts';
 import type { NumberFormatter } from '../format/format.ts';
@@ -11,17 +12,32 @@ import { changeTopic } from '../publish/publishActions.ts';
 import { openView } from '../state/actions.ts';
 import { describeEmptySubset } from './describeSubset.ts';
 import { acceptFilter, changeFilter, changeQuery, resumeFollowing, startFrom } from './messagesActions.ts';
-import { isSubset } from './messagesState.ts';
+import { isSubset, supportsUncommitted } from './messagesState.ts';
 import { describeSearched } from './searchBar.ts';
 import { describeUnevaluated, describeWarnings, showUnevaluated } from './unevaluated.ts';
 
 export function renderEmptyList(records: MessagesState, numbers: NumberFormatter): TemplateResult {
-  return renderEmptyState(
+  const options =
     explainUnread(records) ??
-      explainFilter(records, numbers) ??
-      explainQuery(records) ??
-      explainEmptyTopic(records),
-  );
+    explainFilter(records, numbers) ??
+    explainQuery(records) ??
+    explainEmptyTopic(records);
+  const gaps = describeHiddenMessages(records);
+  // The detail of a suggestion is an expression, which a sentence must not follow.
+  if (gaps === '' || records.suggestion !== undefined) return renderEmptyState(options);
+  return renderEmptyState({ ...options, detail: `${options.detail ?? ''} ${gaps}`.trim() });
+}
+
+function describeHiddenMessages({ topics, search, hasOpenTransaction }: MessagesState): string {
+  const notes = [explainIncompleteList('topics', topics.completeness, l10n)];
+  // A search reports open transactions in its bar.
+  if (hasOpenTransaction && search === null)
+    notes.push(
+      l10n.t(
+        'A transaction was open when reading started. It hides its messages and all later ones until it ends.',
+      ),
+    );
+  return notes.filter((note) => note !== undefined).join(' ');
 }
 
 /** Explains the case in which the topic may have messages. The banner or the status line has the error. */
@@ -122,7 +138,12 @@ function explainQuery(records: MessagesState): EmptyStateOptions | undefined {
     : undefined;
 }
 
-function explainEmptyTopic({ phase, query, topics }: MessagesState): EmptyStateOptions {
+function explainEmptyTopic({ phase, query, topics, hasOpenTransaction }: MessagesState): EmptyStateOptions {
+  if (hasOpenTransaction && supportsUncommitted(query.from)) {
+    const label = l10n.t('Include aborted and open transactions');
+    const onPress = (): void => changeQuery({ uncommitted: true });
+    return { message: l10n.t('No messages were loaded.'), action: { label, icon: 'filter', onPress } };
+  }
   const publish = (): void => {
     changeTopic(topics.names[0] ?? query.topic);
     openView('publish');

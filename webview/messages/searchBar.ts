@@ -53,6 +53,8 @@ export function describeSearched(
     return l10n.t('The search is incomplete. The other messages can contain matches.');
   const time = formatClock(search.startedAt);
   if (isNarrowed(query)) return l10n.t('Searched the selected range of {0} as of {1}.', query.topic, time);
+  if (topics.completeness !== 'complete')
+    return l10n.t('Searched the visible topics that match {0} as of {1}.', query.topic, time);
   return l10n.t('Searched all messages of {0} as of {1}.', query.topic, time);
 }
 

@@ -4,6 +4,7 @@
  */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { explainIncompleteList } from '../../src/base/completeness.ts';
 import { isTopicList } from '../../src/base/topicList.ts';
 import type { MessagesActionResult, MessagesState } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { icon } from '../controls/icons.ts';
@@ -76,7 +77,7 @@ function renderTopics(
   { numbers }: StatusInput,
   { query, topics }: MessagesState,
 ): TemplateResult | typeof nothing {
-  const { names, missing, denied, omitted } = topics;
+  const { names, missing, denied, omitted, completeness } = topics;
   if (denied !== undefined && names.length > 0 && omitted === 0)
     return renderWarning(l10n.t('{0}: {1}', denied, l10n.t('no Describe permission')));
   if (!isTopicList(query.topic) || names.length === 0) return nothing;
@@ -89,7 +90,10 @@ function renderTopics(
         numbers.count(names.length + omitted),
       ),
     );
-  return html`<span class="spare" title=${names.join('\n')}>${renderWithBoldValues(l10n.t('topics: {0}'), count)}</span>
+  const isFiltered = completeness === 'filtered';
+  const label = isFiltered ? l10n.t('visible topics: {0}') : l10n.t('topics: {0}');
+  const tooltip = [explainIncompleteList('topics', completeness, l10n) ?? [], names].flat().join('\n');
+  return html`<span class=${isFiltered ? '' : 'spare'} title=${tooltip}>${renderWithBoldValues(label, count)}</span>
     ${missing.length === 0 ? nothing : renderWarning(l10n.t('Waiting for the topic {0}', missing.join(', ')))}`;
 }
 
@@ -130,7 +134,10 @@ function renderLimit(
     );
   }
   if (phase === 'ended') {
-    return html`<span class="spare">${l10n.t('All messages read')}</span>`;
+    const text = records.hasOpenTransaction
+      ? l10n.t('Read up to an open transaction')
+      : l10n.t('All messages read');
+    return html`<span class="spare">${text}</span>`;
   }
   if (isLimitedByBytes) {
     return html`<span class="spare">${l10n.t('Keeps the latest {0} of messages', formatSize(limitBytes, numberFormatter))}</span>`;

@@ -8,6 +8,7 @@ import type { GroupDetail } from '../../client/model.ts';
 import { parseClusterArguments, withCluster } from '../common/clusterCommand.ts';
 import { parseFormat } from '../common/formats.ts';
 import { getTerminal, printError, writeStyled } from '../common/output.ts';
+import { printGroupListNote } from '../common/printListNote.ts';
 import { formatTable } from '../common/table.ts';
 import {
   addOtherEnds,
@@ -19,7 +20,6 @@ import {
   toPipedGroup,
   toProgressFields,
 } from './groupRows.ts';
-import { printGroupListNote } from './printListNote.ts';
 import { printTables } from './subcommands.ts';
 
 export async function groupsCommand(args: readonly string[]): Promise<number> {
@@ -56,7 +56,11 @@ export async function groupsCommand(args: readonly string[]): Promise<number> {
 /** Brokers list only the groups that the user may describe. */
 async function explainUnlistedGroup(service: ClusterService, name: string): Promise<string> {
   const error = await service.describeGroup(name).then(() => undefined, toKafkaError);
-  return error?.name === 'GROUP_AUTHORIZATION_FAILED' ? error.message : `consumer group not found: ${name}`;
+  if (error?.name === 'GROUP_AUTHORIZATION_FAILED') return error.message;
+  const text = `consumer group not found: ${name}`;
+  return service.isGroupListPartial
+    ? `${text}. It may exist, because a broker did not list its groups. Try again`
+    : text;
 }
 
 /** Returns a warning for each committed offset beyond the log end. The lag of such a partition is unknown. */

@@ -1,7 +1,6 @@
 /** The `topics` command: lists all non-internal topics with their message counts. */
 
 import { UsageError } from '../../base/errors.ts';
-import { assessLists } from '../../client/assessLists.ts';
 import { groupByTopic } from '../../client/connection/metadata.ts';
 import { ProgressReader } from '../../client/diagnosis/progressReader.ts';
 import type { TopicInfo } from '../../client/model.ts';
@@ -9,8 +8,8 @@ import type { PartitionMessageCount } from '../../cluster/diagnosis/clusterState
 import { parseClusterArguments, withCluster } from '../common/clusterCommand.ts';
 import { parseFormat } from '../common/formats.ts';
 import { getTerminal, type TerminalInfo, writeStyled } from '../common/output.ts';
+import { printListNote } from '../common/printListNote.ts';
 import { formatCount, formatTable } from '../common/table.ts';
-import { printListNote } from './printListNote.ts';
 import { printTables } from './subcommands.ts';
 
 interface TopicRow {
@@ -36,7 +35,7 @@ export async function topicsCommand(args: readonly string[]): Promise<number> {
       .filter(({ internal }) => !internal)
       .toSorted((a, b) => (a.name < b.name ? -1 : 1));
     const offsets = await service.offsets(userTopics.map(({ name }) => name));
-    printListNote('topics', assessLists(cluster), userTopics.length);
+    printListNote('topics', cluster.completeness, userTopics.length === 0);
     const terminal = getTerminal();
     if (format === 'text' && terminal !== undefined) {
       const counts = await new ProgressReader(service).countMessages(offsets, { readsMessages: false });

@@ -125,7 +125,7 @@ function waitForPartitions(
   // Only a pattern needs the list of all topics, which is large on a shared cluster.
   const names = scope.topics.some(isPattern) ? undefined : scope.topics;
   const find = async (): Promise<readonly PartitionOffset[]> => {
-    const topics = selectTopics((await service.metadata(names)).topics, scope.topics)
+    const topics = selectTopics(await service.metadata(names), scope.topics)
       .selected.filter(({ name, partitions }) =>
         partitions.some(({ partition }) => isSelected({ topic: name, partition })),
       )

@@ -22,6 +22,7 @@ import { withCluster } from '../common/clusterCommand.ts';
 import { limitYoungGeneration } from '../common/limitYoungGeneration.ts';
 import { openTerminalNames } from '../common/openTerminalNames.ts';
 import { getTerminal, printError, writeStdout, writeStyled } from '../common/output.ts';
+import { printListNote } from '../common/printListNote.ts';
 import { formatScanProgress } from '../common/terminalProgress.ts';
 import { createDecoding } from './decoding.ts';
 import { ExpressionHint } from './expressionHint.ts';
@@ -85,6 +86,7 @@ async function read(
     printError(`no match; searched ${formatScanProgress(result)}, partitions: ${ranges.length}`);
   const hintText = hint.describe();
   if (selection.hasNoMatch && hintText !== undefined) printError(hintText);
+  printListNote('topics', plan.completeness, selection.hasNoMatch);
   if (result.hasDeleted) printError('some messages were removed from the topic before they could be read');
   for (const warning of selection.takeFieldWarnings()) printError(warning);
   const blockedNote = selection.isFull ? undefined : describeBlocked(plan);

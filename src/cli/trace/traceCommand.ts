@@ -37,7 +37,7 @@ export async function traceCommand(args: readonly string[]): Promise<number> {
     const reasons = new Set(result.gaps.map(({ reason }) => reason));
     if (reasons.has('cancelled')) return 130;
     if (reasons.has('failed') || lookup.hasFailed) return 3;
-    return reasons.has('notFound') || reasons.has('describeDenied') ? 2 : 0;
+    return reasons.has('notFound') || reasons.has('notVisible') || reasons.has('describeDenied') ? 2 : 0;
   });
 }
 

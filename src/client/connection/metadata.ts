@@ -68,6 +68,8 @@ function toClusterInfo(response: MetadataResponse, topics: readonly TopicInfo[])
     controllerId: response.controllerId,
     brokers: response.brokers.map(toBrokerInfo).toSorted((a, b) => a.id - b.id),
     topics,
+    // The response does not reveal whether the broker has omitted topics.
+    completeness: 'unavailable',
   };
 }
 

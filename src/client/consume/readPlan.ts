@@ -1,5 +1,6 @@
 /** Determines the partitions and offset ranges to read. */
 
+import type { Completeness } from '../../base/completeness.ts';
 import { UsageError } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
 import { type TopicPartition, toPartitionKey } from '../../base/topicPartition.ts';
@@ -31,6 +32,8 @@ export interface ReadPlan {
   readonly leaderless: readonly TopicPartition[];
   /** The internal topics and changelogs that a pattern matches. They are not read. */
   readonly skippedTopics: readonly string[];
+  /** Unless it is `complete`, a pattern may also match hidden topics. */
+  readonly completeness: Completeness;
   /** The partitions whose requested range ends early, at an open transaction. */
   readonly blocked: readonly TopicPartition[];
   /** The notes about a position that is after the last message. */
@@ -50,7 +53,7 @@ const maxListedPartitions = 8;
 export async function planRead(service: ReadService, query: ReadScope): Promise<ReadPlan> {
   const { from, to } = query;
   const cluster = await service.metadata(query.topics.some(isPattern) ? undefined : query.topics);
-  const { selected, skipped, unmatched } = selectTopics(cluster.topics, query.topics);
+  const { selected, skipped, unmatched, completeness } = selectTopics(cluster, query.topics);
   if (unmatched.length > 0) {
     const denial =
       (await explainDeniedTopics(service, unmatched)) ?? (await explainDeniedPatterns(service, unmatched));
@@ -80,7 +83,7 @@ export async function planRead(service: ReadService, query: ReadScope): Promise<
   const partitionCounts = new Map(selected.map((topic) => [topic.name, topic.partitions.length]));
   const ends = offsets.map((item) => watermarks.get(toPartitionKey(item)) ?? item.high);
   const hints = leaderless.length === 0 ? listPositionHints(query, ends) : [];
-  return { ranges, partitionCounts, leaderless, skippedTopics: skipped, blocked, hints };
+  return { ranges, partitionCounts, leaderless, skippedTopics: skipped, completeness, blocked, hints };
 }
 
 function listPositionHints({ from, to }: ReadScope, ends: readonly number[]): readonly string[] {

@@ -1,6 +1,8 @@
 /** Resolves topic names and `*` patterns to the topics of a cluster. */
-import { matchesPattern } from '../../base/wildcard.ts';
-import type { TopicInfo } from '../model.ts';
+
+import type { Completeness } from '../../base/completeness.ts';
+import { isPattern, matchesPattern } from '../../base/wildcard.ts';
+import type { ClusterInfo, TopicInfo } from '../model.ts';
 
 interface TopicSelection {
   readonly selected: readonly TopicInfo[];
@@ -8,14 +10,19 @@ interface TopicSelection {
   readonly skipped: readonly string[];
   /** The names and patterns that match no topic. */
   readonly unmatched: readonly string[];
+  /** Unless it is `complete`, a pattern may also match hidden topics. A hidden name is in `unmatched`. */
+  readonly completeness: Completeness;
 }
 
 /** An internal topic or a changelog is selected only by its name, or by a pattern such as `*-changelog`. */
-export function selectTopics(topics: readonly TopicInfo[], patterns: readonly string[]): TopicSelection {
+export function selectTopics(
+  cluster: Pick<ClusterInfo, 'topics' | 'completeness'>,
+  patterns: readonly string[],
+): TopicSelection {
   const selected: TopicInfo[] = [];
   const skipped: string[] = [];
   const unmatched = new Set(patterns);
-  for (const topic of topics) {
+  for (const topic of cluster.topics) {
     const matching = patterns.filter((pattern) => matchesPattern(pattern, topic.name));
     for (const pattern of matching) unmatched.delete(pattern);
     const isInternal = topic.internal || looksInternal(topic.name);
@@ -23,7 +30,8 @@ export function selectTopics(topics: readonly TopicInfo[], patterns: readonly st
       selected.push(topic);
     else if (matching.length > 0) skipped.push(topic.name);
   }
-  return { selected, skipped, unmatched: [...unmatched] };
+  const completeness = patterns.some(isPattern) ? cluster.completeness : 'complete';
+  return { selected, skipped, unmatched: [...unmatched], completeness };
 }
 
 function looksInternal(name: string): boolean {

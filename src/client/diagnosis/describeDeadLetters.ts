@@ -9,7 +9,6 @@ import {
   isAutomaticDeadLetterGroup,
   pairDeadLetterTopics,
 } from '../../formats/naming/pairDeadLetterTopics.ts';
-import { assessLists } from '../assessLists.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { findTopicInfo } from '../connection/metadata.ts';
 import { toKafkaError } from '../errors.ts';
@@ -63,7 +62,7 @@ export async function describeDeadLetters(
     ];
     const read = new Set(listeners.map(({ topic }) => topic));
     const mayBeHidden = (name: string): boolean =>
-      findTopicInfo(cluster, name) === undefined && assessLists(cluster).topics !== 'complete';
+      findTopicInfo(cluster, name) === undefined && cluster.completeness !== 'complete';
     const pairs = pairDeadLetterTopics([...used, ...read], {
       isRead: (name) => read.has(name),
       hasListener: (name) => listeners.some(({ topic, isAutomatic }) => topic === name && !isAutomatic),

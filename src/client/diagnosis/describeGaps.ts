@@ -18,6 +18,8 @@ export function describeGaps(
       `the cluster is large, so topics with consumers were checked first. Topics not checked: ${omittedTopicCount}`,
     completeness?.groups === 'filtered' &&
       'topics and groups for which you have no Describe permission were not checked',
+    completeness?.groups === 'unavailable' &&
+      `the list of ${completeness.topics === 'complete' ? 'groups' : 'topics and groups'} may be incomplete, and only the listed ones were checked`,
     ...connectGaps.map((gap) => `connectors not checked: ${describeConnectGap(gap, englishLocalizer)}`),
     isPaused &&
       `the diagnosis is paused, because a fault is active or a broker has just failed. ${healAction}, and try again after 5 s`,

@@ -27,6 +27,12 @@ function describe(reason: TraceGapReason, topics: string, l10n: Localizer): stri
       return l10n.t('Internal topics and changelogs were not searched: {0}.', topics);
     case 'notFound':
       return l10n.t('No topic matches {0}.', topics);
+    case 'notVisible':
+      return l10n.t('No visible topic matches {0}.', topics);
+    case 'hidden':
+      return l10n.t('The cluster hides topics for which you have no Describe permission.');
+    case 'unconfirmed':
+      return l10n.t('Eddy cannot confirm that the list of topics is complete.');
     case 'describeDenied':
       return l10n.t('Topics without Describe permission were not searched: {0}.', topics);
     case 'unauthorized':

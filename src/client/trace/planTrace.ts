@@ -1,10 +1,12 @@
 /** Selects the topics and the offset ranges of a trace. */
 
 import { partitionKey } from '../../base/topicPartition.ts';
+import { isPattern } from '../../base/wildcard.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { groupByTopic } from '../connection/metadata.ts';
 import type { BoundedRange } from '../consume/readRanges.ts';
 import { selectTopics } from '../consume/selectTopics.ts';
+import type { TopicInfo } from '../model.ts';
 import { countOffsets } from '../search/scanState.ts';
 import type { TraceGap } from './traceValue.ts';
 
@@ -19,16 +21,7 @@ export async function planTrace(
   patterns: readonly string[] | undefined,
   maxMessages: number,
 ): Promise<TracePlan> {
-  const cluster = await service.metadata();
-  const { selected, skipped, unmatched } = selectTopics(cluster.topics, patterns?.length ? patterns : ['*']);
-  const unlisted = patterns?.length ? unmatched : [];
-  const denied = new Set(await service.admin.listDeniedTopics(unlisted));
-  const gaps = [
-    ...skipped.map((topic): TraceGap => ({ topic, reason: 'internal' })),
-    ...unlisted.map(
-      (topic): TraceGap => ({ topic, reason: denied.has(topic) ? 'describeDenied' : 'notFound' }),
-    ),
-  ];
+  const { selected, gaps } = await selectTracedTopics(service, patterns ?? []);
   const topics = selected.map(({ name }) => name);
   // The high watermarks are read first. Otherwise, new messages would look like an open transaction.
   const uncommitted = await service.offsets(topics);
@@ -57,6 +50,28 @@ export async function planTrace(
       ranges.push({ ...range, offset: range.until - share });
   }
   return { topics, ranges, gaps };
+}
+
+/** Without patterns, all topics are selected. The gaps are the topics that the selection omits. */
+async function selectTracedTopics(
+  service: Pick<ClusterService, 'admin' | 'metadata'>,
+  patterns: readonly string[],
+): Promise<{ readonly selected: readonly TopicInfo[]; readonly gaps: TraceGap[] }> {
+  const entries = patterns.length > 0 ? patterns : ['*'];
+  const { selected, skipped, unmatched, completeness } = selectTopics(await service.metadata(), entries);
+  const unlisted = patterns.length > 0 ? unmatched : [];
+  const denied = new Set(await service.admin.listDeniedTopics(unlisted));
+  const gaps = skipped.map((topic): TraceGap => ({ topic, reason: 'internal' }));
+  for (const topic of unlisted) {
+    if (denied.has(topic)) gaps.push({ topic, reason: 'describeDenied' });
+    else if (isPattern(topic) && completeness !== 'complete') gaps.push({ topic, reason: 'notVisible' });
+    else gaps.push({ topic, reason: 'notFound' });
+  }
+  if (completeness !== 'complete') {
+    const reason = completeness === 'filtered' ? 'hidden' : 'unconfirmed';
+    for (const topic of entries.filter(isPattern)) gaps.push({ topic, reason });
+  }
+  return { selected, gaps };
 }
 
 /** Gives each item an equal share of the limit. Larger items get what smaller ones do not need. */

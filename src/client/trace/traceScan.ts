@@ -108,7 +108,10 @@ export class TraceScan {
       const cause = this.#failures.get(partitionKey(topic, partition)) ?? { reason };
       return { topic, ...cause, messages: until - offset };
     });
-    return mergeGaps([...this.#plan.gaps, ...unread, ...this.#batchGaps.values(), ...this.#selector.gaps]);
+    // Some clusters never reveal the permissions. Without evidence, only an empty result needs a note.
+    const isEmpty = this.#progress.steps.length === 0;
+    const planned = this.#plan.gaps.filter((gap) => isEmpty || gap.reason !== 'unconfirmed');
+    return mergeGaps([...planned, ...unread, ...this.#batchGaps.values(), ...this.#selector.gaps]);
   }
 }
 

@@ -62,6 +62,12 @@ export type TraceGapReason =
   | 'internal'
   /** No topic has this name or matches this pattern. */
   | 'notFound'
+  /** No listed topic matches this pattern, but a hidden one may. */
+  | 'notVisible'
+  /** The user has limited permissions, so this pattern may also match hidden topics. */
+  | 'hidden'
+  /** The trace has no match, and it is unknown whether the cluster hides topics from the user. */
+  | 'unconfirmed'
   | 'describeDenied'
   | 'unauthorized'
   /** A partition has no leader, or reading failed. */

@@ -127,7 +127,7 @@ function requireBlockAtCursor(): ReturnType<typeof blockAtCursor> {
 export async function pickTopic(service: ClusterService): Promise<string | undefined> {
   const cluster = await service.metadata();
   const names = cluster.topics.filter(isUserTopic).map(({ name }) => name);
-  const gap = explainIncompleteList('topics', assessLists(cluster).topics, vscode.l10n);
+  const gap = explainIncompleteList('topics', cluster.completeness, vscode.l10n);
   const hint =
     gap === undefined
       ? vscode.l10n.t('Eddy found no topics in this cluster. Create a topic first.')
@@ -148,7 +148,7 @@ async function pickGroup(service: ClusterService): Promise<string | undefined> {
 
 async function pickSubject(registry: RegistryAdmin): Promise<string | undefined> {
   const subjects = (await registry.subjects()).toSorted();
-  const hint = vscode.l10n.t('The schema registry has no subjects. Register a schema first.');
+  const hint = vscode.l10n.t('The schema registry returned no subjects. Register a schema first.');
   return await pickName(subjects, vscode.l10n.t('Select a subject'), hint);
 }
 

@@ -46,7 +46,7 @@ async function suggestWithoutMessages({ registry, payloads }: Sources, topic: st
   const { fields, usesSerializers } = combineSources(schemas, sample, serializers);
   const sampleNotes = schemas.value === undefined ? [sample.label, ...sample.notes] : [];
   const notes = [
-    vscode.l10n.t('No recent messages of an application were found in {0}.', topic),
+    vscode.l10n.t('No recent messages of an application could be read from {0}.', topic),
     ...sampleNotes.map(({ template, values }) => vscode.l10n.t(template, ...values)),
     ...('encoders' in loaded ? describeEncoders(loaded.encoders, vscode.l10n) : [loaded.failure.message]),
   ];

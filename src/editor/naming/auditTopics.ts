@@ -5,6 +5,7 @@
 
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import * as vscode from 'vscode';
+import type { Completeness } from '../../base/completeness.ts';
 import { DisposableStore } from '../../base/disposable.ts';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { auditNames, type NamingAudit } from '../../formats/naming/audit.ts';
@@ -27,6 +28,7 @@ const sliceMs = 8;
 interface StoredAudit {
   readonly audit: NamingAudit;
   readonly source: AuditSource;
+  readonly completeness: Completeness;
 }
 
 /** Provides the audit commands and the report documents. */
@@ -55,7 +57,7 @@ export class TopicAudits implements vscode.TextDocumentContentProvider, vscode.D
     const report = this.#reports.get(path);
     if (report === undefined)
       return `${vscode.l10n.t('This report is no longer available. Run Audit Topic Names again.')}\n`;
-    const { audit, source } = report;
+    const { audit, source, completeness } = report;
     const { language } = vscode.env;
     const timeFormat = new Intl.DateTimeFormat(language, {
       dateStyle: 'long',
@@ -66,6 +68,7 @@ export class TopicAudits implements vscode.TextDocumentContentProvider, vscode.D
       cluster: source.cluster,
       time: timeFormat.format(new Date(source.at)),
       template: source.convention.template,
+      completeness,
     };
     return formatAuditReport(audit, header, createFormattingLocalizer(vscode.l10n, language));
   }
@@ -76,7 +79,8 @@ export class TopicAudits implements vscode.TextDocumentContentProvider, vscode.D
 
   async #run({ service }: TargetOf<'cluster'>): Promise<void> {
     const cluster = service.profile.name;
-    const names = (await service.metadata()).topics.map(({ name }) => name);
+    const { topics, completeness } = await service.metadata();
+    const names = topics.map(({ name }) => name);
     const rules = {
       ...this.#conventions.topicRules,
       originOf: (name: string) => this.#conventions.getOrigin(name),
@@ -92,6 +96,7 @@ export class TopicAudits implements vscode.TextDocumentContentProvider, vscode.D
     await this.#show({
       audit: { ...audit, names: audited },
       source: { cluster, at: new Date().toISOString(), convention },
+      completeness,
     });
   }
 

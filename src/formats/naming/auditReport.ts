@@ -3,6 +3,7 @@
  * the localizer. See `auditExport.ts` for CSV and JSON.
  */
 
+import { type Completeness, explainIncompleteList } from '../../base/completeness.ts';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { AuditedName, NamingAudit } from './audit.ts';
 import type { NameVerdict } from './check.ts';
@@ -13,6 +14,7 @@ export interface AuditReportHeader {
   /** The time of the audit, formatted for the user's locale. */
   readonly time: string;
   readonly template: string;
+  readonly completeness: Completeness;
 }
 
 /** The row limit of the report. The CSV export has all rows. */
@@ -54,7 +56,7 @@ export function formatAuditReport(
 
 function summarySection(
   { counts, names }: NamingAudit,
-  { cluster, time, template }: AuditReportHeader,
+  { cluster, time, template, completeness }: AuditReportHeader,
   l10n: FormattingLocalizer,
 ): string {
   const rows: readonly (readonly [NameVerdict, string])[] = [
@@ -71,9 +73,9 @@ function summarySection(
       .map(([verdict, text]) => [text, l10n.count(counts[verdict])]),
   ]);
   const convention = l10n.t('Naming convention: {0}.', inlineCode(template));
-  return [`# ${l10n.t('Topic Names on {0}', cluster)}`, '', `${time}. ${convention}`, '', ...lines, ''].join(
-    '\n',
-  );
+  const gap = explainIncompleteList('topics', completeness, l10n);
+  const introduction = `${time}. ${convention} ${gap ?? ''}`.trim();
+  return [`# ${l10n.t('Topic Names on {0}', cluster)}`, '', introduction, '', ...lines, ''].join('\n');
 }
 
 function findingsSection(names: readonly AuditedName[], l10n: FormattingLocalizer): string {

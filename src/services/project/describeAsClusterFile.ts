@@ -44,6 +44,8 @@ async function describeTopics(service: ClusterService, notes: string[]): Promise
     return Math.min(value, max);
   };
   const metadata = await service.metadata();
+  if (metadata.completeness === 'filtered')
+    notes.push('Any topics for which you have no Describe permission were omitted.');
   const topics = metadata.topics
     .filter(({ name, internal }) => !internal && !infrastructureTopic.test(name))
     .toSorted((a, b) => (a.name < b.name ? -1 : 1));

@@ -165,6 +165,9 @@ describe('traceValue', () => {
       steps.map(({ record }) => record.topic),
       ['orders'],
     );
-    assert.deepEqual(gaps, [{ topic: 'salaries', reason: 'unauthorized', messages: 1 }]);
+    assert.deepEqual(gaps, [
+      { topic: '*', reason: 'hidden' },
+      { topic: 'salaries', reason: 'unauthorized', messages: 1 },
+    ]);
   });
 });

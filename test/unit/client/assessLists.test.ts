@@ -1,6 +1,6 @@
 /** Tests the evidence from which the completeness of the topic and group lists is derived. */
 import assert from 'node:assert/strict';
-import { assessLists } from '../../../src/client/assessLists.ts';
+import { assessLists, assessPermissions } from '../../../src/client/assessLists.ts';
 
 const broker = { id: 1, host: '127.0.0.1', port: 1, rack: undefined };
 const cluster = { clusterId: 'a', controllerId: 1, brokers: [broker], topics: [] };
@@ -29,7 +29,8 @@ describe('assessLists', () => {
     ['a group has not been read', {}, [failedGroup('NOT_READ')], 'complete', 'unavailable'],
   ] as const) {
     it(`reports ${topics} topics and ${groups} groups if ${title}`, () => {
-      assert.deepEqual(assessLists({ ...cluster, ...change }, described), { topics, groups });
+      const completeness = assessPermissions({ ...cluster, ...change });
+      assert.deepEqual(assessLists({ ...cluster, ...change, completeness }, described), { topics, groups });
     });
   }
 });

@@ -18,7 +18,13 @@ describe('a group list that lacks the part of one broker', () => {
       handleApi(listGroupsApi, 4, () => ({ errorCode: errors.pop() ?? 0, groups: [] })),
     );
     const client = new ClusterClient({ profile: { id: 'x', name: 'x', bootstrapServers: [broker.address] } });
-    const cluster = { clusterId: 'x', controllerId: 1, brokers: [], topics: [] };
+    const cluster = {
+      clusterId: 'x',
+      controllerId: 1,
+      brokers: [],
+      topics: [],
+      completeness: 'complete',
+    } as const;
     const assess = () => assessLists(withGroupListState(cluster, client)).groups;
     try {
       await client.groups();

@@ -29,6 +29,7 @@ export function withoutDeadBrokers(cluster: ClusterInfo, nodes: readonly NodeSta
   return {
     ...cluster,
     controllerId: isAlive(cluster.controllerId) ? cluster.controllerId : -1,
+    completeness: isAlive(cluster.controllerId) ? cluster.completeness : 'unavailable',
     brokers: cluster.brokers.filter(({ id }) => isAlive(id)),
     topics: cluster.topics.map((topic) => ({
       ...topic,

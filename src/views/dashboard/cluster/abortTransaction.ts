@@ -47,7 +47,10 @@ async function pickTransaction(
   openTransactions: readonly OpenTransaction[],
 ): Promise<OpenTransaction | undefined> {
   if (openTransactions.length === 0) {
-    void host.notify('info', host.l10n.t('No transaction is open.'));
+    const message = host.l10n.t(
+      'No open transaction was found. Eddy sees a transaction only if its coordinator responds and you have the Describe permission on its ID.',
+    );
+    void host.notify('info', message);
     return undefined;
   }
   const items = openTransactions.map((transaction) => ({

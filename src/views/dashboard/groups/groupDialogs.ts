@@ -25,7 +25,8 @@ export async function deleteOffsets(
   const committedPartitions = detail.partitions.filter((partition) => currentOffset(partition) !== undefined);
   const title = l10n.t('Delete Offsets of {0}', group);
   const topic =
-    requestedTopic ?? (await pickGroupTopic(host, { ...detail, partitions: committedPartitions }, title));
+    requestedTopic ??
+    (await pickGroupTopic(host, service, { ...detail, partitions: committedPartitions }, title));
   if (topic === undefined) return;
   const plan = planOffsetDeletion(service, detail, topic);
   // A share group's offset is unknown while the partition has no leader.

@@ -14,16 +14,18 @@ export interface GroupTarget {
 /** Prompts for one of the group's topics, unless it has only one. */
 export async function pickGroupTopic(
   host: HostDialogs,
+  service: Pick<ClusterService, 'metadata'>,
   { groupId, partitions, type }: Pick<GroupDetail, 'groupId' | 'partitions' | 'type'>,
   title: string,
 ): Promise<string | undefined> {
   const { l10n } = host;
   const topics = [...new Set(partitions.map(({ topic }) => topic))];
   if (topics.length === 0) {
-    const message =
-      type === 'share'
-        ? l10n.t('{0} has no start offsets.', groupId)
-        : l10n.t('{0} has no committed offsets.', groupId);
+    // The coordinator omits the offsets of hidden topics.
+    const { completeness } = await service.metadata([]);
+    let message = l10n.t('{0} has no committed offsets.', groupId);
+    if (completeness !== 'complete') message = l10n.t('{0} has no offsets in visible topics.', groupId);
+    else if (type === 'share') message = l10n.t('{0} has no start offsets.', groupId);
     void host.notify('info', message);
   }
   if (topics.length <= 1) return topics[0];

@@ -17,7 +17,7 @@ export async function resetOffsets(
   const { l10n } = host;
   const detail = await service.describeGroup(group);
   const title = l10n.t('Reset Offsets of {0}', group);
-  const topic = requestedTopic ?? (await pickGroupTopic(host, detail, title));
+  const topic = requestedTopic ?? (await pickGroupTopic(host, service, detail, title));
   if (topic === undefined) return;
   const target = await promptForResetTarget(host, title);
   if (target === undefined) return;

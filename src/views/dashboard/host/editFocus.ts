@@ -1,6 +1,7 @@
 /** The dialog for the patterns of the focus. It counts the matches while the user types. */
 import type { Localizer } from '../../../base/localizer.ts';
 import { matchesPattern } from '../../../base/wildcard.ts';
+import { assessLists } from '../../../client/assessLists.ts';
 import type { ClusterSnapshot } from '../../../services/clusters/live/clusterSnapshot.ts';
 import type { LiveCluster } from '../../../services/clusters/live/liveCluster.ts';
 import type { HostDialogs, InputMessage } from './dashboardHost.ts';
@@ -42,7 +43,10 @@ function checkPatterns(
   const allNames = [...topics, ...groups];
   const unmatched = patterns.find((pattern) => !allNames.some((name) => matchesPattern(pattern, name)));
   if (unmatched !== undefined) {
-    const message = l10n.t('No topic or group matches {0}. Use * for any characters.', unmatched);
+    const message =
+      assessLists(snapshot.cluster).groups === 'complete'
+        ? l10n.t('No topic or group matches {0}. Use * for any characters.', unmatched)
+        : l10n.t('No visible topic or group matches {0}. Use * for any characters.', unmatched);
     return { severity: 'warning', message };
   }
   const count = (names: readonly string[]): number =>

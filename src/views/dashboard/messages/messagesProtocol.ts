@@ -1,6 +1,8 @@
 /**
  * The messages that the host sends to the Messages view. The view's requests are in `messagesRequests.ts`.
  */
+
+import type { Completeness } from '../../../base/completeness.ts';
 import type { TimeRange } from '../../../formats/messages/buckets.ts';
 import type { SchemaInfo } from '../../../formats/messages/decoded.ts';
 import type { EvaluationFailure, FilterWarning } from '../../../formats/messages/filter/evaluationFailure.ts';
@@ -80,6 +82,8 @@ export interface MessagesState {
    * timestamps in that range.
    */
   readonly unsearched: number;
+  /** True if an open transaction hid messages from the query when its end offsets were last read. */
+  readonly hasOpenTransaction: boolean;
   /** The maximum number of retained records. `limitBytes` is their maximum total size. */
   readonly limit: number;
   readonly limitBytes: number;
@@ -128,6 +132,8 @@ export interface TopicMatches {
   readonly denied?: string | undefined;
   /** The number of matching topics that are not read, because there are too many. */
   readonly omitted: number;
+  /** Unless it is `complete`, a pattern may also match hidden topics. */
+  readonly completeness: Completeness;
 }
 
 export interface UnevaluatedRecords {

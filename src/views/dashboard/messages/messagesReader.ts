@@ -56,6 +56,7 @@ export class MessagesReader {
   readonly #positions = new ReadPositions();
   #partitions: readonly TopicPartition[];
   #phase: MessagesPhase = 'loading';
+  #hasOpenTransaction = false;
   /** The problems by partition key. The key null is for the error that affects all partitions. */
   readonly #problems = new Map<string | null, MessagesProblem>();
   #total: number | undefined;
@@ -94,6 +95,10 @@ export class MessagesReader {
    */
   get unsearched(): number {
     return this.#hasEndTime && this.#phase !== 'loading' ? this.#positions.remainingOffsets : 0;
+  }
+
+  get hasOpenTransaction(): boolean {
+    return this.#hasOpenTransaction;
   }
 
   get problems(): readonly MessagesProblem[] {
@@ -324,7 +329,9 @@ export class MessagesReader {
 
   async #fetchBounds(): Promise<readonly PartitionBounds[]> {
     const { service, query } = this.#options;
-    return await fetchPartitionBounds(service, this.#partitions, query.uncommitted);
+    const bounds = await fetchPartitionBounds(service, this.#partitions, query.uncommitted);
+    this.#hasOpenTransaction = bounds.some(({ end, high }) => end < high);
+    return bounds;
   }
 
   #setPhase(phase: MessagesPhase): void {

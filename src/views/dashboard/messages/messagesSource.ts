@@ -141,9 +141,10 @@ export class MessagesSource {
   #followTopics(): boolean {
     if (!this.#isActive) return false;
     const previous = this.#topics;
-    const { identities, partitions, missing, denied, omitted } = this.#updateTopics();
+    const { identities, partitions, missing, denied, omitted, completeness } = this.#updateTopics();
     if (
       omitted !== previous.omitted ||
+      completeness !== previous.completeness ||
       denied !== previous.denied ||
       missing.length !== previous.missing.length
     )

@@ -26,20 +26,21 @@ interface SummaryInput {
 export function summarizeMessages(input: SummaryInput): MessagesState {
   const { source, search, selected, filter, columns, hasTypes, schemaProblem } = input;
   const { query, reader, isWaiting, visibleStore: store } = source;
-  const { names, missing, denied, omitted } = source.topics;
+  const { names, missing, denied, omitted, completeness } = source.topics;
   const { list } = search?.options ?? store;
   const isSubset = reader instanceof SubsetReader;
   // A search starts with an empty list, even if loaded messages match.
   const hasMatch = list.shown.length > 0 || store.list.shown.length > 0;
   return {
     query,
-    topics: { names, missing, denied, omitted },
+    topics: { names, missing, denied, omitted, completeness },
     phase: isWaiting ? 'waiting' : (reader?.phase ?? 'idle'),
     read: isSubset ? list.all.length : store.read,
     retained: list.all.length,
     shown: list.shown.length,
     total: reader?.total ?? 0,
     unsearched: reader?.unsearched ?? 0,
+    hasOpenTransaction: reader?.hasOpenTransaction ?? false,
     limit: store.bounds.records,
     limitBytes: store.bounds.bytes,
     isLimitedByBytes: list.evictedBySize || store.isFullOfBytes,

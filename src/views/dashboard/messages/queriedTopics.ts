@@ -8,6 +8,7 @@ import type { TopicMatches } from './messagesProtocol.ts';
 import type { MessagesQuery } from './messagesRequests.ts';
 
 const maxTopics = 50;
+const unknownList = { topics: [], completeness: 'unavailable' } as const;
 
 export interface QueriedTopics extends TopicMatches {
   /** The partitions that the query selects. */
@@ -19,7 +20,7 @@ export interface QueriedTopics extends TopicMatches {
 /** If too many topics match, those that the query names have priority. */
 export function findQueriedTopics(cluster: ClusterInfo | undefined, query: MessagesQuery): QueriedTopics {
   const entries = splitTopicList(query.topic);
-  const { selected: matched, unmatched } = selectTopics(cluster?.topics ?? [], entries);
+  const { selected: matched, unmatched, completeness } = selectTopics(cluster ?? unknownList, entries);
   const rank = ({ name }: TopicInfo): number => (entries.includes(name) ? 0 : 1);
   const all = matched.toSorted((a, b) => rank(a) - rank(b) || (a.name < b.name ? -1 : 1));
   const topics = all.slice(0, maxTopics);
@@ -28,6 +29,7 @@ export function findQueriedTopics(cluster: ClusterInfo | undefined, query: Messa
     names: topics.map(({ name }) => name),
     missing: unmatched.filter((entry) => !isPattern(entry)),
     omitted: all.length - topics.length,
+    completeness,
     partitions: topics.flatMap(({ name, partitions }) =>
       partitions
         .filter(({ partition }) => selected?.includes(partition) ?? true)

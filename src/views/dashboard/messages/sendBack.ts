@@ -4,6 +4,7 @@
  */
 
 import { randomUUID } from 'node:crypto';
+import type { Completeness } from '../../../base/completeness.ts';
 import type { Localizer } from '../../../base/localizer.ts';
 import { hasErrorHeaders, toRedeliveryMessage } from '../../../formats/messages/deadLetters/deadLetter.ts';
 import type { MessageToSend, StoredRecord } from '../../../formats/messages/message.ts';
@@ -25,8 +26,10 @@ export interface SendBackRoute {
 export interface SendBackPlan {
   readonly cluster: string;
   readonly routes: readonly SendBackRoute[];
-  /** The original topics that do not exist. Their messages are not sent. */
+  /** The original topics that the cluster does not list. Their messages are not sent. */
   readonly missing: readonly SendBackRoute[];
+  /** Unless it is `complete`, the missing topics may only be hidden. */
+  readonly completeness: Completeness;
   /** The number of messages that are not sent because their original topic is unknown. */
   readonly unknownOriginCount: number;
   /**
@@ -88,7 +91,8 @@ export async function sendBack(
   const unsent = records.filter((record) => !selection.wasSent(record));
   const isResend = unsent.length === 0;
   const recordsToSend = byAge(isResend ? records : unsent);
-  const topics = [...(await fetchPartitionCounts(service)).keys()];
+  const cluster = await service.metadata();
+  const topics = cluster.topics.filter(isUserTopic).map(({ name }) => name);
   const findTarget = createTargetFinder(topics, selection.groupIds ?? []);
   const unknownOrigin = recordsToSend.filter((record) => findTarget(record) === undefined);
   let fallbackTopic: string | null | undefined = null;
@@ -103,6 +107,7 @@ export async function sendBack(
     cluster: service.profile.name,
     routes: existingRoutes.map(toRoute),
     missing: routes.filter((route) => !existingRoutes.includes(route)).map(toRoute),
+    completeness: cluster.completeness,
     unknownOriginCount: fallbackTopic === null ? unknownOrigin.length : 0,
     alreadySentCount: records.length - unsent.length,
     isResend,

@@ -2,7 +2,6 @@
 import { planTopicCreation } from '../../../analysis/workspace/model/planTopicCreation.ts';
 import type { WorkspaceModel } from '../../../analysis/workspace/model/workspaceModel.ts';
 import type { Localizer } from '../../../base/localizer.ts';
-import { assessLists } from '../../../client/assessLists.ts';
 import type { ClusterInfo, NewTopic } from '../../../client/model.ts';
 import { isHiddenTopic } from '../../../formats/naming/derivedTopics.ts';
 
@@ -16,7 +15,7 @@ export function listMissingTopics(
   l10n: Localizer,
 ): MissingTopics {
   const missing = new Map<string, Partial<NewTopic>>();
-  if (assessLists(cluster).topics !== 'complete') return missing;
+  if (cluster.completeness !== 'complete') return missing;
   const existing = new Set(cluster.topics.map(({ name }) => name));
   const uses = [...references.filter(({ act }) => act !== 'named'), ...declaredTopics];
   for (const name of new Set(uses.map((use) => use.name).sort())) {

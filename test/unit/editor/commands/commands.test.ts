@@ -87,7 +87,10 @@ describe('commands of the extension', () => {
 
     it(`shows a hint instead of an empty list for ${id}`, async () => {
       mock.method(Explorer.prototype, 'refresh', async () => {});
-      selectCluster({ metadata: async () => ({ brokers: [], topics: [] }), groups: async () => [] });
+      selectCluster({
+        metadata: async () => ({ brokers: [], topics: [], completeness: 'complete' }),
+        groups: async () => [],
+      });
       await commands.executeCommand(id);
       assert.deepEqual(user.quickPicks, []);
       assert.match(user.messages.join(), /^information: Eddy found no (topics|consumer groups)/);

@@ -1,6 +1,7 @@
 /** Tests the Markdown report and the CSV and JSON exports of a naming audit. */
 
 import assert from 'node:assert/strict';
+import type { Completeness } from '../../../../src/base/completeness.ts';
 import { createFormattingLocalizer } from '../../../../src/base/formattingLocalizer.ts';
 import { englishLocalizer as l10n } from '../../../../src/base/localizer.ts';
 import { auditNames, type NamingAudit } from '../../../../src/formats/naming/audit.ts';
@@ -19,10 +20,14 @@ function runAudit(...names: readonly string[]): NamingAudit {
   }
 }
 
-const formatReport = (audit: NamingAudit) =>
-  formatAuditReport(audit, head, createFormattingLocalizer(l10n, 'en'));
+const formatReport = (audit: NamingAudit, completeness: Completeness = 'complete') =>
+  formatAuditReport(audit, { ...head, completeness }, createFormattingLocalizer(l10n, 'en'));
 
 describe('formatAuditReport', () => {
+  it('reports that topics may be hidden', () => {
+    assert.match(formatReport(runAudit('orders'), 'filtered'), /The cluster hides topics/);
+  });
+
   it('prints the summary first, then the details', () => {
     const names = ['orders', '__consumer_offsets', 'a.b', 'a_b', 'shop.order.event.created.v1'];
     const others = ['created.v2', 'delete.v1', 'canceled.v1', 'cancelled.v1'].map(

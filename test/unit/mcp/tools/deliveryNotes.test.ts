@@ -4,14 +4,14 @@ import { listDeliveryNotes } from '../../../../src/mcp/tools/messageDeliveries.t
 
 describe('listDeliveryNotes', () => {
   it('reports hidden groups only for the deliveries of a restricted user', async () => {
-    const list = (isControllerAccessDenied: boolean, record: object) => {
-      const metadata = async () => ({ brokers: [], isControllerAccessDenied });
+    const list = (completeness: string, record: object) => {
+      const metadata = async () => ({ brokers: [], completeness });
       return listDeliveryNotes({ metadata } as never, [record as never]);
     };
     const history = { deliveries: [] };
-    assert.match((await list(true, { history })).join(), /hides groups/);
-    assert.deepEqual(await list(false, { history }), []);
-    assert.deepEqual(await list(true, {}), []);
+    assert.match((await list('filtered', { history })).join(), /hides groups/);
+    assert.deepEqual(await list('complete', { history }), []);
+    assert.deepEqual(await list('filtered', {}), []);
   });
 
   it('reports an incomplete list instead of failing if the cluster stops responding', async () => {

@@ -158,6 +158,7 @@ function untilCancelled(signal: AbortSignal | undefined): Promise<never> {
 }
 
 export class FakeCluster {
+  completeness: ClusterInfo['completeness'] = 'complete';
   /** Partition numbers that have no leader, in any topic. */
   readonly leaderless = new Set<number>();
   /** The first offset of each partition's oldest open transaction. */
@@ -289,7 +290,7 @@ export class FakeCluster {
         error: undefined,
       })),
     }));
-    return { clusterId: 'fake', controllerId: 1, brokers, topics };
+    return { clusterId: 'fake', controllerId: 1, brokers, topics, completeness: this.completeness };
   }
 
   #offsets(topic: string, isolation?: Isolation): readonly PartitionOffsets[] {

@@ -57,6 +57,7 @@ export function createSnapshot(options: SnapshotOptions): LessonSnapshot {
       cluster: {
         clusterId: 'c',
         controllerId: controller,
+        completeness: 'complete',
         brokers: brokers.map((id) => ({ id, host: '127.0.0.1', port: id, rack: undefined })),
         topics: [...lessonTopics, ...others],
       },

@@ -31,7 +31,7 @@ function node(id: string, change: Partial<ClusterSnapshot> = {}): TreeNode {
 
 describe('groups tree', () => {
   it('replaces the welcome view if permissions may hide all groups', () => {
-    const cluster = { ...createSnapshot().cluster, isControllerAccessDenied: true };
+    const cluster = { ...createSnapshot().cluster, completeness: 'filtered' as const };
     assert.match(
       node('notice empty groups', { cluster, groups: [] }).view.tooltip ?? '',
       /Describe permission/,

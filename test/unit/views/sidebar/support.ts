@@ -85,6 +85,7 @@ export function createSnapshot(overrides: Partial<ClusterSnapshot> = {}): Cluste
     cluster: {
       clusterId: 'c',
       controllerId: 1,
+      completeness: 'complete',
       brokers: [1, 2, 3].map((id) => ({ id, host: '127.0.0.1', port: 9091 + id, rack: undefined })),
       topics: [
         topic('__consumer_offsets', [partition(0)], true),

@@ -25,6 +25,15 @@ function createProblem(name: string, label: string, rank = 0): FlowProblem {
   return { name, label, message: 'The evidence.', rank };
 }
 
+describe('the headline of a part of the cluster', () => {
+  it('makes no claim about hidden topics and groups, or those outside the focus', () => {
+    const graph = graphOf([groupReading('audit', 'orders')], [topicNode('orders', { rate: 0 })]);
+    const expected = 'No messages are being published to these topics. No visible group has lag.';
+    assert.equal(headline(graph, { isNarrowed: true }), expected);
+    assert.equal(headline(graph, { completeness: { topics: 'filtered', groups: 'filtered' } }), expected);
+  });
+});
+
 describe('the headline of the Flow view', () => {
   const audit = groupReading('audit', 'orders');
   const deadLetters = topicNode('orders', {

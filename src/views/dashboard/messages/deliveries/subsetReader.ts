@@ -27,6 +27,7 @@ export class SubsetReader {
   phase: MessagesPhase = 'loading';
   total = 0;
   readonly unsearched = 0;
+  hasOpenTransaction = false;
   problems: readonly MessagesProblem[] = [];
   gap: SubsetGap | null = null;
   readonly #options: MessagesReaderOptions;
@@ -89,6 +90,7 @@ export class SubsetReader {
   async #updateStore(signal: AbortSignal): Promise<void> {
     const { service, store } = this.#options;
     const allBounds = await fetchPartitionBounds(service, this.#partitions, false);
+    this.hasOpenTransaction = allBounds.some(({ end, high }) => end < high);
     const { offsets, gap } = await this.#findSubset(allBounds);
     const wanted = offsets.limit(maxOffsets);
     const missing = wanted.subtract(this.#loaded);

@@ -74,12 +74,18 @@ async function confirmSendBack(
 
 /** Returns one sentence for each reason why messages are skipped. */
 function describeSkipped(
-  { missing, unknownOriginCount, alreadySentCount, isResend }: SendBackPlan,
+  { missing, completeness, unknownOriginCount, alreadySentCount, isResend }: SendBackPlan,
   l10n: FormattingLocalizer,
 ): readonly string[] {
   return [
     ...missing.map(({ topic, count }) =>
-      l10n.t('Skipped: {0}. Topic {1} does not exist. Create it first.', l10n.count(count), topic),
+      completeness === 'complete'
+        ? l10n.t('Skipped: {0}. Topic {1} does not exist. Create it first.', l10n.count(count), topic)
+        : l10n.t(
+            'Skipped: {0}. Topic {1} does not exist, or you have no Describe permission on it.',
+            l10n.count(count),
+            topic,
+          ),
     ),
     ...(unknownOriginCount > 0
       ? [l10n.t('Skipped: {0}. No header names the original topic.', l10n.count(unknownOriginCount))]

@@ -28,6 +28,7 @@ function cluster(dead: readonly number[] = [], newLeader = -1): ClusterInfo {
   return {
     ...healthy,
     controllerId: 2,
+    completeness: 'complete',
     brokers,
     topics: [topic('orders', partitions(3, 0)), topic('items', partitions(50, 3))],
   };

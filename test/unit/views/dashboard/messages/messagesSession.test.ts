@@ -285,6 +285,14 @@ describe('MessagesSession', () => {
       return last('recordRows').rows.items.map(({ offset, uncommitted }) => [offset, uncommitted]);
     }
 
+    it('reports an open transaction that hides messages', async () => {
+      await read();
+      assert.equal(state().hasOpenTransaction, true);
+      cluster.firstOpenOffsets.clear();
+      await read({ kind: 'earliest' });
+      assert.equal(state().hasOpenTransaction, false);
+    });
+
     it('shows committed messages, and the rest once their transaction commits', async () => {
       for (const from of [{ kind: 'tail' }, { kind: 'earliest' }] as const) {
         await read(from);

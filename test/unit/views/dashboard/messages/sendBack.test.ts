@@ -145,6 +145,7 @@ describe('sending dead letters back', () => {
         ],
         missing: [{ topic: 'gone', count: 1 }],
         unknownOriginCount: 1,
+        completeness: 'complete',
         alreadySentCount: 0,
         isResend: false,
         isPartial: false,

@@ -106,7 +106,13 @@ export class SharedClusterFake {
       internal: false,
       partitions: infos,
     }));
-    return { clusterId: this.clusterId, controllerId: 1, brokers: this.brokers, topics };
+    return {
+      clusterId: this.clusterId,
+      controllerId: 1,
+      brokers: this.brokers,
+      topics,
+      completeness: 'complete',
+    };
   }
 
   #listOffsets(topic: string): readonly PartitionOffsets[] {

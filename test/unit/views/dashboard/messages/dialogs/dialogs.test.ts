@@ -102,6 +102,7 @@ describe('the dialogs of Send Back', () => {
     routes: [{ topic: 'orders', count: 1200 }],
     missing: [{ topic: 'payments', count: 2 }],
     unknownOriginCount: 0,
+    completeness: 'complete',
     alreadySentCount: 0,
     isResend: false,
     isPartial: false,
@@ -119,6 +120,12 @@ describe('the dialogs of Send Back', () => {
     assert.deepEqual(await dialogs(host).confirmSendBack(plan), { keepsError: true });
     assert.match(host.confirmations[0]?.detail ?? '', /^1,200 to orders\n\nSkipped: 2\. Topic payments/);
     assert.equal(await dialogs(host).confirmSendBack(plan), undefined);
+  });
+
+  it('does not advise creating a topic that may be hidden', async () => {
+    const host = new ScriptedHost();
+    await dialogs(host).confirmSendBack({ ...plan, completeness: 'filtered' });
+    assert.match(host.confirmations[0]?.detail ?? '', /payments does not exist, or you have no Describe/);
   });
 
   it('reports a failure with the messages that may have arrived', () => {

@@ -1,15 +1,15 @@
 /** Reports on standard error that a printed list may lack entries. */
-import { explainIncompleteList, type ListCompleteness, type ListKind } from '../../base/completeness.ts';
+import { type Completeness, explainIncompleteList, type ListKind } from '../../base/completeness.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
 import { assessLists } from '../../client/assessLists.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { GroupDetail } from '../../client/model.ts';
-import { printError } from '../common/output.ts';
+import { printError } from './output.ts';
 
-export function printListNote(kind: ListKind, completeness: ListCompleteness, count: number): void {
+export function printListNote(kind: ListKind, completeness: Completeness, isEmpty: boolean): void {
   // Some clusters never reveal the permissions. Without evidence, only an empty list needs a note.
-  if (completeness[kind] === 'unavailable' && count > 0) return;
-  const note = explainIncompleteList(kind, completeness[kind], englishLocalizer);
+  if (completeness === 'unavailable' && !isEmpty) return;
+  const note = explainIncompleteList(kind, completeness, englishLocalizer);
   if (note !== undefined) printError(note);
 }
 
@@ -18,5 +18,5 @@ export async function printGroupListNote(
   groups: readonly GroupDetail[],
 ): Promise<void> {
   if (service.isGroupListPartial) printError('A broker did not list its groups, so some may be missing.');
-  printListNote('groups', assessLists(await service.metadata([]), groups), groups.length);
+  printListNote('groups', assessLists(await service.metadata([]), groups).groups, groups.length === 0);
 }
