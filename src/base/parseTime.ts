@@ -83,8 +83,7 @@ function parseDigits(digits: string, options: TimeOptions): number | undefined {
   if (!options.allowsAmbiguous) return undefined;
   const expanded = expandCompactTime(digits);
   if (expanded !== undefined) return parseTime(expanded, options);
-  if (digits.length === 4) return parseTime(`${digits}-01-01`, options);
-  return digits.length >= 11 && digits.length <= 14 ? Number(digits) : undefined;
+  return digits.length === 4 ? parseTime(`${digits}-01-01`, options) : undefined;
 }
 
 /** Adds the omitted parts and leading zeros, so that the text becomes a complete ISO 8601 time. */

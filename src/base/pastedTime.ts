@@ -54,6 +54,12 @@ export function findTimeProblem(text: string): LocalizableText | undefined {
   const normalized = normalizePastedTime(
     text.trim().slice(0, maxTimeLength).replace(commentAfterOffset, '$1'),
   );
+  if (isUnclearNumber(normalized))
+    return (l10n) =>
+      l10n.t(
+        '{0} is not a clear time. Write it like 2026-11-22 14:05, or as milliseconds with 13 digits.',
+        normalized,
+      );
   const word = findUnrelatedWord(normalized);
   if (word !== undefined) return (l10n) => l10n.t('"{0}" is not part of a date or time.', word);
   const zones = normalized.match(/(?<=\d.*)\b(?:[A-Z]{2,3}T|cst|[A-Z][a-z]+\/[A-Z][\w/]+)\b/g);
@@ -70,4 +76,9 @@ export function expandCompactTime(digits: string): string | undefined {
   const date = match.slice(1, 4).join('-');
   const clock = match.slice(4).filter(Boolean).join(':');
   return clock === '' ? date : `${date}T${clock}`;
+}
+
+/** `261229150700` is a time in 2026 without its century, or milliseconds in 1978. */
+function isUnclearNumber(text: string): boolean {
+  return /^\d{6,}$/.test(text) && text.length !== 13 && expandCompactTime(text) === undefined;
 }

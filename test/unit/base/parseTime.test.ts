@@ -9,7 +9,7 @@ import { compileSelector } from '../../../src/formats/messages/filter/expression
 import type { StoredRecord } from '../../../src/formats/messages/message.ts';
 import { encodeInput } from '../../../src/mcp/tools/publishInput.ts';
 import { parseResetTime } from '../../../src/views/dashboard/groups/promptForResetTarget.ts';
-import { parseDashboardTime } from '../../../webview/messages/timeFormat.ts';
+import { describeInvalidTime, parseDashboardTime } from '../../../webview/messages/timeFormat.ts';
 import { toDraftTimestamp } from '../../../webview/publish/toDraftTimestamp.ts';
 import { readInput } from '../client/produce/input/readInput.ts';
 import { useTimeZone } from './useTimeZone.ts';
@@ -171,6 +171,16 @@ describe('a pasted time', () => {
 
 describe('a date without separators', () => {
   useTimeZone('Asia/Seoul');
+
+  it('is unclear in a field without its century, but remains a number in options and files', () => {
+    for (const text of ['270304093000', '27030409300', '19990304093000']) {
+      assert.equal(parseDashboardTime(text, now), undefined);
+      assert.equal(parseResetTime(text, now, englishFormatter), undefined);
+      assert.match(describeInvalidTime(text), /not a clear time/);
+      assert.equal(parsePragma(text), Number(text));
+      assert.equal(parseReadPosition(text, '--to', now).kind, 'offset');
+    }
+  });
 
   it('is a local time in a field, and an offset in an option', () => {
     for (const name of ['Messages', 'Publish', 'Reset Offsets']) {
