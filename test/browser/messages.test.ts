@@ -85,6 +85,28 @@ describe('the Messages view', function () {
     assert.equal(await page.locator('#markup, b:text-is("bold")').count(), 0);
   });
 
+  it('applies the correction of an error and of a warning with one click each', async () => {
+    const filter = page.locator('#records-filter');
+    await client.createTopic({ name: 'flights', partitions: 1, replicationFactor: 3 });
+    const values = ['{"to":"Lima","at":"2026-03-04T08:00"}', '{"to":"Rome","at":"2026-03-04T20:00"}'];
+    await client.produce(values.map((value) => ({ topic: 'flights', value: Buffer.from(value) })));
+    await selectTopic(page, 'flights');
+    await messageRows(page).filter({ hasText: 'Lima' }).waitFor();
+    await page.getByRole('button', { name: /^Expression/ }).click();
+    await filter.fill('at > "2026-03-04 10:00" and to is not null');
+    await button(page, 'Use expression').click();
+    await page.getByText('are compared as text').waitFor();
+    await button(page, 'Use expression').click();
+    await messageRows(page).filter({ hasText: 'Lima' }).waitFor({ state: 'detached' });
+    await messageRows(page).filter({ hasText: 'Rome' }).waitFor();
+    assert.equal(
+      await filter.inputValue(),
+      'timestamp(value.at) > timestamp("2026-03-04 10:00") && value.to != null',
+    );
+    await filter.fill('');
+    await page.getByRole('button', { name: /^Expression/ }).click();
+  });
+
   it('offers a text search for an invalid expression, and the matches that a pause hides', async () => {
     const filter = page.locator('#records-filter');
     await client.createTopic({ name: 'cities', partitions: 1, replicationFactor: 3 });

@@ -63,7 +63,8 @@ describe('the message tools of the MCP server', () => {
   it('explains invalid arguments', async () => {
     const cases = [
       ['read', { topic: 'missing' }, /topic not found: missing/],
-      ['read', { topic: 'orders', filter: 'value.id = 1' }, /Invalid filter.*Example/s],
+      ['read', { topic: 'orders', filter: 'value.id = 1' }, /Invalid filter.*Did you mean value.id == 1/s],
+      ['read', { topic: 'orders', filter: 'value.id >' }, /Invalid filter.*Example/s],
       ['read', { topic: 'orders', from: 'yesterday' }, /expected an offset/],
       ['read', { topic: 'orders', keyFormat: 'int64' }, /keyFormat: Unknown format.*long/],
       ['read', { topic: 'orders', valueFormat: 'avro(../outside.avsc)' }, /format name/],

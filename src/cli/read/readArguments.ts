@@ -1,10 +1,12 @@
 /** Parses the arguments of the `read` command. */
 
 import { UsageError } from '../../base/errors.ts';
+import { englishLocalizer } from '../../base/localizer.ts';
 import { isPattern } from '../../base/wildcard.ts';
 import type { ReadScope } from '../../client/consume/readPlan.ts';
 import { listTimeWarnings, parseReadPosition } from '../../client/consume/readPosition.ts';
 import type { SelectionQuery } from '../../client/search/messageSelection.ts';
+import { appendSuggestion } from '../../formats/messages/filter/describeFilterWarning.ts';
 import type { RecordTest } from '../../formats/messages/filter/filter.ts';
 import { compileFilter, type MessageFilter } from '../../formats/messages/filter/filter.ts';
 import type { RecordSide } from '../../formats/schema/wire.ts';
@@ -143,9 +145,9 @@ function compileTests(
   if (text === undefined) return [];
   const compiled = compileFilter({ text, mode, matchCase: false });
   if ('error' in compiled) {
-    const { kind, detail } = compiled.error;
+    const { kind, detail, suggestion } = compiled.error;
     const reason = kind === 'result' ? `the result must be true or false, but its type is ${detail}` : detail;
-    throw new UsageError(`${option} ${text}: ${reason}`);
+    throw new UsageError(`${option} ${text}: ${appendSuggestion(reason, suggestion, englishLocalizer)}`);
   }
   return compiled.test === undefined ? [] : [compiled.test];
 }

@@ -50,9 +50,10 @@ export async function loadDecoders(
 export function parseFilter(filter: string | undefined) {
   const compiled = filter === undefined ? { conditions: [] } : compileConditions(filter);
   if ('conditions' in compiled) return compiled.conditions;
-  const { kind, detail } = compiled.error;
+  const { kind, detail, suggestion } = compiled.error;
   const reason = kind === 'result' ? `The result must be true or false, not ${detail}` : detail;
-  throw new Error(`Invalid filter: ${reason}. Example: ${filterExample}`);
+  const advice = suggestion === undefined ? `Example: ${filterExample}` : `Did you mean ${suggestion}?`;
+  throw new Error(`Invalid filter: ${reason}. ${advice}`);
 }
 
 /**

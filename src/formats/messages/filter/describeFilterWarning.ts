@@ -8,6 +8,11 @@ export function describeFilterWarning(warning: FilterWarning, l10n: Localizer): 
   switch (warning.kind) {
     case 'doubtfulTime':
       return describeDoubtfulTime(warning.part, l10n) ?? warning.part;
+    case 'timeAsText': {
+      const problem = l10n.t('"{0}" and "{1}" are compared as text, not as times', ...warning.times);
+      if (warning.suggestion !== undefined) return appendSuggestion(problem, warning.suggestion, l10n);
+      return l10n.t('{0}. Write both in the same notation.', problem);
+    }
     case 'binary':
       return l10n.t('Cannot filter by {0} because it is binary data.', warning.part);
     case 'missingField':
@@ -33,6 +38,10 @@ export function describeEvaluationFailure(
   if (undecoded !== undefined)
     return l10n.t('{0} is binary, so only its bytes were searched', undecoded.side);
   const text = parts.length === 0 ? reason : parts.map((part) => describeOperand(part, l10n)).join(', ');
+  return appendSuggestion(text, suggestion, l10n);
+}
+
+export function appendSuggestion(text: string, suggestion: string | undefined, l10n: Localizer): string {
   return suggestion === undefined ? text : l10n.t('{0}. Did you mean {1}?', text, suggestion);
 }
 

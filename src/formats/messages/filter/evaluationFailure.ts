@@ -36,6 +36,15 @@ export type FilterWarning =
       readonly part: string;
     }
   | {
+      readonly kind: 'timeAsText';
+      /** The source text of the field. */
+      readonly part: string;
+      /** A time in that field, and the time that it was compared with. */
+      readonly times: readonly [string, string];
+      /** The whole expression with timestamps. */
+      readonly suggestion: string | undefined;
+    }
+  | {
       readonly kind: 'missingField';
       /** The path up to the first name that no message has, such as `value.ammount`. */
       readonly part: string;

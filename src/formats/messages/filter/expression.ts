@@ -7,6 +7,7 @@ import { Environment } from '@marcbachmann/cel-js';
 import { RE2JS } from 're2js';
 import { errorMessage } from '../../../base/errors.ts';
 import type { StoredRecord } from '../message.ts';
+import { translateToCel } from './correction/translateToCel.ts';
 import { type EvaluationFailure, explainEvaluationError, nonBooleanFailure } from './evaluationFailure.ts';
 import { arithmetic } from './exactNumbers.ts';
 import { type CelNode, childNodes, inexactNumberError, rewriteAst } from './expressionTree.ts';
@@ -23,8 +24,12 @@ import {
 } from './recordFields.ts';
 import { suggestTimestampCall } from './timestampFunction.ts';
 
+/** The maximum length of a filter that Messages accepts, and of a suggested expression. */
+export const maxFilterLength = 2_000;
+
 const maxCachedPatterns = 20;
 const maxCachedReasons = 100;
+const maxTimeCorrections = 10;
 
 /** @param instrument can replace the evaluation of nodes, after the type check */
 export function compileExpression(
@@ -32,11 +37,11 @@ export function compileExpression(
   instrument?: (root: CelNode) => void,
 ): { readonly test: RecordTest } | { readonly error: FilterError } {
   const compiled = compile(text, instrument);
-  if ('error' in compiled) {
-    return compiled;
+  if ('cause' in compiled) {
+    return toFilterError(compiled.cause, correctCondition(text));
   }
   const { type, evaluate } = compiled;
-  return type === 'bool' || type === 'dyn'
+  return mayBeBoolean(type)
     ? { test: reportUnsearchedParts(text, createRecordTest(text, evaluate)) }
     : { error: { kind: 'result', detail: type } };
 }
@@ -48,8 +53,8 @@ export function compileSelector(
   text: string,
 ): { readonly read: (record: StoredRecord) => unknown } | { readonly error: FilterError } {
   const compiled = compile(text);
-  if ('error' in compiled) {
-    return compiled;
+  if ('cause' in compiled) {
+    return toFilterError(compiled.cause, findCorrection(text)?.text);
   }
   const read = (record: StoredRecord): unknown => {
     try {
@@ -78,7 +83,7 @@ interface CompiledExpression {
 function compile(
   text: string,
   instrument?: (root: CelNode) => void,
-): CompiledExpression | { readonly error: FilterError } {
+): CompiledExpression | { readonly cause: unknown } {
   try {
     const evaluate = parse(text);
     rewriteAst(evaluate.ast as unknown as CelNode, text);
@@ -86,10 +91,14 @@ function compile(
     instrument?.(evaluate.ast as unknown as CelNode);
     return checked.valid
       ? { type: checked.type ?? '', evaluate: createEvaluator((fields) => evaluate(fields as object)) }
-      : toFilterError(checked.error, correctTimeLiteral(text, checked.error));
-  } catch (error) {
-    return toFilterError(error);
+      : { cause: checked.error };
+  } catch (cause) {
+    return { cause };
   }
+}
+
+function mayBeBoolean(type: string): boolean {
+  return type === 'bool' || type === 'dyn';
 }
 
 /**
@@ -210,9 +219,32 @@ function matchesPattern(text: string, pattern: string): boolean {
  * Keeps only the first line of the library's message. The other lines only mark the position of the error.
  */
 function toFilterError(error: unknown, suggestion?: string): { readonly error: FilterError } {
-  const [message = ''] = errorMessage(error).split('\n');
-  const detail = suggestion === undefined ? message : `${message}. Did you mean ${suggestion}?`;
-  return { error: { kind: 'expression', detail } };
+  const [detail = ''] = errorMessage(error).split('\n');
+  if (suggestion === undefined) return { error: { kind: 'expression', detail } };
+  // The parser often names a character that is not the cause, such as the "d" of "and".
+  const reason = /^(?:Unexpected|Expected) /.test(detail) ? 'Syntax error' : detail;
+  return { error: { kind: 'expression', detail: reason, suggestion } };
+}
+
+function correctCondition(text: string): string | undefined {
+  const correction = findCorrection(text);
+  if (correction === undefined || !mayBeBoolean(correction.type)) return undefined;
+  // Words such as "not found" are more probably a search text than boolean fields.
+  const isSearchText = !/[=<>(]| in /.test(correction.text) && !/\b(?:value\.|tombstone)/.test(text);
+  return isSearchText ? undefined : correction.text;
+}
+
+/** Returns a correction only if it compiles. */
+function findCorrection(invalidText: string): { readonly text: string; readonly type: string } | undefined {
+  if (invalidText.length > maxFilterLength) return undefined;
+  let text: string | undefined = translateToCel(invalidText) ?? invalidText;
+  for (let count = 0; text !== undefined && count <= maxTimeCorrections; count++) {
+    if (text.length > maxFilterLength) return undefined;
+    const compiled = compile(text);
+    if ('type' in compiled) return { text, type: compiled.type };
+    text = correctTimeLiteral(text, compiled.cause);
+  }
+  return undefined;
 }
 
 /** Corrects a comparison that the type check rejects, such as `timestamp(value.day) > "2026-11-22"`. */

@@ -270,7 +270,10 @@ function nullSafeAccess(expression: string): Evaluate {
       return container[Number(index)] ?? null;
     }
     if (typeof container !== 'object' || Array.isArray(container)) {
-      throw new WrongTypeError(expression.slice(owner.start, owner.end), container);
+      const cause = new WrongTypeError(expression.slice(owner.start, owner.end), container);
+      if (name !== 'length' || !['text', 'list'].includes(cause.part.type)) throw cause;
+      const corrected = `${expression.slice(0, node.end - name.length)}size()${expression.slice(node.end)}`;
+      throw new CorrectableError(corrected, { cause });
     }
     return isJsonObject(container)
       ? (readField(container, String(index)) ?? null)

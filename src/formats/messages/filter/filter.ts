@@ -21,9 +21,6 @@ import { convertEnvelope, listUnicodeForms, readNumericKey, toSearchCase } from 
 
 type TextTest = (text: string) => boolean;
 
-/** The maximum length of a filter that Messages accepts, and of a suggested expression. */
-export const maxFilterLength = 2_000;
-
 const sides: readonly RecordSide[] = ['value', 'key'];
 
 export interface MessageFilter {
@@ -41,6 +38,8 @@ export interface FilterError {
   readonly kind: 'regex' | 'expression' | 'result';
   /** The library's English message. */
   readonly detail: string;
+  /** The whole expression with corrections. It compiles. */
+  readonly suggestion?: string;
 }
 
 /**

@@ -1,6 +1,7 @@
 /**
  * Detects expressions that evaluate without an error but cannot work as intended: they name a field that no
- * message has, compare different types, read from binary data, or contain an ambiguous time.
+ * message has, compare different types, read from binary data, order times as text, or contain an
+ * ambiguous time.
  *
  * A check ends at the first message that disproves its warning, so a correct filter usually costs nothing.
  */
@@ -15,6 +16,7 @@ import type { FilterWarning } from './evaluationFailure.ts';
 import { collectFieldPaths, formatFieldPath } from './fieldPath.ts';
 import { type FieldReference, findFieldReferences } from './fieldReferences.ts';
 import { findMixedTypeFields } from './mismatch/findMixedTypeFields.ts';
+import { TimeOrderCheck } from './mismatch/timeOrderCheck.ts';
 import { TypeCheck } from './mismatch/typeCheck.ts';
 import { keyAsJson, maxJsonBytes, RecordFields } from './recordFields.ts';
 
@@ -36,6 +38,7 @@ interface Check {
 export class FilterWarningCollector {
   readonly #checks: Set<Check>;
   readonly #typeChecks: readonly TypeCheck[];
+  readonly #timeOrderChecks: readonly TimeOrderCheck[];
   readonly #timeWarnings: readonly FilterWarning[];
   #missingCount: number;
 
@@ -53,6 +56,7 @@ export class FilterWarningCollector {
     this.#missingCount = expressions.length === 0 ? 0 : minEvaluatedCount;
     const mixedTypeFields = findMixedTypeFields(expressions);
     this.#typeChecks = expressions.map((expression) => new TypeCheck(expression, mixedTypeFields));
+    this.#timeOrderChecks = expressions.map((expression) => new TimeOrderCheck(expression));
     this.#checks = new Set([
       ...payloads.map((reference) => new NumberCheck(reference)),
       ...fields.map((reference) => new FieldCheck(reference)),
@@ -68,6 +72,7 @@ export class FilterWarningCollector {
   add(record: StoredRecord): void {
     this.#missingCount--;
     for (const check of this.#typeChecks) check.add(record);
+    for (const check of this.#timeOrderChecks) check.add(record);
     for (const check of this.#checks) {
       if (check.add(record)) this.#checks.delete(check);
     }
@@ -77,6 +82,7 @@ export class FilterWarningCollector {
   get warnings(): readonly FilterWarning[] {
     const warnings = [...this.#checks].flatMap(({ warning }) => warning ?? []);
     warnings.push(...this.#typeChecks.flatMap((check) => check.warnings), ...this.#timeWarnings);
+    warnings.push(...this.#timeOrderChecks.flatMap((check) => check.warnings));
     return warnings.filter(({ part }, index) => warnings.findIndex((other) => other.part === part) === index);
   }
 }
@@ -182,7 +188,10 @@ class FieldCheck implements Check {
     if ((root === 'key' || root === 'value') && this.#hasBinary && this.#siblingNames.size === 0) {
       return { kind: 'binary', part: root, side: root, format: undefined };
     }
-    const similar = findSimilarName(this.#name, [...this.#siblingNames])?.name;
+    const names = [...this.#siblingNames];
+    // `headers.routing-key` compiles, as the subtraction of `key` from `headers.routing`.
+    const hyphenated = names.find((name) => name.startsWith(`${this.#name}-`));
+    const similar = findSimilarName(this.#name, names)?.name ?? hyphenated;
     return {
       kind: 'missingField',
       part: formatFieldPath([root, ...steps]),

@@ -13,6 +13,8 @@ import { compileConditions, type ExpressionCondition } from '../../../formats/me
 import { compileExpression } from '../../../formats/messages/filter/expression.ts';
 import type { FilterError } from '../../../formats/messages/filter/filter.ts';
 
+const templatePattern = /\{\{.{1,500}?\}\}/g;
+
 export function expressionProblems(file: KafkaFile): readonly KafkaFileProblem[] {
   if (!file.text.includes('@expect')) return [];
   return file.blocks.flatMap(({ start, block }) =>
@@ -20,7 +22,7 @@ export function expressionProblems(file: KafkaFile): readonly KafkaFileProblem[]
       if (name.text !== 'expect' || value.text === '') return [];
       // Replace each template with the identifier `value`. Like a template, `value` can have any type, so it
       // causes no type errors.
-      const compiled = compileExpression(value.text.replace(/\{\{.{1,500}?\}\}/g, 'value'));
+      const compiled = compileExpression(value.text.replace(templatePattern, 'value'));
       return 'error' in compiled ? [shiftProblem(toProblem(compiled.error, value), start)] : [];
     }),
   );
@@ -40,9 +42,32 @@ export function readConditions(
 }
 
 function toProblem({ kind, detail }: FilterError, expression: TextSpan): KafkaFileProblem {
+  const suggestion = correctWithTemplates(expression.text);
+  if (suggestion !== undefined) {
+    const suggestionTemplate = 'The condition is not valid: {0}. Did you mean {1}?';
+    return createProblem('pragma', 'error', expression, suggestionTemplate, detail, suggestion);
+  }
   const template =
     kind === 'result'
       ? 'The condition must be true or false, but its type is {0}.'
       : 'The condition is not valid: {0}';
   return createProblem('pragma', 'error', expression, template, detail);
+}
+
+/** Replaces each template with a unique field during the correction, and then restores it. */
+function correctWithTemplates(text: string): string | undefined {
+  const templates = new Map<string, string>();
+  const compiled = compileExpression(
+    text.replace(templatePattern, (template) => {
+      const field = `value.eddy${templates.size}Template`;
+      templates.set(field, template);
+      return field;
+    }),
+  );
+  let suggestion = 'error' in compiled ? compiled.error.suggestion : undefined;
+  for (const [field, template] of templates) {
+    if (!suggestion?.includes(field)) return undefined;
+    suggestion = suggestion.replaceAll(field, () => template);
+  }
+  return suggestion;
 }

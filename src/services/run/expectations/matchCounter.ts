@@ -120,7 +120,7 @@ export class MatchCounter {
     }
     return warnings.flatMap((warning) => {
       const problem = describeFilterWarning(warning, l10n);
-      const isAdvice = warning.kind === 'typeMismatch' || warning.kind === 'doubtfulTime';
+      const isAdvice = ['typeMismatch', 'doubtfulTime', 'timeAsText'].includes(warning.kind);
       if (isAdvice && onAdvice !== undefined) {
         onAdvice(problem);
         return [];

@@ -1,7 +1,8 @@
 /** Builds filter expressions from a field of a message, or from a text such as `customer.id = c-42`. */
 
+import { maxFilterLength } from '../../../formats/messages/filter/expression.ts';
 import { collectFieldPaths } from '../../../formats/messages/filter/fieldPath.ts';
-import { compileFilter, maxFilterLength, type RecordTest } from '../../../formats/messages/filter/filter.ts';
+import { compileFilter, type RecordTest } from '../../../formats/messages/filter/filter.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 import type { TraceField } from './trace/traceFields.ts';
 
@@ -9,6 +10,8 @@ const maxSampleRecords = 200;
 const maxSampleBytes = 256 * 1024;
 const maxCandidatePaths = 5;
 const comparison = /^"?([\p{L}_][\p{L}\d_.-]*)"?\s*(={1,3}|!=|[<>]=?|:)\s*([^\s=].*)$/u;
+/** Matches a text with several conditions, or with an operator that `comparison` does not know. */
+const complexCondition = /&&|\|\||<>|!==|\s(?:and|or)\s.*(?:[=<>(]|\s(?:is|i?like|between)\s)/i;
 const unquotedLiteral = /^(?:-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null)$/;
 
 /** Returns an expression that matches the record by this field, or undefined if there is none. */
@@ -33,8 +36,12 @@ export function suggestExpression(text: string, records: readonly StoredRecord[]
   if (usesVariable && /[=<>(]/.test(text) && isValid(text)) return text;
   // A line that is copied from JSON can end with a comma.
   const [, name, sign, operand] = comparison.exec(text.trim().replace(/,$/, '')) ?? [];
-  if (name === undefined || sign === undefined || operand === undefined) return undefined;
-  if (/&&|\|\|/.test(operand)) return undefined;
+  const isComplex = complexCondition.test(text.replace(/"[^"]*"|'[^']*'/g, '""'));
+  if (isComplex || name === undefined || sign === undefined || operand === undefined) {
+    const startsWithField =
+      name !== undefined && findPaths(name, takeSample(records)).includes(`value.${name}`);
+    return startsWithField || (usesVariable && /[=<>(\s]/.test(text)) ? correct(text) : undefined;
+  }
   const operator = /^[=:]/.test(sign) ? '==' : sign;
   const sample = takeSample(records);
   const candidates = findPaths(name, sample)
@@ -79,6 +86,11 @@ function toLiteral(operand: string, path: string, sample: readonly StoredRecord[
 function formatComparison(path: string, condition: string): string {
   const lists = path.split('[0]');
   return `${lists.join('.exists(item, item')} ${condition}${')'.repeat(lists.length - 1)}`;
+}
+
+function correct(text: string): string | undefined {
+  const compiled = compileFilter({ text, mode: 'expression', matchCase: false });
+  return 'error' in compiled ? compiled.error.suggestion : undefined;
 }
 
 function isValid(expression: string): boolean {

@@ -1,7 +1,7 @@
 /** The requests that the Messages view sends to the host. */
 
 import * as z from 'zod/mini';
-import { maxFilterLength } from '../../../formats/messages/filter/filter.ts';
+import { maxFilterLength } from '../../../formats/messages/filter/expression.ts';
 import { type Infer, integer, request, requestUnion, resourceName, side, text } from '../requestSchema.ts';
 
 const maxWindowRows = 1_000;

@@ -3,7 +3,7 @@
  * of `expressionTree.ts`, so they have exactly the types that the filter compares.
  */
 import type { ValueType } from '../evaluationFailure.ts';
-import { type CelNode, childNodes, rootVariable } from '../expressionTree.ts';
+import { type CelNode, childNodes, inexactNumberError, rootVariable } from '../expressionTree.ts';
 
 export interface Comparison {
   readonly node: CelNode;
@@ -19,7 +19,7 @@ export interface ComparedValues {
   readonly otherValue: unknown;
 }
 
-export interface Evaluator {
+interface Evaluator {
   run(node: CelNode, context: unknown): unknown;
 }
 
@@ -68,6 +68,29 @@ export function detectSpelledType(text: unknown): ValueType | undefined {
   if (typeof text !== 'string') return undefined;
   if (text === 'true' || text === 'false') return 'bool';
   return /^-?(?:0|[1-9]\d{0,99})(?:\.\d+)?$/.test(text) ? 'number' : undefined;
+}
+
+/** Evaluates both operands of `&&` and `||`, so that one condition does not hide the values in the other. */
+export function disableShortCircuits(root: CelNode): void {
+  for (const node of listNodes(root)) {
+    if (node.op === '&&' || node.op === '||') disableShortCircuit(node);
+  }
+}
+
+function disableShortCircuit(node: CelNode): void {
+  const operands = childNodes(node.args);
+  node.setMeta('evaluate', (evaluator: Evaluator, _node: CelNode, context: unknown) => {
+    const results = operands.map((operand) => {
+      try {
+        return evaluator.run(operand, context) === true;
+      } catch (error) {
+        if (error === inexactNumberError) throw error;
+        // The filter itself reports evaluation failures.
+        return false;
+      }
+    });
+    return node.op === '&&' ? !results.includes(false) : results.includes(true);
+  });
 }
 
 /** Returns the values that `in` compares by type. In a plain object, `1` also finds the name `"1"`. */

@@ -1,4 +1,4 @@
-/** Creates the warnings about comparisons of different types, and corrects the expression. */
+/** Creates the warnings about comparisons of different types or notations, and corrects the expression. */
 
 import { unquoteNumbers } from '../../json/json.ts';
 import {
@@ -48,6 +48,22 @@ export function createMismatchWarnings(
     const other = toOperand(firstItem, otherValue);
     return [{ kind: 'typeMismatch', ...toOperand(comparison.field, fieldValue), other, suggestion }];
   });
+}
+
+export function createTimeOrderWarnings(
+  expression: string,
+  mismatches: readonly ComparedValues[],
+): readonly FilterWarning[] {
+  if (mismatches.length === 0) return [];
+  const findEdits = (mismatch: ComparedValues): readonly Edit[] => findTimeEdits(expression, mismatch);
+  const corrected = applyEdits(expression, mismatches.flatMap(findEdits));
+  const isValid = 'test' in compileExpression(corrected);
+  return mismatches.map((mismatch) => ({
+    kind: 'timeAsText',
+    part: expression.slice(mismatch.comparison.field.start, mismatch.comparison.field.end),
+    times: [String(mismatch.fieldValue), String(mismatch.otherValue)],
+    suggestion: isValid && findEdits(mismatch).length > 0 ? corrected : undefined,
+  }));
 }
 
 /** Converts both operands to timestamps, if both are times in some notation. */

@@ -6,12 +6,12 @@ import { decodeUtf8, isReadableText } from '../../bytes.ts';
 import type { StoredRecord } from '../../message.ts';
 import { detectValueType, type FilterWarning, type ValueType } from '../evaluationFailure.ts';
 import { compileExpression } from '../expression.ts';
-import { type CelNode, childNodes, inexactNumberError, rootVariable } from '../expressionTree.ts';
+import { type CelNode, rootVariable } from '../expressionTree.ts';
 import type { RecordTest } from '../filter.ts';
 import {
   type ComparedValues,
   type Comparison,
-  type Evaluator,
+  disableShortCircuits,
   findComparisons,
   interceptComparison,
   listNodes,
@@ -66,9 +66,7 @@ export class TypeCheck {
   }
 
   #instrument(root: CelNode, ignoredFields: ReadonlySet<string>): void {
-    for (const node of listNodes(root)) {
-      if (node.op === '&&' || node.op === '||') disableShortCircuit(node);
-    }
+    disableShortCircuits(root);
     for (const comparison of findComparisons(root)) {
       const { start, end } = comparison.field;
       if (ignoredFields.has(this.#expression.slice(start, end))) continue;
@@ -109,23 +107,6 @@ function createPattern({ field, other }: Comparison, knownType: ValueType): RegE
   if (listNodes(other).some(({ op }) => op === 'id')) return undefined;
   const [, name] = field.args as readonly [CelNode, string];
   return new RegExp(`"${name}"\\s*:\\s*[^\\sn${jsonStarts[knownType] ?? ''}]|\\\\u00[3-7]`);
-}
-
-/** Evaluates both operands, so that one false condition does not hide the types in the other one. */
-function disableShortCircuit(node: CelNode): void {
-  const operands = childNodes(node.args);
-  node.setMeta('evaluate', (evaluator: Evaluator, _node: CelNode, context: unknown) => {
-    const results = operands.map((operand) => {
-      try {
-        return evaluator.run(operand, context) === true;
-      } catch (error) {
-        if (error === inexactNumberError) throw error;
-        // The filter itself reports evaluation failures.
-        return false;
-      }
-    });
-    return node.op === '&&' ? !results.includes(false) : results.includes(true);
-  });
 }
 
 /** Binary data has its own warning. */

@@ -14,13 +14,22 @@ export function pickColumn(host: HostDialogs, paths: readonly string[]): Promise
   return host.pick(items, {
     title: l10n.t('Add Column'),
     placeholder: l10n.t('Select a field, or enter an expression such as {0}', 'value.orderId'),
-    itemsForText: (text) => (paths.includes(text) ? [] : [expressionItem(text, l10n)]),
+    itemsForText: (text) => listTypedItems(text, paths, l10n),
   });
 }
 
-function expressionItem(text: string, l10n: Localizer): PickItem<string> {
+function listTypedItems(
+  text: string,
+  paths: readonly string[],
+  l10n: Localizer,
+): readonly PickItem<string>[] {
+  if (paths.includes(text)) return [];
   const compiled = compileSelector(text);
-  if ('error' in compiled)
-    return { label: text, description: compiled.error.detail, value: undefined, alwaysShow: true };
-  return { label: text, description: l10n.t('as entered'), value: text, alwaysShow: true };
+  if ('read' in compiled)
+    return [{ label: text, description: l10n.t('as entered'), value: text, alwaysShow: true }];
+  const { detail, suggestion } = compiled.error;
+  // A part of a listed path only narrows the list.
+  if (suggestion === undefined || paths.some((path) => path.toLowerCase().includes(text.toLowerCase())))
+    return [{ label: text, description: detail, value: undefined, alwaysShow: true }];
+  return [{ label: suggestion, value: suggestion, alwaysShow: true }];
 }

@@ -92,6 +92,7 @@ describe('compileFilter', () => {
     assert.deepEqual(compileError('amount > 1', 'expression'), {
       kind: 'expression',
       detail: 'Unknown variable: amount',
+      suggestion: 'value.amount > 1',
     });
     assert.deepEqual(compileError('size', 'expression'), { kind: 'result', detail: 'int' });
     assert.equal(compileError('cel.bind(x, value, x == 1)', 'expression').kind, 'expression');

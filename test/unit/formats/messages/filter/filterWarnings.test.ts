@@ -1,4 +1,5 @@
 /** Tests the warnings about missing fields, types and binary data, and that correct filters get none. */
+
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../../src/base/localizer.ts';
 import {
@@ -8,6 +9,7 @@ import {
 import { compileExpression } from '../../../../../src/formats/messages/filter/expression.ts';
 import { FilterWarningCollector } from '../../../../../src/formats/messages/filter/filterWarnings.ts';
 import type { StoredRecord } from '../../../../../src/formats/messages/message.ts';
+import { useTimeZone } from '../../../base/useTimeZone.ts';
 import { record } from '../../../views/dashboard/messages/recordFixtures.ts';
 
 const order = record(0, {
@@ -46,9 +48,55 @@ describe('warnings about times', () => {
   });
 });
 
+describe('warnings about times that are ordered as text', () => {
+  useTimeZone('Asia/Seoul');
+  const sentAt = (sent: string): StoredRecord => record(0, { value: { sent, due: '2026/03/04 10:00' } });
+
+  for (const [sent, limit] of [
+    ['2026-03-04 18:00:00', '2026-03-04T10:00'],
+    ['2026-03-04T02:00:00Z', '2026-03-04T10:00:00+09:00'],
+    ['2026-03-09T02:00:00Z', '2026-03-04T10:00'],
+    ['2026-03-04T10:00:00.500Z', '2026-03-04T10:00:00Z'],
+    ['2026-10-04', '2026-3-4'],
+    ['01 Apr 2026', '04 Mar 2026'],
+    ['1795356300000', '2026-03-04'],
+  ] as const) {
+    it(`corrects ${sent} > ${limit}`, () => {
+      const expected = `timestamp(value.sent) > timestamp("${limit}")`;
+      assert.deepEqual(warn(`value.sent > "${limit}"`, sentAt(sent)), [`timeAsText value.sent ${expected}`]);
+      const compiled = compileExpression(expected);
+      assert.equal('test' in compiled && compiled.test(sentAt(sent)), true);
+      assert.deepEqual(warn(expected, sentAt(sent)), []);
+    });
+  }
+
+  for (const [sent, limit] of [
+    ['2026-03-04T18:00:00Z', '2026-03-05'],
+    ['2026-03-04T18:00:00+09:00', '2026-03-04T10:00'],
+    ['2026-03-04T18:00:00.123Z', '2026-03-04T10:00:00Z'],
+    ['20260304180000', '20260304'],
+    ['soon', '2026-03-04'],
+  ] as const) {
+    it(`accepts ${sent} > ${limit}`, () =>
+      assert.deepEqual(warn(`value.sent > "${limit}"`, sentAt(sent)), []));
+  }
+
+  it('corrects both ends of a range, also if only a later message has another notation', () => {
+    const records = ['', '2026/03/04 09:00', '2026-03-04T09:00'].map(sentAt);
+    assert.deepEqual(warn('"2026/03/01" <= value.sent && value.sent < value.due', ...records), [
+      'timeAsText value.sent timestamp("2026/03/01") <= timestamp(value.sent) && timestamp(value.sent) < timestamp(value.due)',
+    ]);
+  });
+
+  it('suggests no conversion that would fail', () => {
+    assert.deepEqual(warn('value.sent > "2026-03-05"', sentAt('20260304')), ['timeAsText value.sent']);
+  });
+});
+
 describe('warnings about missing fields', () => {
   for (const [expression, expected] of Object.entries({
     'value.staus != "PAID"': 'value.staus value.status',
+    'headers.trace-key == "1"': 'headers.trace headers["trace-id"]',
     'has(value.Status)': 'value.Status value.status',
     'value.?staus.orValue("") == ""': 'value.staus value.status',
     'value["staus"] == 1 || value[?"staus"].hasValue()': 'value.staus value.status',
@@ -208,7 +256,7 @@ describe('suggestions for times', () => {
 
   function suggest(expression: string): string | undefined {
     const compiled = compileExpression(expression);
-    if ('error' in compiled) return /Did you mean (.*)\?/.exec(compiled.error.detail)?.[1];
+    if ('error' in compiled) return compiled.error.suggestion;
     const result = compiled.test(message);
     if (typeof result === 'object' && result.suggestion)
       return /Did you mean (.*)\?/.exec(describeEvaluationFailure(result, englishLocalizer))?.[1];

@@ -65,6 +65,11 @@ describe('chooseExport', () => {
 describe('pickColumn', () => {
   const type = (text: string) => pickColumn(new ScriptedHost({ types: text, label: text }), ['value.id']);
 
+  it('offers the correction of an invalid expression', async () => {
+    const host = new ScriptedHost({ types: 'headers.span-id', label: 'headers["span-id"]' });
+    assert.equal(await pickColumn(host, []), 'headers["span-id"]');
+  });
+
   it('accepts a typed expression only if it is valid', async () => {
     assert.equal(await type('value.total'), 'value.total');
     assert.equal(await type('value.('), undefined);
