@@ -4,6 +4,7 @@
  */
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
+import { LensCommands } from './lensCommands.ts';
 import { LensTimer } from './lensTimer.ts';
 
 export interface LensSource {
@@ -16,7 +17,7 @@ interface Registration {
   readonly selector: vscode.DocumentSelector;
   readonly source: LensSource;
   readonly changed: vscode.EventEmitter<void>;
-  /** The lenses of the last response. */
+  /** The lenses of the last response, unless an editor has opened the document since. */
   readonly responses: WeakMap<vscode.TextDocument, readonly vscode.CodeLens[]>;
   /** Counts the source's events, to detect a change while it computes a response. */
   version: number;
@@ -39,12 +40,15 @@ export class LensPacer implements vscode.Disposable {
   readonly #documents = new WeakMap<vscode.TextDocument, DocumentState>();
   readonly #resolvers = new WeakMap<vscode.CodeLens, () => vscode.CodeLens>();
   readonly #disposables = new DisposableStore();
+  readonly #commands = new LensCommands();
+  #visibleEditors = vscode.window.visibleTextEditors;
   #numbersDueAt = 0;
   #timeout: NodeJS.Timeout | undefined;
 
   constructor() {
     this.#disposables.addAll(
-      vscode.window.onDidChangeVisibleTextEditors(() => this.#schedule(...this.#registrations)),
+      this.#commands,
+      vscode.window.onDidChangeVisibleTextEditors((editors) => this.#updateEditors(editors)),
       vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
         // A log or an output changes without becoming dirty.
         if (contentChanges.length === 0 || !document.isDirty) return;
@@ -69,7 +73,7 @@ export class LensPacer implements vscode.Disposable {
       }),
       vscode.languages.registerCodeLensProvider(selector, {
         onDidChangeCodeLenses: changed.event,
-        provideCodeLenses: (document) => this.#provide(registration, document),
+        provideCodeLenses: (document, token) => this.#provide(registration, document, token),
         resolveCodeLens: (lens) => this.#resolvers.get(lens)?.(),
       }),
     );
@@ -82,14 +86,33 @@ export class LensPacer implements vscode.Disposable {
     this.#disposables.dispose();
   }
 
-  async #provide(registration: Registration, document: vscode.TextDocument): Promise<vscode.CodeLens[]> {
+  /**
+   * A new editor shows the earlier lenses as plain text (`codeLensCache.ts`). If it loses the focus before it
+   * requests their commands, only an event starts that request.
+   */
+  #updateEditors(editors: readonly vscode.TextEditor[]): void {
+    for (const { document } of editors.filter((editor) => !this.#visibleEditors.includes(editor))) {
+      this.#documents.get(document)?.timer.recordNewEditor(performance.now());
+      for (const { responses } of this.#registrations) responses.delete(document);
+    }
+    this.#visibleEditors = editors;
+    this.#schedule(...this.#registrations);
+  }
+
+  async #provide(
+    registration: Registration,
+    document: vscode.TextDocument,
+    token: vscode.CancellationToken,
+  ): Promise<vscode.CodeLens[]> {
     // Output channels have editors too. They change constantly, and must not delay the events.
     if (document.uri.scheme === 'file' || this.#documents.has(document))
       this.#recordCall(registration, document);
     const { version } = registration;
-    const lenses = await registration.source.provideCodeLenses(document);
-    registration.responses.set(document, lenses);
+    const response = await registration.source.provideCodeLenses(document);
+    if (token.isCancellationRequested) return [];
+    registration.responses.set(document, response);
     if (registration.version !== version) this.#schedule(registration);
+    const lenses = response.map((lens) => this.#commands.bind(lens));
     // A lens appears later if it must be resolved. At the end of its line, it then moves no other lens.
     const lastByLine = new Map(lenses.map((lens) => [lens.range.start.line, lens]));
     const deferred = new Set(lenses.filter(hasNumber).map(({ range }) => lastByLine.get(range.start.line)));

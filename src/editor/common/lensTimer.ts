@@ -44,6 +44,12 @@ export class LensTimer {
     this.#startedAt = now;
   }
 
+  /** A new editor starts its own timer. It can have lenses even if the previous editor had none. */
+  recordNewEditor(now: number): void {
+    this.#startedAt = now;
+    this.#ignoredEvents = 0;
+  }
+
   recordRequest(now: number): void {
     if (this.#startedAt !== undefined && !this.isReady(now, false)) {
       this.#delayMs = now - this.#startedAt;

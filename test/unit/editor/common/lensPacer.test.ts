@@ -9,7 +9,7 @@ const { LensPacer } = await import('../../../../src/editor/common/lensPacer.ts')
 
 interface Provider {
   onDidChangeCodeLenses(listener: () => void): void;
-  provideCodeLenses(document: object): Promise<CodeLens[]>;
+  provideCodeLenses(document: object, token: object): Promise<CodeLens[]>;
   resolveCodeLens(lens: CodeLens): CodeLens;
 }
 
@@ -23,6 +23,7 @@ class ModelEditor {
   readonly #responseTimes: number[] = [];
   #requestTimer: NodeJS.Timeout | undefined;
   #responseTimer: NodeJS.Timeout | undefined;
+  #token = { isCancellationRequested: false };
   neighbourMs = 0;
   isEnabled = true;
   events = 0;
@@ -49,6 +50,13 @@ class ModelEditor {
     clearTimeout(this.#requestTimer);
   }
 
+  /** Discards the lenses and the running request, as a tab switch does. */
+  reopen(): void {
+    this.#token.isCancellationRequested = true;
+    this.text = '';
+    this.restartTimer();
+  }
+
   /** Returns the longest time without new lenses since `since`. */
   getLongestGapMs(since: number): number {
     const times = [...this.displayTimes.filter((time) => time > since), Date.now()];
@@ -58,9 +66,12 @@ class ModelEditor {
   async #request(): Promise<void> {
     if (!this.isEnabled) return;
     clearTimeout(this.#responseTimer);
+    const token = { isCancellationRequested: false };
+    this.#token = token;
     const responses = await Promise.all(
-      this.#providers.map((provider) => provider.provideCodeLenses(this.document)),
+      this.#providers.map((provider) => provider.provideCodeLenses(this.document, token)),
     );
+    if (token.isCancellationRequested) return;
     this.#responseTimer = setTimeout(() => {
       this.#responseTimes.push(this.neighbourMs);
       setTimeout(() => this.#display(responses), minDelayMs);
@@ -87,15 +98,19 @@ describe('LensPacer', () => {
   useFakeClock();
   const changed = new EventEmitter<void>();
   const edited = new EventEmitter<object>();
+  const editorsChanged = new EventEmitter<object[]>();
   let pacer: InstanceType<typeof LensPacer>;
   let providers: Provider[];
   let editor: ModelEditor;
   let title: string;
+  let sourceReady: Promise<void> | undefined;
   let computations = 0;
 
   beforeEach(() => {
     providers = [];
     title = 'lag 0';
+    sourceReady = undefined;
+    Object.assign(window, { onDidChangeVisibleTextEditors: editorsChanged.event });
     Object.assign(workspace, { onDidChangeTextDocument: edited.event });
     Object.assign(languages, {
       match: () => 1,
@@ -111,19 +126,35 @@ describe('LensPacer', () => {
     };
     pacer.add('*', {
       onDidChange: changed.event,
-      provideCodeLenses: (document: object) => (document === editor.document ? [createLens()] : []),
+      async provideCodeLenses(document: object) {
+        await sourceReady;
+        return document === editor.document ? [createLens()] : [];
+      },
     });
     pacer.add('*', { onDidChange: changed.event, provideCodeLenses: () => [] });
     editor = new ModelEditor(providers);
-    Object.assign(window, { activeTextEditor: editor, visibleTextEditors: [editor] });
+    Object.assign(window, { activeTextEditor: editor });
+    showEditors(editor);
   });
 
   afterEach(() => {
     pacer.dispose();
     Object.assign(window, { activeTextEditor: undefined, visibleTextEditors: [] });
+    Reflect.deleteProperty(window, 'onDidChangeVisibleTextEditors');
     Reflect.deleteProperty(workspace, 'onDidChangeTextDocument');
     for (const key of Object.keys(languages)) Reflect.deleteProperty(languages, key);
   });
+
+  function showEditors(...visibleTextEditors: object[]): void {
+    Object.assign(window, { visibleTextEditors });
+    editorsChanged.fire(visibleTextEditors);
+  }
+
+  function switchTabAndReturn(): void {
+    showEditors();
+    editor.reopen();
+    showEditors(editor);
+  }
 
   function show(text: string): void {
     title = text;
@@ -166,12 +197,62 @@ describe('LensPacer', () => {
       (text) => new CodeLens({ start: { line: 7 } }, { title: text }),
     );
     pacer.add('*', { onDidChange: changed.event, provideCodeLenses: () => lenses as never });
-    const response = await providers.at(-1)?.provideCodeLenses(editor.document);
+    const response = await providers.at(-1)?.provideCodeLenses(editor.document, {});
     assert.deepEqual(
       response?.map(({ command }) => command?.title),
       ['10 messages', undefined],
     );
   });
+
+  it('passes no arguments to VS Code, in a response or in a resolved lens', async () => {
+    const lenses = ['Publish', 'Publish 10'].map((text) => ({
+      range: { start: { line: 7 } },
+      command: { title: text, command: 'test.publish', arguments: [text] },
+    }));
+    pacer.add('*', { onDidChange: changed.event, provideCodeLenses: () => lenses as never });
+    const provider = providers.at(-1);
+    const [first, deferred] = (await provider?.provideCodeLenses(editor.document, {})) ?? [];
+    for (const lens of [first, deferred && provider?.resolveCodeLens(deferred)])
+      assert.deepEqual(Object.keys(lens?.command ?? {}), ['title', 'command']);
+  });
+
+  it('leaves the request after a tab switch to the editor', async () => {
+    await settle();
+    switchTabAndReturn();
+    await advance(3_000);
+    showEditors(editor, { document: {}, visibleRanges: [] });
+    await advance(3_000);
+    assert.deepEqual([editor.text, editor.events], [title, 0]);
+  });
+
+  const reopenings: Record<string, () => void | Promise<void>> = {
+    'a tab switch': switchTabAndReturn,
+    'a split'() {
+      editor.reopen();
+      showEditors(editor, { ...editor });
+    },
+    async 'a tab switch during a request'() {
+      sourceReady = new Promise((resolve) => setTimeout(resolve, 1_000));
+      editor.restartTimer();
+      await advance(500);
+      switchTabAndReturn();
+    },
+    async 'a switch from an editor without lenses'() {
+      editor.isEnabled = false;
+      await moveLag(60);
+      editor.isEnabled = true;
+      switchTabAndReturn();
+    },
+  };
+  for (const [name, reopen] of Object.entries(reopenings)) {
+    it(`restores the lenses if the editor loses the focus after ${name}`, async () => {
+      await settle();
+      await reopen();
+      editor.blur();
+      await advance(3_000);
+      assert.equal(editor.text, title);
+    });
+  }
 
   it('fires no event for equal lenses', async () => {
     await settle();
