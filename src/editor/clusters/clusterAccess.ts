@@ -9,6 +9,8 @@ import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
 import type { ClusterControl } from '../../services/clusters/embedded/clusterControl.ts';
 import type { EmbeddedClusterControl } from '../../services/clusters/embedded/embeddedClusterControl.ts';
 
+export const embeddedId = 'embedded';
+
 export interface ClusterConnection {
   /**
    * Each connection has its own service. When the cluster restarts, the old service is closed and a new one

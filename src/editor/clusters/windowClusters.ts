@@ -13,13 +13,17 @@ import type { RemoteClusters } from '../../services/savedClusters/remoteClusters
 import type { SavedCluster } from '../../services/savedClusters/savedCluster.ts';
 import { formatSavedElsewhere } from '../../services/savedClusters/savedLocation.ts';
 import { showNotice } from '../common/showNotice.ts';
-import type { BorrowedService, ClusterAccess, ClusterConnection } from './clusterAccess.ts';
+import {
+  type BorrowedService,
+  type ClusterAccess,
+  type ClusterConnection,
+  embeddedId,
+} from './clusterAccess.ts';
 import { createConnection } from './createConnection.ts';
 import type { LocalCluster } from './localCluster.ts';
 import { readClusterSettings } from './settings.ts';
 
 const selectedKey = 'eddy.cluster.selected';
-const embeddedId = 'embedded';
 
 interface RemoteConnection {
   readonly saved: SavedCluster;

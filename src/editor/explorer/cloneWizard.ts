@@ -15,7 +15,7 @@ import {
   sumMessages,
   upperBound,
 } from '../../views/sidebar/messageCounts.ts';
-import type { BorrowedService, ClusterAccess } from '../clusters/clusterAccess.ts';
+import { type BorrowedService, type ClusterAccess, embeddedId } from '../clusters/clusterAccess.ts';
 import { withProgress } from '../common/progress.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { promptChoice, promptText } from '../common/wizard.ts';
@@ -56,9 +56,10 @@ export async function runCloneWizard(clusters: ClusterAccess, source: CloneSourc
 
 /** Read-only clusters are not offered. Skips the prompt if the selected cluster is the only option. */
 async function pickTargetCluster(
-  { choices }: ClusterAccess,
+  clusters: ClusterAccess,
   { topic, l10n }: CloneSource,
 ): Promise<string | undefined> {
+  const { choices } = clusters;
   const writableClusters = choices.all.filter(({ readOnly }) => !readOnly);
   if (writableClusters.length < 2 && writableClusters[0]?.id === choices.selected) return choices.selected;
   const items = writableClusters.map(({ id, name }) => ({
@@ -67,8 +68,17 @@ async function pickTargetCluster(
     ...(id === choices.selected ? { description: l10n.t('same cluster') } : {}),
   }));
   const position = { title: l10n.t('Clone {0}', topic), step: 1, total: 2 };
-  const result = await promptChoice(l10n.t('Select the target cluster'), items, choices.selected, position);
+  const defaultId = await findDefaultTarget(clusters);
+  const result = await promptChoice(l10n.t('Select the target cluster'), items, defaultId, position);
   return result.kind === 'next' ? result.value : undefined;
+}
+
+/** Prefers the embedded cluster if it runs, because a copy there affects no other user. */
+async function findDefaultTarget(clusters: ClusterAccess): Promise<string> {
+  const embedded = await clusters.borrow(embeddedId);
+  if (embedded === undefined) return clusters.choices.selected;
+  await embedded.close();
+  return embeddedId;
 }
 
 async function connectToTarget(
@@ -93,7 +103,8 @@ async function promptForName(
   const result = await promptText(
     {
       prompt: l10n.t(
-        'Name of the copy. It gets the same partitions and changed configs, and {0}.',
+        'Name of the copy on {0}. It gets the same partitions and changed configs, and {1}.',
+        target.profile.name,
         messagesText(messageCount, l10n),
       ),
       value: isSameCluster ? `${topic}.copy` : topic,
