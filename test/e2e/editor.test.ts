@@ -15,6 +15,7 @@ import {
   joinEditorGroups,
   openEddy,
   openWorkbench,
+  pickItem,
   repeatUntil,
   runCommand,
   runSubmenuItem,
@@ -223,6 +224,7 @@ describe('editor integration', function () {
       () => fix.waitFor({ timeout: 3_000 }),
     );
     await fix.click();
+    await pickItem(page, 'Select how to ignore couponIssued', 'Ignore couponIssued in this workspace');
     await warning.first().waitFor({ state: 'detached', timeout: 10_000 });
     const isSaved = () => /legacy.*couponIssued/s.test(readFileSync(settings, 'utf8')) || undefined;
     await eventually('the name in the setting of the folder', isSaved);

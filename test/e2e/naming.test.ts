@@ -274,6 +274,30 @@ describe('topic name linter in the workbench', function () {
     await eventually('the old name in every file', () => allContain('refundIssued'), 30_000);
   });
 
+  it('corrects a typo with the first of three quick fixes, without a prompt', async () => {
+    const listen = (topic: string) => `new Kafka({}).consumer().subscribe({ topic: '${topic}' });\n`;
+    await createAndOpen(
+      'depot.js',
+      producerSource('depot.pallets') + listen('depot.pallets') + listen('depot.palelts'),
+    );
+    const fixes = page.locator('.action-widget .monaco-list-row.action');
+    await repeatUntil(
+      page,
+      async () => {
+        await page.keyboard.press('Escape');
+        await page.locator('.view-line').getByText('depot.palelts').click();
+        await page.keyboard.press('Control+.');
+      },
+      () => fixes.first().getByText('Use the existing name depot.pallets').waitFor({ timeout: 3_000 }),
+    );
+    assert.match(
+      (await fixes.allInnerTexts()).join(),
+      /^Use [^,]+,Edit the new [^,]+,Ignore depot\.palelts…/,
+    );
+    await page.keyboard.press('Enter');
+    await eventually('the corrected name', () => !read('depot.js').includes('palelts') || undefined, 30_000);
+  });
+
   it('shows in the status bar which files were not fully analysed', async () => {
     const chain = Array.from({ length: 300 }, (_, index) => `const t${index} = t${index + 1};\n`).join('');
     const file = join(workbench?.workspace ?? '', 'web', 'chain.js');

@@ -10,7 +10,7 @@ import { formatRenameCommand } from '../../services/rename/describeRename.ts';
 import { isComplete } from '../../services/rename/planRename.ts';
 import { prepareRename } from '../../services/rename/prepareRename.ts';
 import type { RenamePlan, Renames } from '../../services/rename/renamePlan.ts';
-import { suggestRenames } from '../../services/rename/suggestRenames.ts';
+import { type SuspectedTypo, suggestRenames } from '../../services/rename/suggestRenames.ts';
 import { writeEdits } from '../../services/rename/writeEdits.ts';
 import { formatDiff, formatNotes, formatRemainingPlaces, formatRenames } from './formatPlan.ts';
 import type { RenameArguments } from './renameArguments.ts';
@@ -43,10 +43,12 @@ export async function runRename(
   if (request.newName === undefined) noteGap(listUnanalyzedPaths(result.skipped));
   const occurrences = names.map(({ location, verdict, findings }) => ({ ...location, verdict, findings }));
   const topics = [...new Set(occurrences.filter(({ mention }) => !mention).map(({ name }) => name))];
-  const { renames, unresolved } = selectRenames(request, occurrences, topics);
+  const { renames, unresolved, typos } = selectRenames(request, occurrences, topics);
   for (const name of unresolved) note(describeMissingSuggestion(name, occurrences));
+  for (const typo of typos) note(describeTypo(typo));
+  const skippedCount = unresolved.length + typos.filter(({ hasViolation }) => hasViolation).length;
   if (renames.size === 0) {
-    if (unresolved.length > 0) return 1;
+    if (skippedCount > 0) return 1;
     await write('No topic name needs a change.\n');
     return 0;
   }
@@ -71,7 +73,7 @@ export async function runRename(
   await write(sections.map((lines) => `${lines.join('\n')}\n`).join('\n'));
   const guessNotes = request.newName === undefined ? describeGuess(guessedService, renames) : [];
   for (const text of [...guessNotes, ...formatNotes(plan, renames, isTerminal)]) note(text);
-  return places.length + unresolved.length === 0 ? 0 : 1;
+  return places.length + skippedCount === 0 ? 0 : 1;
 }
 
 type Occurrences = Parameters<typeof suggestRenames>[0];
@@ -82,12 +84,21 @@ function selectRenames(
   occurrences: Occurrences,
   topics: readonly string[],
 ): Selection {
-  const suggested = suggestRenames(occurrences);
+  const suggested = suggestRenames(occurrences, oldName);
   if (oldName === undefined) return suggested;
   const name = newName ?? suggested.renames.get(oldName);
-  if (name !== undefined) return { renames: new Map([[oldName, name]]), unresolved: [] };
+  if (name !== undefined) return { renames: new Map([[oldName, name]]), unresolved: [], typos: [] };
   if (!topics.includes(oldName)) throw createNotFoundError(oldName, topics);
+  const typo = suggested.typos.find((candidate) => candidate.name === oldName);
+  if (typo !== undefined) throw new UsageError(describeTypo(typo));
   throw new UsageError(describeMissingSuggestion(oldName, occurrences));
+}
+
+function describeTypo({ name, similarName, isProbable }: SuspectedTypo): string {
+  const command = formatRenameCommand(name, similarName);
+  if (isProbable)
+    return `${name} is probably a typo of ${similarName}, so neither is renamed. Correct it first: ${command}`;
+  return `${name} is not renamed, because it or ${similarName} may have a typo. If ${similarName} is correct: ${command}`;
 }
 
 function describeGuess(service: string | undefined, renames: Renames): readonly string[] {

@@ -45,6 +45,8 @@ export interface Explanation {
   readonly message: string;
   /** The necessary change, in the terms of the client library. */
   readonly fix: string;
+  /** The topic that the client probably meant, if the subject's topic is misspelled. */
+  readonly similarTopic?: string | undefined;
 }
 
 /** The state of one rule on one cluster. Its memory use must not depend on the number of keys or clients. */

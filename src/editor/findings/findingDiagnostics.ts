@@ -1,13 +1,13 @@
 /** Shows findings in the Problems panel, at their listener or producer, with their actions as quick fixes. */
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
-import { type DisplayedFinding, findingActionLabels } from '../../services/clusters/live/displayedFinding.ts';
+import type { DisplayedFinding } from '../../services/clusters/live/displayedFinding.ts';
 import type { LiveFindings } from '../../services/clusters/live/liveFindings.ts';
-import type { CommandId } from '../../views/commands/table.ts';
 import type { LiveFlow } from '../../views/dashboard/flow/liveFlow.ts';
 import { createFindingLocator, type ServiceCodeLocation } from '../code/findingLocations.ts';
 import { manualLink } from '../common/manual.ts';
-import type { WorkspaceNames } from '../naming/workspaceNames.ts';
+import { type NameSources, occurrencesInDocument } from '../naming/topicOccurrences.ts';
+import { findingQuickFixes } from './findingQuickFixes.ts';
 
 interface Marker {
   readonly uri: vscode.Uri;
@@ -17,7 +17,7 @@ interface Marker {
 
 export class FindingDiagnostics implements vscode.CodeActionProvider, vscode.Disposable {
   readonly #findings: LiveFindings;
-  readonly #names: WorkspaceNames;
+  readonly #sources: NameSources;
   readonly #flow: LiveFlow;
   readonly #collection = vscode.languages.createDiagnosticCollection('eddy.findings');
   readonly #disposables = new DisposableStore();
@@ -25,14 +25,16 @@ export class FindingDiagnostics implements vscode.CodeActionProvider, vscode.Dis
   /** Identifies the latest update, so that an earlier one cannot overwrite its result. */
   #version = 0;
 
-  constructor(findings: LiveFindings, names: WorkspaceNames, flow: LiveFlow) {
+  constructor(findings: LiveFindings, sources: NameSources, flow: LiveFlow) {
+    const { names, conventions } = sources;
     this.#findings = findings;
-    this.#names = names;
+    this.#sources = sources;
     this.#flow = flow;
     this.#disposables.addAll(
       this.#collection,
       findings.onDidChange(() => {
         if (findings.state.findings.length > 0) names.startScan();
+        conventions.setSimilarTopics(listSimilarTopics(findings.state.findings));
         void this.#update();
       }),
       flow.onDidChange(() => void this.#update()),
@@ -45,7 +47,17 @@ export class FindingDiagnostics implements vscode.CodeActionProvider, vscode.Dis
       ({ uri, diagnostic }) =>
         uri.toString() === document.uri.toString() && diagnostic.range.intersection(range) !== undefined,
     );
-    return markers.flatMap(toQuickFixes);
+    if (markers.length === 0) return [];
+    const occurrences = occurrencesInDocument(document, this.#sources).filter(
+      (occurrence) => occurrence.range.intersection(range) !== undefined,
+    );
+    const context = { originOf: (name: string) => this.#sources.conventions.getOrigin(name) };
+    return markers.flatMap(({ finding, diagnostic }) =>
+      findingQuickFixes(finding, occurrences, context).map((action) => ({
+        ...action,
+        diagnostics: [diagnostic],
+      })),
+    );
   }
 
   dispose(): void {
@@ -58,7 +70,7 @@ export class FindingDiagnostics implements vscode.CodeActionProvider, vscode.Dis
     const { findings } = this.#findings.state;
     const markers: Marker[] = [];
     if (findings.length > 0) {
-      const locate = createFindingLocator(this.#names, this.#flow.owners);
+      const locate = createFindingLocator(this.#sources.names, this.#flow.owners);
       for (const finding of findings) {
         markers.push(...toMarkers(finding, await locate(finding.subject)));
         if (version !== this.#version) return;
@@ -73,6 +85,14 @@ export class FindingDiagnostics implements vscode.CodeActionProvider, vscode.Dis
     ]);
     this.#markers = markers;
   }
+}
+
+function listSimilarTopics(findings: readonly DisplayedFinding[]): ReadonlyMap<string, string> {
+  const similarTopics = new Map<string, string>();
+  for (const { subject, similarTopic } of findings)
+    if (subject.topic !== undefined && similarTopic !== undefined)
+      similarTopics.set(subject.topic, similarTopic);
+  return similarTopics;
 }
 
 function serialize(markers: readonly Marker[]): string {
@@ -103,18 +123,4 @@ function toMarkers(finding: DisplayedFinding, [first, ...others]: readonly Servi
     message: vscode.l10n.t('The cause may also be here.'),
   }));
   return [{ uri: first.uri, finding, diagnostic }];
-}
-
-function toQuickFixes({ finding, diagnostic }: Marker): readonly vscode.CodeAction[] {
-  const labels = findingActionLabels(vscode.l10n);
-  return finding.actions
-    .filter((action) => action !== 'goToCode')
-    .map((action) => {
-      const title = labels[action];
-      const command: CommandId = `eddy.finding.${action}`;
-      const quickFix = new vscode.CodeAction(title, vscode.CodeActionKind.QuickFix);
-      quickFix.diagnostics = [diagnostic];
-      quickFix.command = { title, command, arguments: [{ finding: finding.id }] };
-      return quickFix;
-    });
 }

@@ -31,7 +31,7 @@ export function registerFindings(
   sources: NameSources,
 ) {
   const disabledRules = new DisabledRules(log, () => void findings.refresh());
-  const diagnostics = new FindingDiagnostics(findings, sources.names, liveFlow);
+  const diagnostics = new FindingDiagnostics(findings, sources, liveFlow);
   const connect = () =>
     findings.connect(createFindingSource(clusters, live, disabledRules, sources.names, liveFlow.programs));
   connect();

@@ -5,6 +5,7 @@
 import * as vscode from 'vscode';
 import { type BaselineUpdate, mayHideNames, updateBaseline } from '../../formats/naming/baseline.ts';
 import { getVerdict } from '../../formats/naming/check.ts';
+import { getIntendedName } from '../../formats/naming/misspellings.ts';
 import { addToIgnoreList, readTeamConfig, teamConfigPath } from '../../formats/naming/teamConfig.ts';
 import { showTextDocument } from '../common/openEditor.ts';
 import { showNotice, showStatus } from '../common/showNotice.ts';
@@ -35,7 +36,7 @@ export async function adoptConvention(sources: RenameSources, resource: unknown)
       located.map((occurrence) => ({
         ...occurrence,
         path: relativePath(folder, uri),
-        verdict: names.check(uri, occurrence).verdict,
+        ...names.check(uri, occurrence),
       })),
     );
   const contextOf = (name: string) => ({
@@ -53,8 +54,16 @@ export async function adoptConvention(sources: RenameSources, resource: unknown)
   const { baseline, convention } = parsed.config;
   // The rename may have changed the file.
   const currentText = (await readWorkspaceText(file)) ?? text;
+  const occurrences = listOccurrences();
+  // The baseline would hide the finding of a typo.
+  const typos = new Set(
+    occurrences
+      .filter(({ mention, findings }) => !mention && getIntendedName(findings) !== undefined)
+      .map(({ name }) => name),
+  );
+  const accepted = occurrences.filter(({ name }) => !typos.has(name));
   const update = updateBaseline(currentText, baseline, {
-    names: listOccurrences().map(({ name, verdict }) => {
+    names: accepted.map(({ name, verdict }) => {
       // The verdicts of the scan are for the settings, and a new file may have another convention.
       const isCurrent = existingText !== undefined || verdict === 'collision';
       return { name, verdict: isCurrent ? verdict : getVerdict(name, convention, contextOf(name)) };
@@ -68,6 +77,12 @@ export async function adoptConvention(sources: RenameSources, resource: unknown)
   await conventions.refresh(file);
   await showTextDocument(file);
   showStatus(baseline.size === 0 ? describeAdoption(update) : describeUpdate(update));
+  if (typos.size === 0) return;
+  const warning = vscode.l10n.t(
+    'Probable typos were not added to the baseline: {0}. Correct or ignore them in the Problems panel.',
+    summarizeNames([...typos]),
+  );
+  void showNotice('warning', warning);
 }
 
 async function showInvalidConfig(file: vscode.Uri): Promise<void> {

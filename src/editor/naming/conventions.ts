@@ -65,6 +65,7 @@ export class Conventions implements vscode.Disposable {
     | undefined;
 
   #workspaceNames: readonly string[] = [];
+  #similarTopics: ReadonlyMap<string, string> = new Map();
   /** The suggestions by configured service. */
   readonly #suggestions = new Map<string | undefined, WorkspaceSuggestions>();
 
@@ -146,8 +147,15 @@ export class Conventions implements vscode.Disposable {
     this.#suggestions.clear();
   }
 
+  /** Stores the topics that running clients probably meant, by the name that they use. */
+  setSimilarTopics(similarTopics: ReadonlyMap<string, string>): void {
+    if ([...similarTopics].join() === [...this.#similarTopics].join()) return;
+    this.#similarTopics = similarTopics;
+    this.#changed.fire();
+  }
+
   getOrigin(name: string): TopicOrigin {
-    const origin = this.#origins.getOrigin(name);
+    const origin = { ...this.#origins.getOrigin(name), similarTopic: this.#similarTopics.get(name) };
     if (origin.project === undefined || origin.project.isServiceEstablished) return origin;
     const service = this.#workspaceState.get<string>(serviceWordKey);
     if (service === undefined) return origin;
@@ -162,7 +170,8 @@ export class Conventions implements vscode.Disposable {
 
   /** Returns the context for checking a name in a resource. */
   context(name: string, existing: readonly string[], resource?: vscode.Uri): NameContext {
-    return { service: this.service(resource), origin: this.getOrigin(name), existing };
+    const originOf = (topic: string): TopicOrigin => this.getOrigin(topic);
+    return { service: this.service(resource), origin: originOf(name), originOf, existing };
   }
 
   /**

@@ -21,14 +21,22 @@ export async function offerRenameAll(
   config: TeamConfig,
 ): Promise<boolean> {
   const preliminary = suggestInFolder(sources, folder, config);
-  if (preliminary.renames.size + preliminary.unresolved.length === 0) return true;
+  const hasTypo = preliminary.typos.some(({ hasViolation }) => hasViolation);
+  if (preliminary.renames.size + preliminary.unresolved.length === 0 && !hasTypo) return true;
   const shouldRename = await promptForRename();
   if (shouldRename === undefined) return false;
   if (!shouldRename) return true;
   if (!(await scanWorkspace(sources.names))) return false;
   const hasService = config.convention.template.includes('{service}');
   if (hasService && !(await promptForService(sources.conventions, folder.uri))) return false;
-  const { renames, unresolved } = suggestInFolder(sources, folder, config);
+  const { renames, unresolved, typos } = suggestInFolder(sources, folder, config);
+  if (typos.length > 0) {
+    const text = vscode.l10n.t(
+      'These similar names are not renamed, because one may have a typo: {0}. Correct or ignore it in the Problems panel.',
+      [...new Set(typos.flatMap(({ name, similarName }) => [name, similarName]))].join(', '),
+    );
+    void showNotice('warning', text);
+  }
   if (unresolved.length > 0) {
     const text = vscode.l10n.t(
       'Eddy cannot suggest a complete name for {0}. Use Rename Topic in Workspace to enter one.',

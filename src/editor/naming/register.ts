@@ -7,6 +7,7 @@ import { showNotice } from '../common/showNotice.ts';
 import { adoptConvention, ignoreName } from './adopt.ts';
 import { TopicAudits } from './auditTopics.ts';
 import { NamingDiagnostics } from './diagnostics.ts';
+import { pickIgnoreOption } from './ignoreOptions.ts';
 import { IncompleteStatus } from './incompleteStatus.ts';
 import { NamingQuickFixes } from './quickFixes.ts';
 import { renameEverywhere } from './renameEverywhere.ts';
@@ -34,6 +35,7 @@ export function registerNaming(context: vscode.ExtensionContext, sources: Rename
     ...incompleteStatus.commands,
     ...audits.commands,
     'eddy.naming.ignore': (name, resource) => ignoreName(sources, name, resource),
+    'eddy.naming.pickIgnoreOption': (name, resource) => pickIgnoreOption(sources, name, resource),
     'eddy.naming.renameEverywhere': (name, suggestion, isAccepted) =>
       renameEverywhere(sources, name, suggestion, isAccepted === true),
     'eddy.topic.renameInCode': ({ topic }) => renameEverywhere(sources, topic, undefined, false),

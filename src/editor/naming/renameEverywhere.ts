@@ -1,5 +1,6 @@
 /** Renames every use of a topic in the workspace, as one edit. */
 import * as vscode from 'vscode';
+import { getIntendedName } from '../../formats/naming/misspellings.ts';
 import { findPlaceholder } from '../../formats/naming/validity.ts';
 import { showInputBox, showQuickPick } from '../common/prompts.ts';
 import { confirmSuggestion } from './confirmSuggestion.ts';
@@ -35,10 +36,15 @@ export async function renameEverywhere(
   const suggested = await confirmSuggestion(sources, match, selected, otherNames);
   if (suggested === undefined) return;
   otherNames.delete(oldName);
-  const isFinal = isAccepted && findPlaceholder(suggested) === undefined && !otherNames.has(suggested);
+  const intendedName = getIntendedName(match.findings);
+  const mayMergeTopics = otherNames.has(suggested) && suggested !== intendedName;
+  const isFinal = isAccepted && findPlaceholder(suggested) === undefined && !mayMergeTopics;
   const newName = isFinal ? suggested : await promptForNewName(sources, match, suggested, otherNames);
   if (newName === undefined || newName === oldName) return;
-  await runRename(sources, new Map([[oldName, newName]]), { isAccepted });
+  await runRename(sources, new Map([[oldName, newName]]), {
+    isAccepted,
+    correctsTypo: newName === intendedName,
+  });
 }
 
 /** Returns undefined if the user cancels the scan. */

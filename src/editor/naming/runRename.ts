@@ -29,16 +29,21 @@ interface RenameMode {
   readonly isAccepted?: boolean;
   /** If true, a topic that is only read starts unselected, because its publisher owns the name. */
   readonly skipsOnlyRead?: boolean;
+  /** If true, the other end of the topic already uses the new name. */
+  readonly correctsTypo?: boolean;
 }
 
 /** Call `scanWorkspace` first. Returns false if the user cancels, or the rename fails. */
 export async function runRename(
   sources: RenameSources,
   renames: Renames,
-  { isAccepted = false, skipsOnlyRead = false }: RenameMode,
+  { isAccepted = false, skipsOnlyRead = false, correctsTypo = false }: RenameMode,
 ): Promise<boolean> {
   const title = vscode.l10n.t('Searching all files for the old name');
-  const plan = await runCancellable(title, (signal) => planInWorkspace(sources, renames, signal));
+  const plan = await runCancellable(title, async (signal) => {
+    const planned = await planInWorkspace(sources, renames, signal);
+    return correctsTypo ? { ...planned, otherEnds: [] } : planned;
+  });
   if (plan === undefined) return false;
   if (!(await confirmWarnings([...plan.sideEffects, ...plan.warnings, ...plan.keys]))) return false;
   const edits =

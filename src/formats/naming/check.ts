@@ -15,11 +15,11 @@ import type {
 import { explainDerivedName } from './derivedNames.ts';
 import { isIgnored } from './ignored.ts';
 import { matchTemplate, type SegmentSlot, type TemplateMatch } from './matchTemplate.ts';
+import { getIntendedName } from './misspellings.ts';
 import { getNameTemplate, type NameTemplate } from './nameTemplate.ts';
 import { type Sentence, sentence, toEnglish } from './sentence.ts';
-import { findNearDuplicate, findOtherVersion } from './similarNames.ts';
+import { similarNameFindings } from './similarNameFindings.ts';
 import { suggestName } from './suggestName.ts';
-import { normalizeSpelling } from './typos.ts';
 import {
   findCollidingName,
   findPlaceholder,
@@ -64,15 +64,20 @@ export function checkTopicName(
     return [...findings, createFinding({ ...commonFields, code: 'derived-name', sentence: derivation })];
   }
   const { suggestion } = suggestName(name, template, context, match);
-  return [
-    ...findings,
+  const violations = [
     ...segmentFindings(name, match, template, convention.severity).map((finding) => ({
       ...finding,
       suggestion,
     })),
     ...tenseFindings(name, match, template),
-    ...similarNameFindings(name, match.suggestion, context),
   ];
+  const notes = similarNameFindings(name, match.suggestion, context);
+  // A name that is being typed into a form may be a new topic, which needs its own suggestion.
+  const existingName = context.origin?.project?.isUsed ? getIntendedName(notes) : undefined;
+  if (existingName === undefined) return [...findings, ...violations, ...notes];
+  // A suggestion would keep the typo.
+  const corrections = violations.map(({ suggestion: _, ...finding }) => ({ ...finding, existingName }));
+  return [...findings, ...corrections, ...notes];
 }
 
 /**
@@ -172,7 +177,6 @@ interface FindingFields {
   readonly end: number;
   readonly sentence: Sentence;
   readonly suggestion?: string | undefined;
-  readonly existingName?: string;
 }
 
 function createFinding(fields: FindingFields): NamingFinding {
@@ -360,44 +364,4 @@ function tenseFindings(name: string, match: TemplateMatch, template: NameTemplat
     return [createFinding({ ...commonFields, code: 'command-past-tense', sentence: message, suggestion })];
   }
   return [];
-}
-
-function similarNameFindings(
-  name: string,
-  suggestion: string,
-  context: NameContext,
-): readonly NamingFinding[] {
-  const others = context.existing ?? [];
-  if (others.length === 0) return [];
-  const commonFields = { level: 'convention', severity: 'information', start: 0, end: name.length } as const;
-  const duplicate = findNearDuplicate(name, others);
-  const otherVersion = findOtherVersion(name, others);
-  return [
-    // Skip this finding if the similar name is already the suggestion.
-    ...(duplicate === undefined || duplicate === suggestion
-      ? []
-      : [
-          createFinding({
-            ...commonFields,
-            code: 'near-duplicate',
-            sentence: sentence(
-              normalizeSpelling(duplicate) === normalizeSpelling(name)
-                ? '"{0}" differs from "{1}" only in separators or case. Use one spelling.'
-                : '"{0}" differs from "{1}" by one character. Check for a typo.',
-              name,
-              duplicate,
-            ),
-            existingName: duplicate,
-          }),
-        ]),
-    ...(otherVersion === undefined
-      ? []
-      : [
-          createFinding({
-            ...commonFields,
-            code: 'several-versions',
-            sentence: sentence('Another version of "{1}" is also in use: "{0}".', otherVersion, name),
-          }),
-        ]),
-  ];
 }

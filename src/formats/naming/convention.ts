@@ -80,6 +80,10 @@ export interface TopicOrigin {
   readonly isOwn?: boolean;
   /** True if a key such as `offset.storage.topic` has this name. */
   readonly isConnectStorage?: boolean;
+  /** True if the workspace has both a publisher and a listener of the topic, outside of tests. */
+  readonly hasBothSides?: boolean;
+  /** The topic that a running client probably meant with this name, according to the cluster's traffic. */
+  readonly similarTopic?: string | undefined;
   /**
    * Set if a tool such as Debezium derives the name from its configuration. The text explains which setting
    * to change instead of renaming the topic.
@@ -96,6 +100,8 @@ export interface NameContext {
   readonly service?: string | undefined;
   /** Undefined if no files were scanned. */
   readonly origin?: TopicOrigin | undefined;
+  /** Returns the origin of any name. Without it, both of two similar names are reported. */
+  readonly originOf?: ((name: string) => TopicOrigin) | undefined;
   /** The other names in the cluster or workspace. The list may include the checked name. */
   readonly existing?: readonly string[] | undefined;
   /**
@@ -150,6 +156,8 @@ export interface NamingFinding {
    * Another name in use that may be the same topic. It is not a suggestion, because using it merges the two.
    */
   readonly existingName?: string;
+  /** `probable` if the name was meant to be `existingName`, and `possible` if either may have the typo. */
+  readonly misspelling?: 'probable' | 'possible';
   /** The other side of a `mismatched-topics` finding. */
   readonly counterpart?: TopicCounterpart;
 }

@@ -30,9 +30,13 @@ export function mergeFindings(name: string, findings: readonly NamingFinding[]):
   };
 }
 
-/** Within one severity, mismatched topics come first, because their messages never arrive. */
+/** Within one severity, typos and mismatched topics come first, because their messages never arrive. */
 function byImportance(a: NamingFinding, b: NamingFinding): number {
   const difference = severityOrder.indexOf(a.severity) - severityOrder.indexOf(b.severity);
   if (difference !== 0) return difference;
-  return Number(b.code === 'mismatched-topics') - Number(a.code === 'mismatched-topics');
+  return Number(losesMessages(b)) - Number(losesMessages(a));
+}
+
+function losesMessages({ code, misspelling }: NamingFinding): boolean {
+  return code === 'mismatched-topics' || misspelling === 'probable';
 }

@@ -14,6 +14,7 @@ import type {
   TopicOrigin,
 } from './convention.ts';
 import { isIgnored } from './ignored.ts';
+import { isMisspellingOf } from './misspellings.ts';
 import { NameIndex } from './nameIndex.ts';
 import { SuggestionIndex } from './suggestionIndex.ts';
 import { type TopicUsage, usageFindings } from './usage.ts';
@@ -142,7 +143,10 @@ export class NameLinter {
     if (usedName.oneSided === undefined && usedName.configured === undefined) return [];
     const isExempt = mention || isTestPath(path) || verdict === 'illegal' || convention.severity === 'off';
     if (isExempt || isIgnored(name, convention, { service: this.#config.service })) return [];
-    return usageFindings(usedName, convention);
+    return usageFindings(usedName, convention).filter(
+      ({ counterpart }) =>
+        counterpart === undefined || !isMisspellingOf(counterpart.name, name, this.#config),
+    );
   }
 
   #evaluate(name: string, convention: NamingConvention, maxSeverity: FindingSeverity): NameEvaluation {
@@ -159,7 +163,8 @@ export class NameLinter {
   }
 
   #createContext(name: string): NameContext {
-    return { service: this.#config.service, origin: this.#config.originOf?.(name) };
+    const { service, originOf } = this.#config;
+    return { service, origin: originOf?.(name), originOf };
   }
 
   /**

@@ -9,12 +9,12 @@ import { toMetricName } from './validity.ts';
 const minComparableLength = 5;
 
 /**
- * Finds a name that differs by a typo, or only in separators and case. Collisions are excluded because they
+ * Finds the names that differ by a typo, or only in separators and case. Collisions are excluded because they
  * are reported separately.
  */
-export function findNearDuplicate(name: string, others: readonly string[]): string | undefined {
-  if (name.length < minComparableLength) return undefined;
-  return others.find(
+export function findNearDuplicates(name: string, others: readonly string[]): readonly string[] {
+  if (name.length < minComparableLength) return [];
+  return others.filter(
     (other) =>
       other !== name &&
       toMetricName(other) !== toMetricName(name) &&

@@ -32,7 +32,7 @@ export function differByTypo(a: string, b: string): boolean {
   );
 }
 
-function lowerWords(name: string): readonly string[] {
+export function lowerWords(name: string): readonly string[] {
   return splitWords(createNameSpan(name, 0)).map(({ text }) => text.toLowerCase());
 }
 

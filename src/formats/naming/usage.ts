@@ -31,7 +31,7 @@ export function usageFindings(
       ? []
       : [
           {
-            ...usageFinding(
+            ...createNote(
               name,
               'other-default',
               sentence(
@@ -69,7 +69,7 @@ function oneSidedFindings(
     oneSided === 'never-read'
       ? sentence('"{0}" is published to, but never read in this workspace.', name)
       : sentence('"{0}" is read, but never published to in this workspace.', name);
-  return [usageFinding(name, oneSided, text)];
+  return [createNote(name, oneSided, text)];
 }
 
 /** The finding has no suggestion, because either name may be the wrong one. */
@@ -85,10 +85,11 @@ function mismatchFinding(name: string, counterpart: TopicCounterpart): NamingFin
           '"{0}" is never published to, and the similar "{1}" is published to at {2} but never read. If they are one topic, use one name.',
           ...values,
         );
-  return { ...usageFinding(name, 'mismatched-topics', text), counterpart };
+  return { ...createNote(name, 'mismatched-topics', text), counterpart };
 }
 
-function usageFinding(name: string, code: FindingCode, text: Sentence): NamingFinding {
+/** Creates a finding about the whole name, with the severity `information`. */
+export function createNote(name: string, code: FindingCode, text: Sentence): NamingFinding {
   const span = { start: 0, end: name.length };
   return {
     code,

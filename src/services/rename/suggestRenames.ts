@@ -12,22 +12,36 @@ interface CheckedName {
   readonly findings: readonly NamingFinding[];
 }
 
+export interface SuspectedTypo {
+  readonly name: string;
+  readonly similarName: string;
+  /** False if either name may have the typo. */
+  readonly isProbable: boolean;
+  /** True if either name violates the convention. */
+  readonly hasViolation: boolean;
+}
+
 interface SuggestedRenames {
   /** Retry and dead-letter topics are omitted, because the plan renames them with their topic. */
   readonly renames: Renames;
   /** The names without a suggestion that is complete and unused. */
   readonly unresolved: readonly string[];
+  /** Neither name of a pair is renamed, because that would keep the typo and hide its finding. */
+  readonly typos: readonly SuspectedTypo[];
 }
 
-export function suggestRenames(occurrences: readonly CheckedName[]): SuggestedRenames {
+/** @param selectedName a name that the user has selected. A similar name does not prevent its rename. */
+export function suggestRenames(occurrences: readonly CheckedName[], selectedName?: string): SuggestedRenames {
   const inCode = occurrences.filter(({ mention }) => !mention);
   const usedNames = new Set(inCode.map(({ name }) => name));
   const derived = findDerivedTopics(usedNames, new Set());
   const renames = new Map<string, string>();
   const violating = new Set<string>();
+  const typos = findTypos(inCode.filter(({ name }) => !derived.has(name)));
+  const skippedNames = new Set(typos.flatMap(({ name, similarName }) => [name, similarName]));
   for (const { name, verdict, findings } of inCode) {
-    // These names can have findings too, such as a topic that is never read.
-    if (verdict === 'conforming' || verdict === 'ignored') continue;
+    // Conforming and ignored names can have findings too, such as a topic that is never read.
+    if (!isViolation(verdict) || (skippedNames.has(name) && name !== selectedName)) continue;
     const violations = findings.filter(({ level }) => level === 'convention' || level === 'illegal');
     if (violations.length === 0 || derived.has(name) || renames.has(name)) continue;
     violating.add(name);
@@ -36,5 +50,27 @@ export function suggestRenames(occurrences: readonly CheckedName[]): SuggestedRe
     renames.set(name, newName);
     usedNames.add(newName);
   }
-  return { renames, unresolved: [...violating].filter((name) => !renames.has(name)) };
+  return {
+    renames,
+    unresolved: [...violating].filter((name) => !renames.has(name)),
+    typos,
+  };
+}
+
+function findTypos(occurrences: readonly CheckedName[]): readonly SuspectedTypo[] {
+  const violating = new Set(
+    occurrences.filter(({ verdict }) => isViolation(verdict)).map(({ name }) => name),
+  );
+  const typos = new Map<string, SuspectedTypo>();
+  for (const { name, findings } of occurrences) {
+    const { existingName: similarName, misspelling } = findings.find((finding) => finding.misspelling) ?? {};
+    if (similarName === undefined) continue;
+    const hasViolation = violating.has(name) || violating.has(similarName);
+    typos.set(name, { name, similarName, isProbable: misspelling === 'probable', hasViolation });
+  }
+  return [...typos.values()];
+}
+
+function isViolation(verdict: NameVerdict): boolean {
+  return verdict !== 'conforming' && verdict !== 'ignored';
 }

@@ -16,6 +16,7 @@ export const internalCommands = {
   'eddy.kafkaFile.openSchema': {},
   'eddy.naming.ignore': {},
   'eddy.naming.markAsFalse': {},
+  'eddy.naming.pickIgnoreOption': {},
   'eddy.naming.showIncomplete': {},
   'eddy.workspaceTopics.open': {},
 } satisfies Record<`eddy.${string}`, CommandEntry>;

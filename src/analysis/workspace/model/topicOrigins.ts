@@ -125,6 +125,7 @@ export class TopicOrigins {
       project: this.#getProjectWords(name),
       isPrefix,
       isOwn: derivation === undefined && (isPublishedByCode || this.#declaredNames.has(name)),
+      hasBothSides: ['writes', 'reads'].every((side) => references.some(({ role }) => role === side)),
       derivation,
       isConnectStorage: this.#connectStorageTopics.includes(name),
     };

@@ -283,6 +283,7 @@ export const unknownTopic: Rule<Evidence> = {
       label: evidence.similarTopic === undefined ? l10n.t('unknown topic') : l10n.t('misspelt topic name'),
       message: sentences.join(' '),
       fix: describeFix(subject, evidence, l10n),
+      similarTopic: evidence.similarTopic,
     };
   },
 };

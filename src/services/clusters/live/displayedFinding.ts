@@ -1,5 +1,4 @@
 /** A finding as the views show it: with its localized texts and the actions that apply to it. */
-import type { Localizer } from '../../../base/localizer.ts';
 import type { Explanation, Finding, Subject } from '../../../cluster/diagnosis/rule.ts';
 
 /** Each action has a command `eddy.finding.<action>`. */
@@ -24,7 +23,12 @@ export interface ActionContext {
   readonly hasProject: boolean;
 }
 
+/** The rules about skipped messages, which a group receives only after a reset. */
+const skippingRules: ReadonlySet<string> = new Set(['skipped-messages', 'ignored-commits']);
+
+/** Returns the actions that lead to the cause first. A reset only repairs a consequence. */
 export function listFindingActions(
+  rule: string,
   { role, groupId, topic, partition, offset, missingTopics }: Subject,
   { canWrite, hasProject }: ActionContext,
 ): readonly FindingAction[] {
@@ -33,21 +37,10 @@ export function listFindingActions(
   const candidates: readonly (readonly [FindingAction, boolean])[] = [
     ['openMessage', hasMessage],
     ['skipMessage', hasMessage && canMoveGroup],
-    ['resetOffsets', canMoveGroup && missingTopics === undefined],
     ['createTopics', canWrite && missingTopics !== undefined],
     ['goToCode', hasProject && (topic ?? groupId) !== undefined],
+    ['resetOffsets', canMoveGroup && (hasMessage || skippingRules.has(rule))],
     ['disableRule', hasProject],
   ];
   return candidates.flatMap(([action, applies]) => (applies ? [action] : []));
-}
-
-export function findingActionLabels(l10n: Localizer): Readonly<Record<FindingAction, string>> {
-  return {
-    openMessage: l10n.t('Open message'),
-    skipMessage: l10n.t('Skip message…'),
-    resetOffsets: l10n.t('Reset offsets…'),
-    createTopics: l10n.t('Create topics…'),
-    goToCode: l10n.t('Go to code'),
-    disableRule: l10n.t('Turn off rule for this project'),
-  };
 }

@@ -141,9 +141,19 @@ export class LiveFindings {
   }
 
   #toExplained(finding: Finding & Explanation, source: FindingSource): DisplayedFinding {
-    const { rule, key, severity, subject, label, message, fix } = finding;
-    const actions = listFindingActions(subject, source);
-    const current = { id: `${rule} ${key}`, rule, severity, subject, label, message, fix, actions };
+    const { rule, key, severity, subject, label, message, fix, similarTopic } = finding;
+    const actions = listFindingActions(rule, subject, source);
+    const current = {
+      id: `${rule} ${key}`,
+      rule,
+      severity,
+      subject,
+      label,
+      message,
+      fix,
+      similarTopic,
+      actions,
+    };
     const previous = this.#state.findings.find(({ id }) => id === current.id);
     const isRecent = previous && this.#now() - (this.#explainedAt.get(previous) ?? 0) < minTextAgeMs;
     if (isRecent && serializeWithoutCounts(previous) === serializeWithoutCounts(current)) return previous;

@@ -1,6 +1,10 @@
 /** Tests the polling of findings, and the actions that a finding offers. */
 import assert from 'node:assert/strict';
-import { listFindingActions } from '../../../../../src/services/clusters/live/displayedFinding.ts';
+import type { Subject } from '../../../../../src/cluster/diagnosis/rule.ts';
+import {
+  type ActionContext,
+  listFindingActions,
+} from '../../../../../src/services/clusters/live/displayedFinding.ts';
 import {
   type FindingSource,
   LiveFindings,
@@ -177,9 +181,10 @@ describe('LiveFindings', () => {
 
 describe('listFindingActions', () => {
   it('offers the actions that the subject, the cluster and the workspace allow', () => {
-    const list = (...args: Parameters<typeof listFindingActions>) => listFindingActions(...args).join(' ');
-    assert.equal(list(subject, permissions), 'openMessage skipMessage resetOffsets goToCode disableRule');
-    assert.equal(list({ ...subject, offset: undefined }, permissions), 'resetOffsets goToCode disableRule');
+    const list = (place: Subject, context: ActionContext) =>
+      listFindingActions('stuck-consumer', place, context).join(' ');
+    assert.equal(list(subject, permissions), 'openMessage skipMessage goToCode resetOffsets disableRule');
+    assert.equal(list({ ...subject, offset: undefined }, permissions), 'goToCode disableRule');
     const missing = { ...subject, offset: undefined, missingTopics: ['orders'] };
     assert.equal(list(missing, permissions), 'createTopics goToCode disableRule');
     assert.equal(list({ ...subject, role: 'producer' }, permissions), 'openMessage goToCode disableRule');
@@ -187,10 +192,16 @@ describe('listFindingActions', () => {
     assert.equal(list(missing, { canWrite: false, hasProject: false }), '');
     assert.equal(list({ ...subject, topic: undefined }, permissions), 'goToCode disableRule');
     assert.equal(list({ ...subject, groupId: undefined }, permissions), 'openMessage goToCode disableRule');
-    assert.equal(
-      list({ ...subject, partition: undefined }, permissions),
-      'resetOffsets goToCode disableRule',
-    );
+    assert.equal(list({ ...subject, partition: undefined }, permissions), 'goToCode disableRule');
     assert.equal(list({ role: 'producer' }, permissions), 'disableRule');
+  });
+
+  it('offers a reset only for skipped messages, and after the code that skips them', () => {
+    const list = (rule: string) =>
+      listFindingActions(rule, { ...subject, offset: undefined }, permissions).join(' ');
+    for (const rule of ['skipped-messages', 'ignored-commits'])
+      assert.equal(list(rule), 'goToCode resetOffsets disableRule');
+    for (const rule of ['unknown-topic', 'never-commits', 'poll-timeout'])
+      assert.equal(list(rule), 'goToCode disableRule');
   });
 });

@@ -1,0 +1,34 @@
+/** Decides which of two similar topic names is misspelled. */
+import type { NameContext, NamingFinding } from './convention.ts';
+import { differByTypo, lowerWords } from './typos.ts';
+import { isImperative, toImperative } from './verbs.ts';
+
+/**
+ * Returns true if the evidence shows that `name` was meant to be the similar name `other`. A publisher alone
+ * is no evidence, because the typo can be in the publisher.
+ */
+export function isMisspellingOf(name: string, other: string, { originOf }: NameContext): boolean {
+  if (originOf === undefined) return false;
+  const { hasBothSides, similarTopic } = originOf(name);
+  const verbDifference = countKnownVerbs(other, name) - countKnownVerbs(name, other);
+  if (hasBothSides || verbDifference < 0) return false;
+  return originOf(other).hasBothSides === true || verbDifference > 0 || similarTopic === other;
+}
+
+/** Returns false for two topics that both work, such as `contact-created` and `contract-created`. */
+export function mayBeTypoOf(name: string, other: string, { originOf }: NameContext): boolean {
+  return differByTypo(name, other) && ![name, other].every((topic) => originOf?.(topic).hasBothSides);
+}
+
+/** Returns the correct spelling of a name, if its findings show that it is misspelled. */
+export function getIntendedName(findings: readonly NamingFinding[]): string | undefined {
+  return findings.find(({ misspelling }) => misspelling === 'probable')?.existingName;
+}
+
+/** Counts the known verbs of `name` that `other` has with a typo, such as `created` for `craeted`. */
+function countKnownVerbs(name: string, other: string): number {
+  const otherWords = lowerWords(other);
+  return lowerWords(name)
+    .filter((word) => otherWords.some((otherWord) => differByTypo(word, otherWord)))
+    .filter((word) => isImperative(word, true) || toImperative(word) !== undefined).length;
+}

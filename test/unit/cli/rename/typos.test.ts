@@ -1,0 +1,115 @@
+/** Tests which of two similar names the linter reports, its first fix, and how `eddy rename` treats it. */
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { selectFix } from '../../../../src/formats/naming/selectFix.ts';
+import { lintFolder } from '../../../../src/services/lint/command.ts';
+import { scannerInThisThread } from '../../analysis/workspace/analysis/installedGrammars.ts';
+import { producerSource, TestFolder } from '../../analysis/workspace/testFolder.ts';
+import { renameIn } from './renameIn.ts';
+
+describe('a misspelled topic name', () => {
+  const folder = new TestFolder();
+  beforeEach(() => folder.create());
+  afterEach(() => folder.remove());
+
+  /** Both arguments are lists of topics, separated by spaces. */
+  function writeProject(published: string, read: string): void {
+    const listeners = read
+      .split(' ')
+      .map((topic) => `new Kafka({}).consumer().subscribe({ topic: '${topic}' });\n`);
+    folder.write({
+      'dock/package.json': '{}',
+      'yard/package.json': '{}',
+      'dock/send.ts': producerSource(...published.split(' ')),
+      'yard/listen.ts': producerSource() + listeners.join(''),
+    });
+  }
+
+  const lint = async () => (await lintFolder(folder.root, scannerInThisThread().scan, 'depot')).names;
+  const rename = (...args: readonly string[]) => renameIn(folder.root, [...args, '--service', 'depot']);
+
+  /** Returns the first fix of each name that is reported as similar. A question mark means "not preferred". */
+  async function listFixes(): Promise<string> {
+    const fixes = (await lint()).flatMap(({ location, findings }) => {
+      if (!findings.some(({ code }) => code === 'near-duplicate' || code === 'mismatched-topics')) return [];
+      const fix = selectFix(findings);
+      return `${location.name} → ${fix?.newName}${fix?.isPreferred ? '' : '?'}`;
+    });
+    return [...new Set(fixes)].sort().join(', ');
+  }
+
+  const projects = {
+    'one of two listeners has the typo': ['pallets', 'pallets palelts', 'palelts → pallets'],
+    'one of two publishers has the typo': ['pallets palets', 'pallets', 'palets → pallets'],
+    'two typos resemble each other': [
+      'pallets',
+      'pallets palets palelts',
+      'palelts → pallets, palets → pallets',
+    ],
+    'the only publisher misspells a verb': ['box-shiped', 'box-shipped', 'box-shiped → box-shipped'],
+    'a listener has other separators': ['box.sent', 'box.sent boxSent', 'boxSent → box.sent'],
+    'either side may have the typo': ['pallets', 'palets', 'palets → pallets?, pallets → palets?'],
+    'the working topic misspells a verb': [
+      'box-shiped',
+      'box-shiped box-shipped',
+      'box-shiped → box-shipped?, box-shipped → box-shiped?',
+    ],
+    'the sides use different words': [
+      'box.create.failed',
+      'box.failed',
+      'box.create.failed → box.failed?, box.failed → box.create.failed?',
+    ],
+  } as const;
+  for (const [situation, [published, read, expected]] of Object.entries(projects)) {
+    it(`selects the fix if ${situation}`, async () => {
+      writeProject(published, read);
+      assert.equal(await listFixes(), expected);
+    });
+  }
+
+  it('gets no suggestion that keeps the typo', async () => {
+    writeProject('pallet-loaded', 'pallet-loaded palet-loaded');
+    const suggestions = (await lint()).flatMap(({ findings }) =>
+      findings.flatMap(({ suggestion }) => suggestion ?? []),
+    );
+    assert.deepEqual([...new Set(suggestions)], ['depot.dock.event.pallet_loaded.v1']);
+    await assert.rejects(rename('palet-loaded'), /eddy rename palet-loaded pallet-loaded$/);
+  });
+
+  it('is skipped by --all together with the correct name, until it is corrected', async () => {
+    writeProject('pallet-loaded box-sent', 'pallet-loaded palet-loaded box-sent');
+    const readListeners = (): string => readFileSync(join(folder.root, 'yard/listen.ts'), 'utf8');
+    const { code, notes } = await rename('--all', '--yes');
+    assert.equal(code, 1);
+    assert.match(notes.join(), /probably a typo .* eddy rename palet-loaded pallet-loaded/);
+    assert.match(readListeners(), /'pallet-loaded'.*'palet-loaded'.*sent\.v1/s);
+    await rename('palet-loaded', 'pallet-loaded', '--yes');
+    assert.equal((await rename('--all', '--yes')).code, 0);
+    assert.equal(readListeners().match(/pallet_loaded\.v1/g)?.length, 2);
+  });
+
+  it('is renamed only on request if either name may have the typo', async () => {
+    writeProject('pallet-loaded', 'palet-loaded');
+    const { code, stdout, notes } = await rename('--all');
+    assert.deepEqual(
+      [code, stdout, notes.filter((note) => note.includes('may have a typo')).length],
+      [1, '', 2],
+    );
+    assert.match((await rename('pallet-loaded')).stdout, /pallet_loaded\.v1/);
+  });
+
+  it('only causes a note if it follows the convention', async () => {
+    writeProject('depot.box.event.shipped.v1', 'depot.box.event.shiped.v1');
+    const { code, notes } = await rename('--all');
+    assert.equal(code, 0);
+    assert.match(notes.join(), /shiped\.v1 is probably a typo/);
+  });
+
+  it('is not suspected if both topics have a publisher and a listener', async () => {
+    writeProject('contact-added contract-added', 'contact-added contract-added');
+    const { code, stdout } = await rename('--all');
+    assert.equal(code, 0);
+    assert.match(stdout, /contact_added.*contract_added/s);
+  });
+});
