@@ -89,9 +89,10 @@ describe('remote cluster', function () {
     await waitForConnectionError(/Authentication failed: .*Check the user name and password/s);
   });
 
-  it('shows the topics when the settings are correct', async () => {
-    await page.getByRole('button', { name: 'Edit Settings' }).click();
-    await completeWizard(password, 'broker.pem');
+  it('opens a failed login at the password, and shows the topics when that is correct', async () => {
+    await page.getByRole('button', { name: 'Save Anyway' }).click();
+    await page.getByRole('treeitem', { name: /^The login failed.*select to edit/ }).click();
+    await fillInputBox(page, 'Password', password);
     await page.getByRole('treeitem', { name: topic }).waitFor();
     await page.getByRole('treeitem', { name: /^staging/ }).waitFor();
   });

@@ -2,7 +2,8 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { TransactionRow } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { button } from '../controls/controls.ts';
+import { button, linkButton } from '../controls/controls.ts';
+import { getRetryAction } from '../state/actions.ts';
 import * as frame from '../state/state.ts';
 import { disableIfReadOnly } from '../texts/disableIfReadOnly.ts';
 import { abortTransaction } from './clusterActions.ts';
@@ -15,7 +16,8 @@ export function renderTransactions(): TemplateResult | typeof nothing {
       unsupported: l10n.t('This cluster cannot list open transactions. Kafka 3.0 or later can.'),
       forbidden: l10n.t('To list open transactions, Eddy needs the Describe permission on the cluster.'),
     };
-    return html`<p class="transactions muted">${messages[unavailableReason]}</p>`;
+    const retryLink = unavailableReason === 'forbidden' ? linkButton(getRetryAction()) : nothing;
+    return html`<p class="transactions muted">${messages[unavailableReason]} ${retryLink}</p>`;
   }
   if (rows.length === 0) return nothing;
   return html`<section class="transactions" aria-label=${l10n.t('Open transactions')} data-region>

@@ -3,12 +3,13 @@ import * as l10n from '@vscode/l10n';
 import type { TopicFacts, TopicNode } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { formatSize, type NumberFormatter } from '../format/format.ts';
 
-interface Cell {
+export interface FactCell {
   readonly text: string;
   readonly tooltip?: string;
+  readonly isDenied?: boolean;
 }
 
-const unknown: Cell = { text: '–' };
+const unknown: FactCell = { text: '–' };
 
 export function listFactColumns(): readonly string[] {
   return [l10n.t('Partitions'), l10n.t('Messages'), l10n.t('Size'), l10n.t('Retention')];
@@ -18,7 +19,7 @@ export function listFactColumns(): readonly string[] {
 export function describeTopicFacts(
   { messageCount, facts }: Pick<TopicNode, 'messageCount' | 'facts'>,
   numbers: NumberFormatter,
-): readonly Cell[] {
+): readonly FactCell[] {
   return [
     facts === undefined ? unknown : { text: numbers.count(facts.partitionCount) },
     describeCount({ messageCount, facts }, numbers),
@@ -30,7 +31,7 @@ export function describeTopicFacts(
 export function describeCount(
   { messageCount, facts }: Pick<TopicNode, 'messageCount' | 'facts'>,
   numbers: NumberFormatter,
-): Cell {
+): FactCell {
   if (messageCount === undefined) return unknown;
   const text = numbers.count(messageCount);
   if (!facts?.isApproximate) return { text };
@@ -38,22 +39,27 @@ export function describeCount(
   return { text: `~${text}`, tooltip };
 }
 
-function describeSize(sizeBytes: TopicFacts['sizeBytes'], numbers: NumberFormatter): Cell {
+function describeSize(sizeBytes: TopicFacts['sizeBytes'], numbers: NumberFormatter): FactCell {
   if (sizeBytes === undefined) return unknown;
   if (sizeBytes === 'denied')
-    return { text: l10n.t('denied'), tooltip: l10n.t('Requires the Describe permission on the cluster.') };
+    return {
+      text: l10n.t('denied'),
+      tooltip: l10n.t('Requires the Describe permission on the cluster.'),
+      isDenied: true,
+    };
   return {
     text: formatSize(sizeBytes, numbers),
     tooltip: l10n.t('The size of one replica of each partition.'),
   };
 }
 
-function describeRetention(retention: TopicFacts['retention'], numbers: NumberFormatter): Cell {
+function describeRetention(retention: TopicFacts['retention'], numbers: NumberFormatter): FactCell {
   if (retention === undefined) return unknown;
   if (retention === 'denied')
     return {
       text: l10n.t('denied'),
       tooltip: l10n.t('Requires the DescribeConfigs permission on the topic.'),
+      isDenied: true,
     };
   const { ms, bytes, cleanupPolicy } = retention;
   const parts = cleanupPolicy.includes('compact') ? [l10n.t('compacted')] : [];

@@ -3,11 +3,11 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
-import { button, iconButton } from '../controls/controls.ts';
+import { button, iconButton, linkButton } from '../controls/controls.ts';
 import { icon } from '../controls/icons.ts';
 import { type MenuItemOptions, menuItem, moreMenu } from '../controls/moreMenu.ts';
 import { isNarrowWindow } from '../rendering/windowSize.ts';
-import { getStartAction } from '../state/actions.ts';
+import { getRetryAction, getStartAction } from '../state/actions.ts';
 import * as frame from '../state/state.ts';
 import { disableIfReadOnly } from '../texts/disableIfReadOnly.ts';
 import { explainInferredEdge } from './describeUncertainty.ts';
@@ -34,7 +34,7 @@ export function renderFlowToolbar(snapshot: state.FlowSnapshot): TemplateResult 
     ${headline && renderHeadline(headline)}${renderStartButton()}
     ${isNarrowWindow.value ? renderNarrowControls() : renderWideControls()}
   </div>
-  ${renderFocus(snapshot)}${renderOmissions()}
+  ${renderFocus(snapshot)}${renderMissingPermissions()}${renderOmissions()}
   ${snapshot.assignmentProblems?.map((problem) => html`<p class="flow-file-problem">${icon('warning', 'warn')} ${problem}</p>`)}`;
 }
 
@@ -94,6 +94,14 @@ function renderFocus({ focus }: state.FlowSnapshot): TemplateResult | typeof not
       ? l10n.t('The focus is empty. Other topics: {0}. Other groups: {1}.', ...counts.slice(2))
       : l10n.t('Topics in the focus: {0} ({2} outside). Groups in the focus: {1} ({3} outside).', ...counts);
   return html`<p class="flow-focus"><span class="muted">${text}</span> ${renderLink(l10n.t('Edit Focus'), editFocus)}</p>`;
+}
+
+function renderMissingPermissions(): TemplateResult | typeof nothing {
+  const { nodes = [], readings = [] } = state.focusedGraph.value ?? {};
+  const hasDeniedGroup = readings.some(({ unreadReason }) => unreadReason === 'denied');
+  if (!hasDeniedGroup && !nodes.some((node) => node.state === 'denied')) return nothing;
+  const text = l10n.t('Some topics or groups need the Describe permission.');
+  return html`<p class="flow-focus"><span class="muted">${text}</span> ${linkButton(getRetryAction())}</p>`;
 }
 
 function renderOmissions(): TemplateResult | typeof nothing {

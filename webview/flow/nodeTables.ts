@@ -7,12 +7,13 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { explainUnsubscribed } from '../../src/cluster/diagnosis/progress/describeProgress.ts';
 import type { ServiceNode, TopicNode, UnresolvedUse } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { linkButton } from '../controls/controls.ts';
+import { getRetryAction } from '../state/actions.ts';
 import * as frame from '../state/state.ts';
 import { disableIfReadOnly } from '../texts/disableIfReadOnly.ts';
 import { describeFlowReader } from './describeReaders.ts';
 import { describeService } from './describeService.ts';
 import { describeOutage } from './describeState.ts';
-import { describeCount, describeTopicFacts, listFactColumns } from './describeTopicFacts.ts';
+import { describeCount, describeTopicFacts, type FactCell, listFactColumns } from './describeTopicFacts.ts';
 import {
   describeLastSeen,
   describeUnresolvedUse,
@@ -138,9 +139,15 @@ function describeTopic(node: TopicNode): string {
 function renderFacts(node: TopicNode): readonly TemplateResult[] {
   const columns = listFactColumns();
   return describeTopicFacts(node, frame.numbers.value).map(
-    ({ text, tooltip }, index) =>
-      html`<span role="cell" class="num" title=${tooltip ?? nothing}>${renderCellLabel(columns[index] ?? '')}${text}</span>`,
+    (cell, index) =>
+      html`<span role="cell" class="num" title=${cell.tooltip ?? nothing}>${renderCellLabel(columns[index] ?? '')}${renderFact(cell)}</span>`,
   );
+}
+
+function renderFact({ text, tooltip, isDenied }: FactCell): TemplateResult | string {
+  if (!isDenied) return text;
+  const { label, onPress } = getRetryAction();
+  return linkButton({ label: text, tooltip: `${tooltip}\n${label}`, onPress });
 }
 
 function renderTopicAction({

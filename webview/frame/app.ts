@@ -9,7 +9,7 @@ import { renderEmptyState, renderLoading } from '../controls/emptyState.ts';
 import { icon } from '../controls/icons.ts';
 import { renderExampleStrip } from '../example/exampleStrip.ts';
 import { formatClock } from '../format/format.ts';
-import { getStartAction, openView, retry, selectCluster } from '../state/actions.ts';
+import { dismissError, getRetryAction, getStartAction, openView, selectCluster } from '../state/actions.ts';
 import * as state from '../state/state.ts';
 import type { View } from '../state/view.ts';
 import { describeReadOnly } from '../texts/describeReadOnly.ts';
@@ -132,8 +132,8 @@ function renderErrorBanner(error: DashboardError | null): TemplateResult | typeo
       <span class="muted">${l10n.t('since {0}', formatClock(error.since))}</span></span>
     ${
       error.source === 'poll'
-        ? button({ label: l10n.t('Try again'), onPress: retry })
-        : iconButton({ icon: 'close', label: l10n.t('Dismiss'), onPress: retry })
+        ? button(getRetryAction())
+        : iconButton({ icon: 'close', label: l10n.t('Dismiss'), onPress: dismissError })
     }
   </div>`;
 }

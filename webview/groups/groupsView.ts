@@ -25,7 +25,7 @@ import {
 import type { LiveGroup } from '../practice/watchedGroup.ts';
 import { watchGroup } from '../practice/watchedGroup.ts';
 import { inlineStyle } from '../rendering/inlineStyle.ts';
-import { openView } from '../state/actions.ts';
+import { getRetryAction, openView } from '../state/actions.ts';
 import { describeEmptyList } from '../texts/describeEmptyList.ts';
 import { disableIfReadOnly } from '../texts/disableIfReadOnly.ts';
 import { renderConsumerList } from './consumerList.ts';
@@ -105,7 +105,8 @@ function renderMissingGroup(input: GroupsInput): TemplateResult | typeof nothing
     const message = isForbidden
       ? l10n.t('Members unknown: needs Describe on the group')
       : l10n.t('Members unknown');
-    return renderEmptyState({ message, detail: failure.message });
+    const action = isForbidden ? getRetryAction() : undefined;
+    return renderEmptyState({ message, detail: failure.message, action });
   }
   if (watch.group !== '') {
     return group === undefined

@@ -16,7 +16,7 @@ import type {
 import { renderEmptyState, renderLoading } from '../controls/emptyState.ts';
 import type { NumberFormatter } from '../format/format.ts';
 import { island } from '../rendering/island.ts';
-import { openView } from '../state/actions.ts';
+import { getRetryAction, openView } from '../state/actions.ts';
 import * as frame from '../state/state.ts';
 import { describeEmptyList } from '../texts/describeEmptyList.ts';
 import { renderEmptyList } from './emptyList.ts';
@@ -103,6 +103,7 @@ function renderList(input: MessagesInput, loading: boolean): TemplateResult | ty
           'No Describe permission on topic "{0}". Check the name, or ask an administrator of the cluster.',
           denied,
         ),
+        action: getRetryAction(),
       });
     // The permission for a single name has been checked, but a pattern can match hidden topics.
     const gap = isTopicList(query.topic)

@@ -9,9 +9,11 @@ import { explainIncompleteList } from '../../src/base/completeness.ts';
 import { isTopicList } from '../../src/base/topicList.ts';
 import { appendSuggestion } from '../../src/formats/messages/filter/describeFilterWarning.ts';
 import type { MessagesActionResult, MessagesState } from '../../src/views/dashboard/dashboardProtocol.ts';
+import { linkButton } from '../controls/controls.ts';
 import { icon } from '../controls/icons.ts';
 import { formatSize, type NumberFormatter } from '../format/format.ts';
 import { post } from '../page/host.ts';
+import { getRetryAction } from '../state/actions.ts';
 import { renderCorrectionButton } from './correctionButton.ts';
 import { describeDeliveriesError } from './deliveries.ts';
 import { describeSubsetGap } from './describeSubset.ts';
@@ -83,7 +85,8 @@ function renderTopics(
 ): TemplateResult | typeof nothing {
   const { names, missing, denied, omitted, completeness } = topics;
   if (denied !== undefined && names.length > 0 && omitted === 0)
-    return renderWarning(l10n.t('{0}: {1}', denied, l10n.t('no Describe permission')));
+    return html`${renderWarning(l10n.t('{0}: {1}', denied, l10n.t('no Describe permission')))}
+      ${linkButton(getRetryAction())}`;
   if (!isTopicList(query.topic) || names.length === 0) return nothing;
   const count = numbers.count(names.length);
   if (omitted > 0)

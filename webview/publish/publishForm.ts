@@ -13,10 +13,11 @@ import type {
   ScheduleStatus,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { Combobox } from '../controls/combobox.ts';
-import { button, textField } from '../controls/controls.ts';
+import { button, linkButton, textField } from '../controls/controls.ts';
 import { icon } from '../controls/icons.ts';
 import { sectionToggle } from '../controls/sectionToggle.ts';
 import type { NumberFormatter } from '../format/format.ts';
+import { getRetryAction } from '../state/actions.ts';
 import { remoteName } from '../state/state.ts';
 import { disableIfReadOnly } from '../texts/disableIfReadOnly.ts';
 import {
@@ -131,7 +132,8 @@ function renderTopicField(input: FormInput): TemplateResult {
 /** Shows why the topic is not available, and offers to create it if that is possible. */
 function renderMissingTopic(info: DraftInfo): TemplateResult {
   if (info.access === 'denied') {
-    return html`<span class="fact bad">${icon('error')}<span>${l10n.t('no Describe permission')}</span></span>`;
+    return html`<span class="fact bad">${icon('error')}<span>${l10n.t('no Describe permission')}</span></span>
+      ${linkButton(getRetryAction())}`;
   }
   if (info.creationError !== null && /<[^<>]+>/.test(info.topic)) {
     // The name is a suggestion with a placeholder that the user still has to replace.

@@ -2,6 +2,7 @@
 
 import * as l10n from '@vscode/l10n';
 import type { DashboardViewId } from '../../src/views/dashboard/dashboardProtocol.ts';
+import type { ButtonOptions } from '../controls/controls.ts';
 import type { EmptyStateOptions } from '../controls/emptyState.ts';
 import { post } from '../page/host.ts';
 import * as state from './state.ts';
@@ -21,6 +22,11 @@ export function getStartAction(): EmptyStateOptions['action'] {
   return { label: l10n.t('Start cluster'), icon: 'play', onPress: () => post({ type: 'startCluster' }) };
 }
 
-export function retry(): void {
-  post({ type: 'retry' });
+/** Returns the button for an error or a denial. It reloads all views. */
+export function getRetryAction(): ButtonOptions {
+  return { label: l10n.t('Try again'), onPress: () => post({ type: 'retry' }) };
+}
+
+export function dismissError(): void {
+  post({ type: 'dismissError' });
 }

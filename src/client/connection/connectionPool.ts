@@ -10,7 +10,7 @@ import { brokerError, type KafkaError, localError, type Permission, toKafkaError
 import type { ClusterProfile } from '../model.ts';
 import { type BrokerAddress, BrokerConnection } from './brokerConnection.ts';
 import { sendGuarded } from './denialGuard.ts';
-import { getDenialMemory } from './denialMemory.ts';
+import { type DenialMemory, getDenialMemory } from './denialMemory.ts';
 import { isInBackground } from './inBackground.ts';
 import { getNetworkUsage } from './networkUsage.ts';
 import { requireEddyBroker } from './requireEddyBroker.ts';
@@ -78,6 +78,10 @@ export class ConnectionPool {
     if (!provenAddresses.has(profile)) provenAddresses.set(profile, new Set());
   }
 
+  get denialMemory(): DenialMemory {
+    return getDenialMemory(this.#profile);
+  }
+
   /**
    * Sends a request. For `'any'`, it uses the preferred broker or the first reachable one.
    * @throws {KafkaError} if there is no response: `NETWORK` (retriable), or `UNSUPPORTED` if the broker lacks
@@ -89,7 +93,7 @@ export class ConnectionPool {
     body: Encodable<A['request']>,
   ): Promise<Decoded<A['response']>> {
     const isBackground = isInBackground();
-    const memory = getDenialMemory(this.#profile);
+    const memory = this.denialMemory;
     try {
       const connection = await this.#connectionFor(api, destination, body);
       const version = negotiateVersion(connection, api);
@@ -251,7 +255,7 @@ export class ConnectionPool {
     const verify = requiresEddy ? () => requireEddyBroker(address, security?.tls) : undefined;
     const usage = getNetworkUsage(this.#profile);
     const { buffers } = this;
-    const memory = getDenialMemory(this.#profile);
+    const memory = this.denialMemory;
     if (memory.loginRejection !== undefined && isInBackground()) throw memory.loginRejection;
     const options = { clientId, security, requestTimeoutMs, verify, usage, buffers };
     const connection = new BrokerConnection(address, options);

@@ -30,8 +30,6 @@ interface GuardedRequest {
 const minAuthorizedOperationsVersion = 8;
 /** Earlier versions of DescribeLogDirs report a denial as an empty result. */
 const minLogDirsErrorVersion = 3;
-/** Limits the size of an OffsetFetch request that names partitions. */
-const maxNamedGroups = 20;
 
 export async function sendGuarded(request: GuardedRequest): Promise<object> {
   const { memory, api, body, isBackground } = request;
@@ -105,25 +103,17 @@ async function checkOperations(request: GuardedRequest, permissions: readonly Pe
 }
 
 async function send(request: GuardedRequest, body: object): Promise<object> {
-  const { memory, connection, api, version, isBackground } = request;
-  const sent = api.name === 'OffsetFetch' && isBackground ? nameVisiblePartitions(memory, body) : body;
-  const response = (await connection.request(api, version, sent as never)) as object;
-  if (api.name === 'Metadata')
-    memory.recordMetadata(response as MetadataResponse, 'topics' in body && body.topics === null);
+  const { memory, connection, api, version } = request;
+  const response = (await connection.request(api, version, body as never)) as object;
+  if (api.name === 'Metadata') memory.recordMetadata(response as MetadataResponse);
+  if (api.name === 'OffsetCommit') recordCommit(memory, body);
   if (api.name === 'CreateAcls' || api.name === 'DeleteAcls') memory.clear();
   return response;
 }
 
-/** A request for all offsets of a group logs each hidden topic in them, and omits it without an error. */
-function nameVisiblePartitions(memory: DenialMemory, body: MessagePart): object {
-  const { isRestricted, visiblePartitions } = memory;
-  const groups = readList(body, 'groups');
-  if (!isRestricted || visiblePartitions === undefined || groups.length > maxNamedGroups) return body;
-  const topics = [...visiblePartitions]
-    .filter(([topic]) => memory.find({ operation: 'Describe', topic }) === undefined)
-    .map(([name, partitionIndexes]) => ({ name, partitionIndexes }));
-  if (body.groupId !== undefined) return { ...body, topics };
-  return { ...body, groups: groups.map((group) => ({ ...group, topics })) };
+function recordCommit({ groupTopics }: DenialMemory, body: MessagePart): void {
+  const topics = readList(body, 'topics').flatMap(({ name }) => name ?? []);
+  groupTopics.addTopics(body.groupId ?? '', topics);
 }
 
 /** Encoding and decoding gives all other fields their defaults. */

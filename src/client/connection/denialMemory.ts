@@ -9,16 +9,21 @@ import { isLoginFailure, type KafkaError, RejectedClientError } from '../errors.
 import type { ClusterProfile, RegistryProfile, RegistryResponse, SaslOptions } from '../model.ts';
 import type { MetadataResponse } from './decodeMetadata.ts';
 import { describeClusterPermission, type RequiredPermission } from './denialRules.ts';
+import { GroupTopicMemory } from './groupTopicMemory.ts';
 import { isEddyCluster } from './metadata.ts';
 
 const maxAgeMs = 10 * 60_000;
 const maxEntries = 50_000;
 const maxRegistryEntries = 1_000;
-/** Above this limit, naming all partitions for each group would exceed the traffic budget of the polls. */
-const maxVisiblePartitions = 120;
 /** The bits of `topicAuthorizedOperations` (KIP-430). */
 const operationBits = { Read: 1 << 3, Describe: 1 << 8, DescribeConfigs: 1 << 10 };
 const checkedOperations = ['Read', 'DescribeConfigs'] as const;
+
+interface Denial {
+  readonly code: number;
+  readonly at: number;
+  readonly group: string | undefined;
+}
 
 interface RegistryDenial {
   /** The settled result of the denied request. */
@@ -53,11 +58,11 @@ export function forgetDenials(profile: ClusterProfile): void {
 }
 
 export class DenialMemory {
+  readonly groupTopics = new GroupTopicMemory();
   readonly #sasl: SaslOptions | undefined;
-  readonly #denials = new BoundedMap<string, { readonly code: number; readonly at: number }>(maxEntries);
+  readonly #denials = new BoundedMap<string, Denial>(maxEntries);
   /** The time at which the authorized operations of each topic were read. */
   readonly #checkTimes = new BoundedMap<string, number>(maxEntries);
-  #visiblePartitions: Map<string, readonly number[]> | undefined;
   #isDisabled = false;
 
   constructor(sasl: SaslOptions | undefined) {
@@ -82,9 +87,9 @@ export class DenialMemory {
     return this.#denials.has(toKey(describeClusterPermission));
   }
 
-  /** The partitions of all visible topics. Undefined if they are unknown, or if there are too many. */
-  get visiblePartitions(): ReadonlyMap<string, readonly number[]> | undefined {
-    return this.#visiblePartitions;
+  /** True if the user lacks any permission that Eddy has needed. */
+  get hasDenials(): boolean {
+    return this.#denials.size > 0;
   }
 
   /** Returns the error code of a recent denial. */
@@ -103,7 +108,7 @@ export class DenialMemory {
     if (code === errorCodes.NONE) {
       if (this.#denials.size > 0) this.#remove(permission);
     } else if (errorByCode(code).name.endsWith('_AUTHORIZATION_FAILED')) {
-      this.#denials.set(toKey(permission), { code, at: monotonicNow() });
+      this.#denials.set(toKey(permission), { code, at: monotonicNow(), group: permission.group });
     }
   }
 
@@ -116,17 +121,9 @@ export class DenialMemory {
         this.record({ operation, topic }, errorCodes.TOPIC_AUTHORIZATION_FAILED);
   }
 
-  /** @param isComplete true if all topics were requested */
-  recordMetadata({ clusterId, topics }: MetadataResponse, isComplete: boolean): void {
-    this.#isDisabled = isEddyCluster({ clusterId: clusterId ?? '' });
-    const visible = isComplete ? new Map<string, readonly number[]>() : this.#visiblePartitions;
-    this.#visiblePartitions = undefined;
-    if (this.#isDisabled || visible === undefined || topics.length > maxVisiblePartitions) return;
-    for (const { name, errorCode, partitions } of topics) {
-      const indexes = partitions.map(({ partitionIndex }) => partitionIndex);
-      if (name !== null && errorCode === errorCodes.NONE) visible.set(name, indexes);
-    }
-    if ([...visible.values()].flat().length <= maxVisiblePartitions) this.#visiblePartitions = visible;
+  recordMetadata(response: MetadataResponse): void {
+    this.#isDisabled = isEddyCluster({ clusterId: response.clusterId ?? '' });
+    if (!this.#isDisabled) this.groupTopics.recordMetadata(response);
   }
 
   /** Ignores a broker's rejection of renewable credentials, because their next login can succeed. */
@@ -141,9 +138,16 @@ export class DenialMemory {
     if (this.#sasl !== undefined) rejectedLogins.delete(this.#sasl);
   }
 
+  /** Lets background work request the group and all its offsets again. */
+  forgetGroup(groupId: string): void {
+    for (const [key, { group }] of this.#denials) if (group === groupId) this.#denials.delete(key);
+    this.groupTopics.expire(groupId);
+  }
+
   clear(): void {
     this.#denials.clear();
     this.#checkTimes.clear();
+    this.groupTopics.expireAll();
     this.resumeLogins();
   }
 

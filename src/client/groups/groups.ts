@@ -134,9 +134,11 @@ export async function describeAtCoordinator(
       () => new Map<string, never>(),
     ),
   ]);
-  return [...descriptions.flat(), ...reused.filter(({ groupId }) => committed.has(groupId))].map((group) => ({
+  const states = [...descriptions.flat(), ...reused.filter(({ groupId }) => committed.has(groupId))];
+  const refetched = await followAssignments(pool, broker, states, isDescribed);
+  return states.map((group) => ({
     ...group,
-    committed: committed.get(group.groupId) ?? [],
+    committed: refetched.get(group.groupId) ?? committed.get(group.groupId) ?? [],
     ...(group.type === 'share' ? { shared: shared.get(group.groupId) ?? [] } : {}),
   }));
 }
@@ -216,6 +218,27 @@ async function listGroupsOnBroker(
     coordinator: broker,
     type: parseGroupKind(group.groupType),
   }));
+}
+
+/** Adds the assigned topics to later polls. Returns all offsets of each group whose poll has missed one. */
+async function followAssignments(
+  pool: ConnectionPool,
+  broker: BrokerAddress,
+  groups: readonly Pick<GroupState, 'groupId' | 'members'>[],
+  isDescribed: GroupErrorCheck,
+): Promise<ReadonlyMap<string, GroupState['committed']>> {
+  const { groupTopics } = pool.denialMemory;
+  const assignments = groups.map(({ groupId, members }) => ({
+    groupId,
+    topics: members.flatMap(({ assignment }) => assignment.map(({ topic }) => topic)),
+  }));
+  const missedIds = assignments
+    .filter(({ groupId, topics }) => groupTopics.hasMissed(groupId, topics))
+    .map(({ groupId }) => groupId);
+  for (const groupId of missedIds) groupTopics.expire(groupId);
+  const committed = await fetchCommitted(pool, broker, missedIds, isDescribed);
+  for (const { groupId, topics } of assignments) groupTopics.addTopics(groupId, topics);
+  return committed;
 }
 
 async function fetchCommitted(

@@ -15,7 +15,11 @@ import {
   type WizardStep,
 } from '../common/wizard.ts';
 
-export type ClusterStep = WizardStep<ClusterDraft>;
+export interface ClusterStep extends WizardStep<ClusterDraft> {
+  /** Set if the step prompts for a secret. */
+  readonly secret?: SecretField;
+}
+
 export type ClusterStepResult = StepResult<Partial<ClusterDraft>>;
 type ClusterChanges = { readonly [Field in keyof SavedCluster]?: SavedCluster[Field] | undefined };
 
@@ -88,7 +92,7 @@ export function secretStep(
     const secrets = withSecret(draft.secrets, field, normalizeSecret(field, result.value));
     return { kind: 'next', value: { secrets } };
   };
-  return { isNeeded, run };
+  return { secret: field, isNeeded, run };
 }
 
 function promptForStoredSecret(

@@ -33,6 +33,24 @@ export function promptForNameAndAccess(
   return runWizard(l10n.t('Import Cluster'), [nameStep(l10n), readOnlyStep(l10n)], draft);
 }
 
+/**
+ * Opens at the input of the password or other secret, after a failed login. Back leads to the user name and
+ * the mechanism. For a login without a secret, it prompts for all settings.
+ */
+export function promptForLogin(
+  draft: ClusterDraft,
+  isNew: boolean,
+  l10n: Localizer,
+): Promise<ClusterDraft | undefined> {
+  const steps = loginSteps(l10n);
+  const first = steps.find((step) => step.secret !== undefined && step.isNeeded?.(draft));
+  if (first === undefined) return promptForCluster(draft, isNew, l10n);
+  // Otherwise, the step would first offer to keep the rejected secret.
+  const stored = new Set([...draft.stored].filter((field) => field !== first.secret));
+  const title = l10n.t('Edit Cluster {0}', draft.saved.name);
+  return runWizard<ClusterDraft>(title, steps, { ...draft, stored }, steps.indexOf(first));
+}
+
 export function promptForRegistry(
   draft: ClusterDraft,
   _isNew: boolean,

@@ -13,7 +13,12 @@ import { runCommand } from '../commands/runCommand.ts';
 import { findSavedCluster } from '../commands/targets.ts';
 import { showQuickPick } from '../common/prompts.ts';
 import { showNotice } from '../common/showNotice.ts';
-import { promptForCluster, promptForNameAndAccess, promptForRegistry } from './clusterWizard.ts';
+import {
+  promptForCluster,
+  promptForLogin,
+  promptForNameAndAccess,
+  promptForRegistry,
+} from './clusterWizard.ts';
 import { importFromFile } from './import/importCluster.ts';
 import type { WindowClusters } from './windowClusters.ts';
 
@@ -33,6 +38,7 @@ export function remoteCommands(
     'eddy.cluster.import': (uri) =>
       importCluster(clusters, remotes, runTest, uri instanceof vscode.Uri ? uri : undefined, log),
     'eddy.cluster.edit': (saved) => edit(clusters, remotes, saved, runTest, promptForCluster),
+    'eddy.cluster.editLogin': (saved) => edit(clusters, remotes, saved, runTest, promptForLogin),
     async 'eddy.cluster.editRegistry'({ id = clusters.remote?.id }) {
       const saved = await findSavedCluster(remotes.list, id);
       if (saved !== undefined) await edit(clusters, remotes, saved, runTest, promptForRegistry);
@@ -156,7 +162,8 @@ async function promptAndTest(
     if (choice === saveAnywayLabel) return draft;
     if (choice !== editLabel) return undefined;
     current = draft;
-    wizard = failed === 'registry' ? promptForRegistry : promptForCluster;
+    if (failed === 'registry') wizard = promptForRegistry;
+    else if (wizard !== promptForLogin) wizard = promptForCluster;
   }
 }
 

@@ -8,6 +8,7 @@ import type { LocatedUse } from '../../analysis/workspace/control.ts';
 import { type LensTarget, listLensTargets } from '../../analysis/workspace/model/listLensTargets.ts';
 import { DisposableStore } from '../../base/disposable.ts';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { isDeniedGroup } from '../../client/assessLists.ts';
 import { formatDeniedTopic } from '../../client/explainDeniedTopics.ts';
 import { explainUnsubscribed } from '../../cluster/diagnosis/progress/describeProgress.ts';
 import { findNotableMessage, needsAttention } from '../../cluster/diagnosis/progress/needsAttention.ts';
@@ -115,10 +116,18 @@ export class TopicLenses implements LensSource, vscode.Disposable {
         this.#createCommand(name, groups, cluster, isOnlyOneOnLine),
         ...this.#createMessageCommands(groups),
       ];
+      if (this.#showsDenial(name, groups))
+        commands.push({ title: this.#l10n.t('Try again'), command: 'eddy.refresh' });
       if (unsubscribedService !== undefined)
         commands.unshift(this.#createUnsubscribedCommand(unsubscribedService, name));
       return commands.map((command) => ({ line, start, command }));
     });
+  }
+
+  #showsDenial(topic: string, groups: TopicGroups | undefined): boolean {
+    if (groups === undefined) return this.#watch.isDenied(topic) === true;
+    const { summary, absentGroupId } = groups;
+    return summary.listedGroups.some((group) => group.groupId === absentGroupId && isDeniedGroup(group));
   }
 
   #createUnsubscribedCommand(service: string, topic: string): vscode.Command {

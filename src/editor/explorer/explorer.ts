@@ -131,6 +131,7 @@ export class Explorer implements vscode.Disposable {
         this.#render();
         void inBackground(() => Promise.all([this.#readAcls(), this.#readClients()]));
       }),
+      live.onDidForgetDenials(() => this.#reloadAclsAndSchemas()),
       findings.onDidChange(() => this.#render()),
       clusters.local.project.onDidChangePending(() => this.#render()),
       naming.onDidChange(() => this.#render()),
@@ -168,9 +169,7 @@ export class Explorer implements vscode.Disposable {
 
   /** Reloads the cluster and all configs that were loaded before, and updates the rows that changed. */
   async refresh(): Promise<void> {
-    this.#acls = { ...this.#acls, connection: undefined };
-    // Not awaited, so that an unresponsive registry does not delay topic commands.
-    void inBackground(() => this.registry.refresh());
+    this.#reloadAclsAndSchemas();
     void this.#findings.refresh();
     const rows = this.#clusterPane.handles.filter(({ id }) => this.#configs.has(id));
     await Promise.all([this.#live.refresh(), ...rows.map((row) => this.#readConfigs(row))]);
@@ -293,6 +292,13 @@ export class Explorer implements vscode.Disposable {
     const isRetriable = result instanceof KafkaError && result.retriable;
     this.#acls = isRetriable ? noAclsLoaded : { connection: current, result };
     this.#render();
+  }
+
+  /** The ACLs are read after the next poll. */
+  #reloadAclsAndSchemas(): void {
+    this.#acls = { ...this.#acls, connection: undefined };
+    // Not awaited, so that an unresponsive registry does not delay topic commands.
+    void inBackground(() => this.registry.refresh());
   }
 
   async #readClients(): Promise<void> {

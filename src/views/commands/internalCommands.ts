@@ -7,6 +7,7 @@ export const internalCommands = {
   'eddy.cluster.keepOnDisk': {},
   'eddy.cluster.openPortSetting': {},
   'eddy.topic.reveal': {},
+  'eddy.cluster.editLogin': { target: 'savedCluster' },
   'eddy.schemas.retry': { target: 'registry' },
   'eddy.schemas.compareFile': { target: 'registry' },
   'eddy.kafkaFile.showMistake': { target: 'block' },

@@ -5,7 +5,6 @@
  */
 
 import type { Disposable } from '../../base/disposable.ts';
-import { forgetDenials } from '../../client/connection/denialMemory.ts';
 import { inBackground } from '../../client/connection/inBackground.ts';
 import { isLoginFailure, toKafkaError } from '../../client/errors.ts';
 import type { ClusterInfo } from '../../client/model.ts';
@@ -309,10 +308,13 @@ export class DashboardSession implements DashboardFrame {
         await this.#deps.startCluster();
         return this.poll();
       case 'retry':
-        if (this.#connection !== undefined) forgetDenials(this.#connection.service.profile);
+        this.#deps.live.forgetDenials();
         this.clearActionError();
-        if (this.isScheduled || this.#isAwaitingRemote) await this.#deps.live.refresh();
+        for (const view of this.#views) view.forgetDenials?.();
+        await this.#deps.live.refresh();
         return this.poll();
+      case 'dismissError':
+        return this.clearActionError();
     }
   }
 

@@ -5,7 +5,7 @@ import { addTo } from '../../base/multimap.ts';
 import type { AclResource, AclRule } from '../../client/adminService.ts';
 import { KafkaError } from '../../client/errors.ts';
 import { commaList, joinLabels } from './labels.ts';
-import { noticeNode } from './notices.ts';
+import { noticeNode, retryNode } from './notices.ts';
 import { shortenRows } from './shortenRows.ts';
 import type { TreeNode } from './tree.ts';
 
@@ -35,7 +35,7 @@ export function aclsNodes(acls: AclsState, l10n: FormattingLocalizer): readonly 
         accessibilityLabel: joinLabels([label, description]),
       },
       children: hasFailed
-        ? [noticeNode('acls', { label: acls.message, icon: 'warning' })]
+        ? [noticeNode('acls', { label: acls.message, icon: 'warning' }), retryNode('acls', l10n)]
         : shortenRows(
             acls.map((resource) => resourceNode(resource, l10n)),
             'tree',
@@ -56,7 +56,7 @@ export function deniedTopicNodes(topics: readonly string[], l10n: FormattingLoca
     collapsible: 'collapsed',
   });
   const topicRows = topics.map((label) => noticeNode(`denied topic ${label}`, { label, icon: 'layers' }));
-  return [{ ...row, children: shortenRows(topicRows, 'tree') }];
+  return [{ ...row, children: [...shortenRows(topicRows, 'tree'), retryNode('denied topics', l10n)] }];
 }
 
 function resourceNode(resource: AclResource, l10n: FormattingLocalizer): TreeNode {

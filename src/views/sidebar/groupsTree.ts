@@ -3,6 +3,7 @@
  * long topic list cannot push them out of sight.
  */
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { isDeniedGroup } from '../../client/assessLists.ts';
 import { describeNotableStatus } from '../../cluster/diagnosis/progress/describeProgress.ts';
 import { compareProgress } from '../../cluster/diagnosis/progress/summarizeProgress.ts';
 import type { PolledGroup } from '../../services/clusters/live/clusterSnapshot.ts';
@@ -10,7 +11,7 @@ import type { ExplorerState } from './clusterTree.ts';
 import { markFindings } from './findingItems.ts';
 import { groupNode } from './groupItems.ts';
 import { asOfText, joinLabels } from './labels.ts';
-import { dimNode, emptyListNodes, markGroupAge, noticeNode, pollFailureText } from './notices.ts';
+import { dimNode, emptyListNodes, markGroupAge, noticeNode, pollFailureText, retryNode } from './notices.ts';
 import { moreNodes, rowCountText } from './pagingItems.ts';
 import { shortenRows } from './shortenRows.ts';
 import type { TreeNode } from './tree.ts';
@@ -49,6 +50,7 @@ export function groupsTree(
   const markedRows = markFindings(groupRows, diagnosis.findings, l10n);
   const rows = [...shortenRows(markedRows, viewOptions.layout), ...moreNodes('groups', arranged, l10n)];
   if (groups.length === 0) rows.push(...emptyListNodes('groups', snapshot, l10n));
+  if (arranged.visible.some(isDeniedGroup)) rows.push(retryNode('groups', l10n));
   const { totalCount } = arranged;
   const totalText = totalCount === 1 ? l10n.t('1 group') : l10n.t('{0} groups', l10n.count(totalCount));
   const countText = rowCountText(arranged, l10n, totalText);

@@ -23,6 +23,15 @@ export function noticeNode(id: string, view: Pick<ItemView, 'label' | 'icon'> & 
   };
 }
 
+/** Returns the row below a denial. It makes all views repeat their denied requests. */
+export function retryNode(parent: string, l10n: FormattingLocalizer): TreeNode {
+  return noticeNode(`retry ${parent}`, {
+    label: l10n.t('Try again'),
+    icon: 'refresh',
+    command: 'eddy.refresh',
+  });
+}
+
 /** Returns the row that replaces an empty list, unless the list is complete. */
 export function emptyListNodes(
   kind: ListKind,
@@ -76,7 +85,7 @@ function loginFailureRow(failure: KafkaErrorFields, remoteId: string, l10n: Form
     icon: 'key',
     color: 'list.errorForeground',
     context: 'failure.read.remote',
-    command: 'eddy.cluster.edit',
+    command: 'eddy.cluster.editLogin',
     argument: remoteId,
   });
 }

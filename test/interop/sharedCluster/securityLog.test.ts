@@ -89,7 +89,7 @@ describe('the security log of a shared Apache Kafka', function () {
   describe('with every view open', () => {
     before('open the views, also with a wrong password', async () => {
       const password = 'outdated';
-      const [{ page }] = await Promise.all([
+      const [{ page, proxy }] = await Promise.all([
         open({ view: 'dashboard' }, hasData),
         open({ view: 'tree' }, hasData),
         open({ view: 'dashboard', password }, (lines) => lines.join().includes('Authentication failed')),
@@ -102,6 +102,11 @@ describe('the security log of a shared Apache Kafka', function () {
         // The test observes an absence, so there is no event to wait for.
         await sleep(1_000);
       }
+      // Groups has selected a group, so the next poll requests all its offsets. The second poll follows that one.
+      const openedAtMs = performance.now();
+      const findSecondPoll = () =>
+        proxy.listExchanges(openedAtMs).filter(({ api }) => api === 'OffsetFetch')[1];
+      await eventually('two polls of the offsets', findSecondPoll, timeoutMs);
     });
 
     it('gets no further denial and no failed login while the views are idle', async () => {
@@ -111,9 +116,10 @@ describe('the security log of a shared Apache Kafka', function () {
       assert.deepEqual([await listDenials(), await listFailedLogins()], [denials, logins]);
     });
 
-    it('has no denial for a topic or a group', async () => {
+    it('has no denial for a topic or a group, except from the first request for all offsets', async () => {
+      const expected = new RegExp(`resource = (Cluster:|Topic:LITERAL:${hiddenTopic} .*OffsetFetch)`);
       assert.deepEqual(
-        (await listDenials()).filter((line) => !line.includes('resource = Cluster:')),
+        (await listDenials()).filter((line) => !expected.test(line)),
         [],
       );
     });

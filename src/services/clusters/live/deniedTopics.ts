@@ -72,6 +72,13 @@ export class DeniedTopics {
       .filter((name) => validateTopicName(name) === undefined);
   }
 
+  /** Checks the denied names again when a view next shows them. */
+  expire(): void {
+    const denied = [...this.#entries.values()].filter(({ isDenied }) => isDenied);
+    for (const entry of denied) entry.expiresAtMs = 0;
+    if (denied.length > 0) this.#changed.fire();
+  }
+
   dispose(): void {
     clearTimeout(this.#timer);
     this.#changed.dispose();

@@ -8,6 +8,7 @@ import { type Disposable, DisposableStore } from '../../../base/disposable.ts';
 import { Emitter } from '../../../base/emitter.ts';
 import { defaultPollIntervalMs, Poller } from '../../../base/poller.ts';
 import { withGroupListState } from '../../../client/assessLists.ts';
+import { forgetDenials } from '../../../client/connection/denialMemory.ts';
 import { inBackground } from '../../../client/connection/inBackground.ts';
 import { isEddyCluster } from '../../../client/connection/metadata.ts';
 import { ProgressReader } from '../../../client/diagnosis/progressReader.ts';
@@ -59,6 +60,7 @@ export class LiveCluster {
   );
   readonly #watchers = new Set<{ readonly select: DemandSelector }>();
   readonly #changed = new Emitter();
+  readonly #denialsForgotten = new Emitter();
   readonly #disposables = new DisposableStore();
   #metadata: { readonly cluster: ClusterInfo; readonly at: number } | undefined;
   /** Undefined until a view has watched the cluster. */
@@ -79,6 +81,7 @@ export class LiveCluster {
     this.#clusters = clusters;
     this.focus = new ClusterFocus(() => clusters.remote !== undefined, focusSources);
     this.#disposables.addAll(
+      this.#denialsForgotten,
       this.focus,
       this.deniedTopics,
       this.deniedTopics.onDidChange(() => this.#fireChange()),
@@ -125,6 +128,16 @@ export class LiveCluster {
   /** Fires after each poll, when another cluster is selected, and when the cluster's status changes. */
   readonly onDidChange = this.#changed.event;
 
+  /** Fires when the views must discard the results of denied requests. */
+  readonly onDidForgetDenials = this.#denialsForgotten.event;
+
+  /** Lets all views repeat their denied requests and the login. Call it before a refresh by the user. */
+  forgetDenials(): void {
+    const profile = this.#clusters.current?.service.profile;
+    if (profile !== undefined) forgetDenials(profile);
+    this.#denialsForgotten.fire();
+  }
+
   /** Polls immediately and then periodically, until the returned object is disposed. */
   watch(select: DemandSelector = () => ({})): Disposable {
     const watcher = { select };
@@ -151,6 +164,8 @@ export class LiveCluster {
     this.#source?.requestReload?.();
     this.#topicDetails.expire();
     await this.#poller.pollNow();
+    // With the previous topic list, a newly granted topic would appear to be missing.
+    if (this.#failure === undefined) this.deniedTopics.expire();
   }
 
   /**

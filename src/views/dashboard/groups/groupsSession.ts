@@ -4,6 +4,7 @@ import type { Disposable } from '../../../base/disposable.ts';
 import { exampleGroup } from '../../../base/eddyIds.ts';
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
 import { isPracticeClientId } from '../../../base/practiceClientId.ts';
+import { getDenialMemory } from '../../../client/connection/denialMemory.ts';
 import { toKafkaError } from '../../../client/errors.ts';
 import type { HoldChange } from '../../../client/groups/holdConsumers.ts';
 import type { EmbeddedClusterControl } from '../../../services/clusters/embedded/embeddedClusterControl.ts';
@@ -120,6 +121,10 @@ export class GroupsSession implements ViewSession {
     await this.#pool.switchCluster(this.#frame.connection?.service.profile);
   }
 
+  forgetDenials(): void {
+    this.#scheduled.clear();
+  }
+
   async poll(): Promise<void> {
     const { connection, cluster } = this.#frame;
     void this.#checkProtocolSupport(connection);
@@ -207,6 +212,10 @@ export class GroupsSession implements ViewSession {
   }
 
   async #watchGroup(watch: WatchTarget): Promise<void> {
+    // The selection is a request of the user, although a poll reads the group.
+    const profile = this.#frame.connection?.service.profile;
+    if (profile !== undefined) getDenialMemory(profile).forgetGroup(watch.group);
+    this.forgetDenials();
     if (watch.group !== this.#watchTarget.group || watch.topic !== this.#watchTarget.topic) {
       this.#watchTarget = watch;
       await this.#frame.poll();

@@ -34,9 +34,10 @@ export async function runWizard<State extends object>(
   title: string,
   steps: readonly WizardStep<State>[],
   initialState: State,
+  firstIndex = 0,
 ): Promise<State | undefined> {
   let state = initialState;
-  for (let index = 0; index < steps.length; ) {
+  for (let index = firstIndex; index < steps.length; ) {
     const needed = steps.filter((step) => step.isNeeded?.(state) ?? true);
     const step = steps[index];
     if (step === undefined || !needed.includes(step)) {

@@ -84,15 +84,11 @@ describe('the denial rules', () => {
     assert.equal(sent.length, 2);
   });
 
-  it('names the visible partitions only in the offset polls of a restricted user', async () => {
-    const all = { groups: [{ groupId: 'g', topics: null }] };
-    const topics = [{ name: 'a', errorCode: 0, partitions: [{ partitionIndex: 0 }] }];
-    await send('Metadata', { topics: null }, { topics });
-    await send('OffsetFetch', all, {});
-    memory.record({ operation: 'Describe' }, errorCodes.CLUSTER_AUTHORIZATION_FAILED);
-    await send('OffsetFetch', all, {}, false);
-    await send('OffsetFetch', all, {});
-    const named = { groups: [{ groupId: 'g', topics: [{ name: 'a', partitionIndexes: [0] }] }] };
-    assert.deepEqual(sent.slice(1), [all, all, named]);
+  it('repeats the requests of only the group that the user selects', async () => {
+    const groups = ['a', 'b'].map((groupId) => ({ groupId, errorCode }));
+    await send('ConsumerGroupDescribe', { groupIds: ['a', 'b'] }, { groups });
+    memory.forgetGroup('b');
+    await send('ConsumerGroupDescribe', { groupIds: ['a', 'b'] }, {});
+    assert.deepEqual(sent.at(-1), { groupIds: ['b'] });
   });
 });

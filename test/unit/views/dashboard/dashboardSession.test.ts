@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
 import { englishFormatter } from '../../../../src/base/formattingLocalizer.ts';
+import { getDenialMemory } from '../../../../src/client/connection/denialMemory.ts';
 import { KafkaError, localError } from '../../../../src/client/errors.ts';
+import { errorCodes } from '../../../../src/formats/protocol/errors.ts';
 import { noClients } from '../../../../src/services/clusters/embedded/clientWatcher.ts';
 import { ClusterEvents } from '../../../../src/services/clusters/embedded/clusterEvents.ts';
 import type { EmbeddedClusterControl } from '../../../../src/services/clusters/embedded/embeddedClusterControl.ts';
@@ -229,6 +231,20 @@ describe('DashboardSession', () => {
     assert.ok(group);
     return group;
   }
+
+  it('forgets the denial of a group after Try again or a reload, but not when an error is dismissed', async () => {
+    await openPage();
+    const memory = getDenialMemory(cluster.connection.service.profile);
+    const permission = { operation: 'Describe', group: watch.group } as const;
+    const isDeniedAfter = async (request: DashboardRequest): Promise<boolean> => {
+      memory.record(permission, errorCodes.GROUP_AUTHORIZATION_FAILED);
+      await send(request);
+      return memory.find(permission) !== undefined;
+    };
+    assert.equal(await isDeniedAfter({ type: 'dismissError' }), true);
+    assert.equal(await isDeniedAfter({ type: 'watch', watch }), false);
+    assert.equal(await isDeniedAfter({ type: 'retry' }), false);
+  });
 
   it('reports a group authorization error on the group, not as a dashboard error', async () => {
     const error = new KafkaError({

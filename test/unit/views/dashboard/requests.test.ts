@@ -45,6 +45,7 @@ const validRequests: readonly DashboardRequest[] = [
   { type: 'startCluster' },
   { type: 'selectCluster', id: 'x' },
   { type: 'retry' },
+  { type: 'dismissError' },
   { type: 'explainNaming' },
   { type: 'readRecords', query },
   {

@@ -49,6 +49,7 @@ describe('cluster tree', () => {
   it('names the permission that hides topics of the focus', () => {
     const row = node('notice denied topics', buildTree({ deniedTopics: ['theirs'] }));
     assert.equal(row.view.accessibilityLabel, 'Denied topics: 1 · no Describe permission');
+    assert.equal(row.children.at(-1)?.view.command, 'eddy.refresh');
     assert.equal(row.children[0]?.view.label, 'theirs');
   });
 

@@ -1,5 +1,6 @@
 /** Retains the groups of a shared cluster, and reads those that are due. */
 import { toWallTime } from '../../../../base/clock.ts';
+import { isDeniedGroup } from '../../../../client/assessLists.ts';
 import type { ClusterService } from '../../../../client/clusterService.ts';
 import type { GroupState, ListedGroup } from '../../../../client/groups/groups.ts';
 import type { GroupDetail } from '../../../../client/model.ts';
@@ -51,6 +52,11 @@ export class GroupCache {
 
   expireList(): void {
     this.#listedAt = Number.NEGATIVE_INFINITY;
+  }
+
+  /** Makes the denied groups due, like groups that have never been read. */
+  expireDenied(): void {
+    for (const entry of this.#entries.values()) if (isDeniedGroup(entry.group)) delete entry.readAt;
   }
 
   /** @throws {KafkaError} if no broker responds */

@@ -165,7 +165,10 @@ export class Scheduler implements PollSource {
     const isReload = this.#isReloadRequested;
     this.#isReloadRequested = false;
     this.#fullRoundAt = round.now;
-    if (isReload) this.#groups.expireList();
+    if (isReload) {
+      this.#groups.expireList();
+      this.#groups.expireDenied();
+    }
     if (isReload || this.isTopicListDue) this.setTopicList(await service.metadata());
     else if (round.now - this.#topicsAt >= maxMetadataAgeMs)
       await this.#refreshLeaders(this.#listFollowedTopics(round));

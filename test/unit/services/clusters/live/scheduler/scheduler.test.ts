@@ -73,6 +73,23 @@ describe('the scheduler of a shared cluster', () => {
     assert.deepEqual(metadata.mock.calls.at(-1)?.arguments, [['refunds']]);
   });
 
+  it('finds a granted topic and a granted group outside the views with one refresh', async () => {
+    await start();
+    fake.deniedGroups.add('g150');
+    fake.service.admin.listDeniedTopics = async () => ['salaries'];
+    live.onDidChange(() => live.deniedTopics.has('salaries'));
+    demand = { groups: ['g150'] };
+    await advanceSeconds(10);
+    const listDenials = () => [live.deniedTopics.has('salaries'), findGroup('g150')?.failure !== undefined];
+    assert.deepEqual(listDenials(), [true, true]);
+    demand = {};
+    fake.deniedGroups.clear();
+    fake.service.admin.listDeniedTopics = async () => [];
+    await live.refresh();
+    await advanceSeconds(0);
+    assert.deepEqual(listDenials(), [false, false]);
+  });
+
   it('reads only the missing topic when the demand changes', async () => {
     await start({ topics: ['t900'] });
     demand = { topics: ['t900', 't901'] };
