@@ -86,6 +86,13 @@ export class PayloadDecoder {
     return bytes !== null && (this.field.formatOf(bytes) !== undefined || this.#hasSchema(record));
   }
 
+  /** Returns true if `decode` unpacks the payload, which can make it a thousand times larger. */
+  unpacks(record: ReceivedRecord): boolean {
+    const bytes = record[this.#options.side];
+    if (bytes === null || detectCompression(bytes) !== 'gzip') return false;
+    return this.field.formatOf(bytes)?.format.name === 'gzip';
+  }
+
   /** Returns undefined if neither a format nor a schema applies. */
   async decode(record: ReceivedRecord): Promise<DecodedPayload | undefined> {
     const { side } = this.#options;

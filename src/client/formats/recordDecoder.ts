@@ -22,10 +22,16 @@ export interface DecoderOptions extends SchemaDecoderOptions {
   readonly skipsLarge?: boolean;
 }
 
+interface UnpackBudget {
+  remainingBytes: number;
+}
+
 /** The choice that turns decoding off. */
 export const noDecodingChoice = { frame: 'none' } as const;
 
 const maxListPayloadBytes = 1024 * 1024;
+/** The limit for one call of `decode`. The scanner stays below it, because it passes small chunks. */
+const maxUnpackedBatchMb = 128;
 /** Decoding yields to the event loop after this long. */
 const sliceMs = 12;
 
@@ -73,13 +79,14 @@ export class RecordDecoder {
     await values.sample(records);
     this.#headers?.sample(records);
     const results = [...records];
+    const budget: UnpackBudget = { remainingBytes: maxUnpackedBatchMb * 1024 * 1024 };
     let sliceEndMs = performance.now() + sliceMs;
     for (const [index, record] of records.entries()) {
       const headers = this.#headers?.decode(record);
       if (!(record.decoded || headers || keys.applies(record) || values.applies(record))) continue;
       if (!shouldContinue()) break;
-      const key = await this.#decodeForList(record, 'key');
-      const value = await this.#decodeForList(record, 'value');
+      const key = await this.#decodeForList(record, 'key', budget);
+      const value = await this.#decodeForList(record, 'value', budget);
       results[index] = {
         ...record,
         decoded: (key ?? value ?? headers) && { key, value, ...(headers && { headers }) },
@@ -122,13 +129,26 @@ export class RecordDecoder {
     return this.#payloads[side];
   }
 
-  async #decodeForList(record: ReceivedRecord, side: RecordSide): Promise<DecodedPayload | undefined> {
+  async #decodeForList(
+    record: ReceivedRecord,
+    side: RecordSide,
+    budget: UnpackBudget,
+  ): Promise<DecodedPayload | undefined> {
     const { skipsLarge, l10n } = this.#options;
     const decoder = this.#getDecoder(record, side);
     if (!decoder.applies(record)) return undefined;
+    const unpacks = decoder.unpacks(record);
+    if (unpacks && budget.remainingBytes <= 0) {
+      const reason = l10n.t(
+        'The gzip data of this batch unpacks to more than {0} MB. Read fewer messages at a time.',
+        maxUnpackedBatchMb,
+      );
+      return { reason };
+    }
     const size = record[side]?.length ?? 0;
     if (!skipsLarge || size <= maxListPayloadBytes) {
       const decoded = await decoder.decode(record);
+      if (unpacks) budget.remainingBytes -= decoded?.json?.length ?? 0;
       // The size of the JSON is limited too, because a few bytes can decode to an array of a million items.
       if (!skipsLarge || (decoded?.json?.length ?? 0) <= 16_384 + 100 * size) return decoded;
     }

@@ -1,8 +1,10 @@
 /** Reads one range per partition, and tests the candidates oldest first in bounded memory. */
+
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { monotonicNow } from '../../base/clock.ts';
 import { TaskQueue } from '../../base/taskQueue.ts';
 import type { TopicPartition } from '../../base/topicPartition.ts';
+import { estimateUnpackedBytes } from '../../formats/messages/formats/detectCompression.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
 import { isSameRecord } from '../../formats/messages/recordList.ts';
 import { RecordError } from '../../formats/protocol/recordBatch.ts';
@@ -203,7 +205,9 @@ export class MergedPass {
 function sliceChunk(records: readonly StoredRecord[], start: number): readonly StoredRecord[] {
   const maxEnd = Math.min(records.length, start + maxChunkCount);
   let end = start;
-  for (let sizeBytes = 0; end < maxEnd && sizeBytes < maxChunkBytes; end++)
-    sizeBytes += records[end]?.size ?? 0;
+  for (let sizeBytes = 0; end < maxEnd && sizeBytes < maxChunkBytes; end++) {
+    const { size, key, value } = records[end] as StoredRecord;
+    sizeBytes += size + estimateUnpackedBytes(key) + estimateUnpackedBytes(value);
+  }
   return records.slice(start, end);
 }

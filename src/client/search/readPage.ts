@@ -29,6 +29,8 @@ export interface Page {
   readonly scannedCount: number;
   /** Empty if the ranges were read completely. */
   readonly remaining: readonly BoundedRange[];
+  /** True if messages of the ranges were deleted before they could be read. */
+  readonly hasDeleted: boolean;
 }
 
 /**
@@ -37,7 +39,7 @@ export interface Page {
  */
 export async function readPage(service: ClusterService, request: PageRequest): Promise<Page> {
   const ranges = request.ranges.filter(hasMessages);
-  if (ranges.length === 0) return { records: [], scannedCount: 0, remaining: [] };
+  if (ranges.length === 0) return { records: [], scannedCount: 0, remaining: [], hasDeleted: false };
   if (!request.isBackward) return await scanPage(service, request, 'oldestFirst');
   const hasHoles = new Set(ranges.map(({ partition }) => partition)).size < ranges.length;
   const read = request.isFiltered || hasHoles ? searchNewest : readNewest;
@@ -50,14 +52,19 @@ async function scanPage(
   order: ScanRequest['order'],
 ): Promise<Page> {
   const records: StoredRecord[] = [];
-  const { searchedCount, remaining } = await scanRanges(service, {
+  const { searchedCount, remaining, hasDeleted } = await scanRanges(service, {
     ...request,
     order,
     maxMatches: request.maxMessages,
     onMatches: (matches) => records.push(...matches),
   });
   // Without a filter, the exact count is known. The offsets include transaction markers.
-  return { records, scannedCount: request.isFiltered ? searchedCount : records.length, remaining };
+  return {
+    records,
+    scannedCount: request.isFiltered ? searchedCount : records.length,
+    remaining,
+    hasDeleted,
+  };
 }
 
 /** Reads only the offsets that the page needs, which are far fewer than a window of the scanner. */
@@ -90,7 +97,8 @@ async function searchNewest(service: ClusterService, request: PageRequest): Prom
     const newer = await scanPage(service, { ...request, ranges: tails }, 'newestFirst');
     const records = [...page.records, ...newer.records];
     const remaining = [...heads, ...newer.remaining];
-    page = trimPage({ records, remaining, scannedCount: page.scannedCount }, request);
+    const hasDeleted = page.hasDeleted || newer.hasDeleted;
+    page = trimPage({ ...page, records, remaining, hasDeleted }, request);
     if (!newer.records.some((record) => page.records.includes(record))) break;
   }
   return { ...page, scannedCount: countOffsets(request.ranges) - countOffsets(page.remaining) };

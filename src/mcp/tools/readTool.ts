@@ -105,6 +105,7 @@ export const readTool = defineTool({
       ...listTimeWarnings(args.from, args.to),
       ...plan.hints,
       describeBlocked(plan),
+      page.hasDeleted && 'Some messages were removed from the topic before they could be read.',
       ...(await listDeliveryNotes(cluster.service, records)),
       ...leaderless.map((missing) => `Partition ${missing.partition} has no leader, and was not read.`),
       isCut && 'Long fields were cut, and cannot be published. To get all of one, set partition and part.',

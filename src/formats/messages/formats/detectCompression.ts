@@ -1,4 +1,5 @@
 /** Recognises a key or value that the application has compressed, by its first bytes. */
+import { asBuffer } from '../bytes.ts';
 
 const signatures = [
   ['gzip', '1f8b08'],
@@ -37,4 +38,10 @@ export function detectCompression(
   for (let index = 1; index < prefix.length; index++)
     if (bytes[start + index] !== prefix[index]) return undefined;
   return name;
+}
+
+/** Returns the size that gzip data declares for its content, or 0 for other data. It can be wrong. */
+export function estimateUnpackedBytes(bytes: Uint8Array | null): number {
+  if (bytes === null || detectCompression(bytes) !== 'gzip') return 0;
+  return asBuffer(bytes).readUInt32LE(bytes.length - 4);
 }

@@ -224,6 +224,18 @@ describe('the gzip format', () => {
     });
   }
 
+  it('limits the unpacked size of a batch, and still unpacks a selected message', async () => {
+    const value = gzipSync(Buffer.alloc(16 * 2 ** 20, 'a'));
+    const batch = Array.from({ length: 9 }, (_, offset) => record(offset, { key: bytes(long(7)), value }));
+    const decoder = createDecoder('auto');
+    const [lastUnpacked, skipped] = (await decoder.decode(batch)).slice(-2);
+    assert.ok(lastUnpacked?.decoded?.value?.json && skipped);
+    assert.match(skipped.decoded?.value?.reason ?? '', /this batch unpacks to more than 128 MB/);
+    assert.equal(skipped.decoded?.key?.json, '7');
+    assert.ok((await decoder.inspect(skipped, 'value'))?.decoded.json);
+    assert.ok((await decoder.decode([skipped]))[0]?.decoded?.value?.json);
+  }).timeout(60_000);
+
   it('still detects the format of the uncompressed values', async () => {
     assert.deepEqual(await decode('value', 'auto', '81a16101', gzip('[2]')), ['msgpack {"a":1}', 'gzip [2]']);
   });

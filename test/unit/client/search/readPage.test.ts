@@ -1,8 +1,12 @@
 /** Tests that the pages of a topic contain each match once, in the order of time. */
+
 import assert from 'node:assert/strict';
+import { gzipSync } from 'node:zlib';
 import type { ClusterService } from '../../../../src/client/clusterService.ts';
+import { brokerError } from '../../../../src/client/errors.ts';
 import { type Page, type PageRequest, readPage } from '../../../../src/client/search/readPage.ts';
 import type { StoredRecord } from '../../../../src/formats/messages/message.ts';
+import { errorCodes } from '../../../../src/formats/protocol/errors.ts';
 import { record } from '../../views/dashboard/messages/recordFixtures.ts';
 import { createRead, formatRanges, range, serve } from './scriptedScan.ts';
 
@@ -11,7 +15,7 @@ const alternating = [1, 1, 3, 3, 5, 5, 7].map((offset, timestamp) =>
   record(offset, { partition: timestamp % 2, timestamp }),
 );
 
-function read(request: Partial<PageRequest>, records = alternating): Promise<Page> {
+function read(request: Partial<PageRequest>, records = alternating, script = serve(records)): Promise<Page> {
   const offsetsForTime: ClusterService['offsetsForTime'] = async (partitions, time) => {
     assert.ok(partitions.length > 0 && !request.signal?.aborted, 'The request is unnecessary.');
     return partitions.flatMap(
@@ -19,7 +23,7 @@ function read(request: Partial<PageRequest>, records = alternating): Promise<Pag
         records.find((stored) => stored.partition === partition && stored.timestamp >= time) ?? [],
     );
   };
-  return readPage({ read: createRead(serve(records)), offsetsForTime } as ClusterService, {
+  return readPage({ read: createRead(script), offsetsForTime } as ClusterService, {
     ranges: [range(0, 0, 8), range(1, 0, 6)],
     isBackward: true,
     isFiltered: false,
@@ -56,6 +60,30 @@ describe('a page of messages', () => {
     });
   }
 
+  it('reports messages that were deleted during the read', async () => {
+    for (const request of [{}, { isFiltered: true }, { isBackward: false }]) {
+      const errors = [brokerError(errorCodes.OFFSET_OUT_OF_RANGE)];
+      const page = await read(request, alternating, (reading) => {
+        // Only the scanner's readings have a filter.
+        if (reading.options.selectFilter) for (const error of errors.splice(0)) reading.onError(error);
+        return serve(alternating)(reading);
+      });
+      assert.deepEqual([page.hasDeleted, (await read(request)).hasDeleted], [true, false]);
+    }
+  });
+
+  it('is selected in chunks whose size includes the content of gzip data', async () => {
+    const packed = gzipSync(Buffer.alloc(150_000));
+    const records = [0, 1, 2, 3, 4].map((offset) => record(offset, { key: packed, value: packed }));
+    const counts: number[] = [];
+    const select: PageRequest['select'] = (chunk) => {
+      counts.push(chunk.length);
+      return [];
+    };
+    await read({ isBackward: false, ranges: [range(0, 0, 5)], select }, records);
+    assert.deepEqual(counts, [2, 2, 1]);
+  });
+
   it('skips the offsets between two ranges of a partition', async () => {
     assert.equal(await readAll({ ranges: [range(0, 0, 4), range(0, 6, 8)], maxMessages: 2 }), '2,6 0');
   });
@@ -65,6 +93,7 @@ describe('a page of messages', () => {
       records: [],
       scannedCount: 0,
       remaining: [],
+      hasDeleted: false,
     });
   });
 
