@@ -132,6 +132,11 @@ async function waitForMessage(topic: string, args: Arguments, cluster: ClusterHa
   const reasons =
     record && matchCounter.explainMismatches(record, l10n).map((reason) => reason.slice(0, 300));
   const notes = [...problems, ...warnings];
+  const { undeterminedCount } = matchCounter;
+  if (undeterminedCount > 0)
+    notes.push(
+      `Messages that could not be evaluated: ${undeterminedCount}. For the reasons, call read with this filter.`,
+    );
   return {
     met: false,
     from,

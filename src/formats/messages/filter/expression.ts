@@ -141,7 +141,7 @@ function createRecordTest(text: string, evaluate: (record: StoredRecord) => unkn
 /** Without this, `has(value.id)` would be false for a value that was not decoded or parsed. */
 function reportUnsearchedParts(text: string, test: RecordTest): RecordTest {
   const root = parseExpression(text);
-  const sides = (['value', 'key'] as const).filter((side) => usesVariable(root, side));
+  const sides = (['value', 'key'] as const).filter((side) => readsContent(root, side));
   return (record) => {
     const result = test(record);
     if (result === true) return true;
@@ -149,9 +149,15 @@ function reportUnsearchedParts(text: string, test: RecordTest): RecordTest {
   };
 }
 
-function usesVariable({ op, args }: CelNode, name: string): boolean {
+/** A comparison with null only tests for a tombstone or a missing key, so it needs no decoding. */
+function readsContent({ op, args }: CelNode, name: string): boolean {
   if (op === 'id') return args === name;
-  return op !== 'value' && childNodes(args).some((child) => usesVariable(child, name));
+  if (op === 'value') return false;
+  const children = childNodes(args);
+  const isNullTest =
+    (op === '==' || op === '!=') && children.some((child) => child.op === 'value' && child.args === null);
+  if (isNullTest && children.some((child) => child.op === 'id')) return false;
+  return children.some((child) => readsContent(child, name));
 }
 
 /** Created on first use, so that loading this file does not load the CEL library. */

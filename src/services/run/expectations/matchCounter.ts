@@ -1,4 +1,5 @@
 /** Counts the messages that match an expectation, and explains a failure. It retains only a few messages. */
+
 import type { Localizer } from '../../../base/localizer.ts';
 import type { Expectation } from '../../../formats/kafkaFile/expectation.ts';
 import { type ExpressionCondition, formatFieldValue } from '../../../formats/messages/filter/conditions.ts';
@@ -8,6 +9,7 @@ import { FilterWarningCollector } from '../../../formats/messages/filter/filterW
 import { ignoreTypes, type LazyWarnings } from '../../../formats/messages/filter/mismatch/ignoreTypes.ts';
 import { maxJsonBytes } from '../../../formats/messages/filter/recordFields.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
+import type { RecordSide } from '../../../formats/schema/wire.ts';
 import { maxReportedMessages, recordLines } from '../outcome.ts';
 
 type ExpectedCount = Pick<Expectation, 'count' | 'withinMs'>;
@@ -21,6 +23,7 @@ export class MatchCounter {
   readonly #matches: StoredRecord[] = [];
   #readCount = 0;
   #matchCount = 0;
+  #undeterminedCount = 0;
   #lastMatch: StoredRecord | undefined;
   #closestMismatch: { readonly record: StoredRecord; readonly score: number } | undefined;
   /**
@@ -57,7 +60,10 @@ export class MatchCounter {
       if (this.#matches.length < maxReportedMessages) this.#matches.push(record);
       return;
     }
-    if (!results.includes(false)) this.#firstUndetermined ??= record;
+    if (!results.includes(false)) {
+      this.#firstUndetermined ??= record;
+      this.#undeterminedCount += 1;
+    }
     // The first condition breaks ties, because it usually identifies the intended message.
     const score = results.filter((result) => result === true).length + (results[0] === true ? 0.5 : 0);
     if (score >= (this.#closestMismatch?.score ?? 0)) this.#closestMismatch = { record, score };
@@ -66,6 +72,11 @@ export class MatchCounter {
   /** True if no further message can change the result. */
   get isDecided(): boolean {
     return this.#matchCount > (this.#expected.count ?? 0) || this.#typeMismatch !== undefined;
+  }
+
+  /** The number of messages that may or may not match. */
+  get undeterminedCount(): number {
+    return this.#undeterminedCount;
   }
 
   get isMet(): boolean {
@@ -118,7 +129,8 @@ export class MatchCounter {
     for (const warning of this.#typeMismatch?.warnings ?? []) {
       if (!warnings.some(({ part }) => part === warning.part)) warnings.push(warning);
     }
-    return warnings.flatMap((warning) => {
+    const gzipSide = this.#findGzipSide();
+    const texts = warnings.flatMap((warning) => {
       const problem = describeFilterWarning(warning, l10n);
       const isAdvice = ['typeMismatch', 'doubtfulTime', 'timeAsText'].includes(warning.kind);
       if (isAdvice && onAdvice !== undefined) {
@@ -127,12 +139,28 @@ export class MatchCounter {
       }
       if (warning.kind !== 'binary' || warning.side === undefined) return problem;
       const { side, format } = warning;
+      if (side === gzipSide) return [];
       const advice =
         format === undefined
           ? l10n.t('Add "{0}-format:" with the format of the data.', side)
           : l10n.t('Add "{0}-format: {1}".', side, format);
       return `${problem} ${advice}`;
     });
+    // A block's own format must also be writable, so it cannot be gzip.
+    if (gzipSide !== undefined)
+      texts.push(l10n.t('To unpack the {0}, set its format to "gzip" in .eddy/schemas.json.', gzipSide));
+    return texts;
+  }
+
+  /** Returns the side whose compression prevented an evaluation. */
+  #findGzipSide(): RecordSide | undefined {
+    if (this.#firstUndetermined === undefined) return undefined;
+    for (const { test } of this.#conditions) {
+      const result = test(this.#firstUndetermined);
+      if (typeof result === 'object' && result.undecoded?.compression === 'gzip')
+        return result.undecoded.side;
+    }
+    return undefined;
   }
 
   /** Returns the exact result of each condition. A second pass is needed only if a type was ignored. */
