@@ -22,6 +22,7 @@ export function renderTimeline(): TemplateResult {
     .map((block) => toTimelineRows(block, frame.numbers.value))
     .filter((blockRows) => blockRows.some(matches))
     .flat();
+  if (rows.length === 0 && filterText !== '') return renderNoMatch();
   if (rows.length === 0)
     return html`<p class="muted nothing">${l10n.t('No events yet. Kill a broker to see how the cluster reacts.')}</p>`;
   return html`<div class="events" role="list" tabindex="0" aria-label=${l10n.t('Timeline')}>${rows.slice(0, maxRows).map(renderEventRow)}</div>`;
@@ -48,6 +49,10 @@ function renderSubject(event: ClusterEvent, what: string): TemplateResult {
     : html`<button type="button" class="subject" @click=${() => openEventTarget(target)}>${what}</button>`;
 }
 
+function renderNoMatch(): TemplateResult {
+  return html`<p class="muted nothing">${l10n.t('Nothing matches the filter.')}</p>`;
+}
+
 const routineApis: ReadonlySet<string> = new Set(['Fetch', 'Heartbeat', 'ApiVersions']);
 
 export function renderRequestTable(): TemplateResult {
@@ -56,6 +61,7 @@ export function renderRequestTable(): TemplateResult {
     (!state.hidesRoutine.value || (!routineApis.has(trace.api) && !trace.clientId.startsWith('eddy'))) &&
     `${trace.api} ${trace.clientId} ${trace.clientHost} ${trace.error}`.toLowerCase().includes(filterText);
   const traces = state.shownRequests.value.filter(isShown).slice(-maxRows).reverse();
+  if (traces.length === 0 && filterText !== '') return renderNoMatch();
   if (traces.length === 0)
     return html`<p class="muted nothing">${l10n.t('No requests yet. Client requests appear here.')}</p>`;
   return html`<div class="requests" role="table" tabindex="0" aria-label=${l10n.t('Requests')}>

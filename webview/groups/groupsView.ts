@@ -109,10 +109,14 @@ function renderMissingGroup(input: GroupsInput): TemplateResult | typeof nothing
     return renderEmptyState({ message, detail: failure.message, action });
   }
   if (watch.group !== '') {
+    const message =
+      cluster.completeness.topics === 'complete'
+        ? l10n.t('This group does not read any topic yet.')
+        : l10n.t('{0} has no offsets in visible topics.', watch.group);
     return group === undefined
       ? renderLoading()
       : renderEmptyState({
-          message: l10n.t('This group does not read any topic yet.'),
+          message,
           detail: l10n.t('Select a topic above to see the offsets and lag of this group.'),
         });
   }

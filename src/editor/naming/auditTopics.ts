@@ -5,7 +5,7 @@
 
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import * as vscode from 'vscode';
-import type { Completeness } from '../../base/completeness.ts';
+import { explainIncompleteList } from '../../base/completeness.ts';
 import { DisposableStore } from '../../base/disposable.ts';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { auditNames, type NamingAudit } from '../../formats/naming/audit.ts';
@@ -28,7 +28,6 @@ const sliceMs = 8;
 interface StoredAudit {
   readonly audit: NamingAudit;
   readonly source: AuditSource;
-  readonly completeness: Completeness;
 }
 
 /** Provides the audit commands and the report documents. */
@@ -57,7 +56,7 @@ export class TopicAudits implements vscode.TextDocumentContentProvider, vscode.D
     const report = this.#reports.get(path);
     if (report === undefined)
       return `${vscode.l10n.t('This report is no longer available. Run Audit Topic Names again.')}\n`;
-    const { audit, source, completeness } = report;
+    const { audit, source } = report;
     const { language } = vscode.env;
     const timeFormat = new Intl.DateTimeFormat(language, {
       dateStyle: 'long',
@@ -68,7 +67,7 @@ export class TopicAudits implements vscode.TextDocumentContentProvider, vscode.D
       cluster: source.cluster,
       time: timeFormat.format(new Date(source.at)),
       template: source.convention.template,
-      completeness,
+      completeness: source.completeness,
     };
     return formatAuditReport(audit, header, createFormattingLocalizer(vscode.l10n, language));
   }
@@ -95,8 +94,7 @@ export class TopicAudits implements vscode.TextDocumentContentProvider, vscode.D
     }));
     await this.#show({
       audit: { ...audit, names: audited },
-      source: { cluster, at: new Date().toISOString(), convention },
-      completeness,
+      source: { cluster, at: new Date().toISOString(), convention, completeness },
     });
   }
 
@@ -118,6 +116,8 @@ export class TopicAudits implements vscode.TextDocumentContentProvider, vscode.D
       );
       return;
     }
+    // CSV has no place for this note.
+    const placeHolder = explainIncompleteList('topics', report.source.completeness, vscode.l10n) ?? '';
     const choice = await showQuickPick(
       [
         { label: vscode.l10n.t('Save as CSV…'), format: 'csv', isSaved: true } as const,
@@ -125,7 +125,7 @@ export class TopicAudits implements vscode.TextDocumentContentProvider, vscode.D
         { label: vscode.l10n.t('Copy as CSV'), format: 'csv', isSaved: false } as const,
         { label: vscode.l10n.t('Copy as JSON'), format: 'json', isSaved: false } as const,
       ],
-      { title: vscode.l10n.t('Save or copy the results for all topic names') },
+      { title: vscode.l10n.t('Save or copy the results for all topic names'), placeHolder },
     );
     if (choice === undefined) return;
     const text = exportAudit(report.audit, report.source, choice.format);

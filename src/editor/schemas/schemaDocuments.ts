@@ -57,6 +57,11 @@ export class SchemaDocuments implements vscode.TextDocumentContentProvider, vsco
     const otherVersions = versions.filter((candidate) =>
       compareWith === 'previous' ? candidate < version : candidate !== version,
     );
+    if (otherVersions.length === 0 && versions.length > 1)
+      return void showNotice(
+        'info',
+        vscode.l10n.t('Version {0} is the oldest version of {1}.', version, subject),
+      );
     if (otherVersions.length === 0)
       return void showNotice('info', vscode.l10n.t('{0} has no other version to compare with.', subject));
     const otherVersion =

@@ -1,4 +1,5 @@
 /** Exports an audit as CSV or JSON. The export contains every name and is always in English. */
+import type { Completeness } from '../../base/completeness.ts';
 import { toCsvCell } from '../messages/csv/csvRow.ts';
 import type { AuditedName, NamingAudit } from './audit.ts';
 import type { NamingConvention } from './convention.ts';
@@ -10,6 +11,8 @@ export interface AuditSource {
   /** The time of the audit, in ISO 8601 format. */
   readonly at: string;
   readonly convention: NamingConvention;
+  /** Unless it is `complete`, the cluster may have topics that were not audited. */
+  readonly completeness: Completeness;
 }
 
 export function exportAudit(audit: NamingAudit, source: AuditSource, format: AuditFormat): string {

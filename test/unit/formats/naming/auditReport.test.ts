@@ -10,7 +10,12 @@ import { formatAuditReport } from '../../../../src/formats/naming/auditReport.ts
 import { defaultConvention } from '../../../../src/formats/naming/convention.ts';
 
 const head = { cluster: 'staging', time: 'November 27, 2026', template: defaultConvention.template };
-const source = { cluster: 'staging', at: '2026-11-27T02:00:00.000Z', convention: defaultConvention };
+const source = {
+  cluster: 'staging',
+  at: '2026-11-27T02:00:00.000Z',
+  convention: defaultConvention,
+  completeness: 'filtered',
+} as const;
 
 function runAudit(...names: readonly string[]): NamingAudit {
   const work = auditNames(names, { convention: defaultConvention, service: 'shop' });
@@ -124,6 +129,7 @@ describe('exportAudit', () => {
     const audit = runAudit('orders', 'a.b', 'a_b');
     const parsed = JSON.parse(exportAudit(audit, source, 'json'));
     assert.deepEqual(Object.keys(parsed).slice(0, 3), ['cluster', 'at', 'convention']);
+    assert.equal(parsed.completeness, 'filtered');
     assert.deepEqual(parsed.counts, audit.counts);
     assert.deepEqual(parsed.collisions, [['a.b', 'a_b']]);
     assert.deepEqual(
