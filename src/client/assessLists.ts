@@ -20,10 +20,12 @@ export function assessPermissions(
 
 /**
  * Combines the completeness of the metadata with the evidence from reading the groups.
+ * @param source the service, after it has listed the groups, or the snapshot that contains them
  * @param groups the described groups, if the caller depends on their topics or members
  */
 export function assessLists(
   cluster: ClusterInfo,
+  source: Pick<ClusterService, 'isGroupListPartial'>,
   groups: readonly Pick<GroupDetail, 'failure'>[] = [],
 ): ListCompleteness {
   if (cluster.completeness === 'filtered' || groups.some(isDeniedGroup))
@@ -31,16 +33,8 @@ export function assessLists(
   if (cluster.completeness === 'unavailable') return { topics: 'unavailable', groups: 'unavailable' };
   // Every broker lists all topics, but only the groups that it coordinates.
   const hasUnreachableBroker = cluster.brokers.some(({ unreachable }) => unreachable);
-  const hasUnreadGroup = cluster.isGroupListPartial || groups.some(({ failure }) => failure !== undefined);
+  const hasUnreadGroup = source.isGroupListPartial || groups.some(({ failure }) => failure !== undefined);
   return { topics: 'complete', groups: hasUnreachableBroker || hasUnreadGroup ? 'unavailable' : 'complete' };
-}
-
-/** Marks the cluster if a broker failed to list its groups. Call it after listing them. */
-export function withGroupListState(
-  cluster: ClusterInfo,
-  service: Pick<ClusterService, 'isGroupListPartial'> | undefined,
-): ClusterInfo {
-  return service?.isGroupListPartial ? { ...cluster, isGroupListPartial: true } : cluster;
 }
 
 export function isDeniedGroup({ failure }: Pick<GroupDetail, 'failure'>): boolean {

@@ -159,8 +159,6 @@ export interface ClusterInfo {
   readonly isControllerAccessDenied?: boolean;
   /** False before Kafka 3.3 and on ZooKeeper clusters, where the quorum cannot be described. */
   readonly hasQuorum?: false;
-  /** Set by `withGroupListState` if a broker failed to list its groups. */
-  readonly isGroupListPartial?: true;
   readonly brokers: readonly BrokerInfo[];
   readonly topics: readonly TopicInfo[];
   /** Unless it is `complete`, even a request for all topics may have omitted some. */

@@ -18,5 +18,9 @@ export async function printGroupListNote(
   groups: readonly GroupDetail[],
 ): Promise<void> {
   if (service.isGroupListPartial) printError('A broker did not list its groups, so some may be missing.');
-  printListNote('groups', assessLists(await service.metadata([]), groups).groups, groups.length === 0);
+  printListNote(
+    'groups',
+    assessLists(await service.metadata([]), service, groups).groups,
+    groups.length === 0,
+  );
 }

@@ -13,7 +13,7 @@ import {
   type TransactionState,
 } from '../../cluster/diagnosis/clusterState.ts';
 import type { AdminService, OpenTransaction } from '../adminService.ts';
-import { assessLists, withGroupListState } from '../assessLists.ts';
+import { assessLists } from '../assessLists.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { unlessForbidden } from '../errors.ts';
 import type { GroupDetail, PartitionOffsets, TopicInfo } from '../model.ts';
@@ -48,7 +48,7 @@ export async function loadRemoteState(service: ClusterService): Promise<RemoteSt
   const ranges = await loadRanges(service, await service.offsets([...names]));
   return {
     details,
-    completeness: assessLists(withGroupListState(cluster, service), allDetails),
+    completeness: assessLists(cluster, service, allDetails),
     allTopics: userTopics,
     groups,
     topics: topics.map(toTopicState),

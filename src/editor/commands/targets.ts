@@ -6,7 +6,7 @@
 import * as vscode from 'vscode';
 import { explainIncompleteList } from '../../base/completeness.ts';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import { assessLists, withGroupListState } from '../../client/assessLists.ts';
+import { assessLists } from '../../client/assessLists.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
 import { isUserTopic } from '../../formats/naming/derivedTopics.ts';
@@ -137,8 +137,8 @@ export async function pickTopic(service: ClusterService): Promise<string | undef
 
 async function pickGroup(service: ClusterService): Promise<string | undefined> {
   const names = (await service.groups()).map(({ groupId }) => groupId);
-  const cluster = withGroupListState(await service.metadata([]), service);
-  const gap = explainIncompleteList('groups', assessLists(cluster).groups, vscode.l10n);
+  const cluster = await service.metadata([]);
+  const gap = explainIncompleteList('groups', assessLists(cluster, service).groups, vscode.l10n);
   const hint =
     gap === undefined
       ? vscode.l10n.t('Eddy found no consumer groups in this cluster. Start a consumer first.')

@@ -4,7 +4,7 @@ import { describeScanGap } from '../../analysis/workspace/model/scanGap.ts';
 import { explainIncompleteList, type ListCompleteness } from '../../base/completeness.ts';
 import { errorMessage } from '../../base/errors.ts';
 import { englishFormatter } from '../../base/formattingLocalizer.ts';
-import { assessLists, withGroupListState } from '../../client/assessLists.ts';
+import { assessLists } from '../../client/assessLists.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { explainDeniedTopics } from '../../client/explainDeniedTopics.ts';
 import { groupsByTopic, listUnsubscribedTopics } from '../../client/groups/groupsOfTopic.ts';
@@ -220,10 +220,10 @@ async function readGroupList(cluster: ClusterHandle, metadata: ClusterInfo, topi
     const described = await cluster.service.describeGroups();
     return {
       groups: await listGroups(cluster, described, topic),
-      completeness: assessLists(withGroupListState(metadata, cluster.service), described),
+      completeness: assessLists(metadata, cluster.service, described),
     };
   } catch (error) {
-    const completeness: ListCompleteness = { ...assessLists(metadata), groups: 'unavailable' };
+    const completeness: ListCompleteness = { topics: metadata.completeness, groups: 'unavailable' };
     return { groups: describeFailure(error), completeness };
   }
 }

@@ -2,7 +2,7 @@
 
 import { explainIncompleteList } from '../../base/completeness.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
-import { assessLists, withGroupListState } from '../../client/assessLists.ts';
+import { assessLists } from '../../client/assessLists.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { listGapNotes, type RecordWithHistory, toHistoryJson } from '../../client/history/historyJson.ts';
 import { HistoryReader, type HistoryService } from '../../client/history/historyReader.ts';
@@ -57,7 +57,7 @@ export async function listDeliveryNotes(
     notes.push('A commit does not prove that processing succeeded.');
   // A failure here must not discard the messages that were already read.
   const completeness = await service.metadata([]).then(
-    (cluster) => assessLists(withGroupListState(cluster, service)).groups,
+    (cluster) => assessLists(cluster, service).groups,
     () => 'unavailable' as const,
   );
   const gap = explainIncompleteList('groups', completeness, englishLocalizer);

@@ -15,6 +15,7 @@ interface SummaryInput {
   readonly name: string;
   readonly cluster: ClusterInfo;
   readonly groups: readonly PolledGroup[];
+  readonly isGroupListPartial?: boolean;
   readonly withoutMajority: boolean;
   readonly topicsAt?: number;
   readonly focusedGroups?: Iterable<string> | undefined;
@@ -61,7 +62,7 @@ export function summarizeCluster(input: SummaryInput | undefined): ClusterSummar
       .filter((group) => !isElectionGroup(group))
       .map((group) => group.groupId)
       .sort(),
-    completeness: assessLists(cluster, groups),
+    completeness: assessLists(cluster, input, groups),
     staleGroups: groups
       .filter(({ isPending }) => isPending !== true)
       .filter(({ lastKnown, coordinator }) => lastKnown === true || !reachableBrokerIds.includes(coordinator))

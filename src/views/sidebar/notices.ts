@@ -35,10 +35,10 @@ export function retryNode(parent: string, l10n: FormattingLocalizer): TreeNode {
 /** Returns the row that replaces an empty list, unless the list is complete. */
 export function emptyListNodes(
   kind: ListKind,
-  { cluster, groups }: ClusterSnapshot,
+  snapshot: ClusterSnapshot,
   l10n: FormattingLocalizer,
 ): readonly TreeNode[] {
-  const completeness = assessLists(cluster, groups)[kind];
+  const completeness = assessLists(snapshot.cluster, snapshot, snapshot.groups)[kind];
   const tooltip = explainIncompleteList(kind, completeness, l10n);
   if (tooltip === undefined) return [];
   const label = kind === 'topics' ? l10n.t('No visible topics') : l10n.t('No visible consumer groups');

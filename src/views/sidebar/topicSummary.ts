@@ -42,15 +42,11 @@ interface LensAction {
 const maxListedGroups = 3;
 
 /** Returns a summary of every topic, by name. Only topics whose offsets were read have a message count. */
-export function summarizeTopics({
-  cluster,
-  offsets,
-  messageCounts,
-  groups,
-}: ClusterSnapshot): ReadonlyMap<string, TopicSummary> {
+export function summarizeTopics(snapshot: ClusterSnapshot): ReadonlyMap<string, TopicSummary> {
+  const { cluster, offsets, messageCounts, groups } = snapshot;
   const topicGroups = groupsByTopic(groups.map(withLastWarning));
   const messages = messagesByTopic(addMessageCounts(offsets, messageCounts));
-  const groupCompleteness = assessLists(cluster, groups).groups;
+  const groupCompleteness = assessLists(cluster, snapshot, groups).groups;
   return new Map(
     cluster.topics.map(({ name, partitions }) => [
       name,

@@ -30,7 +30,10 @@ describe('assessLists', () => {
   ] as const) {
     it(`reports ${topics} topics and ${groups} groups if ${title}`, () => {
       const completeness = assessPermissions({ ...cluster, ...change });
-      assert.deepEqual(assessLists({ ...cluster, ...change, completeness }, described), { topics, groups });
+      assert.deepEqual(assessLists({ ...cluster, ...change, completeness }, {}, described), {
+        topics,
+        groups,
+      });
     });
   }
 });

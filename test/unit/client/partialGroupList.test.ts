@@ -1,6 +1,6 @@
 /** Tests the group list of a cluster in which one broker returns an error. */
 import assert from 'node:assert/strict';
-import { assessLists, withGroupListState } from '../../../src/client/assessLists.ts';
+import { assessLists } from '../../../src/client/assessLists.ts';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import { errorCodes } from '../../../src/formats/protocol/errors.ts';
 import { listGroupsApi } from '../../../src/formats/protocol/messages/listGroups.ts';
@@ -25,7 +25,7 @@ describe('a group list that lacks the part of one broker', () => {
       topics: [],
       completeness: 'complete',
     } as const;
-    const assess = () => assessLists(withGroupListState(cluster, client)).groups;
+    const assess = () => assessLists(cluster, client).groups;
     try {
       await client.groups();
       assert.equal(assess(), 'unavailable');

@@ -4,7 +4,7 @@
 
 import type { Completeness } from '../../../base/completeness.ts';
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
-import { assessLists, withGroupListState } from '../../../client/assessLists.ts';
+import { assessLists } from '../../../client/assessLists.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { ProgressReader } from '../../../client/diagnosis/progressReader.ts';
 import { sampleTopic } from '../../../client/formats/loadTopicShape.ts';
@@ -58,7 +58,7 @@ export async function describeTopicUsage(
   const messages = messagesByTopic(addMessageCounts(offsets, counts)).get(topic);
   const lines = formatUsage({ messages, groups: groupsByTopic(measured).get(topic) ?? [] }, l10n);
   if (cluster === undefined || groups === undefined) return lines;
-  const completeness = assessLists(withGroupListState(cluster, service), groups);
+  const completeness = assessLists(cluster, service, groups);
   return [...lines, ...noteOtherGroups(completeness.groups, l10n)];
 }
 

@@ -22,6 +22,8 @@ export interface ClusterSnapshot {
   /** The number of messages in the partitions of `offsets`. A partition is missing if it is unknown. */
   readonly messageCounts?: readonly PartitionMessageCount[];
   readonly groups: readonly PolledGroup[];
+  /** True if a broker failed to list its groups. */
+  readonly isGroupListPartial?: boolean;
   /** The partition reassignments in progress. */
   readonly reassignments?: readonly PartitionReassignmentInfo[];
   readonly transactions?: OpenTransactions;

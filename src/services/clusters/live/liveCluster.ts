@@ -7,7 +7,6 @@ import { monotonicNow, toWallTime } from '../../../base/clock.ts';
 import { type Disposable, DisposableStore } from '../../../base/disposable.ts';
 import { Emitter } from '../../../base/emitter.ts';
 import { defaultPollIntervalMs, Poller } from '../../../base/poller.ts';
-import { withGroupListState } from '../../../client/assessLists.ts';
 import { forgetDenials } from '../../../client/connection/denialMemory.ts';
 import { inBackground } from '../../../client/connection/inBackground.ts';
 import { isEddyCluster } from '../../../client/connection/metadata.ts';
@@ -357,7 +356,8 @@ export class LiveCluster {
       this.#metadata &&
       this.#details && {
         ...this.#details,
-        cluster: withGroupListState(cluster, this.#clusters.current?.service),
+        cluster,
+        isGroupListPartial: this.#clusters.current?.service.isGroupListPartial === true,
         topicDetails: this.#topicDetails.details,
         at: toWallTime(this.#metadata.at),
         withoutMajority: nodes !== undefined && !hasRunningMajority(nodes),

@@ -67,7 +67,7 @@ export function toFlowCluster(
       unreadReason: findUnreadReason(group),
       staleAt: ifStale(group.at),
     })),
-    groupCompleteness: assessLists(cluster).groups,
+    groupCompleteness: assessLists(cluster, snapshot).groups,
     findings,
     publishers: publishers?.map((publisher) => ({ ...publisher, rate: roundRate(publisher.rate) })),
   };

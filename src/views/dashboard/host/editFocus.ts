@@ -44,7 +44,7 @@ function checkPatterns(
   const unmatched = patterns.find((pattern) => !allNames.some((name) => matchesPattern(pattern, name)));
   if (unmatched !== undefined) {
     const message =
-      assessLists(snapshot.cluster).groups === 'complete'
+      assessLists(snapshot.cluster, snapshot).groups === 'complete'
         ? l10n.t('No topic or group matches {0}. Use * for any characters.', unmatched)
         : l10n.t('No visible topic or group matches {0}. Use * for any characters.', unmatched);
     return { severity: 'warning', message };

@@ -30,6 +30,11 @@ function node(id: string, change: Partial<ClusterSnapshot> = {}): TreeNode {
 }
 
 describe('groups tree', () => {
+  it('replaces the welcome view if a broker did not list its groups', () => {
+    const { view } = node('notice empty groups', { isGroupListPartial: true, groups: [] });
+    assert.equal(view.label, 'No visible consumer groups');
+  });
+
   it('replaces the welcome view if permissions may hide all groups', () => {
     const cluster = { ...createSnapshot().cluster, completeness: 'filtered' as const };
     assert.match(
