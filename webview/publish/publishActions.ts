@@ -32,6 +32,7 @@ import { checkWhileTyping, handleSchemaMessage } from './schemaState.ts';
 import { withTypedKey } from './suggestedIds.ts';
 import { markSynced, syncLargeValues } from './syncLargeValue.ts';
 import { loadOptions, restoreOptions, storedOptions } from './topicOptions.ts';
+import { findTypedTimeProblem } from './typedTime.ts';
 import {
   enterTopic,
   formType,
@@ -172,7 +173,7 @@ export function removeLargeValue(): void {
 /** Publishes the form. Does nothing while another send is in progress. */
 export function publish(): void {
   const draft = state.draft.value;
-  if (state.sending.value !== null || !canPublish()) {
+  if (state.sending.value !== null || !canPublish() || !checkTypedTime()) {
     return;
   }
   const id = nanoid();
@@ -187,6 +188,15 @@ export function publish(): void {
     keyField: getFollowedField(),
     ...(getSetUpStep() && { setsUp: true }),
   });
+}
+
+/** Shows the problem and returns false if the user has typed an unclear time. */
+function checkTypedTime(): boolean {
+  const message = findTypedTimeProblem(state.draft.value.timestamp);
+  if (message === undefined) return true;
+  state.result.value = null;
+  state.problems.value = [{ field: null, message }];
+  return false;
 }
 
 function prepareSend(): void {
@@ -208,7 +218,7 @@ export function cancelPublish(): void {
 export function runPrimaryAction(): void {
   if (state.schedule.value !== null) post({ type: 'stopSchedule' });
   else if (state.draft.value.every === '') publish();
-  else if (canPublish()) {
+  else if (canPublish() && checkTypedTime()) {
     prepareSend();
     post({
       type: 'schedule',

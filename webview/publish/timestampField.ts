@@ -6,29 +6,22 @@ import { findTimeProblem } from '../../src/base/pastedTime.ts';
 import { textField } from '../controls/controls.ts';
 import { formatTimestamp } from '../format/format.ts';
 import { isUtc } from '../format/timeZone.ts';
-import { pageLifetime } from '../page/lifetime.ts';
 import { changeDraft } from './publishActions.ts';
-import { toDraftTimestamp } from './toDraftTimestamp.ts';
-
-/** The last input. The draft stores an absolute time, so that it remains a valid PRODUCER block. */
-const typed = pageLifetime.variable({ text: '', timestamp: '' });
+import { findTypedTimeProblem, getTimestampText, recordTypedTime } from './typedTime.ts';
 
 export function renderTimestampField(timestamp: string): TemplateResult {
   const field = textField({
     label: l10n.t('Timestamp'),
-    value: typed.value.timestamp === timestamp ? typed.value.text : timestamp,
+    value: getTimestampText(timestamp),
     placeholder: l10n.t('now'),
-    onInput(text) {
-      typed.value = { text, timestamp: toDraftTimestamp(text.trim(), Date.now()) };
-      changeDraft({ timestamp: typed.value.timestamp });
-    },
+    onInput: (text) => changeDraft({ timestamp: recordTypedTime(text) }),
   });
   return html`<div class="opt"><span>${l10n.t('Timestamp')}</span>${field}${renderResult(timestamp)}</div>`;
 }
 
 function renderResult(timestamp: string): TemplateResult | typeof nothing {
   if (timestamp === '') return nothing;
-  return html`<span></span><span class="muted">${describeTimestamp(timestamp)}</span>`;
+  return html`<span></span><span class="muted">${findTypedTimeProblem(timestamp) ?? describeTimestamp(timestamp)}</span>`;
 }
 
 function describeTimestamp(timestamp: string): string {

@@ -35,6 +35,7 @@ import {
   editedFields,
   initialDraft,
   keptNames,
+  problems,
   sending,
   sends,
 } from '../../../../webview/publish/publishState.ts';
@@ -43,6 +44,7 @@ import {
   restoreReplacedDrafts,
   undoReplacement,
 } from '../../../../webview/publish/replacedDrafts.ts';
+import { recordTypedTime } from '../../../../webview/publish/typedTime.ts';
 import { restoreTypeEdits } from '../../../../webview/publish/typeEdits.ts';
 import { openView } from '../../../../webview/state/actions.ts';
 import { cluster, view } from '../../../../webview/state/state.ts';
@@ -280,6 +282,21 @@ describe('dashboard actions', () => {
     publishing.runPrimaryAction();
     assert.equal(page.savedState.topic, topicName);
   });
+
+  for (const [type, every] of [
+    ['publish', ''],
+    ['schedule', '1s'],
+  ] as const) {
+    it(`does not ${type} an unclear time that was typed, but accepts one from a file`, () => {
+      publishing.changeDraft({ every, timestamp: recordTypedTime('270304100000') });
+      publishing.runPrimaryAction();
+      assert.equal(page.last(type), undefined);
+      assert.match(problems.value[0]?.message ?? '', /^270304100000 is not a clear time/);
+      page.receive({ type: 'draft', draft: { ...draft.value, timestamp: '86400000' } });
+      publishing.runPrimaryAction();
+      assert.partialDeepStrictEqual(page.last(type), { draft: { timestamp: '86400000' } });
+    });
+  }
 
   it('renews the suggested IDs in a schedule', () => {
     publishing.changeDraft({ every: '1s', suggestedIds: [{ field: 'value', name: 'id', id: '7' }] });
