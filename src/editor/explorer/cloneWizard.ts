@@ -18,7 +18,7 @@ import {
 import { type BorrowedService, type ClusterAccess, embeddedId } from '../clusters/clusterAccess.ts';
 import { withProgress } from '../common/progress.ts';
 import { showNotice } from '../common/showNotice.ts';
-import { promptChoice, promptText } from '../common/wizard.ts';
+import { promptChoice, promptText, type StepHeader, type StepResult } from '../common/wizard.ts';
 
 interface CloneSource {
   readonly service: ClusterService;
@@ -28,49 +28,65 @@ interface CloneSource {
 
 /** @throws if the source cannot be read, or the target rejects the topic. Nothing has changed then. */
 export async function runCloneWizard(clusters: ClusterAccess, source: CloneSource): Promise<void> {
-  const { service, l10n, topic } = source;
+  const { l10n, topic } = source;
+  const { all, selected } = clusters.choices;
+  const title = l10n.t('Clone {0}', topic);
+  const items = all
+    .filter(({ readOnly }) => !readOnly)
+    .map(({ id, name }) => ({
+      label: name,
+      value: id,
+      ...(id === selected ? { description: l10n.t('same cluster') } : {}),
+    }));
   const registry = clusters.current?.registry;
-  const id = await pickTargetCluster(clusters, source);
-  if (id === undefined) return;
-  const target = await connectToTarget(clusters, source, id);
-  if (target === undefined) {
-    void showNotice('warning', l10n.t('The embedded cluster is not running. Start it first.'));
+  // The connection to the selected cluster is shared, so it stays open.
+  const current: BorrowedService = { service: source.service, registry, close: async () => {} };
+  if (items.length === 1 && items[0]?.value === selected) {
+    await cloneTo(current, { ...source, registry }, { title, step: 1, total: 1 });
     return;
   }
-  try {
-    const name = await promptForName(target.service, source, id === clusters.choices.selected);
-    if (name === undefined) return;
-    const options: CloneOptions = {
-      source: { service, registry, topic },
-      target: { service: target.service, registry: target.registry, topic: name },
-      l10n,
-    };
-    const plan = await planWithProgress(options);
-    if (plan === undefined || !(await confirmPlan(plan, l10n))) return;
-    const { severity, text } = describeCloneResult(await copyWithProgress(plan, options, l10n), name, l10n);
-    void showNotice(severity, text);
-  } finally {
-    await target.close();
+  let id = await findDefaultTarget(clusters);
+  for (;;) {
+    const choice = await promptChoice(l10n.t('Select the target cluster'), items, id, {
+      title,
+      step: 1,
+      total: 2,
+    });
+    if (choice.kind !== 'next') return;
+    id = choice.value;
+    const target = id === selected ? current : await clusters.borrow(id);
+    if (target === undefined) {
+      void showNotice('warning', l10n.t('The embedded cluster is not running. Start it first.'));
+      return;
+    }
+    if ((await cloneTo(target, { ...source, registry }, { title, step: 2, total: 2 })) !== 'back') return;
   }
 }
 
-/** Read-only clusters are not offered. Skips the prompt if the selected cluster is the only option. */
-async function pickTargetCluster(
-  clusters: ClusterAccess,
-  { topic, l10n }: CloneSource,
-): Promise<string | undefined> {
-  const { choices } = clusters;
-  const writableClusters = choices.all.filter(({ readOnly }) => !readOnly);
-  if (writableClusters.length < 2 && writableClusters[0]?.id === choices.selected) return choices.selected;
-  const items = writableClusters.map(({ id, name }) => ({
-    label: name,
-    value: id,
-    ...(id === choices.selected ? { description: l10n.t('same cluster') } : {}),
-  }));
-  const position = { title: l10n.t('Clone {0}', topic), step: 1, total: 2 };
-  const defaultId = await findDefaultTarget(clusters);
-  const result = await promptChoice(l10n.t('Select the target cluster'), items, defaultId, position);
-  return result.kind === 'next' ? result.value : undefined;
+/** Prompts for the name, copies the topic, and closes the target. */
+async function cloneTo(
+  target: BorrowedService,
+  source: CloneSource & Pick<BorrowedService, 'registry'>,
+  position: StepHeader,
+): Promise<'done' | 'back' | 'cancel'> {
+  const { service, registry, topic, l10n } = source;
+  try {
+    const name = await promptForName(target.service, source, position);
+    if (name.kind !== 'next') return name.kind;
+    const options: CloneOptions = {
+      source: { service, registry, topic },
+      target: { service: target.service, registry: target.registry, topic: name.value },
+      l10n,
+    };
+    const plan = await planWithProgress(options);
+    if (plan === undefined || !(await confirmPlan(plan, l10n))) return 'cancel';
+    const result = await copyWithProgress(plan, options, l10n);
+    const { severity, text } = describeCloneResult(result, name.value, l10n);
+    void showNotice(severity, text);
+    return 'done';
+  } finally {
+    await target.close();
+  }
 }
 
 /** Prefers the embedded cluster if it runs, because a copy there affects no other user. */
@@ -81,41 +97,30 @@ async function findDefaultTarget(clusters: ClusterAccess): Promise<string> {
   return embeddedId;
 }
 
-async function connectToTarget(
-  clusters: ClusterAccess,
-  { service }: CloneSource,
-  id: string,
-): Promise<BorrowedService | undefined> {
-  if (id !== clusters.choices.selected) return await clusters.borrow(id);
-  // The connection to the selected cluster is shared, so it stays open.
-  return { service, registry: clusters.current?.registry, close: async () => {} };
-}
-
 async function promptForName(
   target: ClusterService,
   { service, topic, l10n }: CloneSource,
-  isSameCluster: boolean,
-): Promise<string | undefined> {
+  position: StepHeader,
+): Promise<StepResult<string>> {
   const existingTopics = new Set((await target.metadata()).topics.map(({ name }) => name));
   const ranges = await service.offsets([topic], { isolation: 'read_committed' });
   const counts = await new ProgressReader(service).countMessages(ranges).catch(() => []);
   const messageCount = sumMessages(addMessageCounts(ranges, counts));
-  const result = await promptText(
+  return await promptText(
     {
       prompt: l10n.t(
         'Name of the copy on {0}. It gets the same partitions and changed configs, and {1}.',
         target.profile.name,
         messagesText(messageCount, l10n),
       ),
-      value: isSameCluster ? `${topic}.copy` : topic,
+      value: target === service ? `${topic}.copy` : topic,
       validate: (text) =>
         text === '' || existingTopics.has(text)
           ? l10n.t('Enter a topic name that does not exist yet.')
           : undefined,
     },
-    { title: l10n.t('Clone {0}', topic), step: isSameCluster ? 1 : 2, total: isSameCluster ? 1 : 2 },
+    position,
   );
-  return result.kind === 'next' ? result.value : undefined;
 }
 
 /** Returns undefined if the user cancels. */

@@ -7,33 +7,68 @@ import { resetUser, window, withStubs } from '../fakeVscode.ts';
 
 const { runCloneWizard } = await import('../../../../src/editor/explorer/cloneWizard.ts');
 
+const clusterIds = ['embedded', 'dev', 'qa'];
 const createService = (name: string) => ({
   profile: { name },
   metadata: async () => ({ topics: [] }),
   offsets: async () => [],
 });
 
-/** Accepts the preselected cluster, and returns the prompt of the next step. */
-async function acceptDefaultTarget(isEmbeddedRunning: boolean): Promise<string> {
-  const createQuickPick = () =>
-    withStubs({
+interface Scenario {
+  readonly running: readonly string[];
+  readonly writable?: readonly string[];
+  /** The user's choice in each list of clusters. `Enter` accepts the preselected one. */
+  readonly picks: readonly string[];
+}
+
+/** Clones from `qa`, and selects Back until no pick remains. Returns a summary of each name prompt. */
+async function listNamePrompts({
+  running,
+  picks,
+  writable = clusterIds,
+}: Scenario): Promise<readonly string[]> {
+  const remainingPicks = [...picks];
+  const prompts: string[] = [];
+  let openCount = 0;
+  const createQuickPick = () => {
+    const pick = remainingPicks.shift();
+    assert.ok(pick !== undefined, 'The wizard shows an unexpected list.');
+    return withStubs({
+      items: [] as { label: string }[],
       activeItems: [] as unknown[],
       get selectedItems() {
-        return this.activeItems;
+        return pick === 'Enter' ? this.activeItems : this.items.filter(({ label }) => label === pick);
       },
       onDidAccept: queueMicrotask,
     });
+  };
   Object.assign(window, { createQuickPick });
-  const input = Object.assign(window.createInputBox(), { prompt: '' });
-  mock.method(window, 'createInputBox', () => input);
-  const embedded = { service: createService('Embedded cluster'), close: async () => {} };
+  mock.method(window, 'createInputBox', () =>
+    withStubs({
+      prompt: '',
+      value: '',
+      step: 0,
+      [remainingPicks.length > 0 ? 'onDidTriggerButton' : 'onDidHide']: queueMicrotask,
+      show(): void {
+        prompts.push(`step ${this.step}: ${this.value} ${/on \w+/.exec(this.prompt)}`);
+      },
+    }),
+  );
   const clusters = {
-    choices: { selected: 'qa', all: ['embedded', 'qa'].map((id) => ({ id, name: id, readOnly: false })) },
-    borrow: async (id: string) => (id === 'embedded' && isEmbeddedRunning ? embedded : undefined),
+    choices: {
+      selected: 'qa',
+      all: clusterIds.map((id) => ({ id, name: id, readOnly: !writable.includes(id) })),
+    },
+    async borrow(id: string) {
+      if (!running.includes(id)) return undefined;
+      openCount++;
+      return { service: createService(id), close: async () => openCount-- };
+    },
   };
   const l10n = createFormattingLocalizer(englishLocalizer, 'en');
   await runCloneWizard(clusters as never, { service: createService('qa') as never, topic: 'loans', l10n });
-  return input.prompt;
+  assert.equal(openCount, 0);
+  return prompts;
 }
 
 describe('Clone Topic from a remote cluster', () => {
@@ -44,10 +79,21 @@ describe('Clone Topic from a remote cluster', () => {
   });
 
   it('preselects the embedded cluster while it runs', async () => {
-    assert.match(await acceptDefaultTarget(true), /^Name of the copy on Embedded cluster\./);
+    const prompts = await listNamePrompts({ running: ['embedded'], picks: ['Enter'] });
+    assert.deepEqual(prompts, ['step 2: loans on embedded']);
   });
 
   it('otherwise names the remote cluster as the target', async () => {
-    assert.match(await acceptDefaultTarget(false), /^Name of the copy on qa\./);
+    assert.deepEqual(await listNamePrompts({ running: [], picks: ['Enter'] }), ['step 2: loans.copy on qa']);
+  });
+
+  it('returns to the chosen cluster after Back', async () => {
+    const prompts = await listNamePrompts({ running: clusterIds, picks: ['dev', 'Enter', 'qa'] });
+    assert.deepEqual(prompts, ['step 2: loans on dev', 'step 2: loans on dev', 'step 2: loans.copy on qa']);
+  });
+
+  it('has one step if only the selected cluster is writable', async () => {
+    const prompts = await listNamePrompts({ running: [], writable: ['qa'], picks: [] });
+    assert.deepEqual(prompts, ['step 1: loans.copy on qa']);
   });
 });
