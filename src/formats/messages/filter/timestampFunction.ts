@@ -17,7 +17,9 @@ export function createTimestampFunction(
   const parse = (text: string): unknown => {
     const time = parseTime(text, { zone: 'local' });
     if (time !== undefined) return new Date(time);
-    const message = findTimeProblem(text)?.(englishLocalizer) ?? invalidDateMessage;
+    // Failures are counted by their message, so it must not contain each record's number.
+    const problem = /^\d+$/.test(text) ? undefined : findTimeProblem(text);
+    const message = problem?.(englishLocalizer) ?? invalidDateMessage;
     // The library reads February 30 as a day in March.
     if (parseExistingDate(text) === undefined) throw new Error(message);
     try {

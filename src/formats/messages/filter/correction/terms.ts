@@ -12,6 +12,8 @@ export interface Term {
 /** Thrown for a text that has no certain meaning. */
 export class UntranslatableError extends Error {}
 
+/** `between` and `includes` repeat their operands, so nested ones grow exponentially. */
+const maxTermLength = 10_000;
 const typeNames = /^(?:string|int|uint|double|bool|bytes|list|map|null_type)$/;
 const methodNames: ReadonlyMap<string, string> = new Map([
   ['some', 'exists'],
@@ -37,6 +39,7 @@ export function negate(term: Term): Term {
 
 /** Returns the CEL of a term that cannot be a text without quotes. */
 export function formatTerm({ cel, word }: Term): string {
+  if (cel.length > maxTermLength) throw new UntranslatableError();
   // `total-fee` is either one name or a subtraction.
   if (word?.includes('-')) throw new UntranslatableError();
   return cel;
@@ -45,8 +48,11 @@ export function formatTerm({ cel, word }: Term): string {
 export function translateComparison(left: Term, operator: string, right: Term): Term {
   // In SQL, `"state" = 'PAID'` names a column.
   if (left.kind === 'literal' && right.kind === 'literal') throw new UntranslatableError();
-  if (operator !== '==' && operator !== '!=')
+  if (operator !== '==' && operator !== '!=') {
+    // In `grade >= B`, the last word is a text or a constant rather than a field.
+    if (isUpperCaseWord(right) && !isUpperCaseWord(left)) throw new UntranslatableError();
     return toOperation(`${formatTerm(left)} ${operator} ${formatTerm(right)}`);
+  }
   if (isUpperCaseWord(left) && right.kind === 'field') throw new UntranslatableError();
   return toOperation(`${formatTerm(left)} ${operator} ${formatComparedTerm(left, right)}`);
 }
@@ -106,9 +112,9 @@ function translateIncludes(receiver: Term, item: Term): Term {
 }
 
 function enclose(term: Term): string {
-  return term.kind === 'operation' ? `(${term.cel})` : formatTerm(term);
+  return term.kind === 'operation' ? `(${formatTerm(term)})` : formatTerm(term);
 }
 
-function isUpperCaseWord({ word = '' }: Term): boolean {
+export function isUpperCaseWord({ word = '' }: Term): boolean {
   return /^[A-Z][A-Z\d_-]*$/.test(word);
 }

@@ -2,10 +2,12 @@
  * Translates an expression that mixes CEL with SQL or JavaScript. It parses the whole text, because replacing
  * words would change strings, and the precedence of `not` and `between`.
  */
+import { findSimilarName } from '../../../../base/findSimilarName.ts';
 import { formatFieldPath } from '../fieldPath.ts';
 import {
   formatComparedTerm,
   formatTerm,
+  isUpperCaseWord,
   negate,
   type Term,
   toOperation,
@@ -73,13 +75,15 @@ class Translator {
       const operator = /&&|and/i.test(word) ? '&&' : '||';
       const right = this.#readNegation();
       // In `state = NEW or PAID`, the last word is another value, not a condition.
-      if (operator === '||' && right.word !== undefined) throw new UntranslatableError();
+      const isValue = operator === '||' ? right.word !== undefined : isUpperCaseWord(right);
+      if (isValue) throw new UntranslatableError();
       term = toOperation(`${formatTerm(term)} ${operator} ${formatTerm(right)}`);
     }
   }
 
   #readNegation(): Term {
-    return this.#accept(/^not\b/i) ? negate(this.#readNegation()) : this.#readComparison();
+    // `not-before` is a name.
+    return this.#accept(/^not(?=[\s(])/i) ? negate(this.#readNegation()) : this.#readComparison();
   }
 
   #readComparison(): Term {
@@ -213,13 +217,13 @@ class Translator {
     const name = this.#expect(namePattern);
     if (this.#accept(/^\(/)) return translateFunction(name, this.#readItems(/^\)/));
     if (/^(?:true|false|null)$/i.test(name)) return { cel: name.toLowerCase(), kind: 'literal' };
-    if (name === 'undefined' || name === 'None') return { cel: 'null', kind: 'literal' };
+    if (/^(?:undefined|None|nil)$/.test(name)) return { cel: 'null', kind: 'literal' };
     const word = this.#readHyphens(name);
     if (this.#variables.includes(word)) return { cel: word, kind: 'field' };
     // These can be a field, a misspelled variable, a variable of the shell, or the current time.
     const isUnclear =
-      /^(?:header|now|current_(?:date|timestamp))$|^\$/i.test(word) ||
-      messageVariables.includes(word.toLowerCase()) ||
+      /^(?:now|today|yesterday|sysdate|current_(?:date|timestamp))$|^\$/i.test(word) ||
+      findSimilarName(word, messageVariables) !== undefined ||
       /^\.(?:value|key|headers)\b/.test(this.#rest);
     // Inside a loop, the field can belong to the item or to the message.
     const isLoopField = this.#variables.length > messageVariables.length && /[a-z]/.test(word);

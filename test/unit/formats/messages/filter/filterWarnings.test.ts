@@ -37,6 +37,16 @@ function warn(expression: string, ...records: readonly StoredRecord[]): readonly
 }
 
 describe('warnings about times', () => {
+  it('gives one reason for all numbers that are not times', () => {
+    const compiled = compileExpression('timestamp(value.sent) < timestamp');
+    assert.ok('test' in compiled);
+    const [first, second] = ['260304100000', '260304110000'].map((sent) =>
+      compiled.test(record(0, { value: { sent } })),
+    );
+    assert.equal(typeof first, 'object');
+    assert.deepEqual(first, second);
+  });
+
   it('reports how an ambiguous zone is read', () => {
     const warnings = warn('timestamp > timestamp("Wed Mar 04 14:05:00 CST 2026")', order);
     assert.match(warnings.join(), /CST is ambiguous.*is read as 2026-03-04T20:05/);

@@ -39,6 +39,7 @@ describe('corrected expressions', () => {
     'kg between 4 and 5 and max = 9': 'value.kg >= 4 && value.kg <= 5 && value.max == 9',
     'kg not between 1 and 3': '!(value.kg >= 1 && value.kg <= 3)',
     'type in (AIR, "SEA")': 'value.type in ["AIR", "SEA"]',
+    'not(kg = 5) and not도시 = nil': '!(value.kg == 5) && value["not도시"] == null',
     'kg NOT IN (1)': '!(value.kg in [1])',
     'kg is not NULL and owner is null': 'value.kg != null && value.owner == null',
     "key like 'box%' and key like '%7'": 'key.startsWith("box") && key.endsWith("7")',
@@ -82,6 +83,13 @@ describe('corrected expressions', () => {
     'not found',
     'kg = max',
     'max-kg > 1',
+    'not-before > 5',
+    'type != AIR and SEA',
+    'zone between A and C',
+    'value.day < today',
+    'valeu.kg == 4',
+    'ofset > 3',
+    'header.id == "1"',
     'kg = 007',
     'day > 2026-11-22',
     'type = AIR or SEA',
@@ -96,6 +104,11 @@ describe('corrected expressions', () => {
   ]) {
     it(`offers nothing for ${text}`, () => assert.equal(correct(text), undefined));
   }
+
+  it('offers nothing if the correction would be too long', () => {
+    assert.equal(correct(`tags${'.includes("a")'.repeat(40)}`), undefined);
+    assert.equal(correct(`${'('.repeat(40)}kg${' between 1 and 2)'.repeat(40)}`), undefined);
+  });
 
   it('corrects a column, which needs no condition', () => {
     const compiled = compileSelector('도시');
