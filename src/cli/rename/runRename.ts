@@ -40,7 +40,8 @@ export async function runRename(
     if (gap !== undefined) note(gap);
   };
   // Only the linter selects and suggests names, so the search of all text cannot close its gaps.
-  if (request.newName === undefined) noteGap(listUnanalyzedPaths(result.skipped));
+  const unanalyzed = request.newName === undefined ? listUnanalyzedPaths(result.skipped) : [];
+  noteGap(unanalyzed);
   const occurrences = names.map(({ location, verdict, findings }) => ({ ...location, verdict, findings }));
   const topics = [...new Set(occurrences.filter(({ mention }) => !mention).map(({ name }) => name))];
   const { renames, unresolved, typos } = selectRenames(request, occurrences, topics);
@@ -49,7 +50,7 @@ export async function runRename(
   const skippedCount = unresolved.length + typos.filter(({ hasViolation }) => hasViolation).length;
   if (renames.size === 0) {
     if (skippedCount > 0) return 1;
-    await write('No topic name needs a change.\n');
+    if (typos.length === 0 && unanalyzed.length === 0) await write('No topic name needs a change.\n');
     return 0;
   }
   const plan = await prepareRename(renames, [{ ...result, root }]);
@@ -66,7 +67,7 @@ export async function runRename(
   for (const text of describeConflicts(plan.renames, topics)) note(text);
   const summary = applies ? applyPlan(plan) : describePreview(plan);
   const places = formatRemainingPlaces(plan, isTerminal);
-  const remaining = describeRemaining(places, plan, isTerminal);
+  const remaining = describeRemaining(places, plan);
   const sections = [formatRenames(plan), formatDiff(plan), remaining, [summary]].filter(
     ({ length }) => length > 0,
   );
@@ -96,9 +97,10 @@ function selectRenames(
 
 function describeTypo({ name, similarName, isProbable }: SuspectedTypo): string {
   const command = formatRenameCommand(name, similarName);
+  const alternative = 'If both are correct, rename each with "eddy rename OLD NEW".';
   if (isProbable)
-    return `${name} is probably a typo of ${similarName}, so neither is renamed. Correct it first: ${command}`;
-  return `${name} is not renamed, because it or ${similarName} may have a typo. If ${similarName} is correct: ${command}`;
+    return `${name} is probably a typo of ${similarName}, so neither is renamed. ${alternative} To correct the typo: ${command}`;
+  return `${name} and ${similarName} are not renamed, because one may have a typo. ${alternative} If only ${similarName} is correct: ${command}`;
 }
 
 function describeGuess(service: string | undefined, renames: Renames): readonly string[] {
@@ -139,14 +141,9 @@ function describeConflicts(renames: Renames, topics: readonly string[]): readonl
   });
 }
 
-function describeRemaining(
-  places: readonly string[],
-  plan: RenamePlan,
-  isTerminal: boolean,
-): readonly string[] {
+function describeRemaining(places: readonly string[], plan: RenamePlan): readonly string[] {
   if (places.length > 0) return ['Check these places yourself:', ...places];
-  // Scripts can match this line, so the notes on standard error replace it only on a terminal.
-  return isTerminal && !isComplete(plan) ? [] : ['No other place remains.'];
+  return isComplete(plan) ? ['No other place remains.'] : [];
 }
 
 function describePreview({ certain }: RenamePlan): string {

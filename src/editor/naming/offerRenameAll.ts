@@ -32,7 +32,7 @@ export async function offerRenameAll(
   const { renames, unresolved, typos } = suggestInFolder(sources, folder, config);
   if (typos.length > 0) {
     const text = vscode.l10n.t(
-      'These similar names are not renamed, because one may have a typo: {0}. Correct or ignore it in the Problems panel.',
+      'These similar names are not renamed, because one may have a typo: {0}. Use Rename Topic in Workspace to change them.',
       [...new Set(typos.flatMap(({ name, similarName }) => [name, similarName]))].join(', '),
     );
     void showNotice('warning', text);

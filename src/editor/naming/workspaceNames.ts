@@ -204,8 +204,9 @@ export class WorkspaceNames implements vscode.Disposable {
   #updateOneSidedTopics(): readonly vscode.Uri[] {
     const { folders } = this.index;
     const areAllScanned = folders.every(({ lastScan }) => lastScan !== undefined);
-    const allUses = areAllScanned ? folders.flatMap(({ uses }) => uses) : [];
-    const changedTopics = this.#oneSidedTopics.update(allUses, areAllScanned ? this.topicReferences : []);
+    const isComplete = areAllScanned && this.index.model.unanalyzedPaths.length === 0;
+    const allUses = isComplete ? folders.flatMap(({ uses }) => uses) : [];
+    const changedTopics = this.#oneSidedTopics.update(allUses, isComplete ? this.topicReferences : []);
     if (changedTopics.size === 0) return [];
     const files = (vscode.workspace.workspaceFolders ?? []).flatMap((folder) => this.filesIn(folder));
     return files

@@ -82,6 +82,7 @@ export interface TopicOrigin {
   readonly isConnectStorage?: boolean;
   /** True if the workspace has both a publisher and a listener of the topic, outside of tests. */
   readonly hasBothSides?: boolean;
+  readonly isPublished?: boolean;
   /** The topic that a running client probably meant with this name, according to the cluster's traffic. */
   readonly similarTopic?: string | undefined;
   /**

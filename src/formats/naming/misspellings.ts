@@ -15,6 +15,16 @@ export function isMisspellingOf(name: string, other: string, { originOf }: NameC
   return originOf(other).hasBothSides === true || verbDifference > 0 || similarTopic === other;
 }
 
+/**
+ * Returns true if an apparent misspelling may be a topic of its own, such as `tax-filed` and `tax-failed`. If
+ * both names or neither have a publisher here, their other ends can be in another repository.
+ */
+export function mayBeSeparateTopic(name: string, other: string, { originOf }: NameContext): boolean {
+  const { isPublished, similarTopic } = originOf?.(name) ?? {};
+  if (similarTopic === other) return false;
+  return differByTypo(name, other) && isPublished === originOf?.(other).isPublished;
+}
+
 /** Returns false for two topics that both work, such as `contact-created` and `contract-created`. */
 export function mayBeTypoOf(name: string, other: string, { originOf }: NameContext): boolean {
   return differByTypo(name, other) && ![name, other].every((topic) => originOf?.(topic).hasBothSides);

@@ -1,6 +1,6 @@
 /** Reports the names in use that resemble a topic name: other spellings and other versions. */
 import type { NameContext, NamingFinding } from './convention.ts';
-import { isMisspellingOf, mayBeTypoOf } from './misspellings.ts';
+import { isMisspellingOf, mayBeSeparateTopic, mayBeTypoOf } from './misspellings.ts';
 import { type Sentence, sentence } from './sentence.ts';
 import { findNearDuplicates, findOtherVersion } from './similarNames.ts';
 import { differByTypo, normalizeSpelling } from './typos.ts';
@@ -27,7 +27,10 @@ function spellingFindings(name: string, suggestion: string, context: NameContext
   const intended = [...duplicates, origin?.similarTopic].find(
     (other) => other !== undefined && isMisspellingOf(name, other, context),
   );
-  if (intended !== undefined) return [{ ...duplicateFinding(name, intended), misspelling: 'probable' }];
+  if (intended !== undefined) {
+    const misspelling = mayBeSeparateTopic(name, intended, context) ? 'possible' : 'probable';
+    return [{ ...duplicateFinding(name, intended), misspelling }];
+  }
   const duplicate = duplicates.find((other) => !isMisspellingOf(other, name, context));
   if (duplicate === undefined) return [];
   const finding = duplicateFinding(name, duplicate);

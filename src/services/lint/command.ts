@@ -225,11 +225,11 @@ function createReport(targets: readonly LintTarget[], isStrict: boolean, service
     file: displayPathInFolder(targetsByFolder.get(item.root) as LintTarget, item.path),
   });
   const topics = model.references.map(withDisplayPath);
-  // A scan of single files cannot show that a topic has no producer or no consumer.
-  const hasOnlyFolders = targets.every(({ isFile }) => !isFile);
+  // A scan that omits files cannot show that a topic has no producer or no consumer.
+  const isComplete = targets.every(({ isFile }) => !isFile) && model.unanalyzedPaths.length === 0;
   const oneSidedByName = new Map<string, TopicUsage['oneSided']>([
-    ...oneSidedTopics(hasOnlyFolders ? targets.flatMap(({ result }) => result.uses) : []),
-    ...findMismatchedTopics(hasOnlyFolders ? topics : []),
+    ...oneSidedTopics(isComplete ? targets.flatMap(({ result }) => result.uses) : []),
+    ...findMismatchedTopics(isComplete ? topics : []),
   ]);
   const origins = new TopicOrigins(
     targets.map(({ result }) => result),

@@ -1,13 +1,13 @@
 /**
  * Finds the object keys and enum constants that have exactly the name of a topic. Code in any file can select
- * them by that name, as in `handlers[topic]` or `Channel.valueOf(topic)`. They are never edited, because the
- * new name is rarely a valid identifier.
+ * them by that name, as in `handlers[topic]` or `Channel.valueOf(topic)`. An enum constant can also be in
+ * upper case. They are never edited, because the new name is rarely a valid identifier.
  */
 import { LineIndex } from '../../base/lineIndex.ts';
 import { partitionPoint } from '../../base/partitionPoint.ts';
 import { isTestPath } from '../../base/projectPaths.ts';
 import type { NameMatch } from './findNameMatches.ts';
-import type { RenameInput, RenameText, RenameWarning } from './renamePlan.ts';
+import type { RenameInput, Renames, RenameText, RenameWarning } from './renamePlan.ts';
 import { indexTextRegions } from './textRegions.ts';
 
 /** The offsets of a pair of brackets. */
@@ -40,16 +40,25 @@ export function findNamedKeys(
   { renames, texts }: RenameInput,
   matches: readonly NameMatch[],
 ): readonly RenameWarning[] {
-  const names = [...renames.keys()].filter((name) => /^[\p{L}_][\p{L}\w]*$/u.test(name));
+  const names = listKeyNames(renames);
   if (names.length === 0) return [];
   const pattern = new RegExp(
     String.raw`(?<![\p{L}\w$])(?:${names.join('|')})(?=[ \t]*(?:[:=(,;{}/]|$))`,
     'gmu',
   );
   return texts
-    .flatMap((file) => findInFile(file, pattern, matches).map((key) => ({ key, rank: getRank(file) })))
+    .flatMap((file) =>
+      findInFile(file, pattern, renames, matches).map((key) => ({ key, rank: getRank(file) })),
+    )
     .sort((a, b) => a.rank - b.rank)
     .map(({ key }) => key);
+}
+
+/** Returns the old names that are valid identifiers, each also in upper case. */
+export function listKeyNames(renames: Renames): readonly string[] {
+  return [...renames.keys()]
+    .filter((name) => /^[\p{L}_][\p{L}\w]*$/u.test(name))
+    .flatMap((name) => [name, name.toUpperCase()]);
 }
 
 function getRank({ path, text }: RenameText): number {
@@ -60,6 +69,7 @@ function getRank({ path, text }: RenameText): number {
 function findInFile(
   file: RenameText,
   pattern: RegExp,
+  renames: Renames,
   matches: readonly NameMatch[],
 ): readonly RenameWarning[] {
   const { root, path, text } = file;
@@ -69,25 +79,41 @@ function findInFile(
   const blockAt = indexBlocks(text, isCode);
   const keys = new Map<string, RenameWarning>();
   for (const { 0: name, index } of text.matchAll(pattern)) {
-    if (keys.has(name) || !isCode(index) || !isKey(file, name, index, blockAt(index))) continue;
+    if (keys.has(name) || !isCode(index)) continue;
+    const kind = classifyName(file, name, index, blockAt(index));
+    const isExact = renames.has(name);
+    if (kind === undefined || (kind === 'key' && !isExact)) continue;
+    // A constant such as `ORDERS("orders")` is selected by its value.
+    if (!isExact && hasNameAsValue(text, name, index)) continue;
     const isListed = matches.some(({ edit }) => edit.file === file && edit.offset === index);
     if (!isListed) keys.set(name, { kind: 'key', root, path, line: new LineIndex(text).lineAt(index), name });
   }
   return [...keys.values()];
 }
 
-function isKey({ path, text }: RenameText, name: string, offset: number, block: Block | undefined): boolean {
+function hasNameAsValue(text: string, name: string, offset: number): boolean {
+  const { after } = readContext(text, offset, offset + name.length);
+  return /^\s*[(=]\s*["']([^"']*)/.exec(after)?.[1]?.toUpperCase() === name;
+}
+
+function classifyName(
+  { path, text }: RenameText,
+  name: string,
+  offset: number,
+  block: Block | undefined,
+): 'key' | 'enumConstant' | undefined {
   const { before, after } = readContext(text, offset, offset + name.length);
   const isAssigned = /^\s*=[^=>]/.test(after);
   const isScript = scriptPath.test(path);
-  if (isScript && isAssigned && /(?<!\bthis)\.$/.test(before)) return true;
-  if (!memberStart.test(before)) return false;
-  if (block === undefined) return isAssigned && path.endsWith('.py') && isInPythonEnum(text, offset);
+  if (isScript && isAssigned && /(?<!\bthis)\.$/.test(before)) return 'key';
+  if (!memberStart.test(before)) return undefined;
+  if (block === undefined)
+    return isAssigned && path.endsWith('.py') && isInPythonEnum(text, offset) ? 'enumConstant' : undefined;
   const outer = readContext(text, block.start + 1, block.end + 1);
-  if (enumStart.test(outer.before)) return true;
-  if (isAssigned) return /\bdict\($/.test(outer.before);
-  if (path.endsWith('.groovy')) return outer.before.endsWith('[') && after.startsWith(':');
-  return isScript && isObjectLiteral(outer);
+  if (enumStart.test(outer.before)) return 'enumConstant';
+  if (isAssigned) return /\bdict\($/.test(outer.before) ? 'key' : undefined;
+  if (path.endsWith('.groovy') && outer.before.endsWith('[') && after.startsWith(':')) return 'key';
+  return isScript && isObjectLiteral(outer) ? 'key' : undefined;
 }
 
 function isObjectLiteral({ before, after }: Context): boolean {

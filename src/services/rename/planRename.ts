@@ -6,7 +6,7 @@ import { mayBeOnlyUse } from '../../formats/naming/nameHint.ts';
 import { adaptTopicResource } from './adaptTopicResource.ts';
 import { findBrokenPatterns, patternMarkers } from './findBrokenPatterns.ts';
 import { findBuiltNames, placeholderMarker } from './findBuiltNames.ts';
-import { findNamedKeys } from './findNamedKeys.ts';
+import { findNamedKeys, listKeyNames } from './findNamedKeys.ts';
 import { findNameMatches, type NameMatch } from './findNameMatches.ts';
 import { findOtherEnd } from './findOtherEnd.ts';
 import { findSideEffects } from './findSideEffects.ts';
@@ -91,7 +91,8 @@ export function listSearchTerms(request: Omit<RenameInput, 'unsearched'>): reado
   const constants = findNameMatches({ ...request, renames }, topics)
     .filter(({ kind }) => kind === 'topic')
     .flatMap(({ edit }) => findTopicConstant(edit)?.name ?? []);
-  return [...new Set([...request.renames.keys(), ...constants, ...patternMarkers, placeholderMarker])];
+  const names = [...request.renames.keys(), ...listKeyNames(request.renames)];
+  return [...new Set([...names, ...constants, ...patternMarkers, placeholderMarker])];
 }
 
 function listTopics(folders: readonly RenameFolder[]): ReadonlySet<string> {

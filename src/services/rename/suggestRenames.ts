@@ -37,7 +37,9 @@ export function suggestRenames(occurrences: readonly CheckedName[], selectedName
   const derived = findDerivedTopics(usedNames, new Set());
   const renames = new Map<string, string>();
   const violating = new Set<string>();
-  const typos = findTypos(inCode.filter(({ name }) => !derived.has(name)));
+  const typos = findTypos(inCode.filter(({ name }) => !derived.has(name)))
+    // A typo in the documentation loses no messages.
+    .filter(({ similarName, isProbable }) => isProbable || usedNames.has(similarName));
   const skippedNames = new Set(typos.flatMap(({ name, similarName }) => [name, similarName]));
   for (const { name, verdict, findings } of inCode) {
     // Conforming and ignored names can have findings too, such as a topic that is never read.

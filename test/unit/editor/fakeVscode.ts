@@ -217,6 +217,7 @@ export {
   stub as TestRunProfileKind,
   stub as ThemeColor,
   stub as ThemeIcon,
+  stub as WorkspaceEdit,
 };
 
 function showMessage(severity: string) {

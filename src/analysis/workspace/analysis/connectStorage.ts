@@ -18,7 +18,9 @@ const storageKey = new RegExp(`(?:${key})(?:[._-]?(?:name|config))?`, 'i');
 const separator = /[\s\\"'`\]:=,>]{1,80}(?:value[\s\\"':=]{1,20})?/;
 /** A name or a variable, and the variable's default. */
 const value = /(?:\$[{(]?|\{\{-? ?\.Values\.)?([\w.-]{1,249})(?::[-=]?([\w.-]{1,249}))?/;
-const assignment = new RegExp(storageKey.source + separator.source + value.source, 'gi');
+/** A variable that is followed by a suffix is only a part of the name. */
+const valueEnd = /(?![:})]?[\w.-]|:=)/;
+const assignment = new RegExp(storageKey.source + separator.source + value.source + valueEnd.source, 'gi');
 const maxValuesPerFile = 200;
 
 /** Returns the values of the storage keys in a text. Each is a topic name, or the key of another setting. */

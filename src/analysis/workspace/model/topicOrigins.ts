@@ -112,6 +112,7 @@ export class TopicOrigins {
 
   getOrigin(name: string): TopicOrigin {
     const references = name === '' ? [] : (this.#references.get(name) ?? []);
+    const isPublished = references.some(({ role }) => role === 'writes');
     const isPublishedByCode = references.some(({ role, isCode }) => role === 'writes' && isCode);
     const words = joinWords(name, '-')
       .split('-')
@@ -125,7 +126,8 @@ export class TopicOrigins {
       project: this.#getProjectWords(name),
       isPrefix,
       isOwn: derivation === undefined && (isPublishedByCode || this.#declaredNames.has(name)),
-      hasBothSides: ['writes', 'reads'].every((side) => references.some(({ role }) => role === side)),
+      isPublished,
+      hasBothSides: isPublished && references.some(({ role }) => role === 'reads'),
       derivation,
       isConnectStorage: this.#connectStorageTopics.includes(name),
     };

@@ -112,7 +112,7 @@ function describeSource(
   }
   const external = payloads.find(({ value }) => value === undefined);
   if (external !== undefined) {
-    const template = 'The fields are unknown, because {0} in {1} is declared outside the workspace';
+    const template = 'The fields are unknown, because {0} in {1} is not declared in the analyzed files';
     return { template, values: [external.typeName, getFileName(external)] };
   }
   if (useCount === 0)
@@ -144,7 +144,10 @@ function describeGap({ field, typeName, reason }: PayloadGap): ShapeText {
   const values = [field, typeName];
   if (reason === 'limit')
     return { template: 'The field {0} is incomplete, because {1} is too deep or too large.', values };
-  return { template: 'The field {0} is incomplete, because {1} is declared outside the workspace.', values };
+  return {
+    template: 'The field {0} is incomplete, because {1} is not declared in the analyzed files.',
+    values,
+  };
 }
 
 /** A listener that reads only some of the source's fields needs no note. */
@@ -155,7 +158,7 @@ function describeOtherType(
   if (source === undefined || receiver === source) return [];
   const values = [receiver.site.path, receiver.typeName];
   if (receiver.value === undefined)
-    return [{ template: '{0} reads {1}, which is declared outside the workspace.', values }];
+    return [{ template: '{0} reads {1}, which is not declared in the analyzed files.', values }];
   const missing = listOtherFields(receiver.value, source.value ?? {}, '');
   if (missing.length === 0) return [];
   const template = '{0} reads {1}, which has other fields: {2}.';

@@ -48,9 +48,15 @@ describe('the report of eddy rename', () => {
     assert.doesNotMatch(notes.join(), /repository/);
   });
 
-  it('does not claim on a terminal that nothing remains if an end is missing', async () => {
-    assert.doesNotMatch((await rename({ 'topics.yaml': resource }, true)).stdout, /No other place/);
-    assert.match((await rename(bothEnds, true)).stdout, /No other place/);
+  it('does not claim that nothing remains if an end is missing', async () => {
+    assert.doesNotMatch((await rename({ 'topics.yaml': resource })).stdout, /No other place/);
+    assert.match((await rename(bothEnds)).stdout, /No other place/);
+  });
+
+  it('does not claim that nothing remains if a key remains', async () => {
+    const { code, stdout } = await rename({ ...bothEnds, 'routes.js': 'use({ loans: onLoan });' });
+    assert.equal(code, 0);
+    assert.doesNotMatch(stdout, /No other place/);
   });
 
   it('quotes the name in a suggested command', async () => {
@@ -63,6 +69,7 @@ describe('the report of eddy rename', () => {
       'Channel.cs': 'enum Channel\n{ fines = 1, loans = 2 }',
       'Channel.java': 'enum Channel { fines("}"),\n  loans(""); }',
       'Channel.kt': 'enum class Channel(val size: Int = 1) {\n  loans\n}',
+      'Upper.java': 'enum Upper { FINES,\n  LOANS }',
       'assigned.js': 'const routes = {};\nroutes.loans = onLoan;',
       'channel.py': 'class Channel(StrEnum):\n    loans = auto()',
       'method.ts': 'export default { fines() {},\n  async loans(event) {} };',
@@ -81,6 +88,8 @@ describe('the report of eddy rename', () => {
     const { notes } = await rename({
       ...bothEnds,
       'Page.java': 'enum Size { A; void f() { g(a, loans, b);\n loans = 1; } }',
+      'Topic.java': 'enum Topic { LOANS("loans") }',
+      'sizes.js': 'const sizes = { LOANS: 1 };',
       'page.py': 'class Size(Enum):\n    a = 1\nloans = 1\ndef f():\n    loans = g(loans=1)',
       'page.tsx': `import a, { loans } from 'a';
 type A = { loans: Loan[] };
@@ -138,6 +147,14 @@ class Worker { String STATE = "sync_state"; void f() { p.put(DistributedConfig.C
       assert.doesNotMatch(stdout + notes.join(), /sync_state/);
     });
   }
+
+  it('renames a topic whose name is only the prefix of a storage topic', async () => {
+    folder.write({
+      'run.sh': `APP=loan_returned\nOFFSET_STORAGE_TOPIC=\${APP}_offsets\nCONFIG_STORAGE_TOPIC=\${ID:-loan_returned}-configs`,
+      'send.js': producerSource('loan_returned'),
+    });
+    assert.match((await renameIn(folder.root, ['--all', '--service', 'library'])).stdout, /loan_returned →/);
+  });
 
   it('names --service only for a guessed word', async () => {
     folder.write({ 'package.json': '{"name":"library"}', 'send.js': producerSource('loan-returned') });

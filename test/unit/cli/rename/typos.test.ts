@@ -41,7 +41,10 @@ describe('a misspelled topic name', () => {
 
   const projects = {
     'one of two listeners has the typo': ['pallets', 'pallets palelts', 'palelts → pallets'],
-    'one of two publishers has the typo': ['pallets palets', 'pallets', 'palets → pallets'],
+    'one of two publishers has the typo': ['pallets palets', 'pallets', 'palets → pallets?'],
+    'both names are only published': ['tax-filed tax-failed', 'boxes', 'tax-filed → tax-failed?'],
+    'both names are only read': ['boxes', 'job-started job-starred', 'job-starred → job-started?'],
+    'a second publisher has other separators': ['box.sent boxSent', 'box.sent', 'boxSent → box.sent'],
     'two typos resemble each other': [
       'pallets',
       'pallets palets palelts',
@@ -101,9 +104,27 @@ describe('a misspelled topic name', () => {
 
   it('only causes a note if it follows the convention', async () => {
     writeProject('depot.box.event.shipped.v1', 'depot.box.event.shiped.v1');
-    const { code, notes } = await rename('--all');
-    assert.equal(code, 0);
+    const { code, stdout, notes } = await rename('--all');
+    assert.deepEqual([code, stdout], [0, '']);
     assert.match(notes.join(), /shiped\.v1 is probably a typo/);
+  });
+
+  it('has a way to keep two topics apart', async () => {
+    writeProject('contact-added contract-added', 'contact-added');
+    assert.match((await rename('--all')).notes.join(), /If both are correct, rename each/);
+    assert.match((await rename('contract-added')).stdout, /contract_added\.v1/);
+  });
+
+  it('does not prevent a rename if it is only in the documentation', async () => {
+    writeProject('pallet-loaded', 'box-sent');
+    folder.write({ 'README.md': '```sh\nkafka-console-consumer --topic palet-loaded\n```\n' });
+    assert.match((await rename('--all')).stdout, /pallet-loaded →/);
+  });
+
+  it('is not suspected for another verb, version or region', async () => {
+    const working = 'box-created gate-locked box-sent-v1 eu-box-sold';
+    writeProject(`${working} box-updated gate-unlocked box-sent-v2 us-box-sold`, working);
+    assert.equal(await listFixes(), '');
   });
 
   it('is not suspected if both topics have a publisher and a listener', async () => {

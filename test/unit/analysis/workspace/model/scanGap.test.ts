@@ -4,8 +4,9 @@ import { FolderScan } from '../../../../../src/analysis/workspace/folderScan.ts'
 import { describeScanGap } from '../../../../../src/analysis/workspace/model/scanGap.ts';
 import { buildWorkspaceModel } from '../../../../../src/analysis/workspace/model/workspaceModel.ts';
 import { initFolder } from '../../../../../src/cli/init/initCommand.ts';
+import { lintFolder } from '../../../../../src/services/lint/command.ts';
 import { renameIn } from '../../../cli/rename/renameIn.ts';
-import { installedGrammars } from '../analysis/installedGrammars.ts';
+import { installedGrammars, scannerInThisThread } from '../analysis/installedGrammars.ts';
 import { producerSource, TestFolder } from '../testFolder.ts';
 
 describe('the gap of a scan', () => {
@@ -26,12 +27,24 @@ describe('the gap of a scan', () => {
   });
   afterEach(() => folder.remove());
 
-  it('accompanies the result of rename --all', async () => {
+  it('replaces the result of rename --all', async () => {
     assert.deepEqual(await renameIn(folder.root, ['--all']), {
       code: 0,
-      stdout: 'No topic name needs a change.\n',
+      stdout: '',
       notes: [gap],
     });
+  });
+
+  it('prevents the finding that a topic has no publisher', async () => {
+    const listener = "new Kafka({}).consumer().subscribe({ topics: ['books', 'fines', 'loans'] });";
+    folder.write({ 'app.js': producerSource('books', 'fines') + listener });
+    const isReported = async (): Promise<boolean> => {
+      const { names } = await lintFolder(folder.root, scannerInThisThread().scan, 'library');
+      return names.flatMap(({ findings }) => findings).some(({ code }) => code === 'never-written');
+    };
+    assert.equal(await isReported(), false);
+    folder.write({ '.ignore': 'large.js\nzero.js\n' });
+    assert.equal(await isReported(), true);
   });
 
   it('accompanies a sample without message types', async () => {

@@ -74,14 +74,14 @@ describe('the value of a sample', () => {
     const gaps = [{ field: 'total', typeName: 'Money', reason: 'external' as const }];
     const created = sample([listener('A.java', value, { gaps })]);
     assert.deepEqual(created.value, { status: 'NEW' });
-    assert.match(created.notes.map(toText).join(), /field total .* Money is declared outside/);
+    assert.match(created.notes.map(toText).join(), /field total .* Money is not declared/);
   });
 
   it('names each incomplete field once, with its most specific reason', () => {
     const value = object('A', { total: { 'x-unknown': true }, details: {} }, ['total']);
     const gaps = [{ field: 'total', typeName: 'Money', reason: 'external' as const }];
     assert.deepEqual(sample([listener('A.java', value, { gaps })]).notes.map(toText), [
-      'The field total is incomplete, because Money is declared outside the workspace.',
+      'The field total is incomplete, because Money is not declared in the analyzed files.',
       'The field details is a placeholder, because its content was not found in the code.',
     ]);
   });
@@ -158,7 +158,7 @@ describe('the source of a sample', () => {
   it('is absent if nothing is known', () => {
     const { fields, source, label } = sample([listener('A.java', undefined)]);
     assert.deepEqual([fields.value, source], ['{}', undefined]);
-    assert.match(toText(label), /Other in A.java is declared outside the workspace/);
+    assert.match(toText(label), /Other in A.java is not declared in the analyzed files/);
     assert.match(toText(sample([]).label), /no listener or publisher/);
   });
 });
