@@ -132,5 +132,6 @@ describe('a misspelled topic name', () => {
     const { code, stdout } = await rename('--all');
     assert.equal(code, 0);
     assert.match(stdout, /contact_added.*contract_added/s);
+    assert.match(await listFixes(), /^contact-added → \S+\.v1, contract-added → \S+\.v1$/);
   });
 });
