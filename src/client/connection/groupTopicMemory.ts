@@ -7,19 +7,23 @@ import { monotonicNow } from '../../base/clock.ts';
 import { errorCodes } from '../../formats/protocol/errors.ts';
 import type { offsetFetchApi } from '../../formats/protocol/messages/offsetFetch.ts';
 import { type Decoded, zeroUuid } from '../../formats/protocol/schema.ts';
+import type { GroupDetail } from '../model.ts';
 import type { MetadataResponse } from './decodeMetadata.ts';
 
 /** Null selects all topics. */
 export type RequestedTopics = Decoded<typeof offsetFetchApi.request>['groups'][number]['topics'];
 type GroupOffsets = Decoded<typeof offsetFetchApi.response>['groups'][number];
+export type GroupDescription = Pick<GroupDetail, 'groupId' | 'state' | 'members'>;
 
 interface KnownGroup {
   /** The time of the last request for all offsets. */
   readonly at: number;
   readonly topics: Set<string>;
   hasOffsets: boolean;
-  /** True if the last request named its partitions. */
-  isPartial: boolean;
+  /** The number of partitions that the last request named in each topic. Undefined if it requested all. */
+  polledCounts?: ReadonlyMap<string, number>;
+  /** The state in the last description. */
+  state: string | undefined;
 }
 
 /** A consumer with `assign()` is not a member, so only a request for all offsets finds its new topics. */
@@ -57,17 +61,30 @@ export class GroupTopicMemory {
     );
     const group = this.#groups.get(groupId);
     if (!isPartial) {
-      const names = new Set(topics.map(({ name }) => name));
-      this.#groups.set(groupId, { at: monotonicNow(), topics: names, hasOffsets, isPartial });
+      // Recreating a topic deletes its offsets, but the group is likely to commit there again.
+      const names = new Set(hasOffsets ? topics.map(({ name }) => name) : group?.topics);
+      this.#groups.set(groupId, { at: monotonicNow(), topics: names, hasOffsets, state: group?.state });
     } else if (group !== undefined) {
       group.hasOffsets = hasOffsets;
-      group.isPartial = true;
+      group.polledCounts = new Map(topics.map(({ name, partitions }) => [name, partitions.length]));
     }
   }
 
   recordMetadata({ topics }: MetadataResponse): void {
     for (const { name, errorCode, partitions } of topics)
-      if (name !== null && errorCode === errorCodes.NONE) this.#partitionCounts.set(name, partitions.length);
+      if (name !== null && errorCode === errorCodes.NONE) this.#raiseCount(name, partitions.length);
+  }
+
+  /** Adds the assigned partitions to later polls. */
+  recordDescription({ groupId, state, members }: GroupDescription): void {
+    const group = this.#groups.get(groupId);
+    if (group === undefined) return;
+    group.state = state;
+    for (const { topic, partitions } of members.flatMap(({ assignment }) => assignment)) {
+      group.topics.add(topic);
+      if (!this.#partitionCounts.has(topic)) continue;
+      for (const partition of partitions) this.#raiseCount(topic, partition + 1);
+    }
   }
 
   /** Adds topics in which the group can commit. */
@@ -75,10 +92,19 @@ export class GroupTopicMemory {
     for (const topic of topics) this.#groups.get(groupId)?.topics.add(topic);
   }
 
-  /** Returns true if the last request named its partitions, and one of these topics was not known. */
-  hasMissed(groupId: string, topics: readonly string[]): boolean {
+  /** Returns true if the group may have a commit in a partition that the last request did not name. */
+  hasMissed({ groupId, state, members }: GroupDescription): boolean {
     const group = this.#groups.get(groupId);
-    return group?.isPartial === true && topics.some((topic) => !group.topics.has(topic));
+    if (group?.polledCounts === undefined) return false;
+    // A consumer can receive its assignment, commit and leave between two polls.
+    if (state === 'Empty' && group.state !== 'Empty') return true;
+    const { topics, polledCounts } = group;
+    const assignments = members.flatMap(({ assignment }) => assignment);
+    return assignments.some(({ topic, partitions }) => {
+      const count = polledCounts.get(topic);
+      if (count === undefined) return !topics.has(topic);
+      return partitions.some((partition) => partition >= count);
+    });
   }
 
   /** Makes the next poll request all offsets of the group. */
@@ -90,12 +116,16 @@ export class GroupTopicMemory {
     this.#groups.clear();
   }
 
-  /** The offsets can be newer than the metadata. */
   #recordPartitions({ name, partitions }: GroupOffsets['topics'][number]): void {
     for (const { partitionIndex, errorCode } of partitions) {
       if (errorCode === errorCodes.TOPIC_AUTHORIZATION_FAILED) this.#partitionCounts.delete(name);
-      else if (partitionIndex >= (this.#partitionCounts.get(name) ?? 0))
-        this.#partitionCounts.set(name, Math.min(partitionIndex + 1, maxPartitionsPerTopic));
+      else this.#raiseCount(name, partitionIndex + 1);
     }
+  }
+
+  /** A count never decreases, because metadata can be outdated, and naming a missing partition is harmless. */
+  #raiseCount(topic: string, count: number): void {
+    if (count > (this.#partitionCounts.get(topic) ?? 0))
+      this.#partitionCounts.set(topic, Math.min(count, maxPartitionsPerTopic));
   }
 }

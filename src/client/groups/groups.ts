@@ -7,6 +7,7 @@ import { partitionKey, type TopicPartition } from '../../base/topicPartition.ts'
 import { listGroupsApi } from '../../formats/protocol/messages/listGroups.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
+import type { GroupDescription } from '../connection/groupTopicMemory.ts';
 import { groupByBroker } from '../connection/metadata.ts';
 import { type KafkaError, toKafkaError } from '../errors.ts';
 import type {
@@ -220,24 +221,18 @@ async function listGroupsOnBroker(
   }));
 }
 
-/** Adds the assigned topics to later polls. Returns all offsets of each group whose poll has missed one. */
+/** Adds the assignments to later polls. Returns all offsets of each group whose poll may have missed one. */
 async function followAssignments(
   pool: ConnectionPool,
   broker: BrokerAddress,
-  groups: readonly Pick<GroupState, 'groupId' | 'members'>[],
+  groups: readonly GroupDescription[],
   isDescribed: GroupErrorCheck,
 ): Promise<ReadonlyMap<string, GroupState['committed']>> {
   const { groupTopics } = pool.denialMemory;
-  const assignments = groups.map(({ groupId, members }) => ({
-    groupId,
-    topics: members.flatMap(({ assignment }) => assignment.map(({ topic }) => topic)),
-  }));
-  const missedIds = assignments
-    .filter(({ groupId, topics }) => groupTopics.hasMissed(groupId, topics))
-    .map(({ groupId }) => groupId);
+  const missedIds = groups.filter((group) => groupTopics.hasMissed(group)).map(({ groupId }) => groupId);
   for (const groupId of missedIds) groupTopics.expire(groupId);
   const committed = await fetchCommitted(pool, broker, missedIds, isDescribed);
-  for (const { groupId, topics } of assignments) groupTopics.addTopics(groupId, topics);
+  for (const group of groups) groupTopics.recordDescription(group);
   return committed;
 }
 

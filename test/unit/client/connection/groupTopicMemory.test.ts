@@ -18,6 +18,8 @@ for (const version of [7, 9]) {
     /** The partitions in which every group has a commit. */
     let commits: Record<string, number[]>;
     let assigned: string[];
+    let assignedPartition: number;
+    let state: string;
     let hidden: string[];
     let log: string[];
 
@@ -41,13 +43,13 @@ for (const version of [7, 9]) {
 
     /** Returns the committed partitions of the first group. */
     async function read(groupCount = 1): Promise<string | undefined> {
-      const assignment = assigned.map((topic) => ({ topic, partitions: [0] }));
+      const assignment = assigned.map((topic) => ({ topic, partitions: [assignedPartition] }));
       const groups = Array.from({ length: groupCount }, (_, index) => {
         const groupId = `g${index}`;
         return {
           groupId,
           type: 'classic',
-          description: { groupId, members: [{ assignment }] } as never,
+          description: { groupId, state, members: [{ assignment }] } as never,
         } as const;
       });
       const address = parseBrokerAddress(broker.address);
@@ -59,6 +61,7 @@ for (const version of [7, 9]) {
 
     beforeEach(async () => {
       [commits, assigned, hidden, log] = [{ pots: [0], wages: [0] }, [], ['wages'], []];
+      [assignedPartition, state] = [0, 'Stable'];
       broker = await FakeBroker.start(
         handleApi(metadataApi, 7, () => broker.metadata('pots', 200)),
         handleApi(offsetCommitApi, 8, () => ({ topics: [] })),
@@ -105,6 +108,37 @@ for (const version of [7, 9]) {
       assigned = ['lids'];
       assert.deepEqual([await poll(), await poll(), log.length], ['pots-0,lids-0', 'pots-0,lids-0', 2]);
     });
+
+    it('finds the commits in added partitions, although the metadata is outdated', async () => {
+      assigned = ['pots'];
+      await poll();
+      assignedPartition = 200;
+      commits.pots = [200];
+      assert.equal(await poll(), 'pots-200');
+      assignedPartition = 201;
+      await poll();
+      commits.pots = [200, 201];
+      await pool.request(metadataApi, 'any', { topics: null });
+      assert.deepEqual([await poll(), log.length], ['pots-200,pots-201', 3]);
+    });
+
+    it('finds the first commit in a recreated topic', async () => {
+      pool.denialMemory.clear();
+      await poll();
+      commits = {};
+      await poll();
+      commits.pots = [1];
+      assert.equal(await poll(), 'pots-1');
+    });
+
+    for (const previous of ['Dead', 'PreparingRebalance']) {
+      it(`finds the commit of a consumer that ran between two polls of a ${previous} group`, async () => {
+        [commits, state] = [{}, previous];
+        await poll();
+        [commits, state] = [{ pots: [0], wages: [0] }, 'Empty'];
+        assert.deepEqual([await poll(), await poll(), log], ['pots-0', 'pots-0', ['wages']]);
+      });
+    }
 
     it('finds an offset that Eddy has committed', async () => {
       commits = {};
