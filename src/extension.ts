@@ -208,7 +208,7 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
       workspaceState,
     }),
     ...registerSubjectCommands(context, clusters, explorer.registry),
-    ...topicCommands({ clusters, explorer, recreationNotice, index: names.index, naming }),
+    ...topicCommands({ clusters, explorer, live, recreationNotice, index: names.index, naming }),
     ...topicActions(clusters, publishHistory, payloads),
     ...groupActions(liveFlow.programs),
     ...exampleCommands(example, clusters),

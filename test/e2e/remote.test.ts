@@ -90,7 +90,20 @@ describe('remote cluster', function () {
   });
 
   it('opens a failed login at the password, and shows the topics when that is correct', async () => {
+    await page.getByRole('button', { name: 'Edit Settings' }).click();
+    await fillInputBox(page, 'Password', 'still not the password');
     await page.getByRole('button', { name: 'Save Anyway' }).click();
+    await page
+      .getByRole('treeitem', { name: /^The login failed/ })
+      .first()
+      .waitFor();
+    await runContextMenuItem(page, 'staging', 'Test Connection');
+    await page.locator('.notification-toast').getByRole('button', { name: 'Edit Cluster…' }).click();
+    await fillInputBox(page, 'Password', 'wrong again');
+    await page
+      .getByRole('dialog', { name: 'Cannot connect to staging.' })
+      .getByRole('button', { name: 'Cancel' })
+      .click();
     await page.getByRole('treeitem', { name: /^The login failed.*select to edit/ }).click();
     await fillInputBox(page, 'Password', password);
     await page.getByRole('treeitem', { name: topic }).waitFor();

@@ -17,8 +17,8 @@ export function promptForCluster(
   isNew: boolean,
   l10n: Localizer,
 ): Promise<ClusterDraft | undefined> {
-  const title = isNew ? l10n.t('Connect to Kafka Cluster') : l10n.t('Edit Cluster {0}', draft.saved.name);
-  return runWizard(title, clusterSteps(l10n), draft);
+  const steps = [...connectionSteps(l10n), ...tlsSteps(l10n), ...registrySteps(l10n), readOnlyStep(l10n)];
+  return runWizard(formatTitle(draft, isNew, l10n), steps, draft);
 }
 
 /**
@@ -34,20 +34,20 @@ export function promptForNameAndAccess(
 }
 
 /**
- * Opens at the input of the password or other secret, after a failed login. Back leads to the user name and
- * the mechanism. For a login without a secret, it prompts for all settings.
+ * Opens at the input of the password or other secret, after a failed login. Back leads to the user name, the
+ * mechanism and the address. For a login without a secret, it prompts for all settings.
  */
 export function promptForLogin(
   draft: ClusterDraft,
   isNew: boolean,
   l10n: Localizer,
 ): Promise<ClusterDraft | undefined> {
-  const steps = loginSteps(l10n);
+  const steps = connectionSteps(l10n);
   const first = steps.find((step) => step.secret !== undefined && step.isNeeded?.(draft));
   if (first === undefined) return promptForCluster(draft, isNew, l10n);
   // Otherwise, the step would first offer to keep the rejected secret.
   const stored = new Set([...draft.stored].filter((field) => field !== first.secret));
-  const title = l10n.t('Edit Cluster {0}', draft.saved.name);
+  const title = formatTitle(draft, isNew, l10n);
   return runWizard<ClusterDraft>(title, steps, { ...draft, stored }, steps.indexOf(first));
 }
 
@@ -59,16 +59,12 @@ export function promptForRegistry(
   return runWizard(draft.saved.name, registrySteps(l10n), draft);
 }
 
-function clusterSteps(l10n: Localizer): readonly ClusterStep[] {
-  return [
-    serversStep(l10n),
-    nameStep(l10n),
-    protocolStep(l10n),
-    ...loginSteps(l10n),
-    ...tlsSteps(l10n),
-    ...registrySteps(l10n),
-    readOnlyStep(l10n),
-  ];
+function formatTitle(draft: ClusterDraft, isNew: boolean, l10n: Localizer): string {
+  return isNew ? l10n.t('Connect to Kafka Cluster') : l10n.t('Edit Cluster {0}', draft.saved.name);
+}
+
+function connectionSteps(l10n: Localizer): readonly ClusterStep[] {
+  return [serversStep(l10n), nameStep(l10n), protocolStep(l10n), ...loginSteps(l10n)];
 }
 
 function serversStep(l10n: Localizer): ClusterStep {

@@ -51,6 +51,8 @@ export function remoteCommands(
 
 type RunConnectionTest = (saved: SavedCluster, draft?: ClusterDraft) => Promise<TestSummary>;
 
+const wizardsByFailure = { brokers: promptForCluster, login: promptForLogin, registry: promptForRegistry };
+
 async function pickAddMethod(): Promise<'manual' | 'file' | undefined> {
   const items = [
     {
@@ -162,22 +164,21 @@ async function promptAndTest(
     if (choice === saveAnywayLabel) return draft;
     if (choice !== editLabel) return undefined;
     current = draft;
-    if (failed === 'registry') wizard = promptForRegistry;
-    else if (wizard !== promptForLogin) wizard = promptForCluster;
+    wizard = wizardsByFailure[failed];
   }
 }
 
 async function testAndNotify(saved: SavedCluster, runTest: RunConnectionTest): Promise<void> {
-  const { failed, text } = await runTest(saved);
-  if (failed === undefined) void showNotice('info', prefixWithName(saved, text));
-  else void offerEdit(saved, text);
+  const summary = await runTest(saved);
+  if (summary.failed === undefined) void showNotice('info', prefixWithName(saved, summary.text));
+  else void offerEdit(saved, summary);
 }
 
-async function offerEdit(saved: SavedCluster, text: string): Promise<void> {
+async function offerEdit(saved: SavedCluster, { failed, text }: TestSummary): Promise<void> {
   const edit = vscode.l10n.t('Edit Cluster…');
   const message = prefixWithName(saved, text);
   if ((await vscode.window.showWarningMessage(message, edit)) === edit) {
-    await runCommand('eddy.cluster.edit', saved.id);
+    await runCommand(failed === 'login' ? 'eddy.cluster.editLogin' : 'eddy.cluster.edit', saved.id);
   }
 }
 

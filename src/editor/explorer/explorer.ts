@@ -131,7 +131,7 @@ export class Explorer implements vscode.Disposable {
         this.#render();
         void inBackground(() => Promise.all([this.#readAcls(), this.#readClients()]));
       }),
-      live.onDidForgetDenials(() => this.#reloadAclsAndSchemas()),
+      live.onDidForgetDenials(() => void this.#reloadDetails()),
       findings.onDidChange(() => this.#render()),
       clusters.local.project.onDidChangePending(() => this.#render()),
       naming.onDidChange(() => this.#render()),
@@ -169,10 +169,7 @@ export class Explorer implements vscode.Disposable {
 
   /** Reloads the cluster and all configs that were loaded before, and updates the rows that changed. */
   async refresh(): Promise<void> {
-    this.#reloadAclsAndSchemas();
-    void this.#findings.refresh();
-    const rows = this.#clusterPane.handles.filter(({ id }) => this.#configs.has(id));
-    await Promise.all([this.#live.refresh(), ...rows.map((row) => this.#readConfigs(row))]);
+    await Promise.all([this.#reloadDetails(), this.#live.refresh()]);
   }
 
   /** Selects a newly created topic if the view is visible. */
@@ -294,11 +291,14 @@ export class Explorer implements vscode.Disposable {
     this.#render();
   }
 
-  /** The ACLs are read after the next poll. */
-  #reloadAclsAndSchemas(): void {
+  /** Reloads the data that a poll does not contain. The ACLs are read after the next poll. */
+  async #reloadDetails(): Promise<void> {
     this.#acls = { ...this.#acls, connection: undefined };
     // Not awaited, so that an unresponsive registry does not delay topic commands.
     void inBackground(() => this.registry.refresh());
+    void this.#findings.refresh();
+    const rows = this.#clusterPane.handles.filter(({ id }) => this.#configs.has(id));
+    await Promise.all(rows.map((row) => this.#readConfigs(row)));
   }
 
   async #readClients(): Promise<void> {

@@ -6,9 +6,9 @@
 import * as vscode from 'vscode';
 import type { WorkspaceModel } from '../../analysis/workspace/model/workspaceModel.ts';
 import { createFormattingLocalizer, type FormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import { forgetDenials } from '../../client/connection/denialMemory.ts';
 import { describeClusterResult, prefixRemoteName } from '../../client/remoteName.ts';
 import { executeTopicDeletion, planTopicDeletion } from '../../services/admin/topicDeletion.ts';
+import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
 import { promptForTopic } from '../../views/dashboard/topics/promptForTopic.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import type { Handlers } from '../commands/register.ts';
@@ -26,6 +26,7 @@ import type { TopicRecreationNotice } from './topicRecreationNotice.ts';
 export interface TopicCommandDependencies {
   readonly clusters: ClusterAccess;
   readonly explorer: Explorer;
+  readonly live: Pick<LiveCluster, 'retry'>;
   /** Receives the names of the topics that these commands delete. */
   readonly recreationNotice: Pick<TopicRecreationNotice, 'trackDeletion'>;
   readonly index: { readonly model: WorkspaceModel };
@@ -36,11 +37,7 @@ export function topicCommands(dependencies: TopicCommandDependencies) {
   const { explorer } = dependencies;
   const l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language);
   return {
-    'eddy.refresh'() {
-      const profile = dependencies.clusters.current?.service.profile;
-      if (profile !== undefined) forgetDenials(profile);
-      return explorer.refresh();
-    },
+    'eddy.refresh': () => dependencies.live.retry(),
     'eddy.explorer.showInternal': () => explorer.setShowInternal(true),
     'eddy.explorer.hideInternal': () => explorer.setShowInternal(false),
     'eddy.explorer.filter': () => promptForFilter(explorer, l10n),

@@ -33,6 +33,7 @@ import type { LensOwner } from './lensOwner.ts';
 
 const source = 'Eddy';
 const unknownTopicCode = 'topic-unknown';
+const deniedTopicCode = 'topic-denied';
 /** VS Code shows at most this many diagnostics for one file. */
 const maxDiagnostics = 1000;
 /**
@@ -69,11 +70,12 @@ export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.D
     const problems = findFileProblems(parseDocument(document), this.#templates.loaded);
     return diagnostics
       .filter((diagnostic) => diagnostic.source === source)
-      .flatMap((diagnostic) =>
-        diagnostic.code === unknownTopicCode
-          ? [createTopicAction(document, diagnostic, this.#dependencies)]
-          : fixActions(document, diagnostic, problems, this.#templates.loaded),
-      );
+      .flatMap((diagnostic) => {
+        if (diagnostic.code === deniedTopicCode) return [createRetryAction(diagnostic)];
+        if (diagnostic.code === unknownTopicCode)
+          return [createTopicAction(document, diagnostic, this.#dependencies)];
+        return fixActions(document, diagnostic, problems, this.#templates.loaded);
+      });
   }
 
   dispose(): void {
@@ -124,7 +126,7 @@ export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.D
       const { message, severity } = this.#describeUnknownTopic(topic.text);
       const diagnostic = new vscode.Diagnostic(spanToRange(document, topic), message, severity);
       diagnostic.source = source;
-      diagnostic.code = topics.isDenied(topic.text) ? 'topic-denied' : unknownTopicCode;
+      diagnostic.code = topics.isDenied(topic.text) ? deniedTopicCode : unknownTopicCode;
       return diagnostic;
     });
   }
@@ -216,6 +218,14 @@ function fixAction(
   action.isPreferred = isPreferred;
   action.edit = new vscode.WorkspaceEdit();
   action.edit.replace(document.uri, spanToRange(document, fix), fix.newText);
+  return action;
+}
+
+function createRetryAction(diagnostic: vscode.Diagnostic): vscode.CodeAction {
+  const title = vscode.l10n.t('Try again');
+  const action = new vscode.CodeAction(title, vscode.CodeActionKind.QuickFix);
+  action.diagnostics = [diagnostic];
+  action.command = { title, command: 'eddy.refresh' };
   return action;
 }
 

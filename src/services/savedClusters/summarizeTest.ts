@@ -7,7 +7,7 @@ import type { ConnectionTestResult } from './testCluster.ts';
 
 export interface TestSummary {
   /** Undefined if the test has passed. */
-  readonly failed: 'brokers' | 'registry' | undefined;
+  readonly failed: 'brokers' | 'login' | 'registry' | undefined;
   /** The text to show to the user. */
   readonly text: string;
   /** All findings, for the log. */
@@ -24,7 +24,8 @@ export function summarizeTest(
   if (!findings.some(({ kind }) => kind === 'connected')) {
     const locationHint = formatSavedElsewhere(saved, currentLocation, l10n);
     if (locationHint !== undefined) lines.push(locationHint);
-    return { failed: 'brokers', text: lines.join('\n'), lines };
+    const isRejected = findings.some(({ kind }) => kind === 'passwordRejected' || kind === 'loginFailed');
+    return { failed: isRejected ? 'login' : 'brokers', text: lines.join('\n'), lines };
   }
   const registryFailure = findings.find((finding) => finding.kind === 'registryFailed');
   if (registryFailure !== undefined) return { failed: 'registry', text: registryFailure.reason, lines };

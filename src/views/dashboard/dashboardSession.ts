@@ -308,10 +308,8 @@ export class DashboardSession implements DashboardFrame {
         await this.#deps.startCluster();
         return this.poll();
       case 'retry':
-        this.#deps.live.forgetDenials();
         this.clearActionError();
-        for (const view of this.#views) view.forgetDenials?.();
-        await this.#deps.live.refresh();
+        await this.#deps.live.retry();
         return this.poll();
       case 'dismissError':
         return this.clearActionError();

@@ -63,8 +63,6 @@ export interface ViewSession {
   sendInitialState?(): void;
   /** Called when the connection has changed or closed. */
   reconnect?(): Promise<void> | void;
-  /** Discards the cached results of denied requests. Called when the user selects Try again. */
-  forgetDenials?(): void;
   /** Called with each message that any view sends with `post`. */
   onPost?(message: DashboardUpdate): void;
   /** Called after the topics and groups were fetched. */

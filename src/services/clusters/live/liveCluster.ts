@@ -130,11 +130,12 @@ export class LiveCluster {
   /** Fires when the views must discard the results of denied requests. */
   readonly onDidForgetDenials = this.#denialsForgotten.event;
 
-  /** Lets all views repeat their denied requests and the login. Call it before a refresh by the user. */
-  forgetDenials(): void {
+  /** Reloads all views for the user, and repeats the denied requests and the login. */
+  async retry(): Promise<void> {
     const profile = this.#clusters.current?.service.profile;
     if (profile !== undefined) forgetDenials(profile);
     this.#denialsForgotten.fire();
+    await this.refresh();
   }
 
   /** Polls immediately and then periodically, until the returned object is disposed. */

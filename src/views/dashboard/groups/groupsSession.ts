@@ -1,6 +1,6 @@
 /** The host side of the Groups view. Samples the watched group and controls the practice consumers. */
 
-import type { Disposable } from '../../../base/disposable.ts';
+import { type Disposable, DisposableStore } from '../../../base/disposable.ts';
 import { exampleGroup } from '../../../base/eddyIds.ts';
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
 import { isPracticeClientId } from '../../../base/practiceClientId.ts';
@@ -30,7 +30,7 @@ export interface GroupsDependencies {
   /** The practice consumers, including those of the example. */
   readonly practice: PracticePool;
   /** The shared cluster state, so that all views show the same data for a group. */
-  readonly live: Pick<LiveCluster, 'snapshot' | 'describeGroup'>;
+  readonly live: Pick<LiveCluster, 'snapshot' | 'describeGroup' | 'onDidForgetDenials'>;
   readonly findings: Pick<LiveFindings, 'state' | 'watch'>;
   readonly programs?: ProgramNames;
   readonly flowCode?: ListenerSource;
@@ -64,7 +64,7 @@ export class GroupsSession implements ViewSession {
   readonly #watcher: GroupWatcher;
   readonly #scheduled: ScheduledGroupSource;
   readonly #pool: PracticePool;
-  readonly #subscription: Disposable;
+  readonly #disposables = new DisposableStore();
   /**
    * The groups that practice consumers may join without another prompt: practice groups, and groups that the
    * user approved.
@@ -84,7 +84,10 @@ export class GroupsSession implements ViewSession {
     this.#watcher = new GroupWatcher(dependencies.l10n, dependencies.programs, dependencies.flowCode);
     this.#scheduled = new ScheduledGroupSource(dependencies.live);
     this.#pool = dependencies.practice;
-    this.#subscription = this.#pool.onDidChange(() => this.#postPractice());
+    this.#disposables.addAll(
+      this.#pool.onDidChange(() => this.#postPractice()),
+      dependencies.live.onDidForgetDenials(() => this.#scheduled.clear()),
+    );
   }
 
   receive(message: unknown): Promise<void> | undefined {
@@ -119,10 +122,6 @@ export class GroupsSession implements ViewSession {
     this.#approvedGroups.clear();
     this.#protocolSupport = undefined;
     await this.#pool.switchCluster(this.#frame.connection?.service.profile);
-  }
-
-  forgetDenials(): void {
-    this.#scheduled.clear();
   }
 
   async poll(): Promise<void> {
@@ -163,7 +162,7 @@ export class GroupsSession implements ViewSession {
 
   /** The practice consumers keep running, because other sessions can share their pool. */
   async close(): Promise<void> {
-    this.#subscription.dispose();
+    this.#disposables.dispose();
     this.#findingsWatch?.dispose();
   }
 
@@ -215,7 +214,7 @@ export class GroupsSession implements ViewSession {
     // The selection is a request of the user, although a poll reads the group.
     const profile = this.#frame.connection?.service.profile;
     if (profile !== undefined) getDenialMemory(profile).forgetGroup(watch.group);
-    this.forgetDenials();
+    this.#scheduled.clear();
     if (watch.group !== this.#watchTarget.group || watch.topic !== this.#watchTarget.topic) {
       this.#watchTarget = watch;
       await this.#frame.poll();

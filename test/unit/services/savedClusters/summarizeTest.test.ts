@@ -29,6 +29,11 @@ describe('summarizeTest', () => {
     assert.deepEqual([failed, text], ['registry', 'HTTP 401']);
   });
 
+  it('distinguishes a rejected login from a connection failure', () => {
+    for (const kind of ['passwordRejected', 'loginFailed'] as const)
+      assert.equal(summarize({ kind, server: 'localhost:9092', reason: 'Expired' }).failed, 'login');
+  });
+
   it('reports the brokers first, with the window in which the cluster was saved', () => {
     const { failed, text } = summarize({ kind: 'refused', server: 'localhost:9092' }, registryFailed);
     assert.equal(failed, 'brokers');
