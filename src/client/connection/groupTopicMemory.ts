@@ -123,7 +123,7 @@ export class GroupTopicMemory {
     }
   }
 
-  /** A count never decreases, because metadata can be outdated, and naming a missing partition is harmless. */
+  /** A count never decreases, because metadata can be outdated. Naming a missing partition is harmless. */
   #raiseCount(topic: string, count: number): void {
     if (count > (this.#partitionCounts.get(topic) ?? 0))
       this.#partitionCounts.set(topic, Math.min(count, maxPartitionsPerTopic));

@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import type { Browser } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { connectClient } from '../../bench/idleGroups.ts';
 import { builtCli } from '../../browser/eddyProcess.ts';
 import { eventually } from '../../conformance/support.ts';
@@ -87,6 +87,8 @@ describe('the security log of a shared Apache Kafka', function () {
   });
 
   describe('with every view open', () => {
+    let dashboard: Page;
+
     before('open the views, also with a wrong password', async () => {
       const password = 'outdated';
       const [{ page, proxy }] = await Promise.all([
@@ -96,6 +98,7 @@ describe('the security log of a shared Apache Kafka', function () {
         open({ view: 'tree', password }, (lines) => lines.join().includes('The login failed')),
       ]);
       assert.ok(page);
+      dashboard = page;
       for (const id of ['messages', 'publish', 'groups', 'flow', 'cluster']) {
         await page.locator(`#tab-${id}`).click();
         await page.locator(`#tab-${id}[aria-selected=true]`).waitFor();
@@ -116,12 +119,32 @@ describe('the security log of a shared Apache Kafka', function () {
       assert.deepEqual([await listDenials(), await listFailedLogins()], [denials, logins]);
     });
 
-    it('has no denial for a topic or a group, except from the first request for all offsets', async () => {
-      const expected = new RegExp(`resource = (Cluster:|Topic:LITERAL:${hiddenTopic} .*OffsetFetch)`);
-      assert.deepEqual(
-        (await listDenials()).filter((line) => !expected.test(line)),
-        [],
+    it('has a denial for a topic only when a view opens or selects the group', async () => {
+      const denials = (await listDenials()).filter((line) => !line.includes('resource = Cluster:'));
+      for (const line of denials)
+        assert.match(line, new RegExp(`Topic:LITERAL:${hiddenTopic} .*OffsetFetch`));
+      // Two views open, and one selects the group. Each time, a lookup can overlap with a poll.
+      assert.ok(denials.length <= 6, denials.join('\n'));
+    });
+
+    it('repeats a denied request after Try again, and uses a new permission', async () => {
+      const retry = dashboard.locator('.transactions').getByRole('button', { name: 'Try again' });
+      const countOffsetDenials = async () => (await findLines(`Topic:LITERAL:${hiddenTopic}`)).length;
+      const previousCount = await countOffsetDenials();
+      await retry.click();
+      await eventually(
+        'a new denial',
+        async () => (await countOffsetDenials()) > previousCount || undefined,
+        timeoutMs,
       );
+      const client = connectClient(kafka.bootstrapServers);
+      const target = { principal: 'User:narrow', isPrefix: false, host: '*', isDenied: false };
+      await client.admin.createAcls({ ...target, type: 'cluster', name: 'kafka-cluster' }, ['Describe']);
+      const hasClusterAcl = async () =>
+        (await client.admin.describeAcls())?.find(({ type }) => type === 'cluster');
+      await eventually('the new ACL', hasClusterAcl, timeoutMs).finally(() => client.close());
+      await retry.click();
+      await retry.waitFor({ state: 'detached' });
     });
   });
 });
