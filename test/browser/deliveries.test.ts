@@ -63,6 +63,9 @@ describe('the deliveries of messages', function () {
   it('shows the deliveries of each step in a trace', async () => {
     await button(page, 'Trace key in all topics').click();
     await page.locator('#step-0', { hasText: 'no group' }).waitFor();
+    const header = page.getByRole('columnheader', { name: 'Found in' });
+    const background = await header.evaluate((cell) => getComputedStyle(cell).backgroundImage);
+    assert.equal(background, 'none', 'the column has the highlight of a search match');
     await page.locator('#step-1', { hasText: /3 deliveries\s+billing/ }).click();
     await details().getByText('after a seek').waitFor();
     await capture(page, 'deliveries-trace');

@@ -97,7 +97,7 @@ function renderTimeline(steps: readonly TraceStepRow[], input: TraceInput): Temp
     ${inlineStyle({ '--c-publisher': columns.showsPublisher ? 'fit-content(24%)' : '' })}
   >
     <div class="tr head" role="row">
-      ${header(l10n.t('Time'), 'time')}${header(l10n.t('Delay'), 'num')}${header(l10n.t('Topic'), 'step')}${columns.showsPublisher ? header(l10n.t('Published by'), 'source') : nothing}${header(l10n.t('Found in'), 'source match')}${header(l10n.t('Deliveries'))}${header(l10n.t('Value'), 'step-value')}
+      ${header(l10n.t('Time'), 'time')}${header(l10n.t('Delay'), 'num')}${header(l10n.t('Topic'), 'step')}${columns.showsPublisher ? header(l10n.t('Published by'), 'source') : nothing}${header(l10n.t('Found in'), 'source found-in')}${header(l10n.t('Deliveries'))}${header(l10n.t('Value'), 'step-value')}
     </div>
     ${steps.map((step, index) => renderStep(step, index, steps[index - 1], columns, input))}
   </div>`;
@@ -123,7 +123,7 @@ function renderStep(
     <span role="gridcell" class="num" title=${previous && delay ? l10n.t('{0} after the message in {1}', delay, previous.record.topic) : nothing}>${delay && `+${delay}`}</span>
     <span role="gridcell" class="mono step" title=${record.topic}><span class="cut"><bdi>${record.topic}</bdi></span></span>
     ${showsPublisher ? html`<span role="gridcell" class="mono source" title=${publisher ?? nothing}>${service ?? publisher}</span>` : nothing}
-    <span role="gridcell" class="mono muted source match" title=${matchedIn}>${matchedIn}</span>
+    <span role="gridcell" class="mono muted source found-in" title=${matchedIn}>${matchedIn}</span>
     <span role="gridcell">${renderStepDeliveries(record)}</span>
     <span role="gridcell" class="cut step-value">${renderRowValue(record)}</span>
   </div>`;
