@@ -113,7 +113,7 @@ function show<Value>(
 ): Promise<Value | undefined> {
   quickInput.title = title;
   quickInput.placeholder = placeholder;
-  if (step !== undefined) {
+  if (step !== undefined && step.total > 1) {
     quickInput.step = step.number;
     quickInput.totalSteps = step.total;
     quickInput.buttons = step.number > 1 ? [vscode.QuickInputButtons.Back] : [];

@@ -73,6 +73,7 @@ type Input = vscode.InputBox | vscode.QuickPick<vscode.QuickPickItem>;
 /** Sets the title, step number and Back button of an input. */
 export function configureInput(input: Input, position: StepHeader): void {
   input.title = position.title;
+  if (position.total === 1) return;
   input.step = position.step;
   input.totalSteps = position.total;
   input.buttons = position.step > 1 ? [vscode.QuickInputButtons.Back] : [];

@@ -56,6 +56,18 @@ describe('quick inputs', () => {
     });
   }
 
+  it('numbers the steps only if there are several', async () => {
+    const counters: string[] = [];
+    for (const total of [1, 2]) {
+      const box = Object.assign(fakeQuickInput(), { step: 0, totalSteps: 0 });
+      const result = input({ prompt: 'Name', step: { number: 1, total, onBack: () => {} } });
+      counters.push(`${box.step}/${box.totalSteps}`);
+      await box.accept();
+      await result;
+    }
+    assert.deepEqual(counters, ['0/0', '1/2']);
+  });
+
   it('lists late and typed items last, and does not accept an item without a value', async () => {
     const picker = fakeQuickInput();
     const result = pick<string | null>([{ icon: 'warning', label: 'note', value: undefined }], {

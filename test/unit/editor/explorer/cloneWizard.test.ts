@@ -47,7 +47,7 @@ async function listNamePrompts({
     withStubs({
       prompt: '',
       value: '',
-      step: 0,
+      step: 'none',
       [remainingPicks.length > 0 ? 'onDidTriggerButton' : 'onDidHide']: queueMicrotask,
       show(): void {
         prompts.push(`step ${this.step}: ${this.value} ${/on \w+/.exec(this.prompt)}`);
@@ -92,8 +92,8 @@ describe('Clone Topic from a remote cluster', () => {
     assert.deepEqual(prompts, ['step 2: loans on dev', 'step 2: loans on dev', 'step 2: loans.copy on qa']);
   });
 
-  it('has one step if only the selected cluster is writable', async () => {
+  it('has one step without a number if only the selected cluster is writable', async () => {
     const prompts = await listNamePrompts({ running: [], writable: ['qa'], picks: [] });
-    assert.deepEqual(prompts, ['step 1: loans.copy on qa']);
+    assert.deepEqual(prompts, ['step none: loans.copy on qa']);
   });
 });
