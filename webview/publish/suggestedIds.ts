@@ -32,9 +32,12 @@ export function isSamePlace(left: SuggestedIds[number], right: SuggestedIds[numb
 
 export function parseSuggestedIds(saved: unknown): SuggestedIds {
   if (!Array.isArray(saved)) return [];
-  return saved.map(asFields).flatMap(({ field, name, id, isKept }): SuggestedIds => {
+  return saved.map(asFields).flatMap(({ field, name, id, isKept, isCopied }): SuggestedIds => {
     if (field !== 'key' && field !== 'value' && field !== 'headers') return [];
     if (typeof name !== 'string' || typeof id !== 'string') return [];
-    return [isKept === true ? { field, name, id, isKept } : { field, name, id }];
+    let placed: SuggestedIds[number] = { field, name, id };
+    if (isKept === true) placed = { ...placed, isKept };
+    if (isCopied === true) placed = { ...placed, isCopied };
+    return [placed];
   });
 }

@@ -112,18 +112,20 @@ export class CopyVariation {
   plan(original: Original, shape: TopicShape | undefined): Variation | undefined {
     const { draft } = original;
     if (draft.tombstone) return undefined;
-    const fixedIds = new Set(findTypedIds(original, shape));
-    // A key such as `anna` was not generated. It only gets a counter to distribute many copies.
-    if (draft.copies === 1 && !isRenewable(draft.key)) fixedIds.add(draft.key);
+    const references = draft.copies === 1 ? listReferences(draft) : [];
+    const fixedIds = new Set([...findTypedIds(original, shape), ...references]);
     const found = findIds(original, shape, fixedIds);
     if (found === undefined) return undefined;
     this.#savedIds = this.#loadCounters();
     const renewed = withoutKeptIds(found, draft);
     const { key, fields, headers } = renewed;
+    const isPublished = (id: string, places: readonly IdPlace[]): boolean =>
+      listCopiedIds(draft).some((copied) => copied.id === id) ||
+      places.some(({ name }) => this.#isUsed(draft.topic, name, id));
     // A single message has the IDs that the form shows, unless they have been published before.
     const placesById = new Map(
       [...groupPlacesById(renewed, shape)].filter(
-        ([id, places]) => draft.copies > 1 || places.some(({ name }) => this.#isUsed(draft.topic, name, id)),
+        ([id, places]) => draft.copies > 1 || isPublished(id, places),
       ),
     );
     const paths = fields.filter((field) => placesById.has(scalarText(field) ?? '')).map(({ path }) => path);
@@ -173,6 +175,20 @@ export class CopyVariation {
   }
 }
 
+function listCopiedIds({ suggestedIds = [] }: Draft): readonly PlacedId[] {
+  return suggestedIds.filter(({ isCopied }) => isCopied);
+}
+
+/** Returns the IDs that a consumer may look up. They only get new values to distribute many copies. */
+function listReferences(draft: Draft): readonly string[] {
+  // The ID of a process is new whenever its entity is new.
+  const ids = listCopiedIds(draft)
+    .filter(({ name }) => !isProcessId(name.slice(name.lastIndexOf('.') + 1)))
+    .map(({ id }) => id);
+  // A key such as `anna` was not generated.
+  return isRenewable(draft.key) ? ids : [...ids, draft.key];
+}
+
 function withoutKeptIds({ key, fields, headers }: MessageIds, { suggestedIds = [] }: Draft): MessageIds {
   const isKept = (field: PlacedId['field'], name: string): boolean =>
     suggestedIds.some((placed) => placed.isKept && placed.field === field && placed.name === name);
@@ -189,9 +205,23 @@ function getCounterName(topic: string, place: string, id: string): string {
 
 /** Returns the IDs of a suggested message, within the limits of a draft. */
 export function listSuggestedIds(sample: Original, shape: TopicShape | undefined): readonly PlacedId[] {
+  const shapes = shape === undefined ? [] : [shape, ...(shape.types ?? []).map((type) => type.shape)];
+  const copiedTexts = new Set(shapes.flatMap(listCopiedTexts));
   return listAllIds(sample, shape)
     .filter(({ name, id }) => Math.max(name.length, id.length) <= draftLimits.idLength)
-    .slice(0, draftLimits.suggestedIds);
+    .slice(0, draftLimits.suggestedIds)
+    .map((placed) =>
+      copiedTexts.has(`${placed.name} ${placed.id}`) ? { ...placed, isCopied: true } : placed,
+    );
+}
+
+/** Returns `NAME TEXT` for the key and for each field and header that the example has not renewed. */
+function listCopiedTexts({ example, renewedIds }: TopicShape): readonly string[] {
+  if (renewedIds === undefined) return [];
+  const key = example.key.replace(/^"(.*)"$/, '$1');
+  return toPlacedIds({ key, fields: listFields(example.value), headers: example.headers })
+    .filter(({ name }) => !renewedIds.includes(name))
+    .map(({ name, id }) => `${name} ${id}`);
 }
 
 /** A typed ID stays in every place that repeats it, so that the key still equals its field. */

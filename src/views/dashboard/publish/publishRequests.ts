@@ -34,6 +34,8 @@ const placedId = z.object({
   id: text(draftLimits.idLength),
   /** True if the user chose to send this ID in every message. */
   isKept: z.optional(z.boolean()),
+  /** True if the suggestion took this ID unchanged from a message in the topic. */
+  isCopied: z.optional(z.boolean()),
 });
 
 /**

@@ -8,6 +8,7 @@ import {
   withKeyFromField,
 } from '../../../../../src/views/dashboard/publish/copyVariation.ts';
 import { initialDraft } from '../../../../../webview/publish/publishState.ts';
+import { parseSuggestedIds } from '../../../../../webview/publish/suggestedIds.ts';
 
 function createCopies(stored = new Map<string, unknown>()): CopyVariation {
   return new CopyVariation({
@@ -60,6 +61,32 @@ describe('CopyVariation', () => {
     }
     assert.equal(sentIds[0], headers[0]?.value);
     assert.equal(new Set(sentIds).size, 3);
+  });
+
+  describe('with IDs that the suggestion copied from a recent message', () => {
+    const example = { ...initialDraft, key: 'o-7', value: '{"eventId":3,"orderId":"o-7","sagaId":"s-1"}' };
+    const createShape = (...renewedIds: string[]) => ({ ...summarizeShape([], example), renewedIds });
+    const message = { key: example.key, value: example.value, copies: 1 };
+
+    it('repeats a reference in every single message, and does not name it as new', () => {
+      const copies = createCopies();
+      const saved = JSON.stringify(suggest(message, createShape('eventId')).suggestedIds);
+      const draft = { ...message, suggestedIds: parseSuggestedIds(JSON.parse(saved)) };
+      for (const eventId of [3, 4]) {
+        const value = JSON.stringify({ eventId, orderId: 'o-7', sagaId: 's-1' });
+        assert.deepEqual(vary(draft, copies), { names: ['eventId'], key: 'o-7', value, headers: [] });
+        copies.advanceCounters(toOriginal(draft), undefined);
+      }
+    });
+
+    it('still distributes many copies over new keys', () => {
+      assert.equal(vary({ ...message, copies: 2 }, createCopies(), createShape('eventId'))?.key, 'o-8');
+    });
+
+    it('starts a new process with the first message of a new entity', () => {
+      const sent = vary(message, createCopies(), createShape('key', 'eventId', 'orderId'));
+      assert.equal(sent?.value, '{"eventId":3,"orderId":"o-7","sagaId":"s-2"}');
+    });
   });
 
   it('reports a replaced key only if the next message gets another one', () => {
