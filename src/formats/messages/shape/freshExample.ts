@@ -11,7 +11,7 @@ import { asBuffer, decodeUtf8 } from '../bytes.ts';
 import { isErrorHeader } from '../deadLetters/deadLetter.ts';
 import { headerText } from '../decoded.ts';
 import type { ReceivedRecord } from '../message.ts';
-import { createId, type RandomHex } from './createId.ts';
+import { createId, endsWithUuid, type RandomHex } from './createId.ts';
 import { isSchemaHeader, isTracingHeader } from './headerKinds.ts';
 import { hasIdName, keyText, scalarText } from './keyField.ts';
 import {
@@ -182,8 +182,14 @@ export function findOwnIds(fields: readonly JsonField[], topic: string): readonl
   };
   const hasPlainId = candidates.some(({ name }) => getIdWord(name) === '');
   const lastPosition = hasPlainId ? -1 : Math.max(...candidates.map(positionInTopic));
+  const entityIds = candidates.filter(
+    (field) => lastPosition >= 0 && positionInTopic(field) === lastPosition,
+  );
+  // An envelope repeats the entity's ID, for example as `aggregateId`. Numbers can be equal by chance.
+  const entityUuids = entityIds.flatMap((field) => scalarText(field) ?? []).filter(endsWithUuid);
   return candidates.filter(
-    (field) => isMessageId(field.name) || (lastPosition >= 0 && positionInTopic(field) === lastPosition),
+    (field) =>
+      isMessageId(field.name) || entityIds.includes(field) || entityUuids.includes(scalarText(field) ?? ''),
   );
 }
 

@@ -318,6 +318,15 @@ describe('a topic with several types', () => {
     assert.equal((await loadKeys('7', '7', '8')).example.key, '8');
   });
 
+  it("gives an envelope the new UUID of its payload's entity", async () => {
+    const id = '6d1c0b52-7e3a-4f19-9b64-2a8e5c7d0f31';
+    const value = { aggregateId: id, payload: { orderId: id } };
+    const shape = await load([record(0, { key: id, value })]);
+    const { key } = shape.example;
+    assert.notEqual(key, id);
+    assert.deepEqual(readExample(shape), { aggregateId: key, payload: { orderId: key } });
+  });
+
   it('keeps an ID whose field repeats', async () => {
     const shape = await load(
       [7, 7, 8].map((potId, offset) => event(offset, 'Pot', { potId, eventId: offset })),
