@@ -74,7 +74,7 @@ export const builds = {
   },
   encodings: {
     ...node,
-    entryPoints: { encodings: 'node_modules/iconv-lite/lib/index.js' },
+    entryPoints: { encodings: 'node_modules/iconv-lite/dist/lib/index-node.js' },
     charset: 'utf8',
     plugins: [withoutUnusedEncodings()],
   },

@@ -68,13 +68,15 @@ function externalBundle(build, name) {
   return { path: `${isNested ? '..' : '.'}/${name}.cjs`, external: true };
 }
 
-/** Removes the tables of unused encodings, which make up two thirds of iconv-lite (see `decodeText.ts`). */
+/** Removes the tables of unused encodings, which make up half of iconv-lite (see `decodeText.ts`). */
 export function withoutUnusedEncodings() {
   return {
     name: 'without-unused-encodings',
     setup(build) {
-      const filter = /iconv-lite.encodings.tables.(big5|cp936|cp950|eucjp|gb|shiftjis)/;
+      const filter = /iconv-lite.dist.encodings.tables.(big5|cp936|cp950|gb|jis|shiftjis)/;
       build.onLoad({ filter }, () => ({ contents: '[]', loader: 'json' }));
+      // This module creates a Latin-1 `TextDecoder` when it loads, which throws in a Node without full ICU.
+      build.onLoad({ filter: /iconv-lite.dist.encodings.utf7/ }, () => ({ contents: 'export {};' }));
     },
   };
 }

@@ -47,7 +47,17 @@ export function decodeTextOrEmpty(bytes: Uint8Array): string {
 
 /** Adds no byte order mark. */
 export function encodeText(text: string, encoding: TextEncoding): Buffer {
-  return encoding === 'utf8' ? Buffer.from(text) : iconv.encode(text, encoding);
+  return encoding === 'utf8' ? Buffer.from(text) : iconv.encode(text, toIconvName(encoding));
+}
+
+/** Like a browser, iconv-lite treats the name ISO 8859-1 as Windows-1252. Java does not. */
+function toIconvName(encoding: TextEncoding): string {
+  return encoding === 'iso88591' ? 'cp28591' : encoding;
+}
+
+/** Skips half a character at the end of UTF-16, because tools such as `head` cut inside its line feed. */
+function endDecoder(decoder: ReturnType<typeof iconv.getDecoder>, encoding: TextEncoding): string {
+  return encoding.startsWith('utf16') ? '' : (decoder.end() ?? '');
 }
 
 /** A piece of this size is a small object for V8, which the garbage collector frees early. */
@@ -57,7 +67,7 @@ const minFirstPieceLength = 1024 * 1024;
 
 /** Decodes a large file piece by piece, with the same result as `decodeText`. */
 export function* decodePieces(blocks: Iterable<Buffer>, encoding: TextEncoding): Generator<string> {
-  const decoder = iconv.getDecoder(encoding);
+  const decoder = iconv.getDecoder(toIconvName(encoding));
   let text = '';
   let minLength = minFirstPieceLength;
   for (const block of blocks) {
@@ -71,7 +81,7 @@ export function* decodePieces(blocks: Iterable<Buffer>, encoding: TextEncoding):
       text = text.slice(end);
     }
   }
-  yield convertLoneCr(text + (decoder.end() ?? ''));
+  yield convertLoneCr(text + endDecoder(decoder, encoding));
 }
 
 function convertLoneCr(text: string): string {
@@ -102,7 +112,8 @@ function decode(buffer: Buffer, legacyEncoding: TextEncoding | undefined): Decod
 const sampleBytes = 8192;
 
 function decodeAs(bytes: Buffer, encoding: TextEncoding): DecodedText {
-  return { text: iconv.decode(bytes, encoding), encoding, isGuessed: false };
+  const decoder = iconv.getDecoder(toIconvName(encoding));
+  return { text: decoder.write(bytes) + endDecoder(decoder, encoding), encoding, isGuessed: false };
 }
 
 /**

@@ -1,7 +1,7 @@
 // Tests decoding of text in the encodings that editors, Windows and spreadsheets use.
 import assert from 'node:assert/strict';
 import iconv from 'iconv-lite';
-import { decodeText } from '../../../src/base/decodeText.ts';
+import { decodePieces, decodeText } from '../../../src/base/decodeText.ts';
 
 const korean = '# 주문 서비스, 똠방각하\ntopic=orders\n';
 const western = '# Größe – déjà vu, 5 €\ntopic=orders\n';
@@ -31,6 +31,12 @@ describe('decodeText', () => {
       assert.deepEqual(decodeText(encoded), { text: korean, encoding, isGuessed });
     });
   }
+
+  it('skips the half line feed that `head` leaves at the end of UTF-16', () => {
+    const cut = Buffer.from('\uFEFFfirst\nsecond\n', 'utf16le').subarray(0, -1);
+    assert.equal(decodeText(cut)?.text, 'first\nsecond');
+    assert.deepEqual([...decodePieces([cut], 'utf16le')], ['first\nsecond']);
+  });
 
   it('decodes dashes and the euro sign in Windows-1252', () => {
     const expected = { text: western, encoding: 'windows1252', isGuessed: true };
