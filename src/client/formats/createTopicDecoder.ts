@@ -44,6 +44,7 @@ export function createTopicDecoder(topic: string, options: TopicDecoderOptions):
     skipsLarge,
     decodesKnownHeaders,
     detectsConnectJson: options.detectsConnectJson,
+    keepsGzip: !detects,
     choices: { key: choose('key'), value: choose('value') },
     headerFormats: (name) => choose(`header:${name}`)?.format,
     protoFolders: teamChoices,

@@ -13,6 +13,14 @@ export interface NamedFormat {
   readonly isDetected: boolean;
 }
 
+/** Selects the formats that `auto` detects in each message, without a sample. */
+export interface DetectionOptions {
+  /** If true, `auto` includes `connect-json`. Set it only for display. Scripts expect the stored JSON. */
+  readonly detectsConnectJson?: boolean | undefined;
+  /** If true, `auto` excludes `gzip`. Scripts that unpack values themselves expect the stored bytes. */
+  readonly keepsGzip?: boolean | undefined;
+}
+
 const detectedConnectJson = toNamedFormat('connect-json', true);
 const detectedGzip = toNamedFormat('gzip', true);
 const sampleSize = 100;
@@ -24,6 +32,7 @@ export class FieldFormat {
   readonly detects: boolean;
   /** True if `auto` includes `connect-json`. Each message contains its schema, so no sample is needed. */
   readonly detectsConnectJson: boolean;
+  readonly #detectsGzip: boolean;
   #current: NamedFormat | undefined;
   #appliesToText = true;
   #sample: readonly PayloadTraits[] = [];
@@ -32,10 +41,11 @@ export class FieldFormat {
    * @param name the chosen format. Without a valid one, schemas decide.
    * @param knownName the format that `auto` selects without looking at a sample
    */
-  constructor(name: string | undefined, knownName?: string, detectsConnectJson = false) {
+  constructor(name: string | undefined, knownName?: string, options: DetectionOptions = {}) {
     const isAuto = name === 'auto';
     this.detects = isAuto && knownName === undefined;
-    this.detectsConnectJson = this.detects && detectsConnectJson;
+    this.detectsConnectJson = this.detects && options.detectsConnectJson === true;
+    this.#detectsGzip = this.detects && !options.keepsGzip;
     this.#current = toNamedFormat(isAuto ? knownName : name, isAuto);
   }
 
@@ -47,7 +57,7 @@ export class FieldFormat {
   /** Returns undefined if no format applies to these bytes. */
   formatOf(bytes: Uint8Array): NamedFormat | undefined {
     // The sample does not decide this, because many applications compress only their large values.
-    if (this.detects && detectCompression(bytes) === 'gzip') return detectedGzip;
+    if (this.#detectsGzip && detectCompression(bytes) === 'gzip') return detectedGzip;
     const isEnvelope = this.detectsConnectJson && startsLikeConnectJson(bytes, 0, bytes.length);
     if (isEnvelope && namesLogicalType(asBuffer(bytes))) return detectedConnectJson;
     return this.#appliesToText || !isReadableText(bytes) ? this.#current : undefined;

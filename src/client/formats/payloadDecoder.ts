@@ -32,14 +32,14 @@ import type { ReceivedRecord } from '../../formats/messages/message.ts';
 import { parseJson, printJson } from '../../formats/schema/exactJson.ts';
 import type { RecordSide } from '../../formats/schema/wire.ts';
 import type { SchemaDecoder } from '../schemas/schemaDecoder.ts';
-import { FieldFormat, type NamedFormat } from './fieldFormat.ts';
+import { type DetectionOptions, FieldFormat, type NamedFormat } from './fieldFormat.ts';
 import { decodeInternalRecord } from './internalTopics.ts';
 
 export interface PayloadDecoderOptions {
   readonly topic: string;
   readonly side: RecordSide;
   readonly format: string | undefined;
-  readonly detectsConnectJson: boolean | undefined;
+  readonly detection: DetectionOptions;
   readonly schemas: SchemaDecoder;
   readonly l10n: Localizer;
 }
@@ -59,11 +59,7 @@ export class PayloadDecoder {
 
   constructor(options: PayloadDecoderOptions) {
     this.#options = options;
-    this.field = new FieldFormat(
-      options.format,
-      internalFormats.get(options.topic),
-      options.detectsConnectJson,
-    );
+    this.field = new FieldFormat(options.format, internalFormats.get(options.topic), options.detection);
   }
 
   /** Updates the detected format. */

@@ -7,17 +7,15 @@ import type { DecodedPayload } from '../../formats/messages/decoded.ts';
 import type { ReceivedRecord } from '../../formats/messages/message.ts';
 import type { RecordSide } from '../../formats/schema/wire.ts';
 import { type InspectedPayload, SchemaDecoder, type SchemaDecoderOptions } from '../schemas/schemaDecoder.ts';
-import type { FieldFormat } from './fieldFormat.ts';
+import type { DetectionOptions, FieldFormat } from './fieldFormat.ts';
 import { HeaderDecoder, type HeaderFormats } from './headerDecoder.ts';
 import { PayloadDecoder } from './payloadDecoder.ts';
 
-export interface DecoderOptions extends SchemaDecoderOptions {
+export interface DecoderOptions extends DetectionOptions, SchemaDecoderOptions {
   /** If undefined, headers are not decoded. */
   readonly headerFormats?: HeaderFormats | undefined;
   /** If true, well-known headers are decoded even if `headerFormats` has no format for them. */
   readonly decodesKnownHeaders?: boolean;
-  /** If true, `auto` includes `connect-json`. Set it only for display. Scripts expect the stored JSON. */
-  readonly detectsConnectJson?: boolean | undefined;
   /** Skips large payloads to keep lists fast and small. `inspect` still decodes them. */
   readonly skipsLarge?: boolean;
 }
@@ -117,12 +115,12 @@ export class RecordDecoder {
   }
 
   #getDecoder({ topic }: Pick<ReceivedRecord, 'topic'>, side: RecordSide): PayloadDecoder {
-    const { choices, detectsConnectJson, l10n } = this.#options;
+    const { choices, l10n } = this.#options;
     this.#payloads[side] ??= new PayloadDecoder({
       topic,
       side,
       format: choices[side]?.format,
-      detectsConnectJson,
+      detection: this.#options,
       schemas: this.schemas,
       l10n,
     });

@@ -77,6 +77,15 @@ describe('decoding with the CLI', () => {
     assert.match(unpacked.stdout, /to Bergen/);
   });
 
+  it('prints the stored bytes of a gzip value for a script that selects the format auto', async () => {
+    const client = openClient(clean);
+    const topic = await createTestTopic(clean, client, 1);
+    const value = gzipSync('to Bergen '.repeat(9));
+    await client.produce([{ topic, value }]);
+    const { stdout } = await run(['read', topic, '--format', 'json', '--value-format', 'auto']);
+    assert.deepEqual(JSON.parse(stdout).value, { base64: value.toString('base64') });
+  });
+
   it('warns once about messages that differ from those of an application, and sends them anyway', async () => {
     const client = openClient(clean, 'shop');
     const topic = await createTestTopic(clean, client, 1);
