@@ -206,7 +206,7 @@ export class WorkspaceNames implements vscode.Disposable {
     const areAllScanned = folders.every(({ lastScan }) => lastScan !== undefined);
     const isComplete = areAllScanned && this.index.model.unanalyzedPaths.length === 0;
     const allUses = isComplete ? folders.flatMap(({ uses }) => uses) : [];
-    const changedTopics = this.#oneSidedTopics.update(allUses, isComplete ? this.topicReferences : []);
+    const changedTopics = this.#oneSidedTopics.update(allUses, areAllScanned ? this.topicReferences : []);
     if (changedTopics.size === 0) return [];
     const files = (vscode.workspace.workspaceFolders ?? []).flatMap((folder) => this.filesIn(folder));
     return files

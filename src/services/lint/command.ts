@@ -225,11 +225,12 @@ function createReport(targets: readonly LintTarget[], isStrict: boolean, service
     file: displayPathInFolder(targetsByFolder.get(item.root) as LintTarget, item.path),
   });
   const topics = model.references.map(withDisplayPath);
+  const hasOnlyFolders = targets.every(({ isFile }) => !isFile);
   // A scan that omits files cannot show that a topic has no producer or no consumer.
-  const isComplete = targets.every(({ isFile }) => !isFile) && model.unanalyzedPaths.length === 0;
+  const isComplete = hasOnlyFolders && model.unanalyzedPaths.length === 0;
   const oneSidedByName = new Map<string, TopicUsage['oneSided']>([
     ...oneSidedTopics(isComplete ? targets.flatMap(({ result }) => result.uses) : []),
-    ...findMismatchedTopics(isComplete ? topics : []),
+    ...findMismatchedTopics(hasOnlyFolders ? topics : []),
   ]);
   const origins = new TopicOrigins(
     targets.map(({ result }) => result),

@@ -47,6 +47,13 @@ describe('the gap of a scan', () => {
     assert.equal(await isReported(), true);
   });
 
+  it('does not prevent the warning about a publisher and a listener with similar names', async () => {
+    const listener = "new Kafka({}).consumer().subscribe({ topics: ['book-returnd'] });";
+    folder.write({ 'app.js': producerSource('book-returned') + listener });
+    const { names } = await lintFolder(folder.root, scannerInThisThread().scan, 'library');
+    assert.ok(names.flatMap(({ findings }) => findings).some(({ code }) => code === 'mismatched-topics'));
+  });
+
   it('accompanies a sample without message types', async () => {
     const { searchNotes } = await scan.findTopicPayloads('loans');
     assert.equal(searchNotes?.[0]?.values[0], 'large.js, zero.js');
