@@ -37,7 +37,7 @@ export function parseSuggestedIds(saved: unknown): SuggestedIds {
     if (typeof name !== 'string' || typeof id !== 'string') return [];
     let placed: SuggestedIds[number] = { field, name, id };
     if (isKept === true) placed = { ...placed, isKept };
-    if (isCopied === true) placed = { ...placed, isCopied };
+    if (typeof isCopied === 'boolean') placed = { ...placed, isCopied };
     return [placed];
   });
 }

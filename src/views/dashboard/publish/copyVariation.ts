@@ -113,14 +113,13 @@ export class CopyVariation {
     const { draft } = original;
     if (draft.tombstone) return undefined;
     const references = draft.copies === 1 ? listReferences(draft) : [];
-    const fixedIds = new Set([...findTypedIds(original, shape), ...references]);
-    const found = findIds(original, shape, fixedIds);
+    const found = findIds(original, shape, findTypedIds(original, shape), references);
     if (found === undefined) return undefined;
     this.#savedIds = this.#loadCounters();
     const renewed = withoutKeptIds(found, draft);
     const { key, fields, headers } = renewed;
     const isPublished = (id: string, places: readonly IdPlace[]): boolean =>
-      listCopiedIds(draft).some((copied) => copied.id === id) ||
+      draft.suggestedIds?.some((placed) => placed.id === id && mayExistInTopic(placed)) ||
       places.some(({ name }) => this.#isUsed(draft.topic, name, id));
     // A single message has the IDs that the form shows, unless they have been published before.
     const placesById = new Map(
@@ -175,15 +174,16 @@ export class CopyVariation {
   }
 }
 
-function listCopiedIds({ suggestedIds = [] }: Draft): readonly PlacedId[] {
-  return suggestedIds.filter(({ isCopied }) => isCopied);
+/** Version 0.7 recorded neither the origin of an ID nor the random IDs that it had published. */
+function mayExistInTopic({ isCopied }: PlacedId): boolean {
+  return isCopied ?? true;
 }
 
 /** Returns the IDs that a consumer may look up. They only get new values to distribute many copies. */
 function listReferences(draft: Draft): readonly string[] {
   // The ID of a process is new whenever its entity is new.
-  const ids = listCopiedIds(draft)
-    .filter(({ name }) => !isProcessId(name.slice(name.lastIndexOf('.') + 1)))
+  const ids = (draft.suggestedIds ?? [])
+    .filter(({ name, isCopied }) => isCopied && !isProcessId(name.slice(name.lastIndexOf('.') + 1)))
     .map(({ id }) => id);
   // A key such as `anna` was not generated.
   return isRenewable(draft.key) ? ids : [...ids, draft.key];
@@ -210,9 +210,7 @@ export function listSuggestedIds(sample: Original, shape: TopicShape | undefined
   return listAllIds(sample, shape)
     .filter(({ name, id }) => Math.max(name.length, id.length) <= draftLimits.idLength)
     .slice(0, draftLimits.suggestedIds)
-    .map((placed) =>
-      copiedTexts.has(`${placed.name} ${placed.id}`) ? { ...placed, isCopied: true } : placed,
-    );
+    .map((placed) => ({ ...placed, isCopied: copiedTexts.has(`${placed.name} ${placed.id}`) }));
 }
 
 /** Returns `NAME TEXT` for the key and for each field and header that the example has not renewed. */
@@ -277,7 +275,11 @@ function findIds(
   { draft, plan, functions }: Original,
   shape: TopicShape | undefined,
   typedIds: ReadonlySet<string>,
+  references: readonly string[] = [],
 ): MessageIds | undefined {
+  // An event ID can equal a reference by chance.
+  const isFixed = (name: string, id = ''): boolean =>
+    typedIds.has(id) || (references.includes(id) && isEntityId(name));
   // A text that differs between two renderings comes from a template, and stays as the template renders it.
   const first = renderSeededText(plan, 1, 0, functions);
   const second = renderSeededText(plan, 2, Date.UTC(2001, 1, 2), functions);
@@ -299,21 +301,25 @@ function findIds(
   // A number can equal the key by chance.
   const repeatsData =
     keyField === undefined && equalFields.some((field) => isTopicKey(field) || field.node.type === 'string');
-  const key = variesKey && !repeatsData && !typedIds.has(keyId) ? keyId : undefined;
-  const untypedFields = fields.filter((field) => !typedIds.has(scalarText(field) ?? ''));
+  const key = variesKey && !repeatsData && !isFixed('key', keyId) ? keyId : undefined;
+  const untypedFields = fields.filter((field) => !isFixed(field.name, scalarText(field)));
   const varied = untypedFields.filter((field) => field === keyField || ownIds.includes(field));
   // A new order starts a new saga. A reply that only gets a new event ID still belongs to the existing one.
-  const hasNewEntity = varied.some(({ name }) => /^_?id$/i.test(name) || !isMessageId(name));
+  const hasNewEntity = varied.some(({ name }) => isEntityId(name));
   const isNewProcess = (name: string, id = ''): boolean =>
     hasNewEntity && isProcessId(name) && isRenewable(id);
   const isVaried = (field: JsonField): boolean =>
     varied.includes(field) || (!field.path.includes('[]') && isNewProcess(field.name, scalarText(field)));
   const headers = draft.headers.filter(({ key: name, value, format }) => {
-    if (isBytes(format) || value.includes('{{') || typedIds.has(value)) return false;
+    if (isBytes(format) || value.includes('{{') || isFixed(name, value)) return false;
     const repeatsKey = value === key && /(?:id|key)$/i.test(name);
     return repeatsKey || isNewProcess(name, value) || (isMessageId(name) && isRenewable(value));
   });
   return { key, fields: untypedFields.filter(isVaried), headers };
+}
+
+function isEntityId(name: string): boolean {
+  return /^_?id$/i.test(name) || !isMessageId(name);
 }
 
 function isIdLike(field: JsonField): boolean {

@@ -34,7 +34,7 @@ const placedId = z.object({
   id: text(draftLimits.idLength),
   /** True if the user chose to send this ID in every message. */
   isKept: z.optional(z.boolean()),
-  /** True if the suggestion took this ID unchanged from a message in the topic. */
+  /** True if the suggestion took this ID unchanged from the topic. Drafts of version 0.7 omit it. */
   isCopied: z.optional(z.boolean()),
 });
 

@@ -63,6 +63,16 @@ describe('CopyVariation', () => {
     assert.equal(new Set(sentIds).size, 3);
   });
 
+  it('renews the IDs of a draft from version 0.7 in its first message, unless they are kept', () => {
+    const id = '3f2b8c1e-5a4d-4e6f-8a7b-9c0d1e2f3a4b';
+    const send = (isKept?: boolean) => {
+      const suggestedIds = parseSuggestedIds([{ field: 'key', name: 'key', id, isKept }]);
+      return vary({ copies: 1, key: id, suggestedIds }) ?? assert.fail();
+    };
+    assert.notEqual(send().key, id);
+    assert.equal(send(true).key, id);
+  });
+
   describe('with IDs that the suggestion copied from a recent message', () => {
     const example = { ...initialDraft, key: 'o-7', value: '{"eventId":3,"orderId":"o-7","sagaId":"s-1"}' };
     const createShape = (...renewedIds: string[]) => ({ ...summarizeShape([], example), renewedIds });
@@ -77,6 +87,16 @@ describe('CopyVariation', () => {
         assert.deepEqual(vary(draft, copies), { names: ['eventId'], key: 'o-7', value, headers: [] });
         copies.advanceCounters(toOriginal(draft), undefined);
       }
+    });
+
+    it('renews an event ID that equals a reference by chance', () => {
+      const text = { key: '7', value: '{"eventId":7,"orderId":7}' };
+      const shape = { ...summarizeShape([], { ...example, ...text }), renewedIds: ['eventId'] };
+      const draft = suggest({ ...text, copies: 1 }, shape);
+      const copies = createCopies();
+      copies.advanceCounters(toOriginal(draft), shape);
+      const sent = vary(draft, copies, shape);
+      assert.deepEqual([sent?.key, sent?.value], ['7', '{"eventId":8,"orderId":7}']);
     });
 
     it('still distributes many copies over new keys', () => {
