@@ -12,6 +12,9 @@ const maxCandidatePaths = 5;
 const comparison = /^"?([\p{L}_][\p{L}\d_.-]*)"?\s*(={1,3}|!=|[<>]=?|:)\s*([^\s=].*)$/u;
 /** Matches a text with several conditions, or with an operator that `comparison` does not know. */
 const complexCondition = /&&|\|\||<>|!==|\s(?:and|or)\s.*(?:[=<>(]|\s(?:is|i?like|between)\s)/i;
+/** Matches a name that is followed by an operator of SQL, but not a phrase such as `key is missing`. */
+const sqlPredicate =
+  /^([\p{L}_][\p{L}\d_.-]*)\s+(?:is\s+(?:not\s+)?null\b|(?:not\s+)?(?:i?like\s*['"‘“]|in\s*\(|between\s))/iu;
 const unquotedLiteral = /^(?:-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null)$/;
 
 /** Returns an expression that matches the record by this field, or undefined if there is none. */
@@ -38,8 +41,8 @@ export function suggestExpression(text: string, records: readonly StoredRecord[]
   const [, name, sign, operand] = comparison.exec(text.trim().replace(/,$/, '')) ?? [];
   const isComplex = complexCondition.test(text.replace(/"[^"]*"|'[^']*'/g, '""'));
   if (isComplex || name === undefined || sign === undefined || operand === undefined) {
-    const startsWithField =
-      name !== undefined && findPaths(name, takeSample(records)).includes(`value.${name}`);
+    const subject = name ?? sqlPredicate.exec(text.trim())?.[1];
+    const startsWithField = subject !== undefined && isKnownField(subject, records);
     return startsWithField || (usesVariable && /[=<>(\s]/.test(text)) ? correct(text) : undefined;
   }
   const operator = /^[=:]/.test(sign) ? '==' : sign;
@@ -52,7 +55,12 @@ export function suggestExpression(text: string, records: readonly StoredRecord[]
 
 /** Returns true if the text consists of a name, an operator and a value. */
 export function isComparison(text: string): boolean {
-  return comparison.test(text.trim());
+  return comparison.test(text.trim()) || sqlPredicate.test(text.trim());
+}
+
+function isKnownField(name: string, records: readonly StoredRecord[]): boolean {
+  if (name === 'key' || name === 'value') return true;
+  return findPaths(name, takeSample(records)).includes(`value.${name}`);
 }
 
 function takeSample(records: readonly StoredRecord[]): readonly StoredRecord[] {
