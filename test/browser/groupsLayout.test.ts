@@ -72,8 +72,9 @@ describe('the layout of the Groups view', () => {
       name: 'groups',
       address: addressOf('reports'),
       prepare: (page) => page.locator('.crow.idle').nth(1).waitFor(),
-      async check(page) {
+      async check(page, { size }) {
         await assertLagInView(page);
+        if (size === 'tall') await assertInView(page.locator('.plot.rates, .lb.rate'), 3);
         await assertInView(page.locator('.lb.area'));
         await assertInView(page.locator('.plots'));
         await assertInView(page.locator('.status').getByText(/2 of 5|5개 중 2개/));

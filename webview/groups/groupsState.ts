@@ -17,7 +17,7 @@ export type ChartSpan = 'auto' | '1' | '5' | '15';
 
 export const unit = pageLifetime.signal<LagUnit>('messages');
 export const span = pageLifetime.signal<ChartSpan>('auto');
-/** True if a short or narrow window also shows the plot of the rates. */
+/** True if a short window also shows the plot of the rates. */
 export const showsRates = pageLifetime.signal(false);
 /** The group whose advice and further findings the user has opened. */
 export const adviceOpenFor = clusterLifetime.signal<string | null>(null);
