@@ -37,7 +37,12 @@ describe('the layout of the Publish view', () => {
   const scene = new ShopScene();
   after('stop the services', () => scene.stop());
   const bed = new TestBed({
-    files: { 'orders.kafka': `PRODUCER created\n${block}\n###\nPRODUCER paid\n${block}` },
+    files: {
+      'orders.kafka': `PRODUCER created\n${block}\n###\nPRODUCER paid\n${block}`,
+      'short.kafka': ['new', 'paid']
+        .map((name) => `PRODUCER ${name}\n${block.replace(shop.orders, 'inventory.events')}`)
+        .join('\n###\n'),
+    },
   });
   let cluster: RunningCluster;
 
@@ -71,7 +76,7 @@ describe('the layout of the Publish view', () => {
         assert.ok(await page.locator('#topic').evaluate((field) => field.scrollWidth <= field.clientWidth));
         await assertInView(reason(page));
         const isTall = size === 'tall' || size === 'full';
-        await assertInView(lines(page), isTall ? 14 : 6);
+        await assertInView(lines(page), isTall ? 15 : 6);
         if (isTall) await assertInView(skipLink(page));
       },
     });
@@ -147,5 +152,18 @@ describe('the layout of the Publish view', () => {
     await button(page, 'Show practice consumers').click();
     await capture(page, 'layout-publish-history');
     await assertInView(page.locator('.side .practice'));
+  });
+
+  it("gives the editor the type's row if the topic's name is short", async () => {
+    const { page } = cluster;
+    await page.setViewportSize({ width: 500, height: 660 });
+    await cluster.client.createTopic({ name: 'inventory.events', partitions: 1, replicationFactor: 1 });
+    await selectTopic(page, 'inventory.events');
+    await page.locator('.type-picker .selected-value', { hasText: 'new' }).waitFor();
+    await capture(page, 'layout-publish-short-name');
+    const topic = (await page.locator('#topic').boundingBox()) ?? assert.fail();
+    const type = (await page.locator('.type-picker').boundingBox()) ?? assert.fail();
+    assert.ok(type.x >= topic.x + topic.width);
+    assert.ok(await page.locator('#topic').evaluate((field) => field.scrollWidth <= field.clientWidth));
   });
 });

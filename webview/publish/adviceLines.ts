@@ -24,6 +24,9 @@ import * as state from './publishState.ts';
 import { canUndo, undoReplacement } from './replacedDrafts.ts';
 import { hasStoredEdits } from './typeEdits.ts';
 
+/** A name of this length fits beside the type in a narrow window. */
+const maxShortTopicLength = 18;
+
 export function renderTypePicker(topic: string): TemplateResult | typeof nothing {
   const types = getSuggestion()?.types ?? [];
   if (types.length < 2) return nothing;
@@ -43,7 +46,7 @@ export function renderTypePicker(topic: string): TemplateResult | typeof nothing
       if (name !== copyOption.value) selectType(name);
     },
   });
-  return html`<div class="type-picker">${picker}</div>`;
+  return html`<div class="type-picker ${topic.length > maxShortTopicLength ? 'after-long-name' : ''}">${picker}</div>`;
 }
 
 export function renderSuggestionSource(): TemplateResult | typeof nothing {
