@@ -21,7 +21,7 @@ const headerPreviewLength = 38;
 
 export function renderRecordFacts(detail: RecordDetail, numbers: NumberFormatter): TemplateResult {
   const { key, value } = detail;
-  const codec = detail.codec === 'none' ? l10n.t('not compressed') : detail.codec;
+  const codec = detail.codec === 'none' ? l10n.t('uncompressed batch') : detail.codec;
   return html`<dl>
     <dt>${l10n.t('Key')}</dt>
     <dd>${key === null ? l10n.t('no key') : renderKey(key, numbers)}</dd>

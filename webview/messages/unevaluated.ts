@@ -51,7 +51,7 @@ export function describeUnevaluated(
   numbers: NumberFormatter,
 ): string {
   const reasonList = reasons.map((reason) => describeEvaluationFailure(reason, l10n)).join('; ');
-  return l10n.t('{0} could not be evaluated: {1}', numbers.count(count), reasonList);
+  return l10n.t('Could not evaluate {0}: {1}', numbers.count(count), reasonList);
 }
 
 export function describeWarnings(warnings: readonly FilterWarning[]): string {
