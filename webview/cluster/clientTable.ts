@@ -11,8 +11,12 @@ import * as state from './clusterState.ts';
 export function renderClientTable(): TemplateResult {
   const { clients, omittedCount } = state.clients.value;
   const shown = filterClients(clients, state.filter.value, state.showsEddyClients.value);
+  const omitted =
+    omittedCount === 0
+      ? nothing
+      : html`<p class="muted nothing">${l10n.t('Clients that are not listed: {0}', omittedCount)}</p>`;
   if (shown.length === 0)
-    return html`<p class="muted nothing">${state.filter.value === '' ? l10n.t('No clients yet. Applications appear here when they connect.') : l10n.t('No client matches the filter.')}</p>`;
+    return html`<p class="muted nothing">${state.filter.value === '' ? l10n.t('No clients yet. Applications appear here when they connect.') : l10n.t('No client matches the filter.')}</p>${omitted}`;
   const headers = [
     l10n.t('Client'),
     l10n.t('Topics'),
@@ -25,7 +29,7 @@ export function renderClientTable(): TemplateResult {
       <div class="client head" role="row">${headers.map((name) => html`<span role="columnheader">${name}</span>`)}</div>
       ${shown.map((client) => renderClient(client))}
     </div>
-    ${omittedCount === 0 ? nothing : html`<p class="muted nothing">${l10n.t('Clients that are not listed: {0}', omittedCount)}</p>`}
+    ${omitted}
   </div>`;
 }
 
