@@ -24,6 +24,8 @@ type Cause = readonly [member: JvmMember, isCertain: boolean];
 
 /** A longer search has the result `possible`. */
 const maxVisitedMembers = 300;
+/** Limits the possible callers that all searches of an application examine. Later results are `possible`. */
+const maxExaminedCallers = 2_000_000;
 const scanAnnotations = ['SpringBootApplication', 'ComponentScan'];
 const entryAnnotation =
   /(?:Listeners?|Handler|Mapping)$|^(?:Scheduled|Bean|PostConstruct|Incoming|Outgoing|Topic|Around|Before|After\w*|GET|POST|PUT|DELETE)$/;
@@ -36,6 +38,10 @@ export class JvmActivation {
   readonly #application: JvmApplication;
   readonly #classesByName = new Map<string, readonly JvmMember[]>();
   readonly #membersByWord = new Map<string, readonly JvmMember[]>();
+  readonly #clientsByType = new Map<string, readonly JvmMember[]>();
+  /** The searches of a large library visit the same members thousands of times. */
+  readonly #causesByMember = new Map<JvmMember, readonly Cause[]>();
+  #examinedCount = 0;
 
   constructor(application: JvmApplication) {
     this.#application = application;
@@ -58,7 +64,8 @@ export class JvmActivation {
       );
       if (conditions.includes('inactive') || (mustBeCertain && conditions.includes('possible'))) continue;
       if (this.#isRoot(member, mustBeCertain)) return 'active';
-      const causes = member.owner ? this.#listCallers(member, member.owner) : this.#listLoaders(member);
+      if (this.#examinedCount > maxExaminedCallers) return 'possible';
+      const causes = this.#listCauses(member);
       for (const [cause, isCertain] of causes) if (isCertain || !mustBeCertain) members.add(cause);
     }
     return 'inactive';
@@ -76,6 +83,14 @@ export class JvmActivation {
     return !isExcluded && this.#application.isAutoConfiguration(member);
   }
 
+  #listCauses(member: JvmMember): readonly Cause[] {
+    const cached = this.#causesByMember.get(member);
+    if (cached !== undefined) return cached;
+    const causes = member.owner ? this.#listCallers(member, member.owner) : this.#listLoaders(member);
+    this.#causesByMember.set(member, causes);
+    return causes;
+  }
+
   #listCallers(method: JvmMember, owner: JvmMember): readonly Cause[] {
     const entry = method.annotations.find(({ name }) => entryAnnotation.test(name));
     const [event] = entry?.name.endsWith('EventListener') ? this.#findClasses(method.types) : [];
@@ -86,13 +101,16 @@ export class JvmActivation {
     if (entry !== undefined) return [[owner, true]];
     const parents = this.#findClasses(owner.types);
     const supertypes = [...parents, ...this.#findClasses(parents.flatMap(({ types }) => types))];
+    const overloads = this.#listOverloads(method);
     const callers = [owner, ...this.#listSubtypes(owner), ...supertypes].flatMap((type) => {
       // A call through a type with several implementations may reach another one.
       const isCertain = !supertypes.includes(type) || this.#listSubtypes(type).length === 1;
-      return this.#listClients(type.name || method.name)
+      const clients = this.#listClients(type.name || method.name);
+      this.#examinedCount += clients.length;
+      return clients
         .filter((caller) => caller !== method && (caller.words.has(method.name) || method.name === 'invoke'))
         .flatMap((caller): readonly Cause[] => {
-          const match = this.#matchOverload(method, caller);
+          const match = matchOverload(method, overloads, caller);
           return match === 'inactive' ? [] : [[caller, isCertain && match === 'active']];
         });
     });
@@ -104,6 +122,8 @@ export class JvmActivation {
 
   /** Returns the members that can have a variable of a type, including an inherited field. */
   #listClients(typeName: string): readonly JvmMember[] {
+    const cached = this.#clientsByType.get(typeName);
+    if (cached !== undefined) return cached;
     const members = this.#findMembers(typeName);
     const holders = members.filter(
       ({ name, owner, words }) => name !== '' && owner === undefined && words.has(typeName),
@@ -111,22 +131,16 @@ export class JvmActivation {
     const inheriting = holders.flatMap(({ name }) =>
       this.#findMembers(name).filter(({ owner }) => owner?.types.includes(name)),
     );
-    return [...members, ...inheriting];
+    const clients = [...new Set([...members, ...inheriting])];
+    this.#clientsByType.set(typeName, clients);
+    return clients;
   }
 
-  /** A caller selects an overload by mentioning a parameter type that only this overload has. */
-  #matchOverload(method: JvmMember, caller: JvmMember): Activation {
-    const overloads = this.#findMembers(method.owner?.name || method.name).filter(
+  #listOverloads(method: JvmMember): readonly JvmMember[] {
+    return this.#findMembers(method.owner?.name || method.name).filter(
       ({ owner, name, types }) =>
         owner === method.owner && name === method.name && types.length === method.types.length,
     );
-    if (overloads.length < 2) return 'active';
-    const mentioned = overloads
-      .flatMap(({ types }) => types)
-      .filter((type, _, all) => !commonType.test(type) && all.indexOf(type) === all.lastIndexOf(type))
-      .filter((type) => caller.words.has(type) || caller.types.includes(type));
-    if (mentioned.length === 0) return 'possible';
-    return mentioned.some((type) => method.types.includes(type)) ? 'active' : 'inactive';
   }
 
   /** Returns the code that raises a Spring event. A consumer that only deserializes it does not. */
@@ -201,6 +215,17 @@ export class JvmActivation {
     this.#membersByWord.set(word, members);
     return members;
   }
+}
+
+/** A caller selects an overload by mentioning a parameter type that only this overload has. */
+function matchOverload(method: JvmMember, overloads: readonly JvmMember[], caller: JvmMember): Activation {
+  if (overloads.length < 2) return 'active';
+  const mentioned = overloads
+    .flatMap(({ types }) => types)
+    .filter((type, _, all) => !commonType.test(type) && all.indexOf(type) === all.lastIndexOf(type))
+    .filter((type) => caller.words.has(type) || caller.types.includes(type));
+  if (mentioned.length === 0) return 'possible';
+  return mentioned.some((type) => method.types.includes(type)) ? 'active' : 'inactive';
 }
 
 function matchScan(scanner: JvmMember, scan: MemberAnnotation, type: JvmMember): readonly Cause[] {
