@@ -141,12 +141,25 @@ async function measureSingleMessages(page: Page, traffic: NumberedTraffic): Prom
 /** Covers the browser, the server and the extension host with its brokers, but not the producer. */
 async function measureCpuPercent(): Promise<number> {
   await sleep(warmUpMs);
-  const before = new Map(listDescendants(process.pid).map((id) => [id, cpuSeconds([id])]));
+  const before = readCpuSecondsByProcess();
   const startMs = performance.now();
   await sleep(cpuWindowMs);
   let seconds = 0;
-  for (const id of listDescendants(process.pid)) seconds += cpuSeconds([id]) - (before.get(id) ?? 0);
+  for (const [id, total] of readCpuSecondsByProcess()) seconds += total - (before.get(id) ?? 0);
   return (100 * seconds) / ((performance.now() - startMs) / 1_000);
+}
+
+function readCpuSecondsByProcess(): ReadonlyMap<number, number> {
+  const secondsById = new Map<number, number>();
+  for (const id of listDescendants(process.pid)) {
+    try {
+      secondsById.set(id, cpuSeconds([id]));
+    } catch (error) {
+      // A short-lived process can end after it was listed.
+      if (existsSync(`/proc/${id}`)) throw error;
+    }
+  }
+  return secondsById;
 }
 
 async function measureDelay(page: Page, traffic: NumberedTraffic, view: View): Promise<string> {
