@@ -26,7 +26,8 @@ const sampleIntervalMs = 170;
 
 /** The text that contains the number of messages. Publish and Cluster show no such number. */
 const counters: Partial<Record<View, { readonly selector: string; readonly pattern: RegExp }>> = {
-  tree: { selector: '.sidebar', pattern: /(?:\.v1|\s)([\d,]+) messages/ },
+  // The lag of the stopped group. The topic's row rounds its count.
+  tree: { selector: '.sidebar', pattern: /lag ([\d,]+)/ },
   messages: { selector: '#record-0', pattern: /"number": ?(\d+)/ },
   groups: { selector: '#view', pattern: /lag\s+([\d,]+)/i },
   // The lag in the table. The picture rounds large numbers.
