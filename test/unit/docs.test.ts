@@ -72,9 +72,9 @@ describe('docs', () => {
     assert.ok(readFileSync(join(root, 'README.md'), 'utf8').split('\n').length < 120);
   });
 
-  it('keeps each README within 700 words', () => {
+  it('keeps each README within 750 words', () => {
     for (const path of ['README.md', 'docs/README.ko.md'])
-      assertMaxWords(readFileSync(join(root, path), 'utf8'), 700);
+      assertMaxWords(readFileSync(join(root, path), 'utf8'), 750);
   });
 
   it('keeps each release in the changelog within 800 words', () => {

@@ -37,7 +37,7 @@ interface PayloadOptions extends Omit<ThreadScanOptions, 'paths'> {
   readonly preferred?: CodeLocation | undefined;
 }
 
-/** The default heap limit. A scan of the apache/kafka repository needs about a quarter of it. */
+/** This is enough for a scan of the apache/kafka repository. */
 const defaultMaxHeapMb = 512;
 const defaultTimeoutMs = 60_000;
 /** Each restart excludes one more file. */
