@@ -37,7 +37,7 @@ interface PayloadOptions extends Omit<ThreadScanOptions, 'paths'> {
   readonly preferred?: CodeLocation | undefined;
 }
 
-/** This is enough for a scan of the apache/kafka repository. */
+/** This heap is large enough for a scan of the apache/kafka repository. */
 const defaultMaxHeapMb = 512;
 const defaultTimeoutMs = 60_000;
 /** Each restart excludes one more file. */
