@@ -1,6 +1,7 @@
 /** Tests the dashboard's views on the example cluster: filters, suggestions, lag and its explanation. */
 import assert from 'node:assert/strict';
 import type { Locator, Page } from 'playwright-core';
+import { eventually } from '../conformance/support.ts';
 import { button, capture, openView, topicBox } from './controls.ts';
 import type { EddyProcess } from './eddyProcess.ts';
 import { assertInView } from './layout.ts';
@@ -65,7 +66,7 @@ describe('dashboard views with the example', function () {
     await page.getByRole('listitem').getByText('The message has no key').waitFor();
     await page.getByRole('button', { name: 'Reset to suggestion' }).click();
     await warning.waitFor({ state: 'detached' });
-    assert.notEqual(await key.inputValue(), '');
+    await eventually('the suggested key', async () => (await key.inputValue()) || undefined);
   });
 
   it("navigates from a group's offset to its message", async () => {
