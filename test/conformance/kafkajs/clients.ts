@@ -73,14 +73,25 @@ export interface KafkaJsRecord extends Pick<KafkaMessage, 'key' | 'value' | 'off
   readonly headers: KafkaMessage['headers'];
 }
 
-/** Consumes a topic from the beginning in a new group until `count` records have arrived. */
+/**
+ * Consumes a topic from the beginning in a new group until `count` records have arrived. Returns each offset
+ * once, so a duplicate in the result is a duplicate in the log. KafkaJS redelivers uncommitted records when
+ * its coordinator moves, as in the preferred leader election that follows a broker's restart.
+ */
 export async function readAll(
   clean: CleanUp,
   topic: string,
   count: number,
 ): Promise<readonly KafkaJsRecord[]> {
   const consumer = await connectConsumer(clean, { groupId: unique('conformance.reader') });
-  const received = await collect(consumer, topic);
+  const received: KafkaJsRecord[] = [];
+  const positions = new Set<string>();
+  await startConsuming(consumer, topic, (record) => {
+    const position = `${record.partition}@${record.offset}`;
+    if (positions.has(position)) return;
+    positions.add(position);
+    received.push(record);
+  });
   await eventually(
     `${count} records of ${topic}`,
     () => (received.length >= count ? true : undefined),
@@ -92,14 +103,22 @@ export async function readAll(
 /** Starts consuming from the beginning. The returned array grows as records arrive. */
 export async function collect(consumer: Consumer, topic: string): Promise<readonly KafkaJsRecord[]> {
   const received: KafkaJsRecord[] = [];
+  await startConsuming(consumer, topic, (record) => received.push(record));
+  return received;
+}
+
+async function startConsuming(
+  consumer: Consumer,
+  topic: string,
+  onRecord: (record: KafkaJsRecord) => void,
+): Promise<void> {
   await consumer.subscribe({ topics: [topic], fromBeginning: true });
   await consumer.run({
     eachMessage: async ({ partition, message }) => {
       const { key, value, offset, timestamp, headers } = message;
-      received.push({ partition, key, value, offset, timestamp, headers });
+      onRecord({ partition, key, value, offset, timestamp, headers });
     },
   });
-  return received;
 }
 
 export function texts(received: readonly KafkaJsRecord[]): readonly (string | undefined)[] {
