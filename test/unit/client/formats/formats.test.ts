@@ -224,6 +224,24 @@ describe('the gzip format', () => {
     });
   }
 
+  it('is not detected if another format is selected, or if the output is for a script', async () => {
+    const value = gzipSync('{"id":1}');
+    for (const [format, keepsGzip] of [
+      ['bytes', false],
+      ['auto', true],
+    ] as const) {
+      const options = {
+        registry: undefined,
+        choices: { value: { format } },
+        keepsGzip,
+        l10n: englishLocalizer,
+      };
+      const [result] = await new RecordDecoder(options).decode([record(0, { value })]);
+      assert.ok(result);
+      assert.equal(result.decoded?.value?.json, undefined, format);
+    }
+  });
+
   it('limits the unpacked size of a batch, and still unpacks a selected message', async () => {
     const value = gzipSync(Buffer.alloc(16 * 2 ** 20, 'a'));
     const batch = Array.from({ length: 9 }, (_, offset) => record(offset, { key: bytes(long(7)), value }));

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { ActiveFilter } from '../../../../../src/views/dashboard/messages/activeFilter.ts';
 import {
   createFieldExpression,
+  isComparison,
   suggestExpression,
 } from '../../../../../src/views/dashboard/messages/fieldExpressions.ts';
 import { findFields } from '../../../../../src/views/dashboard/messages/trace/traceFields.ts';
@@ -28,6 +29,7 @@ describe('expressions for fields', () => {
     'unknown = 1 or other = 2': undefined,
     "key LIKE 'o-%'": 'key.startsWith("o-")',
     'key IS NULL': 'key == null',
+    'value is null': 'value == null',
     'zip is not null': 'value.zip != null',
     'id IN (1, 2)': 'value.id in [1, 2]',
     'key is missing': undefined,
@@ -40,6 +42,11 @@ describe('expressions for fields', () => {
       assert.equal(suggestExpression(text, [order]), expected);
     });
   }
+
+  it('distinguishes a comparison from a search text', () => {
+    const texts = [' zip = 123', ' zip is null', 'zip is missing', 'c-42'];
+    assert.deepEqual(texts.map(isComparison), [true, true, false, false]);
+  });
 
   it('replaces the suggestion when the text changes', () => {
     const filter = new ActiveFilter();

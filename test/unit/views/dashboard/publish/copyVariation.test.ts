@@ -63,6 +63,14 @@ describe('CopyVariation', () => {
     assert.equal(new Set(sentIds).size, 3);
   });
 
+  it('renews an ID in all places if it was published in only one of them', () => {
+    const copies = createCopies();
+    const message = { copies: 1, value: '{"orderId":7}' };
+    copies.advanceCounters(toOriginal(suggest(message)), undefined);
+    const sent = vary({ ...message, key: '7' }, copies);
+    assert.deepEqual([sent?.key, sent?.value], ['8', '{"orderId":8}']);
+  });
+
   it('renews the IDs of a draft from version 0.7 in its first message, unless they are kept', () => {
     const id = '3f2b8c1e-5a4d-4e6f-8a7b-9c0d1e2f3a4b';
     const send = (isKept?: boolean) => {
@@ -97,6 +105,13 @@ describe('CopyVariation', () => {
       copies.advanceCounters(toOriginal(draft), shape);
       const sent = vary(draft, copies, shape);
       assert.deepEqual([sent?.key, sent?.value], ['7', '{"eventId":8,"orderId":7}']);
+    });
+
+    it('renews a nested process ID together with its entity', () => {
+      const text = { key: '', value: '{"orderId":"o-7","meta":{"sagaId":"s-1"}}' };
+      const shape = { ...summarizeShape([], { ...example, ...text }), renewedIds: ['orderId'] };
+      const sent = vary({ ...text, copies: 1 }, createCopies(), shape);
+      assert.equal(sent?.value, '{"orderId":"o-7","meta":{"sagaId":"s-2"}}');
     });
 
     it('still distributes many copies over new keys', () => {
