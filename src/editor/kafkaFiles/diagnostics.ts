@@ -28,6 +28,7 @@ import { DocumentWatch } from '../common/documentWatch.ts';
 import { FileDiagnostics } from '../common/fileDiagnostics.ts';
 import { spanToRange } from '../common/openBlock.ts';
 import { toDiagnosticSeverity } from '../naming/diagnostics.ts';
+import { commandAction } from '../naming/quickFixes.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import type { LensOwner } from './lensOwner.ts';
 
@@ -222,11 +223,7 @@ function fixAction(
 }
 
 function createRetryAction(diagnostic: vscode.Diagnostic): vscode.CodeAction {
-  const title = vscode.l10n.t('Try again');
-  const action = new vscode.CodeAction(title, vscode.CodeActionKind.QuickFix);
-  action.diagnostics = [diagnostic];
-  action.command = { title, command: 'eddy.refresh' };
-  return action;
+  return { ...commandAction(vscode.l10n.t('Try again'), 'eddy.refresh', []), diagnostics: [diagnostic] };
 }
 
 function createTopicAction(
@@ -237,8 +234,5 @@ function createTopicAction(
   const topic = document.getText(diagnostic.range);
   const profile = clusters.current?.service.profile;
   const title = appendRemoteName(vscode.l10n.t('Create topic {0}', topic), profile, vscode.l10n);
-  const action = new vscode.CodeAction(title, vscode.CodeActionKind.QuickFix);
-  action.diagnostics = [diagnostic];
-  action.command = { title, command: 'eddy.kafkaFile.createTopic', arguments: [topic] };
-  return action;
+  return { ...commandAction(title, 'eddy.kafkaFile.createTopic', [topic]), diagnostics: [diagnostic] };
 }

@@ -25,7 +25,7 @@ export const frameRequest = requestUnion(() => [
   // The ID is `embedded`, or the ID of a cluster that the user added.
   request('selectCluster', { id: resourceName }),
   request('startCluster', {}),
-  // Reloads the cluster for all views, and repeats the requests and the login that it has denied.
+  // Reloads the cluster for all views, and repeats the denied requests and the login.
   request('retry', {}),
   request('dismissError', {}),
 ]);

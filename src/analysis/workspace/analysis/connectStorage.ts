@@ -4,7 +4,7 @@
  */
 import type { TopicSetting } from './findTopicSettings.ts';
 
-/** `_` stands for the separator of any notation, such as `offset.storage.topic` or `offsetStorageTopic`. */
+/** `_` matches the separator of any notation, such as `offset.storage.topic` or `offsetStorageTopic`. */
 const key = [
   '(?:configs?|offsets?|status)_storage_topic',
   '(?<![a-z])connect_(?:configs?|offsets?|status)_topic',

@@ -13,6 +13,7 @@ import {
   replaceFields,
 } from '../../../formats/messages/shape/freshExample.ts';
 import { hasIdName, listEqualFields, readKey, scalarText } from '../../../formats/messages/shape/keyField.ts';
+import { removeQuotes } from '../../../formats/messages/shape/sampleKey.ts';
 import {
   type JsonField,
   type KeyField,
@@ -216,7 +217,7 @@ export function listSuggestedIds(sample: Original, shape: TopicShape | undefined
 /** Returns `NAME TEXT` for the key and for each field and header that the example has not renewed. */
 function listCopiedTexts({ example, renewedIds }: TopicShape): readonly string[] {
   if (renewedIds === undefined) return [];
-  const key = example.key.replace(/^"(.*)"$/, '$1');
+  const key = removeQuotes(example.key);
   return toPlacedIds({ key, fields: listFields(example.value), headers: example.headers })
     .filter(({ name }) => !renewedIds.includes(name))
     .map(({ name, id }) => `${name} ${id}`);
@@ -288,7 +289,7 @@ function findIds(
   const fields = listFields(first.value.value).filter(
     (field, index) => scalarText(field) === secondTexts[index],
   );
-  const keyId = plan.keyFormat.name === 'schema' ? draft.key.replace(/^"(.*)"$/, '$1') : draft.key;
+  const keyId = plan.keyFormat.name === 'schema' ? removeQuotes(draft.key) : draft.key;
   const isWord = plan.keyFormat.name === 'string' && /^[A-Za-z][\w-]{0,60}$/.test(keyId);
   const variesKey = !isBytes(draft.keyFormat) && (isRenewable(keyId) || isWord) && !keyId.includes('{{');
   const ownIds = findOwnIds(fields, draft.topic).filter((field) => isRenewable(scalarText(field) ?? ''));

@@ -2,6 +2,7 @@
 import type { MessageText } from '../../../formats/kafkaFile/variables/scope.ts';
 import { replaceFields } from '../../../formats/messages/shape/freshExample.ts';
 import { scalarText } from '../../../formats/messages/shape/keyField.ts';
+import { removeQuotes } from '../../../formats/messages/shape/sampleKey.ts';
 import { type JsonField, listValueFields } from '../../../formats/messages/shape/topicShape.ts';
 import { type Draft, draftLimits, type PlacedId } from './publishRequests.ts';
 
@@ -43,7 +44,7 @@ function copyId(
 ): { readonly id: string; readonly change: Partial<Draft> } | undefined {
   if (field === 'key') {
     // A key with a schema is quoted.
-    const id = (sent.key ?? '').replace(/^"(.*)"$/, '$1');
+    const id = removeQuotes(sent.key ?? '');
     return { id, change: { key: draft.key.replace(shownId, () => id) } };
   }
   if (field === 'headers') {

@@ -9,7 +9,7 @@ export interface Term {
   readonly word?: string;
 }
 
-/** Thrown for a text that has no certain meaning. */
+/** Thrown if the text is invalid or ambiguous. */
 export class UntranslatableError extends Error {}
 
 /** `between` and `includes` repeat their operands, so nested ones grow exponentially. */

@@ -27,7 +27,7 @@ const stringPattern = /^[rb]?(?:"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')/;
 /** Does not match `007`, `555-0100` or `2026-11-22`, which are probably texts without quotes. */
 const numberPattern = /^(?:0x[\da-f]+|(?:0|[1-9]\d*)(?:\.\d+)?(?:e[+-]?\d+)?)u?(?![\w.]|[-/]\d)/i;
 
-/** Returns undefined if the text has no certain meaning. The caller must check that the result compiles. */
+/** Returns undefined if the text is invalid or ambiguous. The result may still fail to compile. */
 export function translateToCel(text: string): string | undefined {
   try {
     return new Translator(text).translate();

@@ -80,7 +80,7 @@ function sortsWronglyAsText(first: string, second: string): boolean {
   if (!firstLayout.startsWith('0000')) return true;
   if (!first.includes(':') || !second.includes(':')) return false;
   if (firstTime !== secondTime && firstTime < secondTime !== first < second) return true;
-  // Two local times have the same zone, even if a clock change lies between them.
+  // Two local times have the same zone, even if daylight saving time applies to only one.
   if (!zoneSuffix.test(first) && !zoneSuffix.test(second)) return false;
   return findOffsetMs(first, firstTime) !== findOffsetMs(second, secondTime);
 }
