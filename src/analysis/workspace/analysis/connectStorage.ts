@@ -7,7 +7,9 @@ import type { TopicSetting } from './findTopicSettings.ts';
 /** `_` matches the separator of any notation, such as `offset.storage.topic` or `offsetStorageTopic`. */
 const key = [
   '(?:configs?|offsets?|status)_storage_topic',
-  '(?<![a-z])connect_(?:configs?|offsets?|status)_topic',
+  '(?<![a-z])connect_(?:configs?|offsets?)_topic',
+  // With another prefix, as in `DEVICE_CONNECT_STATUS_TOPIC`, the topic belongs to the application.
+  '(?:(?<![a-z]_)|kafka_|debezium_)connect_status_topic',
   '(?:schema|database)_history_(?:internal_)?kafka_topic',
   'DistributedConfig_config_topic',
 ]

@@ -118,6 +118,9 @@ const Page = ({ loans }) => <List items={loans} />;`,
   const workerSettings: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     properties: { 'worker.properties': 'status.storage.topic = sync_state' },
     'an environment file': { '.env': 'CONNECT_CONFIG_STORAGE_TOPIC="sync_state"' },
+    'a short key': { '.env': 'CONNECT_STATUS_TOPIC=sync_state' },
+    'a short key after Kafka': { '.env': 'APP_KAFKA_CONNECT_STATUS_TOPIC=sync_state' },
+    'a short key with any prefix': { '.env': 'LIBRARY_CONNECT_OFFSETS_TOPIC=sync_state' },
     'a default value': { 'compose.yaml': `environment:\n  - OFFSET_STORAGE_TOPIC=\${STATE:-sync_state}` },
     'a variable in another file': {
       'compose.yaml': `environment:\n  OFFSET_STORAGE_TOPIC: \${KAFKA_STATE_TOPIC}`,
@@ -139,7 +142,7 @@ class Worker { String STATE = "sync_state"; void f() { p.put(DistributedConfig.C
       const creation = ['sync_state', 'loan_returned'].map((name) => `kafka-topics --create --topic ${name}`);
       folder.write({
         ...files,
-        'app.env': 'LOAN_HISTORY_KAFKA_TOPIC=loan_returned',
+        'app.env': 'LOAN_HISTORY_KAFKA_TOPIC=loan_returned\nKIOSK_CONNECT_STATUS_TOPIC=loan_returned',
         'create.sh': creation.join('\n'),
       });
       const { stdout, notes } = await renameIn(folder.root, ['--all', '--service', 'library']);
