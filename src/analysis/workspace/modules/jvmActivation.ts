@@ -4,11 +4,12 @@
  * and from a class to the code that scans, imports or creates it. Calls are matched by the names of the
  * method and its type.
  */
+import { hashWord, hasWord } from '../../scan/code/wordSet.ts';
 import type { ServiceSettings } from '../settings/serviceSettings.ts';
 import { type Activation, evaluateCondition } from './evaluateCondition.ts';
 import { type JvmMember, listValues, type MemberAnnotation } from './jvmMembers.ts';
 import { listReachable } from './moduleGraph.ts';
-import { type ModuleSource, mentions } from './moduleSources.ts';
+import type { ModuleSource } from './moduleSources.ts';
 
 export interface JvmApplication {
   /** The code of the application, followed by that of its libraries. */
@@ -24,8 +25,8 @@ type Cause = readonly [member: JvmMember, isCertain: boolean];
 
 /** A longer search has the result `possible`. */
 const maxVisitedMembers = 300;
-/** Limits the possible callers that all searches of an application examine. Later results are `possible`. */
-const maxExaminedCallers = 2_000_000;
+/** Limits the possible callers in all searches of an application. Later results are `possible`. */
+const maxPossibleCallers = 2_000_000;
 const scanAnnotations = ['SpringBootApplication', 'ComponentScan'];
 const entryAnnotation =
   /(?:Listeners?|Handler|Mapping)$|^(?:Scheduled|Bean|PostConstruct|Incoming|Outgoing|Topic|Around|Before|After\w*|GET|POST|PUT|DELETE)$/;
@@ -41,7 +42,7 @@ export class JvmActivation {
   readonly #clientsByType = new Map<string, readonly JvmMember[]>();
   /** The searches of a large library visit the same members thousands of times. */
   readonly #causesByMember = new Map<JvmMember, readonly Cause[]>();
-  #examinedCount = 0;
+  #possibleCallerCount = 0;
 
   constructor(application: JvmApplication) {
     this.#application = application;
@@ -64,7 +65,7 @@ export class JvmActivation {
       );
       if (conditions.includes('inactive') || (mustBeCertain && conditions.includes('possible'))) continue;
       if (this.#isRoot(member, mustBeCertain)) return 'active';
-      if (this.#examinedCount > maxExaminedCallers) return 'possible';
+      if (this.#possibleCallerCount > maxPossibleCallers) return 'possible';
       const causes = this.#listCauses(member);
       for (const [cause, isCertain] of causes) if (isCertain || !mustBeCertain) members.add(cause);
     }
@@ -101,13 +102,19 @@ export class JvmActivation {
     if (entry !== undefined) return [[owner, true]];
     const parents = this.#findClasses(owner.types);
     const supertypes = [...parents, ...this.#findClasses(parents.flatMap(({ types }) => types))];
+    const ownTypes = [owner, ...this.#listSubtypes(owner.name)];
+    const certainNames = new Set(
+      ownTypes.filter((type) => !supertypes.includes(type)).map(({ name }) => name),
+    );
+    const typeNames = [...ownTypes, ...supertypes].map(({ name }) => name);
+    // A repeated name counts each time, because further searches through it would parse most of the library.
+    for (const name of typeNames) this.#possibleCallerCount += this.#listClients(name || method.name).length;
     const overloads = this.#listOverloads(method);
-    const callers = [owner, ...this.#listSubtypes(owner), ...supertypes].flatMap((type) => {
+    // Hundreds of nested classes can share a name such as `Builder`. They all have the same clients.
+    const callers = [...new Set(typeNames)].flatMap((typeName) => {
       // A call through a type with several implementations may reach another one.
-      const isCertain = !supertypes.includes(type) || this.#listSubtypes(type).length === 1;
-      const clients = this.#listClients(type.name || method.name);
-      this.#examinedCount += clients.length;
-      return clients
+      const isCertain = certainNames.has(typeName) || this.#listSubtypes(typeName).length === 1;
+      return this.#listClients(typeName || method.name)
         .filter((caller) => caller !== method && (caller.words.has(method.name) || method.name === 'invoke'))
         .flatMap((caller): readonly Cause[] => {
           const match = matchOverload(method, overloads, caller);
@@ -145,7 +152,7 @@ export class JvmActivation {
 
   /** Returns the code that raises a Spring event. A consumer that only deserializes it does not. */
   #listPublishers(event: JvmMember): readonly Cause[] {
-    return listReachable(event, (type) => this.#listSubtypes(type)).flatMap((type) =>
+    return listReachable(event, ({ name }) => this.#listSubtypes(name)).flatMap((type) =>
       this.#listUsers(type).flatMap(([user, isCertain]): readonly Cause[] => {
         if (user.createdTypes.has(type.name)) return [[user, isCertain]];
         return user.words.has('publishEvent') ? [[user, false]] : [];
@@ -189,7 +196,7 @@ export class JvmActivation {
     );
   }
 
-  #listSubtypes({ name }: JvmMember): readonly JvmMember[] {
+  #listSubtypes(name: string): readonly JvmMember[] {
     return this.#findMembers(name).filter(({ owner, types }) => owner === undefined && types.includes(name));
   }
 
@@ -210,8 +217,10 @@ export class JvmActivation {
   /** Returns all members of the files that contain a word. */
   #findMembers(word: string): readonly JvmMember[] {
     const { files, readMembers } = this.#application;
+    const hash = hashWord(word);
     const members =
-      this.#membersByWord.get(word) ?? files.filter((file) => mentions(file, [word])).flatMap(readMembers);
+      this.#membersByWord.get(word) ??
+      files.filter(({ index }) => hasWord(index.words, hash)).flatMap(readMembers);
     this.#membersByWord.set(word, members);
     return members;
   }

@@ -91,6 +91,16 @@ const cases: readonly (readonly [title: string, files: Files, uses: readonly str
     recoverer,
     ['mail? writes failed', 'till? writes failed'],
   ],
+  [
+    'ignores a call of a method with the same name in an unrelated class',
+    {
+      ...shared,
+      'bus/Inbox.java': sender(pay),
+      'till/Checkout.java': java('till', 'class Checkout { void run(Sender sender) { sender.pay(); } }'),
+      'mail/Postage.java': java('mail', 'class Postage { void run(Wallet wallet) { wallet.pay(); } }'),
+    },
+    ['till writes paid'],
+  ],
   ['keeps the name of an unused library', gradle, ['bus? reads paid']],
   ...[
     'implementation project(":bus")',
