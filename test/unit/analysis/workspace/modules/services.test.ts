@@ -319,6 +319,16 @@ const cases: readonly (readonly [title: string, files: Files, uses: readonly str
     },
     till,
   ],
+  [
+    'infers the only user of a library for a method without callers',
+    { ...gradle, 'till/build.gradle': dependencies('api project(":bus")'), 'bus/Inbox.java': sender(pay) },
+    ['till? writes paid'],
+  ],
+  [
+    'keeps a listener in its application if no other application loads it',
+    { ...unscanned, 'till/Main.java': application('till', ''), 'bus/Bus.java': generatedMain },
+    ['bus reads paid'],
+  ],
   ['ignores the generated main class of a library', { ...shared, 'bus/Bus.java': generatedMain }, both],
   [
     'keeps a service with a port that others depend on',
