@@ -1,8 +1,8 @@
 /** Finds the tables, indexes and files that may be named after a renamed topic. */
 import type { NameMatch } from './findNameMatches.ts';
-import { type RenameInput, type RenameWarning, readSurroundings } from './renamePlan.ts';
+import { isSinkTopic } from './findPipelineRoles.ts';
+import type { RenameInput, RenameWarning } from './renamePlan.ts';
 
-const sinkClass = /\bclass[\\"' ]*[:=][\\"' ]*[\w.]*Sink/;
 /** A schema or data file, which code can select by its topic or subject. */
 const dataFileName = /^(.+?)(?:-key|-value)?\.(?:avsc|avro|proto|(?:schema\.)?json|jsonl|ndjson|csv|xsd)$/;
 
@@ -12,9 +12,8 @@ export function findSideEffects(
 ): readonly RenameWarning[] {
   const warnings: RenameWarning[] = [];
   for (const { edit, kind, isProse } of matches) {
-    const { root, path, text } = edit.file;
-    const isTopicList = /\btopics[\\"' ]*[:=][\\"' ]*[\w., -]*$/.test(readSurroundings(edit).before);
-    if (kind !== 'partial' && !isProse && isTopicList && sinkClass.test(text))
+    const { root, path } = edit.file;
+    if (kind !== 'partial' && !isProse && isSinkTopic(edit))
       warnings.push({ kind: 'sink', root, path, line: edit.line, name: edit.oldName });
   }
   for (const { root, path } of listed) {

@@ -35,7 +35,8 @@ export function planRename<File extends RenameText>(request: RenameInput<File>):
   const matches = findNameMatches(input, topics);
   const { certain, doubtful, warnings } = planEdits(matches, findSharedConstants(input, matches, topics));
   const otherEnds = [...request.renames].flatMap(
-    ([name, newName]) => findOtherEnd(name, [...listFamily(name, newName, topics).keys()], input) ?? [],
+    ([name, newName]) =>
+      findOtherEnd(name, [...listFamily(name, newName, topics).keys()], input, matches) ?? [],
   );
   return {
     renames,

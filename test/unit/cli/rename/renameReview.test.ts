@@ -39,6 +39,29 @@ describe('the report of eddy rename', () => {
     });
   }
 
+  const stream = "CREATE STREAM lent (id INT) WITH (KAFKA_TOPIC='loans');\n";
+  const query = "create or replace table lent with (kafka_topic = 'loans')\nas select * from books;\n";
+  const sink = '{"connector.class": "io.acme.JdbcSinkConnector", "topics": "books,loans"}';
+  const source = '{"connector.class": "FileStreamSource", "topic": "loans"}';
+  const pipelines: readonly (readonly [title: string, path: string, text: string, missing?: string])[] = [
+    ['a sink connector', 'connect.json', sink, 'publisher'],
+    ['a source connector', 'connect.json', source, 'reader'],
+    ['both connectors', 'connect.json', `[${source},\n${sink}]`],
+    ['a connector of a test', 'test/connect.json', sink, 'publisher or reader'],
+    ['a ksqlDB stream', 'a.ksql', `${stream}CREATE TABLE late AS SELECT * FROM lent;`, 'publisher'],
+    ['a stream with sample rows', 'a.ksql', `${stream}INSERT INTO lent VALUES (1);`, 'publisher'],
+    ['a stream that a query fills', 'a.ksql', `${stream}INSERT INTO lent SELECT * FROM lent_eu;`, 'reader'],
+    ['the result of a query', 'a.sql', `${query}-- SELECT * FROM lent;`, 'reader'],
+    ['a result that another query reads', 'a.sql', `CREATE TABLE late AS SELECT * FROM LENT;\n${query}`],
+    ['a documented stream', 'README.md', `\`\`\`sql\n${stream}\`\`\``, 'publisher or reader'],
+  ];
+  for (const [title, path, text, missing] of pipelines) {
+    it(`finds the ends of ${title}`, async () => {
+      const { notes } = await rename({ 'topics.yaml': resource, [path]: text });
+      assert.equal(/no ([a-z ]+) found here/.exec(notes.join())?.[1], missing);
+    });
+  }
+
   it('has no warning if both ends are here', async () => {
     assert.deepEqual((await rename(bothEnds)).notes, []);
   });
