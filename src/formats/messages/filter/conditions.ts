@@ -4,7 +4,7 @@
  */
 
 import type { StoredRecord } from '../message.ts';
-import { compileExpression, compileSelector, parseExpression } from './expression.ts';
+import { compileExpression, compileSelector, parseExpression, readsContent } from './expression.ts';
 import { type CelNode, childNodes, rootVariable } from './expressionTree.ts';
 import type { FilterError, RecordTest } from './filter.ts';
 
@@ -13,6 +13,8 @@ export interface ExpressionCondition {
   readonly test: RecordTest;
   /** The message fields that the condition reads, as written, such as `value.status`. */
   readonly fields: readonly string[];
+  /** True if the result depends on the content of the value. */
+  readonly readsValue: boolean;
 }
 
 /** Compiles each condition separately. The expression is true if and only if all conditions are true. */
@@ -26,8 +28,10 @@ export function compileConditions(
   for (const text of texts) {
     const compiledCondition = compileExpression(text);
     if ('error' in compiledCondition) return compiledCondition;
-    const fields = [...new Set(collectFields(parseExpression(text), text))];
-    conditions.push({ text: text.trim(), test: compiledCondition.test, fields });
+    const root = parseExpression(text);
+    const fields = [...new Set(collectFields(root, text))];
+    const readsValue = readsContent(root, 'value');
+    conditions.push({ text: text.trim(), test: compiledCondition.test, fields, readsValue });
   }
   return { conditions };
 }

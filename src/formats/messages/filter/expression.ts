@@ -150,7 +150,7 @@ function reportUnsearchedParts(text: string, test: RecordTest): RecordTest {
 }
 
 /** A comparison with null only tests for a tombstone or a missing key, so it needs no decoding. */
-function readsContent({ op, args }: CelNode, name: string): boolean {
+export function readsContent({ op, args }: CelNode, name: string): boolean {
   if (op === 'id') return args === name;
   if (op === 'value') return false;
   const children = childNodes(args);

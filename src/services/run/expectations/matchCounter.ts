@@ -6,6 +6,7 @@ import { type ExpressionCondition, formatFieldValue } from '../../../formats/mes
 import { describeFilterWarning } from '../../../formats/messages/filter/describeFilterWarning.ts';
 import type { FilterWarning } from '../../../formats/messages/filter/evaluationFailure.ts';
 import { FilterWarningCollector } from '../../../formats/messages/filter/filterWarnings.ts';
+import { findOpaqueValue } from '../../../formats/messages/filter/findUnsearchedPart.ts';
 import { ignoreTypes, type LazyWarnings } from '../../../formats/messages/filter/mismatch/ignoreTypes.ts';
 import { maxJsonBytes } from '../../../formats/messages/filter/recordFields.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
@@ -24,6 +25,11 @@ export class MatchCounter {
   #readCount = 0;
   #matchCount = 0;
   #undeterminedCount = 0;
+  /**
+   * The number of messages that only an undecoded binary value keeps from matching. They cause a warning and
+   * not a failure, because a condition can be meant for the raw bytes, or for the topic's other messages.
+   */
+  #opaqueCount = 0;
   #lastMatch: StoredRecord | undefined;
   #closestMismatch: { readonly record: StoredRecord; readonly score: number } | undefined;
   /**
@@ -63,6 +69,11 @@ export class MatchCounter {
     if (!results.includes(false)) {
       this.#firstUndetermined ??= record;
       this.#undeterminedCount += 1;
+    } else if (findOpaqueValue(record) !== undefined) {
+      const mayMatch = this.#conditions.every(
+        ({ readsValue }, index) => readsValue || results[index] !== false,
+      );
+      if (mayMatch) this.#opaqueCount += 1;
     }
     // The first condition breaks ties, because it usually identifies the intended message.
     const score = results.filter((result) => result === true).length + (results[0] === true ? 0.5 : 0);
@@ -123,7 +134,10 @@ export class MatchCounter {
     return this.#conditions.flatMap((condition) => explainMismatch(condition, record, l10n) ?? []);
   }
 
-  /** @param onAdvice If set, it receives the warnings about types and times, and the result omits them. */
+  /**
+   * @param onAdvice If set, it receives the warnings about types and times, and the count of binary values.
+   * The result then omits them.
+   */
   describeWarnings(l10n: Localizer, onAdvice?: (text: string) => void): readonly string[] {
     const warnings = [...this.#warningCollector.warnings];
     for (const warning of this.#typeMismatch?.warnings ?? []) {
@@ -149,6 +163,12 @@ export class MatchCounter {
     // A block's own format must also be writable, so it cannot be gzip.
     if (gzipSide !== undefined)
       texts.push(l10n.t('To unpack the {0}, set its format to "gzip" in .eddy/schemas.json.', gzipSide));
+    const hasBinaryWarning = warnings.some(({ kind, part }) => kind === 'binary' && part === 'value');
+    if (this.#opaqueCount === 0 || this.isDecided || hasBinaryWarning) return texts;
+    const problem = l10n.t('Binary values that may match after decoding: {0}.', this.#opaqueCount);
+    const note = `${problem} ${l10n.t('Add "{0}-format:" with the format of the data.', 'value')}`;
+    if (onAdvice === undefined) return [...texts, note];
+    onAdvice(note);
     return texts;
   }
 

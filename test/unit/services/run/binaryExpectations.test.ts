@@ -1,0 +1,54 @@
+/** Tests expectations on a topic that has values in an unknown binary format. */
+import assert from 'node:assert/strict';
+import { englishLocalizer } from '../../../../src/base/localizer.ts';
+import { parseFilter } from '../../../../src/mcp/tools/messageSupport.ts';
+import { MatchCounter } from '../../../../src/services/run/expectations/matchCounter.ts';
+import { record } from '../../views/dashboard/messages/recordFixtures.ts';
+
+const binary = Buffer.from([0x08, 0x96, 0x01, 0x10, 0x02]);
+const json = Buffer.from('{"state":"open"}');
+const note =
+  'Binary values that may match after decoding: 2. Add "value-format:" with the format of the data.';
+
+function countMatches(condition: string, count: number | undefined, values = [binary, json, binary]) {
+  const counter = new MatchCounter(parseFilter(condition), { count, withinMs: 0 });
+  for (const [offset, value] of values.entries()) counter.add(record(offset, { key: 'a', value }));
+  return counter;
+}
+
+function summarize(counter: MatchCounter): readonly unknown[] {
+  return [counter.isMet, ...counter.describeWarnings(englishLocalizer)];
+}
+
+describe('an expectation among binary values', () => {
+  it('passes with a warning if its count depends on them', () => {
+    assert.deepEqual(summarize(countMatches('key == "a" && has(value.state) && value.state == "lost"', 0)), [
+      true,
+      note,
+    ]);
+    assert.deepEqual(summarize(countMatches('value.contains("150")', 0, [binary, binary])), [true, note]);
+    assert.deepEqual(summarize(countMatches('has(value.state)', 1)), [true, note]);
+  });
+
+  it('has no warning if their content cannot change the result', () => {
+    assert.deepEqual(summarize(countMatches('key == "b" && has(value.state) && value.state == "lost"', 0)), [
+      true,
+    ]);
+    assert.deepEqual(summarize(countMatches('value == null', 0)), [true]);
+    assert.deepEqual(summarize(countMatches('has(value.state)', undefined)), [true]);
+  });
+
+  it('has only one warning if no value has fields', () => {
+    const warnings = countMatches('has(value.state) && value.state == "lost"', 0, [binary]).describeWarnings(
+      englishLocalizer,
+    );
+    assert.match(warnings.join('\n'), /^Cannot filter by value.*$/);
+  });
+
+  it('reports the warning as advice, which the command line prints on standard error', () => {
+    const advice: string[] = [];
+    const counter = countMatches('has(value.state) && value.state == "lost"', 0);
+    const warnings = counter.describeWarnings(englishLocalizer, (text) => advice.push(text));
+    assert.deepEqual({ warnings, advice }, { warnings: [], advice: [note] });
+  });
+});
