@@ -209,7 +209,7 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
     }),
     ...registerSubjectCommands(context, clusters, explorer.registry),
     ...topicCommands({ clusters, explorer, live, recreationNotice, index: names.index, naming }),
-    ...topicActions(clusters, publishHistory, payloads),
+    ...topicActions(clusters, publishHistory, payloads, naming),
     ...groupActions(liveFlow.programs),
     ...exampleCommands(example, clusters),
     ...practiceCommands(practice),

@@ -15,6 +15,7 @@ import {
   sumMessages,
   upperBound,
 } from '../../views/sidebar/messageCounts.ts';
+import type { NameRules } from '../../views/sidebar/nameChoices.ts';
 import { type BorrowedService, type ClusterAccess, embeddedId } from '../clusters/clusterAccess.ts';
 import { withProgress } from '../common/progress.ts';
 import { showNotice } from '../common/showNotice.ts';
@@ -23,6 +24,7 @@ import { promptChoice, promptText, type StepHeader, type StepResult } from '../c
 interface CloneSource {
   readonly service: ClusterService;
   readonly topic: string;
+  readonly rules: Pick<NameRules, 'check'>;
   readonly l10n: FormattingLocalizer;
 }
 
@@ -99,7 +101,7 @@ async function findDefaultTarget(clusters: ClusterAccess): Promise<string> {
 
 async function promptForName(
   target: ClusterService,
-  { service, topic, l10n }: CloneSource,
+  { service, topic, rules, l10n }: CloneSource,
   position: StepHeader,
 ): Promise<StepResult<string>> {
   const existingTopics = new Set((await target.metadata()).topics.map(({ name }) => name));
@@ -113,7 +115,7 @@ async function promptForName(
         target.profile.name,
         messagesText(messageCount, l10n),
       ),
-      value: target === service ? `${topic}.copy` : topic,
+      value: target === service ? suggestCopyName(topic, rules) : topic,
       validate: (text) =>
         text === '' || existingTopics.has(text)
           ? l10n.t('Enter a topic name that does not exist yet.')
@@ -121,6 +123,15 @@ async function promptForName(
     },
     position,
   );
+}
+
+/** Adds the word "copy" at the last position where the naming convention allows it, or else at the end. */
+function suggestCopyName(topic: string, rules: CloneSource['rules']): string {
+  const segmentEnds = [...topic.matchAll(/[._-]|$/g)].map(({ index }) => index).reverse();
+  const candidates = segmentEnds.flatMap((end) =>
+    ['.copy', '_copy', '-copy'].map((word) => topic.slice(0, end) + word + topic.slice(end)),
+  );
+  return candidates.find((name) => rules.check(name, []).length === 0) ?? `${topic}.copy`;
 }
 
 /** Returns undefined if the user cancels. */

@@ -27,6 +27,7 @@ import { showTextDocument } from '../common/openEditor.ts';
 import { withViewProgress } from '../common/progress.ts';
 import { copyWithStatus, showNotice } from '../common/showNotice.ts';
 import { promptText } from '../common/wizard.ts';
+import type { TopicNaming } from '../naming/topicNaming.ts';
 import type { WorkspacePayloads } from '../naming/workspacePayloads.ts';
 import { createWorkspaceScope } from '../schemas/encoders.ts';
 import { editBrokerConfigs } from './brokerConfigs.ts';
@@ -41,6 +42,7 @@ export function topicActions(
   clusters: ClusterAccess,
   publishHistory: PublishHistory,
   payloads: WorkspacePayloads,
+  naming: Pick<TopicNaming, 'rules'>,
 ) {
   return {
     'eddy.topic.editConfigs': ({ service, topic, l10n }) =>
@@ -56,7 +58,7 @@ export function topicActions(
         openLine,
         publishHistory,
       }),
-    'eddy.topic.clone': (target) => runCloneWizard(clusters, target),
+    'eddy.topic.clone': (target) => runCloneWizard(clusters, { ...target, rules: naming.rules() }),
     async 'eddy.topic.copyAsCommand'(target) {
       const { profile } = target.service;
       const definition = await readDefinition(target);

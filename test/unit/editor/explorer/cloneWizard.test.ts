@@ -1,8 +1,11 @@
-/** Tests which target Clone Topic preselects, and that its last step names the target. */
+/** Tests which target and name Clone Topic suggests, and that its last step names the target. */
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
 import { createFormattingLocalizer } from '../../../../src/base/formattingLocalizer.ts';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
+import { checkTopicName } from '../../../../src/formats/naming/check.ts';
+import { defaultConvention } from '../../../../src/formats/naming/convention.ts';
+import { presets } from '../../../../src/formats/naming/presets.ts';
 import { resetUser, window, withStubs } from '../fakeVscode.ts';
 
 const { runCloneWizard } = await import('../../../../src/editor/explorer/cloneWizard.ts');
@@ -15,6 +18,8 @@ const createService = (name: string) => ({
 });
 
 interface Scenario {
+  readonly topic?: string;
+  readonly preset?: string;
   readonly running: readonly string[];
   readonly writable?: readonly string[];
   /** The user's choice in each list of clusters. `Enter` accepts the preselected one. */
@@ -23,6 +28,8 @@ interface Scenario {
 
 /** Clones from `qa`, and selects Back until no pick remains. Returns a summary of each name prompt. */
 async function listNamePrompts({
+  topic = 'loans',
+  preset = 'eddy',
   running,
   picks,
   writable = clusterIds,
@@ -66,7 +73,9 @@ async function listNamePrompts({
     },
   };
   const l10n = createFormattingLocalizer(englishLocalizer, 'en');
-  await runCloneWizard(clusters as never, { service: createService('qa') as never, topic: 'loans', l10n });
+  const convention = { ...defaultConvention, ...presets[preset]?.keys };
+  const rules = { check: (name: string) => checkTopicName(name, convention) };
+  await runCloneWizard(clusters as never, { service: createService('qa') as never, topic, rules, l10n });
   assert.equal(openCount, 0);
   return prompts;
 }
@@ -91,6 +100,17 @@ describe('Clone Topic from a remote cluster', () => {
     const prompts = await listNamePrompts({ running: clusterIds, picks: ['dev', 'Enter', 'qa'] });
     assert.deepEqual(prompts, ['step 2: loans on dev', 'step 2: loans on dev', 'step 2: loans.copy on qa']);
   });
+
+  for (const [preset, topic, copy] of [
+    ['eddy', 'library.loan.event.renewed.v1', 'library.loan.event.renewed_copy.v1'],
+    ['kebab', 'library-loan-renewed', 'library-loan-renewed_copy'],
+    ['snake', 'library_loan_renewed', 'library_loan_renewed-copy'],
+  ] as const) {
+    it(`suggests a name that follows the convention ${preset}`, async () => {
+      const prompts = await listNamePrompts({ topic, preset, running: [], picks: ['qa'] });
+      assert.deepEqual(prompts, [`step 2: ${copy} on qa`]);
+    });
+  }
 
   it('has one step without a number if only the selected cluster is writable', async () => {
     const prompts = await listNamePrompts({ running: [], writable: ['qa'], picks: [] });
