@@ -56,6 +56,17 @@ describe('the dashboard of a user who may only write to one topic', function () 
     await openView(page, 'Flow');
     await page.getByText('No visible consumer group is reading.').first().waitFor();
   });
+
+  it('reports in a picker without a match that the topic may be hidden', async () => {
+    await page.setViewportSize({ width: 500, height: 660 });
+    for (const view of ['Messages', 'Groups'] as const) {
+      await openView(page, view);
+      await topicBox(page).fill('payroll');
+      await page.getByRole('listbox').getByText('The cluster hides topics').waitFor();
+      await capture(page, `permissions-picker-${view}`);
+      await topicBox(page).press('Escape');
+    }
+  });
 });
 
 async function prepareTopic(address: string): Promise<void> {

@@ -19,6 +19,8 @@ interface ComboboxOptions {
   readonly placeholder: string;
   /** The text that the list shows when nothing matches. */
   readonly noMatch: string;
+  /** The reason why `options` may lack a name. It is shown below `noMatch`. */
+  readonly incompleteReason: string | undefined;
   /** Returns the text below a truncated list, given the number of omitted options. */
   readonly more: (count: number) => string;
   readonly invalid?: boolean;
@@ -121,7 +123,7 @@ export class Combobox {
               >${labels?.get(option)}</li>`,
             )
       }
-      ${open !== undefined && shown.length === 0 ? html`<li class="muted none">${options.noMatch}</li>` : nothing}
+      ${open !== undefined && shown.length === 0 ? html`<li class="muted none">${options.noMatch}<div>${options.incompleteReason}</div></li>` : nothing}
       ${more > 0 ? html`<li class="muted none">${options.more(more)}</li>` : nothing}
       ${open === undefined || options.listHint === undefined ? nothing : html`<li class="muted none list-hint">${options.listHint}</li>`}
     </ul>`;

@@ -1,6 +1,7 @@
 /** Lays out the Groups view, which shows partition assignments, lag, and its trend. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
+import { explainIncompleteList } from '../../src/base/completeness.ts';
 import type {
   ClusterSummary,
   FindingRow,
@@ -232,6 +233,7 @@ function renderToolbar(input: GroupsInput): TemplateResult {
       cutsEnd: true,
       placeholder: l10n.t('Select a group'),
       noMatch: l10n.t('No matching group. Press Enter to use this name for practice consumers.'),
+      incompleteReason: explainIncompleteList('groups', cluster.completeness.groups, l10n),
       more: formatMoreOptions,
       onChoose: (group) =>
         watchGroup({ group, topic: cluster.groups.includes(group) ? '' : input.firstTopic }),
@@ -246,6 +248,7 @@ function renderToolbar(input: GroupsInput): TemplateResult {
         options: sortTopicOptions(cluster, snapshot),
         placeholder: l10n.t('Select a topic'),
         noMatch: l10n.t('No matches'),
+        incompleteReason: explainIncompleteList('topics', cluster.completeness.topics, l10n),
         more: formatMoreOptions,
         selectsFirstMatch: true,
         onChoose: (topic) => watchGroup({ group: watch.group, topic }),

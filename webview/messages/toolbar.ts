@@ -3,6 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
 import { live } from 'lit-html/directives/live.js';
+import { explainIncompleteList } from '../../src/base/completeness.ts';
 import { isTopicList, splitTopicList } from '../../src/base/topicList.ts';
 import type {
   ClusterSummary,
@@ -55,6 +56,7 @@ export function renderToolbar(input: ToolbarInput): TemplateResult {
         options: cluster.topics.map((topic) => topic.name),
         placeholder: l10n.t('Select a topic'),
         noMatch: l10n.t('No matches'),
+        incompleteReason: explainIncompleteList('topics', cluster.completeness.topics, l10n),
         more: (count) => l10n.t('{0} more. Type to filter.', count),
         selectsFirstMatch: true,
         listHint: l10n.t('For several topics, enter a list or a pattern: orders, *-events'),
@@ -73,7 +75,7 @@ export function renderToolbar(input: ToolbarInput): TemplateResult {
     })}</span>
     ${renderListMenu(partitions)}
     ${isNarrowWindow.value ? renderFilterField(input) : nothing}
-    <span class="set-options">${renderStartField(input)}${renderGroupField(query.from)}${renderTimeChip(input)}${renderPartitionChip(query)}${renderTransactionChip(query)}</span>
+    <span class="set-options">${renderStartField(input)}${renderGroupField(query.from, cluster)}${renderTimeChip(input)}${renderPartitionChip(query)}${renderTransactionChip(query)}</span>
   </div>`;
 }
 
@@ -119,7 +121,7 @@ function startOptions(
   ];
 }
 
-function renderGroupField(from: MessagesFrom): TemplateResult | typeof nothing {
+function renderGroupField(from: MessagesFrom, cluster: ClusterSummary): TemplateResult | typeof nothing {
   if (from.kind !== 'pending') return nothing;
   return groupCombobox.template({
     label: l10n.t('Consumer group'),
@@ -128,6 +130,7 @@ function renderGroupField(from: MessagesFrom): TemplateResult | typeof nothing {
     options: deliveries.value.groups,
     placeholder: l10n.t('Consumer group'),
     noMatch: l10n.t('No matches'),
+    incompleteReason: explainIncompleteList('groups', cluster.completeness.groups, l10n),
     more: (count) => l10n.t('{0} more. Type to filter.', count),
     selectsFirstMatch: true,
     onChoose: (group) => changeQuery({ from: { kind: 'pending', group } }),

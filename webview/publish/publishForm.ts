@@ -5,6 +5,7 @@
 
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { explainIncompleteList } from '../../src/base/completeness.ts';
 import type {
   ClusterSummary,
   Draft,
@@ -119,6 +120,7 @@ function renderTopicField(input: FormInput): TemplateResult {
       options: cluster.topics.map((topic) => topic.name),
       placeholder: l10n.t('Select or enter a topic'),
       noMatch: l10n.t('No matches'),
+      incompleteReason: explainIncompleteList('topics', cluster.completeness.topics, l10n),
       more: (count) => l10n.t('{0} more. Type to filter.', count),
       invalid: currentInfo?.exists === false && getSetUpStep() === undefined,
       onInput: (topic) => changeTopic(topic.trim()),
