@@ -12,6 +12,7 @@ import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { findSavedCluster } from '../commands/targets.ts';
 import { showQuickPick } from '../common/prompts.ts';
+import { pick } from '../common/quickInputs.ts';
 import { showNotice } from '../common/showNotice.ts';
 import {
   promptForCluster,
@@ -58,16 +59,16 @@ async function pickAddMethod(): Promise<'manual' | 'file' | undefined> {
     {
       label: `$(list-ordered) ${vscode.l10n.t('Enter Settings Manually')}`,
       detail: vscode.l10n.t('Enter the address, security, and authentication step by step'),
-      method: 'manual',
+      value: 'manual',
     },
     {
       label: `$(file-code) ${vscode.l10n.t('Import from File…')}`,
       detail: vscode.l10n.t('client.properties (Java) or application.yml (Spring)'),
-      method: 'file',
+      value: 'file',
     },
   ] as const;
   const title = vscode.l10n.t('Connect to Kafka Cluster');
-  return (await showQuickPick(items, { title }))?.method;
+  return await pick(items, { title });
 }
 
 async function add(

@@ -15,7 +15,7 @@ import type { ConnectedTarget, TargetType } from '../../views/commands/entry.ts'
 import type { Target } from '../../views/sidebar/tree.ts';
 import { toBlockReference } from '../common/blocks.ts';
 import { blockAtCursor } from '../common/openBlock.ts';
-import { showQuickPick } from '../common/prompts.ts';
+import { pick } from '../common/quickInputs.ts';
 import { showNotice } from '../common/showNotice.ts';
 
 export type TargetOf<Type extends TargetType> = NonNullable<Awaited<ReturnType<Resolvers[Type]>>>;
@@ -96,8 +96,8 @@ export function readRow(argument: unknown): Row {
 /** Returns the saved cluster with this ID. Without an ID, prompts the user to select a cluster. */
 export async function findSavedCluster(clusters: readonly SavedCluster[], id: string | undefined) {
   if (id !== undefined) return clusters.find((saved) => saved.id === id);
-  const items = clusters.map((saved) => ({ label: saved.name, saved }));
-  return (await showQuickPick(items, { title: vscode.l10n.t('Select a cluster') }))?.saved;
+  const items = clusters.map((saved) => ({ label: saved.name, value: saved }));
+  return await pick(items, { title: vscode.l10n.t('Select a cluster') });
 }
 
 function readClusterId(row: unknown): string | undefined {
@@ -158,5 +158,6 @@ async function pickName(
   emptyHint: string,
 ): Promise<string | undefined> {
   if (names.length === 0) return void showNotice('info', emptyHint);
-  return await showQuickPick(names, { title });
+  const items = names.map((name) => ({ label: name, value: name }));
+  return await pick(items, { title });
 }

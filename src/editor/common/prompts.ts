@@ -1,7 +1,7 @@
 /**
  * Input boxes and quick picks that stay open when the focus moves. The user may copy a value from a file.
  * Also, a webview takes the focus back some time after a prompt closes, when the next one can already be
- * open.
+ * open. That prompt then receives no keys. If I/O and another prompt follow a list, use `pick` instead.
  */
 import * as vscode from 'vscode';
 

@@ -8,7 +8,7 @@ import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { BrokerInfo } from '../../client/model.ts';
 import { brokerConfigOwner, type ConfigOwner, clusterConfigOwner } from '../../views/sidebar/configOwner.ts';
 import type { TargetOf } from '../commands/targets.ts';
-import { showQuickPick } from '../common/prompts.ts';
+import { pick } from '../common/quickInputs.ts';
 import { editConfigs } from './editConfigs.ts';
 
 type BrokerItem = vscode.QuickPickItem & { readonly owner: ConfigOwner };
@@ -30,7 +30,8 @@ async function pickBroker(
   if (first === undefined) return undefined;
   const allBrokersItem = { label: l10n.t('All brokers'), owner: clusterConfigOwner(first.id) };
   const items = [allBrokersItem, ...brokers.map(({ id }) => brokerItem(id, l10n))];
-  return await showQuickPick(items, { title: l10n.t('Select the broker to configure') });
+  const entries = items.map((item) => ({ label: item.label, value: item }));
+  return await pick(entries, { title: l10n.t('Select the broker to configure') });
 }
 
 function brokerItem(broker: number, l10n: FormattingLocalizer): BrokerItem {

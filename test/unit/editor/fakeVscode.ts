@@ -95,6 +95,26 @@ export const window = withStubs({
     const selected = items[labeled.findIndex(({ label }) => label === user.selects)];
     return options?.canPickMany ? selected && [selected] : selected;
   },
+  createQuickPick() {
+    const [accepted, hidden] = [new EventEmitter<void>(), new EventEmitter<void>()];
+    const picker = withStubs({
+      items: [] as readonly PickItem[],
+      selectedItems: [] as readonly PickItem[],
+      isOpen: false,
+      onDidAccept: accepted.event,
+      onDidHide: hidden.event,
+      show(): void {
+        picker.isOpen = true;
+        user.quickPicks.push(picker.items);
+        picker.selectedItems = picker.items.filter(({ label }) => label === user.selects);
+        (picker.selectedItems.length === 0 ? hidden : accepted).fire();
+      },
+      dispose(): void {
+        picker.isOpen = false;
+      },
+    });
+    return picker;
+  },
   createInputBox() {
     const [accepted, hidden] = [new EventEmitter<void>(), new EventEmitter<void>()];
     const input = withStubs({

@@ -16,7 +16,8 @@ import type { FileSearchPaths } from '../../../services/savedClusters/import/loc
 import type { MissingPlaceholder } from '../../../services/savedClusters/import/placeholders.ts';
 import { YamlSyntaxError } from '../../../services/savedClusters/import/yamlFile.ts';
 import type { SavedCluster } from '../../../services/savedClusters/savedCluster.ts';
-import { showInputBox, showQuickPick } from '../../common/prompts.ts';
+import { showInputBox } from '../../common/prompts.ts';
+import { pick } from '../../common/quickInputs.ts';
 import { showNotice } from '../../common/showNotice.ts';
 import { type OpenedConfig, openConfig, statKind, uriWithPath } from './openConfig.ts';
 import { showFileMessage } from './showFileMessage.ts';
@@ -93,13 +94,13 @@ async function pickFile(): Promise<vscode.Uri | undefined> {
   const files = await vscode.workspace.findFiles(configFileGlob, excludedFoldersGlob, maxFiles);
   if (files.length === 0) return await browse();
   const items = files
-    .map((uri) => ({ label: vscode.workspace.asRelativePath(uri), uri }))
+    .map((uri) => ({ label: vscode.workspace.asRelativePath(uri), value: uri }))
     .toSorted((a, b) => a.label.localeCompare(b.label));
-  const browseItem = { label: `$(folder-opened) ${vscode.l10n.t('Select File…')}`, uri: undefined };
+  const browseItem = { label: `$(folder-opened) ${vscode.l10n.t('Select File…')}`, value: null };
   const title = vscode.l10n.t('Import Cluster');
-  const placeHolder = vscode.l10n.t('client.properties (Java) or application.yml (Spring)');
-  const picked = await showQuickPick([...items, browseItem], { title, placeHolder });
-  return picked === undefined ? undefined : (picked.uri ?? (await browse()));
+  const placeholder = vscode.l10n.t('client.properties (Java) or application.yml (Spring)');
+  const picked = await pick<vscode.Uri | null>([...items, browseItem], { title, placeholder });
+  return picked === null ? await browse() : picked;
 }
 
 async function browse(): Promise<vscode.Uri | undefined> {
@@ -121,10 +122,10 @@ async function pickCandidate(
   const items = candidates.map((candidate) => ({
     label: candidateLabel(candidate),
     description: candidate.settings.get('bootstrap.servers')?.text ?? '',
-    candidate,
+    value: candidate,
   }));
   const title = vscode.l10n.t('Select a cluster from {0}', file);
-  return (await showQuickPick(items, { title, matchOnDescription: true }))?.candidate;
+  return await pick(items, { title, matchOnDescription: true });
 }
 
 function candidateLabel({ profile, role }: ImportCandidate): string {

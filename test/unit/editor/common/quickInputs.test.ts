@@ -41,7 +41,7 @@ function fakeQuickInput() {
 }
 
 describe('quick inputs', () => {
-  const { createQuickPick, createInputBox } = window as typeof window & { createQuickPick: unknown };
+  const { createQuickPick, createInputBox } = window;
   afterEach(() => void Object.assign(window, { createQuickPick, createInputBox }));
 
   for (const prompt of [pick, pickMany]) {

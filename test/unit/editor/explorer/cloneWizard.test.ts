@@ -49,7 +49,7 @@ async function listNamePrompts({
       onDidAccept: queueMicrotask,
     });
   };
-  Object.assign(window, { createQuickPick });
+  mock.method(window, 'createQuickPick', createQuickPick);
   mock.method(window, 'createInputBox', () =>
     withStubs({
       prompt: '',
@@ -82,10 +82,7 @@ async function listNamePrompts({
 
 describe('Clone Topic from a remote cluster', () => {
   beforeEach(resetUser);
-  afterEach(() => {
-    mock.restoreAll();
-    Reflect.deleteProperty(window, 'createQuickPick');
-  });
+  afterEach(() => mock.restoreAll());
 
   it('preselects the embedded cluster while it runs', async () => {
     const prompts = await listNamePrompts({ running: ['embedded'], picks: ['Enter'] });

@@ -23,7 +23,7 @@ async function edit(entry: object, source: string, value: string): Promise<numbe
       onDidAccept: queueMicrotask,
       onDidHide: new EventEmitter().event,
     });
-  Object.assign(window, { createQuickPick });
+  mock.method(window, 'createQuickPick', createQuickPick);
   user.types = value;
   const alter = mock.fn(async (_name: unknown, _change: unknown, _options: { validateOnly: boolean }) => {});
   const read = async ([name]: readonly unknown[]) => ({ values: new Map([[name, [entry]]]) });
@@ -40,7 +40,7 @@ async function edit(entry: object, source: string, value: string): Promise<numbe
 
 describe('editConfigs', () => {
   beforeEach(resetUser);
-  afterEach(() => Reflect.deleteProperty(window, 'createQuickPick'));
+  afterEach(() => mock.restoreAll());
 
   for (const [entry, source] of [
     [topicConfig, 'dynamic-topic'],
