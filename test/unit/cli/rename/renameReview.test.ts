@@ -48,6 +48,7 @@ describe('the report of eddy rename', () => {
     ['a source connector', 'connect.json', source, 'reader'],
     ['both connectors', 'connect.json', `[${source},\n${sink}]`],
     ['a connector of a test', 'test/connect.json', sink, 'publisher or reader'],
+    ['a sink of a longer name', 'connect.json', sink.replace('loans', 'loans-dlt-eu'), 'publisher or reader'],
     ['a ksqlDB stream', 'a.ksql', `${stream}CREATE TABLE late AS SELECT * FROM lent;`, 'publisher'],
     ['a stream with sample rows', 'a.ksql', `${stream}INSERT INTO lent VALUES (1);`, 'publisher'],
     ['a stream that a query fills', 'a.ksql', `${stream}INSERT INTO lent SELECT * FROM lent_eu;`, 'reader'],
