@@ -57,8 +57,9 @@ describe('the layout of the Messages view', function () {
         await assertInView(page.locator('.records .sel'));
         await assertInView(page.locator('.ln-row:nth-child(-n + 8)'), 8);
         await assertInView(page.locator('.delivery-summary'));
-        await page.locator('.histo').waitFor({ state: size === 'full' ? 'visible' : 'hidden' });
-        if (size !== 'full') return;
+        const isTall = size === 'tall' || size === 'full';
+        await page.locator('.histo').waitFor({ state: isTall ? 'visible' : 'hidden' });
+        if (!isTall) return;
         const bars = await page.locator('.histo .plot').boundingBox();
         const time = await page.locator('.histo .lb.first').boundingBox();
         assert.ok(bars && time && time.y >= bars.y + bars.height - 1, 'the time axis is below the bars');
