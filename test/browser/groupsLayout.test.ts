@@ -45,6 +45,7 @@ describe('the layout of the Groups view', () => {
       async check(page, { language }) {
         await assertLagInView(page);
         await assertInView(page.locator('.group-status'));
+        await assertInView(page.locator('.group-time-lag > span'));
         await assertInView(page.locator('.plots'));
         if (language === 'en') assert.equal(await page.getByText(/(no|0) (consumers|members)/i).count(), 1);
       },

@@ -76,7 +76,7 @@ function renderTimeLag(
   numbers: NumberFormatter,
 ): TemplateResult | typeof nothing {
   if (timeLagMs === null || lag === 0) return nothing;
-  return html`<span class="group-time-lag muted">${l10n.t('Time lag')} ${numbers.age(timeLagMs)}</span>`;
+  return html`<span class="group-time-lag muted"><span>${l10n.t('Time lag')} ${numbers.age(timeLagMs)}</span></span>`;
 }
 
 /** An outage does not fix a group's problem, so its last warning remains. */
