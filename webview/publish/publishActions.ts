@@ -32,7 +32,7 @@ import { checkWhileTyping, handleSchemaMessage } from './schemaState.ts';
 import { withTypedKey } from './suggestedIds.ts';
 import { markSynced, syncLargeValues } from './syncLargeValue.ts';
 import { loadOptions, restoreOptions, storedOptions } from './topicOptions.ts';
-import { findTypedTimeProblem } from './typedTime.ts';
+import { findTypedTimeProblem, isTypedTime, restoreTypedTime } from './typedTime.ts';
 import {
   enterTopic,
   formType,
@@ -75,6 +75,7 @@ export const publishModel: ViewModel = {
     return {
       ...draft,
       value,
+      isTimeTyped: isTypedTime(draft.timestamp),
       keptNames,
       onlyThisTopic: state.onlyThisTopic.value,
       editedFields: [...state.editedFields.value],
@@ -98,6 +99,7 @@ export const publishModel: ViewModel = {
     restoreReplacedDrafts(asFields(saved).replaced);
     restoreOptions(asFields(saved).options);
     restoreUndoSteps(asFields(saved).undo);
+    if (asFields(saved).isTimeTyped === true) restoreTypedTime(state.draft.value.timestamp);
     // Older versions did not track edits.
     const edited = Array.isArray(editedFields)
       ? editedFields

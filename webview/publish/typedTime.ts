@@ -12,11 +12,20 @@ export function recordTypedTime(text: string): string {
   return typed.value.timestamp;
 }
 
+export function isTypedTime(timestamp: string): boolean {
+  return timestamp !== '' && typed.value.timestamp === timestamp;
+}
+
+/** Restores the absolute time, because a text such as `10m` has another meaning after a reload. */
+export function restoreTypedTime(timestamp: string): void {
+  typed.value = { text: timestamp, timestamp };
+}
+
 export function getTimestampText(timestamp: string): string {
   return typed.value.timestamp === timestamp ? typed.value.text : timestamp;
 }
 
 /** Ignores a timestamp that the user has not typed, because it is valid in the file that it comes from. */
 export function findTypedTimeProblem(timestamp: string): string | undefined {
-  return typed.value.timestamp === timestamp ? findTimeProblem(timestamp)?.(l10n) : undefined;
+  return isTypedTime(timestamp) ? findTimeProblem(timestamp)?.(l10n) : undefined;
 }

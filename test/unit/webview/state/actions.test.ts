@@ -231,6 +231,7 @@ describe('dashboard actions', () => {
     const typed = { ...initialDraft, topic: topicName, value: 'the last word' };
     assert.deepEqual(page.savedState.publish, {
       ...typed,
+      isTimeTyped: false,
       keptNames: ['orderCreated'],
       onlyThisTopic: false,
       editedFields: ['value'],
@@ -295,6 +296,19 @@ describe('dashboard actions', () => {
       page.receive({ type: 'draft', draft: { ...draft.value, timestamp: '86400000' } });
       publishing.runPrimaryAction();
       assert.partialDeepStrictEqual(page.last(type), { draft: { timestamp: '86400000' } });
+    });
+  }
+
+  for (const isTyped of [true, false]) {
+    it(`${isTyped ? 'rejects a typed' : "accepts a file's"} unclear time after a reload`, () => {
+      const timestamp = '270305100000';
+      recordTypedTime(isTyped ? timestamp : '');
+      publishing.changeDraft({ timestamp });
+      const saved = page.savedState.publish;
+      publishing.changeDraft({ timestamp: recordTypedTime('') });
+      publishing.publishModel.restore(saved);
+      publishing.runPrimaryAction();
+      assert.equal(page.last('publish') === undefined, isTyped);
     });
   }
 
