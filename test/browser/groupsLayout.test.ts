@@ -128,6 +128,19 @@ describe('the layout of the Groups view', () => {
       .waitFor();
   });
 
+  it('keeps the menu in the row of a long topic name', async () => {
+    const { page, client } = cluster;
+    const name = 'ecommerce.order-management.event.lifecycle_changed.v1';
+    await client.createTopic({ name, partitions: 3, replicationFactor: 1 });
+    await client.admin.alterGroupOffsets('archive', [{ topic: name, partition: 0, offset: 0 }]);
+    await page.goto(new URL(`#/groups?group=archive&topic=${name}`, page.url()).href);
+    await page.locator('.prow .owner', { hasText: 'no consumer' }).first().waitFor();
+    await assertLagInView(page);
+    const field = (await page.locator('.pick.topic').boundingBox()) ?? assert.fail();
+    const menu = (await button(page, 'More group actions').boundingBox()) ?? assert.fail();
+    assert.ok(menu.x >= field.x + field.width, 'the menu follows the topic');
+  });
+
   it('shows a problem once, above the partitions', async () => {
     const { brokers, client } = cluster;
     const fail = (): Promise<void> => Promise.reject(new Error('Unknown currency.'));
