@@ -4,6 +4,7 @@ import { isDeadLetterOf, isErrorHeader } from '../../formats/messages/deadLetter
 import type { ReceivedRecord } from '../../formats/messages/message.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { findTopicInfo } from '../connection/metadata.ts';
+import { HistoryReader } from '../history/historyReader.ts';
 
 interface FailureSource {
   readonly service: Pick<ClusterService, 'describeGroups' | 'eddy' | 'metadata' | 'offsets'>;
@@ -80,12 +81,7 @@ async function loadGroupTests(
   }
   const { groups } = await control.request({ type: 'readProgress', groupId: undefined }, 'progress');
   const read = groups.flatMap(({ partitions }) => partitions).filter(isOfTopic);
-  const partitions = records.map(({ partition, offset }) => ({
-    topic,
-    partition,
-    spans: [{ start: offset, end: offset + 1 }],
-  }));
-  const { histories } = await control.request({ type: 'readHistory', partitions }, 'history');
+  const histories = (await new HistoryReader(service).readRecorded(records)) ?? [];
   // A group that started at the end is also past the earlier messages.
   const unskipped = records.filter((_, index) =>
     histories[index]?.deliveries.every(({ state }) => state !== 'skipped'),

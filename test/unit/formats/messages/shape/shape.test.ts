@@ -4,6 +4,8 @@ import { englishLocalizer } from '../../../../../src/base/localizer.ts';
 import { createTopicDecoder } from '../../../../../src/client/formats/createTopicDecoder.ts';
 import { loadTopicShape } from '../../../../../src/client/formats/loadTopicShape.ts';
 import { noChoices } from '../../../../../src/client/schemas/topicChoices.ts';
+import type { ClusterRequest } from '../../../../../src/cluster/server/control.ts';
+import { parseClusterRequest } from '../../../../../src/cluster/server/requests/parseClusterRequest.ts';
 import { type ProducerText, planProducerText } from '../../../../../src/formats/kafkaFile/producerText.ts';
 import { renderRecord } from '../../../../../src/formats/kafkaFile/render.ts';
 import type { StoredRecord } from '../../../../../src/formats/messages/message.ts';
@@ -241,9 +243,11 @@ describe('a topic with several types', () => {
   const withProgress = (progress: object, state = 'committed'): Partial<Source> => {
     const partitions = [{ topic: 'pots', partition: 0, redeliveries: [], ...progress }];
     const histories = events.map(() => ({ deliveries: [{ state }] }));
-    return {
-      eddy: async () => ({ request: async () => ({ groups: [{ partitions }], histories }) }) as never,
+    const request = async ({ type, ...fields }: ClusterRequest) => {
+      parseClusterRequest({ requestType: type, parameters: Buffer.from(JSON.stringify(fields)) });
+      return { groups: [{ partitions }], histories };
     };
+    return { eddy: async () => ({ request }) as never };
   };
 
   it('names the types by the marker that varies, and distinguishes equal short names', async () => {
@@ -343,6 +347,15 @@ describe('a topic with several types', () => {
       assert.equal(readExample(await tryLoad(events, withProgress(progress))).glaze, 'ash', progress.status);
     const unread = withProgress({ status: 'stopped', next: 3, position: 3 });
     assert.equal(readExample(await tryLoad(events, unread)).glaze, 'tin');
+  });
+
+  it('checks a full sample of a topic with a long name', async () => {
+    const topic = 'pottery.kiln.event.pot_fired.v1';
+    const records = Array.from({ length: 50 }, (_, size) =>
+      record(size, { topic, key: null, value: { size } }),
+    );
+    const shape = await tryLoad(records, withProgress({ topic, status: 'not-committing', next: 49 }));
+    assert.deepEqual([shape?.copiesUnchecked, readExample(shape).size], [false, 48]);
   });
 
   it('does not copy the message at which a group waits on another Kafka', async () => {
