@@ -165,4 +165,21 @@ describe('the layout of the Groups view', () => {
       },
     });
   });
+
+  it("shows a partition's whole warning beside an editor", async () => {
+    const { brokers, client, page } = cluster;
+    let isFixed = false;
+    await startConsumerAtEnd(clean, { brokers, topic, groupId: 'refunds', clientId: 'till' }, async () => {
+      if (!isFixed) throw new Error('Unknown currency.');
+    });
+    await client.produce([{ topic, partition: 1, value: Buffer.from('order') }]);
+    await page.setViewportSize({ width: 500, height: 660 });
+    await page.goto(new URL(addressOf('refunds'), page.url()).href);
+    await page.locator('.prow', { hasText: 'till' }).locator('.trend .warn').waitFor();
+    isFixed = true;
+    const warning = page.locator('.prow .trend').getByText('committed after retries');
+    assert.equal(await warning.evaluate((label) => label.scrollWidth - label.clientWidth), 0);
+    assert.equal(await warning.evaluate((label) => label.scrollHeight - label.clientHeight), 0);
+    await assertInView(page.locator('.owner-heading'));
+  });
 });
