@@ -82,7 +82,7 @@ describe('the Publish view', function () {
     await page.getByRole('button', { name: /^Stop \((?![01] sent)\d+ sent\)$/ }).click();
     await page.getByRole('button', { name: 'Start (every 1s)' }).waitFor();
     await page.getByText(/^\d+ messages$/).waitFor();
-    await button(page, 'Details and actions').first().click();
+    await button(page, 'Details of this send').first().click();
     await page.getByText('ISR 3 of 3').first().waitFor();
     await page.keyboard.press('Escape');
     await selectOption(page, 'Schedule', 'every 200ms');
@@ -97,7 +97,7 @@ describe('the Publish view', function () {
     await page.getByRole('button', { name: 'Publish', exact: true }).click();
     const unconfirmed = 'Messages sent: 1. With acks=0, delivery is not confirmed.';
     await page.getByRole('tabpanel').getByText(unconfirmed).waitFor();
-    await button(page, 'Details and actions').first().click();
+    await button(page, 'Details of this send').first().click();
     await page.getByText('offset unknown').waitFor();
     await page.keyboard.press('Escape');
     await selectOption(page, 'Schedule', 'every 1s');
@@ -272,7 +272,7 @@ describe('the Publish view', function () {
     await page.getByRole('button', { name: 'Cancel' }).waitFor();
     await page.getByText('no leader can be elected. Start a stopped broker').first().waitFor();
     // Checks the duration shown in the publish history, because the page may render slowly.
-    await button(page, 'Details and actions').first().click();
+    await button(page, 'Details of this send').first().click();
     await page.getByText(/^[12],\d{3} ms$/).waitFor();
     await page.keyboard.press('Escape');
     await capture(page, 'publish-no-majority');

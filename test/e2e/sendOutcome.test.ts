@@ -113,6 +113,8 @@ describe('the outcome of a send in the workbench', function () {
     await button('Publish').click();
     await failedEntries().nth(5).waitFor();
     await failedEntries().nth(2).getByText(`sent back to ${topic}`).waitFor();
+    await failedEntries().nth(1).getByRole('button', { name: 'Edit and resend' }).click();
+    await dashboardFrame(page).locator('#value', { hasText: '-1' }).waitFor();
     await runCommand(page, 'View: Close All Editors');
     await waitForFailure(6);
   });

@@ -1,6 +1,6 @@
 /**
  * Renders this session's publish history: the key, origin, problems and outcomes of each send. The menu
- * of an entry shows its offsets, and loads it into the form without sending it.
+ * of an entry shows its offsets. Its edit button loads it into the form without sending it.
  */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
@@ -9,7 +9,7 @@ import { repeat } from 'lit-html/directives/repeat.js';
 import type { PublishResult } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { checkbox, iconButton } from '../controls/controls.ts';
 import { icon } from '../controls/icons.ts';
-import { menuItem, moreMenu } from '../controls/moreMenu.ts';
+import { moreMenu } from '../controls/moreMenu.ts';
 import { formatClock, type NumberFormatter } from '../format/format.ts';
 import { renderGroupProgress } from '../progress/groupProgress.ts';
 import { countSent, describeUnconfirmed, listSendDetails, listSendProblems } from './describeResult.ts';
@@ -72,6 +72,7 @@ function renderEntry(send: PublishResult, { formTopic, isNewest, numbers }: Entr
       </span>
       ${renderTombstones(send, numbers)}
       ${send.acks === 'all' ? nothing : html`<span class="tag">acks=${send.acks}</span>`}
+      ${renderEditButton(send)}
       <span class="muted">${formatClock(send.at)}</span>
       ${renderMenu(send, numbers)}
     </div>
@@ -123,19 +124,22 @@ function renderTombstones(
   return tombstone ? html`<span class="tag">${l10n.t('tombstone')}</span>` : nothing;
 }
 
-function renderMenu(send: PublishResult, numbers: NumberFormatter): TemplateResult {
-  const { id, topic, file, isSentBack, draft } = send;
-  const details = [topic, ...listSendDetails(send, numbers)];
-  const editItem = menuItem({
+function renderEditButton(send: PublishResult): TemplateResult | typeof nothing {
+  const { file, isSentBack, draft } = send;
+  if (file !== undefined || isSentBack) return nothing;
+  return iconButton({
     icon: 'edit',
     label: draft === null ? l10n.t('Too large to edit again') : l10n.t('Edit and resend'),
     disabled: draft === null,
     onPress: () => editAgain(send),
   });
+}
+
+function renderMenu(send: PublishResult, numbers: NumberFormatter): TemplateResult {
+  const details = [send.topic, ...listSendDetails(send, numbers)];
   return moreMenu({
-    id: `send-${id}`,
-    label: l10n.t('Details and actions'),
-    content: html`${file !== undefined || isSentBack ? nothing : editItem}
-      ${details.map((line) => html`<p class="send-details">${line}</p>`)}`,
+    id: `send-${send.id}`,
+    label: l10n.t('Details of this send'),
+    content: html`${details.map((line) => html`<p class="send-details">${line}</p>`)}`,
   });
 }
