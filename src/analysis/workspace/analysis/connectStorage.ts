@@ -7,9 +7,7 @@ import type { TopicSetting } from './findTopicSettings.ts';
 /** `_` matches the separator of any notation, such as `offset.storage.topic` or `offsetStorageTopic`. */
 const key = [
   '(?:configs?|offsets?|status)_storage_topic',
-  '(?<![a-z])connect_(?:configs?|offsets?)_topic',
-  // With another prefix, as in `DEVICE_CONNECT_STATUS_TOPIC`, the topic belongs to the application.
-  '(?:(?<![a-z]_)|kafka_|debezium_)connect_status_topic',
+  '(?<![a-z])connect_(?:configs?|offsets?|status)_topic',
   '(?:schema|database)_history_(?:internal_)?kafka_topic',
   'DistributedConfig_config_topic',
 ]
@@ -23,12 +21,16 @@ const value = /(?:\$[{(]?|\{\{-? ?\.Values\.)?([\w.-]{1,249})(?::[-=]?([\w.-]{1,
 /** A variable that is followed by a suffix is only a part of the name. */
 const valueEnd = /(?![:})]?[\w.-]|:=)/;
 const assignment = new RegExp(storageKey.source + separator.source + value.source + valueEnd.source, 'gi');
+/** A worker has three topics. Alone, a key such as `DEVICE_CONNECT_STATUS_TOPIC` is an application's. */
+const ambiguousKey = /connect[\\._-]{0,2}status[\\._-]{0,2}topic/i;
 const maxValuesPerFile = 200;
 
 /** Returns the values of the storage keys in a text. Each is a topic name, or the key of another setting. */
 export function findConnectStorageValues(text: string): readonly string[] {
   if (!/topic/i.test(text)) return [];
-  const words = [...text.matchAll(assignment)].flatMap((match) => match.slice(1).filter(Boolean));
+  const matches = [...text.matchAll(assignment)];
+  if (matches.every(([assigned]) => assigned.search(ambiguousKey) === 0)) return [];
+  const words = matches.flatMap((match) => match.slice(1).filter(Boolean));
   const values = [...new Set(words)]
     .slice(0, maxValuesPerFile)
     .flatMap((word) => [word, ...readVariable(word, text)]);
@@ -44,6 +46,7 @@ export function listConnectStorageTopics(
   const storageSettings = settings.filter(
     (setting) => values.has(setting.key) || storageKey.test(setting.key),
   );
+  if (values.size === 0 && storageSettings.every((setting) => ambiguousKey.test(setting.key))) return [];
   return [...new Set([...values, ...storageSettings.map(({ name }) => name)])].sort();
 }
 

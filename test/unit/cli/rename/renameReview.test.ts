@@ -142,9 +142,7 @@ const Page = ({ loans }) => <List items={loans} />;`,
   const workerSettings: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     properties: { 'worker.properties': 'status.storage.topic = sync_state' },
     'an environment file': { '.env': 'CONNECT_CONFIG_STORAGE_TOPIC="sync_state"' },
-    'a short key': { '.env': 'CONNECT_STATUS_TOPIC=sync_state' },
-    'a short key after Kafka': { '.env': 'APP_KAFKA_CONNECT_STATUS_TOPIC=sync_state' },
-    'a short key with any prefix': { '.env': 'LIBRARY_CONNECT_OFFSETS_TOPIC=sync_state' },
+    'short keys': { '.env': 'MSK_CONNECT_OFFSETS_TOPIC=positions\nMSK_CONNECT_STATUS_TOPIC=sync_state' },
     'a default value': { 'compose.yaml': `environment:\n  - OFFSET_STORAGE_TOPIC=\${STATE:-sync_state}` },
     'a variable in another file': {
       'compose.yaml': `environment:\n  OFFSET_STORAGE_TOPIC: \${KAFKA_STATE_TOPIC}`,
@@ -166,7 +164,7 @@ class Worker { String STATE = "sync_state"; void f() { p.put(DistributedConfig.C
       const creation = ['sync_state', 'loan_returned'].map((name) => `kafka-topics --create --topic ${name}`);
       folder.write({
         ...files,
-        'app.env': 'LOAN_HISTORY_KAFKA_TOPIC=loan_returned\nKIOSK_CONNECT_STATUS_TOPIC=loan_returned',
+        'app.env': 'LOAN_HISTORY_KAFKA_TOPIC=loan_returned',
         'create.sh': creation.join('\n'),
       });
       const { stdout, notes } = await renameIn(folder.root, ['--all', '--service', 'library']);
@@ -174,6 +172,14 @@ class Worker { String STATE = "sync_state"; void f() { p.put(DistributedConfig.C
       assert.doesNotMatch(stdout + notes.join(), /sync_state/);
     });
   }
+
+  it("renames an application's topic for the status of a connection", async () => {
+    folder.write({
+      '.env': 'KIOSK_CONNECT_STATUS_TOPIC=kiosk_online',
+      'send.js': producerSource('kiosk_online'),
+    });
+    assert.match((await renameIn(folder.root, ['--all', '--service', 'library'])).stdout, /kiosk_online →/);
+  });
 
   it('renames a topic whose name is only the prefix of a storage topic', async () => {
     folder.write({
