@@ -65,7 +65,7 @@ async function loadGroupTests(
   { service }: FailureSource,
   topic: string,
   records: readonly ReceivedRecord[],
-): Promise<GroupTests> {
+): Promise<GroupTests | undefined> {
   const isOfTopic = (partition: { readonly topic: string }): boolean => partition.topic === topic;
   const control = await service.eddy();
   if (control === undefined) {
@@ -81,7 +81,8 @@ async function loadGroupTests(
   }
   const { groups } = await control.request({ type: 'readProgress', groupId: undefined }, 'progress');
   const read = groups.flatMap(({ partitions }) => partitions).filter(isOfTopic);
-  const histories = (await new HistoryReader(service).readRecorded(records)) ?? [];
+  const histories = await new HistoryReader(service).readRecorded(records);
+  if (histories === undefined) return undefined;
   // A group that started at the end is also past the earlier messages.
   const unskipped = records.filter((_, index) =>
     histories[index]?.deliveries.every(({ state }) => state !== 'skipped'),

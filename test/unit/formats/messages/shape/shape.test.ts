@@ -1,6 +1,7 @@
 /** Tests the example that is derived from a topic's messages, and the warnings about messages that differ. */
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../../src/base/localizer.ts';
+import { brokerError } from '../../../../../src/client/errors.ts';
 import { createTopicDecoder } from '../../../../../src/client/formats/createTopicDecoder.ts';
 import { loadTopicShape } from '../../../../../src/client/formats/loadTopicShape.ts';
 import { noChoices } from '../../../../../src/client/schemas/topicChoices.ts';
@@ -16,6 +17,7 @@ import {
   selectTemplate,
 } from '../../../../../src/formats/messages/shape/compareShape.ts';
 import type { TopicShape } from '../../../../../src/formats/messages/shape/topicShape.ts';
+import { errorCodes } from '../../../../../src/formats/protocol/errors.ts';
 import { fixMessages, loadMessageFixer } from '../../../../../src/services/run/fixMessages.ts';
 import { avroOrder, bytes, FakeRegistry } from '../../../client/schemas/orders.ts';
 import { record } from '../../../views/dashboard/messages/recordFixtures.ts';
@@ -347,6 +349,15 @@ describe('a topic with several types', () => {
       assert.equal(readExample(await tryLoad(events, withProgress(progress))).glaze, 'ash', progress.status);
     const unread = withProgress({ status: 'stopped', next: 3, position: 3 });
     assert.equal(readExample(await tryLoad(events, unread)).glaze, 'tin');
+  });
+
+  it('reports an incomplete check if the cluster rejects the request for the history', async () => {
+    const request = async ({ type }: ClusterRequest) => {
+      if (type === 'readHistory') throw brokerError(errorCodes.INVALID_REQUEST);
+      return { groups: [] };
+    };
+    const shape = await tryLoad(events, { eddy: async () => ({ request }) as never });
+    assert.equal(shape?.copiesUnchecked, true);
   });
 
   it('checks a full sample of a topic with a long name', async () => {
