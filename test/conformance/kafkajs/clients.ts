@@ -3,6 +3,7 @@
  * the test. KafkaJS uses no flexible protocol versions, so it covers the older encodings.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
 import { compressionsAlgorithms } from '@platformatic/kafka';
 import kafkajs, {
   type Admin,
@@ -74,9 +75,9 @@ export interface KafkaJsRecord extends Pick<KafkaMessage, 'key' | 'value' | 'off
 }
 
 /**
- * Consumes a topic from the beginning in a new group until `count` records have arrived. Returns each offset
- * once, so a duplicate in the result is a duplicate in the log. KafkaJS redelivers uncommitted records when
- * its coordinator moves, as in the preferred leader election that follows a broker's restart.
+ * Consumes a topic from the beginning in a new group until `count` records have arrived. Omits the records
+ * that KafkaJS delivers again after it rejoins, so a duplicate in the result is a duplicate in the log. It
+ * rejoins when leaders move, as in the preferred leader election that follows a broker's restart.
  */
 export async function readAll(
   clean: CleanUp,
@@ -85,12 +86,13 @@ export async function readAll(
 ): Promise<readonly KafkaJsRecord[]> {
   const consumer = await connectConsumer(clean, { groupId: unique('conformance.reader') });
   const received: KafkaJsRecord[] = [];
-  const positions = new Set<string>();
+  const getPosition = ({ partition, offset }: KafkaJsRecord): string => `${partition}@${offset}`;
+  let receivedBeforeJoin = new Map<string, KafkaJsRecord>();
+  consumer.on(consumer.events.GROUP_JOIN, () => {
+    receivedBeforeJoin = new Map(received.map((record) => [getPosition(record), record]));
+  });
   await startConsuming(consumer, topic, (record) => {
-    const position = `${record.partition}@${record.offset}`;
-    if (positions.has(position)) return;
-    positions.add(position);
-    received.push(record);
+    if (!isDeepStrictEqual(receivedBeforeJoin.get(getPosition(record)), record)) received.push(record);
   });
   await eventually(
     `${count} records of ${topic}`,
