@@ -8,7 +8,7 @@ const sinkClass = /\bclass[\\"' ]*[:=][\\"' ]*[\w.]*Sink/;
 const sinkKey = /\btopics[\\"' ]*[:=][\\"' ]*[\w., -]*$/;
 const sourceClass = /\bclass[\\"' ]*[:=][\\"' ]*[\w.]*(?:SourceConnector|StreamSource|Datagen)/;
 const sourceKey = /(?<![\w.-])(?:kafka\.)?topic[\\"' ]*[:=][\\"' ]*$/;
-const ksqlKey = /\bKAFKA_TOPIC *= *'$/i;
+const ksqlKey = /\bKAFKA_TOPIC\s*=\s*'$/i;
 const ksqlDeclaration = /\bCREATE\s+(?:\w+\s+){0,3}?(?:STREAM|TABLE)\s+(?:IF NOT EXISTS\s+)?[`"]?(\w+)/i;
 const sqlComment = /--\s.*|\/\*[\s\S]*?(?:\*\/|$)/g;
 
