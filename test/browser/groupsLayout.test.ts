@@ -175,7 +175,7 @@ describe('the layout of the Groups view', () => {
     await client.produce([{ topic, partition: 1, value: Buffer.from('order') }]);
     await page.setViewportSize({ width: 500, height: 660 });
     await page.goto(new URL(addressOf('refunds'), page.url()).href);
-    await page.locator('.prow', { hasText: 'till' }).locator('.trend .warn').waitFor();
+    await page.locator('.prow', { hasText: 'till' }).locator('.trend .codicon-warning').waitFor();
     isFixed = true;
     const warning = page.locator('.prow .trend').getByText('committed after retries');
     assert.equal(await warning.evaluate((label) => label.scrollWidth - label.clientWidth), 0);
