@@ -83,7 +83,10 @@ describe('the Groups view', function () {
     await assertAccessible(page, 'Reset Offsets');
     assert.deepEqual(await getOffsets('billing'), [1, 1, 1]);
     await button(dialog(page), 'OK').click();
-    await page.getByText('Offsets were reset. Partitions affected: 3.').first().waitFor();
+    await page
+      .getByText(/Offsets were reset in \S+ Partitions affected: 3/)
+      .first()
+      .waitFor();
     assert.deepEqual(await getOffsets('billing'), [0, 0, 0]);
   });
 
@@ -123,7 +126,7 @@ describe('the Groups view', function () {
     await button(page, 'Skip message…').first().click();
     await button(dialog(page), 'Skip This Message').click();
     await consumer.disconnect();
-    await page.getByText('The message was skipped.').first().waitFor();
+    await page.getByText('The message was skipped in').first().waitFor();
     assert.deepEqual(await getOffsets('invoices'), [1, 2, 1]);
   });
 

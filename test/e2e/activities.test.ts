@@ -198,6 +198,6 @@ describe('closing the dashboard', function () {
     await page.getByRole('dialog').getByRole('button', { name: 'Skip This Message' }).click();
     await consumer.disconnect();
     await finding.waitFor({ state: 'detached' });
-    await page.getByText('The message was skipped.').first().waitFor();
+    await page.getByText('The message was skipped in').first().waitFor();
   });
 });

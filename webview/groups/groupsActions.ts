@@ -39,7 +39,8 @@ export const groupsModel: ViewModel = {
 
 /** Starts a command on the watched group. */
 export function runGroupAction(action: GroupAction): void {
-  post({ type: 'groupAction', action, group: watched.watch.value.group });
+  const { group, topic } = watched.watch.value;
+  post({ type: 'groupAction', action, group, topic: topic || undefined });
 }
 
 export function togglePracticeBar(group: string): void {
@@ -91,18 +92,17 @@ function followGroup({ group, topic }: Partial<WatchTarget>): void {
   watched.watchGroup({ group, topic: topic ?? '' });
 }
 
-/** If the user has not selected a group, selects the running practice group, or else the first group. */
+/** If the user has not selected a group, selects the running practice group, or else the default group. */
 function selectDefaultGroup(): void {
   if (isStale(watched.watch.value)) {
     watched.watchGroup({ group: '', topic: '' });
   }
-  const { groups, shared } = frame.cluster.value;
-  const first = shared === undefined ? groups[0] : shared.defaultGroup;
+  const { defaultGroup } = frame.cluster.value;
   const running = practice.value;
   if (watched.watch.value.group === '' && running.consumers.length > 0) {
     watched.watchGroup({ group: running.group, topic: running.topic });
-  } else if (watched.watch.value.group === '' && first !== undefined) {
-    watched.watchGroup({ group: first, topic: '' });
+  } else if (watched.watch.value.group === '' && defaultGroup !== undefined) {
+    watched.watchGroup({ group: defaultGroup, topic: '' });
   }
 }
 

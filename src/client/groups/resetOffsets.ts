@@ -81,7 +81,7 @@ export async function executeOffsetReset(service: ClusterService, plan: ResetPla
       ? await service.admin.alterShareOffsets(groupId, offsets)
       : await service.admin.alterGroupOffsets(groupId, offsets);
   return toOffsetsResult({ items, failures: [...failures, ...listLeaderFailures(plan)] }, (l10n) =>
-    l10n.t('Offsets were reset. Partitions affected: {0}.', items.length),
+    l10n.t('Offsets were reset in {0}. Partitions affected: {1}.', topic.name, items.length),
   );
 }
 

@@ -10,6 +10,7 @@ import { isUserTopic } from '../../formats/naming/derivedTopics.ts';
 import type { PolledGroup } from '../../services/clusters/live/clusterSnapshot.ts';
 import type { ClusterChoices, ClusterSummary, WatchTarget } from './dashboardProtocol.ts';
 import { listGroupTopics } from './groups/groupTopicSnapshot.ts';
+import { rankGroups } from './groups/rankGroups.ts';
 
 interface SummaryInput {
   readonly name: string;
@@ -47,6 +48,8 @@ export function summarizeCluster(input: SummaryInput | undefined): ClusterSummar
   const replicas = cluster.topics.flatMap((topic) =>
     topic.partitions.flatMap((partition) => partition.replicas),
   );
+  const ranked = rankGroups(groups.filter((group) => !isElectionGroup(group)));
+  const rankedIds = ranked.map((group) => group.groupId);
   const summary: ClusterSummary = {
     status: 'running',
     name: input.name,
@@ -58,19 +61,17 @@ export function summarizeCluster(input: SummaryInput | undefined): ClusterSummar
       id: topic.id,
       partitions: topic.partitions.length,
     })),
-    groups: groups
-      .filter((group) => !isElectionGroup(group))
-      .map((group) => group.groupId)
-      .sort(),
+    groups: rankedIds.toSorted(),
     completeness: assessLists(cluster, input, groups),
     staleGroups: groups
       .filter(({ isPending }) => isPending !== true)
       .filter(({ lastKnown, coordinator }) => lastKnown === true || !reachableBrokerIds.includes(coordinator))
       .map((group) => group.groupId),
   };
-  if (topicsAt === undefined) return { ...summary, readers: groups.flatMap(listWatchTargets) };
+  if (topicsAt === undefined)
+    return { ...summary, defaultGroup: rankedIds[0], readers: ranked.flatMap(listWatchTargets) };
   const focused = new Set(focusedGroups);
-  return { ...summary, shared: { topicsAt, defaultGroup: summary.groups.find((id) => focused.has(id)) } };
+  return { ...summary, defaultGroup: rankedIds.find((id) => focused.has(id)), shared: { topicsAt } };
 }
 
 function listWatchTargets(group: PolledGroup): readonly WatchTarget[] {

@@ -139,7 +139,15 @@ export interface ClusterSummary {
   readonly topics: readonly { readonly name: string; readonly id?: string; readonly partitions: number }[];
   readonly groups: readonly string[];
   readonly completeness: ListCompleteness;
-  /** The topics of each group. Omitted on a shared cluster, where Groups does not follow the topic. */
+  /**
+   * The group that opens without a selection. On a shared cluster, it is in the focus, because opening a
+   * group can read its messages.
+   */
+  readonly defaultGroup?: string | undefined;
+  /**
+   * The topics of each group, with the preferred groups first. Omitted on a shared cluster, where Groups does
+   * not follow the topic.
+   */
   readonly readers?: readonly WatchTarget[];
   /** The groups whose coordinator is not responding. Their data is the last known state. */
   readonly staleGroups: readonly string[];
@@ -147,8 +155,6 @@ export interface ClusterSummary {
   readonly shared?: {
     /** The time of the complete topic list. */
     readonly topicsAt: number;
-    /** The first group in the focus. No other group opens by itself, because its messages could be read. */
-    readonly defaultGroup: string | undefined;
   };
 }
 

@@ -24,12 +24,12 @@ export function createGroupActions(inputs: ActionInputs) {
     delete: deleteGroup,
   };
   return {
-    async groupAction(action: GroupAction, group: string): Promise<void> {
+    async groupAction(action: GroupAction, group: string, topic?: string): Promise<void> {
       if (action === 'goToCode') return void (await host.runCommand?.('eddy.topic.findInCode', { group }));
       if (action === 'skipMessage')
         return await runDirectWrite(inputs, ({ service }) => skipNextMessage(inputs, service, group));
-      await runWrite(inputs, [`eddy.group.${action}`, { group }], ({ service }) =>
-        groupDialogs[action](host, { service, group }),
+      await runWrite(inputs, [`eddy.group.${action}`, { group, topic }], ({ service }) =>
+        groupDialogs[action](host, { service, group, topic }),
       );
     },
     holdConsumers: (change: HoldChange) =>

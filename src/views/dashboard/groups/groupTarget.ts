@@ -30,5 +30,8 @@ export async function pickGroupTopic(
   }
   if (topics.length <= 1) return topics[0];
   const items = topics.map((topic) => ({ label: topic, value: topic }));
-  return await host.pick(items, { title, placeholder: l10n.t('Select a topic') });
+  return await host.pick(items, {
+    title,
+    placeholder: l10n.t('Select a topic. The offsets in the other topics do not change.'),
+  });
 }

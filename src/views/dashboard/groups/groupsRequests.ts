@@ -32,8 +32,8 @@ export const groupsRequest = requestUnion(() => [
   // Sets the speed of one practice consumer, or of all of them if `name` is null.
   request('practiceRate', { name: z.nullable(resourceName), messagesPerSecond: integer(1, 10_000) }),
   request('killPractice', { name: resourceName }),
-  // Starts a command on the watched group.
-  request('groupAction', { action: groupAction, group: resourceName }),
+  // Starts a command on the watched group. `topic` is absent while the view shows all its topics.
+  request('groupAction', { action: groupAction, group: resourceName, topic: z.optional(resourceName) }),
   request('holdConsumers', {
     groupId: resourceName,
     clientIds: z.array(resourceName).check(z.maxLength(maxHoldCandidates)),

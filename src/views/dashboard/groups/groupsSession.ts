@@ -39,7 +39,7 @@ export interface GroupsDependencies {
   /** Returns the embedded cluster, or undefined while another cluster is selected. */
   embedded(): EmbeddedClusterControl | undefined;
   /** Runs a command on a group. Resolves when the command has finished. */
-  groupAction(action: GroupAction, group: string): Promise<unknown>;
+  groupAction(action: GroupAction, group: string, topic?: string): Promise<unknown>;
   holdConsumers(change: HoldChange): Promise<void>;
   /**
    * Prompts whether practice consumers may join a group that an application may be using.
@@ -195,7 +195,7 @@ export class GroupsSession implements ViewSession {
       case 'practiceRate':
         return this.#pool.setRate(request.name, request.messagesPerSecond);
       case 'groupAction':
-        await this.#deps.groupAction(request.action, request.group);
+        await this.#deps.groupAction(request.action, request.group, request.topic);
         return this.#frame.refreshMetadata();
       case 'holdConsumers':
         await this.#deps.holdConsumers(request);

@@ -16,9 +16,10 @@ export async function resetOffsets(
 ): Promise<void> {
   const { l10n } = host;
   const detail = await service.describeGroup(group);
-  const title = l10n.t('Reset Offsets of {0}', group);
-  const topic = requestedTopic ?? (await pickGroupTopic(host, service, detail, title));
+  const topic =
+    requestedTopic ?? (await pickGroupTopic(host, service, detail, l10n.t('Reset Offsets of {0}', group)));
   if (topic === undefined) return;
+  const title = l10n.t('Reset Offsets of {0} in {1}', group, topic);
   const target = await promptForResetTarget(host, title);
   if (target === undefined) return;
   let placeholder = l10n.t('Review the changes. Select OK to reset the selected partitions.');

@@ -69,7 +69,7 @@ export async function confirmAndSkip(
   if (!(await confirmSkip(host, service, plan))) return;
   const outcome = await withGroupWait(host, groupId, (options) => skipMessage(service, plan, options));
   if (outcome === 'skipped') {
-    const text = l10n.t('The message was skipped. Start the consumers of {0} again.', groupId);
+    const text = l10n.t('The message was skipped in {0}. Start the consumers of {1} again.', topic, groupId);
     void host.notify('info', prefixRemoteName(text, service.profile));
   } else if (outcome === 'behind') {
     void host.notify(

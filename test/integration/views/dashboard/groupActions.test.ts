@@ -95,6 +95,16 @@ describe('group actions', () => {
     });
   }
 
+  it('resets only the chosen topic of a group with several topics, and names it', async () => {
+    const { service, readOffsets } = await start();
+    await service.produce([{ topic: 'refunds', value: Buffer.from('a') }]);
+    await service.admin.alterGroupOffsets(group, [at(0), { ...at(0), topic: 'refunds' }]);
+    const host = new ScriptedHost('refunds', 'Latest', 'OK');
+    await resetOffsets(host, { service, group });
+    assert.deepEqual(await readOffsets(), [0, 1]);
+    assert.deepEqual(host.messages, ['status: Offsets were reset in refunds. Partitions affected: 1.']);
+  });
+
   it('shows the number of skipped messages in the title of the preview', async () => {
     const { service, target } = await start();
     await service.admin.alterGroupOffsets(group, [at(0)]);
@@ -102,6 +112,7 @@ describe('group actions', () => {
     const titles: unknown[] = [];
     host.pickMany = async (_items, { title }) => void titles.push(title);
     await resetOffsets(host, target);
+    assert.match(titles.join(), /^Reset Offsets of billing in orders · /);
     assert.match(titles.join(), /write 2026-12-30.*Messages skipped: up to 3/);
   });
 

@@ -9,4 +9,11 @@ describe('createGroupActions', () => {
     await createGroupActions({ host } as never).groupAction('goToCode', 'billing');
     assert.deepEqual(calls, [['eddy.topic.findInCode', { group: 'billing' }]]);
   });
+
+  it('resets the topic that the view shows', async () => {
+    const calls: unknown[] = [];
+    const host = { runCommand: async (...call: unknown[]) => calls.push(call) };
+    await createGroupActions({ host } as never).groupAction('resetOffsets', 'billing', 'refunds');
+    assert.deepEqual(calls, [['eddy.group.resetOffsets', { group: 'billing', topic: 'refunds' }]]);
+  });
 });

@@ -778,7 +778,8 @@ describe('DashboardSession', () => {
       assert.deepEqual(getDemand()?.openedGroups, ['billing']);
       await send({ type: 'openView', view: 'publish' });
       assert.deepEqual(getDemand()?.openedGroups, []);
-      assert.deepEqual(last('cluster').cluster.shared, { topicsAt: 1_000_000, defaultGroup: undefined });
+      assert.deepEqual(last('cluster').cluster.shared, { topicsAt: 1_000_000 });
+      assert.equal(last('cluster').cluster.defaultGroup, undefined);
     });
 
     it('adds one connected chart point per round', async () => {
