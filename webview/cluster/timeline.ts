@@ -1,6 +1,7 @@
 /** Renders the event timeline, newest cause first, and the table of client requests. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { isToolClientId } from '../../src/base/eddyIds.ts';
 import type { ClusterEvent, RequestTrace } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { icon } from '../controls/icons.ts';
 import { formatClock } from '../format/format.ts';
@@ -58,7 +59,7 @@ const routineApis: ReadonlySet<string> = new Set(['Fetch', 'Heartbeat', 'ApiVers
 export function renderRequestTable(): TemplateResult {
   const filterText = state.filter.value.toLowerCase();
   const isShown = (trace: RequestTrace): boolean =>
-    (!state.hidesRoutine.value || (!routineApis.has(trace.api) && !trace.clientId.startsWith('eddy'))) &&
+    (!state.hidesRoutine.value || (!routineApis.has(trace.api) && !isToolClientId(trace.clientId))) &&
     `${trace.api} ${trace.clientId} ${trace.clientHost} ${trace.error}`.toLowerCase().includes(filterText);
   const traces = state.shownRequests.value.filter(isShown).slice(-maxRows).reverse();
   if (traces.length === 0 && filterText !== '') return renderNoMatch();
