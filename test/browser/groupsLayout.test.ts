@@ -75,7 +75,7 @@ describe('the layout of the Groups view', () => {
       prepare: (page) => page.locator('.crow.idle').nth(1).waitFor(),
       async check(page, { size }) {
         await assertLagInView(page);
-        if (size === 'tall') await assertInView(page.locator('.plot.rates, .lb.rate'), 3);
+        assert.equal(await page.locator('.plot.rates').isVisible(), size === 'full');
         await assertInView(page.locator('.lb.area'));
         await assertInView(page.locator('.plots'));
         await assertInView(page.locator('.status').getByText(/2 of 5|5개 중 2개/));

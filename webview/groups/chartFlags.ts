@@ -1,7 +1,7 @@
 /**
- * Renders group and broker events as flags on the chart. A flag is a vertical line, with a label if there is
- * room. If events are too close together to hover over separately, they share one flag that shows their
- * count. The tooltip and a hidden list for screen readers contain all events.
+ * Renders group and broker events as flags on the chart. A flag is a vertical line, with a label above the
+ * plot if there is room. If events are too close together to hover over separately, they share one flag that
+ * shows their count. The tooltip and a hidden list for screen readers contain all events.
  */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
@@ -18,9 +18,7 @@ import { type ChartFrame, toPercent } from './chartLabels.ts';
 const maxLabelFraction = 0.45;
 /** Lines that are closer than this are merged into one flag. */
 const mergeDistancePx = 12;
-const maxRows = 3;
 const rowHeightPx = 16;
-export const maxFlagsHeightPx = maxRows * rowHeightPx;
 
 /** One vertical line on the chart, with its label. */
 export interface ChartFlag {
@@ -40,12 +38,16 @@ interface Label {
   readonly title: string;
 }
 
-/** Renders the lines, their labels, and the list for screen readers. The sizes are in pixels. */
+/**
+ * Renders the lines, their labels, and the list for screen readers.
+ * @param width in pixels
+ * @param rowCount the number of label rows that `chart.css` reserves above the plot
+ */
 export function renderFlags(
   events: readonly GroupEvent[],
   frame: ChartFrame,
   width: number,
-  height: number,
+  rowCount: number,
 ): TemplateResult {
   const visibleEvents = events.filter((event) => event.at >= frame.from);
   const labels = visibleEvents.map((event): Label => {
@@ -59,11 +61,10 @@ export function renderFlags(
   const list = html`<ul class="vh" aria-label=${l10n.t('Events in this time span')}>
     ${labels.map(({ title }) => html`<li>${title}</li>`)}
   </ul>`;
-  // The labels leave the lower half of the plot free.
-  const flags = layOutFlags(labels, width, Math.min(maxRows, Math.floor(height / 2 / rowHeightPx)));
+  const flags = layOutFlags(labels, width, rowCount);
   const lines = flags.map(
-    ({ fraction, title }) =>
-      html`<i class="note" title=${title} aria-hidden="true" ${inlineStyle({ left: toPercent(fraction) })}></i>`,
+    ({ fraction, title, slot }) =>
+      html`<i class="note" title=${title} aria-hidden="true" ${inlineStyle({ left: toPercent(fraction), top: getLabelTop(slot) })}></i>`,
   );
   return html`${lines}${flags.map(renderLabel)}${labels.length === 0 ? nothing : list}`;
 }
@@ -82,11 +83,7 @@ export function renderFlagLines(events: readonly GroupEvent[], frame: ChartFrame
  * Positions the flags. `labels` are sorted oldest first, and newer ones get priority. A label goes to the
  * right of its line. If there is no room, it goes to the left, and then to the next row.
  */
-export function layOutFlags(
-  labels: readonly Label[],
-  width: number,
-  rowCount = maxRows,
-): readonly ChartFlag[] {
+export function layOutFlags(labels: readonly Label[], width: number, rowCount: number): readonly ChartFlag[] {
   const occupiedSlots: { readonly row: number; readonly from: number; readonly to: number }[] = [];
   const isFree = (row: number, from: number, to: number): boolean =>
     from >= 0 &&
@@ -164,9 +161,14 @@ function renderLabel({ fraction, text, more, title, slot }: ChartFlag): Template
     class="lb flag ${slot.side === 'left' ? 'r' : ''}"
     title=${title}
     aria-hidden="true"
-    ${inlineStyle({ left: toPercent(fraction), top: `${slot.row * rowHeightPx}px` })}
+    ${inlineStyle({ left: toPercent(fraction), top: getLabelTop(slot) })}
     ><span class="cut">${text}</span>${more === 0 ? nothing : html`<b>+${more}</b>`}</span
   >`;
+}
+
+/** Rows are counted upwards from the top of the plot. */
+function getLabelTop(slot: ChartFlag['slot']): string {
+  return slot === undefined ? '0' : `${-(slot.row + 1) * rowHeightPx}px`;
 }
 
 /** Groups the labels whose lines would overlap. Each group starts with its oldest label. */

@@ -5,7 +5,7 @@
 import { html, type TemplateResult } from 'lit-html';
 import { formatClock } from '../format/format.ts';
 import { inlineStyle } from '../rendering/inlineStyle.ts';
-import { listTicks, type Scale } from './scale.ts';
+import { listTicks, listTimeTicks, type Scale } from './scale.ts';
 
 /** The time axis in milliseconds, and the vertical scales of both plots. */
 export interface ChartFrame {
@@ -15,8 +15,6 @@ export interface ChartFrame {
   readonly lag: Scale;
   readonly rate: Scale;
 }
-
-const divisions = 5;
 
 export function toPercent(fraction: number): string {
   return `${(fraction * 100).toFixed(3)}%`;
@@ -33,12 +31,9 @@ export function renderYLabel(text: string, fraction: number): TemplateResult {
   return html`<span class="lb y" ${inlineStyle({ top: toPercent(1 - fraction) })}>${text}</span>`;
 }
 
-export function renderTimeLabels(frame: ChartFrame): readonly TemplateResult[] {
-  return Array.from({ length: divisions + 1 }, (_, index) => {
-    const side = index === 0 ? 'first' : index === divisions ? 'r' : 'c';
-    const optionalClass = index % divisions === 0 || index === 2 ? '' : 'spare';
-    return html`<span class="lb x ${side} ${optionalClass}" ${inlineStyle({ left: toPercent(index / divisions) })}
-      >${formatClock(frame.from + (index * frame.span) / divisions)}</span
-    >`;
-  });
+export function renderTimeLabels({ from, to, span }: ChartFrame, widthPx: number): readonly TemplateResult[] {
+  const renderLabel = (at: number, side: string): TemplateResult =>
+    html`<span class="lb x ${side}" ${inlineStyle({ left: toPercent((at - from) / span) })}>${formatClock(at)}</span>`;
+  const ticks = listTimeTicks(from, to, widthPx).map((at) => renderLabel(at, 'c'));
+  return [renderLabel(from, 'first'), ...ticks, renderLabel(to, 'r')];
 }

@@ -1,7 +1,7 @@
 /**
- * The chart of recent lag, in messages or seconds. A second plot below it shows the rates on the same time
- * axis. The canvas draws only lines, and all text is HTML on top of it. The pointer and the arrow keys move a
- * cursor. The values at the cursor then replace the labels of the time axis.
+ * The chart of recent lag, in messages or seconds. In a large window, a second plot shows the rates on the
+ * same time axis. The canvas draws only lines, and all text is HTML around it. The pointer and the arrow keys
+ * move a cursor. The values at the cursor then replace the labels below the plots.
  */
 import { type Signal, signal } from '@preact/signals-core';
 import * as l10n from '@vscode/l10n';
@@ -11,6 +11,7 @@ import { formatClock, type NumberFormatter } from '../format/format.ts';
 import { clusterLifetime } from '../page/lifetime.ts';
 import type { LiveGroup } from '../practice/watchedGroup.ts';
 import { inlineStyle } from '../rendering/inlineStyle.ts';
+import { isShortWindow } from '../rendering/windowSize.ts';
 import { renderAreaLabels } from './areaLabels.ts';
 import { renderFlagLines, renderFlags } from './chartFlags.ts';
 import {
@@ -24,7 +25,7 @@ import type { ChartSpan, LagUnit } from './groupsState.ts';
 import { getHighlightedPartition } from './highlightedPartition.ts';
 import { getPartitionStyle, renderPartitionMarker } from './partitionStyles.ts';
 import { Plot, type PlotLine } from './plot.ts';
-import { listTicks, nextScale, type Scale, spreadLabels } from './scale.ts';
+import { fitSpanMs, listTicks, nextScale, type Scale, spreadLabels } from './scale.ts';
 import {
   findNearestPoint,
   type LagColumns,
@@ -33,9 +34,8 @@ import {
   toTimeLagPoints,
 } from './series.ts';
 
-/** The possible lengths of the time axis. In auto mode, the shortest one that fits all data is used. */
-const spansMs = [60_000, 120_000, 300_000, 900_000] as const;
-const maxSpanMs = 900_000;
+/** The lowest top of the rate axis, in messages per second. */
+const minRateTop = 1;
 const maxReadoutPartitions = 6;
 const labelSpacingPx = 16;
 /** A lower plot labels only the ends of its scale. */
@@ -52,30 +52,32 @@ interface ChartInput {
 }
 
 interface ChartScales {
-  /** Identifies the group, the topic and the unit. */
+  /** Identifies the group, the topic, the unit and the selected time span. */
   readonly name: string;
   readonly lag?: Scale;
   readonly rate?: Scale;
 }
 
 export class LagChart {
-  /** The plot sizes in pixels. */
-  readonly #sizes = signal({ width: 800, lag: 240, rate: 84 });
+  /** The size of the lag plot in pixels. */
+  readonly #sizes = signal({ width: 800, lag: 240 });
   readonly #lagPlot = new Plot((width, lag) => {
-    this.#sizes.value = { ...this.#sizes.value, width, lag };
+    this.#sizes.value = { width, lag };
   });
-  readonly #ratePlot = new Plot((_width, rate) => {
-    this.#sizes.value = { ...this.#sizes.value, rate };
-  });
+  readonly #ratePlot = new Plot();
   readonly #cursor: Signal<number | undefined> = signal(undefined);
   readonly #scales = clusterLifetime.variable<ChartScales>({ name: '' });
 
-  /** Renders the values at the cursor, or the times of the axis while there is no cursor. */
-  #renderTimeAxis(input: ChartInput, frame: ChartFrame): TemplateResult {
+  /** Renders the values at the cursor, or the times and the legend while there is no cursor. */
+  #renderFooter(input: ChartInput, frame: ChartFrame): TemplateResult {
     const points = getPoints(input);
     const at = this.#cursor.value;
     const point = at === undefined ? undefined : findNearestPoint(points, at);
-    if (point === undefined) return html`${renderTimeLabels(frame)}`;
+    if (point === undefined) {
+      const legend =
+        input.unit === 'messages' ? renderAreaLabels(input.group.snapshot, input.numbers) : nothing;
+      return html`${renderTimeLabels(frame, this.#sizes.value.width)}${legend}`;
+    }
     return html`<span class="readout muted">
       <span>${formatClock(point.at)}</span>
       <span>${getTotalLabel(input)} <b>${formatLag(point.total, input)}</b></span>
@@ -111,8 +113,7 @@ export class LagChart {
         ${renderGridlines(frame.lag)}${this.#lagPlot.element}
         ${ticks.map((tick) => renderYLabel(formatTick(tick, input), tick / frame.lag.top))}
         ${this.#renderCursor(frame)}${renderUnknownLag(input.group, frame)}
-        ${renderFlags(input.group.snapshot.events, frame, width, height)}
-        ${input.unit === 'messages' ? renderAreaLabels(input.group.snapshot, frame.lag, height, input.numbers) : nothing}
+        ${renderFlags(input.group.snapshot.events, frame, width, isShortWindow.value ? 1 : 2)}
         ${this.#renderEndLabels(columns, frame, input)}
       </div>
       <div class="plot rates">
@@ -120,15 +121,15 @@ export class LagChart {
         ${renderYLabel(l10n.t('{0}/s', input.numbers.shortCount(frame.rate.top)), 1)}${renderYLabel('0', 0)}
         ${renderFlagLines(input.group.snapshot.events, frame)}
         ${this.#renderCursor(frame)}
-        ${this.#renderRateLabels(input.group.points.at(-1), frame, input)}
+        ${renderRateLegend()}
       </div>
-      <div class="plot" title=${describeLagHistory(input.group)}>${this.#renderTimeAxis(input, frame)}</div>
+      <div class="plot" title=${describeLagHistory(input.group)}>${this.#renderFooter(input, frame)}</div>
     </div>`;
   }
 
   #computeFrame({ group, unit, span: selectedSpan }: ChartInput, columns: LagColumns): ChartFrame {
     const { snapshot } = group;
-    const name = JSON.stringify([snapshot.group, snapshot.topic, unit]);
+    const name = JSON.stringify([snapshot.group, snapshot.topic, unit, selectedSpan]);
     if (name !== this.#scales.value.name) {
       this.#scales.value = { name };
       this.#cursor.value = undefined;
@@ -144,6 +145,7 @@ export class LagChart {
       this.#scales.value.rate,
       findMax([columns.produced, columns.consumed]),
       snapshot.at,
+      minRateTop,
     );
     this.#scales.value = { name, lag, rate };
     return { from, to: snapshot.at, span, lag, rate };
@@ -198,32 +200,6 @@ export class LagChart {
     );
   }
 
-  #renderRateLabels(
-    last: LagPoint | undefined,
-    frame: ChartFrame,
-    { group, numbers }: ChartInput,
-  ): readonly TemplateResult[] {
-    const labels = [
-      { label: l10n.t('published'), line: 'produced', value: last?.produced ?? null },
-      { label: l10n.t('processed'), line: 'consumed', value: group.snapshot.processedPerSecond },
-    ];
-    const height = this.#sizes.value.rate;
-    const tops = spreadLabels(
-      labels.map((label) => height - ((label.value ?? 0) / frame.rate.top) * height),
-      labelSpacingPx + 2,
-      height - 4,
-    );
-    return labels.map(
-      (
-        { label, line, value },
-        index,
-      ) => html`<span class="lb end rate" ${inlineStyle({ top: `${tops[index] ?? 0}px` })}>
-        <i class="dash ${line}"></i><span>${label}</span>
-        <b>${value === null ? '–' : l10n.t('{0}/s', value > 0 && value < 10 ? numbers.rate(value) : numbers.count(value))}</b>
-      </span>`,
-    );
-  }
-
   #onPointerMove(event: PointerEvent, frame: ChartFrame): void {
     const box = this.#lagPlot.element.getBoundingClientRect();
     const fraction = (event.clientX - box.left) / box.width;
@@ -247,11 +223,18 @@ export class LagChart {
   }
 }
 
-/** Returns the length of the time axis: the selected one, or the shortest that fits all data. */
+/** The legend has no values, because the summary shows the current rates, averaged over a longer time. */
+function renderRateLegend(): TemplateResult {
+  return html`<span class="lb rate">
+    <span><i class="dash"></i>${l10n.t('published')}</span>
+    <span><i class="dash consumed"></i>${l10n.t('processed')}</span>
+  </span>`;
+}
+
+/** Returns the length of the time axis: the selected one, or that of the data. */
 function getSpanMs({ snapshot, points }: LiveGroup, selectedSpan: ChartSpan): number {
   if (selectedSpan !== 'auto') return Number(selectedSpan) * 60_000;
-  const age = snapshot.at - (points[0]?.at ?? snapshot.at);
-  return spansMs.find((span) => age <= span) ?? maxSpanMs;
+  return fitSpanMs(points, snapshot.at);
 }
 
 /** Labels the empty start of the time axis, which would otherwise look like a time without lag. */

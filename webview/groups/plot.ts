@@ -27,13 +27,13 @@ interface PlotData {
 
 export class Plot {
   readonly element: HTMLElement;
-  readonly #onResize: (width: number, height: number) => void;
+  readonly #onResize: ((width: number, height: number) => void) | undefined;
   #chart: uPlot | undefined;
   #data: PlotData | undefined;
   #styleKey = '';
 
   /** `onResize` receives the new size in pixels. */
-  constructor(onResize: (width: number, height: number) => void) {
+  constructor(onResize?: (width: number, height: number) => void) {
     this.#onResize = onResize;
     this.element = document.createElement('div');
     this.element.className = 'canvas';
@@ -75,7 +75,7 @@ export class Plot {
       if (this.#data !== undefined) {
         this.#rescale(this.#data);
       }
-      this.#onResize(width, height);
+      this.#onResize?.(width, height);
     }
   }
 }

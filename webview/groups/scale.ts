@@ -1,11 +1,17 @@
 /**
- * Computes the vertical axis of a live chart. The axis grows immediately in round steps, but shrinks only
+ * Computes the axes of a live chart. The vertical axis grows immediately in round steps, but shrinks only
  * after 30 seconds, so that lines do not jump. This module also keeps labels from overlapping.
  */
+import type { LagPoint } from '../../src/views/dashboard/dashboardProtocol.ts';
 
 const shrinkDelayMs = 30_000;
 const maxTicks = 4;
-const minTop = 10;
+/** One message in transit must not look like a backlog. */
+const minLagTop = 4;
+const minSpanMs = 20_000;
+const timeStepsMs = [10_000, 30_000, 60_000, 120_000, 300_000];
+/** The room for one and a half time labels, because a label at an end of the axis is not centred. */
+const minTimeTickDistancePx = 100;
 
 export interface Scale {
   readonly top: number;
@@ -19,8 +25,13 @@ export interface Scale {
 }
 
 /** Returns the scale for the highest value, given the previous scale. */
-export function nextScale(previous: Scale | undefined, highest: number, now: number): Scale {
-  const required = fitScale(highest);
+export function nextScale(
+  previous: Scale | undefined,
+  highest: number,
+  now: number,
+  minTop = minLagTop,
+): Scale {
+  const required = fitScale(Math.max(minTop, highest));
   if (previous === undefined || required.top >= previous.top) {
     return required;
   }
@@ -32,6 +43,24 @@ export function nextScale(previous: Scale | undefined, highest: number, now: num
 export function listTicks(scale: Scale): readonly number[] {
   const count = Math.round(scale.top / scale.step);
   return Array.from({ length: count + 1 }, (_, index) => index * scale.step);
+}
+
+/** Returns the length of a time axis that starts at the first known lag. It grows without steps. */
+export function fitSpanMs(points: readonly Pick<LagPoint, 'at' | 'total' | 'lags'>[], now: number): number {
+  const first = points.find(({ total, lags }) => total !== null || lags.some((lag) => lag !== null));
+  return Math.max(minSpanMs, now - (first?.at ?? now));
+}
+
+/** Returns the round times that have room for a label between the ends of the time axis. */
+export function listTimeTicks(from: number, to: number, widthPx: number): readonly number[] {
+  const distanceMs = ((to - from) * minTimeTickDistancePx) / widthPx;
+  const stepMs = timeStepsMs.find((candidate) => candidate >= distanceMs);
+  if (stepMs === undefined) return [];
+  const ticks: number[] = [];
+  for (let at = Math.ceil((from + distanceMs) / stepMs) * stepMs; at <= to - distanceMs; at += stepMs) {
+    ticks.push(at);
+  }
+  return ticks;
 }
 
 /**
@@ -60,8 +89,7 @@ export function spreadLabels(
   return positions;
 }
 
-function fitScale(highest: number): Scale {
-  const value = Math.max(minTop, highest);
+function fitScale(value: number): Scale {
   let power = 10 ** Math.floor(Math.log10(value / maxTicks));
   for (;;) {
     for (const factor of [1, 2, 5]) {

@@ -11,7 +11,7 @@ const text = '14:07:31 practice-1 joined';
 const labelsAt = (...fractions: readonly number[]) =>
   fractions.map((fraction) => ({ fraction, text, title: `at ${fraction}` }));
 const slots = (labels: Parameters<typeof layOutFlags>[0], width = 800) =>
-  layOutFlags(labels, width).map((flag) => flag.slot && `${flag.slot.side} ${flag.slot.row}`);
+  layOutFlags(labels, width, 3).map((flag) => flag.slot && `${flag.slot.side} ${flag.slot.row}`);
 
 describe('layOutFlags', () => {
   it('places a flag to the right of its line, or to the left near the edge', () => {
@@ -19,20 +19,24 @@ describe('layOutFlags', () => {
     assert.deepEqual(slots(labelsAt(0.95)), ['left 0']);
   });
 
-  it('moves earlier flags to the other side, and then to a lower row', () => {
+  it('moves earlier flags to the other side, and then to the next row', () => {
     assert.deepEqual(slots(labelsAt(0.4, 0.45)), ['left 0', 'right 0']);
     assert.deepEqual(slots(labelsAt(0.4, 0.42, 0.44)), ['right 1', 'left 0', 'right 0']);
   });
 
   it('hides the label but keeps the line if no row is free', () => {
-    const flags = layOutFlags(labelsAt(...Array.from({ length: 9 }, (_, index) => 0.4 + index * 0.02)), 800);
+    const flags = layOutFlags(
+      labelsAt(...Array.from({ length: 9 }, (_, index) => 0.4 + index * 0.02)),
+      800,
+      3,
+    );
     assert.equal(flags.length, 9);
     assert.equal(flags.filter((flag) => flag.slot === undefined).length, 3);
     assert.ok(flags.every((flag) => flag.title !== ''));
   });
 
   it('merges nearby flags into one with a count and a combined title', () => {
-    const [flag, ...others] = layOutFlags(labelsAt(0.5, 0.505, 0.51), 800);
+    const [flag, ...others] = layOutFlags(labelsAt(0.5, 0.505, 0.51), 800, 3);
     assert.deepEqual(others, []);
     assert.equal(flag?.more, 2);
     assert.equal(flag?.title, 'at 0.5\nat 0.505\nat 0.51');
@@ -52,6 +56,7 @@ describe('layOutFlags', () => {
         const flags = layOutFlags(
           labelsAt(...generated.toSorted((fraction, other) => fraction - other)),
           width,
+          2,
         );
         assert.equal(
           flags.reduce((sum, flag) => sum + 1 + flag.more, 0),

@@ -1,6 +1,12 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { listTicks, nextScale, spreadLabels } from '../../../../webview/groups/scale.ts';
+import {
+  fitSpanMs,
+  listTicks,
+  listTimeTicks,
+  nextScale,
+  spreadLabels,
+} from '../../../../webview/groups/scale.ts';
 
 describe('chart scale', () => {
   it('has two to five round ticks that cover the highest value', () => {
@@ -18,7 +24,8 @@ describe('chart scale', () => {
 
   it('chooses the expected ticks for sample values', () => {
     assert.deepEqual(listTicks(nextScale(undefined, 1_247, 0)), [0, 500, 1_000, 1_500]);
-    assert.deepEqual(listTicks(nextScale(undefined, 0, 0)), [0, 5, 10]);
+    assert.deepEqual(listTicks(nextScale(undefined, 0, 0)), [0, 1, 2, 3, 4]);
+    assert.deepEqual(listTicks(nextScale(undefined, 0.7, 0, 1)), [0, 1]);
   });
 
   it('grows immediately and shrinks only after 30 s', () => {
@@ -34,6 +41,27 @@ describe('chart scale', () => {
     const waiting = nextScale(nextScale(undefined, 900, 0), 40, 1_000);
     const needed = nextScale(waiting, 950, 20_000);
     assert.equal(nextScale(needed, 40, 40_000).top, 1_000);
+  });
+});
+
+describe('time axis', () => {
+  const point = (at: number, total: number | null) => ({ at, total, lags: [total] });
+
+  it('keeps its start at the first known lag while it grows', () => {
+    const points = [point(0, null), point(5_000, 0), point(6_000, 9)];
+    for (const now of [30_000, 66_000, 390_000]) assert.equal(now - fitSpanMs(points, now), 5_000);
+  });
+
+  it('covers at least 20 s', () => {
+    assert.equal(fitSpanMs([], 7_000), 20_000);
+    assert.equal(fitSpanMs([point(5_000, 1)], 7_000), 20_000);
+  });
+
+  it('labels round times that have room', () => {
+    assert.deepEqual(listTimeTicks(7_000, 390_000, 430), [120_000, 240_000]);
+    assert.deepEqual(listTimeTicks(7_000, 391_000, 430), [120_000, 240_000]);
+    assert.deepEqual(listTimeTicks(7_000, 47_000, 800), [20_000, 30_000, 40_000]);
+    assert.deepEqual(listTimeTicks(0, 900_000, 200), []);
   });
 });
 
