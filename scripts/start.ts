@@ -1,11 +1,13 @@
 /**
  * `npm start`: builds and packages the extension, and opens it on a sample workspace, whose cluster and
  * services run. It uses desktop VS Code if that can open a temporary profile, and otherwise the browser.
+ * With `--used`, it opens the used scene of the tests.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { createUsedWorkspace } from '../test/browser/usedScene/createUsedWorkspace.ts';
 import { codeServerCache, hasCodeServer, installCodeServer, installExtension, isFree } from './codeServer.ts';
 import { tryOpenDesktop } from './desktopCode.ts';
 import { packagedVsix } from './package.ts';
@@ -26,7 +28,8 @@ try {
     await runScript('package.ts');
     return [packagedVsix, await packageLauncher(root)];
   });
-  const port = await runStep('Creating the sample', () => createWorkspace(workspace));
+  const createSample = process.argv.includes('--used') ? createUsedWorkspace : createWorkspace;
+  const port = await runStep('Creating the sample', () => createSample(workspace));
   await openSample(extensions);
   log(
     `The cluster and the sample's services run while the window is open. Kafka's address is 127.0.0.1:${port}.`,

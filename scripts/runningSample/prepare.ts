@@ -19,15 +19,18 @@ const windowSettings = {
 };
 
 /** Copies the sample and its Kafka client. Returns the port of the first broker. */
-export async function createWorkspace(workspace: string): Promise<number> {
-  cpSync(join(import.meta.dirname, 'workspace'), workspace, { recursive: true });
+export async function createWorkspace(
+  workspace: string,
+  sample = join(import.meta.dirname, 'workspace'),
+): Promise<number> {
+  cpSync(sample, workspace, { recursive: true });
   const kafkaJs = dirname(require.resolve('kafkajs'));
   cpSync(kafkaJs, join(workspace, 'node_modules', 'kafkajs'), { recursive: true });
   // The services must never publish to another Kafka that holds the default port.
   const areFree = await Promise.all(defaultPorts.map(isFree));
   const port = areFree.every(Boolean) ? defaultPorts[0] : await findFreePortRange(defaultPorts.length);
   const settings = { 'eddy.cluster.port': port, ...windowSettings };
-  mkdirSync(join(workspace, '.vscode'));
+  mkdirSync(join(workspace, '.vscode'), { recursive: true });
   writeFileSync(join(workspace, '.vscode', 'settings.json'), `${JSON.stringify(settings, null, 2)}\n`);
   return port;
 }

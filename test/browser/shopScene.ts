@@ -1,13 +1,6 @@
 /** The scene of the layout tests: a shop with eight services, four dead letters and a stopped group. */
-import {
-  type Consumer,
-  type EachMessagePayload,
-  Kafka,
-  logLevel,
-  Partitioners,
-  type Producer,
-} from 'kafkajs';
-import { eventually } from '../conformance/support.ts';
+import type { Consumer, EachMessagePayload, Producer } from 'kafkajs';
+import { SceneClients, waitForCommits } from './sceneClients.ts';
 
 /** The names and texts that tests look for. */
 export const shop = {
@@ -21,8 +14,8 @@ export const shop = {
   amountReason: 'amount must be positive',
 } as const;
 
-const orderCount = 24;
-const deadLetterCount = 4;
+export const orderCount = 24;
+export const deadLetterCount = 4;
 
 /**
  * Fills any cluster. `storefront` publishes orders, which `billing`, `stock` and `mailer` read. `shipping` and
@@ -30,28 +23,21 @@ const deadLetterCount = 4;
  * An order with a negative amount becomes a dead letter of `billing`, and crashes `stock`.
  */
 export class ShopScene {
-  #brokers: string[] = [];
   #stock: Consumer | undefined;
-  readonly #clients: Pick<Consumer, 'disconnect'>[] = [];
+  #clients = new SceneClients([]);
 
   /** Resolves when the dead letters exist. `stock` has then stopped with a lag of 11. */
   async start(brokers: readonly string[]): Promise<void> {
-    this.#brokers = [...brokers];
-    const admin = this.#connect('storefront').admin();
-    this.#clients.push(admin);
+    this.#clients = new SceneClients(brokers);
+    const admin = this.#clients.createAdmin('storefront');
     const topics = [shop.orders, shop.payments, shop.coupons].map((topic) => ({ topic, numPartitions: 3 }));
     await admin.createTopics({ topics: [...topics, { topic: shop.deadLetters, numPartitions: 1 }] });
-    const storefront = await this.#startProducer('storefront');
+    const storefront = await this.#clients.startProducer('storefront');
     await this.#startServices();
     const publish = async (from: number, to: number, groupIds: readonly string[]): Promise<void> => {
       const messages = Array.from({ length: to - from }, (_, index) => createOrder(from + index));
       await storefront.send({ topic: shop.orders, messages });
-      for (const groupId of groupIds) {
-        await eventually(`the commits of ${groupId}`, async () => {
-          const [offsets] = await admin.fetchOffsets({ groupId, topics: [shop.orders] });
-          return offsets?.partitions.reduce((sum, { offset }) => sum + Math.max(0, Number(offset)), 0) === to;
-        });
-      }
+      for (const groupId of groupIds) await waitForCommits(admin, groupId, to);
     };
     await publish(0, 13, ['stock']);
     await this.#stock?.disconnect();
@@ -61,66 +47,40 @@ export class ShopScene {
   /** Starts `stock` again without a lag, so that it receives the next order. */
   async restartStock(): Promise<void> {
     await this.#stock?.disconnect();
-    const admin = this.#connect('stock').admin();
-    this.#clients.push(admin);
+    const admin = this.#clients.createAdmin('stock');
     const partitions = await admin.fetchTopicOffsets(shop.orders);
     await admin.setOffsets({ groupId: 'stock', topic: shop.orders, partitions });
     await this.#startStock();
   }
 
   async stop(): Promise<void> {
-    await Promise.all(this.#clients.splice(0).map((client) => client.disconnect()));
+    await this.#clients.disconnect();
   }
 
   async #startStock(): Promise<void> {
-    this.#stock = await this.#startConsumer('stock', shop.orders, async (payload) => {
+    this.#stock = await this.#clients.startConsumer({ groupId: 'stock' }, [shop.orders], async (payload) => {
       if (findFailure(payload) === shop.amountReason) throw new Error(shop.amountReason);
     });
   }
 
   async #startServices(): Promise<void> {
-    const billing = await this.#startProducer('billing');
-    const loyalty = await this.#startProducer('loyalty');
+    const billing = await this.#clients.startProducer('billing');
+    const loyalty = await this.#clients.startProducer('loyalty');
     await Promise.all([
       this.#startStock(),
-      this.#startConsumer('billing', shop.orders, (payload) => bill(billing, payload)),
-      this.#startConsumer('mailer', shop.orders),
-      this.#startConsumer('shipping', shop.payments),
-      this.#startConsumer('loyalty', shop.payments, async ({ message: { key } }) => {
+      this.#clients.startConsumer({ groupId: 'billing' }, [shop.orders], (payload) => bill(billing, payload)),
+      this.#clients.startConsumer({ groupId: 'mailer' }, [shop.orders]),
+      this.#clients.startConsumer({ groupId: 'shipping' }, [shop.payments]),
+      this.#clients.startConsumer({ groupId: 'loyalty' }, [shop.payments], async ({ message: { key } }) => {
         await loyalty.send({ topic: shop.coupons, messages: [{ key, value: '{"percent":5}' }] });
       }),
-      this.#startConsumer('coupons', shop.coupons),
-      this.#startConsumer('analytics', shop.coupons),
+      this.#clients.startConsumer({ groupId: 'coupons' }, [shop.coupons]),
+      this.#clients.startConsumer({ groupId: 'analytics' }, [shop.coupons]),
     ]);
-  }
-
-  #connect(clientId: string): Kafka {
-    return new Kafka({ clientId, brokers: this.#brokers, logLevel: logLevel.NOTHING });
-  }
-
-  async #startProducer(clientId: string): Promise<Producer> {
-    const producer = this.#connect(clientId).producer({ createPartitioner: Partitioners.DefaultPartitioner });
-    this.#clients.push(producer);
-    await producer.connect();
-    return producer;
-  }
-
-  async #startConsumer(
-    groupId: string,
-    topic: string,
-    eachMessage: (payload: EachMessagePayload) => Promise<void> = async () => {},
-  ): Promise<Consumer> {
-    // A handler's error ends the consumer after a few deliveries.
-    const retry = { initialRetryTime: 100, maxRetryTime: 500, restartOnFailure: async () => false };
-    const consumer = this.#connect(groupId).consumer({ groupId, retry, maxWaitTimeInMs: 500 });
-    this.#clients.push(consumer);
-    await consumer.subscribe({ topic, fromBeginning: true });
-    await consumer.run({ eachMessage });
-    return consumer;
   }
 }
 
-function createOrder(index: number): { key: string; value: string } {
+export function createOrder(index: number): { key: string; value: string } {
   const city = index % (orderCount / deadLetterCount) === 0 ? shop.match : 'Seoul';
   const order = {
     orderId: `o-${51 + index}`,

@@ -3,19 +3,32 @@
  * opens the side bar, a consumer's code and Flow, and runs the sample's services while the window is open.
  */
 const { spawn } = require('node:child_process');
+const { cpSync, existsSync } = require('node:fs');
 const { join } = require('node:path');
 const vscode = require('vscode');
 
-const services = ['storefront', 'billing', 'shipping', 'mailer'];
+/** A workspace can replace these options in `.vscode/launcher.json`. */
+const defaultOptions = {
+  services: ['storefront', 'billing', 'shipping', 'mailer'],
+  openFile: 'billing/main.js',
+};
 const restartDelayMs = 5_000;
 /** KafkaJS can loop forever if it disconnects while the list of brokers changes. */
 const maxStopMs = 30_000;
 /** Ends a service if the extension host is killed, which closes the service's standard input. */
 const exitWithParent = 'data:text/javascript,process.stdin.on("close",()=>process.exit()).resume()';
 
-exports.activate = async ({ subscriptions }) => {
+exports.activate = async ({ subscriptions, storageUri }) => {
+  const folder = vscode.workspace.workspaceFolders[0].uri;
+  const optionsFile = join(folder.fsPath, '.vscode', 'launcher.json');
+  const { services, openFile, workspaceStorage } = existsSync(optionsFile)
+    ? require(optionsFile)
+    : defaultOptions;
+  // Only an extension can find the workspace's storage folder, from which Eddy loads its saved cluster.
+  if (workspaceStorage !== undefined)
+    cpSync(workspaceStorage, join(storageUri.fsPath, '..'), { recursive: true });
   await vscode.commands.executeCommand('workbench.view.extension.eddy');
-  const code = vscode.Uri.joinPath(vscode.workspace.workspaceFolders[0].uri, 'billing', 'main.js');
+  const code = vscode.Uri.joinPath(folder, openFile);
   await vscode.window.showTextDocument(code, { viewColumn: vscode.ViewColumn.One, preview: false });
   await vscode.commands.executeCommand('eddy.cluster.start');
   const log = vscode.window.createOutputChannel('Eddy Sample');
