@@ -79,7 +79,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'formats/naming',
     'formats/schema',
   ],
-  'services/admin': ['client', 'cluster/diagnosis', 'formats/protocol'],
+  'services/admin': ['client', 'cluster/diagnosis', 'formats/naming', 'formats/protocol'],
   'services/clusters': [
     'services/admin',
     'services/project',

@@ -91,8 +91,13 @@ export function describeActionResult(
   return ['warning', sentences.join(' ')];
 }
 
-export function formatNameList(names: readonly string[], l10n: Localizer): string {
-  const sorted = names.toSorted(new Intl.Collator('en', { numeric: true }).compare);
+export function formatNameList(
+  names: readonly string[],
+  l10n: Localizer,
+  isListedLast: (name: string) => boolean = () => false,
+): string {
+  const { compare } = new Intl.Collator('en', { numeric: true });
+  const sorted = names.toSorted((a, b) => Number(isListedLast(a)) - Number(isListedLast(b)) || compare(a, b));
   const listed = sorted.slice(0, maxListedNames).join(', ');
   if (names.length <= maxListedNames) return listed;
   return l10n.t('{0} and {1} more', listed, names.length - maxListedNames);

@@ -15,8 +15,9 @@ import { describeNote, describeStatus } from '../../cluster/diagnosis/progress/d
 import {
   findIdleReason,
   type GroupProgress,
-  isAddedPartitionSkip,
+  isUnintendedSkip,
   isUnsubscribed,
+  listSkipping,
   type PartitionProgress,
 } from '../../cluster/diagnosis/progress/groupProgress.ts';
 import { summarizeProgress } from '../../cluster/diagnosis/progress/summarizeProgress.ts';
@@ -177,12 +178,12 @@ function listNotes({ groupId, protocolType, progress, failure }: GroupDetail): r
   if (failure === undefined && isElectionGroup({ protocolType }))
     return [`${groupId}: This group only coordinates its members (protocol type: ${protocolType}).`];
   if (progress === undefined) return failure === undefined ? [] : [`${groupId}: ${failure.message}`];
-  const skipping = progress.partitions.filter(({ skipped }) => skipped !== undefined);
   // The note of skipped messages names no partition, so it must have the total.
   const summaries = progress.partitions
-    .filter(({ fact }) => !isAddedPartitionSkip(fact))
+    .filter(({ fact }) => !isUnintendedSkip(fact))
     .map((partition) => summarizeProgress([partition]));
-  if (skipping.length > 0) summaries.push(summarizeProgress(skipping));
+  for (const cause of [{}, { isAfterRemoval: true }] as const)
+    summaries.push(summarizeProgress(listSkipping(progress.partitions, cause)));
   const notes = [progress, ...summaries].flatMap((item) => describeNote(item, englishFormatter) ?? []);
   if (progress.pace !== undefined) notes.push(describePace(progress.pace, englishFormatter));
   notes.push(...describeHoldInTerminal(progress.hold));

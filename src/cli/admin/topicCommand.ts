@@ -190,7 +190,8 @@ async function purgeTopic(service: ClusterService, { topic, yes, format }: Topic
   if (obstacle !== undefined) throw localError('NOT_COMPLETED', obstacle);
   const messages = countOf(countPurgedOffsets(plan), 'message');
   const loss = `This deletes up to ${messages} from ${countOf(plan.ranges.length, 'partition')} of ${topic}.`;
-  printPreview(`${[loss, ...listPurgeWarnings(plan, englishLocalizer)].join('\n')}\n`);
+  const resetHint = `Use "eddy group reset GROUP --topic ${topic} --to earliest".`;
+  printPreview(`${[loss, ...listPurgeWarnings(plan, resetHint, englishLocalizer)].join('\n')}\n`);
   if (!(await confirm(`Delete the messages from ${topic}?`, yes))) return 1;
   requireDone(await executePurge(service, plan));
   const partitions = plan.ranges.map(({ partition, low, high }) => ({ partition, from: low, to: high }));

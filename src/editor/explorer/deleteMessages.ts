@@ -54,7 +54,11 @@ async function confirm(
   { service, topic, l10n }: TopicTarget,
   ...actions: readonly string[]
 ): Promise<string | undefined> {
-  const paragraphs = [...listPurgeWarnings(plan, l10n), l10n.t('Cluster: {0}', service.profile.name)];
+  const resetHint = l10n.t('Select Reset Offsets in the menu of each group.');
+  const paragraphs = [
+    ...listPurgeWarnings(plan, resetHint, l10n),
+    l10n.t('Cluster: {0}', service.profile.name),
+  ];
   const question = l10n.t('Delete {0} of {1}?', describeLoss(plan, l10n), topic);
   const options = { modal: true, detail: paragraphs.join('\n\n') };
   return await vscode.window.showWarningMessage(question, options, ...actions);

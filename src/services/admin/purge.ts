@@ -11,7 +11,15 @@ import type { PartitionFailure } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { PartitionOffsets } from '../../client/model.ts';
 import { formatPartition } from '../../cluster/diagnosis/clusterState.ts';
+import { isGeneratedGroupId } from '../../cluster/diagnosis/isGeneratedGroupId.ts';
+import { isStreamsTopic, isUserTopic } from '../../formats/naming/derivedTopics.ts';
 import { checkPlannedTopics, identifyTopic, type PlannedTopic } from './plannedTopics.ts';
+
+interface GroupCommit {
+  readonly groupId: string;
+  readonly partition: number;
+  readonly committed: number;
+}
 
 export interface PurgePlan {
   readonly topic: PlannedTopic;
@@ -21,6 +29,10 @@ export interface PurgePlan {
   readonly omitted: readonly PartitionFailure[];
   /** True if the `cleanup.policy` is known to lack `delete`. Kafka then rejects the purge. */
   readonly isOnlyCompacted: boolean;
+  /** The committed offsets in the topic. The purge does not change them. */
+  readonly commits: readonly GroupCommit[];
+  /** True if `commits` can omit groups. */
+  readonly hasUnknownGroups: boolean;
 }
 
 /** Plans to delete all messages. */
@@ -34,7 +46,23 @@ export async function planPurge(service: ClusterService, name: string): Promise<
     .map(({ partition }) => ({ topic: name, partition, error }));
   const { values } = await service.admin.describeTopicConfigs([name]);
   const policy = values.get(name)?.find((entry) => entry.name === 'cleanup.policy');
-  return { topic, ranges, omitted, isOnlyCompacted: policy?.value === 'compact' };
+  const isOnlyCompacted = policy?.value === 'compact';
+  return { topic, ranges, omitted, isOnlyCompacted, ...(await readCommits(service, name)) };
+}
+
+/** A purge needs neither coordinators nor group permissions, so a failure only limits the preview. */
+async function readCommits(
+  service: ClusterService,
+  name: string,
+): Promise<Pick<PurgePlan, 'commits' | 'hasUnknownGroups'>> {
+  const groups = await service.describeGroups().catch(() => undefined);
+  if (groups === undefined) return { commits: [], hasUnknownGroups: true };
+  const commits: GroupCommit[] = [];
+  for (const { groupId, partitions } of groups)
+    for (const { topic, partition, committed } of partitions)
+      if (topic === name && committed !== undefined) commits.push({ groupId, partition, committed });
+  const hasFailure = groups.some(({ failure }) => failure !== undefined);
+  return { commits, hasUnknownGroups: hasFailure || service.isGroupListPartial === true };
 }
 
 /** Limits a plan to one partition, and to its messages before an offset. */
@@ -53,20 +81,53 @@ export function countPurgedOffsets({ ranges }: PurgePlan): number {
 /** Returns undefined unless Kafka is known to reject the plan. */
 export function findPurgeObstacle(plan: PurgePlan, l10n: Localizer): string | undefined {
   if (!plan.isOnlyCompacted) return undefined;
+  if (!isUserTopic(plan.topic) || isStreamsTopic(plan.topic.name))
+    return l10n.t(
+      '{0} is a compacted internal topic. Kafka or an application stores its state there, so its messages cannot be deleted.',
+      plan.topic.name,
+    );
   return l10n.t(
-    'Kafka does not delete messages from the compacted topic {0}. Publish tombstones, or set its cleanup.policy to "compact,delete" first.',
+    'Kafka does not delete messages from the compacted topic {0}. Publish tombstones, or set its cleanup.policy to "compact,delete", delete the messages, and set it back to "compact". If you do not set it back, the retention also deletes later messages.',
     plan.topic.name,
   );
 }
 
-/** Returns the paragraphs of the confirmation. */
-export function listPurgeWarnings({ omitted }: PurgePlan, l10n: Localizer): readonly string[] {
+/**
+ * Returns the paragraphs of the confirmation.
+ * @param resetHint a sentence that names the front end's command for an offset reset
+ */
+export function listPurgeWarnings(plan: PurgePlan, resetHint: string, l10n: Localizer): readonly string[] {
+  const { omitted } = plan;
   const warnings = [l10n.t('No consumer can read them afterwards. This cannot be undone.')];
   if (omitted.length > 0) {
     const names = formatNameList(omitted.map(formatPartition), l10n);
     warnings.push(l10n.t('These partitions are unavailable and keep their messages: {0}', names));
   }
+  const groupIds = listOutOfRangeGroups(plan);
+  if (groupIds.length > 0) {
+    const risk = l10n.t(
+      'The committed offsets of these groups will be out of range: {0}. With auto.offset.reset=latest, they also skip the messages that arrive before they continue.',
+      formatNameList(groupIds, l10n, isGeneratedGroupId),
+    );
+    const advice = l10n.t(
+      'To prevent that, reset them afterwards to the earliest offset in the affected partitions.',
+    );
+    warnings.push(risk, `${advice} ${resetHint}`);
+  }
+  if (plan.hasUnknownGroups)
+    warnings.push(
+      l10n.t(
+        'The offsets of some groups could not be read. A group that has not committed the deleted messages can also skip later ones.',
+      ),
+    );
   return warnings;
+}
+
+/** Returns the groups that have a commit below the new log start offset. */
+function listOutOfRangeGroups({ ranges, commits }: PurgePlan): readonly string[] {
+  const starts = new Map(ranges.map(({ partition, high }) => [partition, high]));
+  const passed = commits.filter(({ partition, committed }) => committed < (starts.get(partition) ?? 0));
+  return [...new Set(passed.map(({ groupId }) => groupId))];
 }
 
 export async function executePurge(service: ClusterService, plan: PurgePlan): Promise<ActionResult> {

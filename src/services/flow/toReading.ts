@@ -21,6 +21,7 @@ export function toReading(subscription: Subscription, service: string): FlowRead
     topic,
     service,
     ...progress,
+    hasNoMessages: summary.hasNoMessages,
     needsAttention: !isUnmeasured && needsAttention(progress),
     message: findNotableMessage({ ...progress, partitions }) ?? findOldestMessage(subscription),
     foldedGroups: [...foldedGroups],

@@ -72,6 +72,7 @@ function countStatuses(groups: readonly PolledGroup[], l10n: FormattingLocalizer
   for (const progress of groups
     .flatMap(({ progress, lastWarning }) => progress ?? lastWarning ?? [])
     .sort(compareProgress)) {
+    if (progress.isFine) continue;
     const status = describeNotableStatus(progress, l10n);
     if (status !== undefined) counts.set(status, (counts.get(status) ?? 0) + 1);
   }

@@ -15,7 +15,7 @@ import {
   describeNote,
   describeStatus,
 } from '../../cluster/diagnosis/progress/describeProgress.ts';
-import { isPaused, type Progress } from '../../cluster/diagnosis/progress/groupProgress.ts';
+import { hasCheckMark, isPaused, type Progress } from '../../cluster/diagnosis/progress/groupProgress.ts';
 import { needsAttention } from '../../cluster/diagnosis/progress/needsAttention.ts';
 import type { ItemView } from './tree.ts';
 
@@ -26,7 +26,7 @@ const minShownAgeMs = 10_000;
 const maxExactDeliveries = 10;
 
 export function progressIcon(progress: Progress | undefined): Pick<ItemView, 'icon' | 'color'> {
-  if (progress?.isFine) return { icon: 'pass' };
+  if (hasCheckMark(progress)) return { icon: 'pass' };
   if (isPaused(progress)) return { icon: 'debug-pause' };
   if (needsAttention(progress)) return { icon: 'warning', color: 'list.warningForeground' };
   if (progress?.status === 'stopped' || progress?.status === 'unassigned') return { icon: 'circle-slash' };

@@ -7,7 +7,7 @@ import { type GroupOfTopic, groupsByTopic } from '../../client/groups/groupsOfTo
 import type { TopicInfo } from '../../client/model.ts';
 import type { MessageCount } from '../../cluster/diagnosis/clusterState.ts';
 import { describeCatchUp } from '../../cluster/diagnosis/progress/describePace.ts';
-import { isUnsubscribed } from '../../cluster/diagnosis/progress/groupProgress.ts';
+import { hasCheckMark, isUnsubscribed } from '../../cluster/diagnosis/progress/groupProgress.ts';
 import { needsAttention } from '../../cluster/diagnosis/progress/needsAttention.ts';
 import {
   type ClusterSnapshot,
@@ -110,7 +110,7 @@ export function consumerGroupsText(
   return listGroups(summary, l10n, (topicGroup) => {
     const text = groupStatusText(topicGroup, l10n);
     const { lastKnown }: PolledGroup = topicGroup.group;
-    return topicGroup.progress?.isFine && !isOutdated && !lastKnown ? withIcon('check', text) : text;
+    return hasCheckMark(topicGroup.progress) && !isOutdated && !lastKnown ? withIcon('check', text) : text;
   });
 }
 

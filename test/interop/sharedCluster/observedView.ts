@@ -77,7 +77,7 @@ export async function openObservedView(variant: ViewVariant, browser: Browser): 
 /** Returns true if a topic or a group has a state or a count, which the code alone cannot provide. */
 export function hasData(lines: readonly string[]): boolean {
   return lines.some((line) =>
-    /(parcel|dept\d+)[.-].*(caught up|reading|stopped|messages: ~?\d|lag:? ~?\d)/.test(line),
+    /(parcel|dept\d+)[.-].*(caught up|no messages yet|reading|stopped|messages: ~?\d|lag:? ~?\d)/.test(line),
   );
 }
 

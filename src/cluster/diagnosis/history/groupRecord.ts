@@ -16,6 +16,7 @@ export interface RecordSource {
   readonly deliveries: DeliveryHistory;
   readonly outages: CoordinatorOutages;
   expectsConsumer(groupId: string, partition: TopicPartition): boolean;
+  getSkipEnd(groupId: string, partition: TopicPartition): number;
 }
 
 /** Returns a record for each group that reads the partition or has read it, sorted by group ID. */
@@ -75,7 +76,8 @@ export class GroupRecord {
     this.#own = own;
     this.#outages = source.outages.list(groupId);
     this.#committed = offsets.find((item) => isSamePartition(item, partition) && item.offset >= 0)?.offset;
-    this.#passedUntil = this.#committed ?? own?.reader?.fetchOffset ?? 0;
+    const reached = this.#committed ?? own?.reader?.fetchOffset ?? 0;
+    this.#passedUntil = Math.max(reached, source.getSkipEnd(groupId, partition));
     this.#candidates = unattributed.filter(({ reader }) => reader?.connection.groupIds.includes(groupId));
     this.#possible = mergeSpans(
       unattributed.flatMap((recorder) => this.#listPossible(recorder, source.connections)),
@@ -207,6 +209,7 @@ export class GroupRecord {
   #toGap(offset: number, gap: HistoryGap): GroupDelivery {
     const unknown = { group: this.#group.groupId, count: undefined, isExceptional: false, gap };
     if (offset < (this.#committed ?? 0)) return { ...unknown, state: 'committed' };
+    if (offset < this.#passedUntil) return { ...unknown, state: 'unknown' };
     // A share group acknowledges messages in any order.
     const isWaiting = this.#committed !== undefined && this.#group.kind !== 'share';
     return { ...unknown, state: isWaiting ? 'waiting' : 'unknown' };

@@ -12,8 +12,8 @@ import {
   findIdleReason,
   type GroupProgress,
   type HoldReason,
-  isAddedPartitionSkip,
   isTimeout,
+  isUnintendedSkip,
   type PauseFact,
   type PlainFactType,
   type Progress,
@@ -24,7 +24,7 @@ import {
 
 const maxListedNames = 3;
 
-type StatusAndFact = Pick<Progress, 'status' | 'fact'>;
+type StatusAndFact = Pick<Progress, 'status' | 'fact' | 'hasNoMessages'>;
 
 /** Returns a few words for a row or a lens. */
 export function describeStatus(progress: StatusAndFact, l10n: Localizer): string {
@@ -32,7 +32,10 @@ export function describeStatus(progress: StatusAndFact, l10n: Localizer): string
 }
 
 /** Like `describeStatus`, but returns undefined for a group that is simply reading or caught up. */
-export function describeNotableStatus({ status, fact }: StatusAndFact, l10n: Localizer): string | undefined {
+export function describeNotableStatus(
+  { status, fact, hasNoMessages }: StatusAndFact,
+  l10n: Localizer,
+): string | undefined {
   if (fact?.type === 'unsubscribed') return l10n.t('not subscribed');
   if (fact?.type === 'paused') return l10n.t('paused in debugger');
   if (fact?.type === 'held' || fact?.type === 'possiblyPaused') return l10n.t('possibly paused');
@@ -40,14 +43,15 @@ export function describeNotableStatus({ status, fact }: StatusAndFact, l10n: Loc
   if (fact?.type === 'slowOrBlocked') return l10n.t('slow or blocked');
   if (status !== 'reading' && status !== 'caught-up') return getStatusName(status, l10n);
   if (findIdleReason(fact) === 'silent') return l10n.t('no heartbeats');
-  if (isAddedPartitionSkip(fact)) return l10n.t('skipped messages');
+  if (isUnintendedSkip(fact)) return l10n.t('skipped messages');
   if (fact?.type === 'noLeader') return l10n.t('no leader');
   if (fact?.type === 'lagGrowing') return l10n.t('falling behind');
   if (fact?.type === 'redeliveredAndCommitted' && fact.failedBroker === undefined)
     return isTimeout(fact.reason)
       ? l10n.t('received again after a timeout')
       : l10n.t('committed after retries');
-  return fact?.type === 'redelivered' ? l10n.t('received again') : undefined;
+  if (fact?.type === 'redelivered') return l10n.t('received again');
+  return hasNoMessages ? l10n.t('no messages yet') : undefined;
 }
 
 function getStatusName(status: ProgressStatus, l10n: Localizer): string {
@@ -159,10 +163,15 @@ function describeWait(
 }
 
 function describeLateStart(
-  { offset, count, isInAddedPartition }: Extract<ProgressFact, { type: 'startedLate' }>,
+  { offset, count, isInAddedPartition, isAfterRemoval }: Extract<ProgressFact, { type: 'startedLate' }>,
   l10n: ProgressLocalizer,
 ): string {
   const total = l10n.count(count);
+  if (isAfterRemoval)
+    return l10n.t(
+      'A purge or the retention removed the messages at its committed offset, and it continued at the end. Later messages that it skipped: {0}.',
+      total,
+    );
   return isInAddedPartition
     ? l10n.t('Partitions were added, and it started at their end. Skipped messages: {0}.', total)
     : l10n.t('Started at offset {0}. Earlier messages that it has not received: {1}.', offset, total);

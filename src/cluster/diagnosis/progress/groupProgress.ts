@@ -46,8 +46,11 @@ export interface Skip {
   readonly at: number;
 }
 
-/** The start of a consumer in a partition without a commit, after `count` messages. */
-export type LateStart = Omit<Skip, 'committed'>;
+/** The start of a consumer in a partition without a valid commit, after `count` messages. */
+export interface LateStart extends Omit<Skip, 'committed'> {
+  /** True if the commit was below the log start offset. Otherwise, the partition was added. */
+  readonly isAfterRemoval?: true;
+}
 
 /** The details of a consumer that has closed its connections without leaving its group. */
 export interface Disconnect {
@@ -165,13 +168,15 @@ export type ProgressFact =
   /** The consumer has received a message of a retry topic, where it normally waits until that is due. */
   | { readonly type: 'backoff'; readonly offset: number; readonly at: number }
   | { readonly type: 'transaction'; readonly transactionalId: string | undefined; readonly at: number }
-  /** A consumer without a commit has started after `count` messages. */
+  /** A consumer without a valid commit has started after `count` messages. */
   | {
       readonly type: 'startedLate';
       readonly offset: number;
       readonly count: number;
       /** True if the group already read the topic. In a summary, `count` is then the total. */
       readonly isInAddedPartition?: true;
+      /** True if the commit was below the log start offset. In a summary, `count` is then the total. */
+      readonly isAfterRemoval?: true;
     }
   /** A consumer has started after the commit, so the group has never received `count` messages. */
   | ({ readonly type: 'skippedAhead' } & Skip)
@@ -216,8 +221,10 @@ export type PlainFactType =
 /** The progress in one partition, in one topic, or in all topics of a group. */
 export interface Progress {
   readonly status: ProgressStatus;
-  /** True if the group is known to be fine. Only then does a view show a check mark. */
+  /** True if the group is known to be fine. */
   readonly isFine: boolean;
+  /** True if the status is `caught-up` only because the topics have never had a message. */
+  readonly hasNoMessages?: true | undefined;
   /**
    * The number of messages that the group has yet to commit. Transaction markers, aborted messages and
    * compacted offsets do not count. Without a commit, it counts from where the consumer started. Undefined if
@@ -248,7 +255,7 @@ export interface PartitionProgress extends Progress, TopicPartition {
   readonly isOwned: boolean;
   /** The latest messages that the group has received several times, oldest first. */
   readonly redeliveries: readonly Redelivery[];
-  /** Set if the partition was added to a topic of the group, and the group skipped its first messages. */
+  /** Set if the group already read the topic, and has skipped the first messages of the partition. */
   readonly skipped?: LateStart;
 }
 
@@ -266,8 +273,22 @@ export function isUnsubscribed(progress: Pick<Progress, 'fact'> | undefined): bo
   return progress?.fact?.type === 'unsubscribed';
 }
 
-export function isAddedPartitionSkip(fact: ProgressFact | undefined): boolean {
-  return fact?.type === 'startedLate' && fact.isInAddedPartition === true;
+/** Returns true if the views show a check mark. Without a message, nothing shows that a consumer works. */
+export function hasCheckMark(progress: Pick<Progress, 'isFine' | 'hasNoMessages'> | undefined): boolean {
+  return progress?.isFine === true && !progress.hasNoMessages;
+}
+
+/** Returns false for the late start of a new group, which is often intended. */
+export function isUnintendedSkip(fact: ProgressFact | undefined): boolean {
+  return fact?.type === 'startedLate' && (fact.isInAddedPartition === true || fact.isAfterRemoval === true);
+}
+
+/** Returns the partitions that have skipped messages with the same cause. */
+export function listSkipping(
+  partitions: readonly PartitionProgress[],
+  { isAfterRemoval }: Pick<LateStart, 'isAfterRemoval'>,
+): readonly PartitionProgress[] {
+  return partitions.filter(({ skipped }) => skipped && skipped.isAfterRemoval === isAfterRemoval);
 }
 
 export function countSkipped(partitions: readonly PartitionProgress[]): number {

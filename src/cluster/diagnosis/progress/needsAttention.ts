@@ -5,8 +5,8 @@ import {
   findIdleReason,
   type GroupProgress,
   isAbruptDeparture,
-  isAddedPartitionSkip,
   isPaused,
+  isUnintendedSkip,
   isUnsubscribed,
   type Progress,
 } from './groupProgress.ts';
@@ -28,7 +28,7 @@ export function needsAttention(
   if (isAbruptDeparture(fact) || findIdleReason(fact) === 'silent') return true;
   if (fact?.type === 'noLeader' || fact?.type === 'lagGrowing' || fact?.type === 'rejoinedAfterPause')
     return true;
-  if (isAddedPartitionSkip(fact)) return true;
+  if (isUnintendedSkip(fact)) return true;
   if (status === 'stopped') return fact?.type === 'disconnected' && !fact.isOrderly;
   if (status === 'unassigned') return waiting !== 0 || fact?.type === 'noPartitions';
   if (status === 'reading' || status === 'caught-up') return fact?.type.startsWith('redelivered') === true;
@@ -45,7 +45,7 @@ export function findNotableMessage(
   if (progress === undefined || !(needsAttention(progress) || progress.status === 'stopped'))
     return undefined;
   // The next message has nothing to do with the skipped ones.
-  if (isAddedPartitionSkip(progress.fact)) return undefined;
+  if (isUnintendedSkip(progress.fact)) return undefined;
   for (const { topic, partition, isFine, fact, next } of progress.partitions.toSorted(compareProgress)) {
     if (fact?.type === 'slowOrBlocked' || fact?.type === 'lagGrowing') continue;
     const offset = fact?.type === 'redeliveredAndCommitted' ? fact.offset : next;

@@ -4,6 +4,7 @@ import type { TopicPartition } from '../../../base/topicPartition.ts';
 import { hasPollTimeout } from '../clientFamily.ts';
 import type { MemberState } from '../clusterState.ts';
 import { CommitHistory } from './commitHistory.ts';
+import type { LateStart } from './groupProgress.ts';
 import type { Timeout } from './memberIndex.ts';
 
 export type Consumer = Pick<MemberState, 'memberId' | 'clientId' | 'family'>;
@@ -80,6 +81,13 @@ export class PartitionHistory implements TopicPartition {
   takeover: { readonly memberId: string; readonly at: number } | undefined;
   /** True if a member has requested the offset while the group had none. */
   hasStartedWithoutCommit = false;
+  /**
+   * The commit from which the consumer should continue. Unlike `committed`, it remains until an update has
+   * checked it. A client can immediately replace a commit that is out of range, and KafkaJS clears it.
+   */
+  resumeOffset: number | undefined;
+  /** The latest start that `SkipTracker` has found. Its count can be 0. */
+  skipped: LateStart | undefined;
   /** The time since which every update has seen an owner. */
   ownedSince: number | undefined;
   /** The time since which no update has seen an owner or a rebalance. */

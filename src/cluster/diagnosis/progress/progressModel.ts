@@ -12,7 +12,6 @@ import type { ClientActivity, CommitSent, OffsetRead } from '../events.ts';
 import { CoordinatorOutages } from '../history/coordinatorOutages.ts';
 import { DeliveryHistory } from '../history/deliveryHistory.ts';
 import { isElectionGroup } from '../isElectionGroup.ts';
-import { AddedPartitions } from './addedPartitions.ts';
 import { CommitInterval } from './commitInterval.ts';
 import { findGroupHold } from './findGroupHold.ts';
 import { type GroupProgress, isUnsubscribed, type PartitionProgress } from './groupProgress.ts';
@@ -23,12 +22,15 @@ import type { Verdict } from './judgePartition.ts';
 import { judgePause } from './judgePause.ts';
 import { listUnreadViews } from './listUnreadViews.ts';
 import { findManualConsumer, hasManualConsumer } from './manualConsumer.ts';
+import { markUnusedTopics } from './markUnusedTopics.ts';
 import { type Measurement, measurePartition, type PartitionView } from './measurePartition.ts';
 import { type Departure, MemberIndex } from './memberIndex.ts';
 import { findCurrentTopics, type Membership } from './membership.ts';
 import { PartitionHistory } from './partitionHistory.ts';
 import { type OwnerLister, ReaderIndex } from './readerIndex.ts';
+import { SkipTracker } from './skipTracker.ts';
 import { summarizeProgress } from './summarizeProgress.ts';
+import { toPartitionProgress } from './toPartitionProgress.ts';
 
 /** A partition in which a message waits for a group, with the observations behind its progress. */
 export interface WaitingPartition extends PartitionView {
@@ -44,7 +46,7 @@ export interface ConsumerState extends Pick<ProgressModel, 'members' | 'readers'
 interface GroupHistory {
   readonly partitions: Map<string, PartitionHistory>;
   readonly commitInterval: CommitInterval;
-  readonly addedPartitions: AddedPartitions;
+  readonly skips: SkipTracker;
   /** Exists only while messages wait. */
   work?: GroupWork | undefined;
   rebalancingSince?: number | undefined;
@@ -122,6 +124,12 @@ export class ProgressModel {
     return this.#groups.get(groupId)?.partitions.get(formatPartition(partition))?.consumer !== undefined;
   }
 
+  /** Returns the offset after the messages that the group has skipped after a removal, or 0. */
+  getSkipEnd(groupId: string, partition: TopicPartition): number {
+    const skipped = this.#groups.get(groupId)?.partitions.get(formatPartition(partition))?.skipped;
+    return skipped?.isAfterRemoval && skipped.count > 0 ? skipped.offset : 0;
+  }
+
   /** Forgets the groups that no longer exist. */
   retain(groupIds: ReadonlySet<string>): void {
     for (const groupId of this.#groups.keys()) if (!groupIds.has(groupId)) this.#groups.delete(groupId);
@@ -140,8 +148,8 @@ export class ProgressModel {
   }
 
   #deleteTopic(deleted: string): void {
-    for (const { partitions, addedPartitions } of this.#groups.values()) {
-      addedPartitions.deleteTopic(deleted);
+    for (const { partitions, skips } of this.#groups.values()) {
+      skips.deleteTopic(deleted);
       for (const [key, { topic }] of partitions) if (topic === deleted) partitions.delete(key);
     }
   }
@@ -160,7 +168,9 @@ export class ProgressModel {
     const history = group.partitions.get(formatPartition(activity));
     if (history === undefined) return;
     history.commits.add(offset, at, committer);
-    if (this.members.findMemberId(client, groupId) === undefined) history.nonMemberCommitAt = at;
+    if (this.members.findMemberId(client, groupId) !== undefined) return;
+    history.nonMemberCommitAt = at;
+    history.resumeOffset = undefined;
   }
 
   /** A consumer that crashes immediately can join and leave between two updates. */
@@ -180,6 +190,7 @@ export class ProgressModel {
     const history = getHistory(this.#getGroup(groupId).partitions, groupId, activity, offset);
     history.setCommitted(offset, at);
     history.commits.add(offset, at);
+    history.resumeOffset ??= offset;
     history.hasStartedWithoutCommit ||= offset === undefined;
     if (history.takeover?.memberId !== memberId) history.takeover = { memberId, at };
     const consumer = { memberId, clientId: client.clientId, family: client.family };
@@ -201,7 +212,7 @@ export class ProgressModel {
     history.hasRebalanced ||= history.rebalancingSince !== undefined;
     history.emptySince = members.length === 0 ? (history.emptySince ?? source.now) : undefined;
     this.#adoptManualConsumers(source, history);
-    history.addedPartitions.resetIfUnused(group);
+    history.skips.resetIfUnused(group);
     const views = this.#listViews(source, group);
     const unread = isRebalancing(group.state) ? [] : listUnreadViews(source, group, views);
     const measurements = [...views, ...unread].map((view) => ({
@@ -238,9 +249,10 @@ export class ProgressModel {
       } else if (view.history.wait !== undefined)
         waitingPartitions.push(Object.assign(view, { measurement }));
       const measured = toPartitionProgress(view, measurement, verdict);
-      partitions.push(history.addedPartitions.markSkip(view, measurement, measured));
+      partitions.push(history.skips.markSkip(view, measurement, measured));
     }
-    const progress = Object.assign(summarizeProgress(partitions), { groupId, partitions });
+    const marked = markUnusedTopics(partitions, measurements);
+    const progress = Object.assign(summarizeProgress(marked), { groupId, partitions: marked });
     const idleCount = members.filter(({ assignment }) => assignment.length === 0).length;
     if (partitions.length === 0 || (members.length > 0 && idleCount === members.length))
       return { ...progress, ...judgeIdleGroup(membership), subject: undefined };
@@ -325,7 +337,7 @@ export class ProgressModel {
     return this.#groups.getOrCreate(groupId, () => ({
       partitions: new Map(),
       commitInterval: new CommitInterval(),
-      addedPartitions: new AddedPartitions(),
+      skips: new SkipTracker(),
     }));
   }
 }
@@ -363,31 +375,4 @@ function learnCommitInterval(
     const isConsumer = ({ memberId }: MemberState): boolean => memberId === consumer.memberId;
     if (wait.initialMembers.some(isConsumer) && members.some(isConsumer)) interval.add(wait, now);
   }
-}
-
-function toPartitionProgress(
-  { source, history, owner, pace }: PartitionView,
-  { waiting, position, countBeforePosition, from, redeliveries }: Measurement,
-  verdict: Verdict,
-): PartitionProgress {
-  const isWorking = verdict.isFine || verdict.fact?.type === 'lagGrowing';
-  const timestamp = waiting?.first?.timestamp ?? -1;
-  return {
-    topic: history.topic,
-    partition: history.partition,
-    status: verdict.status,
-    isFine: verdict.isFine,
-    fact: verdict.fact,
-    waiting: waiting?.count,
-    isApproximate: waiting?.isApproximate ?? false,
-    oldestAgeMs: timestamp < 0 ? undefined : Math.max(0, source.now - timestamp),
-    position,
-    received: verdict.status === 'stopped' ? undefined : countBeforePosition,
-    family: owner?.family,
-    next: waiting?.first?.offset,
-    from,
-    isOwned: owner !== undefined,
-    redeliveries,
-    pace: isWorking ? pace : undefined,
-  };
 }

@@ -3,8 +3,9 @@ import {
   countSkipped,
   type GroupProgress,
   isAbruptDeparture,
-  isAddedPartitionSkip,
+  isUnintendedSkip,
   isUnsubscribed,
+  listSkipping,
   namesMessage,
   type PartitionProgress,
   type Progress,
@@ -36,6 +37,7 @@ export function summarizeProgress(
   return {
     status: worst?.status ?? 'unassigned',
     isFine: relevant.length > 0 && relevant.every(({ isFine }) => isFine),
+    hasNoMessages: sorted.every(({ hasNoMessages }) => hasNoMessages) ? worst?.hasNoMessages : undefined,
     waiting: isKnown ? total : undefined,
     isApproximate: counts.length < partitions.length || partitions.some(({ isApproximate }) => isApproximate),
     oldestAgeMs: ages.length === 0 ? undefined : ages.reduce((oldest, age) => Math.max(oldest, age)),
@@ -49,8 +51,8 @@ function addOtherPartitions(
   { fact }: PartitionProgress,
   partitions: readonly PartitionProgress[],
 ): ProgressFact | undefined {
-  if (fact?.type === 'startedLate' && fact.isInAddedPartition)
-    return { ...fact, count: countSkipped(partitions) };
+  if (fact?.type === 'startedLate' && isUnintendedSkip(fact))
+    return { ...fact, count: countSkipped(listSkipping(partitions, fact)) };
   if (fact?.type !== 'redeliveredAndCommitted' || fact.failedBroker !== undefined) return fact;
   const others = partitions.flatMap(({ topic, partition, redeliveries, from = 0, fact: own }) =>
     redeliveries
@@ -112,7 +114,7 @@ function isNotFetching(fact: ProgressFact | undefined): boolean {
 }
 
 function isGroupFact(fact: ProgressFact): boolean {
-  if (isAddedPartitionSkip(fact)) return true;
+  if (isUnintendedSkip(fact)) return true;
   if (fact.type === 'slowOrBlocked') return !fact.isOnePartition;
   return fact.type === 'departed' ? !namesMessage(fact) : groupFactTypes.has(fact.type);
 }

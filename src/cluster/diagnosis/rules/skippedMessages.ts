@@ -1,15 +1,17 @@
 /**
  * Reports a new group that has started at the end of a topic with messages, and has received nothing since. A
  * broker cannot see whether that is intended. A generated group ID or a topic with new messages suggests it.
- * Also reports a group that has started at the end of partitions that were added to its topic.
+ * Also reports a group that has started at the end of partitions that were added to its topic, or in
+ * which its commit was below the log start offset.
  */
 import { BoundedMap } from '../../../base/boundedMap.ts';
 import type { Localizer } from '../../../base/localizer.ts';
 import { type ClusterState, formatPartition, type GroupState } from '../clusterState.ts';
 import type { Consumers } from '../consumers/stalls.ts';
 import type { ClientActivity } from '../events.ts';
+import { isGeneratedGroupId } from '../isGeneratedGroupId.ts';
 import { findLibraryTerm } from '../libraryTerms.ts';
-import { countSkipped, type GroupProgress } from '../progress/groupProgress.ts';
+import { countSkipped, type GroupProgress, listSkipping } from '../progress/groupProgress.ts';
 import type { Check, Explanation, Problem, Rule, Subject } from '../rule.ts';
 
 interface Evidence {
@@ -17,6 +19,8 @@ interface Evidence {
   readonly skippedCount: number;
   /** The added partitions that contain the skipped messages. Undefined for a new group. */
   readonly addedPartitions?: readonly number[];
+  /** The partitions with skipped messages in which the commit was below the log start offset. */
+  readonly outOfRangePartitions?: readonly number[];
 }
 
 /** The start of a consumer in a partition for which its group had no committed offset. */
@@ -32,8 +36,6 @@ interface Start {
 const minWaitMs = 10_000;
 const maxStarts = 10_000;
 const maxGroupsPerClientId = 10;
-/** Contains a UUID, a timestamp or a random suffix, as in `console-consumer-41234`. */
-const generatedGroupId = /[\da-f]{8}-[\da-f]{4}|\d{5}|^console-consumer-|^_confluent|[-_.][\da-f]{8,}$/i;
 /** The old messages of a reply topic belong to earlier requests. NestJS names it `TOPIC.reply`. */
 const replyTopic = /[._-]repl(?:y|ies)$/i;
 
@@ -43,10 +45,11 @@ export const skippedMessages: Rule<Evidence> = {
   severity: 'warning',
   needsActivity: true,
   createCheck: () => new SkippedMessagesCheck(),
-  explain: (problem, l10n) =>
-    problem.evidence.addedPartitions === undefined
-      ? explainNewGroup(problem, l10n)
-      : explainAddedPartitions(problem, l10n),
+  explain(problem, l10n) {
+    if (problem.evidence.outOfRangePartitions !== undefined) return explainRemoval(problem, l10n);
+    if (problem.evidence.addedPartitions !== undefined) return explainAddedPartitions(problem, l10n);
+    return explainNewGroup(problem, l10n);
+  },
 };
 
 class SkippedMessagesCheck implements Check<Evidence> {
@@ -68,10 +71,10 @@ class SkippedMessagesCheck implements Check<Evidence> {
   }
 
   evaluate(state: ClusterState, consumers: Consumers): readonly Problem<Evidence>[] {
-    if (this.#starts.size === 0) return [];
-    const added = consumers.groups.flatMap((group) => findAddedPartitionSkips(state, group));
-    const keys = new Set(added.map(({ key }) => key));
-    return [...added, ...this.#findNewGroupSkips(state, consumers).filter(({ key }) => !keys.has(key))];
+    const tracked = consumers.groups.flatMap((group) => findTrackedSkips(state, group));
+    if (this.#starts.size === 0) return tracked;
+    const keys = new Set(tracked.map(({ key }) => key));
+    return [...tracked, ...this.#findNewGroupSkips(state, consumers).filter(({ key }) => !keys.has(key))];
   }
 
   #findNewGroupSkips(state: ClusterState, consumers: Consumers): readonly Problem<Evidence>[] {
@@ -116,10 +119,10 @@ class SkippedMessagesCheck implements Check<Evidence> {
 }
 
 function isSkipIntended(groupId: string, topic: string): boolean {
-  return generatedGroupId.test(groupId) || replyTopic.test(topic);
+  return isGeneratedGroupId(groupId) || replyTopic.test(topic);
 }
 
-function findAddedPartitionSkips(
+function findTrackedSkips(
   state: ClusterState,
   { groupId, partitions }: GroupProgress,
 ): readonly Problem<Evidence>[] {
@@ -127,11 +130,21 @@ function findAddedPartitionSkips(
   if (affected.length === 0) return [];
   const { members = [] } = state.groups.find((group) => group.groupId === groupId) ?? {};
   return [...new Set(affected.map(({ topic }) => topic))].flatMap((topic) => {
-    if (isSkipIntended(groupId, topic)) return [];
     const inTopic = partitions.filter((item) => item.topic === topic && item.skipped !== undefined);
-    const addedPartitions = inTopic.map(({ partition }) => partition).sort((a, b) => a - b);
+    const outOfRange = listSkipping(inTopic, { isAfterRemoval: true });
+    // A group that resumes from a commit is not temporary, even if its ID looks generated.
+    if (outOfRange.length > 0) {
+      const evidence = { skippedCount: countSkipped(outOfRange), outOfRangePartitions: listIds(outOfRange) };
+      return toProblem(groupId, members, topic, evidence);
+    }
+    if (isSkipIntended(groupId, topic)) return [];
+    const addedPartitions = listIds(inTopic);
     return toProblem(groupId, members, topic, { skippedCount: countSkipped(inTopic), addedPartitions });
   });
+}
+
+function listIds(partitions: GroupProgress['partitions']): readonly number[] {
+  return partitions.map(({ partition }) => partition).sort((a, b) => a - b);
 }
 
 function toProblem(
@@ -161,10 +174,6 @@ function explainNewGroup({ subject, evidence }: Problem<Evidence>, l10n: Localiz
 
 function explainAddedPartitions({ subject, evidence }: Problem<Evidence>, l10n: Localizer): Explanation {
   const { skippedCount, addedPartitions = [] } = evidence;
-  const reset = l10n.t(
-    'To receive the skipped messages, reset the group to the earliest offset in these partitions: {0}.',
-    addedPartitions.join(', '),
-  );
   return {
     label: l10n.t('skipped messages'),
     message: l10n.t(
@@ -173,8 +182,30 @@ function explainAddedPartitions({ subject, evidence }: Problem<Evidence>, l10n: 
       subject.topic ?? '',
       skippedCount,
     ),
-    fix: `${describeSetting(subject, l10n)} ${reset}`,
+    fix: describeRecovery(subject, addedPartitions, l10n),
   };
+}
+
+function explainRemoval({ subject, evidence }: Problem<Evidence>, l10n: Localizer): Explanation {
+  const { skippedCount, outOfRangePartitions = [] } = evidence;
+  return {
+    label: l10n.t('skipped messages'),
+    message: l10n.t(
+      'A purge or the retention removed the messages of {1} at the committed offset of group {0}, and the group continued at the end. Later messages that it skipped: {2}.',
+      subject.groupId ?? '',
+      subject.topic ?? '',
+      skippedCount,
+    ),
+    fix: describeRecovery(subject, outOfRangePartitions, l10n),
+  };
+}
+
+function describeRecovery(subject: Subject, partitions: readonly number[], l10n: Localizer): string {
+  const reset = l10n.t(
+    'To receive the skipped messages, reset the group to the earliest offset in these partitions: {0}.',
+    partitions.join(', '),
+  );
+  return `${describeSetting(subject, l10n)} ${reset}`;
 }
 
 function describeSetting(subject: Subject, l10n: Localizer): string {

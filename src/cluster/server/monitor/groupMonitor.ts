@@ -206,6 +206,7 @@ export class GroupMonitor {
       deliveries: this.deliveries,
       outages: this.#model.outages,
       expectsConsumer: (groupId, partition) => this.#model.expectsConsumer(groupId, partition),
+      getSkipEnd: (groupId, partition) => this.#model.getSkipEnd(groupId, partition),
       groups: this.#listGroups(),
       clock: this.clock,
     };

@@ -3,7 +3,11 @@
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
 import { describePace, describeScalingAdvice } from '../../../cluster/diagnosis/progress/describePace.ts';
 import { describeNote, describeStatus } from '../../../cluster/diagnosis/progress/describeProgress.ts';
-import type { GroupProgress, PartitionProgress } from '../../../cluster/diagnosis/progress/groupProgress.ts';
+import {
+  type GroupProgress,
+  hasCheckMark,
+  type PartitionProgress,
+} from '../../../cluster/diagnosis/progress/groupProgress.ts';
 import { needsAttention } from '../../../cluster/diagnosis/progress/needsAttention.ts';
 import type { StatusText } from '../dashboardProtocol.ts';
 
@@ -11,7 +15,7 @@ export function toStatusText(
   progress: GroupProgress | PartitionProgress,
   l10n: FormattingLocalizer,
 ): StatusText {
-  const { status, isFine } = progress;
+  const { status } = progress;
   const note = isInStatusLine(progress) ? undefined : describeNote(progress, l10n);
   const pace = 'groupId' in progress ? progress.pace : undefined;
   const rates = pace && describePace({ ...pace, advice: undefined }, l10n);
@@ -20,7 +24,7 @@ export function toStatusText(
     label: describeStatus(progress, l10n),
     note: [note, rates].filter(Boolean).join(' '),
     ...(pace?.advice && { advice: describeScalingAdvice(pace.advice, l10n) }),
-    isFine,
+    isFine: hasCheckMark(progress),
     isWarning: needsAttention(progress),
   };
 }

@@ -18,7 +18,13 @@ import { executeConfigChange, planConfigChange } from '../../../../src/services/
 import { readResourceConfigs } from '../../../../src/services/admin/configResource.ts';
 import { executeMoveCancellation } from '../../../../src/services/admin/moveCancellation.ts';
 import { identifyTopic } from '../../../../src/services/admin/plannedTopics.ts';
-import { executePurge, limitPurge, type PurgePlan, planPurge } from '../../../../src/services/admin/purge.ts';
+import {
+  executePurge,
+  limitPurge,
+  listPurgeWarnings,
+  type PurgePlan,
+  planPurge,
+} from '../../../../src/services/admin/purge.ts';
 import { executeSchemaDeletion, planSchemaDeletion } from '../../../../src/services/admin/schemaDeletion.ts';
 import { executeTopicChange } from '../../../../src/services/admin/topicChange.ts';
 import { executeTopicDeletion, planTopicDeletion } from '../../../../src/services/admin/topicDeletion.ts';
@@ -117,6 +123,28 @@ describe('admin actions', () => {
     assert.deepEqual(await countMessages('busy'), [2, 0, 1]);
     assert.equal(toText(await executePurge(client, plan)), 'status: Deleted the messages from busy.');
     assert.deepEqual(await countMessages('busy'), [1, 0, 0]);
+  });
+
+  it('names a group whose commit a purge passes, and does not move it', async () => {
+    await createTopic('backlog');
+    const admin = new Kafka({
+      brokers: [...client.profile.bootstrapServers],
+      logLevel: logLevel.NOTHING,
+    }).admin();
+    await admin
+      .setOffsets({ groupId: 'behind', topic: 'backlog', partitions: [{ partition: 0, offset: '0' }] })
+      .finally(() => admin.disconnect());
+    const plan = await planPurge(client, 'backlog');
+    assert.match(listPurgeWarnings(plan, '', l10n).join(), /out of range: behind\./);
+    await executePurge(client, plan);
+    assert.deepEqual((await planPurge(client, 'backlog')).commits, plan.commits);
+  });
+
+  it('plans a purge although the groups cannot be read, and reports that', async () => {
+    await createTopic('guarded');
+    mock.method(client, 'describeGroups', () => Promise.reject(new Error('denied')), { times: 1 });
+    const plan = await planPurge(client, 'guarded');
+    assert.match(listPurgeWarnings(plan, '', l10n).join(), /groups could not be read/);
   });
 
   it('predicts that a topic with only compaction rejects a purge', async () => {

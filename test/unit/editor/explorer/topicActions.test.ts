@@ -21,6 +21,7 @@ async function deleteMessages(
     profile: { name: 'staging' },
     metadata: async () => ({ topics: [{ name: 'orders', id: 'a', partitions }] }),
     offsets: async () => available.map((partition) => ({ ...partition, low: 2, high: 5 })),
+    describeGroups: async () => [],
     admin: {
       describeTopicConfigs: async () => ({
         values: new Map([['orders', [{ name: 'cleanup.policy', value: cleanupPolicy }]]]),

@@ -1,0 +1,31 @@
+/** Combines the measurement and the verdict of one partition into the data that the front ends receive. */
+import type { PartitionProgress } from './groupProgress.ts';
+import type { Verdict } from './judgePartition.ts';
+import type { Measurement, PartitionView } from './measurePartition.ts';
+
+export function toPartitionProgress(
+  { source, history, owner, pace }: PartitionView,
+  { waiting, position, countBeforePosition, from, redeliveries }: Measurement,
+  verdict: Verdict,
+): PartitionProgress {
+  const isWorking = verdict.isFine || verdict.fact?.type === 'lagGrowing';
+  const timestamp = waiting?.first?.timestamp ?? -1;
+  return {
+    topic: history.topic,
+    partition: history.partition,
+    status: verdict.status,
+    isFine: verdict.isFine,
+    fact: verdict.fact,
+    waiting: waiting?.count,
+    isApproximate: waiting?.isApproximate ?? false,
+    oldestAgeMs: timestamp < 0 ? undefined : Math.max(0, source.now - timestamp),
+    position,
+    received: verdict.status === 'stopped' ? undefined : countBeforePosition,
+    family: owner?.family,
+    next: waiting?.first?.offset,
+    from,
+    isOwned: owner !== undefined,
+    redeliveries,
+    pace: isWorking ? pace : undefined,
+  };
+}
