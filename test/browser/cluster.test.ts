@@ -1,6 +1,8 @@
 /** Tests the Cluster view and the publishers of a trace, for a cluster in the same process and in another. */
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
+import { ClusterClient } from '../../src/client/clusterClient.ts';
+import { eventually } from '../conformance/support.ts';
 import { publishOrderFlow } from '../e2e/publishOrderFlow.ts';
 import { button, capture, killBroker, messageRows, openView, pickItem, selectTopic } from './controls.ts';
 import { type RunningCluster, TestBed } from './testBed.ts';
@@ -45,6 +47,19 @@ describe('the Cluster view', () => {
     await checkTracePublishers(page);
     await page.close();
     await eddy.stop();
+  });
+
+  it("lists the requests of an application whose client ID starts with eddy, but not Eddy's own", async () => {
+    const { page, client } = cluster;
+    await openView(page, 'Cluster');
+    await showSection('Requests');
+    const application = new ClusterClient({ profile: client.profile, clientId: 'eddy-shop' });
+    await eventually('a request of the application', async () => {
+      await client.metadata();
+      await application.metadata();
+      return (await page.locator('.request', { hasText: 'eddy-shop' }).count()) > 0;
+    }).finally(() => application.close());
+    assert.equal(await page.getByRole('cell', { name: /^eddy / }).count(), 0);
   });
 
   it('shows publishers, requests and clients for a cluster in the same process', async () => {

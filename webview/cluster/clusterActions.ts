@@ -62,5 +62,7 @@ export function showSection(section: typeof state.section.value): void {
 /** Pauses or resumes the list. */
 export function togglePause(): void {
   state.pausedLists.value =
-    state.pausedLists.value === null ? { events: state.events.value, requests: state.requests.value } : null;
+    state.pausedLists.value === null
+      ? { events: state.events.value, restarts: state.restarts.value, requests: state.requests.value }
+      : null;
 }

@@ -6,6 +6,7 @@ import type {
   ClusterView,
   DashboardUpdate,
   RequestTrace,
+  TimelineRestart,
   TransactionList,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { clusterLifetime, createActionLifetime, pageLifetime } from '../page/lifetime.ts';
@@ -17,6 +18,7 @@ export const view = clusterLifetime.signal<ClusterView | null>(null);
 export const transactions = clusterLifetime.signal<TransactionList>({ rows: [], unavailableReason: null });
 /** Sorted oldest first. */
 export const events = clusterLifetime.signal<readonly ClusterEvent[]>([]);
+export const restarts = clusterLifetime.signal<readonly TimelineRestart[]>([]);
 export const requests = clusterLifetime.signal<readonly RequestTrace[]>([]);
 export const clients = clusterLifetime.signal<ClientList>({ clients: [], omittedCount: 0 });
 export const showsEddyClients = pageLifetime.signal(false);
@@ -31,6 +33,7 @@ const sectionLifetime = createActionLifetime(clusterLifetime, () => selectedSect
 /** The lists at the time when the user paused, or null while they are live. */
 export const pausedLists = sectionLifetime.signal<{
   readonly events: readonly ClusterEvent[];
+  readonly restarts: readonly TimelineRestart[];
   readonly requests: readonly RequestTrace[];
 } | null>(null);
 /** The ID of the broker whose menu is open. */
@@ -39,6 +42,7 @@ export const openMenuBroker = clusterLifetime.signal<number | null>(null);
 export const showsDetails = pageLifetime.signal(false);
 
 export const shownEvents = computed(() => pausedLists.value?.events ?? events.value);
+export const shownRestarts = computed(() => pausedLists.value?.restarts ?? restarts.value);
 export const shownRequests = computed(() => pausedLists.value?.requests ?? requests.value);
 
 /** Applies a message from the host. */
@@ -56,6 +60,9 @@ export function receive(message: DashboardUpdate): void {
     case 'clusterEvents':
       events.value = [...(message.reset ? [] : events.value), ...message.events].slice(-maxEvents);
       if (message.reset) pausedLists.value = null;
+      break;
+    case 'restarts':
+      restarts.value = message.restarts;
       break;
     case 'requests':
       requests.value = [...(message.reset ? [] : requests.value), ...message.requests].slice(-maxRequests);

@@ -19,7 +19,7 @@ export function renderTimeline(): TemplateResult {
   const filterText = state.filter.value.toLowerCase();
   const matches = ({ kind, what, why, detail = '' }: TimelineRow): boolean =>
     `${kind} ${what} ${why} ${detail}`.toLowerCase().includes(filterText);
-  const rows = groupEventsByCause(state.shownEvents.value)
+  const rows = groupEventsByCause(state.shownEvents.value, state.shownRestarts.value)
     .map((block) => toTimelineRows(block, frame.numbers.value))
     .filter((blockRows) => blockRows.some(matches))
     .flat();

@@ -1,7 +1,8 @@
-/** Converts a block of events into rows of the timeline. All phases of a rebalance share one row. */
+/** Converts a block of events into rows of the timeline. A rebalance or a restart is one row. */
 import * as l10n from '@vscode/l10n';
-import type { ClusterEvent } from '../../src/views/dashboard/dashboardProtocol.ts';
+import type { ClusterEvent, TimelineRestart } from '../../src/views/dashboard/dashboardProtocol.ts';
 import type { NumberFormatter } from '../format/format.ts';
+import { describeRestart, explainRestart } from '../texts/describeRestart.ts';
 import { describeEvent, type EventDescription } from './describeEvent.ts';
 import type { EventBlock } from './eventBlocks.ts';
 
@@ -14,15 +15,23 @@ export interface TimelineRow extends EventDescription {
 }
 
 export function toTimelineRows(
-  { cause, consequences }: EventBlock,
+  { cause, consequences, restart }: EventBlock,
   numbers: NumberFormatter,
 ): readonly TimelineRow[] {
   const causeRow = { event: cause, ...describeEvent(cause) };
+  if (restart !== undefined) return [addRestart(causeRow, restart)];
   if (cause.type === 'group') return [addRebalanceResult(causeRow, consequences, numbers)];
   return [
     causeRow,
     ...consequences.map((event) => ({ event, ...describeEvent(event), sinceCauseMs: event.at - cause.at })),
   ];
+}
+
+function addRestart(row: TimelineRow, restart: TimelineRestart): TimelineRow {
+  const { groupId, names } = restart;
+  const summary = describeRestart(restart);
+  const what = names.every((name) => name === groupId) ? summary : `${groupId}: ${summary}`;
+  return { ...row, what, why: explainRestart(restart) };
 }
 
 /** A rebalance is complete when its partitions are assigned, or when no member is left. */

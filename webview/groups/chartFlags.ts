@@ -11,6 +11,7 @@ import { inlineStyle } from '../rendering/inlineStyle.ts';
 import { describeFaultRequest } from '../texts/describeFault.ts';
 import { describeHold } from '../texts/describeHold.ts';
 import { describeRebalanceReason } from '../texts/describeRebalanceReason.ts';
+import { describeRestart, explainRestart } from '../texts/describeRestart.ts';
 import { joinMemberNames } from '../texts/joinMemberNames.ts';
 import { type ChartFrame, toPercent } from './chartLabels.ts';
 
@@ -125,12 +126,11 @@ export function summarizeGroupEvent(event: GroupEvent): string {
       return l10n.t('{0} joined', joinMemberNames(event.names));
     case 'left':
       return l10n.t('{0} left', joinMemberNames(event.names));
+    case 'restarted':
+    case 'rejoined':
+      return describeRestart(event);
     case 'fastRejoin':
-      return l10n.t(
-        'fast rejoin removed {0}; Kafka would have waited {1} s longer',
-        event.name,
-        Math.ceil(event.savedMs / 1000),
-      );
+      return l10n.t('{0} closed its connections', event.name);
     case 'held':
       return `${describeHold(event.deadline)} (${l10n.t('{0} may be paused in a debugger', event.name)})`;
     case 'fault':
@@ -144,6 +144,13 @@ export function summarizeGroupEvent(event: GroupEvent): string {
 
 /** Returns the description including all members that joined or left. */
 export function describeGroupEvent(event: GroupEvent): string {
+  if (event.kind === 'restarted' || event.kind === 'rejoined') {
+    return [describeRestart(event), explainRestart(event)].filter(Boolean).join(': ');
+  }
+  if (event.kind === 'fastRejoin') {
+    const seconds = Math.ceil(event.savedMs / 1_000);
+    return l10n.t('fast rejoin removed {0}; Kafka would have waited {1} s longer', event.name, seconds);
+  }
   if (event.kind !== 'rebalance') return summarizeGroupEvent(event);
   const reason = describeRebalanceReason(event.reason);
   const summary =

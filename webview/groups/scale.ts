@@ -48,7 +48,7 @@ export function listTicks(scale: Scale): readonly number[] {
 /** Returns the length of a time axis that starts at the first known lag. It grows without steps. */
 export function fitSpanMs(points: readonly Pick<LagPoint, 'at' | 'total' | 'lags'>[], now: number): number {
   const first = points.find(({ total, lags }) => total !== null || lags.some((lag) => lag !== null));
-  return Math.max(minSpanMs, now - (first?.at ?? now));
+  return Math.max(minSpanMs, now - (first?.at ?? points[0]?.at ?? now));
 }
 
 /** Returns the round times that have room for a label between the ends of the time axis. */

@@ -104,6 +104,7 @@ const requiredFields: Readonly<Record<DashboardUpdate['type'], readonly [field: 
   transactions: ['transactions', 'object'],
   clients: ['list', 'object'],
   clusterEvents: ['events', 'object'],
+  restarts: ['restarts', 'object'],
   requests: ['requests', 'object'],
   comparison: ['comparison', 'object'],
   flow: ['graph', 'object'],

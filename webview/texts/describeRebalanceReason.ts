@@ -1,5 +1,6 @@
 /** Describes the reason for a rebalance, for the cluster timeline and the Groups view. */
 import * as l10n from '@vscode/l10n';
+import { toClientId } from '../../src/base/toClientId.ts';
 import type { ClusterEvent } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { joinMemberNames } from './joinMemberNames.ts';
 
@@ -36,9 +37,4 @@ export function describeRebalanceReason(reason: Reason): string {
     case 'overCapacity':
       return l10n.t('the group exceeds its maximum size (group.max.size)');
   }
-}
-
-/** Extracts the client ID. A member ID is the client ID followed by a UUID. */
-function toClientId(memberId: string): string {
-  return memberId.replace(/-[0-9a-f]{8}-[0-9a-f-]{27}$|-[A-Za-z0-9_-]{22}$/, '');
 }

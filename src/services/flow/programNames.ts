@@ -19,6 +19,7 @@ interface NamedMember {
   readonly groupId: string;
   readonly clientId: string;
   readonly program: string | undefined;
+  readonly process: ClientProcess | undefined;
 }
 
 interface GroupMembers {
@@ -61,6 +62,10 @@ export class ProgramNames {
 
   findMember(memberId: string): string | undefined {
     return this.#members.get(memberId)?.program;
+  }
+
+  findProcess(memberId: string): ClientProcess | undefined {
+    return this.#members.get(memberId)?.process;
   }
 
   /** Returns undefined if several programs have used the client ID in this group. */
@@ -122,8 +127,11 @@ export class ProgramNames {
       // A practice consumer can join the group of an application.
       if (memberId === undefined || isEddyClientId(clientId)) continue;
       const assigned = findAssigned(assignment[0]?.topic);
-      const program = assigned?.name ?? findClientProgram(code, clientId, processesByMember.get(memberId));
-      this.#members.set(memberId, { groupId, clientId, program });
+      // Except in classic groups, the cluster's events and processes prefix a member ID with the client ID.
+      const prefixedId = memberId.startsWith(`${clientId}-`) ? memberId : `${clientId}-${memberId}`;
+      const process = processesByMember.get(memberId) ?? processesByMember.get(prefixedId);
+      const program = assigned?.name ?? findClientProgram(code, clientId, process);
+      for (const id of [memberId, prefixedId]) this.#members.set(id, { groupId, clientId, program, process });
     }
     const service = findAssigned(undefined) ?? code.findRunning(processes.map(({ process }) => process));
     if (service !== undefined && service.name !== groupId) this.#groups.set(groupId, service.name);

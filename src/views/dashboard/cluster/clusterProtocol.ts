@@ -1,9 +1,14 @@
 /** The messages that the host sends to the Cluster view. The view's requests are in `clusterRequests.ts`. */
 import type { ClientList } from '../../../cluster/diagnosis/clientList.ts';
 import type { ClusterEvent, RequestTrace } from '../../../cluster/server/control.ts';
+import type { GroupRestart } from '../groups/groupsProtocol.ts';
 
 export type { ClientList, ClientSummary } from '../../../cluster/diagnosis/clientList.ts';
 export type { ClusterEvent, RequestTrace } from '../../../cluster/server/control.ts';
+
+export interface TimelineRestart extends GroupRestart {
+  readonly groupId: string;
+}
 
 /** A message from the host to the Cluster view. */
 export type ClusterUpdate =
@@ -12,6 +17,7 @@ export type ClusterUpdate =
   | { readonly type: 'clients'; readonly list: ClientList }
   /** Events are sorted oldest first. If `reset` is true, they replace the events that the webview has. */
   | { readonly type: 'clusterEvents'; readonly events: readonly ClusterEvent[]; readonly reset: boolean }
+  | { readonly type: 'restarts'; readonly restarts: readonly TimelineRestart[] }
   | { readonly type: 'requests'; readonly requests: readonly RequestTrace[]; readonly reset: boolean };
 
 export interface ClusterView {

@@ -13,7 +13,9 @@ import type { ClusterEvents } from '../../../services/clusters/embedded/clusterE
 import type { EmbeddedClusterControl } from '../../../services/clusters/embedded/embeddedClusterControl.ts';
 import type { LiveCluster } from '../../../services/clusters/live/liveCluster.ts';
 import type { OpenTransactions } from '../../../services/clusters/live/openTransactions.ts';
+import type { ProgramNames } from '../../../services/flow/programNames.ts';
 import type { DashboardViewId } from '../dashboardProtocol.ts';
+import { listGroupRestarts } from '../groups/listGroupRestarts.ts';
 import type { DashboardFrame, ViewSession } from '../viewSession.ts';
 import type { TransactionList } from './clusterProtocol.ts';
 import type { ClusterRequest } from './clusterRequests.ts';
@@ -23,6 +25,7 @@ import { RequestRates } from './requestRates.ts';
 
 export interface ClusterDependencies {
   readonly live: Pick<LiveCluster, 'snapshot' | 'refreshTopics'>;
+  readonly programs?: ProgramNames;
   embedded(): EmbeddedClusterControl | undefined;
   control(): ClusterControl | undefined;
   /** Runs the Create Topic wizard, and creates the topic. */
@@ -40,6 +43,8 @@ export interface ClusterDependencies {
  * The interval between metadata refreshes. It is short, because the user may be waiting to see a new leader.
  */
 const maxMetadataAgeMs = 2_000;
+/** A restart can change without a new event, because its process is identified later. */
+const maxRestartsAgeMs = 2_000;
 const quorumTimeoutMs = 1_000;
 const sharedQuorumIntervalMs = 30_000;
 
@@ -55,6 +60,7 @@ export class ClusterSession implements ViewSession {
   #quorumRequest: Promise<QuorumInfo | undefined> | undefined;
   /** The time until which `#quorumRequest` is reused. */
   #quorumExpiresAt = 0;
+  #restartsExpireAt = 0;
   #tracing = false;
   /** The numbers of events and requests that the webview has already received. */
   #postedCounts: { events: number; requests: number } | undefined;
@@ -207,6 +213,10 @@ export class ClusterSession implements ViewSession {
     if (reset || events.length > 0) this.#frame.post({ type: 'clusterEvents', events, reset });
     if (reset || requests.length > 0) this.#frame.post({ type: 'requests', requests, reset });
     this.#postedCounts = { ...counts };
+    if (!reset && events.length === 0 && this.#monotonicNow() < this.#restartsExpireAt) return;
+    this.#restartsExpireAt = this.#monotonicNow() + maxRestartsAgeMs;
+    const restarts = listGroupRestarts(store?.events ?? [], this.#deps.programs);
+    this.#frame.postIfChanged({ type: 'restarts', restarts });
   }
 }
 

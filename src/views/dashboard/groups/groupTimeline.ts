@@ -1,13 +1,16 @@
 /**
- * Builds a group's timeline from the embedded cluster's events. The timeline lists broker faults and
- * rebalances. Each rebalance has its old and new generation, and the members that joined or left.
+ * Builds a group's timeline from the embedded cluster's events. The timeline lists broker faults, restarts
+ * and rebalances. Each rebalance has its old and new generation, and the members that joined or left.
  */
 
+import { toClientId } from '../../../base/toClientId.ts';
 import { shortClientId } from '../../../client/groups/members.ts';
 import type { GroupEvent as CoordinatorEvent } from '../../../cluster/server/control.ts';
 import type { GroupTimelineEvent } from '../../../services/clusters/embedded/clusterEvents.ts';
 import { ProgramNames } from '../../../services/flow/programNames.ts';
 import type { GroupEvent } from '../dashboardProtocol.ts';
+import { mergeRestarts } from './findRestarts.ts';
+import { listGroupRestarts } from './listGroupRestarts.ts';
 
 export interface GroupTimeline {
   /** Sorted oldest first. */
@@ -36,7 +39,12 @@ export function buildGroupTimeline(
       timeline.events.push({ at, kind: 'held', name, deadline });
     } else timeline.add(entry.event);
   }
-  return timeline;
+  const { events, generation, rebalancingSince } = timeline;
+  return {
+    events: mergeRestarts(events, listGroupRestarts(entries, programs)),
+    generation,
+    rebalancingSince,
+  };
 }
 
 class TimelineBuilder implements GroupTimeline {
@@ -135,11 +143,6 @@ class TimelineBuilder implements GroupTimeline {
   }
 
   #getName(memberId: string): string {
-    return this.#programs.findMember(memberId) ?? toClientId(memberId);
+    return this.#programs.findMember(memberId) ?? shortClientId(toClientId(memberId));
   }
-}
-
-/** Extracts the client ID. A member ID is the client ID followed by a UUID or by 16 bytes in Base64. */
-function toClientId(memberId: string): string {
-  return shortClientId(memberId.replace(/-[0-9a-f]{8}-[0-9a-f-]{27}$|-[A-Za-z0-9_-]{22}$/, ''));
 }

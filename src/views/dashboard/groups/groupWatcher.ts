@@ -26,7 +26,7 @@ import {
   type PracticeConsumerInfo,
 } from './groupTopicSnapshot.ts';
 import { LagHistory, maxSampleGapMs } from './lagHistory.ts';
-import { diffMembers, type MemberChange, toMemberEvent } from './memberChanges.ts';
+import { diffMembers, type MemberChange, toMemberEvents } from './memberChanges.ts';
 import { toLagSamples } from './toLagSamples.ts';
 
 /** The status that Kafka's coordinator returns to a Kafka Streams application. */
@@ -148,7 +148,7 @@ export class GroupWatcher {
       code: this.#code,
       events:
         timeline?.events.filter((event) => event.at >= at - historySpanMs).slice(-maxEvents) ??
-        recording.changes.map((change) => toMemberEvent(change, this.#programs)),
+        toMemberEvents(recording.changes, this.#programs),
       generation: timeline?.generation ?? null,
       rebalancingSince: recording.rebalancingSince,
       practice: practiceConsumers,

@@ -216,7 +216,27 @@ export interface LagPoint {
   readonly consumed: number | null;
 }
 
+/** An application's consumers left a group and joined it again. */
+export interface GroupRestart {
+  /** `rejoined` means that there is no evidence of a restart. */
+  readonly kind: 'restarted' | 'rejoined';
+  /** The time at which the first consumer returned. */
+  readonly at: number;
+  /** The restart replaces the group's membership events between these times, inclusive. */
+  readonly from: number;
+  readonly to: number;
+  /** The distinct programs or client IDs of the new consumers. */
+  readonly names: readonly string[];
+  readonly consumerCount: number;
+  readonly hasTimedOut: boolean;
+  /** The duration of its longest rebalance, or 0 on a cluster that reports no events. */
+  readonly rebalanceMs: number;
+  /** The wait that fast rejoin has saved, or 0. */
+  readonly savedMs: number;
+}
+
 export type GroupEvent =
+  | GroupRestart
   /** Detected by comparing the members between polls. */
   | { readonly at: number; readonly kind: 'joined' | 'left'; readonly names: readonly string[] }
   /** Reported by the embedded cluster. */

@@ -52,6 +52,10 @@ describe('time axis', () => {
     for (const now of [30_000, 66_000, 390_000]) assert.equal(now - fitSpanMs(points, now), 5_000);
   });
 
+  it('covers the rates and events of a group whose lag is never known', () => {
+    assert.equal(fitSpanMs([point(0, null)], 90_000), 90_000);
+  });
+
   it('covers at least 20 s', () => {
     assert.equal(fitSpanMs([], 7_000), 20_000);
     assert.equal(fitSpanMs([point(5_000, 1)], 7_000), 20_000);

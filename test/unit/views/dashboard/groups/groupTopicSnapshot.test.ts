@@ -7,7 +7,7 @@ import {
   createLagSample,
   listGroupTopics,
 } from '../../../../../src/views/dashboard/groups/groupTopicSnapshot.ts';
-import { diffMembers, toMemberEvent } from '../../../../../src/views/dashboard/groups/memberChanges.ts';
+import { diffMembers, toMemberEvents } from '../../../../../src/views/dashboard/groups/memberChanges.ts';
 import { toHeadlineText } from '../../../../../src/views/dashboard/groups/statusText.ts';
 import { detail, sampleGroupTopicSnapshot, topic, topicName } from '../../../webview/fixtures/sampleData.ts';
 import { withProgress } from '../withProgress.ts';
@@ -221,10 +221,10 @@ describe('group members', () => {
       9,
     );
     const findMember = (memberId: string) => (memberId === 'c' ? 'billing' : undefined);
-    const events = changes.map((change) => toMemberEvent(change, { findMember }));
+    const events = toMemberEvents(changes, { findMember, findProcess: () => undefined });
     assert.deepEqual(events, [
-      { at: 9, kind: 'joined', names: ['billing'] },
       { at: 9, kind: 'left', names: ['one'] },
+      { at: 9, kind: 'joined', names: ['billing'] },
     ]);
   });
 
