@@ -21,6 +21,8 @@ export class Reader {
   readonly startOffset: number;
   /** The first offset since the consumer last skipped messages or moved to an earlier offset than before. */
   firstOffset: number;
+  /** The time of the fetch that set `firstOffset`. */
+  firstOffsetAt: number;
   /** The offset of the latest fetch. */
   fetchOffset: number;
   /** The offset after the fetched messages. Clients fetch ahead, so it can be beyond the processed ones. */
@@ -41,6 +43,7 @@ export class Reader {
     this.startOffset = offset;
     this.activeAt = at;
     this.firstOffset = offset;
+    this.firstOffsetAt = at;
     this.fetchOffset = offset;
     this.position = offset;
     this.#receivedUntil = offset;
@@ -49,6 +52,7 @@ export class Reader {
   fetch(offset: number, at: number): void {
     if (offset < this.firstOffset || offset > this.#receivedUntil) {
       this.firstOffset = offset;
+      this.firstOffsetAt = at;
       this.#receivedUntil = offset;
     }
     this.fetchOffset = offset;

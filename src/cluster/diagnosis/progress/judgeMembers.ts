@@ -5,7 +5,7 @@ import { isAbruptDeparture, type ProgressFact } from './groupProgress.ts';
 import { judgePartition, type Verdict } from './judgePartition.ts';
 import { findAwaitedPause } from './judgePause.ts';
 import { hasManualConsumer } from './manualConsumer.ts';
-import type { Measurement, PartitionView } from './measurePartition.ts';
+import type { MeasuredPartition, Measurement, PartitionView } from './measurePartition.ts';
 import type { Membership } from './membership.ts';
 import { needsAttention } from './needsAttention.ts';
 
@@ -90,17 +90,34 @@ function judgeRevocation({ source, group, history }: PartitionView): Verdict | u
  * disappears from the subscriptions, but its messages still wait.
  */
 function explainNoOwner(membership: Membership, view: PartitionView, measurement: Measurement): ProgressFact {
-  const { group, index, now, topics } = membership;
-  const { topic, consumer } = view.history;
+  const { topics } = membership;
+  const { topic } = view.history;
   if (topics === undefined || topics.has(topic)) return { type: 'noOwner' };
-  const unsubscribed = { type: 'unsubscribed', topic } as const;
-  if (consumer === undefined || group.members.some(({ memberId }) => memberId === consumer.memberId))
-    return unsubscribed;
+  membership.failedTopics ??= findFailedTopics(membership);
+  if (!membership.failedTopics.has(topic)) return { type: 'unsubscribed', topic };
+  // Often only one partition shows the failure, but the topic's other partitions have lost their listener too.
+  return findListenerFailure(membership, { view, measurement }) ?? { type: 'noOwner' };
+}
+
+function findFailedTopics(membership: Membership): ReadonlySet<string> {
+  const failed = membership.partitions.filter((partition) => findListenerFailure(membership, partition));
+  return new Set(failed.map(({ view }) => view.history.topic));
+}
+
+/** Returns the abrupt departure of the partition's last owner, if another member has continued. */
+function findListenerFailure(
+  membership: Membership,
+  { view, measurement }: MeasuredPartition,
+): ProgressFact | undefined {
+  const { group, index, now } = membership;
+  const { consumer } = view.history;
+  if (consumer === undefined || view.owner !== undefined) return undefined;
+  if (group.members.some(({ memberId }) => memberId === consumer.memberId)) return undefined;
   const departure = index.resolveDeparture(consumer.memberId, now);
-  if (departure === undefined) return unsubscribed;
+  if (departure === undefined) return undefined;
   const fact = findDepartureFact(membership, view, measurement, departure);
   const hasSurvivor = group.members.some(({ memberId }) => index.wasConnected(memberId, departure.at));
-  return hasSurvivor && isAbruptDeparture(fact) ? fact : unsubscribed;
+  return hasSurvivor && isAbruptDeparture(fact) ? fact : undefined;
 }
 
 function judgeWithoutPartitions(membership: Membership): Verdict {

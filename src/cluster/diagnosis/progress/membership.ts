@@ -14,6 +14,8 @@ export interface Membership {
   readonly lastDeparture: Departure | undefined;
   /** The topics that the members read. Undefined if they are unknown. */
   readonly topics: ReadonlySet<string> | undefined;
+  /** The topics whose listener has failed. They are computed on first use. */
+  failedTopics?: ReadonlySet<string>;
   /** The time at which a commit of the group was last seen to advance, or 0. */
   readonly advancedAt: number;
   /** True if the group is empty, and a consumer has assigned one of its partitions to itself. */

@@ -87,6 +87,31 @@ describe('The owners of partitions', () => {
     });
   }
 
+  it('are missing in all partitions of a topic whose listener has failed in one', () => {
+    const other = fakeMember('other', refunds);
+    const offsets = [orders, second].map((partition) => ({ ...partition, offset: 0 }));
+    connect('other').heartbeat(groupId);
+    connect().heartbeat(groupId).readOffset(groupId, 0).fetch(0, 3);
+    show([fakeMember('app', orders, second), other], 0, { offsets });
+    leave();
+    show([other], 0, { offsets });
+    cluster.append(second, {}, {});
+    assert.match(show([other], 0, { offsets }), /^! unassigned 5 orders-0: Left the group/);
+    assert.deepEqual(listFacts(), ['departed', 'noOwner', undefined]);
+  });
+
+  it('do not determine the lag after a reset to an offset that is then deleted', () => {
+    connect().heartbeat(groupId).readOffset(groupId, 3).fetch(3);
+    show([app], 3);
+    leave();
+    assert.match(show([], 0), /^stopped 3/);
+    cluster.ranges.set('orders-0', { start: 1, end: 3, lastStable: 3 });
+    assert.match(show([], 0), /^stopped 2/);
+    connect().heartbeat(groupId).readOffset(groupId, 0).fetch(3);
+    show([app], 0);
+    assert.equal(readGroups(cluster)[0]?.waiting, 0);
+  });
+
   it('rebalance from the start of each rebalance, and name the awaited member', () => {
     const members = [fakeMember('other'), { ...app, isAwaited: true }];
     const rebalance = (): string => show(members, 3, { state: 'CompletingRebalance' });
