@@ -95,7 +95,7 @@ function explainNoOwner(membership: Membership, view: PartitionView, measurement
   if (topics === undefined || topics.has(topic)) return { type: 'noOwner' };
   membership.failedTopics ??= findFailedTopics(membership);
   if (!membership.failedTopics.has(topic)) return { type: 'unsubscribed', topic };
-  // Often only one partition shows the failure, but the topic's other partitions have lost their listener too.
+  // Often only one partition shows the failure, but the others have lost their listener too.
   return findListenerFailure(membership, { view, measurement }) ?? { type: 'noOwner' };
 }
 

@@ -30,7 +30,7 @@ export function readDeliveries(readers: readonly Reader[], history: PartitionHis
   return { start: findStartOffset(candidates[0], history), position: latest?.position, isAmbiguous };
 }
 
-/** Returns undefined if the commit was later moved before the start, so that the earlier messages wait again. */
+/** Returns undefined if the commit was later moved before the start. Earlier messages then wait again. */
 function findStartOffset(
   reader: Reader | undefined,
   { committed, rewoundAt }: PartitionHistory,

@@ -96,7 +96,7 @@ describe('The owners of partitions', () => {
     leave();
     show([other], 0, { offsets });
     cluster.append(second, {}, {});
-    assert.match(show([other], 0, { offsets }), /^! unassigned 5 orders-0: Left the group/);
+    assert.match(show([other], 0, { offsets }), /^unassigned 5 Left the group/);
     assert.deepEqual(listFacts(), ['departed', 'noOwner', undefined]);
   });
 
@@ -107,8 +107,8 @@ describe('The owners of partitions', () => {
     assert.match(show([], 0), /^stopped 3/);
     cluster.ranges.set('orders-0', { start: 1, end: 3, lastStable: 3 });
     assert.match(show([], 0), /^stopped 2/);
-    connect().heartbeat(groupId).readOffset(groupId, 0).fetch(3);
-    show([app], 0);
+    connect('latest').heartbeat(groupId).readOffset(groupId, 0).fetch(3);
+    show([fakeMember('latest', orders)], 0);
     assert.equal(readGroups(cluster)[0]?.waiting, 0);
   });
 
