@@ -45,7 +45,7 @@ describe('the layout of the Groups view', () => {
       async check(page, { language }) {
         await assertLagInView(page);
         await assertInView(page.locator('.group-status'));
-        await assertInView(page.locator('.group-time-lag > span'));
+        await assertInView(page.locator('.group-rates'));
         await assertInView(page.locator('.plots'));
         if (language === 'en') assert.equal(await page.getByText(/(no|0) (consumers|members)/i).count(), 1);
       },
@@ -154,7 +154,6 @@ describe('the layout of the Groups view', () => {
         await assertLagInView(page);
         await assertInView(page.locator('.findings'));
         await page.locator('.group-status').waitFor({ state: 'detached' });
-        await page.locator('.group-headline').getByText('steady').waitFor({ state: 'detached' });
         await assertInView(page.locator('.plots'));
         assert.equal(await page.locator('.advice').count(), 0);
         const toggle = page.locator('.group-headline .section-toggle');
@@ -175,9 +174,9 @@ describe('the layout of the Groups view', () => {
     await client.produce([{ topic, partition: 1, value: Buffer.from('order') }]);
     await page.setViewportSize({ width: 500, height: 660 });
     await page.goto(new URL(addressOf('refunds'), page.url()).href);
-    await page.locator('.prow', { hasText: 'till' }).locator('.trend .codicon-warning').waitFor();
+    await page.locator('.prow', { hasText: 'till' }).locator('.reader .codicon-warning').waitFor();
     isFixed = true;
-    const warning = page.locator('.prow .trend').getByText('committed after retries');
+    const warning = page.locator('.prow .reader').getByText('committed after retries');
     assert.equal(await warning.evaluate((label) => label.scrollWidth - label.clientWidth), 0);
     assert.equal(await warning.evaluate((label) => label.scrollHeight - label.clientHeight), 0);
     await assertInView(page.locator('.owner-heading'));

@@ -43,9 +43,10 @@ export function exportEvents(what: 'timeline' | 'requests'): void {
 
 /** Opens the topic or group that an event refers to. */
 export function openEventTarget(target: EventLinkTarget): void {
-  if (target.view === 'groups') watchGroup({ group: target.group, topic: '' });
-  else changeQuery({ topic: target.topic });
+  if (target.view !== 'groups') changeQuery({ topic: target.topic });
   openView(target.view);
+  // Groups follows the selected topic when it opens, so the link's target is set afterwards.
+  if (target.view === 'groups') watchGroup({ group: target.group, topic: '' });
 }
 
 /**

@@ -16,6 +16,8 @@ interface ComboboxOptions {
   readonly icon: IconName;
   readonly value: string;
   readonly options: readonly string[];
+  /** Short texts that follow the names of options. */
+  readonly details?: ReadonlyMap<string, string>;
   readonly placeholder: string;
   /** The text that the list shows when nothing matches. */
   readonly noMatch: string;
@@ -105,7 +107,8 @@ export class Combobox {
 
   #renderList(open: OpenState | undefined, options: ComboboxOptions): TemplateResult {
     const { shown, more } = findMatches(options, open?.typedText ?? '');
-    const labels = open && shortenNames(shown, this.#countColumns());
+    const detailLength = Math.max(0, ...shown.map((option) => options.details?.get(option)?.length ?? 0));
+    const labels = open && shortenNames(shown, this.#countColumns() - detailLength);
     return html`<ul id="${this.#id}-list" class="options" role="listbox" aria-label=${options.label} ?hidden=${open === undefined}>
       ${
         open === undefined
@@ -117,6 +120,7 @@ export class Combobox {
                 class="mono cut"
                 title=${option}
                 aria-label=${option}
+                aria-description=${options.details?.get(option) ?? nothing}
                 aria-selected=${index === open.activeIndex ? 'true' : 'false'}
                 @mousedown=${(event: MouseEvent) => event.preventDefault()}
                 @click=${() => this.#choose(this.#complete(option, options), options)}

@@ -48,11 +48,12 @@ export function openPublish(topic: string): void {
   openView('publish');
 }
 
-/** Without a topic, Groups shows the first one that the group reads. */
+/** Without a topic, Groups shows the whole group. */
 export function openGroup(group: string, topic: string | undefined): void {
   if (topic !== undefined) frame.selectedTopic.value = topic;
-  watchGroup({ group, topic: topic ?? '' });
+  // The view follows the selected topic when it opens, so the link's target is set afterwards.
   openView('groups');
+  watchGroup({ group, topic: topic ?? '' });
 }
 
 /** Returns true if the service is in the code, and the host can open it. */

@@ -41,7 +41,7 @@ export const groupTable = new FlowTable<GroupRow>({
 function renderCells(row: GroupRow): TemplateResult {
   const { groupId, topic, waiting, isApproximate, oldestAgeMs, needsAttention } = row.reading;
   const numbers = frame.numbers.value;
-  const lag = formatLagCount({ lag: waiting ?? null, isApproximate, timeLagMs: null }, numbers);
+  const lag = formatLagCount({ lag: waiting ?? null, isApproximate }, numbers);
   return html`<span role="rowheader" class="names">${renderWarning(needsAttention)}${renderLink(groupId, () => openGroup(groupId, topic))}</span>
     <span role="cell" class="names">${renderCellLabel(l10n.t('Service'))}${renderService(row)}</span>
     <span role="cell" class="names">${renderCellLabel(l10n.t('Topic'))}${topic === undefined ? '–' : renderLink(topic, () => openMessages(topic))}</span>

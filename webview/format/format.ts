@@ -82,7 +82,10 @@ export class NumberFormatter {
 }
 
 /** Formats a lag as `1,204`, as `~1,204` if it is approximate, or as a dash if it is unknown. */
-export function formatLagCount({ lag, isApproximate }: LagFields, numbers: NumberFormatter): string {
+export function formatLagCount(
+  { lag, isApproximate }: Pick<LagFields, 'lag' | 'isApproximate'>,
+  numbers: NumberFormatter,
+): string {
   if (lag === null) return '–';
   return `${isApproximate ? '~' : ''}${numbers.count(lag)}`;
 }

@@ -2,6 +2,7 @@
  * Renders the group's consumers, sorted by name. Active consumers come first. Idle ones follow with a dashed
  * border. Practice consumers have controls to change their rate or kill them.
  */
+
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { ConsumerRow, GroupTopicSnapshot } from '../../src/views/dashboard/dashboardProtocol.ts';
@@ -11,6 +12,7 @@ import { groupPracticeFailures } from '../practice/failures.ts';
 import { killPractice } from '../practice/practiceActions.ts';
 import { type PracticeInput, renderRateDropdown } from '../practice/practiceBar.ts';
 import { disableIfReadOnly } from '../texts/disableIfReadOnly.ts';
+import { formatRate } from './describeGroup.ts';
 import { isIdle, splitConsumers } from './links.ts';
 import { renderPartitionMarker } from './partitionStyles.ts';
 
@@ -88,7 +90,7 @@ function renderConsumerRow(consumer: ConsumerRow, input: ConsumersInput): Templa
   const { partitions, perSecond, messagesPerSecond } = consumer;
   const idle = isIdle(consumer);
   const markedPartitions = partitions.slice(0, maxPartitionMarkers);
-  const text = formatAssignment(consumer);
+  const text = formatAssignment(consumer, input.snapshot);
   const tooltip = consumer.killed
     ? l10n.t(
         'The consumer stopped without leaving the group. It remains a member until its session times out.',
@@ -105,7 +107,7 @@ function renderConsumerRow(consumer: ConsumerRow, input: ConsumersInput): Templa
         : renderRateDropdown(input, consumer.name, messagesPerSecond, false)
     }</span>
     <span class="muted cut" role="cell" title=${text}>${text}</span>
-    <span class="num ${idle ? 'muted' : ''}" role="cell">${perSecond === null ? '–' : l10n.t('{0}/s', numbers.rate(perSecond))}</span>
+    <span class="num ${idle ? 'muted' : ''}" role="cell">${perSecond === null ? '–' : formatRate(perSecond, numbers)}</span>
     <span role="cell">${
       consumer.messagesPerSecond !== null && !consumer.killed
         ? iconButton({
@@ -136,9 +138,12 @@ function formatTooltip(consumer: ConsumerRow): string {
   ].join('\n');
 }
 
-function formatAssignment(consumer: ConsumerRow): string {
-  const { revoking, tasks } = consumer;
+function formatAssignment(consumer: ConsumerRow, { topic }: GroupTopicSnapshot): string {
+  const { partitions, revoking, tasks } = consumer;
   if (tasks !== null) return formatTasks(tasks);
+  // Partition numbers are ambiguous across topics.
+  if (topic === '' && partitions.length > 0)
+    return partitions.length === 1 ? l10n.t('1 partition') : l10n.t('{0} partitions', partitions.length);
   const text = formatPartitions(consumer);
   return revoking.length === 0 ? text : `${text}, ${l10n.t('revoking {0}', revoking.join(', '))}`;
 }

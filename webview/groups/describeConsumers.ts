@@ -3,13 +3,29 @@ import * as l10n from '@vscode/l10n';
 import type { GroupTopicSnapshot } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { isIdle } from './links.ts';
 
-export function describeConsumers({ state, consumers, partitions }: GroupTopicSnapshot): string {
+export function describeConsumers(snapshot: GroupTopicSnapshot): string {
+  const { state, consumers } = snapshot;
   const total = consumers.length;
   const idle = consumers.filter(isIdle).length;
   if (total === 0) return l10n.t('No consumers');
   if (idle === 0) return total === 1 ? l10n.t('1 consumer') : l10n.t('{0} consumers, none idle', total);
   // During a rebalance, or while a consumer has several partitions, their number is not the cause.
-  const lacksPartitions = state === 'Stable' && partitions.length > 0 && total - idle >= partitions.length;
+  const lacksPartitions = state === 'Stable' && hasConsumerPerPartition(snapshot);
   if (!lacksPartitions) return l10n.t('Consumers without a partition: {0} of {1}', idle, total);
   return l10n.t('{0} of {1} consumers idle: more consumers than partitions', idle, total);
+}
+
+/** Returns true if no consumer has two partitions of a topic to which an idle consumer subscribes. */
+function hasConsumerPerPartition({ topic, topicRows, consumers, partitions }: GroupTopicSnapshot): boolean {
+  const crowded = topicRows.filter(({ idleCount }) => idleCount > 0);
+  if (topic !== '' || crowded.length === 0)
+    return (
+      partitions.length > 0 && consumers.filter((consumer) => !isIdle(consumer)).length >= partitions.length
+    );
+  return crowded.every((row) => {
+    const owners = partitions
+      .filter((partition) => partition.topic === row.topic)
+      .map(({ consumer }) => consumer);
+    return !owners.includes(null) && new Set(owners).size === owners.length;
+  });
 }

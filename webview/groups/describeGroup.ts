@@ -7,7 +7,7 @@ import type {
   LagFields,
   PartitionRow,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import type { NumberFormatter } from '../format/format.ts';
+import { formatLagCount, type NumberFormatter } from '../format/format.ts';
 import { describeRebalanceReason } from '../texts/describeRebalanceReason.ts';
 
 type Sentences = readonly string[];
@@ -58,6 +58,45 @@ export function describeGroup(snapshot: GroupTopicSnapshot, numbers: NumberForma
   return sentences.join(' ');
 }
 
+export function describeLag(
+  fields: Pick<LagFields, 'lag' | 'isApproximate'>,
+  numbers: NumberFormatter,
+): string {
+  return fields.lag === null ? l10n.t('lag unknown') : l10n.t('lag {0}', formatLagCount(fields, numbers));
+}
+
+/** Counts the partitions that the total omits. A partition that the group has never read is not one of them. */
+export function describeCoverage({ partitions }: GroupTopicSnapshot): string {
+  const unknown = partitions.filter(
+    ({ lag, progress, leader }) => lag === null && (progress !== null || leader < 0),
+  );
+  if (unknown.length === 0) return '';
+  if (unknown.length === partitions.length) return l10n.t('unknown');
+  return l10n.t('unknown in {0} of {1} partitions', unknown.length, partitions.length);
+}
+
+/** Returns the line with the rates and the time lag. It omits unknown values. */
+export function describeRates(
+  { publishedPerSecond, processedPerSecond, timeLagMs, lag }: GroupTopicSnapshot,
+  numbers: NumberFormatter,
+): string {
+  const parts: string[] = [];
+  if (publishedPerSecond !== null)
+    parts.push(l10n.t('{0} published', formatRate(publishedPerSecond, numbers)));
+  if (processedPerSecond !== null)
+    parts.push(l10n.t('{0} processed', formatRate(processedPerSecond, numbers)));
+  if (timeLagMs !== null && lag !== 0) parts.push(l10n.t('time lag {0}', numbers.age(timeLagMs)));
+  return parts.join(' · ');
+}
+
+/** A low rate has two significant digits, so that a slow consumer does not look stopped. */
+export function formatRate(perSecond: number, numbers: NumberFormatter): string {
+  return l10n.t(
+    '{0}/s',
+    perSecond < 10 ? Number(Number(perSecond.toFixed(3)).toPrecision(2)) : numbers.count(perSecond),
+  );
+}
+
 /** A check mark would contradict the sentence about a killed consumer or about growing lag. */
 export function showsCheckMark(snapshot: GroupTopicSnapshot): boolean {
   const { progress, pace } = snapshot;
@@ -94,7 +133,7 @@ function findKilled({ consumers }: GroupTopicSnapshot): string | undefined {
 }
 
 function explainStatus(snapshot: GroupTopicSnapshot, numbers: NumberFormatter): Sentences {
-  const { topology, progress, events, pace, kind } = snapshot;
+  const { topology, progress, events, pace } = snapshot;
   const missing = topology.flatMap((subtopology) => subtopology.missing);
   if (missing.length > 0)
     return [
@@ -116,45 +155,21 @@ function explainStatus(snapshot: GroupTopicSnapshot, numbers: NumberFormatter): 
       ),
     ];
   }
-  return pace === null ? [] : describePace(pace, kind, numbers);
+  return pace === null ? [] : describePace(pace, snapshot, numbers);
 }
 
 function describePace(
   pace: GroupPace,
-  kind: GroupTopicSnapshot['kind'],
+  { kind, topic }: GroupTopicSnapshot,
   numbers: NumberFormatter,
 ): Sentences {
-  const produced = numbers.rate(pace.producedPerSecond);
-  if (pace.kind === 'keepingUp')
-    return [
-      l10n.t('Keeping up:'),
-      l10n.t('{0} messages arrive per second, and about as many are processed.', produced),
-    ];
-  const consumed = numbers.rate(pace.consumedPerSecond);
-  if (pace.kind === 'catchingUp') {
-    const rates =
-      pace.producedPerSecond === 0
-        ? l10n.t('{0} messages per second are processed, and no new messages arrive.', consumed)
-        : l10n.t('{0} messages per second are processed, and {1} arrive.', consumed, produced);
-    return [l10n.t('Catching up in about {0}:', numbers.seconds(roundEstimate(pace.seconds))), rates];
-  }
-  const lead = l10n.t('Partition {0} is falling behind:', pace.partition);
-  if (kind === 'share')
-    return [
-      lead,
-      l10n.t(
-        '{0} of the {1} messages that arrive per second are processed. Add a consumer: several can read one partition.',
-        consumed,
-        produced,
-      ),
-    ];
-  const rates = l10n.t(
-    '{0} processes {1} of the {2} messages that arrive per second.',
-    l10n.t('Consumer'),
-    consumed,
-    produced,
-  );
-  return [lead, rates];
+  if (pace.kind === 'keepingUp') return [l10n.t('Keeping up with new messages.')];
+  if (pace.kind === 'catchingUp')
+    return [l10n.t('It catches up in about {0}.', numbers.seconds(roundEstimate(pace.seconds)))];
+  const partition = topic === '' ? `${pace.topic}-${pace.partition}` : pace.partition;
+  const sentences = [l10n.t('Partition {0} is falling behind.', partition)];
+  if (kind === 'share') sentences.push(l10n.t('Add a consumer: several can read one partition.'));
+  return sentences;
 }
 
 /**

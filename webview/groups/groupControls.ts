@@ -23,7 +23,7 @@ interface ControlsInput {
 export function renderGroupControls(snapshot: GroupTopicSnapshot, input: ControlsInput): TemplateResult {
   const renderMenu = (content: TemplateResult): TemplateResult =>
     moreMenu({ id: 'group-menu', label: l10n.t('More group actions'), content });
-  const actions = html`${renderActions(snapshot, input.practice)}${isShortWindow.value ? renderRatesItem() : nothing}`;
+  const actions = html`${renderActions(snapshot, input.practice)}${isShortWindow.value || isNarrowWindow.value ? renderRatesItem() : nothing}`;
   const options = renderChartOptions(input);
   const pause = iconButton({
     icon: input.paused ? 'play' : 'debug-pause',

@@ -6,13 +6,22 @@ import { linkButton } from '../controls/controls.ts';
 import { icon } from '../controls/icons.ts';
 import { formatLagCount, type NumberFormatter } from '../format/format.ts';
 import { openMessage } from '../messages/openMessage.ts';
+import { watchGroup } from '../practice/watchedGroup.ts';
 import { disableIfReadOnly } from '../texts/disableIfReadOnly.ts';
-import { describeGroup, explainLag, explainsStatus, rankFindings, showsCheckMark } from './describeGroup.ts';
+import {
+  describeCoverage,
+  describeGroup,
+  describeLag,
+  describeRates,
+  explainLag,
+  explainsStatus,
+  rankFindings,
+  showsCheckMark,
+} from './describeGroup.ts';
 import { renderFindings } from './findingList.ts';
 import { runGroupAction } from './groupsActions.ts';
 import { adviceOpenFor } from './groupsState.ts';
 import { renderHoldNote } from './holdNote.ts';
-import { renderTrend } from './partitionTable.ts';
 
 interface SummaryInput {
   readonly numbers: NumberFormatter;
@@ -38,10 +47,11 @@ export function renderSummary(snapshot: GroupTopicSnapshot, input: SummaryInput)
   return html`<div class="reading">
     <div class="group-headline">
       <h2 class="group-lag" title=${explainLag(snapshot, snapshot.partitions, numbers) || nothing}>${l10n.t('Lag')} <b>${formatLagCount(snapshot, numbers)}</b></h2>
-      ${renderCoverage(snapshot)}${hasUsefulTrend(snapshot) ? renderTrend(snapshot.trend, numbers) : nothing}
-      ${isExplained ? nothing : renderStatus(snapshot, isStale)}${renderTimeLag(snapshot, numbers)}
+      ${renderCoverage(snapshot)}${renderTrend(snapshot)}${renderGroupTotal(snapshot, numbers)}
+      ${isExplained ? nothing : renderStatus(snapshot, isStale)}
       ${hasAdvice ? renderAdviceToggle(snapshot.group, showsAdvice, ranked.length) : nothing}
     </div>
+    <p class="group-rates muted">${describeRates(snapshot, numbers)}</p>
     <p class="muted">${showsNote ? note : nothing} ${isStatusCurrent ? renderMessageLinks(snapshot, findings) : nothing}</p>
     ${renderFindings(findings, { showsFixes: showsAdvice })}
     ${showsAdvice && advice !== '' ? html`<p class="muted advice">${advice}</p>` : nothing}
@@ -58,25 +68,29 @@ function renderAdviceToggle(group: string, isOpen: boolean, findingCount: number
     >${icon('chevron-down')}${label}</button>`;
 }
 
-/** The total lag can be steady while a partition is stuck or falls behind. */
-function hasUsefulTrend({ trend, partitions }: GroupTopicSnapshot): boolean {
-  if (trend.kind === 'unknown') return false;
-  if (trend.kind === 'rising' || trend.kind === 'falling') return true;
-  return !partitions.some((row) => row.progress?.isWarning || row.trend.kind === 'rising');
+/** A steady total is not worth a word, and it can hide a partition that is stuck. */
+function renderTrend({ trend }: GroupTopicSnapshot): TemplateResult | typeof nothing {
+  if (trend.kind === 'rising')
+    return html`<span class="dir warn">${icon('triangle-up')}${l10n.t('rising')}</span>`;
+  if (trend.kind === 'falling')
+    return html`<span class="dir">${icon('triangle-down')}${l10n.t('falling')}</span>`;
+  return nothing;
 }
 
-function renderCoverage({ partitions }: GroupTopicSnapshot): TemplateResult | typeof nothing {
-  const availableCount = partitions.filter(({ end }) => end !== null).length;
-  if (availableCount === partitions.length) return nothing;
-  return html`<span class="warn">${l10n.t('partitions available: {0} of {1}', availableCount, partitions.length)}</span>`;
+function renderCoverage(snapshot: GroupTopicSnapshot): TemplateResult | typeof nothing {
+  const text = describeCoverage(snapshot);
+  return text === '' ? nothing : html`<span class="muted">${text}</span>`;
 }
 
-function renderTimeLag(
-  { timeLagMs, lag }: GroupTopicSnapshot,
+function renderGroupTotal(
+  { group, total, isFiltered }: GroupTopicSnapshot,
   numbers: NumberFormatter,
 ): TemplateResult | typeof nothing {
-  if (timeLagMs === null || lag === 0) return nothing;
-  return html`<span class="group-time-lag muted"><span>${l10n.t('Time lag')} ${numbers.age(timeLagMs)}</span></span>`;
+  if (!isFiltered) return nothing;
+  return linkButton({
+    label: l10n.t('All topics: {0}', describeLag(total, numbers)),
+    onPress: () => watchGroup({ group, topic: '' }),
+  });
 }
 
 /** An outage does not fix a group's problem, so its last warning remains. */

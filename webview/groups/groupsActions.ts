@@ -70,17 +70,29 @@ function handleMessage(message: DashboardUpdate): void {
       watched.watchGroup({ group: group ?? watched.watch.value.group, topic: topic ?? '' });
     }
   }
-  if (message.type === 'treeSelection') followGroup(message.row);
+  if (message.type === 'treeSelection') followTree(message.row);
   if (message.type === 'cluster' || message.type === 'practice') {
     selectDefaultGroup();
   }
 }
 
-/** Watches a group that reads the newly selected topic, preferably the current group. */
+/** Watches a whole group that reads the newly selected topic. Another tab may have chosen it by default. */
 function followTopic(topic: string | undefined): void {
   if (topic === state.followedTopic.value) return;
+  const reader = findReader(topic);
+  if (reader === undefined) return;
+  followGroup(topic === watched.watch.value.topic ? reader : { group: reader.group });
+}
+
+function followTree(row: Partial<WatchTarget>): void {
+  if (row.group !== undefined) followGroup(row);
+  else if (frame.view.value === 'groups') followGroup(findReader(row.topic) ?? {});
+}
+
+/** Returns a group that reads the topic, preferably the current group. */
+function findReader(topic: string | undefined): WatchTarget | undefined {
   const readers = frame.cluster.value.readers?.filter((reader) => reader.topic === topic) ?? [];
-  followGroup(readers.find(({ group }) => group === watched.watch.value.group) ?? readers[0] ?? {});
+  return readers.find(({ group }) => group === watched.watch.value.group) ?? readers[0];
 }
 
 /** Watches the group that is selected in the tree. The chart is not reset if it already shows that group. */
@@ -88,7 +100,7 @@ function followGroup({ group, topic }: Partial<WatchTarget>): void {
   const current = watched.watch.value;
   if (group === undefined) return;
   state.followedTopic.value = frame.selectedTopic.value;
-  if (group === current.group && (topic ?? current.topic) === current.topic) return;
+  if (group === current.group && (topic ?? '') === current.topic) return;
   watched.watchGroup({ group, topic: topic ?? '' });
 }
 
@@ -110,7 +122,7 @@ function selectDefaultGroup(): void {
 function isStale({ group, topic }: WatchTarget): boolean {
   const { status, groups, topics } = frame.cluster.value;
   // Check the topic too, because a group is not listed while its coordinator is down.
-  const watchedTopic = topic === '' ? watched.live.value?.snapshot.topic : topic;
+  const watchedTopic = topic === '' ? watched.live.value?.snapshot.partitions[0]?.topic : topic;
   return (
     status === 'running' &&
     group !== '' &&

@@ -3,6 +3,7 @@ import { computed } from '@preact/signals-core';
 import type {
   DashboardUpdate,
   GroupFindings,
+  GroupLagCount,
   GroupTopicSnapshot,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { clusterLifetime, pageLifetime } from '../page/lifetime.ts';
@@ -17,7 +18,7 @@ export type ChartSpan = 'auto' | '1' | '5' | '15';
 
 export const unit = pageLifetime.signal<LagUnit>('messages');
 export const span = pageLifetime.signal<ChartSpan>('auto');
-/** True if a short window also shows the plot of the rates. */
+/** True if a small window also shows the plot of the rates. */
 export const showsRates = pageLifetime.signal(false);
 /** The group whose advice and further findings the user has opened. */
 export const adviceOpenFor = clusterLifetime.signal<string | null>(null);
@@ -25,6 +26,7 @@ export const adviceOpenFor = clusterLifetime.signal<string | null>(null);
 export const practiceOpenFor = clusterLifetime.signal<string | null>(null);
 /** The selected topic that the view last followed. A group that the user selects afterwards stays open. */
 export const followedTopic = pageLifetime.variable('');
+export const groupLags = clusterLifetime.signal<readonly GroupLagCount[]>([]);
 const lastFindings = clusterLifetime.signal<GroupFindings | undefined>(undefined);
 /** Undefined until the host has reported the findings of the watched group. */
 export const findings = computed(() =>
@@ -43,6 +45,9 @@ export function receive(message: DashboardUpdate): void {
       break;
     case 'findings':
       lastFindings.value = message;
+      break;
+    case 'groupLags':
+      groupLags.value = message.lags;
       break;
     case 'newProtocol':
       support.value = message.support;
@@ -65,7 +70,8 @@ function receiveGroup(snapshot: GroupTopicSnapshot | null | undefined): void {
     return;
   }
   const { group, topic } = watch.value;
-  if (snapshot.group !== group || (topic !== '' && snapshot.topic !== topic)) {
+  const hasSelectedTopics = topic === '' ? !snapshot.isFiltered : snapshot.topic === topic;
+  if (snapshot.group !== group || !hasSelectedTopics) {
     return; // The snapshot belongs to an earlier selection.
   }
   const previousPoints = snapshot.reset ? [] : (live.value?.points ?? []);

@@ -30,17 +30,17 @@ import { getRetryAction, openView } from '../state/actions.ts';
 import { describeEmptyList } from '../texts/describeEmptyList.ts';
 import { disableIfReadOnly } from '../texts/disableIfReadOnly.ts';
 import { renderConsumerList } from './consumerList.ts';
+import { describeLag } from './describeGroup.ts';
 import { renderFindings } from './findingList.ts';
 import { renderGroupControls } from './groupControls.ts';
 import { renderGroupState } from './groupState.ts';
 import { renderSummary } from './groupSummary.ts';
-import { type ChartSpan, type LagUnit, showsRates } from './groupsState.ts';
+import { type ChartSpan, groupLags, type LagUnit, showsRates } from './groupsState.ts';
 import { LagChart } from './lagChart.ts';
 import { buildLinks, getRowHeight, splitConsumers } from './links.ts';
 import { getPartitionClass } from './partitionStyles.ts';
 import { renderPartitionTable } from './partitionTable.ts';
 import { isPracticeGroup } from './practiceVisibility.ts';
-import { toTimeLagPoints } from './series.ts';
 import { renderTopology } from './topology.ts';
 
 const maxLinks = 12;
@@ -79,7 +79,7 @@ export function renderGroupsView(input: GroupsInput): TemplateResult {
     (isPracticeGroup(snapshot, input.practice) || input.practiceOpenFor === snapshot.group);
   return html`<div class="above">
       <div class="bar groups-bar" role="toolbar" aria-label=${l10n.t('Group')} data-region>${renderToolbar(input)}</div>
-      ${showsPractice ? renderPracticeBar(buildPracticeInput(input, snapshot)) : nothing}
+      ${showsPractice ? renderPractice(input, snapshot) : nothing}
     </div>
     <div class="main groups" id="view" role="tabpanel" aria-labelledby="tab-groups">${renderContent(input)}</div>`;
 }
@@ -155,13 +155,13 @@ function renderGroup(input: GroupsInput, group: LiveGroup): TemplateResult {
   const { numbers } = input;
   const { snapshot } = group;
   const height = getRowHeight(snapshot.partitions.length);
-  const groupInUnit = input.unit === 'seconds' ? { ...group, points: toTimeLagPoints(group.points) } : group;
+  const hasTopicRows = snapshot.topic === '';
   return html`<div class="group-overview">
       ${renderSummary(snapshot, input)}${renderChart(input, group)}
     </div>
-    <section class="assign" aria-label=${l10n.t('Partition assignment')} data-region tabindex="-1" ${inlineStyle({ '--prow': `${height}px` })}>
-      ${renderPartitionTable({ group: groupInUnit, numbers })}
-      ${renderLinks(snapshot, height)}
+    <section class="assign ${hasTopicRows ? 'by-topic' : ''}" aria-label=${l10n.t('Partition assignment')} data-region tabindex="-1" ${inlineStyle({ '--prow': `${height}px` })}>
+      ${renderPartitionTable({ group, numbers })}
+      ${hasTopicRows ? nothing : renderLinks(snapshot, height)}
       ${renderConsumerList({ ...buildPracticeInput(input, snapshot), snapshot, offersPractice: isPracticeGroup(snapshot, input.practice) })}
     </section>
     ${renderTopology(snapshot)}${renderGroupState(snapshot, input.isStale, numbers)}`;
@@ -173,8 +173,24 @@ function renderChart({ numbers, theme, unit, span }: GroupsInput, group: LiveGro
   </section>`;
 }
 
+/** Practice consumers read one topic. The bar names it if the picker does not. */
+function renderPractice(input: GroupsInput, snapshot: GroupTopicSnapshot): TemplateResult {
+  const bar = buildPracticeInput(input, snapshot);
+  if (snapshot.topic !== '') return renderPracticeBar(bar);
+  return renderPracticeBar(
+    bar,
+    html`<span class="practice-topic muted cut">${l10n.t('{0}: {1}', l10n.t('Topic'), bar.target.topic)}</span>`,
+  );
+}
+
+function choosePracticeTopic({ group, topic, topics }: GroupTopicSnapshot, practice: PracticeStatus): string {
+  if (topic !== '') return topic;
+  if (practice.group === group && practice.consumers.length > 0) return practice.topic;
+  return topics[0] ?? '';
+}
+
 function buildPracticeInput(input: GroupsInput, snapshot: GroupTopicSnapshot): PracticeBarInput {
-  const target = { group: snapshot.group, topic: snapshot.topic };
+  const target = { group: snapshot.group, topic: choosePracticeTopic(snapshot, input.practice) };
   const running = getRunningConsumers(input.practice, target);
   return {
     numbers: input.numbers,
@@ -183,7 +199,7 @@ function buildPracticeInput(input: GroupsInput, snapshot: GroupTopicSnapshot): P
     canAddConsumers: input.cluster.status === 'running' && !isUnsupportedGroupType(snapshot),
     setCount: (count) => setPracticeConsumers(target, count),
     target,
-    partitions: snapshot.partitions.length,
+    partitions: snapshot.partitions.filter(({ topic }) => topic === target.topic).length,
     snapshot,
     protocol: getEffectiveProtocol(input.practice, running, input.protocol),
     support: input.support,
@@ -221,7 +237,8 @@ function renderOwnerNames(snapshot: GroupTopicSnapshot): TemplateResult {
 function renderToolbar(input: GroupsInput): TemplateResult {
   const { cluster, watch } = input;
   const snapshot = input.group?.snapshot;
-  const topicName = watch.topic === '' ? (snapshot?.topic ?? '') : watch.topic;
+  const allTopics = snapshot && describeAllTopics(snapshot);
+  const topicName = watch.topic || snapshot?.topic || (allTopics ?? '');
   const formatMoreOptions = (count: number): string => l10n.t('{0} more. Type to filter.', count);
   return html`<span class="pick group" ${inlineStyle({ '--name-length': String(watch.group.length) })}>${groupCombobox.template(
     {
@@ -229,6 +246,7 @@ function renderToolbar(input: GroupsInput): TemplateResult {
       icon: 'organization',
       value: watch.group,
       options: cluster.groups,
+      details: describeGroupLags(input),
       // Most group IDs end with the same word, such as `-service` or `-group`.
       cutsEnd: true,
       placeholder: l10n.t('Select a group'),
@@ -245,16 +263,40 @@ function renderToolbar(input: GroupsInput): TemplateResult {
         label: l10n.t('Topic'),
         icon: 'list-flat',
         value: topicName,
-        options: sortTopicOptions(cluster, snapshot),
+        options: [allTopics ?? [], sortTopicOptions(cluster, snapshot)].flat(),
+        details: describeTopicLags(input),
         placeholder: l10n.t('Select a topic'),
         noMatch: l10n.t('No matches'),
         incompleteReason: explainIncompleteList('topics', cluster.completeness.topics, l10n),
         more: formatMoreOptions,
         selectsFirstMatch: true,
-        onChoose: (topic) => watchGroup({ group: watch.group, topic }),
+        onChoose: (topic) => watchGroup({ group: watch.group, topic: topic === allTopics ? '' : topic }),
       },
     )}</span>
     ${snapshot === undefined ? nothing : renderGroupControls(snapshot, input)}`;
+}
+
+/** Returns the option that removes the filter, if there is a choice. No topic name contains its space. */
+function describeAllTopics({ topic, topicRows, isFiltered }: GroupTopicSnapshot): string | undefined {
+  if (topic !== '' && !isFiltered) return undefined;
+  const count = topicRows.filter(({ isOld }) => !isOld).length;
+  return count > 1 ? l10n.t('All {0} topics', count) : l10n.t('All topics');
+}
+
+function describeGroupLags({ group, numbers }: GroupsInput): ReadonlyMap<string, string> {
+  const lags = new Map(groupLags.value.map((row) => [row.group, describeLag(row, numbers)]));
+  // The list can be one poll older than the headline.
+  if (group) lags.set(group.snapshot.group, describeLag(group.snapshot.total, numbers));
+  return lags;
+}
+
+function describeTopicLags({ group, numbers }: GroupsInput): ReadonlyMap<string, string> {
+  const lags = new Map<string, string>();
+  if (!group) return lags;
+  const { snapshot } = group;
+  for (const row of snapshot.topicRows)
+    lags.set(row.topic, row.isOld ? l10n.t('Old offsets') : describeLag(row, numbers));
+  return lags.set(describeAllTopics(snapshot) ?? '', describeLag(snapshot.total, numbers));
 }
 
 /** Returns all topic names, starting with those that the group reads. */
@@ -263,6 +305,6 @@ function sortTopicOptions(
   snapshot: GroupTopicSnapshot | undefined,
 ): readonly string[] {
   const names = cluster.topics.map((topic) => topic.name);
-  const groupTopics = (snapshot?.topics ?? []).filter((name) => names.includes(name));
-  return [...groupTopics, ...names.filter((name) => !groupTopics.includes(name))];
+  const groupTopics = snapshot?.topics ?? [];
+  return [...new Set([...groupTopics, ...names])];
 }

@@ -20,8 +20,9 @@ export interface LagColumns {
 /** Replaces each lag with the time lag in seconds, and the total with their maximum. */
 export function toTimeLagPoints(points: readonly LagPoint[]): readonly LagPoint[] {
   return points.map((point) => {
-    const lags = point.ages.map((age) => (age === null ? null : age / 1_000));
-    const known = lags.filter((age) => age !== null);
+    const ages = point.ages.map((age) => (age === null ? null : age / 1_000));
+    const lags = ages.slice(0, point.lags.length);
+    const known = ages.filter((age) => age !== null);
     return { ...point, lags, total: known.length === 0 ? null : Math.max(...known), received: null };
   });
 }

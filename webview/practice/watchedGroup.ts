@@ -27,7 +27,7 @@ export const failure = groupLifetime.signal<GroupFailure | undefined>(undefined)
 /** The snapshot that is shown while updates are paused. */
 export const pausedGroup = watchLifetime.signal<LiveGroup | null>(null);
 
-/** Watches another group or topic. An empty topic selects the first one that the group reads. */
+/** Watches another group or topic. An empty topic selects all topics that the group reads. */
 export function watchGroup(target: WatchTarget): void {
   watch.value = target;
   post({ type: 'watch', watch: target });

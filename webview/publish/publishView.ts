@@ -7,7 +7,7 @@ import { formatLagCount } from '../format/format.ts';
 import { getPracticeCount, getPracticeTarget, setPracticeConsumers } from '../practice/practiceActions.ts';
 import { getEffectiveProtocol, getRunningConsumers, renderPracticeBar } from '../practice/practiceBar.ts';
 import { practice, protocol, support } from '../practice/practiceState.ts';
-import { live } from '../practice/watchedGroup.ts';
+import { live, watchGroup } from '../practice/watchedGroup.ts';
 import { openView } from '../state/actions.ts';
 import { type FormInput, renderPublishForm } from './publishForm.ts';
 import { type HistoryInput, renderPublishHistory } from './publishHistory.ts';
@@ -31,7 +31,9 @@ function renderPractice(input: FormInput): TemplateResult {
   const topic = cluster.topics.find((candidate) => candidate.name === draft.topic);
   const running = getRunningConsumers(practice.value, target);
   const watchedGroup =
-    snapshot?.group === target.group && snapshot.topic === target.topic ? snapshot : undefined;
+    snapshot?.group === target.group && snapshot.partitions.some((row) => row.topic === target.topic)
+      ? snapshot
+      : undefined;
   return renderPracticeBar(
     {
       numbers,
@@ -52,10 +54,14 @@ function renderPractice(input: FormInput): TemplateResult {
 
 function renderGroupsLink(
   watchedGroup: GroupTopicSnapshot | undefined,
-  { numbers }: FormInput,
+  { numbers, draft }: FormInput,
 ): TemplateResult {
-  const lag =
-    watchedGroup === undefined || watchedGroup.lag === null ? null : formatLagCount(watchedGroup, numbers);
+  const row = watchedGroup?.topicRows.find(({ topic }) => topic === draft.topic);
+  const lag = row === undefined || row.lag === null ? null : formatLagCount(row, numbers);
+  const open = (): void => {
+    openView('groups');
+    if (watchedGroup !== undefined) watchGroup({ group: watchedGroup.group, topic: draft.topic });
+  };
   return html`${lag === null ? nothing : html`<span>${l10n.t('lag {0}', lag)}</span>`}
-    <button type="button" class="link" @click=${() => openView('groups')}>${l10n.t('Show in Groups')}</button>`;
+    <button type="button" class="link" @click=${open}>${l10n.t('Show in Groups')}</button>`;
 }

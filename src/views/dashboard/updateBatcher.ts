@@ -16,6 +16,7 @@ const replaceableTypes: ReadonlySet<DashboardUpdate['type']> = new Set([
   'deliveries',
   'histogram',
   'groupProgress',
+  'groupLags',
   'example',
 ]);
 

@@ -27,7 +27,7 @@ function describeRates({ processedPerSecond, arrivingPerSecond }: Pace, l10n: Pr
   return l10n.t('Works through its backlog at {0} messages/s, while {1}/s arrive.', processed, arriving);
 }
 
-function describeOutlook(
+export function describeOutlook(
   { catchUpMs, processedPerSecond, arrivingPerSecond }: Pace,
   l10n: Localizer,
 ): string {

@@ -8,13 +8,15 @@ import { needsAttention } from '../../../cluster/diagnosis/progress/needsAttenti
 import { isRetryName } from '../../../formats/naming/derivedTopics.ts';
 import type { LagSample } from './lagHistory.ts';
 
+type CommitSample = Pick<LagSample, 'at' | 'committed' | 'received'>;
+
 /** Longer than the 5 s between the automatic commits of most clients. */
 const minQuietMs = 8_000;
 
 export function findCommitHint(
   { groupId, members, progress }: GroupDetail,
   topic: string,
-  samples: readonly LagSample[],
+  samples: readonly CommitSample[],
   l10n: Localizer,
 ): string | undefined {
   // The consumer of a retry topic waits on purpose.
@@ -40,7 +42,7 @@ function mayBeWorking(progress: GroupProgress): boolean {
 }
 
 /** Returns the samples of the last `minQuietMs`, unless they cover less time or contain a commit. */
-function takeQuietSamples(samples: readonly LagSample[]): readonly LagSample[] | undefined {
+function takeQuietSamples(samples: readonly CommitSample[]): readonly CommitSample[] | undefined {
   const last = samples.at(-1);
   if (last === undefined) return undefined;
   const start = samples.findLastIndex(({ at }) => at <= last.at - minQuietMs);

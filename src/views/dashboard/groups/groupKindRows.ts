@@ -4,10 +4,11 @@ import type { ConsumerRow, SubtopologyRow } from '../dashboardProtocol.ts';
 
 type TypeSpecificFields = Pick<ConsumerRow, 'revoking' | 'pattern' | 'isClassic' | 'tasks' | 'endpoint'>;
 
-/** @param topic The topic that the view shows. */
-export function getTypeSpecificFields(member: GroupMember, topic: string): TypeSpecificFields {
+/** @param topics The topics that the view shows. */
+export function getTypeSpecificFields(member: GroupMember, topics: ReadonlySet<string>): TypeSpecificFields {
   return {
-    revoking: member.revoking?.find((entry) => entry.topic === topic)?.partitions ?? [],
+    revoking:
+      member.revoking?.filter(({ topic }) => topics.has(topic)).flatMap(({ partitions }) => partitions) ?? [],
     pattern: member.subscribedPattern ?? null,
     isClassic: member.isClassic ?? false,
     tasks: member.tasks ?? null,

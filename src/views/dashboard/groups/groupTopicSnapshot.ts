@@ -1,5 +1,5 @@
 /**
- * Builds the snapshot of one group on one topic from the group's description and its lag history. Rows are
+ * Builds the snapshot of a group on the shown topics from its description and its lag history. Rows are
  * sorted by partition number and by consumer name, so that they keep their positions during a rebalance.
  */
 
@@ -11,7 +11,6 @@ import { listUnsubscribedTopics } from '../../../client/groups/groupsOfTopic.ts'
 import { getMemberName, isRemovable } from '../../../client/groups/members.ts';
 import type { GroupDetail, GroupMember, TopicInfo } from '../../../client/model.ts';
 import { findSkippableMessage } from '../../../cluster/diagnosis/progress/findBlockingMessages.ts';
-import type { Progress } from '../../../cluster/diagnosis/progress/groupProgress.ts';
 import { findNotableMessage } from '../../../cluster/diagnosis/progress/needsAttention.ts';
 import { summarizeProgress } from '../../../cluster/diagnosis/progress/summarizeProgress.ts';
 import { findAckHint, type ListenerSource } from '../../../services/project/findAckHint.ts';
@@ -19,28 +18,30 @@ import type {
   ConsumerRow,
   GroupEvent,
   GroupTopicSnapshot,
-  LagFields,
+  LagPoint,
   PartitionRow,
 } from '../dashboardProtocol.ts';
 import { findCommitHint } from './findCommitHint.ts';
 import { buildSubtopologyRows, getTypeSpecificFields } from './groupKindRows.ts';
+import { getAgeMs, toLagFields } from './lagFields.ts';
 import type { LagHistory, LagSample } from './lagHistory.ts';
 import { measurePace } from './pace.ts';
-import { findBatchRate, findProcessedRate } from './processedRate.ts';
-import {
-  buildLagPoints,
-  computeLagTrend,
-  computePartitionRates,
-  type PartitionRates,
-  sumRates,
-} from './rates.ts';
+import { findBatchRate } from './processedRate.ts';
+import { buildLagPoints, computeLagTrend } from './rates.ts';
+import type { SampleColumns } from './sampleColumns.ts';
+import { listProgress, listShownPartitions, measureRates, type ShownPartition } from './shownPartitions.ts';
 import { toHeadlineText, toStatusText } from './statusText.ts';
 import { sumReceived } from './sumReceived.ts';
+import { buildTopicRows } from './topicRows.ts';
 
 export interface SnapshotInput {
   readonly l10n: FormattingLocalizer;
   readonly detail: GroupDetail;
-  readonly topic: TopicInfo;
+  readonly shownTopics: readonly TopicInfo[];
+  /** True if the user has selected a topic, and the group also reads others. */
+  readonly isFiltered?: boolean;
+  /** The indexes of the partitions in `history`, if several topics are shown. */
+  readonly columns?: SampleColumns | undefined;
   /** All topics of the cluster. */
   readonly topics?: readonly TopicInfo[];
   readonly code?: ListenerSource | undefined;
@@ -95,42 +96,33 @@ function findPartition({ partitions, progress }: GroupDetail, topic: string, par
   return { offsets: partitions.find(matches), progress: progress?.partitions.find(matches) };
 }
 
-function getAgeMs({ waiting, oldestAgeMs }: Progress): number | undefined {
-  return waiting === 0 ? 0 : oldestAgeMs;
-}
-
 export function buildGroupTopicSnapshot(input: SnapshotInput): GroupTopicSnapshot {
-  const { detail, topic, history, practice, since } = input;
+  const { detail, shownTopics, history, columns, since, isFiltered = false } = input;
   const samples = history.samples;
   const { progress } = detail;
+  const topic = shownTopics.length === 1 ? shownTopics[0]?.name : undefined;
+  const topics = listGroupTopics(detail);
   const names = assignMemberNames(detail.members);
-  const partitionIds = listPartitionIds(topic);
-  const rates = partitionIds.map((partition) => computePartitionRates(samples, partition));
-  const owners = mapPartitionOwners(detail.members, topic.name, names);
-  const partitions = partitionIds.map((partition, index) =>
-    buildPartitionRow(input, partition, rates[index] ?? noRates, owners.get(partition)),
-  );
-  const consumers = buildConsumerRows(detail, topic.name, names, rates, practice);
-  const inTopic = progress?.partitions.filter((item) => item.topic === topic.name) ?? [];
-  const total = summarizeProgress(inTopic);
+  const shown = listShownPartitions(detail, shownTopics, samples, columns);
+  const measured = listProgress(shown);
+  const selected = isFiltered ? summarizeProgress(measured) : progress;
   const received = sumReceived({
-    lags: inTopic.map(({ waiting }) => waiting),
-    received: inTopic.map(({ received }) => received),
+    lags: measured.map(({ waiting }) => waiting),
+    received: measured.map(({ received }) => received),
   });
-  const totalRates =
-    total.pace === undefined
-      ? sumRates(rates)
-      : { producedPerSecond: total.pace.arrivingPerSecond, consumedPerSecond: total.pace.processedPerSecond };
-  const [lastPoint] = buildLagPoints(samples, samples.at(-2)?.at ?? Number.NEGATIVE_INFINITY);
-  const isRateHidden = samples.at(-1)?.processedPerSecond === null;
+  const rates = measureRates(shown);
+  const points = buildLagPoints(samples, since);
   const hasOwners = detail.type !== 'share' && detail.members.length > 0;
-  const ratedRows = partitions.map((row, index) => ({ ...row, ...(rates[index] ?? noRates) }));
+  const ratedRows = shown.map((partition) => ({ ...partition, lag: partition.progress?.waiting ?? null }));
   const skippable = findSkippableMessage(detail);
   return {
     group: detail.groupId,
-    topic: topic.name,
+    topic: topic ?? '',
+    isFiltered,
+    total: toLagFields(progress),
     kind: detail.type ?? 'classic',
-    topics: listGroupTopics(detail),
+    topics,
+    topicRows: buildTopicRows(detail, topics, input.l10n),
     state: detail.state,
     coordinator: detail.coordinator,
     retentionMinutes: input.retentionMinutes ?? null,
@@ -138,19 +130,18 @@ export function buildGroupTopicSnapshot(input: SnapshotInput): GroupTopicSnapsho
     generation: input.generation,
     epoch: detail.epoch ?? null,
     canRemove: detail.members.some((member) => isRemovable(detail, member)),
-    topology: buildSubtopologyRows(detail, input.topics ?? [topic]),
+    topology: buildSubtopologyRows(detail, input.topics ?? shownTopics),
     rebalancingSince: input.rebalancingSince,
     at: samples.at(-1)?.at ?? 0,
-    partitions,
-    consumers,
-    ...toLagFields(total),
+    partitions: shown.map((partition) => buildPartitionRow(partition, names, input.l10n)),
+    consumers: buildConsumerRows(input, shown, names),
+    ...toLagFields(selected),
     received,
-    processedPerSecond: findProcessedRate(inTopic, lastPoint?.consumed),
+    processedPerSecond: rates.consumedPerSecond ?? null,
+    publishedPerSecond: rates.producedPerSecond ?? null,
     commitHint:
-      findAckHint(progress, topic.name, input.code, input.l10n) ??
-      findCommitHint(detail, topic.name, samples, input.l10n) ??
-      null,
-    trend: computeLagTrend(isRateHidden ? noRates : totalRates, total.waiting),
+      findAckHint(progress, topic, input.code, input.l10n) ?? findShownCommitHint(input, shown) ?? null,
+    trend: computeLagTrend(rates, selected?.waiting),
     progress: progress === undefined ? null : toHeadlineText(progress, received, input.l10n),
     hold: progress?.hold,
     message: skippable ?? findNotableMessage(progress) ?? null,
@@ -159,7 +150,7 @@ export function buildGroupTopicSnapshot(input: SnapshotInput): GroupTopicSnapsho
     sessionTimeoutMs: input.sessionTimeoutMs ?? defaultSessionTimeoutMs,
     isLagRecorded: input.isLagRecorded,
     reset: since === Number.NEGATIVE_INFINITY,
-    points: buildLagPoints(samples, since),
+    points: topic === undefined ? points.map(omitPartitions) : points,
     events: input.events,
   };
 }
@@ -194,46 +185,46 @@ export function assignMemberNames(members: readonly GroupMember[]): ReadonlyMap<
   return names;
 }
 
-const noRates: PartitionRates = { producedPerSecond: undefined, consumedPerSecond: undefined };
-
 function listPartitionIds(topic: TopicInfo): readonly number[] {
   return topic.partitions.map((partition) => partition.partition).sort((a, b) => a - b);
 }
 
-function mapPartitionOwners(
-  members: readonly GroupMember[],
-  topic: string,
-  names: ReadonlyMap<string, string>,
-): ReadonlyMap<number, string> {
-  const owners = new Map<number, string>();
-  for (const member of members) {
-    for (const partition of getAssignedPartitions(member, topic)) {
-      const name = names.get(member.memberId) ?? member.clientId;
-      const previous = owners.get(partition);
-      owners.set(partition, previous === undefined ? name : `${previous}, ${name}`);
-    }
-  }
-  return owners;
+/** The chart of several topics has only the total and the highest time lag. */
+function omitPartitions(point: LagPoint): LagPoint {
+  const ages = point.ages.filter((age) => age !== null);
+  return { ...point, lags: [], ages: ages.sort((a, b) => b - a).slice(0, 1) };
 }
 
-function getAssignedPartitions(member: GroupMember, topic: string): readonly number[] {
-  return member.assignment
-    .filter((entry) => entry.topic === topic)
-    .flatMap((entry) => entry.partitions)
-    .sort((a, b) => a - b);
+/** Of several topics, the one with the largest batch gets the hint. Commits in the others do not matter. */
+function findShownCommitHint(
+  { detail, history, columns, l10n }: SnapshotInput,
+  shown: readonly ShownPartition[],
+): string | undefined {
+  const [largest] = listProgress(shown).toSorted((a, b) => (b.received ?? 0) - (a.received ?? 0));
+  if (largest === undefined) return undefined;
+  if (columns === undefined) return findCommitHint(detail, largest.topic, history.samples, l10n);
+  const indexes = shown
+    .filter(({ topic }) => topic === largest.topic)
+    .map((partition) => columns.find(partition) ?? -1);
+  const samples = history.samples.map(({ at, committed, received }) => ({
+    at,
+    committed: indexes.map((index) => committed[index]),
+    received: indexes.map((index) => received?.[index]),
+  }));
+  return findCommitHint(detail, largest.topic, samples, l10n);
 }
 
 function buildPartitionRow(
-  { detail, topic, history, l10n }: SnapshotInput,
-  partition: number,
-  rates: PartitionRates,
-  consumer: string | undefined,
+  shown: ShownPartition,
+  names: ReadonlyMap<string, string>,
+  l10n: FormattingLocalizer,
 ): PartitionRow {
-  const { offsets, progress } = findPartition(detail, topic.name, partition);
+  const { topic, partition, leader, end, offsets, progress, memberIds } = shown;
   return {
+    topic,
     partition,
-    leader: topic.partitions.find((info) => info.partition === partition)?.leader ?? -1,
-    end: history.samples.at(-1)?.ends[partition] ?? null,
+    leader,
+    end: end ?? null,
     committed: offsets?.committed ?? null,
     startOffset: offsets?.startOffset ?? null,
     position: progress?.position ?? null,
@@ -241,43 +232,31 @@ function buildPartitionRow(
     // The offsets and the progress come from separate requests. A commit between them is not a difference.
     offsetLag: (progress?.from === offsets?.committed ? offsets?.lag : progress?.waiting) ?? null,
     removed: offsets?.removed ?? 0,
-    trend: computeLagTrend(rates, progress?.waiting),
+    trend: computeLagTrend(shown, progress?.waiting),
     progress: progress === undefined ? null : toStatusText(progress, l10n),
-    consumer: consumer ?? null,
-  };
-}
-
-function toLagFields(progress: Progress | undefined): LagFields {
-  return {
-    lag: progress?.waiting ?? null,
-    isApproximate: progress?.isApproximate ?? false,
-    timeLagMs: (progress && getAgeMs(progress)) ?? null,
+    consumer: memberIds.length === 0 ? null : memberIds.map((memberId) => names.get(memberId)).join(', '),
   };
 }
 
 function buildConsumerRows(
-  { members, type, progress }: GroupDetail,
-  topic: string,
+  { detail, shownTopics, practice }: SnapshotInput,
+  shown: readonly ShownPartition[],
   names: ReadonlyMap<string, string>,
-  rates: readonly PartitionRates[],
-  practice: ReadonlyMap<string, PracticeConsumerInfo>,
 ): readonly ConsumerRow[] {
   // A share group does not report progress per consumer.
-  const isShare = type === 'share';
-  const inTopic = progress?.partitions.filter((item) => item.topic === topic);
-  const measured = new Map(inTopic?.map((item) => [item.partition, item]));
-  const rows = members.map((member): ConsumerRow => {
-    const partitions = getAssignedPartitions(member, topic);
-    const owned = partitions.flatMap((partition) => measured.get(partition) ?? []);
-    const sampled = sumRates(partitions.map((partition) => rates[partition] ?? noRates));
-    const consumed = isShare ? null : findProcessedRate(owned, sampled.consumedPerSecond);
+  const isShare = detail.type === 'share';
+  const topicNames = new Set(shownTopics.map(({ name }) => name));
+  const rows = detail.members.map((member): ConsumerRow => {
+    const owned = shown.filter(({ memberIds }) => memberIds.includes(member.memberId));
+    const partitions = owned.map(({ partition }) => partition);
+    const consumed = isShare ? null : (measureRates(owned).consumedPerSecond ?? null);
     return {
       name: names.get(member.memberId) ?? member.clientId,
       clientId: member.clientId,
       practice: isPracticeClientId(member.clientId),
       host: member.host.replace(/^\//, ''),
       partitions,
-      ...getTypeSpecificFields(member, topic),
+      ...getTypeSpecificFields(member, topicNames),
       perSecond: partitions.length === 0 ? 0 : consumed,
       otherTopicPartitions:
         member.assignment.reduce((sum, entry) => sum + entry.partitions.length, 0) - partitions.length,

@@ -8,26 +8,27 @@ import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
 import type { ConfigEntry } from '../../../client/adminService.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { KafkaError } from '../../../client/errors.ts';
-import type { ClusterInfo, GroupDetail, GroupMember, TopicInfo } from '../../../client/model.ts';
-import { queryEddy } from '../../../client/queryEddy.ts';
+import { listUnsubscribedTopics } from '../../../client/groups/groupsOfTopic.ts';
+import type {
+  ClusterInfo,
+  GroupDetail,
+  GroupMember,
+  PartitionOffsets,
+  TopicInfo,
+} from '../../../client/model.ts';
 import { historySpanMs } from '../../../cluster/diagnosis/lag/lagSeries.ts';
 import { isRebalancing } from '../../../cluster/diagnosis/progress/progressModel.ts';
 import type { ClusterEvents } from '../../../services/clusters/embedded/clusterEvents.ts';
-import { isStale, type PolledGroup } from '../../../services/clusters/live/clusterSnapshot.ts';
+import type { PolledGroup } from '../../../services/clusters/live/clusterSnapshot.ts';
 import { ProgramNames } from '../../../services/flow/programNames.ts';
 import type { ListenerSource } from '../../../services/project/findAckHint.ts';
 import type { GroupTopicSnapshot, WatchTarget } from '../dashboardProtocol.ts';
 import { buildSubtopologyRows } from './groupKindRows.ts';
+import { GroupSampler } from './groupSampler.ts';
 import { buildGroupTimeline } from './groupTimeline.ts';
-import {
-  buildGroupTopicSnapshot,
-  createLagSample,
-  listGroupTopics,
-  type PracticeConsumerInfo,
-} from './groupTopicSnapshot.ts';
-import { LagHistory, maxSampleGapMs } from './lagHistory.ts';
+import { buildGroupTopicSnapshot, listGroupTopics, type PracticeConsumerInfo } from './groupTopicSnapshot.ts';
 import { diffMembers, type MemberChange, toMemberEvents } from './memberChanges.ts';
-import { toLagSamples } from './toLagSamples.ts';
+import { splitGroup } from './splitGroup.ts';
 
 /** The status that Kafka's coordinator returns to a Kafka Streams application. */
 export const missingSourceTopicsError = 'MISSING_SOURCE_TOPICS';
@@ -46,8 +47,7 @@ export interface GroupSource extends Pick<ClusterService, 'offsets' | 'admin' | 
 }
 
 interface GroupRecording {
-  readonly history: LagHistory;
-  isLagRecorded: boolean;
+  readonly sampler: GroupSampler;
   members: readonly GroupMember[] | undefined;
   changes: readonly MemberChange[];
   rebalancingSince: number | null;
@@ -98,25 +98,27 @@ export class GroupWatcher {
     now: () => number,
   ): Promise<GroupTopicSnapshot | null> {
     const description = await service.describeGroup(watch.group);
-    const topic = chooseTopic(description, cluster, watch.topic);
-    if (topic === undefined) {
+    const currentTopics = listCurrentTopics(description);
+    const shownTopics = findTopics(cluster, watch.topic === '' ? currentTopics : [watch.topic]);
+    if (shownTopics.length === 0) {
       const missing = buildSubtopologyRows(description, cluster.topics).flatMap(
         (subtopology) => subtopology.missing,
       );
       if (missing.length > 0) throw createMissingTopicsError(missing);
       return null;
     }
-    const ends = await this.#fetchEndOffsets(service, description, topic);
+    const ends = await fetchMissingEnds(service, description, shownTopics);
     if (description.members.length === 0)
       this.#retentionMinutes ??= fetchOffsetsRetention(service.admin, description.coordinator);
-    const recording = this.#getRecording(watch.group, topic.name);
+    const isJoined = shownTopics.length > 1;
+    const key = JSON.stringify([watch.group, isJoined ? '' : shownTopics[0]?.name]);
+    const recording = this.#getRecording(key, isJoined);
+    const { sampler } = recording;
     if (description.type !== 'share' && !service.isScheduled)
-      await fillGap(service, recording, { ...watch, topic: topic.name }, now);
+      await sampler.fillGap(service, watch.group, shownTopics, now);
     const at = service.isScheduled ? (description.at ?? now()) : now();
     const detail = withLastAssignment(this.#programs.addPrograms(description), recording.members ?? []);
-    const sample = createLagSample(detail, topic, ends, at);
-    const isConnected = service.isScheduled && !isStale(sample, recording.history.samples.at(-1)?.at);
-    recording.history.add(isConnected ? { ...sample, isConnected } : sample);
+    sampler.add({ detail, topics: shownTopics, ends, at, isScheduled: service.isScheduled });
     recording.changes = [
       ...recording.changes,
       ...diffMembers(recording.members ?? detail.members, detail.members, at),
@@ -134,16 +136,17 @@ export class GroupWatcher {
     if (detail.type === 'consumer' && [...practiceConsumers.values()].some(({ killed }) => killed)) {
       recording.sessionTimeoutMs ??= fetchSessionTimeout(service.admin, watch.group);
     }
-    const key = historyKey(watch.group, topic.name);
     const since = key === this.#sentKey ? this.#sentUntil : Number.NEGATIVE_INFINITY;
     this.#sentKey = key;
     this.#sentUntil = at;
     return buildGroupTopicSnapshot({
       detail,
-      topic,
+      shownTopics,
+      isFiltered: watch.topic !== '' && currentTopics.some((topic) => topic !== watch.topic),
+      columns: sampler.columns,
       topics: cluster.topics,
-      history: recording.history,
-      isLagRecorded: recording.isLagRecorded,
+      history: sampler.history,
+      isLagRecorded: sampler.isLagRecorded,
       l10n: this.#l10n,
       code: this.#code,
       events:
@@ -158,32 +161,10 @@ export class GroupWatcher {
     });
   }
 
-  /**
-   * Fetches the topic's end offsets if some partitions are missing from the group's description. The
-   * description omits partitions that have no committed offset and no assigned consumer.
-   */
-  async #fetchEndOffsets(
-    service: Pick<ClusterService, 'offsets'>,
-    detail: GroupDetail,
-    topic: TopicInfo,
-  ): Promise<ReadonlyMap<number, number>> {
-    const describedCount = detail.partitions.filter((entry) => entry.topic === topic.name).length;
-    if (describedCount === topic.partitions.length) {
-      return new Map();
-    }
-    const offsets = await service.offsets([topic.name]);
-    return new Map(offsets.map((entry) => [entry.partition, entry.high]));
-  }
-
-  /**
-   * Returns the recording of a group on a topic, and evicts the least recently used one if there are too
-   * many.
-   */
-  #getRecording(group: string, topic: string): GroupRecording {
-    const key = historyKey(group, topic);
+  /** Returns the recording of a selection, and evicts the least recently used one if there are too many. */
+  #getRecording(key: string, isJoined: boolean): GroupRecording {
     const recording = this.#recordings.get(key) ?? {
-      history: new LagHistory(),
-      isLagRecorded: false,
+      sampler: new GroupSampler(isJoined),
       members: undefined,
       changes: [],
       rebalancingSince: null,
@@ -200,22 +181,21 @@ export class GroupWatcher {
   }
 }
 
-/** Adds the lag that the cluster has recorded since the last sample. */
-async function fillGap(
-  service: Pick<ClusterService, 'eddy'>,
-  recording: GroupRecording,
-  { group: groupId, topic }: WatchTarget,
-  now: () => number,
-): Promise<void> {
-  const { history } = recording;
-  const getLastTime = (): number => history.samples.at(-1)?.at ?? Number.NEGATIVE_INFINITY;
-  const spanMs = Math.min(now() - getLastTime(), historySpanMs);
-  if (spanMs <= maxSampleGapMs) return;
-  const response = await queryEddy(service, { type: 'readLag', groupId, topic, spanMs }, 'lag');
-  recording.isLagRecorded = response !== undefined;
-  // An overlapping poll may have filled the gap already.
-  for (const sample of toLagSamples(response?.periods ?? [], now()))
-    if (sample.at > getLastTime()) history.add(sample);
+/**
+ * Fetches the end offsets of the topics whose partitions are not all in the group's description. The
+ * description omits partitions that have no committed offset and no assigned consumer.
+ */
+async function fetchMissingEnds(
+  service: Pick<ClusterService, 'offsets'>,
+  detail: GroupDetail,
+  topics: readonly TopicInfo[],
+): Promise<readonly PartitionOffsets[]> {
+  const narrow = splitGroup(detail);
+  const incomplete = topics.filter(
+    ({ name, partitions }) => narrow(name).partitions.length !== partitions.length,
+  );
+  if (incomplete.length === 0) return [];
+  return await service.offsets(incomplete.map(({ name }) => name));
 }
 
 async function fetchSessionTimeout(
@@ -268,15 +248,15 @@ function withLastAssignment(detail: GroupDetail, previousMembers: readonly Group
   };
 }
 
-function historyKey(group: string, topic: string): string {
-  return JSON.stringify([group, topic]);
+/** Returns the topics that count for the group's total. Old offsets count only if there are no others. */
+function listCurrentTopics(detail: GroupDetail): readonly string[] {
+  const topics = listGroupTopics(detail);
+  const oldTopics = new Set(listUnsubscribedTopics(detail));
+  const current = topics.filter((topic) => !oldTopics.has(topic));
+  return current.length > 0 ? current : topics;
 }
 
-function chooseTopic(
-  detail: GroupDetail,
-  cluster: ClusterInfo,
-  requestedTopic: string,
-): TopicInfo | undefined {
-  const name = requestedTopic === '' ? listGroupTopics(detail)[0] : requestedTopic;
-  return cluster.topics.find((topic) => topic.name === name);
+function findTopics(cluster: ClusterInfo, names: readonly string[]): readonly TopicInfo[] {
+  const wanted = new Set(names);
+  return cluster.topics.filter(({ name }) => wanted.has(name));
 }

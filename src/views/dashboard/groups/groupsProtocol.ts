@@ -15,6 +15,8 @@ export type GroupsUpdate =
   /** `rejected` means that the requested practice consumers will not be started. */
   | { readonly type: 'practice'; readonly practice: PracticeStatus; readonly rejected?: true }
   | ({ readonly type: 'findings' } & GroupFindings)
+  /** The total lag of each group that has been measured, for the picker. */
+  | { readonly type: 'groupLags'; readonly lags: readonly GroupLagCount[] }
   | { readonly type: 'newProtocol'; readonly support: ProtocolSupport }
   /**
    * `group` is null if the group reads no topic that can be shown, and absent if it has not been described
@@ -62,11 +64,19 @@ export interface PracticeRow {
 }
 
 /**
- * The state of one group on one topic at one poll, with the chart points that the webview does not have yet.
+ * The state of a group on one topic or on all its topics, with the chart points that the webview does not
+ * have yet.
  */
 export interface GroupTopicSnapshot extends LagFields {
   readonly group: string;
+  /** Empty if several topics are shown. */
   readonly topic: string;
+  /** True if the group reads topics that are not shown. */
+  readonly isFiltered: boolean;
+  /** The lag of the whole group, as in the side bar. */
+  readonly total: LagFields;
+  /** All topics of the group, the worst first. */
+  readonly topicRows: readonly TopicLagRow[];
   readonly kind: GroupKind;
   /** The topics on which the group has an assignment or a committed offset. */
   readonly topics: readonly string[];
@@ -90,6 +100,7 @@ export interface GroupTopicSnapshot extends LagFields {
   readonly partitions: readonly PartitionRow[];
   readonly consumers: readonly ConsumerRow[];
   readonly trend: LagTrend;
+  readonly publishedPerSecond: number | null;
   readonly processedPerSecond: number | null;
   /** The part of `lag` that consumers have received. null if it is unknown, as on a remote cluster. */
   readonly received: number | null;
@@ -140,7 +151,22 @@ export interface SubtopologyRow extends Subtopology {
   readonly missing: readonly string[];
 }
 
+export interface GroupLagCount extends Pick<LagFields, 'lag' | 'isApproximate'> {
+  readonly group: string;
+}
+
+export interface TopicLagRow extends LagFields {
+  readonly topic: string;
+  /** True if the group has offsets in the topic, but no longer reads it. */
+  readonly isOld: boolean;
+  /** The localized status, if it needs attention. */
+  readonly warning: string | null;
+  /** The number of the topic's subscribers that have no partition. */
+  readonly idleCount: number;
+}
+
 export interface PartitionRow extends LagFields {
+  readonly topic: string;
   readonly partition: number;
   readonly leader: number;
   /** null if unavailable, for example because the partition has no leader. */
@@ -197,7 +223,7 @@ export type LagTrend =
 
 /**
  * One second of history. `lags` is indexed by partition number. Values that were unknown at that time are
- * null.
+ * null. For several topics, `lags` is empty and `ages` has only the highest age.
  */
 export interface LagPoint {
   readonly at: number;
@@ -266,16 +292,6 @@ export type GroupEvent =
 
 /** A comparison of the rates at which messages arrive and are committed. */
 export type GroupPace =
-  | {
-      readonly kind: 'fallingBehind';
-      readonly partition: number;
-      readonly consumedPerSecond: number;
-      readonly producedPerSecond: number;
-    }
-  | {
-      readonly kind: 'catchingUp';
-      readonly seconds: number;
-      readonly consumedPerSecond: number;
-      readonly producedPerSecond: number;
-    }
-  | { readonly kind: 'keepingUp'; readonly producedPerSecond: number };
+  | { readonly kind: 'fallingBehind'; readonly topic: string; readonly partition: number }
+  | { readonly kind: 'catchingUp'; readonly seconds: number }
+  | { readonly kind: 'keepingUp' };

@@ -5,7 +5,7 @@ import { type Infer, integer, request, requestUnion, resourceName, text } from '
 
 export const maxPracticeConsumers = 5;
 
-/** The group and topic to sample. If the topic is empty, the host picks one that the group reads. */
+/** The group and topic to sample. An empty topic selects all topics that the group reads. */
 export type WatchTarget = Infer<typeof watch>;
 const watch = z.object({ group: resourceName, topic: resourceName });
 

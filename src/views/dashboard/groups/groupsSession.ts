@@ -71,7 +71,7 @@ export class GroupsSession implements ViewSession {
    */
   readonly #approvedGroups = new Set<string>();
   #watchTarget: WatchTarget = { group: '', topic: '' };
-  /** The topic of the last snapshot. The target's topic is empty until the user selects one. */
+  /** The topic of the last snapshot, unless it had several. The opened group includes their offsets. */
   #shownTopic: string | undefined;
   #isProtocolChecked = false;
   #protocolSupport: ProtocolSupport | undefined;
@@ -128,6 +128,7 @@ export class GroupsSession implements ViewSession {
     const { connection, cluster } = this.#frame;
     void this.#checkProtocolSupport(connection);
     this.#postFindings();
+    this.#postGroupLags();
     if (connection === undefined || cluster === undefined || this.#watchTarget.group === '') {
       this.#frame.postIfChanged({ type: 'group' });
       return;
@@ -151,7 +152,7 @@ export class GroupsSession implements ViewSession {
       this.#frame.post({ type: 'group', group: null, failure: { name, message } });
     });
     if (group === undefined) return;
-    this.#shownTopic = group?.topic;
+    this.#shownTopic = group?.topic || undefined;
     this.#frame.post({ type: 'group', group });
     if (group !== null) {
       this.#pool.forgetKilled(
@@ -284,6 +285,15 @@ export class GroupsSession implements ViewSession {
     const { findings, isPaused } = this.#deps.findings.state;
     const groupFindings = findings.filter(({ subject }) => subject.groupId === group);
     this.#frame.postIfChanged({ type: 'findings', group, findings: groupFindings, isPaused });
+  }
+
+  #postGroupLags(): void {
+    if (this.#frame.view !== 'groups') return;
+    const lags = (this.#deps.live.snapshot?.groups ?? []).flatMap(({ groupId, progress }) => {
+      if (progress === undefined) return [];
+      return { group: groupId, lag: progress.waiting ?? null, isApproximate: progress.isApproximate };
+    });
+    this.#frame.postIfChanged({ type: 'groupLags', lags });
   }
 
   #postPractice(): void {

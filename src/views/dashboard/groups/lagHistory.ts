@@ -1,4 +1,4 @@
-/** The last 15 minutes of samples for one group on one topic. This module never reads the clock. */
+/** The last 15 minutes of samples for one group on the shown topics. This module never reads the clock. */
 import { historySpanMs } from '../../../cluster/diagnosis/lag/lagSeries.ts';
 
 /**
@@ -13,7 +13,18 @@ export const maxSampleGapMs = 3_000;
  */
 const clockJumpMs = 1_000;
 
-/** The arrays are indexed by partition number. Unknown values are undefined. */
+/** A larger selection retains fewer than one sample per second, which limits memory use and messages. */
+const maxPartitionsPerSecond = 100;
+const maxStepMs = 60_000;
+/** The rates need all of the latest samples. */
+const denseSampleCount = 30;
+
+/** Returns the time between the older samples of this many partitions. */
+export function getSampleStepMs(partitionCount: number): number {
+  return Math.min(maxStepMs, 1_000 * Math.max(1, partitionCount / maxPartitionsPerSecond));
+}
+
+/** The arrays are indexed by partition number, or by `SampleColumns`. Unknown values are undefined. */
 export interface LagSample {
   /** Milliseconds since the epoch. */
   readonly at: number;
@@ -53,6 +64,16 @@ export class LagHistory {
     const cutoffTime = sample.at - historySpanMs;
     const firstRetainedIndex = this.#samples.findIndex((candidate) => candidate.at >= cutoffTime);
     this.#samples.splice(0, firstRetainedIndex);
+    if (sample.ends.length > maxPartitionsPerSecond) this.#downsample(getSampleStepMs(sample.ends.length));
+  }
+
+  /** Drops the sample before the latest ones, unless it is needed for the resolution or borders on a gap. */
+  #downsample(stepMs: number): void {
+    const index = this.#samples.length - denseSampleCount - 1;
+    if (index < 1) return;
+    const [before, sample, after] = this.#samples.slice(index - 1) as [LagSample, LagSample, LagSample];
+    if (sample.at - before.at >= stepMs || isGap(before, sample) || isGap(sample, after)) return;
+    this.#samples.splice(index, 2, { ...after, isConnected: true });
   }
 }
 
@@ -64,4 +85,8 @@ function wasRecreated(before: LagSample, after: LagSample): boolean {
   const sum = (sample: LagSample): number =>
     sample.ends.reduce<number>((total, end) => total + (end ?? 0), 0);
   return after.ends.every((end) => end !== undefined) && sum(after) < sum(before) / 2;
+}
+
+function isGap(before: LagSample, after: LagSample): boolean {
+  return !after.isConnected && after.at - before.at > maxSampleGapMs;
 }

@@ -3,7 +3,7 @@ import { isPaused, type Progress } from '../../../cluster/diagnosis/progress/gro
 import type { GroupPace, PartitionRow } from '../dashboardProtocol.ts';
 import { computeLagTrend, type PartitionRates, sumRates } from './rates.ts';
 
-export type PacePartition = PartitionRates & Pick<PartitionRow, 'partition' | 'lag'>;
+export type PacePartition = PartitionRates & Pick<PartitionRow, 'topic' | 'partition' | 'lag'>;
 
 /**
  * Returns null if the rates are unknown, or if they add nothing to the status.
@@ -30,9 +30,9 @@ export function measurePace(
   if (computeLagTrend(total, lag).kind === 'falling') {
     if (hasOwners) return null;
     const seconds = estimateSecondsToCatchUp(partitions);
-    return { kind: 'catchingUp', seconds, consumedPerSecond, producedPerSecond };
+    return { kind: 'catchingUp', seconds };
   }
-  return isFine && producedPerSecond > 0 ? { kind: 'keepingUp', producedPerSecond } : null;
+  return isFine && producedPerSecond > 0 ? { kind: 'keepingUp' } : null;
 }
 
 function findFallingBehind(partitions: readonly PacePartition[]): GroupPace | undefined {
@@ -42,12 +42,7 @@ function findFallingBehind(partitions: readonly PacePartition[]): GroupPace | un
   });
   const worst = rising.sort((a, b) => b.perSecond - a.perSecond)[0]?.row;
   if (worst === undefined) return undefined;
-  return {
-    kind: 'fallingBehind',
-    partition: worst.partition,
-    consumedPerSecond: worst.consumedPerSecond ?? 0,
-    producedPerSecond: worst.producedPerSecond ?? 0,
-  };
+  return { kind: 'fallingBehind', topic: worst.topic, partition: worst.partition };
 }
 
 /** Returns the time that the slowest partition needs. */

@@ -1,7 +1,7 @@
 /** Formats the progress of a group or a partition for the webview, which cannot import the model. */
 
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
-import { describePace, describeScalingAdvice } from '../../../cluster/diagnosis/progress/describePace.ts';
+import { describeOutlook, describeScalingAdvice } from '../../../cluster/diagnosis/progress/describePace.ts';
 import { describeNote, describeStatus } from '../../../cluster/diagnosis/progress/describeProgress.ts';
 import {
   type GroupProgress,
@@ -18,11 +18,12 @@ export function toStatusText(
   const { status } = progress;
   const note = isInStatusLine(progress) ? undefined : describeNote(progress, l10n);
   const pace = 'groupId' in progress ? progress.pace : undefined;
-  const rates = pace && describePace({ ...pace, advice: undefined }, l10n);
+  // The view has its own line for the rates.
+  const outlook = pace && describeOutlook(pace, l10n);
   return {
     status,
     label: describeStatus(progress, l10n),
-    note: [note, rates].filter(Boolean).join(' '),
+    note: [note, outlook].filter(Boolean).join(' '),
     ...(pace?.advice && { advice: describeScalingAdvice(pace.advice, l10n) }),
     isFine: hasCheckMark(progress),
     isWarning: needsAttention(progress),

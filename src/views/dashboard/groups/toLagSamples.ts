@@ -1,9 +1,6 @@
 /** Converts the lag that an Eddy cluster has recorded into the samples of the chart. */
 import type { LagPeriod } from '../../../cluster/diagnosis/lag/lagSeries.ts';
-import type { LagSample } from './lagHistory.ts';
-
-/** A larger topic gets fewer than one sample per second, which limits the message to the webview. */
-const maxPartitionsPerSecond = 100;
+import { getSampleStepMs, type LagSample } from './lagHistory.ts';
 
 /** @param now the time of the cluster's response */
 export function toLagSamples(periods: readonly LagPeriod[], now: number): readonly LagSample[] {
@@ -33,7 +30,7 @@ export function toLagSamples(periods: readonly LagPeriod[], now: number): readon
 }
 
 function listSampleTimes({ startAgoMs, endAgoMs, ends }: LagPeriod): readonly number[] {
-  const stepMs = 1_000 * Math.max(1, ends.length / maxPartitionsPerSecond);
+  const stepMs = getSampleStepMs(ends.length);
   const length = Math.round((startAgoMs - endAgoMs) / stepMs);
   return [...Array.from({ length }, (_, index) => Math.round(startAgoMs - index * stepMs)), endAgoMs];
 }

@@ -1,7 +1,13 @@
 import assert from 'node:assert/strict';
 import type { GroupTopicSnapshot, PartitionRow } from '../../../../src/views/dashboard/dashboardProtocol.ts';
 import { formatLagCount, NumberFormatter } from '../../../../webview/format/format.ts';
-import { describeGroup, explainLag, showsCheckMark } from '../../../../webview/groups/describeGroup.ts';
+import {
+  describeCoverage,
+  describeGroup,
+  describeRates,
+  explainLag,
+  showsCheckMark,
+} from '../../../../webview/groups/describeGroup.ts';
 import { sampleGroupTopicSnapshot } from '../fixtures/sampleData.ts';
 
 const numbers = new NumberFormatter('en');
@@ -11,8 +17,7 @@ const killedConsumers = sample.consumers.map((consumer) => ({ ...consumer, kille
 const behind = {
   kind: 'fallingBehind',
   partition: 1,
-  consumedPerSecond: 21.2,
-  producedPerSecond: 32,
+  topic: 'orders',
 } as const;
 
 function format(change: Partial<GroupTopicSnapshot>): string {
@@ -21,23 +26,27 @@ function format(change: Partial<GroupTopicSnapshot>): string {
 
 describe('describeGroup', () => {
   it('explains growing lag, and suggests a suitable next step', () => {
-    assert.equal(
-      format({ pace: behind }),
-      'Partition 1 is falling behind: Consumer processes 21.2 of the 32.0 messages that arrive per second.',
-    );
-    assert.match(
-      format({ pace: behind, kind: 'share' }),
-      /21\.2 of the 32\.0 .* several can read one partition/,
-    );
+    assert.equal(format({ pace: behind }), 'Partition 1 is falling behind.');
+    assert.match(format({ pace: behind, kind: 'share', topic: '' }), /^Partition orders-1 .* Add a consumer/);
   });
 
   it('rounds the catch-up time so that the text stays stable', () => {
-    const pace = { kind: 'catchingUp', consumedPerSecond: 150, producedPerSecond: 0, seconds: 41.7 } as const;
-    assert.match(format({ pace }), /^Catching up in about 40 s: 150 .* no new messages arrive/);
-    assert.match(
-      format({ pace: { ...pace, seconds: 0.1, producedPerSecond: 20 } }),
-      /about 1 s: 150 .* 20\.0 arrive/,
+    assert.equal(format({ pace: { kind: 'catchingUp', seconds: 41.7 } }), 'It catches up in about 40 s.');
+    assert.equal(format({ pace: { kind: 'catchingUp', seconds: 0.1 } }), 'It catches up in about 1 s.');
+  });
+
+  it('reports the partitions that the total omits', () => {
+    const unknown = { ...row, lag: null };
+    const texts = [[row], [row, unknown], [unknown], [row, { ...unknown, progress: null }]].map(
+      (partitions) => describeCoverage({ ...sample, partitions }),
     );
+    assert.deepEqual(texts, ['', 'unknown in 1 of 2 partitions', 'unknown', '']);
+  });
+
+  it('shows a low rate with two digits, and omits an unknown rate', () => {
+    const rates = { ...sample, publishedPerSecond: 0.1428, processedPerSecond: 1_204.4, timeLagMs: null };
+    assert.equal(describeRates(rates, numbers), '0.14/s published · 1,204/s processed');
+    assert.equal(describeRates({ ...rates, processedPerSecond: null }, numbers), '0.14/s published');
   });
 
   it('explains removed messages and a commit beyond the end', () => {

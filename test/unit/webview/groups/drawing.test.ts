@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import type { ConsumerRow } from '../../../../src/views/dashboard/dashboardProtocol.ts';
 import { buildLinks, getRowHeight, splitConsumers } from '../../../../webview/groups/links.ts';
-import { buildSparklinePath } from '../../../../webview/groups/sparkline.ts';
 
 function consumer(name: string, partitions: readonly number[], otherTopicPartitions = 0): ConsumerRow {
   return {
@@ -58,31 +57,5 @@ describe('splitConsumers', () => {
       idle.map((row) => row.name),
       ['b'],
     );
-  });
-});
-
-describe('buildSparklinePath', () => {
-  const values = (...lags: readonly (number | null)[]) =>
-    lags.map((value, index) => ({ at: index * 1_000, value }));
-
-  it('shows the last minute and ends at the right edge', () => {
-    const path = buildSparklinePath(values(...Array.from({ length: 91 }, (_, lag) => lag)), 90_000);
-    assert.ok(path.startsWith('M0.0 15.3'), path);
-    assert.ok(path.endsWith('L60.0 1.7'), path);
-    assert.equal(path.split('L').length, 61);
-  });
-
-  it('stays flat for steady lag with little noise', () => {
-    const heights = [
-      ...buildSparklinePath(values(1_000, 1_001, 1_000), 2_000).matchAll(/[ML][\d.]+ ([\d.]+)/g),
-    ];
-    assert.equal(heights.length, 3);
-    assert.ok(heights.every((match) => Math.abs(Number(match[1]) - 8.5) < 1));
-  });
-
-  it('breaks at unknown values, and is empty with fewer than two values', () => {
-    assert.equal(buildSparklinePath(values(1, null, 3), 2_000).split('M').length - 1, 2);
-    assert.equal(buildSparklinePath(values(null, 4), 1_000), '');
-    assert.equal(buildSparklinePath([], 0), '');
   });
 });

@@ -63,7 +63,8 @@ describe('group snapshot', () => {
   it('shows the rate across whole batches instead of the sampled one', () => {
     const pace = { processedPerSecond: 1.1, arrivingPerSecond: 0, catchUpMs: 100_000, advice: undefined };
     const slow = sampleGroupTopicSnapshot({}, { pace });
-    assert.match(slow.progress?.note ?? '', /at 3\.3 messages\/s\. It catches up in about 2 min/);
+    assert.equal(slow.progress?.note, 'It catches up in about 2 min.');
+    assert.deepEqual([slow.processedPerSecond?.toFixed(1), slow.publishedPerSecond], ['3.3', 0]);
     assert.deepEqual([slow.pace, slow.trend.kind, slow.consumers[0]?.perSecond], [null, 'falling', 1.1]);
   });
 

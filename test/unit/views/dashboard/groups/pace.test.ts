@@ -5,6 +5,7 @@ const reading = { status: 'reading', isFine: true } as const;
 
 function partition(number: number, change: Partial<PacePartition> = {}): PacePartition {
   return {
+    topic: 'orders',
     partition: number,
     lag: 10,
     producedPerSecond: 32,
@@ -21,9 +22,8 @@ describe('measurePace', () => {
     assert.equal(measurePace({ ...reading, fact }, partitions, false), null);
     assert.deepEqual(measurePace(reading, partitions, false), {
       kind: 'fallingBehind',
+      topic: 'orders',
       partition: 1,
-      consumedPerSecond: 21,
-      producedPerSecond: 32,
     });
   });
 
@@ -43,15 +43,12 @@ describe('measurePace', () => {
     assert.deepEqual(measurePace(reading, partitions, false), {
       kind: 'catchingUp',
       seconds: 40,
-      consumedPerSecond: 60,
-      producedPerSecond: 0,
     });
   });
 
   it('reports keeping up only for a group that is fine and has traffic', () => {
     assert.deepEqual(measurePace(reading, [partition(0)], false), {
       kind: 'keepingUp',
-      producedPerSecond: 32,
     });
     assert.equal(measurePace({ ...reading, isFine: false }, [partition(0)], false), null);
     assert.equal(

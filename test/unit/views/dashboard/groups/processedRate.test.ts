@@ -17,7 +17,7 @@ function getRatesWithoutCommit(status: PartitionProgress['status']): readonly un
   const { processedPerSecond, consumers } = buildGroupTopicSnapshot({
     l10n: englishFormatter,
     detail: group,
-    topic,
+    shownTopics: [topic],
     history,
     isLagRecorded: true,
     events: [],
@@ -39,9 +39,9 @@ describe('the rate of processed messages', () => {
     assert.deepEqual(getRatesWithoutCommit('not-committing'), [0, 0]);
   });
 
-  it("matches the chart's last point while the group commits", () => {
-    const { processedPerSecond, points } = sampleGroupTopicSnapshot();
-    assert.ok(processedPerSecond);
-    assert.equal(processedPerSecond, points.at(-1)?.consumed);
+  it("is the sum of the consumers' rates", () => {
+    const { processedPerSecond, consumers } = sampleGroupTopicSnapshot();
+    const sum = consumers.reduce((total, { perSecond }) => total + (perSecond ?? 0), 0);
+    assert.deepEqual([processedPerSecond?.toFixed(1), sum.toFixed(1)], ['83.4', '83.4']);
   });
 });

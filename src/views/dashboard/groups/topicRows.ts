@@ -1,0 +1,37 @@
+/** Builds one row for each topic of a group. */
+import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
+import { listUnsubscribedTopics } from '../../../client/groups/groupsOfTopic.ts';
+import type { GroupDetail } from '../../../client/model.ts';
+import { describeStatus } from '../../../cluster/diagnosis/progress/describeProgress.ts';
+import { needsAttention } from '../../../cluster/diagnosis/progress/needsAttention.ts';
+import { summarizeProgress } from '../../../cluster/diagnosis/progress/summarizeProgress.ts';
+import type { TopicLagRow } from './groupsProtocol.ts';
+import { toLagFields } from './lagFields.ts';
+import { splitGroup } from './splitGroup.ts';
+
+/** Returns the topics with a warning first, and then those with the most lag. */
+export function buildTopicRows(
+  detail: GroupDetail,
+  topics: readonly string[],
+  l10n: FormattingLocalizer,
+): readonly TopicLagRow[] {
+  const narrow = splitGroup(detail);
+  const oldTopics = new Set(listUnsubscribedTopics(detail));
+  const idleMembers = detail.members.filter(({ assignment }) =>
+    assignment.every(({ partitions }) => partitions.length === 0),
+  );
+  const rows = topics.map((topic): TopicLagRow => {
+    const partitions = narrow(topic).progress?.partitions ?? [];
+    const progress = partitions.length === 0 ? undefined : summarizeProgress(partitions);
+    return {
+      topic,
+      ...toLagFields(progress),
+      isOld: oldTopics.has(topic),
+      warning: progress !== undefined && needsAttention(progress) ? describeStatus(progress, l10n) : null,
+      idleCount: idleMembers.filter(({ subscribedTopics }) => subscribedTopics?.includes(topic)).length,
+    };
+  });
+  return rows.sort(
+    (a, b) => Number(b.warning !== null) - Number(a.warning !== null) || (b.lag ?? 0) - (a.lag ?? 0),
+  );
+}

@@ -1,0 +1,179 @@
+import assert from 'node:assert/strict';
+import { englishFormatter } from '../../../../../src/base/formattingLocalizer.ts';
+import type { ClusterInfo, GroupDetail } from '../../../../../src/client/model.ts';
+import type { PartitionProgress } from '../../../../../src/cluster/diagnosis/progress/groupProgress.ts';
+import { summarizeProgress } from '../../../../../src/cluster/diagnosis/progress/summarizeProgress.ts';
+import type { GroupTimelineEvent } from '../../../../../src/services/clusters/embedded/clusterEvents.ts';
+import { type GroupSource, GroupWatcher } from '../../../../../src/views/dashboard/groups/groupWatcher.ts';
+import { LagHistory, type LagSample } from '../../../../../src/views/dashboard/groups/lagHistory.ts';
+import { SampleColumns } from '../../../../../src/views/dashboard/groups/sampleColumns.ts';
+import { detail, topic as sampleTopic } from '../../../webview/fixtures/sampleData.ts';
+import { withProgress } from '../withProgress.ts';
+
+/** Each topic has one partition and its own consumer. */
+function createGroup(
+  lags: Record<string, number>,
+  changes: Record<string, Partial<PartitionProgress>> = {},
+  end = 1_000,
+): GroupDetail {
+  const group = withProgress({
+    ...detail,
+    members: Object.keys(lags).map((topic) => ({
+      memberId: topic,
+      clientId: topic,
+      host: '',
+      assignment: [{ topic, partitions: [0] }],
+    })),
+    partitions: Object.entries(lags).map(([topic, lag]) => ({
+      topic,
+      partition: 0,
+      start: 0,
+      end,
+      committed: end - lag,
+      lag,
+      removed: 0,
+      memberId: topic,
+    })),
+  });
+  const partitions = group.progress?.partitions.map((item) => ({ ...item, ...changes[item.topic] })) ?? [];
+  return { ...group, progress: { ...summarizeProgress(partitions), groupId: group.groupId, partitions } };
+}
+
+function createSample(at: number, lags: readonly number[]): LagSample {
+  return { at, ends: lags.map(() => 100), committed: [], lags, ages: [] };
+}
+
+describe('GroupWatcher', () => {
+  let watcher: GroupWatcher;
+  let now: number;
+  let requestCount: number;
+
+  beforeEach(() => {
+    watcher = new GroupWatcher(englishFormatter);
+    now = 1_000_000;
+    requestCount = 0;
+  });
+
+  async function poll(group: GroupDetail, topic = '', events: readonly GroupTimelineEvent[] = []) {
+    const configs = [
+      { name: 'num.partitions', value: '1' },
+      { name: 'offsets.retention.minutes', value: '90' },
+    ];
+    const request = async () => {
+      requestCount++;
+      return { periods: [] };
+    };
+    const source = {
+      describeGroup: async () => group,
+      eddy: async () => ({ request }),
+      admin: { describeBrokerConfigs: async () => ({ values: new Map([[group.coordinator, configs]]) }) },
+    } as unknown as GroupSource;
+    const topics = group.partitions.map(({ topic: name }) => ({
+      ...sampleTopic,
+      name,
+      partitions: sampleTopic.partitions.slice(0, 1),
+    }));
+    const cluster = { topics } as unknown as ClusterInfo;
+    now += 1_000;
+    const snapshot = await watcher.poll(
+      source,
+      cluster,
+      { group: group.groupId, topic },
+      () => new Map(),
+      { getGroupEvents: () => events },
+      () => now,
+    );
+    return snapshot ?? assert.fail();
+  }
+
+  it('shows the total of all topics, and ranks a warning above a larger lag', async () => {
+    const fact = { type: 'redelivered', offset: 7, count: 10, at: 0 } as const;
+    const { lag, points, topicRows } = await poll(
+      createGroup(
+        { coupons: 0, orders: 936, refunds: 1 },
+        { refunds: { status: 'retrying', isFine: false, fact } },
+      ),
+    );
+    assert.deepEqual([lag, points[0]?.total], [937, 937]);
+    assert.deepEqual(
+      topicRows.map(({ topic }) => topic),
+      ['refunds', 'orders', 'coupons'],
+    );
+  });
+
+  it('retains the total while a topic is selected', async () => {
+    const { lag, total, isFiltered, points } = await poll(createGroup({ coupons: 2, orders: 9 }), 'coupons');
+    assert.deepEqual([lag, points[0]?.total, total.lag, isFiltered], [2, 2, 11, true]);
+  });
+
+  it('omits old offsets from the total and from the chart', async () => {
+    const { topic, lag, points } = await poll(
+      createGroup({ legacy: 50, orders: 9 }, { legacy: { fact: { type: 'unsubscribed', topic: 'legacy' } } }),
+    );
+    assert.deepEqual([topic, lag, points[0]?.total], ['orders', 9, 9]);
+  });
+
+  it('continues the chart when the group gains and loses topics', async () => {
+    await poll(createGroup({ orders: 1, refunds: 2 }));
+    await poll(createGroup({ coupons: 4, orders: 1, refunds: 2 }));
+    watcher.resend();
+    const { points } = await poll(createGroup({ coupons: 4, refunds: 2 }));
+    assert.deepEqual(
+      points.map(({ total }) => total),
+      [3, 7, 6],
+    );
+    assert.equal(points.at(-1)?.produced, 0);
+  });
+
+  it('adds the rates of a slow consumer and of one that keeps up', async () => {
+    const pace = { processedPerSecond: 2, arrivingPerSecond: 9, catchUpMs: undefined, advice: undefined };
+    await poll(createGroup({ coupons: 0, orders: 500 }, { orders: { pace } }));
+    const snapshot = await poll(createGroup({ coupons: 0, orders: 510 }, { orders: { pace } }, 1_010));
+    assert.deepEqual([snapshot.publishedPerSecond, snapshot.processedPerSecond], [19, 12]);
+  });
+
+  it('sends no request per topic for a group with hundreds of topics', async () => {
+    const lags = Object.fromEntries(Array.from({ length: 300 }, (_, index) => [`tenant-${index}`, 1]));
+    const { lag, points, isLagRecorded } = await poll(createGroup(lags));
+    assert.deepEqual([lag, points[0]?.lags, requestCount, isLagRecorded], [300, [], 0, false]);
+  });
+
+  it('reads the retention of the offsets of a stopped group', async () => {
+    assert.equal((await poll({ ...createGroup({ orders: 1 }), members: [] })).retentionMinutes, 90);
+  });
+
+  it('omits events that are older than the chart', async () => {
+    const request = { type: 'killNode', nodeId: 1 };
+    const faults = [0, 900_000].map((at) => ({ type: 'nodeAction', at, request }) as GroupTimelineEvent);
+    const { events } = await poll(createGroup({ orders: 1 }), '', faults);
+    assert.deepEqual(
+      events.map(({ at }) => at),
+      [900_000],
+    );
+  });
+});
+
+describe('the history of several topics', () => {
+  it('aligns recorded samples whose responses arrived at different times', () => {
+    const orders = [createSample(0, [1]), createSample(1_000, [2]), createSample(2_000, [3])];
+    const refunds = [createSample(1_020, [10]), createSample(1_990, [20])];
+    const samples = new SampleColumns().joinHistories(new Map(Object.entries({ orders, refunds })));
+    assert.deepEqual(
+      samples.map(({ lags }) => lags),
+      [[1], [2, 10], [3, 20], [3, 20]],
+    );
+  });
+
+  it('retains few samples of thousands of partitions, and preserves a gap', () => {
+    const history = new LagHistory();
+    const lags = Array.from({ length: 3_000 }, () => 1);
+    for (let second = 0; second < 900; second++)
+      if (second < 400 || second >= 410) history.add(createSample(second * 1_000, lags));
+    const { samples } = history;
+    const breaks = samples.filter(
+      ({ at, isConnected }, index) => !isConnected && at - (samples[index - 1]?.at ?? 0) > 1_000,
+    );
+    assert.ok(samples.length < 70, String(samples.length));
+    assert.deepEqual([samples[0]?.at, breaks.map(({ at }) => at)], [0, [410_000]]);
+  });
+});
