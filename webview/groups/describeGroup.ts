@@ -65,7 +65,7 @@ export function describeLag(
   return fields.lag === null ? l10n.t('lag unknown') : l10n.t('lag {0}', formatLagCount(fields, numbers));
 }
 
-/** Counts the partitions that the total omits. A partition that the group has never read is not one of them. */
+/** Counts the partitions that the total omits, except those that the group has never read. */
 export function describeCoverage({ partitions }: GroupTopicSnapshot): string {
   const unknown = partitions.filter(
     ({ lag, progress, leader }) => lag === null && (progress !== null || leader < 0),

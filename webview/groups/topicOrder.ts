@@ -1,4 +1,4 @@
-/** The order of a group's topic rows, and the expanded ones. Both are set when the group or the view opens. */
+/** The order of the topic rows, and the expanded ones. Both are set when the group or the view opens. */
 import type { GroupTopicSnapshot, TopicLagRow } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { clusterLifetime, createActionLifetime } from '../page/lifetime.ts';
 import { watch } from '../practice/watchedGroup.ts';

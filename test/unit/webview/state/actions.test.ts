@@ -6,7 +6,7 @@ import type {
   Draft,
   MessagesState,
 } from '../../../../src/views/dashboard/dashboardProtocol.ts';
-import { openPublish } from '../../../../webview/flow/flowActions.ts';
+import { openGroup, openPublish } from '../../../../webview/flow/flowActions.ts';
 import { connect } from '../../../../webview/frame/connect.ts';
 import * as groups from '../../../../webview/groups/groupsActions.ts';
 import * as records from '../../../../webview/messages/messagesActions.ts';
@@ -396,7 +396,10 @@ describe('dashboard actions', () => {
       practice: { group: '', topic: '', protocol: 'classic', consumers: [] },
     });
     watchGroup({ group: 'gone', topic: 'gone.too' });
-    page.receive({ type: 'cluster', cluster: { ...cluster.value, groups: ['shipping'] } });
+    page.receive({
+      type: 'cluster',
+      cluster: { ...cluster.value, groups: ['shipping'], defaultGroup: 'shipping' },
+    });
     assert.deepEqual(watch.value, { group: 'shipping', topic: '' });
   });
 
@@ -406,11 +409,21 @@ describe('dashboard actions', () => {
     page.receive({ type: 'cluster', cluster: { ...cluster.value, readers: [practice, reader] } });
     page.receive({ type: 'show', view: 'publish', topic: reader.topic });
     openView('groups');
-    assert.deepEqual(watch.value, reader);
+    assert.deepEqual(watch.value, { ...reader, topic: '' });
     watchGroup(practice);
     openView('publish');
     openView('groups');
     assert.deepEqual(watch.value, practice);
+  });
+
+  it('opens the whole group from a link or the tree, whichever topic was selected before', () => {
+    page.receive({ type: 'show', view: 'flow', topic: topicName });
+    openGroup('refunder', undefined);
+    assert.deepEqual(watch.value, { group: 'refunder', topic: '' });
+    page.receive({ type: 'treeSelection', row: { topic: 'refunds' } });
+    assert.deepEqual(watch.value, { group: 'refunder', topic: 'refunds' });
+    page.receive({ type: 'treeSelection', row: { group: 'refunder' } });
+    assert.deepEqual(watch.value, { group: 'refunder', topic: '' });
   });
 
   it('keeps watching an unlisted group while its coordinator is down', () => {
