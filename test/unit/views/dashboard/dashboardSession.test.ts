@@ -658,6 +658,13 @@ describe('DashboardSession', () => {
     assert.deepEqual([prompts, last('practice').practice.consumers.length], [[], 1]);
   });
 
+  it('prompts before joining an empty practice group on an attached cluster', async () => {
+    isEmbedded = false;
+    await openPage();
+    await send({ type: 'practice', watch: { group: 'practice', topic }, protocol: 'classic', count: 1 });
+    assert.equal(prompts.length, 1);
+  });
+
   it('runs practice consumers and marks them in the group', async () => {
     await openPage({ group: '', topic: '' });
     await send({ type: 'practice', watch, protocol: 'classic', count: 2 });

@@ -417,6 +417,9 @@ describe('dashboard actions', () => {
   });
 
   it('opens the whole group from a link or the tree, whichever topic was selected before', () => {
+    const readers = [practice, { group: 'refunder', topic: 'refunds' }];
+    setTopics(topicName, 'refunds');
+    page.receive({ type: 'cluster', cluster: { ...cluster.value, readers } });
     page.receive({ type: 'show', view: 'flow', topic: topicName });
     openGroup('refunder', undefined);
     assert.deepEqual(watch.value, { group: 'refunder', topic: '' });
