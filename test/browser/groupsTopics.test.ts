@@ -45,7 +45,7 @@ describe('a group with several topics', () => {
     await assertAccessible(page, 'Groups with several topics');
     await page.setViewportSize({ width: 500, height: 660 });
     await page.locator('#group').click();
-    assert.equal(await readDetail('fulfilment'), 'lag 937');
+    await page.locator('[aria-label="fulfilment"][aria-description="lag 937"]').waitFor();
     await page.keyboard.press('Escape');
     await page.locator('#group-topic').click();
     assert.deepEqual(

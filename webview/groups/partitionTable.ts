@@ -65,14 +65,14 @@ function renderTopic(
   const owners = [...new Set(partitions.flatMap(({ consumer }) => consumer ?? []))];
   if (owners.length === 0) owners.push(l10n.t('no consumer'));
   const texts = isExpanded ? [] : owners;
-  if (row.idleCount > 0) texts.unshift(l10n.t('{0} idle', row.idleCount));
+  if (row.idleCount > 0) texts.push(l10n.t('{0} idle', row.idleCount));
   const consumers = texts.join(', ');
   return html`<div class="prow topic-row" role="row">
       <span class="topic-name" role="rowheader"><button type="button" class="link section-toggle" aria-expanded=${isExpanded} title=${row.topic} @click=${() => toggleTopic(row.topic)}
         >${icon('chevron-down')}<span class="mono cut"><bdi>${row.topic}</bdi></span></button></span>
       <b class="num lag" role="cell" title=${explainLag(row, partitions, numbers) || nothing}>${formatLagCount(row, numbers)}</b>
       <span class="num time-lag" role="cell">${formatTimeLag(row, numbers)}</span>
-      <span class="reader" role="cell">${row.warning === null || isExpanded ? nothing : renderWarning(row.warning)}<span class="owner cut muted" title=${consumers}>${consumers}</span></span>
+      <span class="reader" role="cell">${row.warning === null || isExpanded ? nothing : renderWarning(row.warning)}<span class="owner cut muted" title=${consumers}><bdi>${consumers}</bdi></span></span>
     </div>
     ${isExpanded ? renderPartitions(partitions, input) : nothing}`;
 }
@@ -109,7 +109,7 @@ function renderPartitionRow(row: PartitionRow, { group, numbers }: PartitionTabl
     <span class="num offset mono ${committed === null ? 'muted' : ''}" role="cell">${renderOffsetLink(row, committed, formatCommitted(row))}</span>
     <span class="num lag ${row.trend.kind === 'rising' ? 'hot' : ''}" role="cell" title=${explainLag(row, [row], numbers) || nothing}>${formatLagCount(row, numbers)}</span>
     <span class="num time-lag" role="cell">${formatTimeLag(row, numbers)}</span>
-    <span class="reader" role="cell">${row.progress?.isWarning ? renderWarning(row.progress.label) : nothing}<span class="owner cut ${row.consumer === null ? 'muted' : ''}" title=${owner}>${owner}</span></span>
+    <span class="reader" role="cell">${row.progress?.isWarning ? renderWarning(row.progress.label) : nothing}<span class="owner cut ${row.consumer === null ? 'muted' : ''}" title=${owner}><bdi>${owner}</bdi></span></span>
   </div>`;
 }
 

@@ -96,7 +96,7 @@ export function onPageHide(listener: () => void): void {
 const requiredFields: Readonly<Record<DashboardUpdate['type'], readonly [field: string, kind: string]>> = {
   init: ['translations', 'object'],
   timeZone: ['utc', 'boolean'],
-  groupLags: ['lags', 'array'],
+  groupLags: ['lags', 'object'],
   treeSelection: ['row', 'object'],
   show: ['view', 'string'],
   cluster: ['cluster', 'object'],
