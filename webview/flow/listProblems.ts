@@ -49,13 +49,31 @@ export function listProblems(
   ];
 }
 
-/** Returns a text such as "4 dead letters". A lower bound has a plus sign. */
+/** Returns a text such as "4 dead letters". A lower bound also names the total of its topics. */
 export function describeServiceDeadLetters(
   { deadLetters = [] }: ServiceNode,
   numbers: NumberFormatter,
 ): string {
-  const suffix = deadLetters.some(({ isPartial }) => isPartial) ? '+' : '';
-  return describeDeadLetterCount(numbers.count(sumCounts(deadLetters)) + suffix);
+  const count = sumCounts(deadLetters);
+  if (!isLowerBound(deadLetters)) return describeDeadLetterCount(numbers.count(count));
+  const total = countTopicMessages(deadLetters);
+  if (total === undefined || total <= count) return describeDeadLetterCount(`${numbers.count(count)}+`);
+  return l10n.t('at least {0} of {1} dead letters', numbers.count(count), numbers.count(total));
+}
+
+export function isLowerBound(deadLetters: ServiceNode['deadLetters'] = []): boolean {
+  return deadLetters.some(({ isPartial }) => isPartial);
+}
+
+/** Counts a topic once, even if several groups have dead letters in it. */
+function countTopicMessages(deadLetters: ServiceNode['deadLetters'] = []): number | undefined {
+  const counts = new Map(deadLetters.map(({ topic, messageCount }) => [topic, messageCount]));
+  let total = 0;
+  for (const count of counts.values()) {
+    if (count === undefined) return undefined;
+    total += count;
+  }
+  return total;
 }
 
 export function describeDeadLetterCount(count: string): string {

@@ -118,7 +118,12 @@ class GraphBuilder {
       const mismatchedWith = mismatches.get(topic.name);
       return mismatchedWith === undefined ? topic : { ...topic, mismatchedWith, needsAttention: true };
     });
-    const markedServices = placeDeadLetters(marked.services, readings, this.#input.latestDeadLetters);
+    const markedServices = placeDeadLetters(
+      marked.services,
+      readings,
+      this.#clusterTopics,
+      this.#input.latestDeadLetters,
+    );
     const traffic = { code: this.#code, cluster: this.#cluster, groups, publishers: clients };
     return {
       nodes: [...markedServices, ...markedTopics].sort((a, b) => compareIds(a.id, b.id)),

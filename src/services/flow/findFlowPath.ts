@@ -1,6 +1,7 @@
 /** Finds the nodes and edges that published or traced messages have passed. */
 import { addTo } from '../../base/multimap.ts';
 import type { TopicPartition } from '../../base/topicPartition.ts';
+import type { GroupDelivery } from '../../cluster/diagnosis/history/messageHistory.ts';
 import type { PartitionProgress } from '../../cluster/diagnosis/progress/groupProgress.ts';
 import type { FlowEdge, FlowGraph, FlowNode } from './flowGraph.ts';
 import { eddyNodeId } from './flowIds.ts';
@@ -16,6 +17,8 @@ export interface PathMessage extends TopicPartition {
    * inferred.
    */
   readonly clientId?: string | undefined;
+  /** Undefined if the cluster does not report its history. The offsets of the groups then decide. */
+  readonly deliveries?: readonly GroupDelivery[] | undefined;
 }
 
 /**
@@ -41,7 +44,8 @@ export function findFlowPath(
     nodeIds.add(node.id);
     const edges = edgesByTopic.get(node.id) ?? [];
     const isReceivedBy = (groupId: string) =>
-      progressByGroup.get(groupId)?.some((item) => hasReceived(item, message));
+      findRecordedReceipt(message, groupId) ??
+      progressByGroup.get(groupId)?.some((item) => hasPassed(item, message));
     const passed = edges.filter(({ readings }) =>
       readings.some(({ groupId, foldedGroups = [] }) => [groupId, ...foldedGroups].some(isReceivedBy)),
     );
@@ -63,7 +67,16 @@ function indexByTopic(nodes: readonly FlowNode[]): ReadonlyMap<string, FlowNode>
   return index;
 }
 
-function hasReceived(progress: PartitionProgress, { topic, partition, offset }: PathMessage): boolean {
+/** Returns whether the group has received the message, or undefined if the history does not show that. */
+function findRecordedReceipt({ deliveries }: PathMessage, groupId: string): boolean | undefined {
+  if (deliveries === undefined) return undefined;
+  const delivery = deliveries.find(({ group }) => group === groupId);
+  if (delivery === undefined) return false;
+  if (delivery.copies !== undefined) return true;
+  return delivery.count === undefined ? undefined : delivery.count > 0;
+}
+
+function hasPassed(progress: PartitionProgress, { topic, partition, offset }: PathMessage): boolean {
   if (progress.topic !== topic || progress.partition !== partition) return false;
   const { fact, position = 0, from = 0 } = progress;
   if (fact?.type === 'startedLate' && offset < fact.offset) return false;

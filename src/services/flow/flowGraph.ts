@@ -81,6 +81,8 @@ export interface GroupDeadLetters {
   readonly count: number;
   /** True if the topic also has messages of an unknown group, so that `count` is a lower bound. */
   readonly isPartial: boolean;
+  /** The number of all messages in the topic, as its own node shows it. */
+  readonly messageCount: number | undefined;
 }
 
 export interface UnresolvedUse {

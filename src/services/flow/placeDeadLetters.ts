@@ -2,19 +2,21 @@
 
 import { addTo } from '../../base/multimap.ts';
 import type { FlowReading, GroupDeadLetters, ServiceNode } from './flowGraph.ts';
-import type { FlowInput } from './flowInput.ts';
+import type { FlowInput, FlowTopic } from './flowInput.ts';
 import { findOnly } from './owner.ts';
 
 export function placeDeadLetters(
   services: readonly ServiceNode[],
   readings: readonly FlowReading[],
+  topics: ReadonlyMap<string, FlowTopic>,
   letters: FlowInput['latestDeadLetters'] = [],
 ): readonly ServiceNode[] {
   const byService = new Map<string, GroupDeadLetters[]>();
   for (const { topic, owners = [], groups = [], isPartial = false } of letters) {
+    const messageCount = topics.get(topic)?.messageCount;
     for (const { group, count } of groups) {
       const service = findService(group, owners, readings);
-      if (service !== undefined) addTo(byService, service, { topic, group, count, isPartial });
+      if (service !== undefined) addTo(byService, service, { topic, group, count, isPartial, messageCount });
     }
   }
   return services.map((service) => {

@@ -27,7 +27,7 @@ import {
   explainInferredEdge,
   explainMismatch,
 } from '../describeUncertainty.ts';
-import { describeServiceDeadLetters } from '../listProblems.ts';
+import { describeServiceDeadLetters, isLowerBound } from '../listProblems.ts';
 
 const maxListedItems = 8;
 
@@ -141,10 +141,14 @@ function describeService(service: ServiceNode): string[] {
     ...limitList(describeInferences(service)),
     ...limitList((service.unresolvedUses ?? []).map(describeUnresolvedUse)),
   ];
+  if (isLowerBound(service.deadLetters))
+    lines.push(l10n.t('For some dead letters, the group that failed is unknown.'));
   return service.problem === undefined ? lines : [...lines, service.problem.message];
 }
 
 function summarizeService(service: ServiceNode): string {
+  // A node has no room for the total, and a lower bound alone would seem to contradict the topic's count.
+  if (isLowerBound(service.deadLetters)) return l10n.t('dead letters');
   // "running, but silent" does not fit into a node, and would seem to contradict a stopped group.
   const hasStoppedGroup = service.groups.length > 0 && service.consumerCount === 0;
   const [fact = ''] = listServiceFacts(service, hasStoppedGroup ? l10n.t('no consumer') : l10n.t('silent'));

@@ -12,6 +12,7 @@ import type { Claim } from '../../../analysis/workspace/model/claim.ts';
 import { describeScanGap } from '../../../analysis/workspace/model/scanGap.ts';
 import type { Disposable } from '../../../base/disposable.ts';
 import { describeConnectGap } from '../../../client/diagnosis/connect/connectGap.ts';
+import { HistoryReader } from '../../../client/history/historyReader.ts';
 import type { GroupDetail, TopicInfo } from '../../../client/model.ts';
 import type { ClusterSnapshot } from '../../../services/clusters/live/clusterSnapshot.ts';
 import type { Demand } from '../../../services/clusters/live/demand.ts';
@@ -114,7 +115,9 @@ export class FlowSession implements ViewSession {
   }
 
   onPost(update: DashboardUpdate): void {
-    if (this.#path.observe(update)) this.#postPath();
+    if (!this.#path.observe(update)) return;
+    this.#postPath();
+    void this.#readPath();
   }
 
   reconnect(): void {
@@ -131,6 +134,7 @@ export class FlowSession implements ViewSession {
     if (this.#subscriptions === undefined) return;
     await this.#publisherWatcher?.refresh();
     this.#update();
+    await this.#readPath();
   }
 
   /** Reports the scan's progress, and a cluster that has stopped responding while `poll` waits for it. */
@@ -230,6 +234,12 @@ export class FlowSession implements ViewSession {
   ): Promise<void> {
     const readable = this.#isShared(focus) ? focus?.topics : undefined;
     if (await this.#deadLetters.refresh(service, snapshot, readable)) this.#update();
+  }
+
+  async #readPath(): Promise<void> {
+    const service = this.#deps.connection()?.service;
+    if (this.#subscriptions === undefined || service === undefined) return;
+    if (await this.#path.refresh(new HistoryReader(service))) this.#postPath();
   }
 
   #postPath(): void {

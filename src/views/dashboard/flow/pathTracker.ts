@@ -1,12 +1,30 @@
 /** Remembers the last published or traced messages, whose path the Flow view marks. */
+import { inBackground } from '../../../client/connection/inBackground.ts';
+import type { HistoryReader } from '../../../client/history/historyReader.ts';
 import { isEddyClientId } from '../../../cluster/diagnosis/clientFamily.ts';
+import type { GroupDelivery } from '../../../cluster/diagnosis/history/messageHistory.ts';
 import { findFlowPath, type PathMessage } from '../../../services/flow/findFlowPath.ts';
 import type { FlowGroup } from '../../../services/flow/flowInput.ts';
 import type { DashboardUpdate, PublishResult, TraceState } from '../dashboardProtocol.ts';
 import type { FlowGraph, FlowPath } from './flowProtocol.ts';
 
+interface TrackedMessage extends PathMessage {
+  /** Empty until the first read, so that no group is marked and then unmarked. */
+  deliveries: PathMessage['deliveries'];
+}
+
+interface PathSubject extends Pick<FlowPath, 'source' | 'label'> {
+  readonly messages: readonly TrackedMessage[];
+  /** The index of the message at which the next read starts. */
+  nextIndex?: number;
+  isReading?: boolean;
+}
+
+/** The cluster builds each history on the brokers' thread, so a long trace takes several reads. */
+const maxMessagesPerRead = 200;
+
 export class PathTracker {
-  #subject: (Pick<FlowPath, 'source' | 'label'> & { readonly messages: readonly PathMessage[] }) | undefined;
+  #subject: PathSubject | undefined;
   /**
    * Every new page receives the open trace again. That must not restore a path that was cleared or replaced.
    */
@@ -22,6 +40,32 @@ export class PathTracker {
 
   clear(): void {
     this.#subject = undefined;
+  }
+
+  /** Reads which groups have received the messages. Returns true if the path may have changed. Never rejects. */
+  async refresh(history: Pick<HistoryReader, 'readRecorded'>): Promise<boolean> {
+    const subject = this.#subject;
+    if (subject === undefined || subject.isReading) return false;
+    const { messages, nextIndex = 0 } = subject;
+    const endIndex = nextIndex + maxMessagesPerRead;
+    const due = messages.slice(nextIndex, endIndex).filter(({ offset }) => Number.isFinite(offset));
+    subject.isReading = true;
+    try {
+      const histories = await inBackground(() => history.readRecorded(due));
+      if (histories === undefined) {
+        for (const message of messages) message.deliveries = undefined;
+        return true;
+      }
+      for (const [index, message] of due.entries())
+        message.deliveries = histories[index]?.deliveries.map((delivery) => fillGap(delivery, message));
+      subject.nextIndex = endIndex < messages.length ? endIndex : 0;
+      return true;
+    } catch {
+      // The view already reports a cluster that does not respond.
+      return false;
+    } finally {
+      subject.isReading = false;
+    }
   }
 
   find(graph: FlowGraph, groups: readonly FlowGroup[]): FlowPath | null {
@@ -40,6 +84,7 @@ export class PathTracker {
       // With acks=0, the offsets are unknown, so the path ends at the topic.
       offset: acks === '0' ? Number.POSITIVE_INFINITY : first,
       isFromEddy: true,
+      deliveries: [],
     }));
     this.#subject = { source: 'publish', label: topic, messages };
   }
@@ -51,10 +96,20 @@ export class PathTracker {
       offset,
       isFromEddy: isEddyClientId(publisher ?? ''),
       clientId: publisher ?? undefined,
+      deliveries: [],
     }));
     const json = JSON.stringify([trace?.value, messages]);
     if (trace !== null && json !== this.#traceJson)
       this.#subject = { source: 'trace', label: trace.value, messages };
     this.#traceJson = json;
   }
+}
+
+/** Retains a known delivery after the cluster has discarded its evidence. */
+function fillGap(delivery: GroupDelivery, { deliveries }: PathMessage): GroupDelivery {
+  if (delivery.gap === undefined) return delivery;
+  const earlier = deliveries?.find(({ group }) => group === delivery.group);
+  if (earlier === undefined || earlier.gap !== undefined) return delivery;
+  // A message that was waiting can have been received since then.
+  return earlier.state === 'waiting' ? delivery : earlier;
 }

@@ -108,6 +108,19 @@ describe('FlowSession on an Eddy cluster', function () {
     assert.ok(node.type === 'topic' && node.rate !== undefined && node.rate <= 0.2);
   });
 
+  it('does not mark a group whose offset was reset past the message', async () => {
+    await (await startShop()).send(order('a'));
+    await service.admin.alterGroupOffsets('payments', [{ topic: 'orders', partition: 0, offset: 1 }]);
+    flow.reportSend('orders', 0);
+    const audit = connect('audit').consumer({ groupId: 'audit', maxWaitTimeInMs: 100 });
+    clients.push(audit);
+    await audit.subscribe({ topic: 'orders', fromBeginning: true });
+    await audit.run({ eachMessage: async () => {} });
+    await waitFor('the delivery', () => flow.path?.edgeIds.some((id) => id.includes('audit')) ?? false);
+    const marked = flow.posted.flatMap((update) => (update.type === 'flowPath' ? update.path?.nodeIds : []));
+    assert.equal(marked.includes(flow.getNode('billing').id), false);
+  });
+
   it('marks the path of a published message, and shows the lag of a service that has stopped', async () => {
     const billing = await startBilling();
     const publish = () => service.produce([{ topic: 'orders', value: Buffer.from('a'), headers: [] }]);

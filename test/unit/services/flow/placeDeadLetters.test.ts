@@ -8,7 +8,7 @@ describe('the dead letters of a service', () => {
     const input = createInput(
       { billing: { reads: ['orders'], groupIds: ['invoices'] } },
       {
-        topics: { orders: 9, 'orders-retry-0': 6, 'orders-dlt': 4 },
+        topics: { orders: 9, 'orders-retry-0': 6, 'orders-dlt': 25 },
         groups: [
           createGroup('invoices', ['orders']),
           createGroup('invoices-retry-0', ['orders-retry-0']),
@@ -20,12 +20,12 @@ describe('the dead letters of a service', () => {
     return buildFlowGraph({ ...input, latestDeadLetters })
       .nodes.filter((node) => node.type === 'service')
       .filter(({ needsAttention }) => needsAttention)
-      .map(({ name, deadLetters }) => [name, deadLetters?.[0]?.count]);
+      .map(({ name, deadLetters }) => [name, deadLetters?.[0]?.count, deadLetters?.[0]?.messageCount]);
   }
 
   it('are those of its group and of its retry group', () => {
-    assert.deepEqual(listBlamed('invoices'), [['billing', 4]]);
-    assert.deepEqual(listBlamed('invoices-retry-0'), [['billing', 4]]);
+    assert.deepEqual(listBlamed('invoices'), [['billing', 4, 25]]);
+    assert.deepEqual(listBlamed('invoices-retry-0'), [['billing', 4, 25]]);
   });
 
   it('exclude those of a deleted group', () => {

@@ -40,7 +40,9 @@ describe('the headline of the Flow view', () => {
     foldedTopics: [{ name: 'orders.DLT', kind: 'deadLetter', messageCount: 3 }],
   });
   const billing = (count: number, isPartial: boolean) =>
-    serviceNode('billing', { deadLetters: [{ topic: 'orders.DLT', group: 'billing', count, isPartial }] });
+    serviceNode('billing', {
+      deadLetters: [{ topic: 'orders.DLT', group: 'billing', count, isPartial, messageCount: 3 }],
+    });
   const stopped = groupReading('stock', 'orders', { status: 'stopped', waiting: 11 });
   const cases: Readonly<Record<string, readonly [FlowGraph, string, Partial<FlowCluster>?]>> = {
     'counts a group once, whatever the number of its topics': [
@@ -162,7 +164,7 @@ describe('the headline of the Flow view', () => {
     ],
     'does not attribute the dead letters of an unknown group to a service': [
       graphOf([], [deadLetters, billing(1, true)]),
-      '! billing has 1+ dead letters + orders.DLT has 3 dead letters',
+      '! billing has at least 1 of 3 dead letters + orders.DLT has 3 dead letters',
     ],
     'gives the reason from the topic that it names': [
       {

@@ -218,6 +218,7 @@ describe('FlowSession', () => {
     const update = { type: 'trace', trace: { value: 'order-1', steps } } as unknown as DashboardUpdate;
     await flow.open();
     flow.session.onPost(update);
+    await flow.tick();
     assert.deepEqual([flow.path?.label, flow.pathNames], ['order-1', ['billing', 'orders', 'shop']]);
     await flow.session.receive({ type: 'flowClearPath' });
     flow.session.onPost(update);

@@ -16,6 +16,16 @@ describe('the texts of the Flow picture', () => {
     assert.equal(summarizeNode({ ...service('A'), state: 'unknown', consumerCount: 0 }), 'state unknown');
   });
 
+  it('explains a partial count of dead letters, instead of showing it beside the total', () => {
+    const share = { topic: 't-dlt', group: 'a', count: 3, isPartial: true, messageCount: 25 };
+    const node = { ...service('A'), deadLetters: [share, { ...share, group: 'b', count: 1 }] };
+    assert.equal(summarizeNode(node), 'dead letters');
+    assert.match(describeNode(node).join(), /at least 4 of 25 dead letters.*group that failed is unknown/);
+    assert.equal(summarizeNode({ ...node, deadLetters: [{ ...share, isPartial: false }] }), '3 dead letters');
+    const uncounted = { ...node, deadLetters: [{ ...share, messageCount: undefined }] };
+    assert.match(describeNode(uncounted).join(), /3\+ dead letters/);
+  });
+
   it('shows the highest lag of the groups on an arrow', () => {
     assert.equal(summarizeReading(reading(), [reading({ waiting: 2 })]).lag, 'lag 2');
     assert.equal(summarizeReading(reading(), [reading({ waiting: undefined })]).lag, 'lag unknown');

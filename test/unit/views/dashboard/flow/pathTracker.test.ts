@@ -1,0 +1,77 @@
+/** Tests that the marked path follows the history of its messages. */
+import assert from 'node:assert/strict';
+import type { PartitionOffset } from '../../../../../src/client/model.ts';
+import type { GroupDelivery } from '../../../../../src/cluster/diagnosis/history/messageHistory.ts';
+import { buildFlowGraph } from '../../../../../src/services/flow/buildFlowGraph.ts';
+import type { DashboardUpdate } from '../../../../../src/views/dashboard/dashboardProtocol.ts';
+import { PathTracker } from '../../../../../src/views/dashboard/flow/pathTracker.ts';
+import { createGroup, createInput } from '../../../services/flow/flowSamples.ts';
+
+/** By its offset alone, the group would be marked for every message. */
+const groups = [createGroup('billing', ['orders'], { from: 500 })];
+const graph = buildFlowGraph(createInput({}, { topics: { orders: 500 }, groups }));
+const committed: GroupDelivery = { group: 'billing', state: 'committed', count: 1, isExceptional: false };
+const missed: GroupDelivery = { ...committed, state: 'skipped', count: 0 };
+const waiting: GroupDelivery = { ...committed, state: 'waiting', count: 0 };
+const forgotten: GroupDelivery = { ...committed, count: undefined, gap: 'beyondHistory' };
+
+function trace(length = 1): PathTracker {
+  const tracker = new PathTracker();
+  const steps = Array.from({ length }, (_, offset) => ({
+    record: { topic: 'orders', partition: 0, offset },
+  }));
+  tracker.observe({ type: 'trace', trace: { value: 'order-1', steps } } as unknown as DashboardUpdate);
+  return tracker;
+}
+
+function isMarked(tracker: PathTracker): boolean | undefined {
+  return tracker.find(graph, groups)?.nodeIds.includes('group:billing');
+}
+
+async function refresh(tracker: PathTracker, deliver: (offset: number) => GroupDelivery): Promise<void> {
+  const toHistory = ({ offset }: PartitionOffset) => ({
+    publisher: undefined,
+    deliveries: [deliver(offset)],
+  });
+  await tracker.refresh({ readRecorded: async (positions) => positions.map(toHistory) });
+}
+
+describe('PathTracker', () => {
+  const cases: Readonly<Record<string, readonly [readonly GroupDelivery[], boolean]>> = {
+    'marks no group before it has read the history': [[], false],
+    'marks a group that has received the message': [[waiting, committed], true],
+    'marks a group that received the message before a reset passed it': [[{ ...missed, count: 1 }], true],
+    'omits a group that did not receive the message': [[missed], false],
+    'still omits it after the cluster has discarded the evidence': [[missed, forgotten], false],
+    'marks it after it has moved back to the message': [[missed, committed], true],
+    'uses the offset if the delivery is unknown': [[waiting, forgotten], true],
+  };
+  for (const [title, [deliveries, expected]] of Object.entries(cases)) {
+    it(title, async () => {
+      const tracker = trace();
+      for (const delivery of deliveries) await refresh(tracker, () => delivery);
+      assert.equal(isMarked(tracker), expected);
+    });
+  }
+
+  it('uses the offset on a cluster without a history, but not after a failed request', async () => {
+    const tracker = trace();
+    await tracker.refresh({ readRecorded: () => Promise.reject(new Error('Timeout')) });
+    assert.equal(isMarked(tracker), false);
+    await tracker.refresh({ readRecorded: async () => undefined });
+    assert.equal(isMarked(tracker), true);
+  });
+
+  it('reads a long trace in parts, and then starts again', async () => {
+    const tracker = trace(250);
+    const offsets: number[] = [];
+    for (const lastOffset of [199, 249, 199]) {
+      await refresh(tracker, (offset) => {
+        offsets.push(offset);
+        return missed;
+      });
+      assert.equal(offsets.at(-1), lastOffset);
+    }
+    assert.equal(offsets.length, 450);
+  });
+});
