@@ -5,6 +5,7 @@ import type { ClientProcess } from '../../../../src/cluster/diagnosis/connection
 import type { ObservedClient } from '../../../../src/cluster/diagnosis/events.ts';
 import { describeReaderDelivery } from '../../../../src/cluster/diagnosis/history/describeReader.ts';
 import { listStandaloneRecords } from '../../../../src/cluster/diagnosis/history/listStandaloneRecords.ts';
+import type { StandaloneRecord } from '../../../../src/cluster/diagnosis/history/standaloneRecord.ts';
 import { HistoryScenario } from './historyScenario.ts';
 
 describe('consumers without a group', () => {
@@ -40,11 +41,15 @@ describe('consumers without a group', () => {
     scenario.cluster.observe({ type: 'disconnected', client });
   }
 
-  function read(offset: number, connect?: ConnectState): readonly string[] {
+  function list(connect?: ConnectState): readonly StandaloneRecord[] {
     const { progress, groups, now } = scenario.cluster;
     const { connections, deliveries } = progress;
     const clock = { convert: (at: number) => at };
-    return listStandaloneRecords('orders', 2, { connections, deliveries, groups, now, clock, connect })
+    return listStandaloneRecords('orders', 2, { connections, deliveries, groups, now, clock, connect });
+  }
+
+  function read(offset: number, connect?: ConnectState): readonly string[] {
+    return list(connect)
       .flatMap((record) => record.read(0, offset, false) ?? [])
       .map((delivery) => describeReaderDelivery(delivery, englishLocalizer));
   }
@@ -86,6 +91,64 @@ describe('consumers without a group', () => {
     assert.deepEqual(read(1), ['not received, fetching at offset 1', 'received, fetching at offset 2']);
     for (let index = 0; index < 200; index++) receive(0, 1);
     assert.equal(read(0).length, 20);
+  });
+
+  it('does not join two programs that use one client ID in turn', () => {
+    disconnect(runIn(labeller, receive(0, 1)));
+    runIn({ id: 2, pid: 2, program: 'printer.py' }, receive(5, 6));
+    assert.deepEqual(
+      list().map(({ summary, isReplaced }) => [summary.process?.program, isReplaced]),
+      [
+        ['printer.py', false],
+        ['labeller.py', false],
+      ],
+    );
+  });
+
+  const successors: Readonly<Record<string, () => unknown>> = {
+    'starts at another offset': () => receive(5, 6),
+    'has another client ID': () => receive(1, 2, { clientId: 'tool' }),
+    'follows the exit of the process': () => {
+      scenario.cluster.observe({ type: 'processExited', process: labeller });
+      receive(1, 2);
+    },
+  };
+  for (const [title, connect] of Object.entries(successors)) {
+    it(`does not continue a consumer with a connection that ${title}`, () => {
+      disconnect(runIn(labeller, receive(0, 1)));
+      connect();
+      assert.equal(list().length, 2);
+    });
+  }
+
+  it('retains the running consumer after many short runs, and claims no skip for the omitted ones', () => {
+    for (let offset = 0; offset < 110; offset++) disconnect(receive(offset, offset + 1));
+    receive(110, 111);
+    assert.deepEqual(read(110), ['received, fetching at offset 111']);
+    assert.deepEqual(read(0), ['unknown, fetching at offset 111']);
+  });
+
+  it('reports the position and the last response of the latest connection', () => {
+    disconnect(runIn(labeller, receive(0, 1)));
+    receive(1, 3);
+    const record = list()[0] ?? assert.fail();
+    const at = scenario.cluster.now;
+    assert.deepEqual(record.listPositions(), [{ partition: 0, offset: 3 }]);
+    assert.deepEqual(record.summary.lastReceived, { partition: 0, firstOffset: 1, lastOffset: 2, at });
+    assert.deepEqual([record.startedAt, record.endedAt], [at - 100, Infinity]);
+    assert.equal(record.read(0, 1, false)?.receivedAt, at);
+    assert.equal(record.read(1, 1, false), undefined);
+    assert.equal(record.summary.process?.isRunning, true);
+    scenario.cluster.now += 10_000;
+    assert.equal(list()[0]?.summary.status, 'notFetching');
+  });
+
+  it('skips an aborted message only with read_committed', () => {
+    const client = receive(0, 1);
+    assert.equal(list()[0]?.read(0, 0, true)?.state, 'received');
+    scenario.cluster.observe({ type: 'fetched', client, ...orders, offset: 1, readsCommitted: true });
+    assert.equal(list()[0]?.read(0, 0, true)?.state, 'skipped');
+    assert.equal(list()[0]?.read(0, 0, false)?.state, 'received');
   });
 
   it('lists an earlier run only for the messages that it has received', () => {

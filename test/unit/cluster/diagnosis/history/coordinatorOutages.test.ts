@@ -2,6 +2,11 @@
 import assert from 'node:assert/strict';
 import { englishFormatter } from '../../../../../src/base/formattingLocalizer.ts';
 import type { ClientFamily } from '../../../../../src/cluster/diagnosis/clientFamily.ts';
+import {
+  CoordinatorOutages,
+  findFailedBroker,
+} from '../../../../../src/cluster/diagnosis/history/coordinatorOutages.ts';
+import { DeliveryLog, type Repeat } from '../../../../../src/cluster/diagnosis/history/deliveryLog.ts';
 import { describeDelivery } from '../../../../../src/cluster/diagnosis/history/describeDelivery.ts';
 import { describeNote } from '../../../../../src/cluster/diagnosis/progress/describeProgress.ts';
 import { needsAttention } from '../../../../../src/cluster/diagnosis/progress/needsAttention.ts';
@@ -56,5 +61,59 @@ describe('Repeats during an outage of the coordinator', () => {
 
   it('are not assumed if a running broker has closed the connection', () => {
     assert.match(play('kafkajs', 1, false).describeGroup(), /^warning .* offset 1 repeatedly/);
+  });
+});
+
+describe('findFailedBroker', () => {
+  function explain(changes: Partial<Repeat>, receivedAt = 0): number | undefined {
+    const log = new DeliveryLog({ spanCount: 0 }, 0);
+    log.addDelivery(0, 1, receivedAt);
+    log.addRepeat({ start: 0, end: 1 }, changes.reason ?? 'rebalance', 3_000);
+    log.repeats = log.repeats.map((span) => ({ ...span, ...changes }));
+    return findFailedBroker([{ brokerId: 3, family: 'kafkajs', from: 1_000, until: 2_000 }], log, 0);
+  }
+
+  it('explains a repeat from the start of the outage until a minute after its end', () => {
+    assert.deepEqual(
+      [999, 1_000, 62_000, 62_001].map((at) => explain({ at })),
+      [undefined, 3, 3, undefined],
+    );
+  });
+
+  it('does not explain a message that first arrived after the outage', () => {
+    assert.deepEqual([explain({}, 2_000), explain({}, 2_001)], [3, undefined]);
+  });
+
+  it('explains only one seek, and only during the outage', () => {
+    assert.equal(explain({ reason: 'seek', at: 2_000 }), 3);
+    assert.equal(explain({ reason: 'seek', at: 2_001 }), undefined);
+    assert.equal(explain({ reason: 'seek', at: 2_000, attempts: 3 }), undefined);
+  });
+
+  it('does not explain a third attempt, or a repeat with another known cause', () => {
+    assert.equal(explain({ attempts: 3 }), undefined);
+    for (const reason of ['backoff', 'offsetReset', 'pollTimeout'] as const)
+      assert.equal(explain({ reason }), undefined);
+  });
+});
+
+describe('CoordinatorOutages', () => {
+  it('records one outage for all members, until the first one returns, and retains the last eight', () => {
+    const outages = new CoordinatorOutages();
+    const clients = [1, 2].map((id) => ({ ...fakeClient('app', 'java', id), brokerId: 3 }));
+    repeat(9, (index) => {
+      for (const client of clients)
+        outages.observe({
+          type: 'memberActive',
+          client,
+          groupId: 'billing',
+          memberId: 'app',
+          at: 10 * index + client.connectionId,
+        });
+      for (const client of clients)
+        outages.observe({ type: 'disconnected', client, isBrokerDown: true, at: 10 * index + 5 });
+    });
+    const periods = outages.list('billing').map(({ from, until }) => [from, until]);
+    assert.deepEqual([periods.length, periods[0], periods.at(-1)], [8, [15, 21], [85, Infinity]]);
   });
 });

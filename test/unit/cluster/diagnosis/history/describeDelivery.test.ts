@@ -31,9 +31,17 @@ const cases: readonly (readonly [Partial<GroupDelivery>, RegExp])[] = [
   [repeated('seek', 3, true), /^received 3 times \(may not have failed\): .*another partition/],
   [repeated('sessionTimeout', 2, true), /^received 2 times: .*after a session timeout/],
   [repeated('backoff'), /^received: .*normal wait on a retry topic\.$/],
-  [repeated('rebalance'), /after a rebalance/],
+  [repeated('rebalance'), /^received: .*after a rebalance\. Consumers fetch ahead/],
+  [{ ...repeated('rebalance'), isExceptional: true }, /^received 2 times: .*after a rebalance\.$/],
+  [repeated('sessionTimeout'), /may have been handled only once\.$/],
+  [{ ...repeated('sessionTimeout'), isExceptional: true }, /after a session timeout\.$/],
+  [{ count: 2, repeat: { reason: 'restart', at: 2, failedBroker: 3 } }, /^received 2 times: .*broker 3\.$/],
+  [{ count: 2, repeat: { reason: 'seek', at: 2, failedBroker: 3 } }, /broker 3\.$/],
+  [{ ...repeated('seek', 3), state: 'committed' }, /^committed after 3 deliveries:/],
+  [{ state: 'committed', wasPassedOver: true }, /^committed: That commit was for a later message\.$/],
+  [{ state: 'skipped' }, /^skipped by an offset reset/],
   [repeated('pollTimeout'), /exceeded max\.poll\.interval\.ms/],
-  [repeated('restart'), /after a consumer restart/],
+  [repeated('restart'), /^received: .*after a consumer restart/],
   [repeated('offsetReset'), /after an offset reset/],
   [repeated('unknown'), /for an unknown reason/],
 ];
@@ -57,6 +65,7 @@ describe('describeDelivery', () => {
       { kind: 'deadLetter', inferredFrom: undefined },
       { kind: 'retry', inferredFrom: 'value' },
       { kind: 'unknown', inferredFrom: 'position' },
+      { kind: 'deadLetter', inferredFrom: 'time' },
     ] as const;
     assert.deepEqual(
       links.map((link) => describeDeadLetterLink(link, l10n) + describeInference(link, l10n)),
@@ -64,6 +73,7 @@ describe('describeDelivery', () => {
         'Dead letter',
         'Retry copy (inferred from an identical value)',
         'Copy after a failure (topic inferred from its name)',
+        'Dead letter (inferred from its time)',
       ],
     );
   });

@@ -9,13 +9,24 @@ describe('an overdue message of a client that fetches during its handler', () =>
     assert.deepEqual(commitAfterReceipts([0, 20]), { start: 0, end: 1 });
   });
 
+  it('is not passed over if the commit follows more than 2 s later', () => {
+    assert.deepEqual(commitAfterReceipts([0, 18.5]), { start: 0, end: 1 });
+    assert.equal(commitAfterReceipts([0, 18.4]), undefined);
+  });
+
+  it('is not passed over if it was received again after it became overdue', () => {
+    assert.deepEqual(commitAfterReceipts([0, 20], 14_999), { start: 0, end: 1 });
+    assert.equal(commitAfterReceipts([0, 20], 15_000), undefined);
+  });
+
   it('is not passed over under steady traffic, where every commit follows a message', () => {
     assert.equal(commitAfterReceipts([0, 4, 8, 12, 16, 20]), undefined);
   });
 });
 
-function commitAfterReceipts(seconds: readonly number[]): OffsetSpan | undefined {
+function commitAfterReceipts(seconds: readonly number[], repeatedAt?: number): OffsetSpan | undefined {
   const log = new DeliveryLog({ spanCount: 0 }, 0);
   for (const [offset, second] of seconds.entries()) log.addDelivery(offset, offset + 1, 1_000 * second);
+  if (repeatedAt !== undefined) log.addRepeat({ start: 0, end: 1 }, 'restart', repeatedAt);
   return findPassedOver(log, { offset: 0, at: 15_000 }, { offset: seconds.length, at: 20_500 }, 'librdkafka');
 }

@@ -20,6 +20,12 @@ const letter: DeadLetterLink = {
   reason: 'cracked',
 };
 const retry: DeadLetterLink = { ...letter, topic: 'pots-retry', kind: 'retry', reason: 'busy' };
+const defaultSource: CopySource = {
+  findWriter: () => undefined,
+  findConsumer: () => undefined,
+  listDeliveries: () => [deliver('kiln-retry')],
+  listCopies: () => [],
+};
 
 function deliver(group: string, state: GroupDelivery['state'] = 'committed'): GroupDelivery {
   return { group, state, count: 1, isExceptional: false };
@@ -28,10 +34,7 @@ function deliver(group: string, state: GroupDelivery['state'] = 'committed'): Gr
 /** Returns the outcomes of the groups `kiln` and `glaze`. */
 function judgeCopies(links: readonly DeadLetterLink[], source: Partial<CopySource> = {}): readonly string[] {
   const deliveries = attributeCopies([deliver('kiln'), deliver('glaze')], links, {
-    findWriter: () => undefined,
-    findConsumer: () => undefined,
-    listDeliveries: () => [deliver('kiln-retry')],
-    listCopies: () => [],
+    ...defaultSource,
     ...source,
   });
   return deliveries.map((delivery) => describeOutcome(judgeOutcome(delivery), englishLocalizer));
@@ -74,6 +77,64 @@ describe('the outcome of a message with copies', () => {
     assert.deepEqual(judgeCopies([retry]), ['committed it after one retry', 'committed it']);
     assert.equal(judgeCopies([{ ...letter, group: 'kiln-retry' }, retry])[0], 'failed: cracked');
     assert.equal(judgeCopies([retry], { listCopies: () => [letter] })[0], 'failed: cracked');
+  });
+
+  it('finds the reader of a retry topic among other groups', () => {
+    for (const [groups, expected] of [
+      [['audit', 'kiln'], 'committed it after one retry'],
+      [['worker'], 'committed it after one retry'],
+      [['audit', 'worker'], 'scheduled a retry: busy'],
+      [['glaze'], 'scheduled a retry: busy'],
+    ] as const) {
+      const listDeliveries = () => groups.map((group) => deliver(group));
+      assert.equal(judgeCopies([retry], { listDeliveries })[0], expected);
+    }
+  });
+
+  it('follows only its own copies of a retry copy', () => {
+    const judge = (group: string | undefined) =>
+      judgeCopies([retry], { listCopies: () => [{ ...letter, group }] })[0];
+    assert.deepEqual(['kiln-retry', undefined, 'glaze'].map(judge), [
+      'failed: cracked',
+      'failed: cracked',
+      'committed it after one retry',
+    ]);
+  });
+
+  it('is no recovery if the retry copy was skipped or passed over', () => {
+    const judge = (delivery: GroupDelivery) => judgeCopies([retry], { listDeliveries: () => [delivery] })[0];
+    assert.equal(judge(deliver('kiln', 'skipped')), 'failed: busy');
+    assert.equal(
+      judge({ ...deliver('kiln'), wasPassedOver: true }),
+      'committed it only with a later message',
+    );
+  });
+
+  it('has the reason of the latest retry, unless there is a dead letter', () => {
+    const later = { ...retry, offset: 1, reason: 'wet' };
+    assert.equal(judgeCopies([retry, later], { listDeliveries: () => [] })[0], 'scheduled a retry: wet');
+    assert.equal(judgeCopies([letter, { ...later, kind: 'unknown' }])[0], 'failed: cracked');
+  });
+
+  it('marks a group without a header only if it is the one known receiver', () => {
+    function listMarks(...counts: readonly (number | undefined)[]): readonly boolean[] {
+      const deliveries = counts.map((count, index) => ({ ...deliver(`group-${index}`), count }));
+      return attributeCopies(deliveries, [{ ...letter, group: undefined }], defaultSource).map(
+        ({ isExceptional }) => isExceptional,
+      );
+    }
+    assert.deepEqual(listMarks(0, 1), [false, true]);
+    assert.deepEqual(listMarks(0, undefined), [false, false]);
+    assert.deepEqual(listMarks(1, undefined), [false, false]);
+  });
+
+  it('distinguishes programs with the same name by their folder', () => {
+    const findConsumer = (folder: string) => ({ id: 1, pid: 1, program: 'index.js', folder });
+    const source = { findConsumer, findWriter: () => findConsumer('glaze') };
+    assert.deepEqual(judgeCopies([{ ...letter, group: undefined }], source), [
+      'committed it',
+      'failed: cracked',
+    ]);
   });
 
   it('waits until its own retry group has committed every copy', () => {
@@ -131,6 +192,14 @@ describe('the outcome of an exceptional delivery', () => {
   it('distinguishes a skipped message from one that was never received', () => {
     assert.equal(judgeOutcome({ ...delivery, state: 'skipped' }).state, 'skipped');
     assert.equal(judgeOutcome({ ...delivery, state: 'skipped', count: 0 }).state, 'missed');
+  });
+
+  it('warns about an uncommitted or repeated message only if it is exceptional', () => {
+    const normal = { ...delivery, isExceptional: false };
+    assert.equal(judgeOutcome({ ...delivery, state: 'received' }).state, 'stuck');
+    assert.equal(judgeOutcome({ ...normal, state: 'received' }).state, 'waiting');
+    assert.equal(judgeOutcome({ ...normal, repeat: { reason: 'seek', at: 1 } }).state, 'committed');
+    assert.equal(judgeOutcome(delivery).state, 'committed');
   });
 
   it('distinguishes a commit after seeks from one after a restart', () => {

@@ -1,0 +1,30 @@
+/** Tests the evidence that links a dead letter to a message by its time. */
+import assert from 'node:assert/strict';
+import { HistoryScenario } from '../historyScenario.ts';
+
+const message = { topic: 'orders', partition: 0, offset: 0 };
+
+describe('DeliveryHistory.wasProcessing', () => {
+  it('is true from the delivery to the commit, within the resolution of the history', () => {
+    const scenario = new HistoryScenario();
+    const consumer = scenario.start().fetch(0, 1);
+    const receivedAt = scenario.cluster.now;
+    const wasProcessing = (elapsedMs: number): boolean =>
+      scenario.history.wasProcessing(message, (at) => at - receivedAt - elapsedMs);
+    assert.deepEqual([-501, -500, 60_000].map(wasProcessing), [false, true, true]);
+    scenario.cluster.now += 5_000;
+    consumer.commit(1);
+    assert.deepEqual([5_500, 5_501].map(wasProcessing), [true, false]);
+  });
+
+  it('needs one group that has received the message', () => {
+    const scenario = new HistoryScenario();
+    scenario.start().fetch(0, 1);
+    scenario.start('audit');
+    const messages = [message, { ...message, offset: 1 }, { ...message, topic: 'refunds' }];
+    assert.deepEqual(
+      messages.map((position) => scenario.history.wasProcessing(position, () => 0)),
+      [true, false, false],
+    );
+  });
+});
