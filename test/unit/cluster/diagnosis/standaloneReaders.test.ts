@@ -151,6 +151,13 @@ describe('consumers without a group', () => {
     assert.equal(list()[0]?.read(0, 0, false)?.state, 'received');
   });
 
+  it('distinguishes a parallel consumer from one that has reconnected', () => {
+    disconnect(receive(0, 1));
+    receive(1, 2);
+    receive(0, 1);
+    assert.equal(list().length, 2);
+  });
+
   it('lists an earlier run only for the messages that it has received', () => {
     disconnect(runIn(labeller, receive(0, 1)));
     runIn({ ...labeller, id: 2 }, receive(1, 2));

@@ -17,6 +17,13 @@ describe('DeliveryLog', () => {
     log.addSkip(0, 9);
   }
 
+  it('no longer reports a message as passed over after the commit has moved before it', () => {
+    fillAllLists();
+    log.addPassedOver({ start: 0, end: 5 });
+    log.addCommit(2, 1);
+    assert.deepEqual(log.passedOver, [{ start: 0, end: 2 }]);
+  });
+
   it('joins only adjacent deliveries within half a second, and keeps the time of the first one', () => {
     for (const [start, end, at] of [
       [0, 1, 1_000],

@@ -1,4 +1,5 @@
 /** Tests which deliveries count as repeated around lost connections, handovers and offset resets. */
+import assert from 'node:assert/strict';
 import { HistoryScenario, repeat } from '../historyScenario.ts';
 import { PlayedConnection } from '../playedConnection.ts';
 
@@ -154,5 +155,42 @@ describe('DeliveryRecorder', () => {
     consumer.fetch(0, 3, [1]).fetch(2, 3, [1]);
     scenario.expectStates('received 4 seek !');
     scenario.expectStates('received 1, received 1, received 2 seek', 1);
+  });
+});
+
+describe('the evidence of a failing consumer', () => {
+  for (const [seekCount, expected] of [
+    [1, 2],
+    [2, 1],
+  ] as const) {
+    it(`counts ${expected} deliveries of the next message after ${seekCount} seeks and a crash`, () => {
+      const scenario = new HistoryScenario();
+      const consumer = scenario.start().fetch(0, 2);
+      repeat(seekCount, () => consumer.fetch(0, 2));
+      consumer.disconnect().remove('sessionTimeout');
+      scenario.start().fetch(0, 2);
+      assert.equal(scenario.findRecord().read(1, false)?.count, expected);
+    });
+  }
+
+  it('finds the failing partition, although the consumer repeats its commits between the retries', () => {
+    const scenario = new HistoryScenario();
+    const consumer = scenario.start();
+    repeat(3, () => consumer.fetch(0, 1, [0, 1]).commit(0).commit(0, 1));
+    consumer.commit(1).fetch(0, 1, [1]).commit(1, 1);
+    scenario.expectStates('committed 3 seek !');
+    scenario.expectStates('committed 1', 1);
+  });
+
+  it('takes a shutdown without a commit as orderly only if no uncommitted message was polled', () => {
+    const results = [0, 1].map((fetchOffset) => {
+      const scenario = new HistoryScenario();
+      scenario.start().fetch(0, 1).prefetch(fetchOffset).disconnect();
+      const recorder = scenario.history.find({ topic: 'orders', partition: 0 })?.recorders.get('billing');
+      assert.ok(recorder?.reader);
+      recorder.reader.connection.findCloseReason = () => 'shutdown';
+      return recorder.hasStoppedWithoutLeaving(scenario.cluster.now);
+    });
+    assert.deepEqual(results, [true, false]);
   });
 });

@@ -9,6 +9,16 @@ describe('an overdue message of a client that fetches during its handler', () =>
     assert.deepEqual(commitAfterReceipts([0, 20]), { start: 0, end: 1 });
   });
 
+  it('is not passed over if all later messages arrived before it became overdue', () => {
+    const log = new DeliveryLog({ spanCount: 0 }, 0);
+    log.addDelivery(0, 1, 0);
+    log.addDelivery(1, 2, 14_000);
+    assert.equal(
+      findPassedOver(log, { offset: 0, at: 15_000 }, { offset: 2, at: 15_500 }, 'librdkafka'),
+      undefined,
+    );
+  });
+
   it('is not passed over if the commit follows more than 2 s later', () => {
     assert.deepEqual(commitAfterReceipts([0, 18.5]), { start: 0, end: 1 });
     assert.equal(commitAfterReceipts([0, 18.4]), undefined);

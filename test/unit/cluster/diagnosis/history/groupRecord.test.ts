@@ -56,6 +56,16 @@ describe('GroupRecord', () => {
     scenario.expectStates('skipped 0, skipped 0 !, committed 1');
   });
 
+  it('claims no skip if a connection that can belong to the group has lost its old deliveries', () => {
+    new PlayedConnection(scenario).readOffset('billing', 0);
+    new PlayedConnection(scenario).readOffset('audit', 0);
+    new PlayedConnection(scenario).fetch(0, 1).fetch(2, 3);
+    scenario.history.addCommit(orders, 'billing', 3, 0);
+    const recorders = [...(scenario.history.find(orders)?.recorders.values() ?? [])];
+    recorders.find(({ owner }) => typeof owner === 'number')?.log.shrink(1);
+    scenario.expectStates('committed beyondHistory');
+  });
+
   it('claims no deliveries for a share group', () => {
     scenario.cluster.groups = [{ ...fakeGroup('billing', [], [{ ...orders, offset: 1 }]), kind: 'share' }];
     scenario.expectStates('committed notRecorded, unknown notRecorded');
