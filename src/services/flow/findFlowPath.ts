@@ -1,6 +1,7 @@
 /** Finds the nodes and edges that published or traced messages have passed. */
 import { addTo } from '../../base/multimap.ts';
 import type { TopicPartition } from '../../base/topicPartition.ts';
+import { isSamePartition } from '../../cluster/diagnosis/clusterState.ts';
 import type { GroupDelivery } from '../../cluster/diagnosis/history/messageHistory.ts';
 import type { PartitionProgress } from '../../cluster/diagnosis/progress/groupProgress.ts';
 import type { FlowEdge, FlowGraph, FlowNode } from './flowGraph.ts';
@@ -17,8 +18,7 @@ export interface PathMessage extends TopicPartition {
    * inferred.
    */
   readonly clientId?: string | undefined;
-  /** Undefined if the cluster does not report its history. The offsets of the groups then decide. */
-  readonly deliveries?: readonly GroupDelivery[] | undefined;
+  readonly deliveries: readonly GroupDelivery[];
 }
 
 /**
@@ -43,11 +43,15 @@ export function findFlowPath(
     if (node === undefined) continue;
     nodeIds.add(node.id);
     const edges = edgesByTopic.get(node.id) ?? [];
-    const isReceivedBy = (groupId: string) =>
-      findRecordedReceipt(message, groupId) ??
-      progressByGroup.get(groupId)?.some((item) => hasPassed(item, message));
+    const receivers = new Set(
+      message.deliveries
+        .filter((delivery) => hasReceived(delivery, message, progressByGroup.get(delivery.group)))
+        .map(({ group }) => group),
+    );
     const passed = edges.filter(({ readings }) =>
-      readings.some(({ groupId, foldedGroups = [] }) => [groupId, ...foldedGroups].some(isReceivedBy)),
+      readings.some(({ groupId, foldedGroups = [] }) =>
+        [groupId, ...foldedGroups].some((id) => receivers.has(id)),
+      ),
     );
     const publisher = node.name === message.topic ? findPublisher(graph, edges, message, nodeIds) : undefined;
     for (const { id, service } of passed.concat(publisher ?? [])) {
@@ -67,21 +71,20 @@ function indexByTopic(nodes: readonly FlowNode[]): ReadonlyMap<string, FlowNode>
   return index;
 }
 
-/** Returns whether the group has received the message, or undefined if the history does not show that. */
-function findRecordedReceipt({ deliveries }: PathMessage, groupId: string): boolean | undefined {
-  if (deliveries === undefined) return undefined;
-  const delivery = deliveries.find(({ group }) => group === groupId);
-  if (delivery === undefined) return false;
+function hasReceived(
+  delivery: GroupDelivery,
+  message: PathMessage,
+  partitions: readonly PartitionProgress[] = [],
+): boolean {
   if (delivery.copies !== undefined) return true;
-  return delivery.count === undefined ? undefined : delivery.count > 0;
-}
-
-function hasPassed(progress: PartitionProgress, { topic, partition, offset }: PathMessage): boolean {
-  if (progress.topic !== topic || progress.partition !== partition) return false;
-  const { fact, position = 0, from = 0 } = progress;
+  if (delivery.count !== undefined) return delivery.count > 0;
+  // The deliveries are unknown, so the offsets decide.
+  const { offset } = message;
+  const { fact, position = 0 } = partitions.find((item) => isSamePartition(item, message)) ?? {};
+  if (fact?.type === 'beyondEnd') return false;
   if (fact?.type === 'startedLate' && offset < fact.offset) return false;
   if (fact?.type === 'skippedAhead' && offset >= fact.committed && offset < fact.offset) return false;
-  return fact?.type !== 'beyondEnd' && offset < Math.max(position, from);
+  return delivery.state === 'committed' || offset < position;
 }
 
 /**

@@ -1,10 +1,11 @@
 /** Remembers the last published or traced messages, whose path the Flow view marks. */
 import { inBackground } from '../../../client/connection/inBackground.ts';
 import type { HistoryReader } from '../../../client/history/historyReader.ts';
+import { inferHistories } from '../../../client/history/inferHistories.ts';
+import type { GroupDetail } from '../../../client/model.ts';
 import { isEddyClientId } from '../../../cluster/diagnosis/clientFamily.ts';
 import type { GroupDelivery } from '../../../cluster/diagnosis/history/messageHistory.ts';
 import { findFlowPath, type PathMessage } from '../../../services/flow/findFlowPath.ts';
-import type { FlowGroup } from '../../../services/flow/flowInput.ts';
 import type { DashboardUpdate, PublishResult, TraceState } from '../dashboardProtocol.ts';
 import type { FlowGraph, FlowPath } from './flowProtocol.ts';
 
@@ -18,6 +19,8 @@ interface PathSubject extends Pick<FlowPath, 'source' | 'label'> {
   /** The index of the message at which the next read starts. */
   nextIndex?: number;
   isReading?: boolean;
+  /** True if the cluster does not report its history. */
+  isUnrecorded?: boolean;
 }
 
 /** The cluster builds each history on the brokers' thread, so a long trace takes several reads. */
@@ -42,7 +45,7 @@ export class PathTracker {
     this.#subject = undefined;
   }
 
-  /** Reads which groups have received the messages. Returns true if the path may have changed. Never rejects. */
+  /** Reads the deliveries of the messages. Returns true if the path may have changed. Never rejects. */
   async refresh(history: Pick<HistoryReader, 'readRecorded'>): Promise<boolean> {
     const subject = this.#subject;
     if (subject === undefined || subject.isReading) return false;
@@ -52,12 +55,10 @@ export class PathTracker {
     subject.isReading = true;
     try {
       const histories = await inBackground(() => history.readRecorded(due));
-      if (histories === undefined) {
-        for (const message of messages) message.deliveries = undefined;
-        return true;
-      }
+      subject.isUnrecorded = histories === undefined;
       for (const [index, message] of due.entries())
-        message.deliveries = histories[index]?.deliveries.map((delivery) => fillGap(delivery, message));
+        message.deliveries =
+          histories?.[index]?.deliveries.map((delivery) => fillGap(delivery, message)) ?? [];
       subject.nextIndex = endIndex < messages.length ? endIndex : 0;
       return true;
     } catch {
@@ -68,10 +69,11 @@ export class PathTracker {
     }
   }
 
-  find(graph: FlowGraph, groups: readonly FlowGroup[]): FlowPath | null {
+  find(graph: FlowGraph, groups: readonly GroupDetail[]): FlowPath | null {
     if (this.#subject === undefined) return null;
-    const { source, label, messages } = this.#subject;
-    const { nodeIds, edgeIds } = findFlowPath(graph, groups, messages);
+    const { source, label, messages, isUnrecorded } = this.#subject;
+    const delivered = isUnrecorded ? inferDeliveries(messages, groups) : messages;
+    const { nodeIds, edgeIds } = findFlowPath(graph, groups, delivered);
     return nodeIds.length === 0 ? null : { source, label, nodeIds, edgeIds };
   }
 
@@ -103,6 +105,14 @@ export class PathTracker {
       this.#subject = { source: 'trace', label: trace.value, messages };
     this.#traceJson = json;
   }
+}
+
+function inferDeliveries(
+  messages: readonly PathMessage[],
+  groups: readonly GroupDetail[],
+): readonly PathMessage[] {
+  const histories = inferHistories(groups, messages);
+  return messages.map((message, index) => ({ ...message, deliveries: histories[index]?.deliveries ?? [] }));
 }
 
 /** Retains a known delivery after the cluster has discarded its evidence. */

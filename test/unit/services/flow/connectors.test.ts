@@ -116,7 +116,11 @@ describe('connectors in the flow graph', () => {
   it('names the connectors of a message', () => {
     const input = createStack();
     const message = { topic: 'orders', partition: 0, offset: 0, clientId: sourceId };
-    const path = findFlowPath(buildFlowGraph(input), input.cluster?.groups ?? [], [message]);
+    const groups = input.cluster?.groups ?? [];
+    const deliveries = groups.map(
+      ({ groupId }) => ({ group: groupId, state: 'received', count: 1, isExceptional: false }) as const,
+    );
+    const path = findFlowPath(buildFlowGraph(input), groups, [{ ...message, deliveries }]);
     assert.deepEqual(path.nodeIds, ['connector:archive', 'connector:outbox', 'topic:orders']);
     const names = new ServiceNames(input);
     assert.equal(names.findPublisher('orders', sourceId, undefined), 'outbox');

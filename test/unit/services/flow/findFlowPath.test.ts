@@ -20,8 +20,15 @@ const graph = buildFlowGraph(
     },
   ),
 );
-const order = { topic: 'orders', partition: 0, offset: 3 };
-const payment = { topic: 'payments', partition: 0, offset: 0 };
+const unknown = { count: undefined, isExceptional: false, gap: 'beyondHistory' } as const;
+const deliveries = [
+  { ...unknown, group: 'billing', state: 'waiting' },
+  { ...unknown, group: 'committed', state: 'committed' },
+  { ...unknown, group: 'slow', state: 'waiting' },
+  { ...unknown, group: 'late', state: 'committed' },
+] as const;
+const order = { topic: 'orders', partition: 0, offset: 3, deliveries };
+const payment = { topic: 'payments', partition: 0, offset: 0, deliveries: [] };
 const findEdges = (...messages: PathMessage[]) => findFlowPath(graph, groups, messages).edgeIds;
 
 describe('findFlowPath', () => {
@@ -31,7 +38,9 @@ describe('findFlowPath', () => {
       'group:committed reads orders',
       'service:billing reads orders',
     ]);
-    assert.deepEqual(findEdges({ ...order, partition: 1 }), ['client:eddy publishes orders']);
+    assert.deepEqual(findEdges({ ...order, partition: 1, deliveries: [deliveries[0]] }), [
+      'client:eddy publishes orders',
+    ]);
   });
 
   it('marks one of several publishers only if it has received an earlier message', () => {
@@ -48,7 +57,7 @@ describe('findFlowPath', () => {
   });
 
   it('marks the owner of a folded topic, and ignores an unknown topic', () => {
-    const messages = ['orders-dlt', 'other'].map((topic) => ({ ...order, topic }));
+    const messages = ['orders-dlt', 'other'].map((topic) => ({ ...payment, topic }));
     assert.deepEqual(findFlowPath(graph, groups, messages), { nodeIds: ['topic:orders'], edgeIds: [] });
   });
 });

@@ -1,6 +1,6 @@
 /** Tests that the marked path follows the history of its messages. */
 import assert from 'node:assert/strict';
-import type { PartitionOffset } from '../../../../../src/client/model.ts';
+import type { GroupDetail, PartitionOffset } from '../../../../../src/client/model.ts';
 import type { GroupDelivery } from '../../../../../src/cluster/diagnosis/history/messageHistory.ts';
 import { buildFlowGraph } from '../../../../../src/services/flow/buildFlowGraph.ts';
 import type { DashboardUpdate } from '../../../../../src/views/dashboard/dashboardProtocol.ts';
@@ -8,8 +8,8 @@ import { PathTracker } from '../../../../../src/views/dashboard/flow/pathTracker
 import { createGroup, createInput } from '../../../services/flow/flowSamples.ts';
 
 /** By its offset alone, the group would be marked for every message. */
-const groups = [createGroup('billing', ['orders'], { from: 500 })];
-const graph = buildFlowGraph(createInput({}, { topics: { orders: 500 }, groups }));
+const group = createGroup('billing', ['orders'], { from: 500 });
+const graph = buildFlowGraph(createInput({}, { topics: { orders: 500 }, groups: [group] }));
 const committed: GroupDelivery = { group: 'billing', state: 'committed', count: 1, isExceptional: false };
 const missed: GroupDelivery = { ...committed, state: 'skipped', count: 0 };
 const waiting: GroupDelivery = { ...committed, state: 'waiting', count: 0 };
@@ -24,7 +24,9 @@ function trace(length = 1): PathTracker {
   return tracker;
 }
 
-function isMarked(tracker: PathTracker): boolean | undefined {
+function isMarked(tracker: PathTracker, committedOffset = 500): boolean | undefined {
+  const partitions = [{ topic: 'orders', partition: 0, committed: committedOffset }];
+  const groups = [{ ...group, partitions } as unknown as GroupDetail];
   return tracker.find(graph, groups)?.nodeIds.includes('group:billing');
 }
 
@@ -60,6 +62,7 @@ describe('PathTracker', () => {
     assert.equal(isMarked(tracker), false);
     await tracker.refresh({ readRecorded: async () => undefined });
     assert.equal(isMarked(tracker), true);
+    assert.equal(isMarked(tracker, 0), false, 'a purge has moved the start of the lag past the commit');
   });
 
   it('reads a long trace in parts, and then starts again', async () => {
