@@ -69,8 +69,11 @@ function renderStatus({ reading, topic, service }: GroupRow): TemplateResult {
   const status = describeReadingStatus(reading);
   const isStale = frame.cluster.value.staleGroups.includes(reading.groupId);
   const note = isStale ? l10n.t('This is the last known state.') : describeReadingNote(reading);
-  const isWarning = reading.needsAttention && reading.problem === undefined;
-  return html`<span role="cell" class="sentence" title=${note || nothing}>${isStale ? icon('history') : nothing}${renderStaleTime(reading.staleAt)}${renderProblem(reading.problem)}<span class=${isWarning ? 'warn' : ''}>${status}</span>${
+  const repeatsStatus = reading.problem?.label === status;
+  const problem = repeatsStatus ? undefined : reading.problem;
+  const explanation = repeatsStatus ? reading.problem?.message : undefined;
+  const isWarning = reading.needsAttention && problem === undefined;
+  return html`<span role="cell" class="sentence" title=${note || nothing}>${isStale ? icon('history') : nothing}${renderStaleTime(reading.staleAt)}${renderProblem(problem)}<span class=${isWarning ? 'warn' : ''} title=${explanation ?? nothing}>${status}</span>${
     note === '' ? nothing : html` · <span class=${isWorking(reading) ? 'muted' : ''}>${note}</span>`
   }${deadLetters.map((folded) => html` · ${renderFoldedTopic(folded, describeDeadLetters)}`)}</span>`;
 }
