@@ -6,5 +6,5 @@ const brokers = process.env.KAFKA_BOOTSTRAP_SERVERS?.split(',') ?? [];
 new UsedScene().start(brokers).then(
   () => process.stdout.write('The scene is complete.\n'),
   (error: unknown) =>
-    process.stderr.write(`The scene is incomplete. Reload the window to reset it. ${error}\n`),
+    process.stderr.write(`The scene is incomplete. Run "npm start -- --used" again. ${error}\n`),
 );
