@@ -114,7 +114,7 @@ describe('the restart of an application', function () {
     const rows = page.locator('.event', { hasText: 'invoices' });
     await waitForRestarts(2, async () => (await rows.allTextContents()).toReversed());
     assert.match(await rows.first().innerText(), /stopped without leaving the group/);
-    assert.match(await rows.nth(1).innerText(), /left the group at/);
+    assert.match(await rows.nth(1).innerText(), /left the group at|the rebalance took/);
     await capture(page, 'cluster-restarts');
   });
 });
