@@ -114,7 +114,9 @@ export class PartitionHistory implements TopicPartition {
     const hasAdvanced = (committed ?? -1) > (this.committed ?? -1);
     this.previousAdvancedAt = hasAdvanced ? this.advancedAt : undefined;
     this.advancedAt = hasAdvanced ? now : undefined;
-    if (!hasAdvanced) this.rewoundAt = now;
+    // A commit that KafkaJS has cleared is negative in the group's state, and undefined in an offset read.
+    const hadCommit = (this.committed ?? -1) >= 0;
+    if (hadCommit && !hasAdvanced) this.rewoundAt = now;
     this.committed = committed;
     this.wait = undefined;
   }

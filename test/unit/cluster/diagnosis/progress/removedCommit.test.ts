@@ -62,6 +62,7 @@ function play(script: string, updatesAfterEachStep: boolean): readonly (string |
     cluster.groups = [fakeGroup(groupId, members, offsets)];
     if (updatesAfterEachStep) cluster.run();
   }
+  cluster.now += 100;
   const [progress] = cluster.progress.update(cluster, cluster.groups).groups;
   const [finding] = cluster.run(10);
   const [record] = listGroupRecords(loans, cluster.progress, cluster.groups);
@@ -92,6 +93,10 @@ describe('a commit below the log start offset', () => {
     'ignores messages that were received before': [
       'join, fetch 2, receive 7, remove 5, fetch 7',
       ['reading', undefined, 'received'],
+    ],
+    'ignores a purge behind a consumer that has restarted since the last update': [
+      'join, fetch 2, update, receive 7, commit 7, remove 5, stop, join, fetch 7',
+      ['caught up', undefined, 'committed'],
     ],
     'ignores a reset to the end': [
       'remove 5, update, reset 7, join, fetch 7',
