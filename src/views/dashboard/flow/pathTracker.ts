@@ -25,6 +25,8 @@ interface PathSubject extends Pick<FlowPath, 'source' | 'label'> {
 
 /** The cluster builds each history on the brokers' thread, so a long trace takes several reads. */
 const maxMessagesPerRead = 200;
+/** A history has one delivery for each group, and the reads repeat for as long as the path is shown. */
+const maxDeliveriesPerRead = 2_000;
 
 export class PathTracker {
   #subject: PathSubject | undefined;
@@ -50,7 +52,7 @@ export class PathTracker {
     const subject = this.#subject;
     if (subject === undefined || subject.isReading) return false;
     const { messages, nextIndex = 0 } = subject;
-    const endIndex = nextIndex + maxMessagesPerRead;
+    const endIndex = nextIndex + countDue(messages.slice(nextIndex, nextIndex + maxMessagesPerRead));
     const due = messages.slice(nextIndex, endIndex).filter(({ offset }) => Number.isFinite(offset));
     subject.isReading = true;
     try {
@@ -107,6 +109,16 @@ export class PathTracker {
   }
 }
 
+/** Counts the first messages that fit into one read. An unread message has no deliveries yet. */
+function countDue(messages: readonly PathMessage[]): number {
+  let deliveryCount = 0;
+  for (const [index, { deliveries }] of messages.entries()) {
+    if (deliveryCount >= maxDeliveriesPerRead) return index;
+    deliveryCount += deliveries.length;
+  }
+  return messages.length;
+}
+
 function inferDeliveries(
   messages: readonly PathMessage[],
   groups: readonly GroupDetail[],
@@ -118,7 +130,7 @@ function inferDeliveries(
 /** Retains a known delivery after the cluster has discarded its evidence. */
 function fillGap(delivery: GroupDelivery, { deliveries }: PathMessage): GroupDelivery {
   if (delivery.gap === undefined) return delivery;
-  const earlier = deliveries?.find(({ group }) => group === delivery.group);
+  const earlier = deliveries.find(({ group }) => group === delivery.group);
   if (earlier === undefined || earlier.gap !== undefined) return delivery;
   // A message that was waiting can have been received since then.
   return earlier.state === 'waiting' ? delivery : earlier;

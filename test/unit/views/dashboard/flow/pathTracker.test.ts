@@ -77,4 +77,16 @@ describe('PathTracker', () => {
     }
     assert.equal(offsets.length, 450);
   });
+
+  it('refreshes fewer messages per read if many groups read them', async () => {
+    const tracker = trace(50);
+    const deliveries = Array.from({ length: 100 }, (_, index) => ({ ...waiting, group: `group-${index}` }));
+    const counts: number[] = [];
+    const readRecorded = async (positions: readonly PartitionOffset[]) => {
+      counts.push(positions.length);
+      return positions.map(() => ({ publisher: undefined, deliveries }));
+    };
+    for (let read = 0; read < 5; read++) await tracker.refresh({ readRecorded });
+    assert.deepEqual(counts, [50, 20, 20, 10, 20]);
+  });
 });
