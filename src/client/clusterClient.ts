@@ -159,10 +159,12 @@ export class ClusterClient implements ClusterService {
     return listed.map(({ groupId, state, protocolType }) => ({ groupId, state, protocolType }));
   }
 
-  async describeGroups(): Promise<readonly GroupDetail[]> {
+  async describeGroups({ omitsLag = false } = {}): Promise<readonly GroupDetail[]> {
     const open = this.#open();
     const listed = await open.listGroups(await open.cachedMetadata([]));
-    return await withOffsets(open, await describeListedGroups(open.pool, listed));
+    const groups = await describeListedGroups(open.pool, listed);
+    if (omitsLag) return groups.map((group) => withLag(group, []));
+    return await withOffsets(open, groups);
   }
 
   async describeGroup(groupId: string): Promise<GroupDetail> {

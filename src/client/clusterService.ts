@@ -93,8 +93,11 @@ export interface ClusterService {
    */
   describeGroup(groupId: string): Promise<GroupDetail>;
 
-  /** Describes all groups with a few batched requests, regardless of their number. */
-  describeGroups(): Promise<readonly GroupDetail[]>;
+  /**
+   * Describes all groups with a few batched requests, regardless of their number. With `omitsLag`, it does
+   * not request the start and end offsets of their partitions.
+   */
+  describeGroups(options?: { readonly omitsLag?: boolean }): Promise<readonly GroupDetail[]>;
 
   /**
    * Starts consuming. Without `groupId`, it joins no group and commits nothing. With `groupId`, it joins as a

@@ -55,7 +55,7 @@ async function readCommits(
   service: ClusterService,
   name: string,
 ): Promise<Pick<PurgePlan, 'commits' | 'hasUnknownGroups'>> {
-  const groups = await service.describeGroups().catch(() => undefined);
+  const groups = await service.describeGroups({ omitsLag: true }).catch(() => undefined);
   if (groups === undefined) return { commits: [], hasUnknownGroups: true };
   const commits: GroupCommit[] = [];
   for (const { groupId, partitions } of groups)

@@ -140,6 +140,17 @@ describe('admin actions', () => {
     assert.deepEqual((await planPurge(client, 'backlog')).commits, plan.commits);
   });
 
+  it('neither names the groups of other topics in a purge, nor requests their end offsets', async () => {
+    for (const name of ['unread', 'unrelated']) await createTopic(name);
+    await client.admin.alterGroupOffsets('other', [{ topic: 'unrelated', partition: 0, offset: 0 }]);
+    const { mock: requests } = mock.method(ConnectionPool.prototype, 'request');
+    const plan = await planPurge(client, 'unread').finally(() => requests.restore());
+    assert.doesNotMatch(listPurgeWarnings(plan, '', l10n).join(), /group/);
+    const bodies = JSON.stringify(requests.calls.map((call) => call.arguments[2]));
+    assert.match(bodies, /unread/);
+    assert.doesNotMatch(bodies, /unrelated/);
+  });
+
   it('plans a purge although the groups cannot be read, and reports that', async () => {
     await createTopic('guarded');
     mock.method(client, 'describeGroups', () => Promise.reject(new Error('denied')), { times: 1 });
