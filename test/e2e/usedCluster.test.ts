@@ -1,0 +1,52 @@
+/** Tests the packaged extension on a cluster that has been used for days. */
+import { findFreePortRange } from '../../scripts/codeServer.ts';
+import { used } from '../browser/usedScene/names.ts';
+import { installPast } from '../browser/usedScene/recordPast.ts';
+import { UsedScene } from '../browser/usedScene/usedScene.ts';
+import {
+  captureTestEnd,
+  dashboardFrame,
+  openEddy,
+  openWorkbench,
+  runCommand,
+  showAllRows,
+  type Workbench,
+} from './workbench.ts';
+
+describe('a used cluster in the editor', function () {
+  this.timeout(300_000);
+  const scene = new UsedScene();
+  let workbench: Workbench;
+
+  before('start the cluster from its old data', async () => {
+    const port = await findFreePortRange(3);
+    workbench = await openWorkbench({ 'eddy.cluster.port': port }, 'orders.kafka');
+    const { page, root } = workbench;
+    await installPast(root);
+    await openEddy(page);
+    await runCommand(page, 'Eddy: Start Cluster');
+    await page.locator('.statusbar-item', { hasText: 'Kafka: 3 brokers' }).waitFor();
+    await scene.start([`127.0.0.1:${port}`], { temporaryGroupCount: 3 });
+    await showAllRows(page);
+  });
+
+  afterEach(async function capture() {
+    await captureTestEnd(workbench, this.currentTest);
+  });
+
+  after('close the workbench', async () => {
+    await scene.stop();
+    await workbench?.close();
+  });
+
+  for (const [groupId, lag] of [
+    [used.consumerPerTopicGroup, '949'],
+    [used.oldGroup, '48'],
+  ] as const) {
+    it(`shows the whole lag of ${groupId} after one click`, async () => {
+      const { page } = workbench;
+      await page.getByRole('treeitem', { name: new RegExp(`^group ${groupId}.*${lag}`) }).click();
+      await dashboardFrame(page).locator('.group-lag', { hasText: lag }).waitFor();
+    });
+  }
+});
