@@ -5,6 +5,7 @@ import { ClusterClient } from '../../../../src/client/clusterClient.ts';
 import type { ClusterProfile } from '../../../../src/client/model.ts';
 import type { ClusterSnapshot } from '../../../../src/services/clusters/live/clusterSnapshot.ts';
 import { noFindings } from '../../../../src/services/clusters/live/liveFindings.ts';
+import type { GroupTopicSnapshot, LagFields } from '../../../../src/views/dashboard/dashboardProtocol.ts';
 import { type GroupSource, GroupWatcher } from '../../../../src/views/dashboard/groups/groupWatcher.ts';
 import { ScheduledGroupSource } from '../../../../src/views/dashboard/groups/scheduledGroupSource.ts';
 import { groupsTree } from '../../../../src/views/sidebar/groupsTree.ts';
@@ -53,9 +54,10 @@ export class EditorViews {
       { view: 'the side bar', levels: ['group', 'topic', 'partition'], lags: readSideBar(snapshot) },
       { view: 'the lens', levels: ['topic'], lags: readLenses(snapshot) },
       { view: 'Flow', levels: ['topic'], lags: this.#readFlow() },
+      { view: 'Groups', levels: ['group', 'topic'], lags: await this.#readGroups(snapshot, ['']) },
       {
         view: 'Groups on one topic',
-        levels: ['topic', 'partition'],
+        levels: ['group', 'topic', 'partition'],
         lags: await this.#readGroups(snapshot, topics),
       },
     ];
@@ -94,10 +96,7 @@ export class EditorViews {
           undefined,
           Date.now,
         );
-        if (shown === null) continue;
-        lags.push({ group, topic, lag: shown.lag ?? undefined, isApproximate: shown.isApproximate });
-        for (const { partition, lag, isApproximate } of shown.partitions)
-          lags.push({ group, topic, partition, lag: lag ?? undefined, isApproximate });
+        if (shown !== null) lags.push(...listSnapshotLags(shown, topic));
       }
     }
     return lags;
@@ -121,6 +120,23 @@ export class EditorViews {
       offsets: async (names) => scheduled.getOffsets(names),
     };
   }
+}
+
+/** @param watchedTopic empty for the whole group */
+function listSnapshotLags(snapshot: GroupTopicSnapshot, watchedTopic: string): readonly ShownLag[] {
+  const toLag = ({ lag, isApproximate }: LagFields, topic?: string, partition?: number): ShownLag => ({
+    group: snapshot.group,
+    topic,
+    partition,
+    lag: lag ?? undefined,
+    isApproximate,
+  });
+  return [
+    toLag(snapshot, watchedTopic || undefined),
+    toLag(snapshot.total),
+    ...snapshot.topicRows.map((row) => toLag(row, row.topic)),
+    ...snapshot.partitions.map((row) => toLag(row, row.topic, row.partition)),
+  ];
 }
 
 /** Reads the rows of groups, of their partitions, and of the groups under each topic. */
