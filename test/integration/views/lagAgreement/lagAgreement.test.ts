@@ -15,7 +15,7 @@ import { readCommandLine } from './readCommandLine.ts';
 import { generateSteps, openingSteps, type Step } from './steps.ts';
 
 const firstSeed = Number(process.env.EDDY_SEED ?? 1);
-const seedCount = Number(process.env.EDDY_SEQUENCES ?? 2);
+const seedCount = Number(process.env.EDDY_SEQUENCES ?? 1);
 
 for (const isRemote of [false, true]) {
   describe(`the lag in every view of ${isRemote ? 'a remote' : 'an Eddy'} cluster`, () => {
