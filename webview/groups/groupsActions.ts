@@ -20,9 +20,9 @@ export const groupsModel: ViewModel = {
   receive: handleMessage,
   start: () => watched.watchGroup(watched.watch.value),
   // Watching a group does not change the topic of the other views.
-  topic: { get: () => '', open: followTopic },
+  topic: { get: () => '', open: openOnTopic },
   saved: computed(() => ({
-    ...watched.watch.value,
+    ...getSelection(),
     unit: state.unit.value,
     span: state.span.value,
     protocol: protocol.value,
@@ -76,6 +76,22 @@ function handleMessage(message: DashboardUpdate): void {
   }
 }
 
+/** A default group becomes a selection only when the view shows it. */
+function getSelection(): WatchTarget {
+  if (watched.watch.value === state.unseenDefault.value) return { group: '', topic: '' };
+  return watched.watch.value;
+}
+
+/** Chooses the default group again, because an application may have started since the dashboard opened. */
+function openOnTopic(topic: string | undefined): void {
+  const { defaultGroup } = frame.cluster.value;
+  if (watched.watch.value === state.unseenDefault.value && defaultGroup !== undefined) {
+    watched.watchGroup({ group: defaultGroup, topic: '' });
+  }
+  state.unseenDefault.value = undefined;
+  followTopic(topic);
+}
+
 /** Watches a whole group that reads the newly selected topic. Another tab may have chosen it by default. */
 function followTopic(topic: string | undefined): void {
   if (topic === state.followedTopic.value) return;
@@ -99,6 +115,7 @@ function findReader(topic: string | undefined): WatchTarget | undefined {
 function followGroup({ group, topic }: Partial<WatchTarget>): void {
   const current = watched.watch.value;
   if (group === undefined) return;
+  state.unseenDefault.value = undefined;
   state.followedTopic.value = frame.selectedTopic.value;
   if (group === current.group && (topic ?? '') === current.topic) return;
   watched.watchGroup({ group, topic: topic ?? '' });
@@ -114,7 +131,9 @@ function selectDefaultGroup(): void {
   if (watched.watch.value.group === '' && running.consumers.length > 0) {
     watched.watchGroup({ group: running.group, topic: running.topic });
   } else if (watched.watch.value.group === '' && defaultGroup !== undefined) {
-    watched.watchGroup({ group: defaultGroup, topic: '' });
+    const target = { group: defaultGroup, topic: '' };
+    if (frame.view.value !== 'groups') state.unseenDefault.value = target;
+    watched.watchGroup(target);
   }
 }
 

@@ -403,6 +403,27 @@ describe('dashboard actions', () => {
     assert.deepEqual(watch.value, { group: 'shipping', topic: '' });
   });
 
+  it('chooses the default group when Groups opens, and then keeps it', () => {
+    const setDefault = (defaultGroup: string) =>
+      page.receive({
+        type: 'cluster',
+        cluster: { ...cluster.value, groups: ['archive', 'shipping'], readers: [], defaultGroup },
+      });
+    const getSavedGroup = () => (page.saved as { groups: { group: string } }).groups.group;
+    page.receive({ type: 'practice', practice: { ...practice, protocol: 'classic', consumers: [] } });
+    openView('publish');
+    watchGroup({ group: '', topic: '' });
+    setDefault('archive');
+    setDefault('shipping');
+    assert.equal(getSavedGroup(), '');
+    openView('groups');
+    assert.equal(watch.value.group, 'shipping');
+    setDefault('archive');
+    openView('publish');
+    openView('groups');
+    assert.deepEqual([watch.value.group, getSavedGroup()], ['shipping', 'shipping']);
+  });
+
   it('opens Groups on a reader of the new topic, and then keeps the group that the user selects', () => {
     const reader = { group: 'refunder', topic: 'refunds' };
     setTopics(topicName, reader.topic);
