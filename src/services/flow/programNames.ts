@@ -39,6 +39,12 @@ export class ProgramNames {
   readonly #groups = new Map<string, string>();
   /** By topic and client ID. */
   readonly #publishers = new Map<string, string[]>();
+  #memberRevision = 0;
+
+  /** Increases when a member is added, or when its program or process changes. */
+  get memberRevision(): number {
+    return this.#memberRevision;
+  }
 
   /** @param input undefined if the cluster reports no application */
   update(input: FlowInput | undefined): void {
@@ -131,7 +137,9 @@ export class ProgramNames {
       const prefixedId = memberId.startsWith(`${clientId}-`) ? memberId : `${clientId}-${memberId}`;
       const process = processesByMember.get(memberId) ?? processesByMember.get(prefixedId);
       const program = assigned?.name ?? findClientProgram(code, clientId, process);
-      for (const id of [memberId, prefixedId]) this.#members.set(id, { groupId, clientId, program, process });
+      const member = { groupId, clientId, program, process };
+      if (JSON.stringify(this.#members.get(memberId)) !== JSON.stringify(member)) this.#memberRevision++;
+      for (const id of [memberId, prefixedId]) this.#members.set(id, member);
     }
     const service = findAssigned(undefined) ?? code.findRunning(processes.map(({ process }) => process));
     if (service !== undefined && service.name !== groupId) this.#groups.set(groupId, service.name);

@@ -43,8 +43,6 @@ export interface ClusterDependencies {
  * The interval between metadata refreshes. It is short, because the user may be waiting to see a new leader.
  */
 const maxMetadataAgeMs = 2_000;
-/** A restart can change without a new event, because its process is identified later. */
-const maxRestartsAgeMs = 2_000;
 const quorumTimeoutMs = 1_000;
 const sharedQuorumIntervalMs = 30_000;
 
@@ -60,7 +58,8 @@ export class ClusterSession implements ViewSession {
   #quorumRequest: Promise<QuorumInfo | undefined> | undefined;
   /** The time until which `#quorumRequest` is reused. */
   #quorumExpiresAt = 0;
-  #restartsExpireAt = 0;
+  /** A restart can change without a new event, because its process is identified later. */
+  #postedMemberRevision: number | undefined;
   #tracing = false;
   /** The numbers of events and requests that the webview has already received. */
   #postedCounts: { events: number; requests: number } | undefined;
@@ -213,8 +212,9 @@ export class ClusterSession implements ViewSession {
     if (reset || events.length > 0) this.#frame.post({ type: 'clusterEvents', events, reset });
     if (reset || requests.length > 0) this.#frame.post({ type: 'requests', requests, reset });
     this.#postedCounts = { ...counts };
-    if (!reset && events.length === 0 && this.#monotonicNow() < this.#restartsExpireAt) return;
-    this.#restartsExpireAt = this.#monotonicNow() + maxRestartsAgeMs;
+    const revision = this.#deps.programs?.memberRevision;
+    if (!reset && events.length === 0 && revision === this.#postedMemberRevision) return;
+    this.#postedMemberRevision = revision;
     const restarts = listGroupRestarts(store?.events ?? [], this.#deps.programs);
     this.#frame.postIfChanged({ type: 'restarts', restarts });
   }

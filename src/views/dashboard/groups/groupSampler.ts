@@ -75,9 +75,8 @@ export class GroupSampler {
     for (const { topic, partition, high } of ends) addTo(endsByTopic, topic, [partition, high]);
     const sampleTopic = (topic: TopicInfo): LagSample =>
       createLagSample(narrow(topic.name), topic, new Map(endsByTopic.get(topic.name)), at);
-    if (this.columns === undefined) return sampleTopic(topics[0] as TopicInfo);
     const samples = new Map(topics.map((topic) => [topic.name, sampleTopic(topic)]));
-    const joined = this.columns.join(samples, at);
+    const joined = this.columns?.join(samples, at) ?? ([...samples.values()][0] as LagSample);
     if ([...samples.values()].every(({ processedPerSecond }) => processedPerSecond === undefined))
       return joined;
     const partitions = listShownPartitions(detail, topics, this.history.samples, this.columns);

@@ -47,6 +47,30 @@ export function buildGroupTimeline(
   };
 }
 
+/** Retains the last timeline, because most polls bring neither an event nor a member. */
+export class GroupTimelineCache {
+  readonly #programs: ProgramNames;
+  #entries: readonly GroupTimelineEvent[] = [];
+  #memberRevision = 0;
+  #timeline = buildGroupTimeline([]);
+
+  constructor(programs: ProgramNames) {
+    this.#programs = programs;
+  }
+
+  get(entries: readonly GroupTimelineEvent[]): GroupTimeline {
+    const { memberRevision } = this.#programs;
+    const hasSameEntries =
+      entries.length === this.#entries.length &&
+      entries.every((entry, index) => entry === this.#entries[index]);
+    if (hasSameEntries && memberRevision === this.#memberRevision) return this.#timeline;
+    this.#entries = entries;
+    this.#memberRevision = memberRevision;
+    this.#timeline = buildGroupTimeline(entries, this.#programs);
+    return this.#timeline;
+  }
+}
+
 class TimelineBuilder implements GroupTimeline {
   readonly events: GroupEvent[] = [];
   generation: number | null = null;

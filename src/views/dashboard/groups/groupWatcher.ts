@@ -4,6 +4,7 @@
  * decides when to poll.
  */
 
+import { BoundedMap } from '../../../base/boundedMap.ts';
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
 import type { ConfigEntry } from '../../../client/adminService.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
@@ -25,7 +26,7 @@ import type { ListenerSource } from '../../../services/project/findAckHint.ts';
 import type { GroupTopicSnapshot, WatchTarget } from '../dashboardProtocol.ts';
 import { buildSubtopologyRows } from './groupKindRows.ts';
 import { GroupSampler } from './groupSampler.ts';
-import { buildGroupTimeline } from './groupTimeline.ts';
+import { GroupTimelineCache } from './groupTimeline.ts';
 import { buildGroupTopicSnapshot, listGroupTopics, type PracticeConsumerInfo } from './groupTopicSnapshot.ts';
 import { diffMembers, type MemberChange, toMemberEvents } from './memberChanges.ts';
 import { splitGroup } from './splitGroup.ts';
@@ -46,8 +47,8 @@ export interface GroupSource extends Pick<ClusterService, 'offsets' | 'admin' | 
   describeGroup(groupId: string): Promise<PolledGroup>;
 }
 
+/** The membership of a group, which does not depend on the selected topic. */
 interface GroupRecording {
-  readonly sampler: GroupSampler;
   members: readonly GroupMember[] | undefined;
   changes: readonly MemberChange[];
   rebalancingSince: number | null;
@@ -59,7 +60,9 @@ export class GroupWatcher {
   readonly #l10n: FormattingLocalizer;
   readonly #programs: ProgramNames;
   readonly #code: ListenerSource | undefined;
-  #recordings = new Map<string, GroupRecording>();
+  readonly #timelines: GroupTimelineCache;
+  readonly #recordings = new BoundedMap<string, GroupRecording>(maxHistories);
+  readonly #samplers = new BoundedMap<string, GroupSampler>(maxHistories);
   #retentionMinutes: Promise<number | undefined> | undefined;
   #sentKey = '';
   #sentUntil = Number.NEGATIVE_INFINITY;
@@ -68,6 +71,7 @@ export class GroupWatcher {
     this.#l10n = l10n;
     this.#programs = programs;
     this.#code = code;
+    this.#timelines = new GroupTimelineCache(programs);
   }
 
   /** Makes the next snapshot include the whole history. Called for a new webview. */
@@ -78,6 +82,7 @@ export class GroupWatcher {
   /** Discards all samples. Called when another cluster is selected. */
   clear(): void {
     this.#recordings.clear();
+    this.#samplers.clear();
     this.#retentionMinutes = undefined;
     this.resend();
   }
@@ -98,7 +103,9 @@ export class GroupWatcher {
     now: () => number,
   ): Promise<GroupTopicSnapshot | null> {
     const description = await service.describeGroup(watch.group);
-    const currentTopics = listCurrentTopics(description);
+    const recording = this.#getRecording(watch.group);
+    const detail = withLastAssignment(this.#programs.addPrograms(description), recording.members ?? []);
+    const currentTopics = listCurrentTopics(detail);
     const shownTopics = findTopics(cluster, watch.topic === '' ? currentTopics : [watch.topic]);
     if (shownTopics.length === 0) {
       const missing = buildSubtopologyRows(description, cluster.topics).flatMap(
@@ -112,12 +119,11 @@ export class GroupWatcher {
       this.#retentionMinutes ??= fetchOffsetsRetention(service.admin, description.coordinator);
     const isJoined = shownTopics.length > 1;
     const key = JSON.stringify([watch.group, isJoined ? '' : shownTopics[0]?.name]);
-    const recording = this.#getRecording(key, isJoined);
-    const { sampler } = recording;
+    const sampler = this.#samplers.get(key) ?? new GroupSampler(isJoined);
+    this.#samplers.set(key, sampler);
     if (description.type !== 'share' && !service.isScheduled)
       await sampler.fillGap(service, watch.group, shownTopics, now);
     const at = service.isScheduled ? (description.at ?? now()) : now();
-    const detail = withLastAssignment(this.#programs.addPrograms(description), recording.members ?? []);
     sampler.add({ detail, topics: shownTopics, ends, at, isScheduled: service.isScheduled });
     recording.changes = [
       ...recording.changes,
@@ -126,8 +132,7 @@ export class GroupWatcher {
       .filter((change) => change.at >= at - historySpanMs)
       .slice(-maxEvents);
     recording.members = detail.members;
-    const timeline =
-      clusterEvents && buildGroupTimeline(clusterEvents.getGroupEvents(watch.group), this.#programs);
+    const timeline = clusterEvents && this.#timelines.get(clusterEvents.getGroupEvents(watch.group));
     const firstSeenAt = recording.rebalancingSince ?? at;
     recording.rebalancingSince = isRebalancing(detail.state)
       ? (timeline?.rebalancingSince ?? firstSeenAt)
@@ -161,22 +166,13 @@ export class GroupWatcher {
     });
   }
 
-  /** Returns the recording of a selection, and evicts the least recently used one if there are too many. */
-  #getRecording(key: string, isJoined: boolean): GroupRecording {
-    const recording = this.#recordings.get(key) ?? {
-      sampler: new GroupSampler(isJoined),
+  #getRecording(group: string): GroupRecording {
+    const recording = this.#recordings.get(group) ?? {
       members: undefined,
       changes: [],
       rebalancingSince: null,
     };
-    this.#recordings.delete(key);
-    this.#recordings.set(key, recording);
-    for (const oldest of this.#recordings.keys()) {
-      if (this.#recordings.size <= maxHistories) {
-        break;
-      }
-      this.#recordings.delete(oldest);
-    }
+    this.#recordings.set(group, recording);
     return recording;
   }
 }

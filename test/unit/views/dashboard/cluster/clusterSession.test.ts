@@ -82,6 +82,18 @@ describe('ClusterSession', () => {
     return message.view;
   }
 
+  it('searches for restarts again only after a new event', async () => {
+    const countSearches = () => posted.filter(({ type }) => type === 'restarts').length;
+    await session.poll();
+    clock += 60_000;
+    await session.poll();
+    assert.equal(countSearches(), 1);
+    const event = { type: 'fastRejoin', at: clock, groupId: 'billing', clientId: 'app', savedMs: 1 } as const;
+    events.add([{ type: 'group', at: clock, event }], []);
+    await session.poll();
+    assert.equal(countSearches(), 2);
+  });
+
   it('posts broker cards without quorum data, and request rates from the second poll on', async () => {
     await session.poll();
     assert.deepEqual([view().epoch, view().brokers[0]?.requestsPerSecond], [-1, null]);

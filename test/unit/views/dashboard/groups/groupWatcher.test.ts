@@ -4,9 +4,11 @@ import type { ClusterInfo, GroupDetail } from '../../../../../src/client/model.t
 import type { PartitionProgress } from '../../../../../src/cluster/diagnosis/progress/groupProgress.ts';
 import { summarizeProgress } from '../../../../../src/cluster/diagnosis/progress/summarizeProgress.ts';
 import type { GroupTimelineEvent } from '../../../../../src/services/clusters/embedded/clusterEvents.ts';
+import { ProgramNames } from '../../../../../src/services/flow/programNames.ts';
 import { type GroupSource, GroupWatcher } from '../../../../../src/views/dashboard/groups/groupWatcher.ts';
 import { LagHistory, type LagSample } from '../../../../../src/views/dashboard/groups/lagHistory.ts';
 import { SampleColumns } from '../../../../../src/views/dashboard/groups/sampleColumns.ts';
+import { createInput } from '../../../services/flow/flowSamples.ts';
 import { detail, topic as sampleTopic } from '../../../webview/fixtures/sampleData.ts';
 import { withProgress } from '../withProgress.ts';
 
@@ -39,6 +41,21 @@ function createGroup(
   return { ...group, progress: { ...summarizeProgress(partitions), groupId: group.groupId, partitions } };
 }
 
+/** Converts the topics into the partitions of one topic. */
+function mergeTopics(group: GroupDetail): GroupDetail {
+  const topic = 'orders';
+  const move = <Item>(item: Item, partition: number): Item => ({ ...item, topic, partition });
+  return {
+    ...group,
+    members: group.members.map((member, index) => ({
+      ...member,
+      assignment: [{ topic, partitions: [index] }],
+    })),
+    partitions: group.partitions.map(move),
+    progress: group.progress && { ...group.progress, partitions: group.progress.partitions.map(move) },
+  };
+}
+
 function createSample(at: number, lags: readonly number[]): LagSample {
   return { at, ends: lags.map(() => 100), committed: [], lags, ages: [] };
 }
@@ -47,14 +64,16 @@ describe('GroupWatcher', () => {
   let watcher: GroupWatcher;
   let now: number;
   let requestCount: number;
+  let topicNames: Set<string>;
 
   beforeEach(() => {
     watcher = new GroupWatcher(englishFormatter);
     now = 1_000_000;
     requestCount = 0;
+    topicNames = new Set();
   });
 
-  async function poll(group: GroupDetail, topic = '', events: readonly GroupTimelineEvent[] = []) {
+  async function poll(group: GroupDetail, topic = '', events?: readonly GroupTimelineEvent[]) {
     const configs = [
       { name: 'num.partitions', value: '1' },
       { name: 'offsets.retention.minutes', value: '90' },
@@ -65,13 +84,17 @@ describe('GroupWatcher', () => {
     };
     const source = {
       describeGroup: async () => group,
+      offsets: async () => [],
       eddy: async () => ({ request }),
       admin: { describeBrokerConfigs: async () => ({ values: new Map([[group.coordinator, configs]]) }) },
     } as unknown as GroupSource;
-    const topics = group.partitions.map(({ topic: name }) => ({
+    for (const partition of group.partitions) topicNames.add(partition.topic);
+    const topics = [...topicNames].map((name) => ({
       ...sampleTopic,
       name,
-      partitions: sampleTopic.partitions.slice(0, 1),
+      partitions: sampleTopic.partitions.filter(({ partition }) =>
+        group.partitions.some((item) => item.partition === partition),
+      ),
     }));
     const cluster = { topics } as unknown as ClusterInfo;
     now += 1_000;
@@ -80,7 +103,7 @@ describe('GroupWatcher', () => {
       cluster,
       { group: group.groupId, topic },
       () => new Map(),
-      { getGroupEvents: () => events },
+      events && { getGroupEvents: () => events },
       () => now,
     );
     return snapshot ?? assert.fail();
@@ -125,11 +148,70 @@ describe('GroupWatcher', () => {
     assert.equal(points.at(-1)?.produced, 0);
   });
 
+  it('retains a topic without commits during a rebalance', async () => {
+    const stable = createGroup({ coupons: 0, orders: 9 });
+    await poll(stable);
+    const members = stable.members.map((member) => ({ ...member, assignment: [] }));
+    const rebalancing: GroupDetail = { ...createGroup({ orders: 9 }), members, state: 'PreparingRebalance' };
+    for (const { partitions, reset } of [await poll(rebalancing), await poll(rebalancing)])
+      assert.deepEqual([partitions.map(({ topic }) => topic), reset], [['coupons', 'orders'], false]);
+    assert.equal((await poll(createGroup({ orders: 9 }))).topic, 'orders');
+  });
+
+  it('retains the time of a polled membership change when another topic is selected', async () => {
+    const running = createGroup({ coupons: 0, orders: 9 });
+    const stopped = { ...running, members: [] };
+    await poll(running);
+    await poll(running, 'orders');
+    const { events } = await poll(stopped, 'orders');
+    assert.equal(events.length, 1);
+    assert.deepEqual((await poll(stopped)).events, events);
+  });
+
+  it('rebuilds the timeline only after a new event or a newly identified process', async () => {
+    const programs = new ProgramNames();
+    watcher = new GroupWatcher(englishFormatter, programs);
+    const group = createGroup({ orders: 1 });
+    const member = { memberId: 'kafkajs-1', clientId: 'kafkajs', assignment: [] };
+    const hold = {
+      type: 'clientHeld',
+      at: now,
+      id: 'billing',
+      deadline: 'session',
+      memberId: member.memberId,
+      clientId: member.clientId,
+    } as GroupTimelineEvent;
+    const identify = () => {
+      const process = { id: 1, pid: 1, program: 'billing.js', folder: '/tools' };
+      const processes = [{ groupId: 'billing', memberId: member.memberId, process }];
+      programs.update(
+        createInput({}, { topics: {}, groups: [{ groupId: 'billing', processes, members: [member] }] }),
+      );
+    };
+    const [unnamed] = (await poll(group, '', [hold])).events;
+    identify();
+    const [named] = (await poll(group, '', [hold])).events;
+    assert.notDeepEqual(named, unnamed);
+    identify();
+    assert.equal((await poll(group, '', [hold])).events[0], named);
+    assert.equal((await poll(group, '', [hold, { ...hold, at: now }])).events.length, 2);
+  });
+
   it('adds the rates of a slow consumer and of one that keeps up', async () => {
     const pace = { processedPerSecond: 2, arrivingPerSecond: 9, catchUpMs: undefined, advice: undefined };
     await poll(createGroup({ coupons: 0, orders: 500 }, { orders: { pace } }));
     const snapshot = await poll(createGroup({ coupons: 0, orders: 510 }, { orders: { pace } }, 1_010));
     assert.deepEqual([snapshot.publishedPerSecond, snapshot.processedPerSecond], [19, 12]);
+  });
+
+  it('charts the rate of the headline if only one consumer of a topic is slow', async () => {
+    const pace = { processedPerSecond: 2, arrivingPerSecond: 9, catchUpMs: undefined, advice: undefined };
+    const pollAt = (end: number) =>
+      poll(mergeTopics(createGroup({ fast: 0, slow: 500 }, { slow: { pace } }, end)));
+    await pollAt(1_000);
+    await pollAt(1_010);
+    const { processedPerSecond, points } = await pollAt(1_020);
+    assert.deepEqual([processedPerSecond, points.at(-1)?.consumed], [12, 12]);
   });
 
   it('sends no request per topic for a group with hundreds of topics', async () => {
