@@ -1,7 +1,7 @@
 /** Keeps the browser's address and history in step with the open view, its topic and its group. */
 import { computed, effect } from '@preact/signals-core';
 import type { DashboardUpdate } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { watch } from '../practice/watchedGroup.ts';
+import { unseenDefault, watch } from '../practice/watchedGroup.ts';
 import * as state from '../state/state.ts';
 import type { View } from '../state/view.ts';
 import { formatAddress, isNavigation, parseAddress, type ViewAddress } from './address.ts';
@@ -21,6 +21,7 @@ export function followAddress(views: readonly View[], deliver: (message: Dashboa
     const { view, topic, group } = target;
     // A view that already has this selection keeps its position and its filter.
     if (formatAddress(getAddress(view)) === formatAddress(target)) {
+      if (group !== '') unseenDefault.value = undefined;
       if (topic !== '') state.selectedTopic.value = topic;
       deliver({ type: 'show', view });
     } else {

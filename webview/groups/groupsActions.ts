@@ -78,17 +78,17 @@ function handleMessage(message: DashboardUpdate): void {
 
 /** A default group becomes a selection only when the view shows it. */
 function getSelection(): WatchTarget {
-  if (watched.watch.value === state.unseenDefault.value) return { group: '', topic: '' };
+  if (watched.watch.value === watched.unseenDefault.value) return { group: '', topic: '' };
   return watched.watch.value;
 }
 
 /** Chooses the default group again, because an application may have started since the dashboard opened. */
 function openOnTopic(topic: string | undefined): void {
   const { defaultGroup } = frame.cluster.value;
-  if (watched.watch.value === state.unseenDefault.value && defaultGroup !== undefined) {
+  if (watched.watch.value === watched.unseenDefault.value && defaultGroup !== undefined) {
     watched.watchGroup({ group: defaultGroup, topic: '' });
   }
-  state.unseenDefault.value = undefined;
+  watched.unseenDefault.value = undefined;
   followTopic(topic);
 }
 
@@ -115,7 +115,7 @@ function findReader(topic: string | undefined): WatchTarget | undefined {
 function followGroup({ group, topic }: Partial<WatchTarget>): void {
   const current = watched.watch.value;
   if (group === undefined) return;
-  state.unseenDefault.value = undefined;
+  watched.unseenDefault.value = undefined;
   state.followedTopic.value = frame.selectedTopic.value;
   if (group === current.group && (topic ?? '') === current.topic) return;
   watched.watchGroup({ group, topic: topic ?? '' });
@@ -132,7 +132,7 @@ function selectDefaultGroup(): void {
     watched.watchGroup({ group: running.group, topic: running.topic });
   } else if (watched.watch.value.group === '' && defaultGroup !== undefined) {
     const target = { group: defaultGroup, topic: '' };
-    if (frame.view.value !== 'groups') state.unseenDefault.value = target;
+    if (frame.view.value !== 'groups') watched.unseenDefault.value = target;
     watched.watchGroup(target);
   }
 }

@@ -5,7 +5,6 @@ import type {
   GroupFindings,
   GroupLagCount,
   GroupTopicSnapshot,
-  WatchTarget,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { clusterLifetime, pageLifetime } from '../page/lifetime.ts';
 import { pendingRequest, practice, support } from '../practice/practiceState.ts';
@@ -27,8 +26,6 @@ export const adviceOpenFor = clusterLifetime.signal<string | null>(null);
 export const practiceOpenFor = clusterLifetime.signal<string | null>(null);
 /** The selected topic that the view last followed. A group that the user selects afterwards stays open. */
 export const followedTopic = pageLifetime.variable('');
-/** The default group that was selected while another view was open. The user has not seen it yet. */
-export const unseenDefault = pageLifetime.signal<WatchTarget | undefined>(undefined);
 export const groupLags = clusterLifetime.signal<readonly GroupLagCount[]>([]);
 const lastFindings = clusterLifetime.signal<GroupFindings | undefined>(undefined);
 /** Undefined until the host has reported the findings of the watched group. */

@@ -15,6 +15,8 @@ export interface LiveGroup {
 }
 
 export const watch = pageLifetime.signal<WatchTarget>({ group: '', topic: '' });
+/** The default group that was selected while another view was open. The user has not seen it yet. */
+export const unseenDefault = pageLifetime.signal<WatchTarget | undefined>(undefined);
 const groupLifetime = createActionLifetime(clusterLifetime, () => watch.value.group);
 const watchLifetime = createActionLifetime(groupLifetime, () => watch.value);
 /**
