@@ -76,6 +76,14 @@ describe('added partitions', () => {
     assert.deepEqual(table.match(/Skipped messages: \d+/g), ['Skipped messages: 6']);
   });
 
+  it('reports a group that was stopped while they were added', () => {
+    const { cluster, run, join } = addPartitions();
+    cluster.groups = [fakeGroup('shipping', [], [{ ...first, offset: 0 }])];
+    run(1);
+    join(3);
+    assert.match(run(10).join(), /^Partitions were added to orders/);
+  });
+
   it('ends the warning after an offset reset', () => {
     const { run, commit, join } = addPartitions();
     join(3);

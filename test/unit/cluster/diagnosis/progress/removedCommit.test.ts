@@ -46,6 +46,11 @@ function play(script: string, updatesAfterEachStep: boolean): readonly (string |
       cluster.observe({ type: 'memberActive', client, groupId, memberId });
       readOffset();
     },
+    reconnect: () => {
+      members = [{ ...fakeMember('app', loans), memberId: 'app-0' }];
+      cluster.observe({ type: 'memberActive', client, groupId, memberId: 'app-0' });
+    },
+    publish: () => cluster.append(loans, {}),
     stop: () => {
       members = [];
       cluster.observe({ type: 'disconnected', client });
@@ -86,6 +91,15 @@ describe('a commit below the log start offset', () => {
       skipped,
     ],
     'reports a running consumer': ['join, fetch 2, receive 3, commit 3, remove 5, fetch 3, fetch 7', skipped],
+    'reports it while it processes a new message': [`${skip}, update, publish, receive 8`, skipped],
+    'does not hide the retries of a new message': [
+      `${skip}, update, publish, receive 8, fetch 7, receive 8, fetch 7, receive 8, commit 8`,
+      ['committed after retries', '2', 'skipped'],
+    ],
+    'ignores a position from before a restart of the cluster': [
+      'remove 5, reconnect, fetch 7, update, commit 7',
+      ['caught up', undefined, 'skipped'],
+    ],
     'ignores a consumer that continues at the start': [
       `remove 5, join, ${read}`,
       ['caught up', undefined, 'committed'],
