@@ -30,7 +30,7 @@ import { findBatchRate } from './processedRate.ts';
 import { buildLagPoints, computeLagTrend } from './rates.ts';
 import type { SampleColumns } from './sampleColumns.ts';
 import { listProgress, listShownPartitions, measureRates, type ShownPartition } from './shownPartitions.ts';
-import { toHeadlineText, toStatusText } from './statusText.ts';
+import { addStatusTopics, toHeadlineText, toStatusText } from './statusText.ts';
 import { sumReceived } from './sumReceived.ts';
 import { buildTopicRows } from './topicRows.ts';
 
@@ -114,6 +114,8 @@ export function buildGroupTopicSnapshot(input: SnapshotInput): GroupTopicSnapsho
   const points = buildLagPoints(samples, since);
   const hasOwners = detail.type !== 'share' && detail.members.length > 0;
   const ratedRows = shown.map((partition) => ({ ...partition, lag: partition.progress?.waiting ?? null }));
+  const headline =
+    progress && addStatusTopics(toHeadlineText(progress, received, input.l10n), progress, topic, input.l10n);
   const skippable = findSkippableMessage(detail);
   return {
     group: detail.groupId,
@@ -142,7 +144,7 @@ export function buildGroupTopicSnapshot(input: SnapshotInput): GroupTopicSnapsho
     commitHint:
       findAckHint(progress, topic, input.code, input.l10n) ?? findShownCommitHint(input, shown) ?? null,
     trend: computeLagTrend(rates, selected?.waiting),
-    progress: progress === undefined ? null : toHeadlineText(progress, received, input.l10n),
+    progress: headline ?? null,
     hold: progress?.hold,
     message: skippable ?? findNotableMessage(progress) ?? null,
     canSkipMessage: skippable !== undefined,

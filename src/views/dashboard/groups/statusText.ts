@@ -1,6 +1,7 @@
 /** Formats the progress of a group or a partition for the webview, which cannot import the model. */
 
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
+import { formatNameList } from '../../../client/actionResult.ts';
 import { describeOutlook, describeScalingAdvice } from '../../../cluster/diagnosis/progress/describePace.ts';
 import { describeNote, describeStatus } from '../../../cluster/diagnosis/progress/describeProgress.ts';
 import {
@@ -44,6 +45,23 @@ export function toHeadlineText(
     ...text,
     note: l10n.t('Until a consumer commits, a slow batch and a blocked handler look the same.'),
   };
+}
+
+/** Names the topics of the group's status if the view shows another topic, unless the note names one. */
+export function addStatusTopics(
+  text: StatusText,
+  { status, fact, subject, partitions }: GroupProgress,
+  shownTopic: string | undefined,
+  l10n: FormattingLocalizer,
+): StatusText {
+  if (shownTopic === undefined || subject !== undefined || text.note === '') return text;
+  const affected = partitions.filter(
+    (partition) => partition.status === status && partition.fact?.type === fact?.type,
+  );
+  const topics = new Set(affected.map(({ topic }) => topic));
+  if (topics.size === 0 || topics.has(shownTopic)) return text;
+  const scope = l10n.t('This status applies to {0}.', formatNameList([...topics], l10n));
+  return { ...text, note: `${scope} ${text.note}` };
 }
 
 /** The view counts the consumers, and the idle ones, in its status line. */

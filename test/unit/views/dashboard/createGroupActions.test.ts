@@ -10,6 +10,15 @@ describe('createGroupActions', () => {
     assert.deepEqual(calls, [['eddy.topic.findInCode', { group: 'billing' }]]);
   });
 
+  it('starts a reset only for that action of a finding', async () => {
+    const service = { profile: {}, describeGroup: () => Promise.reject(new Error('reset started')) };
+    const findings = [{ id: 'missing', subject: { groupId: 'billing' } }];
+    const cluster = { findings: { state: { findings } }, access: { current: { service } } };
+    const { findingAction } = createGroupActions({ host: {}, cluster } as never);
+    await assert.doesNotReject(findingAction('createTopics', 'missing'));
+    await assert.rejects(findingAction('resetOffsets', 'missing'), /reset started/);
+  });
+
   it('resets the topic that the view shows', async () => {
     const calls: unknown[] = [];
     const host = { runCommand: async (...call: unknown[]) => calls.push(call) };

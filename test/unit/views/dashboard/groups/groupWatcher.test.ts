@@ -5,8 +5,10 @@ import type { PartitionProgress } from '../../../../../src/cluster/diagnosis/pro
 import { summarizeProgress } from '../../../../../src/cluster/diagnosis/progress/summarizeProgress.ts';
 import type { GroupTimelineEvent } from '../../../../../src/services/clusters/embedded/clusterEvents.ts';
 import { ProgramNames } from '../../../../../src/services/flow/programNames.ts';
+import { GroupSampler } from '../../../../../src/views/dashboard/groups/groupSampler.ts';
 import { type GroupSource, GroupWatcher } from '../../../../../src/views/dashboard/groups/groupWatcher.ts';
 import { LagHistory, type LagSample } from '../../../../../src/views/dashboard/groups/lagHistory.ts';
+import { buildLagPoints } from '../../../../../src/views/dashboard/groups/rates.ts';
 import { SampleColumns } from '../../../../../src/views/dashboard/groups/sampleColumns.ts';
 import { createInput } from '../../../services/flow/flowSamples.ts';
 import { detail, topic as sampleTopic } from '../../../webview/fixtures/sampleData.ts';
@@ -129,6 +131,21 @@ describe('GroupWatcher', () => {
     assert.deepEqual([lag, points[0]?.total, total.lag, isFiltered], [2, 2, 11, true]);
   });
 
+  it('names the topic of a status that does not apply to the selected topic', async () => {
+    const orders = { status: 'reading', isFine: false, fact: { type: 'publishing', at: 0 } } as const;
+    const group = createGroup({ coupons: 0, orders: 9 }, { orders });
+    const readNote = async (topic: string) => (await poll(group, topic)).progress?.note;
+    const note = await readNote('');
+    assert.equal(await readNote('orders'), note);
+    assert.equal(await readNote('coupons'), `This status applies to orders. ${note}`);
+  });
+
+  it('shows all topics of a share group', async () => {
+    const group: GroupDetail = { ...createGroup({ coupons: 2, orders: 9 }), type: 'share' };
+    const { lag, points, topicRows } = await poll(group);
+    assert.deepEqual([lag, points[0]?.total, topicRows.map((row) => row.lag)], [11, 11, [9, 2]]);
+  });
+
   it('omits old offsets from the total and from the chart', async () => {
     const { topic, lag, points } = await poll(
       createGroup({ legacy: 50, orders: 9 }, { legacy: { fact: { type: 'unsubscribed', topic: 'legacy' } } }),
@@ -243,6 +260,30 @@ describe('the history of several topics', () => {
     assert.deepEqual(
       samples.map(({ lags }) => lags),
       [[1], [2, 10], [3, 20], [3, 20]],
+    );
+  });
+
+  it('computes the rate of a sparse sample since the previous one', () => {
+    const samples = [0, 500, 520].map((end, index) => ({
+      ...createSample(index * 10_000, [1]),
+      ends: [end],
+      isConnected: true,
+    }));
+    assert.equal(buildLagPoints(samples, 0).at(-1)?.produced, 2);
+  });
+
+  it('starts again, but only once, after thousands of partitions were removed', () => {
+    const sampler = new GroupSampler(true);
+    const old = createSample(
+      0,
+      Array.from({ length: 3_000 }, () => 1),
+    );
+    sampler.history.add(sampler.columns?.join(new Map([['legacy', old]]), 0) ?? assert.fail());
+    for (const at of [1_000, 2_000])
+      sampler.add({ detail, topics: [sampleTopic], ends: [], at, isScheduled: false });
+    assert.deepEqual(
+      sampler.history.samples.map(({ at }) => at),
+      [1_000, 2_000],
     );
   });
 
