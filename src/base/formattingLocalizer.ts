@@ -1,5 +1,6 @@
 /** A localizer that also formats numbers and times. */
 import { englishLocalizer, type Localizer } from './localizer.ts';
+import { toClockText, toDateTimeText } from './timeText.ts';
 
 export interface FormattingLocalizer extends Localizer {
   /** Formats a count with digit grouping. Not for offsets, which are identifiers. */
@@ -23,15 +24,16 @@ export function createFormattingLocalizer(
 ): FormattingLocalizer {
   // The first number format of a process is slow to create, so it is not created at startup.
   let format: Intl.NumberFormat | undefined;
+  const showsUtc = (): boolean => getTimeZone().timeZone === 'UTC';
   return {
     t: (message, ...values) => l10n.t(message, ...values),
     count(value) {
       format ??= new Intl.NumberFormat(language);
       return format.format(value);
     },
-    time: (timestampMs) => new Date(timestampMs).toLocaleTimeString('en-GB', getTimeZone()),
-    dateTime: (timestampMs) => new Date(timestampMs).toLocaleString('sv-SE', getTimeZone()),
-    showsUtc: () => getTimeZone().timeZone === 'UTC',
+    time: (timestampMs) => toClockText(timestampMs, showsUtc()),
+    dateTime: (timestampMs) => toDateTimeText(timestampMs, showsUtc()),
+    showsUtc,
   };
 }
 

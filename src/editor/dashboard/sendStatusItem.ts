@@ -3,7 +3,6 @@ import * as vscode from 'vscode';
 import { prefixRemoteName } from '../../client/remoteName.ts';
 import type { OpenDashboardOptions } from '../../views/dashboard/openOptions.ts';
 import { describeWorstSend } from '../../views/dashboard/progress/describeSendStatus.ts';
-import { timeZoneOptions } from '../common/timeZone.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { DashboardDependencies } from './createSession.ts';
 
@@ -31,7 +30,7 @@ export function createSendStatusItem({
     // Only the newest entry reports its visibility.
     if (isEntryVisible && send === newestSends[0]) return void item.hide();
     const text = prefixRemoteName(outcome, clusters.current?.service.profile);
-    const time = new Date(send.at).toLocaleTimeString(undefined, timeZoneOptions());
+    const time = vsCodeDialogs.l10n.time(send.at);
     item.text = `$(${icon}) #${newest.number} ${toItemText(text)}`;
     item.tooltip = [[send.key, send.topic, time].filter(Boolean).join(' · '), text].join('\n');
     item.show();
