@@ -10,6 +10,7 @@ import { render } from 'lit-html';
 import { BrowserChannel } from './browser/browserChannel.ts';
 import { followAddress } from './browser/followAddress.ts';
 import { registerControls } from './controls/controls.ts';
+import { followDay } from './format/timeZone.ts';
 import { announceChanges } from './frame/announceChanges.ts';
 import { Announcer } from './frame/announcer.ts';
 import { renderApp } from './frame/app.ts';
@@ -27,6 +28,7 @@ function start(root: HTMLElement): void {
   watchTheme(() => {
     state.theme.value++;
   });
+  followDay();
   announceChanges(announcer);
   effect(() => {
     render(renderApp(announcer), root);

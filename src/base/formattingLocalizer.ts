@@ -1,11 +1,11 @@
 /** A localizer that also formats numbers and times. */
 import { englishLocalizer, type Localizer } from './localizer.ts';
-import { toClockText, toDateTimeText } from './timeText.ts';
+import { toDateTimeText, toTimeText } from './timeText.ts';
 
 export interface FormattingLocalizer extends Localizer {
   /** Formats a count with digit grouping. Not for offsets, which are identifiers. */
   count(value: number): string;
-  /** Formats a timestamp as a time of day, such as `14:02:10`. The dashboard uses the same format. */
+  /** Formats a time as `14:02:10`, with its date unless it is from today. The dashboard does the same. */
   time(timestampMs: number): string;
   /** Formats a timestamp with its date, such as `2026-03-01 14:02:10`. */
   dateTime(timestampMs: number): string;
@@ -31,7 +31,7 @@ export function createFormattingLocalizer(
       format ??= new Intl.NumberFormat(language);
       return format.format(value);
     },
-    time: (timestampMs) => toClockText(timestampMs, showsUtc()),
+    time: (timestampMs) => toTimeText(timestampMs, showsUtc(), Date.now()),
     dateTime: (timestampMs) => toDateTimeText(timestampMs, showsUtc()),
     showsUtc,
   };

@@ -1,4 +1,4 @@
-/** Formats timestamps for people. The formats are the same in all languages, and need no slow `Intl` object. */
+/** Formats timestamps for people. All languages share the formats, so they need no slow `Intl` object. */
 import { splitTime } from './timeParts.ts';
 
 /** Formats as `14:02:10`. Use it only where the date is visible nearby. */
@@ -17,6 +17,19 @@ export function toDateText(at: number, isUtc: boolean): string {
 export function toDateTimeText(at: number, isUtc: boolean): string {
   if (Number.isNaN(new Date(at).getTime())) return String(at);
   return `${toDateText(at, isUtc)} ${toClockText(at, isUtc)}`;
+}
+
+/** Formats as `2026-03-01 14:02:10.047`. A timestamp outside the range of `Date` stays a number. */
+export function toPreciseText(at: number, isUtc: boolean): string {
+  const millisecond = new Date(at).getUTCMilliseconds();
+  if (Number.isNaN(millisecond)) return String(at);
+  return `${toDateTimeText(at, isUtc)}.${pad(millisecond, 3)}`;
+}
+
+/** Omits the date if it is the date of `now`. */
+export function toTimeText(at: number, isUtc: boolean, now: number): string {
+  const isToday = toDateText(at, isUtc) === toDateText(now, isUtc);
+  return isToday ? toClockText(at, isUtc) : toDateTimeText(at, isUtc);
 }
 
 function pad(value: number, length = 2): string {

@@ -4,7 +4,8 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { isToolClientId } from '../../src/base/eddyIds.ts';
 import type { ClusterEvent, RequestTrace } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { icon } from '../controls/icons.ts';
-import { formatClock } from '../format/format.ts';
+import { formatTimestamp } from '../format/format.ts';
+import { isToday } from '../format/timeZone.ts';
 import * as frame from '../state/state.ts';
 import { openEventTarget } from './clusterActions.ts';
 import * as state from './clusterState.ts';
@@ -31,15 +32,19 @@ export function renderTimeline(): TemplateResult {
 
 function renderEventRow({ event, sinceCauseMs, detail, ...description }: TimelineRow): TemplateResult {
   const time =
-    sinceCauseMs === undefined
-      ? `${formatClock(event.at)}.${String(new Date(event.at).getMilliseconds()).padStart(3, '0')}`
-      : `+${frame.numbers.value.elapsed(sinceCauseMs)}`;
+    sinceCauseMs === undefined ? renderTime(event.at) : `+${frame.numbers.value.elapsed(sinceCauseMs)}`;
   return html`<div class="event ${sinceCauseMs === undefined ? '' : 'after'}" role="listitem">
     <span class="mono num">${time}</span>${icon(description.icon)}<span>${description.kind}</span>
     <span class="cut" title=${[description.what, description.why, detail].filter(Boolean).join('\n')}>${renderSubject(event, description.what)} ${
       description.why === '' ? nothing : html`<span class="muted">${description.why}</span>`
     }${detail ? html`<span class="muted event-detail"> · ${detail}</span>` : nothing}</span>
   </div>`;
+}
+
+/** The stylesheet widens the column if it contains a date. */
+function renderTime(at: number): TemplateResult | string {
+  const text = formatTimestamp(at);
+  return isToday(at) ? text.slice('yyyy-mm-dd '.length) : html`<span class="dated">${text}</span>`;
 }
 
 /** Renders the event's text, as a link if it refers to a topic or group. */
@@ -80,7 +85,7 @@ export function renderRequestTable(): TemplateResult {
 
 function renderRequestRow(trace: RequestTrace): TemplateResult {
   return html`<div class="request" role="row">
-    <span role="cell" class="mono">${formatClock(trace.at)}.${String(new Date(trace.at).getMilliseconds()).padStart(3, '0')}</span>
+    <span role="cell" class="mono">${renderTime(trace.at)}</span>
     <span role="cell">${trace.api} <span class="muted">v${trace.version}</span></span>
     <span role="cell" class="cut" title=${trace.clientHost}>${trace.clientId} <span class="muted">${trace.clientHost}</span></span>
     <span role="cell" class="num">${trace.nodeId}</span>

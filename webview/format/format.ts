@@ -1,7 +1,8 @@
 /** Formats numbers, sizes and times for display. */
 import * as l10n from '@vscode/l10n';
+import { toClockText, toDateTimeText, toPreciseText } from '../../src/base/timeText.ts';
 import type { LagFields } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { toTimeParts } from './timeZone.ts';
+import { isToday, isUtc } from './timeZone.ts';
 
 /**
  * Formats numbers for one language. Counts get digit separators. Do not use this class for offsets, which are
@@ -105,16 +106,17 @@ export function formatSize(bytes: number, numbers: NumberFormatter): string {
  * Formats a timestamp as `2026-11-22 14:07:21.047`, or as a plain number if it is outside the range of dates.
  */
 export function formatTimestamp(at: number): string {
-  const { year, month, day, millisecond } = toTimeParts(at);
-  if (Number.isNaN(year)) return String(at);
-  const pad = (value: number, length: number): string => String(value).padStart(length, '0');
-  return `${pad(year, 4)}-${pad(month, 2)}-${pad(day, 2)} ${formatClock(at)}.${pad(millisecond, 3)}`;
+  return toPreciseText(at, isUtc.value);
 }
 
-/** Formats the time of day as `14:07:31`. */
+/** Formats a time as `14:07:31`, with its date unless it is from today. */
 export function formatClock(at: number): string {
-  const { hour, minute, second } = toTimeParts(at);
-  return [hour, minute, second].map((part) => String(part).padStart(2, '0')).join(':');
+  return isToday(at) ? formatWithoutDate(at) : toDateTimeText(at, isUtc.value);
+}
+
+/** Formats a time as `14:07:31`. Use it only where the date is visible nearby. */
+export function formatWithoutDate(at: number): string {
+  return toClockText(at, isUtc.value);
 }
 
 /** Returns the length of a text in UTF-8 bytes. */

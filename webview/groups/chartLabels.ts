@@ -3,7 +3,8 @@
  * Positions are percentages of the plot, so that they stay correct after a resize.
  */
 import { html, type TemplateResult } from 'lit-html';
-import { formatClock } from '../format/format.ts';
+import { formatClock, formatWithoutDate } from '../format/format.ts';
+import { isToday } from '../format/timeZone.ts';
 import { inlineStyle } from '../rendering/inlineStyle.ts';
 import { listTicks, listTimeTicks, type Scale } from './scale.ts';
 
@@ -32,8 +33,11 @@ export function renderYLabel(text: string, fraction: number): TemplateResult {
 }
 
 export function renderTimeLabels({ from, to, span }: ChartFrame, widthPx: number): readonly TemplateResult[] {
-  const renderLabel = (at: number, side: string): TemplateResult =>
-    html`<span class="lb x ${side}" ${inlineStyle({ left: toPercent((at - from) / span) })}>${formatClock(at)}</span>`;
-  const ticks = listTimeTicks(from, to, widthPx).map((at) => renderLabel(at, 'c'));
-  return [renderLabel(from, 'first'), ...ticks, renderLabel(to, 'r')];
+  const renderLabel = (at: number, side: string, text: string): TemplateResult =>
+    html`<span class="lb x ${side}" ${inlineStyle({ left: toPercent((at - from) / span) })}>${text}</span>`;
+  const ticks = listTimeTicks(from, to, widthPx).map((at) => renderLabel(at, 'c', formatWithoutDate(at)));
+  // An end label with a date also takes the room of the adjacent tick.
+  if (!isToday(from)) ticks.shift();
+  if (!isToday(to)) ticks.pop();
+  return [renderLabel(from, 'first', formatClock(from)), ...ticks, renderLabel(to, 'r', formatClock(to))];
 }

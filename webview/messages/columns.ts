@@ -87,6 +87,7 @@ export function buildColumnStyles(
   // In a narrow table, the type leaves room for the value.
   const typeWidths = records.value?.hasTypes ? ['min(var(--c-type), 30%)'] : [];
   return {
+    '--short-time-size': showsDate ? '8.9' : '5.2',
     '--c-topic': '',
     ...Object.fromEntries(fixedWidths),
     '--c-added': [...typeWidths, ...customWidths].join(' '),

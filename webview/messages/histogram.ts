@@ -12,13 +12,14 @@ import type {
   TimeRange,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { iconButton } from '../controls/controls.ts';
-import { formatClock, type NumberFormatter } from '../format/format.ts';
+import { formatClock, formatWithoutDate, type NumberFormatter } from '../format/format.ts';
+import { isToday } from '../format/timeZone.ts';
 import { pageLifetime } from '../page/lifetime.ts';
 import { inlineStyle } from '../rendering/inlineStyle.ts';
 import { type Brush, brushBetween, brushToRange, moveEdge, rangeToBrush, roundUpAxisMax } from './brush.ts';
 import { readTimeRange, setHistogramRange } from './messagesActions.ts';
 import { pendingRange } from './messagesState.ts';
-import { formatBucketWidth, formatShortDate, isSameDay } from './timeFormat.ts';
+import { formatBucketWidth, formatShortDate } from './timeFormat.ts';
 
 export interface HistogramInput {
   readonly numbers: NumberFormatter;
@@ -130,9 +131,11 @@ function renderBrush(
 
 function renderAxis({ from, stepMs, counts }: Histogram, formatTime: (at: number) => string): TemplateResult {
   const at = (fraction: number): number => from + Math.round(fraction * counts.length) * stepMs;
+  // Only the outer labels have room for both the date and the seconds.
+  const formatInner = formatTime === formatClock ? formatWithoutDate : formatTime;
   return html`<span class="lb x first">${formatTime(at(0))}</span
-    ><span class="lb x third">${formatTime(at(1 / 3))}</span
-    ><span class="lb x two-thirds">${formatTime(at(2 / 3))}</span
+    ><span class="lb x third">${formatInner(at(1 / 3))}</span
+    ><span class="lb x two-thirds">${formatInner(at(2 / 3))}</span
     ><span class="lb x last">${formatTime(at(1))}</span>`;
 }
 
@@ -227,9 +230,11 @@ function readBrush(histogram: Histogram, range: TimeRange): void {
   readTimeRange(range.from, range.until >= end ? null : range.until);
 }
 
-/** Returns a formatter for the time of day, or for the date if the histogram spans several days. */
+/** Returns a formatter that includes the date, unless the histogram covers only today. */
 function chooseTimeFormat({ from, stepMs, counts }: Histogram): (at: number) => string {
-  return isSameDay(from, from + stepMs * counts.length) ? formatClock : formatShortDate;
+  if (isToday(from) && isToday(from + stepMs * counts.length)) return formatClock;
+  const needsSeconds = stepMs < 60_000;
+  return needsSeconds ? formatClock : formatShortDate;
 }
 
 function sum(counts: readonly number[]): number {

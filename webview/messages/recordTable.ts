@@ -15,6 +15,7 @@ import type {
 } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { icon } from '../controls/icons.ts';
 import { formatSize, type NumberFormatter } from '../format/format.ts';
+import { isToday } from '../format/timeZone.ts';
 import { pageLifetime } from '../page/lifetime.ts';
 import { inlineStyle } from '../rendering/inlineStyle.ts';
 import { buildColumnStyles, renderTableHeader } from './columns.ts';
@@ -25,7 +26,7 @@ import { handleScroll, resumeFollowing } from './messagesActions.ts';
 import * as state from './messagesState.ts';
 import { changeSelection, isRowSelected, type SelectionMode } from './multiSelection.ts';
 import { openRowMenu } from './rowMenu.ts';
-import { formatShortDate, formatTimeOfDay, isSameDay } from './timeFormat.ts';
+import { formatShortDate, formatTimeOfDay } from './timeFormat.ts';
 
 export interface RecordTableInput {
   readonly numbers: NumberFormatter;
@@ -181,7 +182,9 @@ export function renderRowTime(at: number, showsDate: boolean): TemplateResult {
   if (at < 0) return html`<span class="muted">${l10n.t('none')}</span>`;
   const date = formatShortDate(at);
   if (showsDate && !date.includes(' ')) return html`${date}<i> ${formatTimeOfDay(at).slice(0, 5)}</i>`;
-  return html`${showsDate ? html`<i>${date.slice(0, 5)} </i>` : nothing}${formatTimeOfDay(at).slice(0, 8)}<i>${formatTimeOfDay(at).slice(8)}</i>`;
+  const day = `${date.slice(0, 5)} `;
+  const prefix = isToday(at) ? html`<i>${day}</i>` : day;
+  return html`${showsDate ? prefix : nothing}${formatTimeOfDay(at).slice(0, 8)}<i>${formatTimeOfDay(at).slice(8)}</i>`;
 }
 
 /** Renders nothing for a committed record. */
@@ -261,7 +264,7 @@ function observeSize(element: Element | undefined): void {
 }
 
 function spansDays({ span }: MessagesState): boolean {
-  return span !== null && !(isSameDay(span.from, span.until) && isSameDay(span.until, Date.now()));
+  return span !== null && !(isToday(span.from) && isToday(span.until));
 }
 
 function range(first: number, last: number): readonly number[] {

@@ -3,7 +3,7 @@
 import * as l10n from '@vscode/l10n';
 import { parseTimeField } from '../../src/base/parseTime.ts';
 import { findTimeProblem } from '../../src/base/pastedTime.ts';
-import { formatClock, type NumberFormatter } from '../format/format.ts';
+import { formatWithoutDate, type NumberFormatter } from '../format/format.ts';
 import { isUtc, toTimeParts } from '../format/timeZone.ts';
 
 /** Parses the text of a time field in the dashboard's time zone. */
@@ -20,18 +20,14 @@ export function describeInvalidTime(text: string): string {
 
 /** Formats a time as `14:07:21.047`. */
 export function formatTimeOfDay(at: number): string {
-  return `${formatClock(at)}.${String(toTimeParts(at).millisecond).padStart(3, '0')}`;
+  return `${formatWithoutDate(at)}.${String(toTimeParts(at).millisecond).padStart(3, '0')}`;
 }
 
 /** Formats a time as `11-22 14:07`, or as `2019-11-22` if it is in another year than `now`. */
 export function formatShortDate(at: number, now = Date.now()): string {
   const { year, month, day } = toTimeParts(at);
   const date = `${padTwoDigits(month)}-${padTwoDigits(day)}`;
-  return year === toTimeParts(now).year ? `${date} ${formatClock(at).slice(0, 5)}` : `${year}-${date}`;
-}
-
-export function isSameDay(a: number, b: number): boolean {
-  return toDayKey(a) === toDayKey(b);
+  return year === toTimeParts(now).year ? `${date} ${formatWithoutDate(at).slice(0, 5)}` : `${year}-${date}`;
 }
 
 /** Formats a duration as `5 s`, `2 min`, `3 h` or `7 d`. */
@@ -52,11 +48,6 @@ export function formatDelay(milliseconds: number, numbers: NumberFormatter): str
   const hours = milliseconds / 3_600_000;
   if (hours < 1) return numbers.elapsed(milliseconds);
   return hours < 48 ? l10n.t('{0} h', numbers.rate(hours)) : l10n.t('{0} d', numbers.rate(hours / 24));
-}
-
-function toDayKey(at: number): string {
-  const { year, month, day } = toTimeParts(at);
-  return `${year}-${month}-${day}`;
 }
 
 function padTwoDigits(value: number): string {

@@ -16,6 +16,7 @@ import { Combobox } from '../controls/combobox.ts';
 import { dropdown, textField } from '../controls/controls.ts';
 import { icon } from '../controls/icons.ts';
 import { formatClock, formatTimestamp } from '../format/format.ts';
+import { isToday } from '../format/timeZone.ts';
 import { inlineStyle } from '../rendering/inlineStyle.ts';
 import { isNarrowWindow } from '../rendering/windowSize.ts';
 import { renderListMenu } from './listMenu.ts';
@@ -30,7 +31,7 @@ import {
 } from './messagesActions.ts';
 import { deliveries, supportsUncommitted } from './messagesState.ts';
 import { submitFilter } from './submitFilter.ts';
-import { formatShortDate, isSameDay } from './timeFormat.ts';
+import { formatShortDate } from './timeFormat.ts';
 
 export interface ToolbarInput {
   readonly cluster: ClusterSummary;
@@ -197,7 +198,7 @@ function renderTimeChip({ query: { from }, isEditingTime }: ToolbarInput): Templ
 }
 
 function formatTimeRange({ at, until }: Extract<MessagesFrom, { kind: 'time' }>): string {
-  const format = isSameDay(at, until ?? at) && isSameDay(at, Date.now()) ? formatClock : formatShortDate;
+  const format = isToday(at) && isToday(until ?? at) ? formatClock : formatShortDate;
   return until === null ? l10n.t('since {0}', format(at)) : `${format(at)} – ${format(until)}`;
 }
 

@@ -7,6 +7,7 @@ import { button, iconButton } from '../controls/controls.ts';
 import { renderEmptyState } from '../controls/emptyState.ts';
 import { icon } from '../controls/icons.ts';
 import { formatSize, type NumberFormatter } from '../format/format.ts';
+import { isToday } from '../format/timeZone.ts';
 import { inlineStyle } from '../rendering/inlineStyle.ts';
 import { renderStepDeliveries } from './deliveries.ts';
 import { exportRecords } from './messagesActions.ts';
@@ -14,7 +15,7 @@ import { findRowHistory, selectedStep } from './messagesState.ts';
 import { renderRowTime, renderRowValue } from './recordTable.ts';
 import { openRowMenu } from './rowMenu.ts';
 import { renderDeliveriesError, renderWithBoldValues } from './statusLine.ts';
-import { formatDelay, isSameDay } from './timeFormat.ts';
+import { formatDelay } from './timeFormat.ts';
 import { cancelTrace, closeTrace, continueTrace, restartTrace, selectStep } from './traceActions.ts';
 
 interface TraceInput {
@@ -79,7 +80,7 @@ function renderContinue({ scanned, total, readBytes }: TraceState, numbers: Numb
 function renderTimeline(steps: readonly TraceStepRow[], input: TraceInput): TemplateResult {
   const selected = selectedStep.value;
   const columns = {
-    showsDate: steps.some(({ record }) => record.timestamp >= 0 && !isSameDay(record.timestamp, Date.now())),
+    showsDate: steps.some(({ record }) => record.timestamp >= 0 && !isToday(record.timestamp)),
     showsPublisher: steps.some(({ publisher }) => publisher !== null),
   };
   const header = (name: string, classes = ''): TemplateResult =>

@@ -2,8 +2,10 @@
  * Formats a message as one line of text: time, partition and offset, key, and value. On a terminal, the line
  * is truncated to fit.
  */
+
 import { styleText } from 'node:util';
 import { displayWidth, escapeUnprintable, padToWidth, truncateToWidth } from '../../base/textWidth.ts';
+import { toPreciseText, toTimeText } from '../../base/timeText.ts';
 import type { RecordWithHistory } from '../../client/history/historyJson.ts';
 import { decodeUtf8, formatHex, isReadableText, trimPartialCharacter } from '../../formats/messages/bytes.ts';
 import { decodedText } from '../../formats/messages/decoded.ts';
@@ -74,6 +76,7 @@ function formatTabSeparated(record: StoredRecord, labels: readonly string[]): st
  * stay aligned.
  */
 function createTerminalFormatter(terminal: TerminalInfo, labelWidths: readonly number[]): LineFormatter {
+  let shortTimeWidth = 0;
   let positionWidth = 0;
   let keyWidth = 0;
   const styled = (style: 'dim' | 'cyan', text: string): string =>
@@ -83,7 +86,9 @@ function createTerminalFormatter(terminal: TerminalInfo, labelWidths: readonly n
     const { bytes: key } = summarizeSide(record, 'key');
     const { bytes: value, operation } = summarizeSide(record, 'value');
     const { columns } = terminal;
-    const time = columns < minColumnsForDate ? formatClockTime(timestamp) : formatDateTime(timestamp);
+    const isNarrow = columns < minColumnsForDate;
+    const time = isNarrow ? formatShortTime(timestamp).padEnd(shortTimeWidth) : formatDateTime(timestamp);
+    if (isNarrow) shortTimeWidth = time.length;
     const position = `${partition}:${offset}`;
     positionWidth = Math.max(positionWidth, position.length);
     const decodedKeyWidth = decoded?.key?.json === undefined ? 0 : Math.floor(columns * maxDecodedKeyShare);
@@ -118,19 +123,11 @@ export function formatKeyOrValue(bytes: Uint8Array | null, columns = Number.POSI
 /** Formats in the local time zone, as in `2026-11-22 14:07:21.047`. */
 function formatDateTime(timestamp: number): string {
   if (timestamp < 0) return '-'.padEnd(23);
-  const time = new Date(timestamp);
-  const date = [time.getFullYear(), padTwoDigits(time.getMonth() + 1), padTwoDigits(time.getDate())].join(
-    '-',
-  );
-  const clock = [time.getHours(), time.getMinutes(), time.getSeconds()].map(padTwoDigits).join(':');
-  return `${date} ${clock}.${String(time.getMilliseconds()).padStart(3, '0')}`;
+  return toPreciseText(timestamp, false);
 }
 
-/** Formats as in `14:07:21`. */
-function formatClockTime(timestamp: number): string {
-  return timestamp < 0 ? '-'.padEnd(8) : formatDateTime(timestamp).slice(11, 19);
-}
-
-function padTwoDigits(value: number): string {
-  return String(value).padStart(2, '0');
+/** Formats as in `14:07:21`. A narrow terminal has room for only the date of another day. */
+function formatShortTime(timestamp: number): string {
+  if (timestamp < 0) return '-'.padEnd(8);
+  return toTimeText(timestamp, false, Date.now()).slice(0, 'yyyy-mm-dd'.length);
 }

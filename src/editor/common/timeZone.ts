@@ -1,5 +1,9 @@
 /** Returns whether times are shown in UTC. One setting applies to all views. */
 import * as vscode from 'vscode';
+import { toDateText } from '../../base/timeText.ts';
+
+/** A single timer until midnight would be late after the computer has slept. */
+const dayCheckIntervalMs = 30_000;
 
 export function showsUtc(): boolean {
   return vscode.workspace.getConfiguration('eddy').get('timeZone') === 'utc';
@@ -8,4 +12,15 @@ export function showsUtc(): boolean {
 /** Returns the time zone option for `Intl.DateTimeFormat`. */
 export function timeZoneOptions(): Intl.DateTimeFormatOptions {
   return showsUtc() ? { timeZone: 'UTC' } : {};
+}
+
+/** Calls the listener after midnight, when the times that are shown need their date. */
+export function watchDay(listener: () => void): vscode.Disposable {
+  let day = toDateText(Date.now(), showsUtc());
+  const timer = setInterval(() => {
+    const previousDay = day;
+    day = toDateText(Date.now(), showsUtc());
+    if (day !== previousDay) listener();
+  }, dayCheckIntervalMs).unref();
+  return { dispose: () => clearInterval(timer) };
 }

@@ -3,6 +3,7 @@ import * as vscode from 'vscode';
 import { prefixRemoteName } from '../../client/remoteName.ts';
 import type { OpenDashboardOptions } from '../../views/dashboard/openOptions.ts';
 import { describeWorstSend } from '../../views/dashboard/progress/describeSendStatus.ts';
+import { watchDay } from '../common/timeZone.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { DashboardDependencies } from './createSession.ts';
 
@@ -38,6 +39,7 @@ export function createSendStatusItem({
   return vscode.Disposable.from(
     item,
     sendFollower.onDidChange(update),
+    watchDay(update),
     dashboardState.onNewestSendVisibility((isVisible) => {
       isEntryVisible = isVisible;
       update();

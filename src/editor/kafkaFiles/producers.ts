@@ -36,7 +36,7 @@ import { type BlockReference, blockId } from '../common/blocks.ts';
 import { type OpenBlock, openBlock, revealProblem } from '../common/openBlock.ts';
 import { withProgress } from '../common/progress.ts';
 import { showNotice } from '../common/showNotice.ts';
-import { showsUtc, timeZoneOptions } from '../common/timeZone.ts';
+import { showsUtc } from '../common/timeZone.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
 import { createProducingContext } from '../schemas/encoders.ts';
@@ -400,7 +400,8 @@ export class Producers implements vscode.Disposable {
   }
 
   #appendLog(text: string): void {
-    this.#log.appendLine(`${new Date().toLocaleTimeString(undefined, timeZoneOptions())}  ${text}`);
+    // The line can stay visible for days.
+    this.#log.appendLine(`${vsCodeDialogs.l10n.dateTime(Date.now())}  ${text}`);
   }
 }
 

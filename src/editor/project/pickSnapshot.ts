@@ -4,6 +4,7 @@ import { formatSize } from '../../base/formatSize.ts';
 import type { SnapshotStore, StoredSnapshot } from '../../services/clusters/embedded/snapshotStore.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { createQuickPick } from '../common/prompts.ts';
+import { timeZoneOptions } from '../common/timeZone.ts';
 
 interface SnapshotItem extends vscode.QuickPickItem {
   readonly snapshot: StoredSnapshot;
@@ -26,7 +27,11 @@ export async function pickSnapshot(store: SnapshotStore): Promise<StoredSnapshot
 }
 
 function showSnapshots(snapshots: readonly StoredSnapshot[]): Promise<SnapshotChoice | undefined> {
-  const dates = new Intl.DateTimeFormat(vscode.env.language, { dateStyle: 'medium', timeStyle: 'short' });
+  const dates = new Intl.DateTimeFormat(vscode.env.language, {
+    dateStyle: 'medium',
+    timeStyle: 'short',
+    ...timeZoneOptions(),
+  });
   const buttons = [{ iconPath: new vscode.ThemeIcon('trash'), tooltip: vscode.l10n.t('Delete Snapshot') }];
   const picker = createQuickPick<SnapshotItem>();
   picker.title = vscode.l10n.t('Restore Snapshot');

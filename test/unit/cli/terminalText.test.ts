@@ -62,7 +62,7 @@ describe('terminal output', () => {
       assert.ok(displayWidth(line) <= columns && displayWidth(line) >= columns - 2, `${columns}: ${line}`);
     }
     resized.columns = 40;
-    assert.equal(format([record('key', 'value')]), '14:07:21  1:7  key  value\n');
+    assert.equal(format([record('key', 'value')]), '2026-11-22  1:7  key  value\n');
   });
 
   it('prints a dash for a missing timestamp', () => {

@@ -59,7 +59,7 @@ describe('formatting', () => {
   });
 
   it('formats the local time of day', () => {
-    assert.equal(formatClock(new Date(2026, 0, 2, 4, 5, 6).getTime()), '04:05:06');
+    assert.equal(formatClock(new Date(2026, 0, 2, 4, 5, 6).getTime()), '2026-01-02 04:05:06');
   });
 
   it('measures text in UTF-8 bytes', () => assert.equal(byteLength('aé값'), 6));
