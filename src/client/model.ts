@@ -276,6 +276,8 @@ export interface GroupDetail extends GroupSummary {
   readonly partitions: readonly GroupPartition[];
   /** How the group is doing. Only `ProgressReader` sets it. */
   readonly progress?: GroupProgress | undefined;
+  /** True for a stopped temporary group, which the views fold into one row. Only `GroupFolding` sets it. */
+  readonly isFolded?: boolean;
 }
 
 /**

@@ -7,7 +7,10 @@
 import * as vscode from 'vscode';
 import { describeNoReaders } from '../../base/completeness.ts';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import { explainUnsubscribed } from '../../cluster/diagnosis/progress/describeProgress.ts';
+import {
+  describeTemporaryGroups,
+  explainUnsubscribed,
+} from '../../cluster/diagnosis/progress/describeProgress.ts';
 import { joinLabels } from '../../views/sidebar/labels.ts';
 import { progressTooltipLines } from '../../views/sidebar/lagLabels.ts';
 import { topicGroupText } from '../../views/sidebar/topicItems.ts';
@@ -76,6 +79,7 @@ export class TopicHover implements vscode.HoverProvider {
       ];
       return `- ${lines.map(escapeMarkdown).join('  \n  ')}`;
     });
+    if (summary.foldedCount) items.push(`- ${describeTemporaryGroups(summary.foldedCount, this.#l10n)}`);
     if (items.length > 0) blocks.push(items.join('\n'));
     else blocks.push(escapeMarkdown(describeNoReaders(summary.groupCompleteness, this.#l10n)));
     if (items.length > 0 && summary.groupCompleteness !== 'complete')

@@ -35,6 +35,7 @@ import {
   type TopicLayout,
   type TreeViewOptions,
   topicPageSize,
+  withSelectedGroup,
 } from '../../views/sidebar/viewOptions.ts';
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
@@ -130,6 +131,9 @@ export class Explorer implements vscode.Disposable {
         this.#pollRegistry();
         this.#render();
         void inBackground(() => Promise.all([this.#readAcls(), this.#readClients()]));
+      }),
+      this.onDidSelect(({ group }) => {
+        this.#viewOptions = withSelectedGroup(this.#viewOptions, group, live.snapshot?.groups);
       }),
       live.onDidForgetDenials(() => void this.#reloadDetails()),
       findings.onDidChange(() => this.#render()),

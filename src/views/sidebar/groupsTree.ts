@@ -14,8 +14,9 @@ import { asOfText, joinLabels } from './labels.ts';
 import { dimNode, emptyListNodes, markGroupAge, noticeNode, pollFailureText, retryNode } from './notices.ts';
 import { moreNodes, rowCountText } from './pagingItems.ts';
 import { shortenRows } from './shortenRows.ts';
+import { temporaryGroupNodes } from './temporaryGroupNodes.ts';
 import type { TreeNode } from './tree.ts';
-import { arrangeGroups } from './viewOptions.ts';
+import { arrangeGroups, isFoldedRow } from './viewOptions.ts';
 
 export interface GroupsTree {
   readonly rows: readonly TreeNode[];
@@ -44,23 +45,31 @@ export function groupsTree(
   }
   const { groups, at } = snapshot;
   const arranged = arrangeGroups(groups, viewOptions);
-  const groupRows = arranged.visible.map((group) =>
-    markGroupAge(groupNode(group, l10n), snapshot, group, l10n),
-  );
-  const markedRows = markFindings(groupRows, diagnosis.findings, l10n);
-  const rows = [...shortenRows(markedRows, viewOptions.layout), ...moreNodes('groups', arranged, l10n)];
+  const { visible, folded } = arranged;
+  const createRows = (listed: readonly PolledGroup[]): readonly TreeNode[] => {
+    const groupRows = listed.map((group) => markGroupAge(groupNode(group, l10n), snapshot, group, l10n));
+    return shortenRows(markFindings(groupRows, diagnosis.findings, l10n), viewOptions.layout);
+  };
+  const rows = [
+    ...createRows(visible),
+    ...moreNodes('groups', arranged, l10n),
+    ...temporaryGroupNodes({}, folded.length, () => createRows(folded), l10n),
+  ];
   if (groups.length === 0) rows.push(...emptyListNodes('groups', snapshot, l10n));
-  if (arranged.visible.some(isDeniedGroup)) rows.push(retryNode('groups', l10n));
+  if (visible.some(isDeniedGroup)) rows.push(retryNode('groups', l10n));
   const { totalCount } = arranged;
   const totalText = totalCount === 1 ? l10n.t('1 group') : l10n.t('{0} groups', l10n.count(totalCount));
-  const countText = rowCountText(arranged, l10n, totalText);
-  const counted = arranged.focusCount === undefined ? groups : arranged.visible;
+  const countText = rowCountText({ ...arranged, visible: [...visible, ...folded] }, l10n, totalText);
+  const counted = arranged.focusCount === undefined ? groups : visible;
   if (failure !== undefined)
     return {
       rows: rows.map((row) => dimNode(row)),
       description: joinLabels([asOfText(at, l10n), countText]),
     };
-  const statuses = countStatuses(counted, l10n);
+  const statuses = countStatuses(
+    counted.filter((group) => !isFoldedRow(group, viewOptions)),
+    l10n,
+  );
   // A narrow side bar cuts off the end. The count is first only if it reports a filter or a focus.
   const labels = countText === totalText ? [...statuses, countText] : [countText, ...statuses];
   return { rows, description: groups.length === 0 ? '' : joinLabels(labels) };

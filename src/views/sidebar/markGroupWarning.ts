@@ -13,7 +13,9 @@ export function markGroupWarning(
   l10n: FormattingLocalizer,
 ): TreeNode {
   const { view, target } = row;
-  const reader = groupsByTopic.get(target.topic ?? '')?.find(({ progress }) => needsAttention(progress));
+  const reader = groupsByTopic
+    .get(target.topic ?? '')
+    ?.find(({ group, progress }) => !group.isFolded && needsAttention(progress));
   if (reader?.progress === undefined || view.problem !== undefined) return row;
   const problem = l10n.t('{0}: {1}', reader.group.groupId, describeStatus(reader.progress, l10n));
   return {

@@ -6,7 +6,6 @@
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { partitionKey, toPartitionKey } from '../../base/topicPartition.ts';
 import type { PartitionReassignmentInfo } from '../../client/adminService.ts';
-import { findOutage } from '../../client/findOutage.ts';
 import { type GroupOfTopic, groupsByTopic } from '../../client/groups/groupsOfTopic.ts';
 import type { GroupDetail, PartitionInfo, TopicInfo } from '../../client/model.ts';
 import { needsAttention } from '../../cluster/diagnosis/progress/needsAttention.ts';
@@ -15,6 +14,7 @@ import { type ClusterSnapshot, withLastWarning } from '../../services/clusters/l
 import type { BlockedPartition } from '../../services/clusters/live/openTransactions.ts';
 import { type ConfigsResult, configsNode } from './configItems.ts';
 import { type ConfigOwner, topicConfigOwner } from './configOwner.ts';
+import { findHealthProblem, type HealthProblem } from './findHealthProblem.ts';
 import { notableStateText } from './groupItems.ts';
 import { groupContext } from './groupTypeLabels.ts';
 import { commaList, joinLabels, membersText, offsetRangeText, partitionsText } from './labels.ts';
@@ -39,10 +39,11 @@ import { getNamingAction, namingIssuesText } from './namingSummary.ts';
 import { markAge, markGroupAge } from './notices.ts';
 import { moreNodes, rowCountText } from './pagingItems.ts';
 import { foldStreamsTopics, type StreamsTopics } from './streamsTopics.ts';
+import { temporaryGroupNodes } from './temporaryGroupNodes.ts';
 import { groupTopicRows } from './topicFolders.ts';
 import { appendWaitText, transactionWaitText } from './transactionLabels.ts';
 import type { TreeNode } from './tree.ts';
-import { arrangeTopics, type TreeViewOptions } from './viewOptions.ts';
+import { arrangeTopics, isFoldedRow, type TreeViewOptions } from './viewOptions.ts';
 
 /** A localized warning about a topic name that violates the naming convention. */
 export interface NamingWarning {
@@ -137,7 +138,6 @@ function topicNode(topic: TopicInfo, input: TopicContext, l10n: FormattingLocali
   const { offsets } = input;
   const warning = input.namingWarning(name);
   const isPinned = input.viewOptions.pinned.has(name);
-  const groups = input.groups.get(name) ?? [];
   const owner = topicConfigOwner(name);
   const ranges = partitions.map(({ partition }) => offsets.get(partitionKey(name, partition)));
   const knownRanges = ranges.filter((range) => range !== undefined);
@@ -190,9 +190,7 @@ function topicNode(topic: TopicInfo, input: TopicContext, l10n: FormattingLocali
           l10n,
         ),
       ),
-      ...groups.map((reader) =>
-        markGroupAge(topicGroupNode(name, reader, l10n), input.times, reader.group, l10n),
-      ),
+      ...readerNodes(name, input, l10n),
       ...input.relatedRows(name),
       configsNode(owner, input.configs(owner), l10n),
     ],
@@ -211,6 +209,18 @@ function sizeText(
   return knownCount === totalCount
     ? joinLabels([messages, partitions])
     : l10n.t('{0} in {1} of {2} partitions', messages, knownCount, totalCount);
+}
+
+function readerNodes(topic: string, input: TopicContext, l10n: FormattingLocalizer): readonly TreeNode[] {
+  const readers = input.groups.get(topic) ?? [];
+  const isFolded = ({ group }: GroupOfTopic): boolean => isFoldedRow(group, input.viewOptions);
+  const createRow = (reader: GroupOfTopic): TreeNode =>
+    markGroupAge(topicGroupNode(topic, reader, l10n), input.times, reader.group, l10n);
+  const folded = readers.filter(isFolded);
+  return [
+    ...readers.filter((reader) => !isFolded(reader)).map(createRow),
+    ...temporaryGroupNodes({ topic }, folded.length, () => folded.map(createRow), l10n),
+  ];
 }
 
 /** The row of a consumer group under a topic that it consumes. */
@@ -330,76 +340,4 @@ function storedOffsetsText({ low, high }: CountedPartition, l10n: FormattingLoca
   if (high <= low) return joinLabels([l10n.t('empty'), l10n.t('end offset {0}', String(high))]);
   if (high === low + 1) return l10n.t('offset {0}', String(low));
   return l10n.t('offsets {0}–{1}', String(low), String(high - 1));
-}
-
-interface HealthProblem {
-  readonly label: string;
-  readonly explanation: string;
-  readonly icon: string;
-  readonly color: string;
-}
-
-/**
- * Returns undefined if every partition has a reachable leader and all replicas are in sync.
- * @param moveTargets For each partition, the brokers that it is being reassigned to.
- */
-function findHealthProblem(
-  partitions: readonly PartitionInfo[],
-  moveTargets: readonly (readonly number[])[],
-  unreachableBrokers: ReadonlySet<number>,
-  l10n: FormattingLocalizer,
-): HealthProblem | undefined {
-  const outage = findOutage(partitions, unreachableBrokers);
-  if (outage === 'noLeader') {
-    return {
-      label: l10n.t('no leader'),
-      explanation: l10n.t('Partitions without a leader cannot be written to or read from.'),
-      icon: 'error',
-      color: 'list.errorForeground',
-    };
-  }
-  if (outage === 'leaderUnreachable') {
-    return {
-      label: l10n.t('leader unreachable'),
-      explanation: l10n.t('The partition has a leader, but Eddy cannot reach it.'),
-      icon: 'error',
-      color: 'list.errorForeground',
-    };
-  }
-  const outOfSync = partitions.flatMap(({ replicas, isr }, index) =>
-    replicas.filter((id) => !isr.includes(id)).map((id) => ({ id, moves: moveTargets[index]?.includes(id) })),
-  );
-  if (outOfSync.some(({ moves }) => moves !== true)) {
-    return {
-      label: l10n.t('under-replicated'),
-      explanation: l10n.t('Some replicas are out of sync because a broker is down or lags behind.'),
-      icon: 'issues',
-      color: 'list.warningForeground',
-    };
-  }
-  if (outOfSync.length > 0) {
-    const brokers = [...new Set(outOfSync.map(({ id }) => id))].sort((a, b) => a - b);
-    const isDown = partitions.some(({ offlineReplicas }) =>
-      brokers.some((id) => offlineReplicas.includes(id)),
-    );
-    if (isDown) {
-      return {
-        label: l10n.t('waiting to move to broker {0}', commaList(brokers)),
-        explanation: l10n.t(
-          'The new replica is on a broker that is down. Start the broker, or cancel the reassignment.',
-        ),
-        icon: 'arrow-swap',
-        color: 'list.warningForeground',
-      };
-    }
-    return {
-      label: l10n.t('moving to broker {0}', commaList(brokers)),
-      explanation: l10n.t(
-        'The new replica is catching up. Until it is in sync, the partition has an extra replica.',
-      ),
-      icon: 'arrow-swap',
-      color: 'list.deemphasizedForeground',
-    };
-  }
-  return undefined;
 }

@@ -7,6 +7,7 @@ import { type GroupOfTopic, groupsByTopic } from '../../client/groups/groupsOfTo
 import type { TopicInfo } from '../../client/model.ts';
 import type { MessageCount } from '../../cluster/diagnosis/clusterState.ts';
 import { describeCatchUp } from '../../cluster/diagnosis/progress/describePace.ts';
+import { describeTemporaryGroups } from '../../cluster/diagnosis/progress/describeProgress.ts';
 import { hasCheckMark, isUnsubscribed } from '../../cluster/diagnosis/progress/groupProgress.ts';
 import { needsAttention } from '../../cluster/diagnosis/progress/needsAttention.ts';
 import {
@@ -24,8 +25,10 @@ export interface TopicSummary {
   readonly partitions: number;
   /** Undefined if no partition's offsets are known. */
   readonly messages: MessageCount | undefined;
-  /** The groups that consume the topic, sorted by ID. */
+  /** The groups that consume the topic, sorted by ID, without the folded ones. */
   readonly groups: readonly GroupOfTopic[];
+  /** The number of stopped temporary groups that have consumed the topic. */
+  readonly foldedCount?: number;
   /** Unless it is `complete`, other groups may consume the topic too. */
   readonly groupCompleteness: Completeness;
   /** All groups that the cluster lists, including those of other topics. */
@@ -53,7 +56,8 @@ export function summarizeTopics(snapshot: ClusterSnapshot): ReadonlyMap<string, 
       {
         partitions: partitions.length,
         messages: messages.get(name),
-        groups: topicGroups.get(name) ?? [],
+        groups: topicGroups.get(name)?.filter(({ group }) => !group.isFolded) ?? [],
+        foldedCount: topicGroups.get(name)?.filter(({ group }) => group.isFolded).length ?? 0,
         groupCompleteness,
         listedGroups: groups,
       },
@@ -194,11 +198,12 @@ function groupStatusText({ group, progress }: GroupOfTopic, l10n: FormattingLoca
 }
 
 function listGroups(
-  { groups, groupCompleteness }: TopicSummary,
+  { groups, groupCompleteness, foldedCount = 0 }: TopicSummary,
   l10n: FormattingLocalizer,
   formatGroup: (topicGroup: GroupOfTopic) => string,
 ): string {
-  if (groups.length === 0) return noGroupText(groupCompleteness, l10n);
+  const foldedText = foldedCount > 0 ? describeTemporaryGroups(foldedCount, l10n) : undefined;
+  if (groups.length === 0) return foldedText ?? noGroupText(groupCompleteness, l10n);
   const omittedCount = groups.length - maxListedGroups;
   return joinLabels([
     ...groups.slice(0, maxListedGroups).map(formatGroup),
@@ -207,6 +212,7 @@ function listGroups(
       : omittedCount === 1
         ? l10n.t('1 more group')
         : l10n.t('{0} more groups', l10n.count(omittedCount)),
+    foldedText,
   ]);
 }
 

@@ -32,7 +32,7 @@ export function getTreeDemand(
   const sortsAll = options.sort === 'records' && options.focus === undefined;
   const topicRows = sortsAll ? candidates : arrangeTopics(candidates, options, () => undefined).visible;
   const registryTopics = topics.filter(({ name }) => showsSchemas && name === schemasTopic);
-  const groupRows = showsGroups ? arrangeGroups(groups, options).visible : [];
+  const groupRows = showsGroups ? arrangeGroups(focus.markFolded(groups), options).visible : [];
   const focused = focus.getDemand(topics, groups);
   return {
     ...focused,

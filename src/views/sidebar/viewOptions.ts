@@ -25,6 +25,8 @@ export interface TreeViewOptions {
   readonly extraPages: Readonly<Record<PagedList, number>>;
   /** Topics that the user has created or navigated to are listed even outside the focus or page. */
   readonly revealed: ReadonlySet<string>;
+  /** The selected group keeps its row when it stops. */
+  readonly selectedGroup?: string | undefined;
 }
 
 export const topicPageSize = 1_000;
@@ -85,14 +87,45 @@ function addRevealed(rows: ArrangedRows<TopicInfo>, revealed: ReadonlySet<string
   };
 }
 
+/** A group that the user has selected or searched for keeps its own row. */
+export function isFoldedRow(
+  { groupId, isFolded }: PolledGroup,
+  { filter, selectedGroup }: TreeViewOptions,
+): boolean {
+  if (!isFolded || groupId === selectedGroup) return false;
+  return filter.trim() === '' || !createNameFilter(filter)(groupId);
+}
+
+/** A group that is selected inside the folded row stays there, so that it does not move at the click. */
+export function withSelectedGroup(
+  options: TreeViewOptions,
+  groupId: string | undefined,
+  groups: readonly PolledGroup[] = [],
+): TreeViewOptions {
+  const group = groups.find((candidate) => candidate.groupId === groupId);
+  if (group === undefined || isFoldedRow(group, options)) return options;
+  return { ...options, selectedGroup: groupId };
+}
+
+/** The `folded` groups use no room on a page. Those outside a narrowed focus are omitted like any other. */
+export function arrangeGroups(
+  groups: readonly PolledGroup[],
+  options: TreeViewOptions,
+): ArrangedRows<PolledGroup> & { readonly folded: readonly PolledGroup[] } {
+  const { focus, filter } = options;
+  const isFolded = (group: PolledGroup): boolean => {
+    if (focus?.isNarrowed && !focus.groups.has(group.groupId)) return false;
+    return filter.trim() === '' && isFoldedRow(group, options);
+  };
+  const others = groups.filter((group) => !isFolded(group));
+  return { ...pageGroups(others, options), totalCount: groups.length, folded: groups.filter(isFolded) };
+}
+
 /**
  * A group that needs attention or does not commit is listed even outside the focus. The warning of a stalled
  * group can be minutes away, because a slow batch looks the same at first.
  */
-export function arrangeGroups(
-  groups: readonly PolledGroup[],
-  options: TreeViewOptions,
-): ArrangedRows<PolledGroup> {
+function pageGroups(groups: readonly PolledGroup[], options: TreeViewOptions): ArrangedRows<PolledGroup> {
   const { focus } = options;
   const matchesFilter = createNameFilter(options.filter);
   const matching = groups.filter(({ groupId }) => matchesFilter(groupId));

@@ -373,3 +373,8 @@ export function explainUnsubscribed(service: string, topic: string, l10n: Locali
     topic,
   );
 }
+
+/** Returns the label of the row that contains the folded groups. */
+export function describeTemporaryGroups(count: number, l10n: Localizer): string {
+  return count === 1 ? l10n.t('1 stopped temporary group') : l10n.t('{0} stopped temporary groups', count);
+}

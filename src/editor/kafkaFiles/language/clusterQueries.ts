@@ -11,6 +11,7 @@ import { sampleTopic } from '../../../client/formats/loadTopicShape.ts';
 import type { RecordDecoder } from '../../../client/formats/recordDecoder.ts';
 import { groupsByTopic } from '../../../client/groups/groupsOfTopic.ts';
 import type { ClusterInfo } from '../../../client/model.ts';
+import { describeTemporaryGroups } from '../../../cluster/diagnosis/progress/describeProgress.ts';
 import type { SampleMessage, TopicLayout } from '../../../formats/kafkaFile/service/serviceData.ts';
 import type { LiveCluster } from '../../../services/clusters/live/liveCluster.ts';
 import { asOfText } from '../../../views/sidebar/labels.ts';
@@ -77,6 +78,7 @@ export async function describePolledUsage(
   const summary = snapshot && summarizeTopics(snapshot).get(topic);
   if (snapshot === undefined || summary === undefined || failure !== undefined) return [];
   const lines = [...formatUsage(summary, l10n)];
+  if (summary.foldedCount) lines.push(describeTemporaryGroups(summary.foldedCount, l10n));
   const staleAt = findStaleTime(snapshot, topic, summary);
   if (staleAt !== undefined) lines.push(asOfText(staleAt, l10n));
   return [...lines, ...noteOtherGroups(summary.groupCompleteness, l10n)];

@@ -7,7 +7,9 @@ import { Emitter } from '../../../base/emitter.ts';
 import { isObject } from '../../../base/isObject.ts';
 import type { UntypedStorage } from '../../../base/stateStorage.ts';
 import type { GroupDetail, TopicInfo } from '../../../client/model.ts';
+import type { PolledGroup } from './clusterSnapshot.ts';
 import type { Demand } from './demand.ts';
+import { GroupFolding } from './groupFolding.ts';
 import {
   type FocusSelection,
   type FocusSettings,
@@ -33,8 +35,10 @@ export class ClusterFocus {
   readonly #sources: FocusSources;
   readonly #changed = new Emitter();
   readonly #subscription: Disposable;
-  /** Undefined until a view of a remote cluster needs it. */
+  /** Undefined until a remote cluster or a temporary group needs it. */
   #workspace: WorkspaceFocus | undefined;
+  #folding: GroupFolding | undefined;
+  #needsCodeGroups = false;
 
   /** Fires when the pins, the patterns or the names in the code have changed. */
   readonly onDidChange = this.#changed.event;
@@ -45,8 +49,11 @@ export class ClusterFocus {
     this.#subscription = sources.index.onDidChange(() => {
       const previous = this.#workspace;
       this.#workspace = undefined;
-      if (previous === undefined || !isRemote()) return;
-      if (!isDeepStrictEqual(previous, this.#getWorkspace())) this.#changed.fire();
+      const isInUse = isRemote() || this.#needsCodeGroups;
+      if (previous === undefined || !isInUse) return;
+      if (isDeepStrictEqual(previous, this.#getWorkspace())) return;
+      this.#folding = undefined;
+      this.#changed.fire();
     });
   }
 
@@ -61,6 +68,12 @@ export class ClusterFocus {
   select(topics: readonly TopicInfo[], groups: readonly GroupDetail[]): FocusSelection | undefined {
     if (!this.#isRemote()) return undefined;
     return selectFocus(topics, groups, this.settings, this.#getWorkspace());
+  }
+
+  /** Marks the stopped temporary groups that the code does not name. */
+  markFolded(groups: readonly PolledGroup[]): readonly PolledGroup[] {
+    this.#folding ??= new GroupFolding(() => this.#listCodeGroups());
+    return this.#folding.mark(groups);
   }
 
   /** Returns the demand of a view that shows the focus, and starts to read the code. */
@@ -95,6 +108,14 @@ export class ClusterFocus {
 
   get #key(): string {
     return `eddy.focus.${this.#sources.getProfileId()}`;
+  }
+
+  #listCodeGroups(): readonly string[] {
+    if (!this.#needsCodeGroups) {
+      this.#needsCodeGroups = true;
+      this.#sources.startScan();
+    }
+    return this.#getWorkspace().groups;
   }
 
   #getWorkspace(): WorkspaceFocus {

@@ -357,6 +357,7 @@ export class LiveCluster {
       this.#metadata &&
       this.#details && {
         ...this.#details,
+        groups: this.focus.markFolded(this.#details.groups),
         cluster,
         isGroupListPartial: this.#clusters.current?.service.isGroupListPartial === true,
         topicDetails: this.#topicDetails.details,
