@@ -22,6 +22,11 @@ export function pinPath(memoryFile: string): string {
   return `${memoryFile}.pinned`;
 }
 
+/** Returns the path of an automatic save that is being written. This file never counts as saved data. */
+export function backgroundPath(memoryFile: string): string {
+  return join(dirname(memoryFile), '.saving');
+}
+
 /** Returns the path to which a complete save moves before a save that lacks messages replaces it. */
 export function displacedPath(memoryFile: string): string {
   return `${memoryFile}.displaced`;

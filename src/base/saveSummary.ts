@@ -8,7 +8,10 @@ import { join } from 'node:path';
 
 export interface SaveSummary {
   readonly savedAtMs: number;
-  /** `stop` is a command of the user, and `close` ends the window. After `deletion`, the cluster runs on. */
+  /**
+   * `stop` is a command of the user, and `close` ends the window. After `deletion`, the cluster runs on. An
+   * automatic save also has that cause, because version 0.8 would not report a crash after an unknown one.
+   */
   readonly cause: 'stop' | 'close' | 'deletion';
   /** Unknown if a broker was unavailable, or if not all messages were saved. */
   readonly counts?: { readonly topics: number; readonly messages: number } | undefined;

@@ -1,9 +1,8 @@
 /** Handles the control messages from the main thread, and sends one response to each. */
 
 import { errorMessage, errorStack } from '../../base/errors.ts';
-import { type SaveSummary, writeSaveSummary } from '../../base/saveSummary.ts';
+import { writeSaveSummary } from '../../base/saveSummary.ts';
 import { TaskQueue } from '../../base/taskQueue.ts';
-import { schemasTopic } from '../../formats/schema/schemasTopic.ts';
 import type {
   ClusterRequest,
   ClusterResponse,
@@ -17,12 +16,19 @@ import { PortUnavailableError } from './network/portUnavailableError.ts';
 import { handleClusterRequest } from './requests/clusterRequests.ts';
 import type { KafkaServer } from './server.ts';
 import { startCluster } from './startCluster.ts';
-import { isDisturbed } from './status.ts';
+import { AutoSave } from './storage/autoSave.ts';
 import { convertSavedData } from './storage/convertSavedData.ts';
-import { type InitialDisks, type LogFunction, MemoryFileStore } from './storage/memoryFileStore.ts';
+import { DataTracker, measureData } from './storage/dataTracker.ts';
+import {
+  type ClosedCluster,
+  type InitialDisks,
+  type LogFunction,
+  MemoryFileStore,
+} from './storage/memoryFileStore.ts';
 import { prepareRestore } from './storage/prepareRestore.ts';
 import { writeSnapshot } from './storage/snapshotFile.ts';
 import { StorageError } from './storage/storageError.ts';
+import { summarizeAutoSave, summarizeSave } from './summarizeSave.ts';
 
 const notRunningReason = 'The cluster is not running.';
 /** A series of deletions causes one save, when the brokers have executed them. */
@@ -46,6 +52,7 @@ export class ClusterWorker {
   #isDebuggerPaused = false;
   /** Set while an in-memory cluster holds the lock of its memory file. */
   #memoryStore: MemoryFileStore | undefined;
+  #autoSave: AutoSave | undefined;
   /** Serializes requests, so that a stop waits for the preceding start. */
   readonly #requests = new TaskQueue();
 
@@ -95,6 +102,7 @@ export class ClusterWorker {
       case 'restoreSnapshot':
         await this.#restoreSnapshot(message.path);
         this.#replaceOrDeleteSave();
+        this.#autoSave?.markChanged();
         return { type: 'done', id };
       case 'listGroupTopics': {
         const topics = this.#requireServer().monitor.groups.listTopics(message.groupId);
@@ -115,9 +123,10 @@ export class ClusterWorker {
 
   /** Replaces an existing save, so that a crash does not restore deleted data. */
   #replaceSave(): void {
+    this.#memoryStore?.cancelBackgroundSave();
     const server = this.#server;
     if (server === undefined || !this.#memoryStore?.hasSave) return;
-    this.#memoryStore.replace(server.exportData(), summarize(server, 'deletion'), this.#isClosing);
+    this.#memoryStore.replace(server.exportData(), summarizeSave(server, 'deletion'), this.#isClosing);
   }
 
   #scheduleSave(): void {
@@ -160,11 +169,11 @@ export class ClusterWorker {
   async #stopAndSave(): Promise<void> {
     const server = this.#server;
     if (server === undefined) return;
-    const summary = summarize(server, 'close');
+    const summary = summarizeSave(server, 'close');
     const storage = this.#startOptions?.storage;
     if (storage !== undefined) writeSaveSummary(storage.directory, summary);
     this.#server = undefined;
-    const closedCluster = await server.close(() => this.#reportStopProgress());
+    const closedCluster = await this.#closeServer(server);
     await this.#takeMemoryStore()?.close(closedCluster, { summary });
   }
 
@@ -176,7 +185,7 @@ export class ClusterWorker {
   /** The ports close in the same turn of the event loop as the save, so no later write is acknowledged. */
   async #saveAllAndStop(): Promise<void> {
     const server = this.#requireServer();
-    const summary = summarize(server, 'stop');
+    const summary = summarizeSave(server, 'stop');
     const storage = this.#startOptions?.storage;
     if (storage !== undefined) writeSaveSummary(storage.directory, summary);
     else if (this.#memoryStore !== undefined)
@@ -189,7 +198,7 @@ export class ClusterWorker {
   async #close(): Promise<void> {
     const server = this.#server;
     this.#server = undefined;
-    await server?.close(() => this.#reportStopProgress());
+    if (server !== undefined) await this.#closeServer(server);
     await this.#takeMemoryStore()?.close();
   }
 
@@ -198,7 +207,7 @@ export class ClusterWorker {
     if (server === undefined || this.#startOptions === undefined) throw new RangeError(notRunningReason);
     const { options, disks } = await prepareRestore(path, server, this.#startOptions, this.#log);
     try {
-      await server.close(() => this.#reportStopProgress());
+      await this.#closeServer(server);
       this.#server = await this.#startServer(options, disks);
       this.#server.traceRequests(this.#isTracing);
       this.#server.holds.copyFrom(server.holds);
@@ -210,9 +219,11 @@ export class ClusterWorker {
     }
   }
 
-  #startServer(options: ServerOptions, disks: InitialDisks | undefined): Promise<KafkaServer> {
+  async #startServer(options: ServerOptions, disks: InitialDisks | undefined): Promise<KafkaServer> {
     const batcher = this.#batcher;
-    return startCluster(options, {
+    const store = this.#memoryStore;
+    const tracker = new DataTracker();
+    const server = await startCluster(options, {
       disks,
       createTopicPolicy: (name) => this.#namingGuard.validate(name),
       onFailure: (error) => this.#reportFailure(error),
@@ -221,8 +232,25 @@ export class ClusterWorker {
       applyChange: (request) => this.#requests.run(() => this.#handleClusterRequest(request)),
       onRequestCompleted: (trace) => batcher.addRequest(trace),
       onUserDeletion: () => this.#scheduleSave(),
+      onGroupChange: (change) => {
+        if (store !== undefined) tracker.onGroupChange(change);
+      },
       memoryChanged: (memory) => this.#post({ type: 'memory', memory }),
     });
+    if (store === undefined) return server;
+    this.#autoSave = new AutoSave({
+      readVersion: () => tracker.readVersion(server.disks),
+      measure: () => measureData(server.disks),
+      save: (size) =>
+        store.saveInBackground(server.exportData(), summarizeAutoSave(server, size), this.#requests),
+      log: this.#log,
+    });
+    return server;
+  }
+
+  #closeServer(server: KafkaServer): Promise<ClosedCluster> {
+    this.#autoSave?.dispose();
+    return server.close(() => this.#reportStopProgress());
   }
 
   #reportStopProgress(): void {
@@ -241,6 +269,7 @@ export class ClusterWorker {
   /** The caller closes the store. No later request can then change the saved file. */
   #takeMemoryStore(): MemoryFileStore | undefined {
     clearTimeout(this.#deletionTimer);
+    this.#autoSave?.dispose();
     const store = this.#memoryStore;
     this.#memoryStore = undefined;
     return store;
@@ -250,19 +279,6 @@ export class ClusterWorker {
     if (this.#server === undefined) throw new RangeError(notRunningReason);
     return this.#server;
   }
-}
-
-function summarize(server: KafkaServer, cause: SaveSummary['cause']): SaveSummary {
-  const savedAtMs = Date.now();
-  // The counts would omit the partitions that have no leader.
-  if (!server.isReady || isDisturbed(server.nodes, undefined)) return { savedAtMs, cause };
-  const partitions = server.monitor.groups
-    .countMessages(undefined)
-    .filter(({ topic }) => topic !== schemasTopic);
-  if (partitions.some(({ isApproximate }) => isApproximate)) return { savedAtMs, cause };
-  const topics = new Set(partitions.map(({ topic }) => topic)).size;
-  const messages = partitions.reduce((sum, { count }) => sum + count, 0);
-  return { savedAtMs, cause, counts: { topics, messages } };
 }
 
 function toFailedEvent(id: number | undefined, error: unknown): ControlEvent {

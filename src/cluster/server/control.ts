@@ -96,8 +96,8 @@ export interface ServerOptions {
   /** If omitted, the cluster exists only in memory. */
   readonly storage?: StorageOptions;
   /**
-   * An in-memory cluster is saved to this file when its window closes, and is restored from it at the next
-   * start. If omitted, the data is lost when the process exits.
+   * An in-memory cluster is saved to this file when it stops, and a small one also after changes. The next
+   * start restores it. If omitted, the data is lost when the process exits.
    */
   readonly memoryFile?: string;
   /** The absolute path of the cluster file. The server only reports it, in its status. */

@@ -9,6 +9,7 @@ import { Cluster } from '../broker/cluster.ts';
 import { ClusterInspector } from '../broker/clusterInspector.ts';
 import type { ClusterObserver } from '../broker/clusterObserver.ts';
 import { BrokerConfigs } from '../broker/config/configs.ts';
+import type { Disk } from '../broker/disk.ts';
 import { FaultInjectingNetwork } from '../broker/faultInjectingNetwork.ts';
 import type { HoldMode } from '../diagnosis/events.ts';
 import { Alarm } from './alarm.ts';
@@ -24,6 +25,7 @@ import { createMissingTopics } from './createMissingTopics.ts';
 import { ClusterEventLog, findActiveController } from './events/clusterEventLog.ts';
 import { createObserver } from './events/createObserver.ts';
 import { MemoryMonitor } from './events/memoryMonitor.ts';
+import { reportMemory } from './events/reportMemory.ts';
 import { HoldSelector } from './holdSelector.ts';
 import { ClusterMonitor } from './monitor/clusterMonitor.ts';
 import { ClientSockets } from './network/clientSockets.ts';
@@ -226,6 +228,10 @@ export class KafkaServer {
     return listClientIds(this.#listeners.values());
   }
 
+  get disks(): readonly Disk[] {
+    return this.#cluster.nodeIds.map((nodeId) => this.#cluster.disk(nodeId));
+  }
+
   get memory(): MemoryStatus {
     return getMemoryStatus(this.#cluster);
   }
@@ -398,19 +404,11 @@ export class KafkaServer {
       const active = findActiveController(this.#cluster);
       if (active !== undefined) this.#eventLog.update(active.nodeId, active.image);
       this.#alarm.set(this.#cluster.nextDeadline());
-      this.#reportMemory();
+      reportMemory(this.#memoryMonitor, this.#cluster, this.#host, this.#clock.now());
       this.#persistence?.startWriting();
     } catch (error) {
       this.#fail(error);
     }
-  }
-
-  #reportMemory(): void {
-    if (!this.#memoryMonitor.isDue(this.#clock.now())) return;
-    const report = this.#memoryMonitor.check(this.#cluster.memoryLimit.usage, this.#clock.now());
-    if (report === undefined) return;
-    for (const line of report.lines) this.#host.log(line);
-    this.#host.memoryChanged(this.memory);
   }
 
   /** Stops without a clean shutdown. The files keep the state before the failure. */

@@ -3,6 +3,7 @@
  * the command line.
  */
 
+import type { GroupEvent, OffsetChange } from '../broker/group/groupEvents.ts';
 import type {
   AdditionalListener,
   ClusterEvent,
@@ -61,6 +62,8 @@ export interface ServerHost {
    * because a fault can delay the deletion.
    */
   onUserDeletion?(): void;
+  /** Reports each event of a group, and each commit, even if it repeats an offset. */
+  onGroupChange?(change: GroupEvent | OffsetChange): void;
   /** Reports a significant change in memory usage. */
   memoryChanged(memory: MemoryStatus): void;
 }

@@ -86,7 +86,7 @@ function describeExit(reason: string, { hasLostChanges, savedData }: DataStatus)
 }
 
 export function notifyRestored(log: vscode.LogOutputChannel): void {
-  log.info('restored the topics, messages and offsets from when the cluster was stopped');
+  log.info('restored the topics, messages and offsets from the last save');
   showStatus(vscode.l10n.t('Kafka cluster restored'));
 }
 

@@ -6,7 +6,13 @@ import type { Disk } from '../disk.ts';
 import { isInternalTopic } from '../internalTopics.ts';
 import type { Log } from '../log/log.ts';
 import type { LogFiles } from '../log/logFiles.ts';
-import { directoryName, formatDirectory, metadataDirectory, NodeDirectory } from './nodeDirectory.ts';
+import {
+  directoryName,
+  formatDirectory,
+  metadataDirectory,
+  NodeDirectory,
+  startsInsideSegment,
+} from './nodeDirectory.ts';
 import type { MetaProperties } from './nodeFiles.ts';
 import { segmentName } from './segmentFiles.ts';
 import type { Storage } from './storage.ts';
@@ -46,6 +52,11 @@ export function exportDisk(
   ];
   // Skip empty partitions, because there can be thousands of them. They are recreated on first use.
   const nonEmpty = [...disk.partitions].filter(({ log }) => log.logEndOffset > 0);
+  directory.saveLogStarts(
+    nonEmpty
+      .filter(({ log }) => startsInsideSegment(log.logStartOffset, log.segments))
+      .map(({ topic, partition, log }) => ({ topic, partition, offset: log.logStartOffset })),
+  );
   for (const stored of nonEmpty) {
     const { topic, log, ownRanges } = stored;
     const files = directory.createPartition(stored);

@@ -2,6 +2,7 @@
  * Translates changes to a broker's disk into operations on its files, in Kafka's layout. It caches only the
  * checkpoint contents, because checkpoints are always rewritten completely.
  */
+import type { LogSegment } from '../log/segment.ts';
 import type { OffsetAndEpoch } from '../quorum/messages.ts';
 import type { ElectionState } from '../quorum/quorumState.ts';
 import type { Snapshot } from '../quorum/snapshot.ts';
@@ -144,17 +145,27 @@ export class NodeDirectory implements SnapshotFiles {
     const directory = directoryName(name);
     return new PartitionDirectory(this.#storage, directory, emptySegment, (offset, segments) => {
       const { topic, partition } = name;
-      const startsInsideSegment = segments[0] !== undefined && segments[0].baseOffset < offset;
       const previous = this.#logStarts.get(directory)?.offset;
-      if (startsInsideSegment) this.#logStarts.set(directory, { topic, partition, offset });
+      if (startsInsideSegment(offset, segments)) this.#logStarts.set(directory, { topic, partition, offset });
       else this.#logStarts.delete(directory);
       if (this.#logStarts.get(directory)?.offset !== previous) this.#writeLogStarts();
     });
   }
 
+  /** Writes the checkpoint once for many logs. Each single change would encode all entries again. */
+  saveLogStarts(entries: readonly OffsetCheckpointEntry[]): void {
+    for (const entry of entries) this.#logStarts.set(directoryName(entry), entry);
+    if (entries.length > 0) this.#writeLogStarts();
+  }
+
   #writeLogStarts(): void {
     this.#storage.replace(logStartCheckpointName, encodeOffsetCheckpoint([...this.#logStarts.values()]));
   }
+}
+
+/** Only the start of such a log needs a checkpoint. Otherwise the first segment's name has the offset. */
+export function startsInsideSegment(logStartOffset: number, segments: readonly LogSegment[]): boolean {
+  return segments[0] !== undefined && segments[0].baseOffset < logStartOffset;
 }
 
 /** Writes the files that a new directory needs before a broker can start in it. */

@@ -10,7 +10,7 @@ import { type ClusterEventLog, formatStraysMessage } from './clusterEventLog.ts'
 export function createObserver(
   server: { readonly monitor: ClusterMonitor; readonly ownMessages: OwnMessages },
   eventLog: ClusterEventLog,
-  host: Pick<ServerHost, 'log' | 'onUserDeletion'>,
+  host: Pick<ServerHost, 'log' | 'onUserDeletion' | 'onGroupChange'>,
 ): ClusterObserver {
   return {
     requestReceived: (request) => {
@@ -31,10 +31,14 @@ export function createObserver(
     },
     replicaRoleChanged: (nodeId, topicId, partition) =>
       server.ownMessages.copyToReplica(nodeId, topicId, partition),
-    offsetChanged: (change) => server.monitor.onOffsetChanged(change),
+    offsetChanged: (change) => {
+      server.monitor.onOffsetChanged(change);
+      host.onGroupChange?.(change);
+    },
     groupEvent: (event) => {
       server.monitor.onGroupEvent(event);
       eventLog.recordGroupEvent(event);
+      host.onGroupChange?.(event);
     },
     clientHeld: (event) => eventLog.recordClientHeld(event),
     topicAutoCreated: (name, clientId) => {

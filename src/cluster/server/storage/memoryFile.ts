@@ -70,6 +70,7 @@ interface SharedSegment {
  */
 const magic = Buffer.from('eddy-memory-1\n');
 const footerBytes = 8 + magic.length;
+const unlimited: WriteBudget = { isOutOfTime: () => false, bytes: Number.POSITIVE_INFINITY };
 
 /**
  * Writes all messages, with checksums, and then replaces the file at `path`. After an error, that file is
@@ -78,7 +79,6 @@ const footerBytes = 8 + magic.length;
 export function saveCompleteFile(path: string, nodes: ReadonlyMap<number, ExportedDisk>): void {
   const sizeBytes = listSegmentsNewestFirst(nodes).reduce((sum, { segment }) => sum + segment.sizeBytes, 0);
   requireRoomForCopy(dirname(path), sizeBytes);
-  const unlimited = { isOutOfTime: () => false, bytes: Number.POSITIVE_INFINITY };
   writeMemoryFile(temporaryPath(path), nodes, { ...unlimited, hasChecksums: true });
   try {
     flushFile(temporaryPath(path));
@@ -100,13 +100,31 @@ export function writeMemoryFile(
 ): boolean {
   const file = retryWhileBusySync(() => openSync(path, 'w'));
   try {
-    return writeAll(file, nodes, budget);
+    const { sizeBytes, isComplete } = writeAll(nodes, budget, (bytes, position) =>
+      writeFully(file, bytes, position),
+    );
+    // If the deadline interrupted an entry, its partial data may extend past the footer. Remove that data.
+    ftruncateSync(file, sizeBytes);
+    return isComplete;
   } catch (error) {
     rmSync(path, { force: true });
     throw error;
   } finally {
     closeSync(file);
   }
+}
+
+/**
+ * Returns the contents of a complete file, without copying the messages. A log in memory never overwrites
+ * its buffers, so the parts stay valid while the brokers continue.
+ */
+export function encodeMemoryFile(nodes: ReadonlyMap<number, ExportedDisk>): readonly Buffer[] {
+  const parts: Buffer[] = [];
+  writeAll(nodes, unlimited, (bytes) => {
+    parts.push(bytes);
+    return bytes.length;
+  });
+  return parts;
 }
 
 /** Waits until the file survives a power failure. */
@@ -188,7 +206,11 @@ function readTable(file: number): FileTable | undefined {
   return JSON.parse(table.toString('utf8'));
 }
 
-function writeAll(file: number, nodes: ReadonlyMap<number, ExportedDisk>, budget: WriteBudget): boolean {
+function writeAll(
+  nodes: ReadonlyMap<number, ExportedDisk>,
+  budget: WriteBudget,
+  write: (bytes: Buffer, position: number) => number,
+): { readonly sizeBytes: number; readonly isComplete: boolean } {
   const now = Date.now();
   const entries: FileTableEntry[] = [];
   let position = 0;
@@ -205,7 +227,7 @@ function writeAll(file: number, nodes: ReadonlyMap<number, ExportedDisk>, budget
     const hash = budget.hasChecksums ? createHash('sha256') : undefined;
     for (const part of parts) {
       if (isOutOfTime?.()) return false;
-      size += writeFully(file, part, position + size);
+      size += write(part, position + size);
       hash?.update(part);
     }
     entries.push({ ...entry, position, size, ...(hash && { sha256: hash.digest('base64') }) });
@@ -232,10 +254,8 @@ function writeAll(file: number, nodes: ReadonlyMap<number, ExportedDisk>, budget
   const footer = Buffer.alloc(8);
   footer.writeUInt32BE(table.length, 0);
   footer.writeUInt32BE(crc32c(table), 4);
-  for (const part of [table, footer, magic]) position += writeFully(file, part, position);
-  // If the deadline interrupted an entry, its partial data may extend past the footer. Remove that data.
-  ftruncateSync(file, position);
-  return missing.every(([, messageCount]) => messageCount === 0);
+  for (const part of [table, footer, magic]) position += write(part, position);
+  return { sizeBytes: position, isComplete: missing.every(([, messageCount]) => messageCount === 0) };
 }
 
 /**

@@ -1,5 +1,5 @@
 /**
- * Saves an in-memory cluster to a file when it stops or its window closes, and restores it at the next start.
+ * Saves an in-memory cluster to a file, and restores it at the next start.
  * The file remains while the cluster runs, so that a crash loses only the later changes.
  */
 
@@ -17,6 +17,7 @@ import { readFreeBytes } from '../../../base/readFreeBytes.ts';
 import { renameSync, rmSync } from '../../../base/retryingFs.ts';
 import { retryWhileBusy } from '../../../base/retryWhileBusy.ts';
 import { type SaveSummary, writeSaveSummary } from '../../../base/saveSummary.ts';
+import type { TaskQueue } from '../../../base/taskQueue.ts';
 import { codecs } from '../../../formats/compression/codecs.ts';
 import type { Disk } from '../../broker/disk.ts';
 import { LogMemory } from '../../broker/log/logMemory.ts';
@@ -27,8 +28,10 @@ import { BrokerCountError, RecoveryError, type Storage } from '../../broker/stor
 import { readStoredClusterId } from '../../broker/storage/storedClusterId.ts';
 import { newClusterId } from '../clusterId.ts';
 import type { StorageLoss } from '../control.ts';
+import { BackgroundSave, removeBackgroundFile } from './backgroundSave.ts';
 import { DirectoryLock } from './directoryLock.ts';
 import {
+  encodeMemoryFile,
   flushFile,
   hasAllMessages,
   type MemoryFileContents,
@@ -79,6 +82,7 @@ export class MemoryFileStore {
   readonly #lock: DirectoryLock;
   readonly #log: LogFunction;
   readonly #lastUseTimer = setInterval(() => this.#recordUse(), lastUseIntervalMs).unref();
+  #backgroundSave: BackgroundSave | undefined;
 
   /**
    * Locks the directory and reads the file. The previous extension host may still be writing the file, so
@@ -95,6 +99,7 @@ export class MemoryFileStore {
       log(`the cluster data will be lost when this window closes: ${errorMessage(error)}`);
     });
     if (lock === undefined) return undefined;
+    await removeBackgroundFile(file);
     try {
       return new MemoryFileStore(file, lock, await readDisks(file, nodeIds, log), log);
     } catch (error) {
@@ -116,6 +121,7 @@ export class MemoryFileStore {
 
   /** Deletes the saved data. The lock remains. */
   deleteFile(): void {
+    this.cancelBackgroundSave();
     removeFiles([displacedPath(this.#file)], this.#log);
     deleteSave(this.#file, this.#log);
   }
@@ -154,14 +160,35 @@ export class MemoryFileStore {
   }
 
   /**
+   * Saves a running cluster while its brokers continue, and does not pin the save. Returns false if it is
+   * cancelled. Every other save or deletion cancels it.
+   * @param queue the queue in which the caller runs the other methods
+   * @throws {Error} if the save fails; the previous save then remains
+   */
+  async saveInBackground(nodes: ExportedCluster, summary: SaveSummary, queue: TaskQueue): Promise<boolean> {
+    const parts = encodeMemoryFile(nodes);
+    const sizeBytes = parts.reduce((sum, part) => sum + part.length, 0);
+    if (sizeBytes > this.#measureUsableBytes()) throw new Error('The disk is almost full.');
+    this.#backgroundSave = new BackgroundSave(this.#file, parts, this.#backgroundSave);
+    return await this.#backgroundSave.commit(summary, queue);
+  }
+
+  cancelBackgroundSave(): void {
+    void this.#backgroundSave?.discard();
+  }
+
+  /**
    * Saves as much of the cluster as time and space allow, and releases the lock. Errors are logged.
    * @param cluster If undefined, nothing is saved.
    */
   async close(cluster?: ClosedCluster, options: CloseOptions = {}): Promise<void> {
     clearInterval(this.#lastUseTimer);
+    const discarded = this.#backgroundSave?.discard();
     if (cluster === undefined) this.#recordUse();
     try {
       if (cluster !== undefined) this.#save(cluster, options);
+      // The next holder of the lock uses the same file names.
+      await discarded;
       await this.#lock.release();
     } catch (error) {
       // Leave the lock file in place. At the next start, the leftover lock shows that the previous cluster
@@ -193,6 +220,7 @@ export class MemoryFileStore {
 
   /** Writes the temporary file, and returns true if it has all messages. Batches have their own checksums. */
   #write(nodes: ExportedCluster, budget: WriteBudget): boolean {
+    this.cancelBackgroundSave();
     // The previous save still has the temporary name if its rename has failed.
     if (hasAllMessages(temporaryPath(this.#file))) commitTemporaryFile(this.#file);
     return writeMemoryFile(temporaryPath(this.#file), nodes, budget);

@@ -84,7 +84,7 @@ export class ClusterLifecycle {
   reportCrash(reason: string): void {
     this.#hasLostChanges = this.#options?.storage === undefined;
     void this.#tracker.markEnded();
-    // A deletion may have replaced the save since the start.
+    // The cluster may have been saved since the start.
     void this.#refreshSavedData().then(() => this.#host.notify({ kind: 'crashed', reason }));
   }
 

@@ -10,7 +10,7 @@ import { existsSync } from 'node:fs';
 import { readdir, rm, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { lockFileName } from '../../../base/lockHolder.ts';
-import { lastUsePath, listMemoryFiles, pinPath } from '../../../base/memoryFilePaths.ts';
+import { backgroundPath, lastUsePath, listMemoryFiles, pinPath } from '../../../base/memoryFilePaths.ts';
 import { readSaveSummary } from '../../../base/saveSummary.ts';
 import type { StateStorage } from '../../../base/stateStorage.ts';
 import type { ServerOptions } from '../../../cluster/server/control.ts';
@@ -120,7 +120,7 @@ export async function removeExpiredMemoryFiles(file: string): Promise<void> {
       if (await isInRecentUse(dirname(memoryFile))) return;
       // The files expire together, because an older one can be the only complete save.
       // A displaced save never expires, because version 0.5 removed its pin when it displaced it.
-      const paths = [...listMemoryFiles(memoryFile), lastUsePath(memoryFile)];
+      const paths = [...listMemoryFiles(memoryFile), lastUsePath(memoryFile), backgroundPath(memoryFile)];
       const times = await Promise.all(paths.map(readModifiedMs));
       if (times.some((time) => time !== undefined && Date.now() - time <= maxFileAgeMs)) return;
       for (const path of paths.filter((_, index) => times[index] !== undefined)) {

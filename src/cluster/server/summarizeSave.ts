@@ -1,0 +1,27 @@
+/** Describes the data of a running cluster for the summary file of its save. */
+import type { SaveSummary } from '../../base/saveSummary.ts';
+import { schemasTopic } from '../../formats/schema/schemasTopic.ts';
+import type { KafkaServer } from './server.ts';
+import { isDisturbed } from './status.ts';
+import type { DataSize } from './storage/dataTracker.ts';
+
+/** Counting reads each new batch, which can block the brokers longer than an automatic save does. */
+const maxCountedBytes = 4 * 1024 * 1024;
+
+export function summarizeAutoSave(server: KafkaServer, { messageBytes }: DataSize): SaveSummary {
+  if (messageBytes > maxCountedBytes) return { savedAtMs: Date.now(), cause: 'deletion' };
+  return summarizeSave(server, 'deletion');
+}
+
+export function summarizeSave(server: KafkaServer, cause: SaveSummary['cause']): SaveSummary {
+  const savedAtMs = Date.now();
+  // The counts would omit the partitions that have no leader.
+  if (!server.isReady || isDisturbed(server.nodes, undefined)) return { savedAtMs, cause };
+  const partitions = server.monitor.groups
+    .countMessages(undefined)
+    .filter(({ topic }) => topic !== schemasTopic);
+  if (partitions.some(({ isApproximate }) => isApproximate)) return { savedAtMs, cause };
+  const topics = new Set(partitions.map(({ topic }) => topic)).size;
+  const messages = partitions.reduce((sum, { count }) => sum + count, 0);
+  return { savedAtMs, cause, counts: { topics, messages } };
+}
