@@ -266,7 +266,7 @@ describe('Biome reports an error', () => {
     ]),
     ...nodeFolders.flatMap((name) => imports(`src/${name}`, 'vscode', '@types/vscode', 'zod', 're2js')),
     ...imports('src/base/errors.ts', 'node:fs'),
-    ['noRestrictedGlobals', 'src/base/formattingLocalizer.ts', 'setTimeout(a);'],
+    ['noRestrictedGlobals', 'src/base/timeText.ts', 'setTimeout(a);'],
     ...imports('src/services/threads', 'node:buffer'),
     ...imports('src/views/sidebar', 'node:fs/promises', 'vscode'),
     ...imports(

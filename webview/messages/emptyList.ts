@@ -2,9 +2,11 @@
  * Renders the Messages view when the list is empty. It explains why and, in most cases, offers a button that
  * helps, such as one that clears the filter.
  */
+
 import * as l10n from '@vscode/l10n';
 import type { TemplateResult } from 'lit-html';
 import { explainIncompleteList } from '../../src/base/completeness.ts';
+import { describeRemoval } from '../../src/cluster/diagnosis/describeRemoval.ts';
 import type { MessagesState } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { type EmptyStateOptions, renderEmptyState } from '../controls/emptyState.ts';
 import type { NumberFormatter } from '../format/format.ts';
@@ -20,6 +22,7 @@ export function renderEmptyList(records: MessagesState, numbers: NumberFormatter
   const options =
     explainUnread(records) ??
     explainFilter(records, numbers) ??
+    explainRemoved(records) ??
     explainQuery(records) ??
     explainEmptyTopic(records);
   const gaps = describeHiddenMessages(records);
@@ -100,6 +103,14 @@ function describeNoMatch({ search, isPartial }: MessagesState): string {
   if (search === null && isPartial) return l10n.t('No loaded messages match the filter.');
   if (search !== null && search.phase !== 'ended') return l10n.t('No matches so far.');
   return l10n.t('No messages match the filter.');
+}
+
+/** Explains the case in which the topic had messages. */
+function explainRemoved(records: MessagesState): EmptyStateOptions | undefined {
+  const { removal, query, hasOpenTransaction } = records;
+  if (removal === undefined || hasOpenTransaction || isSubset(query.from)) return undefined;
+  const options = explainQuery(records) ?? explainEmptyTopic(records);
+  return { ...options, message: l10n.t('No messages are left.'), detail: describeRemoval(removal, l10n) };
 }
 
 /** Explains the case in which the start position or the partition selection excludes all messages. */

@@ -1,10 +1,12 @@
 /** The `doctor` command: checks the connection, and prints the findings and the facts of groups. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { WorkspaceModel } from '../../analysis/workspace/model/workspaceModel.ts';
 import { UsageError } from '../../base/errors.ts';
 import { englishFormatter } from '../../base/formattingLocalizer.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
+import { inBackground } from '../../client/connection/inBackground.ts';
 import { describeDeadLetters } from '../../client/diagnosis/describeDeadLetters.ts';
 import { describeGaps } from '../../client/diagnosis/describeGaps.ts';
 import { describeGroupFacts, describeGroupHolds } from '../../client/diagnosis/describeGroupFacts.ts';
@@ -68,13 +70,13 @@ export async function doctorCommand(args: readonly string[]): Promise<number> {
     for (const note of [...offlineNotes, ...limitNotes]) printError(note);
     for (const note of describeGaps(report, 'Heal the cluster')) printError(note);
     // A fact is not a finding. Standard output and the exit code contain only the findings.
-    const groups = await reader.readProgress();
+    const groups = await inBackground(() => reader.readProgress());
     for (const fact of describeGroupFacts(groups, englishFormatter)) printError(fact);
     const ackHints = await listAckHints(groups, () => code.read());
     for (const hint of ackHints) printError(hint);
     for (const fact of describeGroupHolds(groups)) printError(fact);
     for (const fact of await describeLateStarts(service, report.connect)) printError(fact);
-    const deadLetterNotes = await describeDeadLetters(service, groups, () => code.read());
+    const deadLetterNotes = await inBackground(() => describeDeadLetters(service, groups, () => code.read()));
     for (const fact of deadLetterNotes) printError(fact);
     for (const problem of await checkServicesFile(findProjectFolder(path))) printError(problem);
     const names = await openTerminalNames(service, format, path);
@@ -140,7 +142,7 @@ async function observe(reader: FindingsReader, option: number | undefined): Prom
   for (let leftMs = durationMs; leftMs > 0; leftMs = endMs - performance.now()) {
     const intervalMs = report.omittedTopicCount > 0 ? largePollIntervalMs : pollIntervalMs;
     await sleep(Math.min(intervalMs, leftMs));
-    report = await reader.read();
+    report = await inBackground(() => reader.read());
   }
   return report;
 }

@@ -100,7 +100,11 @@ async function startAndPrepare(plan: LaunchPlan, host: Host): Promise<LaunchedCl
   };
   const { options, recordStart } = await guardStoredCluster(file?.content ?? {}, plan.options, policy, log);
   const access = file === undefined ? { options, security: {} } : addInternalUser(options);
-  const serverOptions = { ...access.options, clusterFile: file?.path };
+  const serverOptions = {
+    ...access.options,
+    clusterFile: file?.path,
+    hasSeedFiles: Boolean(file?.content.seed?.length),
+  };
   let isPrepared = false;
   const server = await startCluster(serverOptions, {
     ...host,

@@ -2,10 +2,12 @@
  * Implements `read --follow`: reads new messages in arrival order until the user presses Ctrl+C. Partitions
  * and matching topics that are created meanwhile are read from their start.
  */
+
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { partitionKey, type TopicPartition, toPartitionKey } from '../../base/topicPartition.ts';
 import { isPattern } from '../../base/wildcard.ts';
+import { inBackground } from '../../client/connection/inBackground.ts';
 import {
   maxMergedPartitions,
   type ReadPlan,
@@ -137,7 +139,7 @@ function waitForPartitions(
     for (;;) {
       await sleep(discoveryIntervalMs, undefined, { signal });
       // The reading reports an unreachable cluster.
-      const found = await find().catch(() => []);
+      const found = await inBackground(find).catch(() => []);
       if (found.length > 0) return found;
     }
   };

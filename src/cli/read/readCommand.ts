@@ -4,6 +4,7 @@
  */
 
 import type { ClusterService } from '../../client/clusterService.ts';
+import { explainRemoval } from '../../client/consume/findRemoval.ts';
 import { describeBlocked, planRead, withUncommitted } from '../../client/consume/readPlan.ts';
 import type { RecordWithHistory } from '../../client/history/historyJson.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
@@ -52,6 +53,8 @@ async function read(
   const plan = await planRead(service, query);
   const { ranges, leaderless, skippedTopics } = plan;
   for (const positionHint of plan.hints) printError(positionHint);
+  const removalNote = await explainRemoval(cluster, plan.bounds);
+  if (removalNote !== undefined) printError(removalNote);
   if (skippedTopics.length > 0)
     printError(`internal topics and changelogs are read only by name: ${skippedTopics.join(', ')}`);
   const topics = [...new Set(ranges.map(({ topic }) => topic))];

@@ -1,7 +1,9 @@
 /** The `wait` command: waits until a consumer group receives new messages, or has committed all of them. */
+
 import { UsageError } from '../../base/errors.ts';
 import { englishFormatter } from '../../base/formattingLocalizer.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
+import { inBackground } from '../../client/connection/inBackground.ts';
 import { describeGroupFacts } from '../../client/diagnosis/describeGroupFacts.ts';
 import { FindingsReader } from '../../client/diagnosis/findingsReader.ts';
 import { waitForCondition } from '../../client/diagnosis/groupCondition.ts';
@@ -44,7 +46,7 @@ async function explainTimeout(
   groupId: string,
   obstacle: string,
 ): Promise<readonly string[]> {
-  const group = await service.describeGroup(groupId);
+  const group = await inBackground(() => service.describeGroup(groupId));
   const progress = (await reader.addProgress([group]))[0]?.progress;
   const note = progress && describeNote(progress, englishFormatter);
   const isRepeated = note !== undefined && obstacle.includes(note);
@@ -52,7 +54,7 @@ async function explainTimeout(
   const facts = isRepeated ? lines.map((line) => line.replace(` ${note}`, '')) : lines;
   // Only an Eddy cluster has findings without a long observation.
   if ((await service.eddy()) === undefined) return facts;
-  const { findings } = await new FindingsReader(service).read();
+  const { findings } = await inBackground(() => new FindingsReader(service).read());
   const topics = [
     ...group.partitions.map(({ topic }) => topic),
     ...group.members.flatMap(({ subscribedTopics }) => subscribedTopics ?? []),

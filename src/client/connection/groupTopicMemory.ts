@@ -20,6 +20,7 @@ interface KnownGroup {
   readonly at: number;
   readonly topics: Set<string>;
   hasOffsets: boolean;
+  assumesHiddenTopics?: boolean;
   /** The number of partitions that the last request named in each topic. Undefined if it requested all. */
   polledCounts?: ReadonlyMap<string, number>;
   /** The state in the last description. */
@@ -44,7 +45,7 @@ export class GroupTopicMemory {
   selectPartitions(groupId: string, hasDenials: boolean): RequestedTopics {
     const group = this.#groups.get(groupId);
     if (group === undefined || monotonicNow() - group.at >= maxAgeMs) return null;
-    if (group.hasOffsets && !hasDenials) return null;
+    if (group.hasOffsets && !hasDenials && !group.assumesHiddenTopics) return null;
     return [...group.topics].flatMap((name) => {
       const length = this.#partitionCounts.get(name);
       if (length === undefined) return [];
@@ -85,6 +86,12 @@ export class GroupTopicMemory {
       if (!this.#partitionCounts.has(topic)) continue;
       for (const partition of partitions) this.#raiseCount(topic, partition + 1);
     }
+  }
+
+  /** Makes polls name their partitions without a sign of hidden topics, until all offsets are requested. */
+  assumeHiddenTopics(groupId: string): void {
+    const group = this.#groups.get(groupId);
+    if (group !== undefined) group.assumesHiddenTopics = true;
   }
 
   /** Adds topics in which the group can commit. */

@@ -22,6 +22,16 @@ export async function inBackground<Result>(read: () => Promise<Result>): Promise
   }
 }
 
+/** Wraps a read that a command repeats. The first call is the user's request, and the others are polls. */
+export function repeatInBackground<Result>(read: () => Promise<Result>): () => Promise<Result> {
+  let isFirst = true;
+  return () => {
+    if (!isFirst) return inBackground(read);
+    isFirst = false;
+    return read();
+  };
+}
+
 /** Starts a read that the user has requested, but that a poll can trigger. Injected faults affect it. */
 export function inForeground<Result>(start: () => Result): Result {
   return isInBackground() ? scopes.run({ isActive: false }, start) : start();

@@ -1,6 +1,8 @@
 /** Waits for a topic that does not exist yet, without creating it. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClusterService } from '../clusterService.ts';
+import { repeatInBackground } from '../connection/inBackground.ts';
 import type { TopicInfo } from '../model.ts';
 
 const defaultPollIntervalMs = 1_000;
@@ -14,9 +16,10 @@ export async function awaitTopic(
   shouldWait: () => boolean,
   pollIntervalMs = defaultPollIntervalMs,
 ): Promise<TopicInfo | undefined> {
+  const readMetadata = repeatInBackground(() => service.metadata([name]));
   while (shouldWait()) {
     // Errors are ignored, because the cluster may recover.
-    const topics = await service.metadata([name]).then(
+    const topics = await readMetadata().then(
       (cluster) => cluster.topics,
       () => [],
     );

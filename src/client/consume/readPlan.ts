@@ -26,6 +26,8 @@ export interface ReadScope {
 
 export interface ReadPlan {
   readonly ranges: readonly BoundedRange[];
+  /** The log start offsets and high watermarks of the partitions that are read. */
+  readonly bounds: readonly PartitionOffsets[];
   /** The number of partitions by topic, including those that are not read. */
   readonly partitionCounts: ReadonlyMap<string, number>;
   /** Partitions without a leader. Their offsets are unknown. */
@@ -81,9 +83,22 @@ export async function planRead(service: ReadService, query: ReadScope): Promise<
     (item) => item.high < Math.min(requestedEnd, watermarks.get(toPartitionKey(item)) ?? 0),
   );
   const partitionCounts = new Map(selected.map((topic) => [topic.name, topic.partitions.length]));
-  const ends = offsets.map((item) => watermarks.get(toPartitionKey(item)) ?? item.high);
+  const bounds = offsets.map((item) => ({
+    ...item,
+    high: watermarks.get(toPartitionKey(item)) ?? item.high,
+  }));
+  const ends = bounds.map(({ high }) => high);
   const hints = leaderless.length === 0 ? listPositionHints(query, ends) : [];
-  return { ranges, partitionCounts, leaderless, skippedTopics: skipped, completeness, blocked, hints };
+  return {
+    ranges,
+    bounds,
+    partitionCounts,
+    leaderless,
+    skippedTopics: skipped,
+    completeness,
+    blocked,
+    hints,
+  };
 }
 
 function listPositionHints({ from, to }: ReadScope, ends: readonly number[]): readonly string[] {

@@ -15,7 +15,7 @@ import { unlessForbidden } from '../errors.ts';
 import { ConnectReader, type ConnectReport } from './connect/connectReader.ts';
 import { type KnownState, toRemoteState } from './knownState.ts';
 import { ProgressReader } from './progressReader.ts';
-import { loadRemoteState } from './remoteState.ts';
+import { loadRemoteState, type RemoteState } from './remoteState.ts';
 import { SampleFetcher } from './sampleFetcher.ts';
 
 interface FindingsReaderOptions {
@@ -54,6 +54,7 @@ export class FindingsReader {
   readonly #connect: ConnectReader;
   readonly #progress: ProgressReader;
   #polling: Polling | undefined;
+  #getPreviousRange: RemoteState['getRange'] | undefined;
   #sampledAt: number | undefined;
   #pending: Promise<FindingsReport> | undefined;
 
@@ -113,7 +114,8 @@ export class FindingsReader {
     if (runnable.length === 0) return report;
     const { omittedTopicCount, completeness, details, allTopics, ...loaded } = known
       ? toRemoteState(known)
-      : await loadRemoteState(this.#service);
+      : await loadRemoteState(this.#service, this.#getPreviousRange);
+    this.#getPreviousRange = loaded.getRange;
     const now = this.#options.now();
     const sampling = this.#samples.begin({ ...loaded, now }, { isBackground: known !== undefined });
     const maySample = this.#selectSampledTopics(known, now);

@@ -1,9 +1,12 @@
 /** Waits until a consumer group of any cluster has its partitions, or has caught up. */
+
 import { englishFormatter } from '../../base/formattingLocalizer.ts';
 import { pollUntil } from '../../base/retry.ts';
 import { checkAssignment, checkCaughtUp } from '../../cluster/diagnosis/progress/findObstacle.ts';
 import type { GroupCondition } from '../../cluster/server/control.ts';
 import type { ClusterService } from '../clusterService.ts';
+import { getDenialMemory } from '../connection/denialMemory.ts';
+import { repeatInBackground } from '../connection/inBackground.ts';
 import { KafkaError, toKafkaError, unlessForbidden } from '../errors.ts';
 import type { ProgressReader } from './progressReader.ts';
 import { toGroupState } from './remoteState.ts';
@@ -15,7 +18,7 @@ interface WaitOptions {
   readonly signal?: AbortSignal;
 }
 
-type GroupService = Pick<ClusterService, 'eddy' | 'describeGroup'>;
+type GroupService = Pick<ClusterService, 'eddy' | 'describeGroup' | 'profile'>;
 
 const pollIntervalMs = 200;
 
@@ -37,7 +40,7 @@ export async function waitForCondition(
     });
     return obstacle === undefined;
   };
-  await pollUntil(isMet, { timeoutMs, delayMs: pollIntervalMs, signal });
+  await pollUntil(repeatInBackground(isMet), { timeoutMs, delayMs: pollIntervalMs, signal });
   if (obstacle instanceof KafkaError) throw obstacle;
   return obstacle;
 }
@@ -58,6 +61,8 @@ async function findObstacle(
     }));
   if (response !== undefined) return response.obstacle;
   const group = await service.describeGroup(condition.groupId);
+  // A wait sends no request whose denial would reveal that topics are hidden.
+  getDenialMemory(service.profile).groupTopics.assumeHiddenTopics(condition.groupId);
   if (group.state === 'Dead')
     return "It does not exist. Check the consumer's group ID and bootstrap servers.";
   const state = toGroupState(group);

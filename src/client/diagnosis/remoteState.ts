@@ -15,6 +15,7 @@ import {
 import type { AdminService, OpenTransaction } from '../adminService.ts';
 import { assessLists } from '../assessLists.ts';
 import type { ClusterService } from '../clusterService.ts';
+import { inForeground, isInBackground } from '../connection/inBackground.ts';
 import { unlessForbidden } from '../errors.ts';
 import type { GroupDetail, PartitionOffsets, TopicInfo } from '../model.ts';
 
@@ -33,19 +34,33 @@ const maxPartitions = 2_000;
 /** A busy cluster has many younger transactions, and no rule reports them. */
 const minTransactionAgeMs = 5_000;
 
-/** @throws {KafkaError} if the cluster does not respond */
-export async function loadRemoteState(service: ClusterService): Promise<RemoteState> {
-  const [cluster, allDetails = [], openTransactions] = await Promise.all([
+/**
+ * @param getPreviousRange returns the ranges of the previous read
+ * @throws {KafkaError} if the cluster does not respond
+ */
+export async function loadRemoteState(
+  service: ClusterService,
+  getPreviousRange?: ClusterState['getRange'],
+): Promise<RemoteState> {
+  const [cluster, allDetails = []] = await Promise.all([
     service.metadata(),
     unlessForbidden(service.describeGroups()),
-    loadTransactions(service),
   ]);
   const details = allDetails.filter(({ failure }) => failure === undefined);
   const groups = details.map(toGroupState).filter(isApplicationGroup);
   const userTopics = cluster.topics.filter(({ internal }) => !internal);
   const topics = selectTopics(userTopics, groups);
   const names = new Set(topics.map(({ name }) => name));
-  const ranges = await loadRanges(service, await service.offsets([...names]));
+  const offsets = await service.offsets([...names]);
+  const ranges = await loadRanges(service, offsets);
+  const staysBlocked = offsets.some((partition) => {
+    const range = ranges.get(formatPartition(partition));
+    if (range === undefined || range.lastStable === range.end) return false;
+    return range.lastStable === getPreviousRange?.(partition)?.lastStable;
+  });
+  // Kafka logs each hidden transaction, so a poll lists them only to explain a blocked partition.
+  const needsTransactions = staysBlocked || !isInBackground();
+  const openTransactions = needsTransactions ? await inForeground(() => loadTransactions(service)) : [];
   return {
     details,
     completeness: assessLists(cluster, service, allDetails),

@@ -146,6 +146,7 @@ export class Broker {
       brokerEpoch: () => this.image.brokers.get(nodeId)?.epoch ?? -1,
       clusterId: () => options.clusterId,
       sendToController: (api, version, body, reply) => this.controllerChannel.send(api, version, body, reply),
+      messagesExpired: ({ topic, log }) => this.observer.messagesExpired?.(topic.name, log.removalCause),
       roleChanged: (partition, removed) => {
         this.groups.partitionChanged(partition, removed);
         this.transactions.partitionChanged(partition, removed);

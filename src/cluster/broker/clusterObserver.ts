@@ -3,6 +3,7 @@
  * the cluster.
  */
 
+import type { RemovalCause } from '../../base/removalCause.ts';
 import type { ErrorName } from '../../formats/protocol/errors.ts';
 import type { RequestHeader } from '../../formats/protocol/frames.ts';
 import type { Api } from '../../formats/protocol/schema.ts';
@@ -80,6 +81,8 @@ export interface ClusterObserver {
   batchAppended?(batch: AppendedBatch): void;
   /** Called when a node's replica gets its first role, and after each later change of the leader. */
   replicaRoleChanged?(nodeId: number, topicId: string, partition: number): void;
+  /** Called when retention has removed messages from a partition's leader. */
+  messagesExpired?(topic: string, cause: RemovalCause | undefined): void;
   groupEvent?(event: GroupEvent): void;
   clientHeld?(event: ClientHeldEvent): void;
   offsetChanged?(change: OffsetChange): void;

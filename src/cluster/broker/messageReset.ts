@@ -70,7 +70,7 @@ function emptyReplicas(replicas: readonly Replica[]): number {
     (log) => log.logEndOffset === offset && bestLog !== undefined && isPrefixOf(log, bestLog),
   );
   for (const log of logs) {
-    if (currentLogs.includes(log)) log.advanceLogStartOffset(offset);
+    if (currentLogs.includes(log)) log.advanceLogStartOffset(offset, 'reset');
     else log.truncateFullyAndStartAt(offset);
   }
   return offset;

@@ -4,6 +4,7 @@ import type { TopicPartition } from '../../base/topicPartition.ts';
 import type { RecordHeader } from '../../formats/messages/message.ts';
 import type { ClientFamily } from './clientFamily.ts';
 import type { ConnectState } from './connect/connectState.ts';
+import type { Removal } from './describeRemoval.ts';
 
 export interface GroupState {
   readonly groupId: string;
@@ -73,7 +74,10 @@ export interface MessageCount {
   readonly first?: { readonly offset: number; readonly timestamp: number } | undefined;
 }
 
-export type PartitionMessageCount = TopicPartition & Omit<MessageCount, 'first'>;
+export interface PartitionMessageCount extends TopicPartition, Omit<MessageCount, 'first'> {
+  /** An Eddy cluster sets it if all messages of the partition were removed. */
+  readonly removal?: Removal;
+}
 
 /** The state of a cluster as the progress model reads it. */
 export interface ProgressSource extends Pick<ClusterState, 'now' | 'openTransactions' | 'getRange'> {

@@ -102,6 +102,7 @@ export interface ServerOptions {
   readonly memoryFile?: string;
   /** The absolute path of the cluster file. The server only reports it, in its status. */
   readonly clusterFile?: string | undefined;
+  readonly hasSeedFiles?: boolean | undefined;
   /** The naming policy for new topics. If omitted, any valid Kafka name is allowed. */
   readonly naming?: NamingPolicy;
   /** Kafka's broker configs. They override the options above. */

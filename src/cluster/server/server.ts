@@ -54,7 +54,7 @@ import {
 import type { ClosedCluster, ExportedCluster } from './storage/memoryFileStore.ts';
 import { Persistence } from './storage/persistence.ts';
 import { exportRunningCluster } from './storage/snapshotFile.ts';
-import { toClusterOptions } from './toClusterOptions.ts';
+import { toClusterOptions, toMonitorOptions } from './toClusterOptions.ts';
 
 export class KafkaServer {
   readonly monitor: ClusterMonitor;
@@ -119,8 +119,7 @@ export class KafkaServer {
     });
     this.monitor = new ClusterMonitor({
       inspector: new ClusterInspector(this.#cluster),
-      disabledRules: serverHost.disabledRules ?? [],
-      hasSchema: (id) => serverHost.registry?.hasSchema(id),
+      ...toMonitorOptions(serverHost),
       now: () => this.#clock.now(),
       findPorts: (connection) => (serverHost.processLookup ? this.#sockets.findPorts(connection) : undefined),
       holds: this.holds,

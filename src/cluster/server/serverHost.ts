@@ -33,6 +33,7 @@ export interface ServerHost {
   /** If omitted, the cluster exists only in memory. */
   readonly storage?: StorageOptions;
   readonly origin?: DataOrigin;
+  readonly hasSeedFiles?: boolean | undefined;
   /** The initial data of an in-memory cluster. */
   readonly disks?: InitialDisks | undefined;
   /** The registry starts serving when the brokers are ready, and closes with them. */

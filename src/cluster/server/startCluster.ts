@@ -114,6 +114,7 @@ async function startServer(options: ServerOptions, host: StartClusterHost): Prom
     containers: options.containers,
     disabledRules: options.disabledRules,
     processLookup: options.processLookup ?? true,
+    hasSeedFiles: options.hasSeedFiles,
     origin: {
       isTemporary: options.storage === undefined && options.memoryFile === undefined,
       clusterFile: options.clusterFile,

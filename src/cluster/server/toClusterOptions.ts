@@ -1,7 +1,9 @@
 /** Derives the cluster's options from the host's settings, the open ports and the stored data. */
+
 import { codecs } from '../../formats/compression/codecs.ts';
 import type { ClusterOptions } from '../broker/clusterOptions.ts';
 import { newClusterId } from './clusterId.ts';
+import type { MonitorHost } from './monitor/monitorHost.ts';
 import type { NodeListener } from './network/listener.ts';
 import { loopbackHost } from './network/loopback.ts';
 import { createSaslOptions } from './security/saslOptions.ts';
@@ -26,5 +28,15 @@ export function toClusterOptions(
     createTopicPolicy: (name) => host.createTopicPolicy?.(name),
     clusterId: disks?.clusterId ?? newClusterId(Math.random),
     ...(disks && { memory: disks.memory, openDisk: (nodeId) => disks.disk(nodeId) }),
+  };
+}
+
+export function toMonitorOptions(
+  host: ServerHost,
+): Pick<MonitorHost, 'disabledRules' | 'hasSeedFiles' | 'hasSchema'> {
+  return {
+    disabledRules: host.disabledRules ?? [],
+    hasSeedFiles: host.hasSeedFiles,
+    hasSchema: (id) => host.registry?.hasSchema(id),
   };
 }

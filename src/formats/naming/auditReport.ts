@@ -4,10 +4,14 @@
  */
 
 import { type Completeness, explainIncompleteList } from '../../base/completeness.ts';
-import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import type { Localizer } from '../../base/localizer.ts';
 import type { AuditedName, NamingAudit } from './audit.ts';
 import type { NameVerdict } from './check.ts';
 import type { FindingCode, NamingFinding } from './convention.ts';
+
+interface ReportLocalizer extends Localizer {
+  count(value: number): string;
+}
 
 export interface AuditReportHeader {
   readonly cluster: string;
@@ -31,7 +35,7 @@ const similarNameCodes: ReadonlySet<FindingCode> = new Set(['near-duplicate', 's
 export function formatAuditReport(
   audit: NamingAudit,
   header: AuditReportHeader,
-  l10n: FormattingLocalizer,
+  l10n: ReportLocalizer,
 ): string {
   const { collisions, versions, nearDuplicates, names } = audit;
   const ignoredNames = names.filter(({ verdict }) => verdict === 'ignored').map(({ name }) => name);
@@ -57,7 +61,7 @@ export function formatAuditReport(
 function summarySection(
   { counts, names }: NamingAudit,
   { cluster, time, template, completeness }: AuditReportHeader,
-  l10n: FormattingLocalizer,
+  l10n: ReportLocalizer,
 ): string {
   const rows: readonly (readonly [NameVerdict, string])[] = [
     ['illegal', l10n.t('Invalid in Kafka')],
@@ -78,7 +82,7 @@ function summarySection(
   return [`# ${l10n.t('Topic Names on {0}', cluster)}`, '', introduction, '', ...lines, ''].join('\n');
 }
 
-function findingsSection(names: readonly AuditedName[], l10n: FormattingLocalizer): string {
+function findingsSection(names: readonly AuditedName[], l10n: ReportLocalizer): string {
   const rows = names.flatMap(({ name, findings }) =>
     findings
       .filter(({ code: findingCode }) => !similarNameCodes.has(findingCode))
@@ -111,7 +115,7 @@ function findingsSection(names: readonly AuditedName[], l10n: FormattingLocalize
   return section(l10n.t('Problems'), [...table([header, ...rows.slice(0, maxRows)]), ...overflowLines]);
 }
 
-function verdictText({ level, code: findingCode }: NamingFinding, l10n: FormattingLocalizer): string {
+function verdictText({ level, code: findingCode }: NamingFinding, l10n: ReportLocalizer): string {
   switch (level) {
     case 'illegal':
       return l10n.t('invalid');
@@ -128,7 +132,7 @@ function verdictText({ level, code: findingCode }: NamingFinding, l10n: Formatti
  */
 function formatReason(
   { code: findingCode, sentence: { template, values } }: NamingFinding,
-  l10n: FormattingLocalizer,
+  l10n: ReportLocalizer,
 ): string {
   if (findingCode === 'missing-segment') return l10n.t('missing {0}', values[1] ?? '');
   return l10n.t(template, ...values.map(inlineCode)).replace(/"(`+[^`]+`+)"/g, '$1');
@@ -139,12 +143,12 @@ function section(title: string, lines: readonly string[], introLines: readonly s
   return lines.length === 0 ? '' : [`## ${title}`, '', ...intro, ...lines, ''].join('\n');
 }
 
-function groupLines(groups: readonly (readonly string[])[], l10n: FormattingLocalizer): readonly string[] {
+function groupLines(groups: readonly (readonly string[])[], l10n: ReportLocalizer): readonly string[] {
   const lines = groups.slice(0, maxRows).map((names) => `- ${names.map(inlineCode).join(' · ')}`);
   return [...lines, ...overflowNote(groups.length - lines.length, l10n).map((text) => `- ${text}`)];
 }
 
-function nameListLines(names: readonly string[], l10n: FormattingLocalizer): readonly string[] {
+function nameListLines(names: readonly string[], l10n: ReportLocalizer): readonly string[] {
   if (names.length === 0) return [];
   const listedNames = names.slice(0, maxListedNames);
   return [
@@ -152,7 +156,7 @@ function nameListLines(names: readonly string[], l10n: FormattingLocalizer): rea
   ];
 }
 
-function overflowNote(count: number, l10n: FormattingLocalizer): readonly string[] {
+function overflowNote(count: number, l10n: ReportLocalizer): readonly string[] {
   return count > 0 ? [l10n.t('and {0} more', l10n.count(count))] : [];
 }
 

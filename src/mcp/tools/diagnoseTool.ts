@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { locateFinding } from '../../analysis/workspace/model/locateFinding.ts';
 import { emptyModel } from '../../analysis/workspace/model/workspaceModel.ts';
 import { englishFormatter } from '../../base/formattingLocalizer.ts';
+import { inBackground, repeatInBackground } from '../../client/connection/inBackground.ts';
 import { describeDeadLetters } from '../../client/diagnosis/describeDeadLetters.ts';
 import { describeGaps } from '../../client/diagnosis/describeGaps.ts';
 import { describeGroupFacts, describeGroupHolds } from '../../client/diagnosis/describeGroupFacts.ts';
@@ -32,12 +33,12 @@ Keep the application running and publish messages first. A finding needs up to 3
     const cluster = await clusters.get(name);
     const endMs = performance.now() + waitSeconds * 1_000;
     const problems = await checkServicesFile(root);
-    while (performance.now() < endMs && (await cluster.findings.read()).findings.length === 0)
+    const poll = repeatInBackground(() => cluster.findings.read());
+    while (performance.now() < endMs && (await poll()).findings.length === 0)
       await sleep(pollIntervalMs, undefined, { signal });
     const result = await readFindings(cluster, root);
-    const letters = await describeDeadLetters(cluster.service, await cluster.findings.readProgress(), () =>
-      getFolderIndex(root).read(),
-    );
+    const groups = await inBackground(() => cluster.findings.readProgress());
+    const letters = await describeDeadLetters(cluster.service, groups, () => getFolderIndex(root).read());
     const untrustedDeadLetters = letters.length === 0 ? undefined : letters;
     const limits = await describeLimits(cluster.service);
     const offline = describeOfflineTopics(await cluster.service.metadata());
@@ -66,7 +67,7 @@ export async function readFindings(
     const places = locations.map((reference) => `${reference.path}:${reference.line + 1}`);
     findings.push({ ...explained, code: [...new Set(places)], untrustedEvidence: evidence });
   }
-  const progress = await cluster.findings.readProgress();
+  const progress = await inBackground(() => cluster.findings.readProgress());
   const groups = [
     ...describeGroupFacts(progress, englishFormatter),
     ...describeGroupHolds(progress),

@@ -1,5 +1,6 @@
 /** The `read` tool: returns one page of a topic's messages. */
 
+import { explainRemoval } from '../../client/consume/findRemoval.ts';
 import { describeBlocked, planRead } from '../../client/consume/readPlan.ts';
 import { listTimeWarnings, parseReadPosition } from '../../client/consume/readPosition.ts';
 import type { BoundedRange } from '../../client/consume/readRanges.ts';
@@ -104,6 +105,7 @@ export const readTool = defineTool({
       ...[...selection.takeFieldWarnings(), ...selection.filterWarnings()].map(toArgumentNames),
       ...listTimeWarnings(args.from, args.to),
       ...plan.hints,
+      await explainRemoval(cluster.service, plan.bounds),
       describeBlocked(plan),
       page.hasDeleted && 'Some messages were removed from the topic before they could be read.',
       ...(await listDeliveryNotes(cluster.service, records)),

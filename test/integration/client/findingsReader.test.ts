@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
+import { inBackground, isInBackground } from '../../../src/client/connection/inBackground.ts';
 import { FindingsReader } from '../../../src/client/diagnosis/findingsReader.ts';
 import { ProgressReader } from '../../../src/client/diagnosis/progressReader.ts';
 import type { ClusterState } from '../../../src/cluster/diagnosis/clusterState.ts';
@@ -108,6 +109,22 @@ describe('FindingsReader', () => {
       offsets: [[{ topic: 'orders', partition: 0, offset: 1 }]],
       values: [['a', 'b'], ['c'], []],
     });
+  });
+
+  it('polls the transactions only while a partition stays blocked, as a request of the user', async () => {
+    let lastStable = 3;
+    const requests: string[] = [];
+    const describeOpenTransactions = async () => {
+      requests.push(`${lastStable} ${isInBackground()}`);
+      return [];
+    };
+    const offsets: ClusterService['offsets'] = async (_topics, options) => [
+      { topic: 'secrets', partition: 0, low: 0, high: options?.isolation ? lastStable : 3 },
+    ];
+    const service = asOtherKafka(admin, { offsets, admin: { ...admin.admin, describeOpenTransactions } });
+    const reader = new FindingsReader(service, { rules: [createRule('test', () => 1)] });
+    for (lastStable of [1, 2, 2, 3, 3]) await inBackground(() => reader.read());
+    assert.deepEqual(requests, ['2 false']);
   });
 
   it('lists the rules that cannot run, and omits disabled rules', async () => {

@@ -4,6 +4,7 @@
  * high watermark and replication.
  */
 import { partitionPoint } from '../../../base/partitionPoint.ts';
+import type { RemovalCause } from '../../../base/removalCause.ts';
 import { errorCodes } from '../../../formats/protocol/errors.ts';
 import {
   batchView,
@@ -30,7 +31,7 @@ import type { LogOptions } from './logOptions.ts';
 import { setMaxTimestamp } from './maxTimestamp.ts';
 import { findMaxTimestamp, findTimestamp, type TimestampedOffset } from './offsetSearch.ts';
 import { ProducerState } from './producerState.ts';
-import { countExpiredSegments } from './retention.ts';
+import { countExpiredSegments, getExpiryCause } from './retention.ts';
 import { rollJitterMs, shouldRoll } from './rolling.ts';
 import { type LogSegment, Segment } from './segment.ts';
 import { stampBatch } from './stampBatch.ts';
@@ -60,6 +61,8 @@ export class Log {
   #chunks: ChunkWriter | undefined;
   /** Oldest first; the last one is active. The array is never mutated, so all empty logs can share one. */
   #segments: readonly LogSegment[];
+  /** The reason for the current log start offset, if it is known. It is not persisted. */
+  removalCause: RemovalCause | undefined;
   #logStartOffset: number;
   #logEndOffset: number;
   #sizeBytes = 0;
@@ -240,6 +243,7 @@ export class Log {
 
   /** Empties the log and restarts it at `offset`. */
   truncateFullyAndStartAt(offset: number): void {
+    this.removalCause = undefined;
     this.#removeSegmentsFrom(0);
     this.#updateSize();
     this.#logStartOffset = offset;
@@ -263,8 +267,9 @@ export class Log {
    * Advances the log start offset and removes the segments before it. Used by DeleteRecords, retention and
    * followers. Never moves the offset back.
    */
-  advanceLogStartOffset(offset: number): void {
+  advanceLogStartOffset(offset: number, cause?: RemovalCause): void {
     if (offset <= this.#logStartOffset) return;
+    this.removalCause = cause;
     if (offset > this.#logEndOffset) {
       this.truncateFullyAndStartAt(offset);
       return;
@@ -341,7 +346,7 @@ export class Log {
     const sizeBefore = this.#sizeBytes;
     const expiredCount = countExpiredSegments(this.#segments, this.#configs, now, highWatermark);
     const last = this.#segments[expiredCount - 1];
-    if (last !== undefined) this.advanceLogStartOffset(last.nextOffset);
+    if (last) this.advanceLogStartOffset(last.nextOffset, getExpiryCause(last, this.#configs, now));
     this.#producers?.removeReplicated(highWatermark);
     this.#producers?.removeExpired(now, this.#configs.producerIdExpirationMs);
     return sizeBefore - this.#sizeBytes;

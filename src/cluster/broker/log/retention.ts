@@ -1,4 +1,5 @@
 /** Decides which segments have exceeded retention.bytes or retention.ms. The log removes them. */
+import type { RemovalCause } from '../../../base/removalCause.ts';
 import type { LogConfig } from './logConfig.ts';
 import type { LogSegment } from './segment.ts';
 
@@ -23,6 +24,11 @@ export function countExpiredSegments(
     expired++;
   }
   return expired;
+}
+
+/** Returns the config that an expired segment has exceeded. */
+export function getExpiryCause(segment: LogSegment, config: LogConfig, now: number): RemovalCause {
+  return isTooOld(segment, config, now) ? 'retention.ms' : 'retention.bytes';
 }
 
 function isTooOld(segment: LogSegment, config: LogConfig, now: number): boolean {

@@ -300,7 +300,7 @@ export class Partition {
       return errorCodes.POLICY_VIOLATION;
     }
     if (offset < 0 || offset > this.#highWatermark) return errorCodes.OFFSET_OUT_OF_RANGE;
-    this.log.advanceLogStartOffset(offset);
+    this.log.advanceLogStartOffset(offset, 'deleteRecords');
     this.#host.onChange(this);
     return errorCodes.NONE;
   }

@@ -34,6 +34,8 @@ export interface ReplicaManagerHost extends FetcherHost {
    * partition.
    */
   roleChanged(partition: Partition, removed: boolean): void;
+  /** Called when retention has removed messages from a leader's log. */
+  messagesExpired?(partition: Partition): void;
 }
 
 const checkpointIntervalMs = 5_000;
@@ -304,7 +306,9 @@ export class ReplicaManager {
   #enforceRetention(partition: Partition): void {
     const previousStart = partition.log.logStartOffset;
     partition.log.enforceRetention(this.#host.timers.now, partition.highWatermark);
-    if (partition.log.logStartOffset !== previousStart) this.#onPartitionChange(partition);
+    if (partition.log.logStartOffset === previousStart) return;
+    this.#onPartitionChange(partition);
+    if (partition.role === 'leader') this.#host.messagesExpired?.(partition);
   }
 
   #onPartitionChange(partition: Partition): void {

@@ -1,17 +1,26 @@
 /** Forwards the events of the cluster to the monitor, the event log and the host's log. */
+import { BoundedMap } from '../../../base/boundedMap.ts';
+import { englishLocalizer } from '../../../base/localizer.ts';
 import type { ClusterObserver } from '../../broker/clusterObserver.ts';
+import { isInternalTopic } from '../../broker/internalTopics.ts';
+import { describeRemoval } from '../../diagnosis/describeRemoval.ts';
 import type { ClusterMonitor } from '../monitor/clusterMonitor.ts';
 import type { OwnMessages } from '../ownMessages.ts';
 import type { ServerHost } from '../serverHost.ts';
 import { isUserDeletion } from '../storage/isUserDeletion.ts';
 import { type ClusterEventLog, formatStraysMessage } from './clusterEventLog.ts';
 
+/** Retention applies to each partition, and to a busy topic at every check. */
+const expiryLogIntervalMs = 3_600_000;
+const maxExpiredTopics = 10_000;
+
 /** @param server Its members are read at each event, because they are created after the cluster. */
 export function createObserver(
   server: { readonly monitor: ClusterMonitor; readonly ownMessages: OwnMessages },
   eventLog: ClusterEventLog,
-  host: Pick<ServerHost, 'log' | 'onUserDeletion' | 'onGroupChange'>,
+  host: Pick<ServerHost, 'log' | 'onUserDeletion' | 'onGroupChange' | 'hasSeedFiles'>,
 ): ClusterObserver {
+  const expiryLoggedAt = new BoundedMap<string, number>(maxExpiredTopics);
   return {
     requestReceived: (request) => {
       const onResponse = server.monitor.onRequest(request);
@@ -34,6 +43,13 @@ export function createObserver(
     offsetChanged: (change) => {
       server.monitor.onOffsetChanged(change);
       host.onGroupChange?.(change);
+    },
+    messagesExpired: (topic, cause) => {
+      if (isInternalTopic(topic)) return;
+      if (Date.now() - (expiryLoggedAt.get(topic) ?? 0) < expiryLogIntervalMs) return;
+      expiryLoggedAt.set(topic, Date.now());
+      const removal = { cause, hasSeedFiles: host.hasSeedFiles };
+      host.log(`topic ${topic}: ${describeRemoval(removal, englishLocalizer)}`);
     },
     groupEvent: (event) => {
       server.monitor.onGroupEvent(event);

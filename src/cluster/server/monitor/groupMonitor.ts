@@ -178,7 +178,10 @@ export class GroupMonitor {
         const leader = inspector.findLeader(partition);
         if (leader === undefined) return [];
         const { count, isApproximate } = this.#counter.count(leader, 0);
-        return { ...partition, count, isApproximate };
+        const counted = { ...partition, count, isApproximate };
+        if (count > 0 || leader.log.logStartOffset === 0) return counted;
+        const removal = { cause: leader.log.removalCause, hasSeedFiles: this.#host.hasSeedFiles };
+        return { ...counted, removal };
       });
   }
 

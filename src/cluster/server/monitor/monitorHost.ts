@@ -7,6 +7,7 @@ import type { SocketPorts } from '../processes/processSource.ts';
 
 export interface MonitorHost {
   readonly inspector: ClusterInspector;
+  readonly hasSeedFiles?: boolean | undefined;
   readonly disabledRules: readonly string[];
   readonly hasSchema?: ClusterState['hasSchema'];
   now(): number;

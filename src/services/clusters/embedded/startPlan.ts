@@ -113,6 +113,7 @@ function resolveOptions(sources: StartSources, previous?: ServerOptions): Server
     disabledRules: _rules,
     processLookup: _processLookup,
     clusterFile: _clusterFile,
+    hasSeedFiles: _hasSeedFiles,
     storage: _storage,
     memoryFile: _memoryFile,
     ...retained
@@ -144,7 +145,8 @@ function resolveOptions(sources: StartSources, previous?: ServerOptions): Server
     ...(base.storage && { storage: base.storage }),
   });
   const ports = previous?.ports ?? merged.ports;
-  return addFileListeners({ ...merged, fastRejoin, ports, clusterFile: file.path }, file);
+  const hasSeedFiles = Boolean(file.content.seed?.length);
+  return addFileListeners({ ...merged, fastRejoin, ports, clusterFile: file.path, hasSeedFiles }, file);
 }
 
 /** Adds the file's users to what the side bar and Show Client Configuration display. */

@@ -7,6 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Localizer } from '../../../base/localizer.ts';
 import type { Isolation } from '../../../client/adminService.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
+import { repeatInBackground } from '../../../client/connection/inBackground.ts';
 import { KafkaError } from '../../../client/errors.ts';
 import { explainDeniedTopics } from '../../../client/explainDeniedTopics.ts';
 import type { PartitionOffset, TopicInfo } from '../../../client/model.ts';
@@ -63,8 +64,9 @@ export class TopicWatch {
   async watch(durationMs: number): Promise<void> {
     const { matchCounter, signal, timeoutMs, l10n, topic } = this.#options;
     const deadline = performance.now() + durationMs;
+    const describe = repeatInBackground(() => this.#describe());
     while (performance.now() < deadline) {
-      await this.#catchUp('read_committed').catch((error: unknown) => {
+      await this.#catchUp('read_committed', describe).catch((error: unknown) => {
         if (!isRetriable(error)) throw error;
       });
       if (matchCounter.isDecided) return;
@@ -84,8 +86,8 @@ export class TopicWatch {
    * Reads up to the current end offsets. Returns false if the topic does not exist.
    * @param isolation Determines which end offsets are used.
    */
-  async #catchUp(isolation: Isolation): Promise<boolean> {
-    this.#topic ??= await this.#describe();
+  async #catchUp(isolation: Isolation, describe = () => this.#describe()): Promise<boolean> {
+    this.#topic ??= await describe();
     if (this.#topic === undefined) return false;
     const { service, l10n } = this.#options;
     const endOffsets = await fetchTopicOffsets(service, [this.#topic], 'latest', isolation);

@@ -3,6 +3,7 @@
  */
 
 import type { Completeness } from '../../../base/completeness.ts';
+import type { Removal } from '../../../cluster/diagnosis/describeRemoval.ts';
 import type { TimeRange } from '../../../formats/messages/buckets.ts';
 import type { SchemaInfo } from '../../../formats/messages/decoded.ts';
 import type { EvaluationFailure, FilterWarning } from '../../../formats/messages/filter/evaluationFailure.ts';
@@ -84,6 +85,8 @@ export interface MessagesState {
   readonly unsearched: number;
   /** True if an open transaction hid messages from the query when its end offsets were last read. */
   readonly hasOpenTransaction: boolean;
+  /** Set if all messages of the query's topics were removed. */
+  readonly removal?: Removal | undefined;
   /** The maximum number of retained records. `limitBytes` is their maximum total size. */
   readonly limit: number;
   readonly limitBytes: number;

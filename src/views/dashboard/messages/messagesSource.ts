@@ -6,8 +6,10 @@
 import { TaskQueue } from '../../../base/taskQueue.ts';
 import { inForeground } from '../../../client/connection/inBackground.ts';
 import { findTopicInfo } from '../../../client/connection/metadata.ts';
+import { findRemoval } from '../../../client/consume/findRemoval.ts';
 import type { HistoryService } from '../../../client/history/historyReader.ts';
 import type { ClusterInfo, PartitionOffsets } from '../../../client/model.ts';
+import type { Removal } from '../../../cluster/diagnosis/describeRemoval.ts';
 import type { RecordTest } from '../../../formats/messages/filter/filter.ts';
 import type { RecordBounds, RecordOrder } from '../../../formats/messages/recordList.ts';
 import type { DashboardFrame } from '../viewSession.ts';
@@ -55,6 +57,7 @@ export class MessagesSource {
   #isActive = false;
   /** The topic IDs that caused the last reload. They cause no second one if the brokers disagree. */
   #reloadedIds = '';
+  #removalJson: string | undefined;
   /** Serializes the starting and interrupting of the reader. */
   readonly #queue = new TaskQueue();
 
@@ -101,6 +104,10 @@ export class MessagesSource {
     );
   }
 
+  get removal(): Removal | undefined {
+    return findRemoval(this.polledOffsets, this.#options.live.snapshot?.messageCounts);
+  }
+
   /** Returns no offsets on failure. The reader and the poll report connection errors. */
   async fetchOffsets(): Promise<readonly PartitionOffsets[]> {
     return (await this.#options.frame.connection?.service.offsets(this.#topics.names).catch(() => [])) ?? [];
@@ -142,7 +149,10 @@ export class MessagesSource {
     if (!this.#isActive) return false;
     const previous = this.#topics;
     const { identities, partitions, missing, denied, omitted, completeness } = this.#updateTopics();
+    const previousRemovalJson = this.#removalJson;
+    this.#removalJson = JSON.stringify(this.removal);
     if (
+      this.#removalJson !== previousRemovalJson ||
       omitted !== previous.omitted ||
       completeness !== previous.completeness ||
       denied !== previous.denied ||

@@ -41,6 +41,7 @@ export function summarizeMessages(input: SummaryInput): MessagesState {
     total: reader?.total ?? 0,
     unsearched: reader?.unsearched ?? 0,
     hasOpenTransaction: reader?.hasOpenTransaction ?? false,
+    removal: source.removal,
     limit: store.bounds.records,
     limitBytes: store.bounds.bytes,
     isLimitedByBytes: list.evictedBySize || store.isFullOfBytes,

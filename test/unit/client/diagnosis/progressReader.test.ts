@@ -109,8 +109,9 @@ describe('ProgressReader on another Kafka', () => {
 });
 
 describe('waitForCondition on another Kafka', () => {
+  const profile = { id: 'x', name: 'x', bootstrapServers: [] };
   const check = (changes: Partial<OtherKafka>, isCaughtUp = true) => {
-    const service = Object.assign(new OtherKafka(), changes);
+    const service = Object.assign(new OtherKafka(), changes, { profile });
     const options = { timeoutMs: 0, reader: new ProgressReader(service) };
     return waitForCondition(service, { groupId: 'billing', isCaughtUp }, options);
   };

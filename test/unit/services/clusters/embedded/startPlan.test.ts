@@ -66,6 +66,7 @@ describe('planStart', () => {
     assert.deepEqual(planStart(sources(file)).options, {
       ...expected,
       clusterFile: '/shop/.eddy/cluster.json',
+      hasSeedFiles: false,
     });
   });
 
