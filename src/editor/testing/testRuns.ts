@@ -18,6 +18,7 @@ import { filesToRun, planFile } from '../../services/run/testPlan.ts';
 import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
 import { parseDocument } from '../common/blocks.ts';
 import { readWorkspaceSchemaChoices } from '../common/schemaChoices.ts';
+import { timeZoneOptions } from '../common/timeZone.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import { confirmSideEffect } from '../kafkaFiles/confirmSideEffect.ts';
 import type { WorkspaceEnvironments } from '../kafkaFiles/environments.ts';
@@ -155,6 +156,7 @@ export class TestRuns {
         service,
         registry,
         brokers,
+        timeZone: timeZoneOptions(),
         variables,
         choices,
         sendSettings: followTopic(service),

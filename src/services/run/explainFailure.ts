@@ -2,7 +2,7 @@
  * Adds the facts of groups and the cluster's findings to a failed expectation, because they often name its
  * cause.
  */
-import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { createFormattingLocalizer, type FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { describeGroupFacts } from '../../client/diagnosis/describeGroupFacts.ts';
@@ -21,7 +21,7 @@ import type { RunContext } from './runContext.ts';
 export async function explainFailure(
   outcome: ActionOutcome,
   file: KafkaFile,
-  { service, variables, l10n }: RunContext,
+  { service, variables, l10n, timeZone = {} }: RunContext,
 ): Promise<ActionOutcome> {
   if (outcome.state !== 'failed') return outcome;
   const read = (text: string | undefined, block: KafkaFile['blocks'][number]): readonly string[] => {
@@ -33,7 +33,11 @@ export async function explainFailure(
   const ownGroupIds = file.blocks.flatMap((item) => read(readExpectation(item.block).group?.text, item));
   // An error of these requests must not replace the result of the expectation.
   const lines = await Promise.all([
-    listGroupFacts(service, { topics, ownGroupIds }, l10n).catch(() => []),
+    listGroupFacts(
+      service,
+      { topics, ownGroupIds },
+      createFormattingLocalizer(l10n, 'en-GB', () => timeZone),
+    ).catch(() => []),
     listCauses(service, topics, l10n).catch(() => []),
   ]);
   return { ...outcome, text: [outcome.text, ...lines.flat()].join('\n') };
@@ -56,7 +60,7 @@ async function listCauses(
 async function listGroupFacts(
   service: ClusterService,
   { topics, ownGroupIds }: { readonly topics: readonly string[]; readonly ownGroupIds: readonly string[] },
-  l10n: Localizer,
+  l10n: FormattingLocalizer,
 ): Promise<readonly string[]> {
   const response = await (await service.eddy())?.request(
     { type: 'readProgress', groupId: undefined },
@@ -68,5 +72,5 @@ async function listGroupFacts(
     const progress = { groupId, ...summarizeProgress(related) };
     return progress.status === 'stopped' && progress.waiting === 0 ? [] : progress;
   });
-  return describeGroupFacts(groups, createFormattingLocalizer(l10n, 'en-GB'));
+  return describeGroupFacts(groups, l10n);
 }
