@@ -250,6 +250,7 @@ const sharedTexts = [
 
 /** Files whose types, but not values, may be imported from the given folders. */
 const typeBridges: Readonly<Record<string, readonly string[]>> = {
+  'src/cluster/server/clusterChanges.ts': ['src/services'],
   'src/cluster/server/control.ts': [
     'services/threads',
     'client',

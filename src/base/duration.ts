@@ -20,3 +20,10 @@ export function roundedAgeText(ageMs: number, l10n: Localizer): string {
   const hours = Math.floor(minutes / 60);
   return hours < 48 ? l10n.t('{0} h', hours) : l10n.t('{0} d', Math.floor(hours / 24));
 }
+
+/** Returns a value that changes whenever `roundedAgeText` changes. */
+export function roundAgeMs(ageMs: number): number {
+  if (ageMs < 60_000) return ageMs - (ageMs % 10_000);
+  const stepMs = ageMs < 120 * 60_000 ? 60_000 : 3_600_000;
+  return ageMs - (ageMs % stepMs);
+}

@@ -16,6 +16,7 @@ import type {
   ConsumeHandlers,
   ConsumeOptions,
   Consumption,
+  DescribeGroupsOptions,
   ProduceOptions,
   ReadHandlers,
   Reading,
@@ -159,10 +160,11 @@ export class ClusterClient implements ClusterService {
     return listed.map(({ groupId, state, protocolType }) => ({ groupId, state, protocolType }));
   }
 
-  async describeGroups({ omitsLag = false } = {}): Promise<readonly GroupDetail[]> {
+  async describeGroups({ omitsLag, groupIds }: DescribeGroupsOptions = {}): Promise<readonly GroupDetail[]> {
     const open = this.#open();
     const listed = await open.listGroups(await open.cachedMetadata([]));
-    const groups = await describeListedGroups(open.pool, listed);
+    const selected = listed.filter(({ groupId }) => groupIds?.has(groupId) ?? true);
+    const groups = await describeListedGroups(open.pool, selected);
     if (omitsLag) return groups.map((group) => withLag(group, []));
     return await withOffsets(open, groups);
   }

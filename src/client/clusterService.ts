@@ -97,7 +97,7 @@ export interface ClusterService {
    * Describes all groups with a few batched requests, regardless of their number. With `omitsLag`, it does
    * not request the start and end offsets of their partitions.
    */
-  describeGroups(options?: { readonly omitsLag?: boolean }): Promise<readonly GroupDetail[]>;
+  describeGroups(options?: DescribeGroupsOptions): Promise<readonly GroupDetail[]>;
 
   /**
    * Starts consuming. Without `groupId`, it joins no group and commits nothing. With `groupId`, it joins as a
@@ -115,6 +115,12 @@ export interface ClusterService {
   eddy(): Promise<EddyControl | undefined>;
 
   close(): Promise<void>;
+}
+
+export interface DescribeGroupsOptions {
+  readonly omitsLag?: boolean;
+  /** If set, the other groups are omitted. */
+  readonly groupIds?: ReadonlySet<string>;
 }
 
 export interface ProduceOptions {

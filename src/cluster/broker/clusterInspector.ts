@@ -45,6 +45,13 @@ export class ClusterInspector {
       .map(({ name, id, partitions }) => ({ name, id, partitionCount: partitions.length }));
   }
 
+  /** Changes with the metadata and the controller of any node. Undefined unless all nodes are ready. */
+  get metadataVersion(): string | undefined {
+    const { runningBrokers, nodeIds, isReady } = this.#cluster;
+    if (!isReady || runningBrokers.length < nodeIds.length) return undefined;
+    return runningBrokers.map(({ image, quorum }) => `${image.offset}:${quorum.leaderId}`).join();
+  }
+
   get hasAuthorizer(): boolean {
     return this.#listBrokers().some(({ authorizer }) => authorizer !== undefined);
   }

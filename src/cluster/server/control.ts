@@ -23,6 +23,7 @@ import type {
 import type { LagPeriod } from '../diagnosis/lag/lagSeries.ts';
 import type { GroupProgress } from '../diagnosis/progress/groupProgress.ts';
 import type { DiagnosisReport } from '../diagnosis/report.ts';
+import type { ClusterChanges, ClusterRevision } from './clusterChanges.ts';
 import type { AdditionalListener, ContainerListenerOptions } from './network/listenerOptions.ts';
 import type { ListenerSecurity } from './security/listenerSecurity.ts';
 
@@ -280,8 +281,8 @@ export type ClusterRequest =
   | ({ readonly type: 'holdConsumer' } & ConsumerHold)
   | { readonly type: 'checkGroup'; readonly condition: GroupCondition }
   | { readonly type: 'listStoppedMembers'; readonly groupId: string }
-  /** Without `groupId`, it reads all groups. Share groups are omitted. */
-  | { readonly type: 'readProgress'; readonly groupId?: string | undefined }
+  /** Without `groupId`, it reads all groups. Share groups are omitted. With `since`, it returns `changes`. */
+  | { readonly type: 'readProgress'; readonly groupId?: string | undefined; readonly since?: ClusterRevision }
   /** Reads the lag of the last `spanMs`, up to 15 minutes. A share group has no recorded lag. */
   | { readonly type: 'readLag'; readonly groupId: string; readonly topic: string; readonly spanMs: number }
   /** Without `topics`, it counts all topics except Kafka's internal ones. */
@@ -302,6 +303,7 @@ export type ClusterResponse =
   /** `obstacle` describes the state of a group that does not meet the condition. */
   | { readonly type: 'groupChecked'; readonly obstacle: string | undefined }
   | { readonly type: 'progress'; readonly groups: readonly GroupProgress[] }
+  | { readonly type: 'changes'; readonly changes: ClusterChanges | undefined }
   | { readonly type: 'stoppedMembers'; readonly memberIds: readonly string[] }
   | { readonly type: 'lag'; readonly periods: readonly LagPeriod[] }
   | { readonly type: 'messageCounts'; readonly counts: readonly PartitionMessageCount[] }
@@ -314,7 +316,7 @@ export type ClusterResponse =
   | { readonly type: 'clients'; readonly list: ClientList }
   /** The client ID for each requested position. */
   | { readonly type: 'publishers'; readonly clientIds: readonly (string | undefined)[] }
-  | ({ readonly type: 'topicPublishers' } & PublisherList)
+  | ({ readonly type: 'topicPublishers'; readonly membershipHash?: string | undefined } & PublisherList)
   | {
       readonly type: 'status';
       readonly nodes: readonly NodeStatus[];

@@ -3,6 +3,7 @@
  * the part of the page that all views share.
  */
 
+import { isDeepStrictEqual } from 'node:util';
 import { assessLists } from '../../client/assessLists.ts';
 import type { ClusterInfo, TopicInfo } from '../../client/model.ts';
 import { isElectionGroup } from '../../cluster/diagnosis/isElectionGroup.ts';
@@ -34,6 +35,12 @@ const stoppedSummary: ClusterSummary = {
   completeness: { topics: 'unavailable', groups: 'unavailable' },
 };
 
+/** The groups of an unchanged cluster remain the same array. */
+const summaries = new WeakMap<
+  SummaryInput['groups'],
+  { readonly key: object; readonly summary: ClusterSummary }
+>();
+
 export function summarizeConnecting({ selected, all }: ClusterChoices): ClusterSummary {
   return { ...stoppedSummary, status: 'loading', name: all.find(({ id }) => id === selected)?.name ?? '' };
 }
@@ -41,6 +48,15 @@ export function summarizeConnecting({ selected, all }: ClusterChoices): ClusterS
 /** Returns the summary. `input` is undefined while no cluster is running. */
 export function summarizeCluster(input: SummaryInput | undefined): ClusterSummary {
   if (input === undefined) return stoppedSummary;
+  const key = { ...input, at: undefined };
+  const cached = summaries.get(input.groups);
+  if (cached !== undefined && isDeepStrictEqual(cached.key, key)) return cached.summary;
+  const summary = buildSummary(input);
+  summaries.set(input.groups, { key, summary });
+  return summary;
+}
+
+function buildSummary(input: SummaryInput): ClusterSummary {
   const { cluster, groups, topicsAt, focusedGroups } = input;
   const reachableBrokerIds = cluster.brokers
     .filter(({ unreachable }) => unreachable !== true)

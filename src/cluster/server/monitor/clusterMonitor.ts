@@ -39,6 +39,7 @@ import { rules } from '../../diagnosis/ruleTable.ts';
 import type { MessagePosition } from '../control.ts';
 import { ProcessTracker } from '../processes/processTracker.ts';
 import { selectProcessSource } from '../processes/selectProcessSource.ts';
+import { ChangeTracker } from './changeTracker.ts';
 import { ClientRegistry } from './clientRegistry.ts';
 import { ConnectMonitor } from './connectMonitor.ts';
 import { DeadLetterIndex } from './deadLetterIndex.ts';
@@ -67,6 +68,7 @@ const maxClientIds = 10_000;
 
 export class ClusterMonitor {
   readonly groups: GroupMonitor;
+  readonly changes: ChangeTracker;
   readonly history = new FindingHistory();
   readonly #host: MonitorHost;
   readonly #rules: readonly Rule[];
@@ -131,6 +133,7 @@ export class ClusterMonitor {
       now: () => host.now(),
       getFamily: (clientId) => this.#getFamily(clientId),
     });
+    this.changes = new ChangeTracker(host, this.groups);
     this.restart();
   }
 
@@ -253,6 +256,7 @@ export class ClusterMonitor {
       this.groups.deliveries.handovers.addGeneration(event.groupId, event.memberIds);
     else if (event.type === 'removed') this.groups.deliveries.removeGroup(event.groupId);
     this.#fetches.addGroupEvent(event);
+    this.changes.onGroupEvent(event);
     for (const removal of listRemovedMembers(event)) this.#emit(removal);
   }
 

@@ -12,13 +12,14 @@ export async function handleClusterRequest(
   request: ClusterRequest,
   timeline?: Timeline,
 ): Promise<ClusterResponse> {
-  const { groups } = server.monitor;
+  const { groups, changes } = server.monitor;
   switch (request.type) {
     case 'checkGroup':
       return { type: 'groupChecked', obstacle: groups.findObstacle(request.condition) };
     case 'listStoppedMembers':
       return { type: 'stoppedMembers', memberIds: groups.listStoppedMembers(request.groupId) };
     case 'readProgress':
+      if (request.since !== undefined) return { type: 'changes', changes: changes.read(request.since) };
       return {
         type: 'progress',
         groups: await groups.withExactCounts(() => groups.readProgress(request.groupId)),
@@ -49,6 +50,7 @@ export async function handleClusterRequest(
       return {
         type: 'topicPublishers',
         publishers: server.monitor.listPublishers(),
+        membershipHash: changes.hashMembership(),
         members: groups.listMemberProcesses(),
         readers: await groups.withExactCounts(() => server.monitor.readStandaloneReaders().list()),
       };

@@ -20,6 +20,8 @@ const position: FieldCheck = (value) =>
   typeof value.topic === 'string' &&
   [value.partition, value.offset].every(Number.isInteger);
 const topics: FieldCheck = (value) => Array.isArray(value) && value.every((name) => typeof name === 'string');
+const revision: FieldCheck = (value) =>
+  isObject(value) && typeof value.epoch === 'string' && Number.isSafeInteger(value.sequence);
 const span: FieldCheck = (value) => isObject(value) && [value.start, value.end].every(Number.isSafeInteger);
 const partitionSpans: FieldCheck = (value) =>
   isObject(value) &&
@@ -35,7 +37,10 @@ const fieldsByType: Readonly<Record<ClusterRequest['type'], Readonly<Record<stri
   listPublishers: {},
   findPublishers: { positions: (value) => Array.isArray(value) && value.every(position) },
   checkGroup: { condition },
-  readProgress: { groupId: (value) => value === undefined || typeof value === 'string' },
+  readProgress: {
+    groupId: (value) => value === undefined || typeof value === 'string',
+    since: (value) => value === undefined || revision(value),
+  },
   listStoppedMembers: { groupId: (value) => typeof value === 'string' },
   readLag: {
     groupId: (value) => typeof value === 'string',

@@ -36,8 +36,10 @@ export interface ClusterSnapshot {
 }
 
 export interface PolledGroup extends GroupDetail {
-  /** The time of the coordinator's response, in milliseconds since the epoch. */
+  /** The time of the coordinator's response (ms since the epoch). Unset if each poll confirms the group. */
   readonly at?: number;
+  /** The time at which the time lag was exact. `advanceTimeLag` returns it for a later time. */
+  readonly timeLagAt?: number;
   /** True if the group is listed but has not been read yet. It has a `failure`, which is not an error. */
   readonly isPending?: boolean;
   /** True if the data is from an earlier snapshot, because the coordinator is not responding. */

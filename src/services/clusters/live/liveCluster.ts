@@ -15,6 +15,7 @@ import { type KafkaErrorFields, localError, toKafkaError } from '../../../client
 import type { ClusterInfo, GroupDetail } from '../../../client/model.ts';
 import type { NodeStatus } from '../../../cluster/server/control.ts';
 import { hasRunningMajority, withoutDeadBrokers } from '../embedded/majority.ts';
+import { ChangeReader } from './changeReader.ts';
 import { ClusterFocus, type FocusSources } from './clusterFocus.ts';
 import type { ClusterDetails, ClusterSnapshot, ReadableCluster } from './clusterSnapshot.ts';
 import { type Demand, type DemandSelector, type MergedDemand, mergeDemands } from './demand.ts';
@@ -70,6 +71,8 @@ export class LiveCluster {
   #source: PollSource | undefined;
   #topicDetails = new TopicDetailsCache();
   #demand = mergeDemands([]);
+  #pollCount = 0;
+  #snapshotPollCount = 0;
   #failure: KafkaErrorFields | undefined;
   #cluster: ClusterInfo | undefined;
   #snapshot: ClusterSnapshot | undefined;
@@ -101,6 +104,16 @@ export class LiveCluster {
   /** The last snapshot. It is retained while the cluster does not respond. */
   get snapshot(): ClusterSnapshot | undefined {
     return this.#snapshot;
+  }
+
+  /** Increases when a poll has read or confirmed the snapshot, whose parts can remain the same objects. */
+  get pollCount(): number {
+    return this.#snapshotPollCount;
+  }
+
+  /** Lets a view with its own poll reuse data that a local Eddy cluster confirms. */
+  get cache(): Pick<PollSource, 'confirmGroup' | 'confirmOffsets'> {
+    return this.#source ?? {};
   }
 
   /** The error of the last poll, or undefined if it succeeded. */
@@ -258,7 +271,7 @@ export class LiveCluster {
 
   async #read(service: ReadableCluster): Promise<void> {
     this.#connectEarly(service);
-    const sourceReadsTopicList = this.#source?.hasBudget === true && this.#watchers.size > 0;
+    const sourceReadsTopicList = this.#source?.readsTopicList === true && this.#watchers.size > 0;
     if (!sourceReadsTopicList && !(await this.#readTopicList(service))) return;
     const source = this.#source;
     if (source === undefined || this.#watchers.size === 0) return;
@@ -269,8 +282,10 @@ export class LiveCluster {
       const isCurrent = this.#clusters.current?.service === service && this.#source === source;
       if (!isCurrent || this.#metadata === undefined) return;
       this.#details = details;
+      this.#pollCount += 1;
       const { cluster } = this.#metadata;
-      const maxAgeMs = topicDetailsMaxAgeMs[this.#clusters.remote === undefined ? 'local' : 'remote'];
+      const intervalMs = topicDetailsMaxAgeMs[this.#clusters.remote === undefined ? 'local' : 'remote'];
+      const maxAgeMs = Math.max(intervalMs, source.topicsUnchangedMs ?? 0);
       const { detailedTopics } = this.#demand;
       // The sizes of a shared cluster must not delay its offsets and groups.
       if (source.hasBudget && detailedTopics.size > 0) this.#fireChange();
@@ -305,7 +320,11 @@ export class LiveCluster {
       const host = this.#createHost(service, () => ({ topics: this.deniedTopics.listMissing() }));
       return new Scheduler(service, cluster, host);
     }
-    return this.#source ?? new FullReader(service, cluster, this.#createHost(service), this.#baseIntervalMs);
+    if (this.#source !== undefined) return this.#source;
+    const host = this.#createHost(service);
+    if (this.#clusters.remote === undefined && isEddyCluster(cluster))
+      return new ChangeReader(service, cluster, host);
+    return new FullReader(service, cluster, host, this.#baseIntervalMs);
   }
 
   #createHost(service: ReadableCluster, getExtraDemand: () => Demand = () => ({})): PollHost {
@@ -353,6 +372,7 @@ export class LiveCluster {
     const { nodes } = this.#clusters.control ?? {};
     const cluster = this.#metadata && withoutDeadBrokers(this.#metadata.cluster, nodes ?? []);
     this.#cluster = cluster;
+    this.#snapshotPollCount = this.#pollCount;
     this.#snapshot = cluster &&
       this.#metadata &&
       this.#details && {

@@ -1,13 +1,20 @@
 /** The interface through which `LiveCluster` reads the data of one connection. */
 import type { ProgressReader } from '../../../client/diagnosis/progressReader.ts';
-import type { ClusterInfo, GroupDetail } from '../../../client/model.ts';
+import type { ClusterInfo, GroupDetail, PartitionOffsets } from '../../../client/model.ts';
 import type { ClusterDetails } from './clusterSnapshot.ts';
 import type { MergedDemand } from './demand.ts';
 
-/** Decides what each poll reads: `Scheduler` for a shared cluster, and `FullReader` for any other. */
+/**
+ * Decides what each poll reads: `Scheduler` for a shared cluster, `ChangeReader` for a local Eddy cluster,
+ * and `FullReader` for any other.
+ */
 export interface PollSource {
-  /** True if the source limits its traffic. It then also decides when a poll reads the topic list. */
+  /** True if the source limits its traffic. */
   readonly hasBudget: boolean;
+  /** True if the source decides when a poll reads the topic list. */
+  readonly readsTopicList?: boolean;
+  /** The time for which the logs and configs of the topics are known to be unchanged. */
+  readonly topicsUnchangedMs?: number;
   /** False while the topic list is too expensive to read again. */
   readonly isTopicListDue: boolean;
   /** The delay between a successful poll and the next one. */
@@ -24,6 +31,10 @@ export interface PollSource {
   requestReload?(): void;
   /** Runs an automatic read. If it succeeds, its traffic is charged to the budget. */
   charge?<Result>(read: () => Promise<Result>): Promise<Result>;
+  /** Returns the group of the last poll, if the cluster confirms that it is unchanged. */
+  confirmGroup?(groupId: string): Promise<GroupDetail | undefined>;
+  /** Returns the offsets of the last poll, if the cluster confirms that these topics are unchanged. */
+  confirmOffsets?(topics: readonly string[]): Promise<readonly PartitionOffsets[] | undefined>;
   /** Stores a group that was described outside a poll. */
   storeGroup?(group: GroupDetail, at: number): void;
 }

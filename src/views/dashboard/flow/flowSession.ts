@@ -33,12 +33,13 @@ import { type FlowRequest, flowRequest } from './flowRequests.ts';
 import type { LiveFlow } from './liveFlow.ts';
 import { PathTracker } from './pathTracker.ts';
 import { PublisherWatcher } from './publisherWatcher.ts';
+import { SnapshotFilter } from './snapshotFilter.ts';
 import { toFlowCluster } from './toFlowCluster.ts';
 
 export interface FlowDependencies extends TopicCreationDependencies {
   readonly live: Pick<
     LiveCluster,
-    'snapshot' | 'failure' | 'watch' | 'updateDemand' | 'focus' | 'deniedTopics'
+    'snapshot' | 'pollCount' | 'failure' | 'watch' | 'updateDemand' | 'focus' | 'deniedTopics'
   >;
   readonly findings: Pick<LiveFindings, 'state' | 'watch'>;
   readonly flowCode: FlowCodeSource;
@@ -66,13 +67,14 @@ export class FlowSession implements ViewSession {
   readonly #deps: FlowDependencies;
   readonly #publisherWatchers = new WeakMap<SessionConnection, PublisherWatcher>();
   readonly #path = new PathTracker();
+  readonly #snapshots = new SnapshotFilter();
   #deadLetters = new DeadLetterWatcher();
   /** The topics and groups that the page has on screen. */
   #shown: Demand = {};
   /** Set while the view is visible. */
   #subscriptions: readonly Disposable[] | undefined;
-  /** The offsets at the time when the view became visible. Their snapshot may be hours old. */
-  #outdatedOffsets: ClusterSnapshot['offsets'] | undefined;
+  /** The last poll before the view became visible. Its snapshot may be hours old. */
+  #outdatedPollCount: number | undefined;
   /** The inputs of `#graph`, which are compared by identity. */
   #inputs: readonly unknown[] = [];
   #graph: FlowGraph | undefined;
@@ -97,13 +99,16 @@ export class FlowSession implements ViewSession {
     }
     if (this.#subscriptions !== undefined) return;
     const { live, findings, flowCode } = this.#deps;
-    this.#outdatedOffsets = live.snapshot?.offsets;
+    this.#outdatedPollCount = live.pollCount;
     this.#subscriptions = [
       live.watch((topics, groups) => this.#getDemand(topics, groups)),
       live.deniedTopics.onDidChange(() => this.#update()),
       findings.watch(),
       flowCode.onDidChange(() => this.#update()),
-      this.#deps.liveFlow?.onDidChange(() => this.#update()),
+      this.#deps.liveFlow?.onDidChange(() => {
+        this.#snapshots.expire();
+        this.#update();
+      }),
     ].filter((subscription) => subscription !== undefined);
     void this.poll();
   }
@@ -170,7 +175,7 @@ export class FlowSession implements ViewSession {
     const isFailing = connection !== undefined && live.failure !== undefined;
     // A graph from incomplete data would be replaced within milliseconds, and its nodes would jump.
     const isLoading =
-      snapshot === undefined || snapshot.offsets === this.#outdatedOffsets || watcher?.state === 'loading';
+      snapshot === undefined || live.pollCount === this.#outdatedPollCount || watcher?.state === 'loading';
     if (connection !== undefined && isLoading && !isFailing) return;
     const isStale = isFailing || watcher?.state === 'failed';
     const { findings, connect, connectGaps: [connectGap] = [] } = this.#deps.findings.state;
@@ -178,7 +183,7 @@ export class FlowSession implements ViewSession {
     const inputs = [
       code,
       connection,
-      snapshot,
+      snapshot && this.#filterSnapshot(snapshot),
       this.#deps.liveFlow?.observations,
       isStale,
       JSON.stringify([findings, connect, connectGap, latestDeadLetters]),
@@ -204,7 +209,7 @@ export class FlowSession implements ViewSession {
         connect,
       },
     });
-    const graph = this.#deps.liveFlow?.applyGrace(joined) ?? joined;
+    const graph = this.#applyGrace(joined);
     this.#graph = graph;
     const canCreateTopics =
       snapshot !== undefined && !isFailing && connection?.service.profile.readOnly !== true;
@@ -225,6 +230,20 @@ export class FlowSession implements ViewSession {
     if (json !== this.#postedJson) this.#frame.post({ ...message, at: snapshot?.at ?? this.#frame.now() });
     this.#postedJson = json;
     this.#postPath();
+  }
+
+  #filterSnapshot(snapshot: ClusterSnapshot): ClusterSnapshot | undefined {
+    // A partial count of dead letters is repeated after a delay.
+    if (this.#deadLetters.letters.some(({ isPartial }) => isPartial)) this.#snapshots.expire();
+    const { publishers, members, readers } = this.#publisherWatcher ?? {};
+    const { pollCount } = this.#deps.live;
+    return this.#snapshots.select({ snapshot, pollCount, clients: [publishers, members, readers] });
+  }
+
+  /** The period ends with time alone, so no poll is skipped while a subscription is missing. */
+  #applyGrace(graph: FlowGraph): FlowGraph {
+    if (graph.edges.some(({ isUnsubscribed }) => isUnsubscribed)) this.#snapshots.expire();
+    return this.#deps.liveFlow?.applyGrace(graph) ?? graph;
   }
 
   async #readDeadLetters(

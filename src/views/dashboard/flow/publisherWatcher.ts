@@ -12,6 +12,8 @@ export class PublisherWatcher {
   publishers: readonly TopicPublisher[] | undefined;
   members: readonly MemberProcess[] = [];
   readers: readonly TopicReaderState[] = [];
+  /** Changes with the topics, the groups and their members. Undefined if it is unknown. */
+  membershipHash: string | undefined;
   /** `failed` retains the last publishers. */
   state: 'loading' | 'current' | 'failed' = 'loading';
   readonly #service: Pick<SessionConnection['service'], 'eddy'>;
@@ -37,8 +39,10 @@ export class PublisherWatcher {
       this.publishers = response?.publishers;
       this.members = response?.members ?? [];
       this.readers = response?.readers ?? [];
+      this.membershipHash = response?.membershipHash;
       this.state = 'current';
     } catch (error) {
+      this.membershipHash = undefined;
       const isUnsupported = toKafkaError(error).name === 'INVALID_REQUEST';
       this.state = isUnsupported ? 'current' : 'failed';
     }

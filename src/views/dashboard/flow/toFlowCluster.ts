@@ -4,6 +4,7 @@ import { addTo } from '../../../base/multimap.ts';
 import { assessLists, isDeniedGroup } from '../../../client/assessLists.ts';
 import { findOutage } from '../../../client/findOutage.ts';
 import type { MemberProcess } from '../../../cluster/diagnosis/connections/clientProcess.ts';
+import { advanceTimeLag } from '../../../services/clusters/live/advanceTimeLag.ts';
 import {
   type ClusterSnapshot,
   isStale,
@@ -62,7 +63,7 @@ export function toFlowCluster(
     topics,
     isDenied: (name) => !counts.has(name) && deniedTopics.has(name),
     groups: groups.map((group) => ({
-      ...withLastWarning(group),
+      ...withLastWarning(advanceTimeLag(group, snapshot.at)),
       processes: processes.get(group.groupId),
       unreadReason: findUnreadReason(group),
       staleAt: ifStale(group.at),

@@ -30,7 +30,7 @@ export interface GroupsDependencies {
   /** The practice consumers, including those of the example. */
   readonly practice: PracticePool;
   /** The shared cluster state, so that all views show the same data for a group. */
-  readonly live: Pick<LiveCluster, 'snapshot' | 'describeGroup' | 'onDidForgetDenials'>;
+  readonly live: Pick<LiveCluster, 'snapshot' | 'cache' | 'describeGroup' | 'onDidForgetDenials'>;
   readonly findings: Pick<LiveFindings, 'state' | 'watch'>;
   readonly programs?: ProgramNames;
   readonly flowCode?: ListenerSource;
@@ -169,9 +169,10 @@ export class GroupsSession implements ViewSession {
 
   /** Returns undefined if the view is hidden and a sample would need a request to a shared cluster. */
   #getSource({ service }: SessionConnection): GroupSource | undefined {
+    const { live } = this.#deps;
     const direct: GroupSource = {
-      describeGroup: (id) => this.#deps.live.describeGroup(id),
-      offsets: (topics) => service.offsets(topics),
+      describeGroup: async (id) => (await live.cache.confirmGroup?.(id)) ?? live.describeGroup(id),
+      offsets: async (topics) => (await live.cache.confirmOffsets?.(topics)) ?? service.offsets(topics),
       eddy: () => service.eddy(),
       admin: service.admin,
     };

@@ -25,7 +25,7 @@ interface FollowerDependencies {
   };
   readonly live: Pick<
     LiveCluster,
-    'snapshot' | 'failure' | 'describeGroup' | 'watch' | 'updateDemand' | 'onDidChange'
+    'snapshot' | 'pollCount' | 'failure' | 'describeGroup' | 'watch' | 'updateDemand' | 'onDidChange'
   >;
   readonly flowCode?: ListenerSource;
   readonly l10n: FormattingLocalizer;
@@ -51,6 +51,8 @@ export class SendFollower implements Disposable {
   #lastSend: { readonly id: string; readonly at: number } | undefined;
   #sampling = new AbortController();
   #appliedGroups: readonly GroupDetail[] | undefined;
+  /** The history of a message can change while its groups do not. */
+  #appliedPollCount = 0;
 
   readonly onDidChange = this.#changed.event;
 
@@ -129,7 +131,8 @@ export class SendFollower implements Disposable {
       topic.id ??= topicId;
       if (topicId !== topic.id) this.#remove(id);
     }
-    if (live.snapshot?.groups !== this.#appliedGroups) void this.#update();
+    if (live.snapshot?.groups !== this.#appliedGroups || live.pollCount !== this.#appliedPollCount)
+      void this.#update();
     this.#fireChange();
   }
 
@@ -164,6 +167,7 @@ export class SendFollower implements Disposable {
     if (this.#watch === undefined) {
       // The snapshot is outdated if no view has been watching the cluster.
       this.#appliedGroups = live.snapshot?.groups;
+      this.#appliedPollCount = live.pollCount;
       this.#watch = live.watch(() => this.#getDemand());
       await live.updateDemand();
     }
@@ -176,9 +180,10 @@ export class SendFollower implements Disposable {
   }
 
   async #update(): Promise<void> {
-    const { snapshot, failure } = this.#deps.live;
+    const { snapshot, failure, pollCount } = this.#deps.live;
     if (this.#tracker === undefined || snapshot === undefined || failure !== undefined) return;
     this.#appliedGroups = snapshot.groups;
+    this.#appliedPollCount = pollCount;
     await this.#tracker.update(snapshot.groups);
     this.#fireChange();
   }

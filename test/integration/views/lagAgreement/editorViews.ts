@@ -41,7 +41,8 @@ export class EditorViews {
   }
 
   async read(): Promise<readonly ViewReading[]> {
-    await this.#flow.tick();
+    if (this.#isRemote) await this.#flow.tick();
+    else await this.#pollChanges();
     const { snapshot, failure } = this.#flow.live;
     assert.ifError(failure);
     assert.ok(snapshot);
@@ -66,6 +67,14 @@ export class EditorViews {
   async close(): Promise<void> {
     await this.#flow.close();
     await this.#service.close();
+  }
+
+  /** Unlike a refresh, a normal poll reads only what the cluster reports as changed. */
+  async #pollChanges(): Promise<void> {
+    await this.#flow.session.poll();
+    // After a change is read twice, the next step depends only on the detection of its own change.
+    for (let poll = 0; poll < 2; poll++) await this.#flow.live.updateDemand();
+    this.#flow.session.onMetadataUpdate();
   }
 
   #readFlow(): readonly ShownLag[] {
@@ -109,8 +118,8 @@ export class EditorViews {
     if (!this.#isRemote)
       return {
         ...common,
-        describeGroup: (id) => live.describeGroup(id),
-        offsets: (names) => service.offsets(names),
+        describeGroup: async (id) => (await live.cache.confirmGroup?.(id)) ?? live.describeGroup(id),
+        offsets: async (names) => (await live.cache.confirmOffsets?.(names)) ?? service.offsets(names),
       };
     const scheduled = new ScheduledGroupSource(live);
     return {

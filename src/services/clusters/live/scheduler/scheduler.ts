@@ -40,6 +40,7 @@ const never = Number.NEGATIVE_INFINITY;
 
 export class Scheduler implements PollSource {
   readonly hasBudget = true;
+  readonly readsTopicList = true;
   readonly #service: ScheduledCluster;
   readonly #host: PollHost;
   readonly #budget = new TrafficBudget();

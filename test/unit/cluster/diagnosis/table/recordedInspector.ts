@@ -8,6 +8,7 @@ import { createLog } from '../../broker/log/batches.ts';
 import type { RecordedState } from './recording.ts';
 
 export class RecordedInspector implements Pick<ClusterInspector, keyof ClusterInspector> {
+  readonly metadataVersion = undefined;
   readonly hasAuthorizer = false;
   readonly #logs = new Map<string, Log>();
   #state: RecordedState = { groups: [], topics: [], online: [], isDisturbed: false };

@@ -44,6 +44,7 @@ describe('ProgressSession', () => {
     };
     const live = {
       failure: undefined,
+      pollCount: 0,
       onDidChange: polled.event,
       updateDemand: async () => polled.fire(),
       watch() {
