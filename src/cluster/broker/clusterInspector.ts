@@ -32,10 +32,12 @@ export class ClusterInspector {
 
   /** Omits the groups whose coordinator is down or still loading. */
   listGroups(): readonly GroupSnapshot[] {
-    const shards = this.#listBrokers().flatMap(({ groups }) => [...groups.shards()]);
     // An isolated broker can still have a shard that has moved to another broker.
-    const groups = shards.flatMap((shard) => shard.snapshotGroups());
-    return [...new Map(groups.map((group) => [group.groupId, group])).values()];
+    const groups = new Map<string, GroupSnapshot>();
+    for (const broker of this.#listBrokers())
+      for (const shard of broker.groups.shards())
+        for (const group of shard.snapshotGroups()) groups.set(group.groupId, group);
+    return [...groups.values()];
   }
 
   /** Omits Kafka's internal topics. */

@@ -87,6 +87,11 @@ export interface ProgressSource extends Pick<ClusterState, 'now' | 'openTransact
   readonly firstPolledAt?: number | undefined;
   /** Undefined for a polled cluster, whose request budget has no room for it. */
   readonly readMessages?: ClusterState['readMessages'];
+  /**
+   * Returns a value that changes with the topic's ranges and counts, or undefined while counts are incomplete.
+   * Without it, the model caches nothing.
+   */
+  readonly getTopicVersion?: (topic: string) => string | undefined;
   /** Returns 0 for an unknown topic. */
   countPartitions(topic: string): number;
   /** Counts from `offset` to the last stable offset. */

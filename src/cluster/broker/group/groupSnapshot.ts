@@ -33,11 +33,38 @@ export interface GroupSnapshot {
   readonly offsets: readonly (TopicPartition & { readonly offset: number; readonly committedAt: number })[];
 }
 
+/** The latest snapshot of each empty group, with the revision of its offsets. */
+const emptySnapshots = new WeakMap<
+  AnyGroup,
+  { readonly snapshot: GroupSnapshot; readonly revision: number }
+>();
+
+/** Returns the same object for an empty group until the group changes. */
 export function snapshotGroups(shard: ShardState): readonly GroupSnapshot[] {
-  return allGroups(shard).map((group) => ({
+  return allGroups(shard).map((group) => {
+    if (group.members.size > 0) return snapshotGroup(shard, group);
+    const revision = shard.offsets.getRevision(group.groupId);
+    const cached = emptySnapshots.get(group);
+    if (cached?.revision === revision && hasSameState(cached.snapshot, group)) return cached.snapshot;
+    const snapshot = snapshotGroup(shard, group);
+    emptySnapshots.set(group, { snapshot, revision });
+    return snapshot;
+  });
+}
+
+function hasSameState({ state, protocolType }: GroupSnapshot, group: AnyGroup): boolean {
+  return state === group.state && protocolType === getProtocolType(group);
+}
+
+function getProtocolType(group: AnyGroup): string | undefined {
+  return group.kind === 'classic' ? (group.protocolType ?? undefined) : undefined;
+}
+
+function snapshotGroup(shard: ShardState, group: AnyGroup): GroupSnapshot {
+  return {
     groupId: group.groupId,
     kind: group.kind,
-    protocolType: group.kind === 'classic' ? (group.protocolType ?? undefined) : undefined,
+    protocolType: getProtocolType(group),
     state: group.state,
     members: snapshotMembers(group, shard.topics),
     offsets: [...shard.offsets.getGroupOffsets(group.groupId)].flatMap(([topic, partitions]) =>
@@ -48,7 +75,7 @@ export function snapshotGroups(shard: ShardState): readonly GroupSnapshot[] {
         committedAt: commitTimestamp,
       })),
     ),
-  }));
+  };
 }
 
 function snapshotMembers(group: AnyGroup, topics: TopicDirectory): readonly MemberSnapshot[] {

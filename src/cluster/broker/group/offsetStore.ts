@@ -23,6 +23,14 @@ export class OffsetStore {
   readonly #committed = new Map<string, ByPartition<CommittedOffset>>();
   /** The number of pending commits per partition. */
   readonly #pending = new Map<string, ByPartition<number>>();
+  /** Increases with each change of a committed offset. */
+  #revision = 0;
+  readonly #revisions = new Map<string, number>();
+
+  /** Returns a number that changes with the group's committed offsets, or 0 if it has none. */
+  getRevision(groupId: string): number {
+    return this.#revisions.get(groupId) ?? 0;
+  }
 
   get(groupId: string, topic: string, partition: number): CommittedOffset | undefined {
     return this.#committed.get(groupId)?.get(topic)?.get(partition);
@@ -35,10 +43,13 @@ export class OffsetStore {
 
   set(groupId: string, topic: string, partition: number, offset: CommittedOffset): void {
     setIn(this.#committed, groupId, topic, partition, offset);
+    this.#revisions.set(groupId, ++this.#revision);
   }
 
   delete(groupId: string, topic: string, partition: number): void {
     deleteIn(this.#committed, groupId, topic, partition);
+    if (this.#committed.has(groupId)) this.#revisions.set(groupId, ++this.#revision);
+    else this.#revisions.delete(groupId);
   }
 
   /** Registers a commit that is being appended to the log. */

@@ -3,6 +3,7 @@
 import type { TopicPartition } from '../../../base/topicPartition.ts';
 import type { GroupState, ProgressSource } from '../clusterState.ts';
 import type { GroupProgress } from '../progress/groupProgress.ts';
+import type { StoppedGroupCache } from '../progress/stoppedGroupCache.ts';
 import { historySpanMs, type LagPeriod, LagSeries, lagFieldCount, lagFields } from './lagSeries.ts';
 
 const defaultMaxBytes = 7 * 1024 * 1024;
@@ -17,6 +18,7 @@ export interface LagMeasurement {
   readonly source: Pick<ProgressSource, 'now' | 'getRange' | 'countPartitions'>;
   readonly groups: readonly Pick<GroupState, 'groupId' | 'offsets'>[];
   readonly progress: readonly Pick<GroupProgress, 'groupId' | 'partitions'>[];
+  readonly stopped?: Pick<StoppedGroupCache, 'findMeasuredAt'>;
 }
 
 export class LagRecorder {
@@ -91,10 +93,18 @@ function toKey(topic: string, groupId: string): string {
   return `${topic} ${groupId}`;
 }
 
-function collectValues({ source, aheadMs, groups, progress }: LagMeasurement): Map<string, number[]> {
+function collectValues({
+  source,
+  aheadMs,
+  groups,
+  progress,
+  stopped,
+}: LagMeasurement): Map<string, number[]> {
   const endsByTopic = new Map<string, readonly number[]>();
   const valuesByKey = new Map<string, number[]>();
-  for (const { groupId, partitions } of progress) {
+  for (const group of progress) {
+    const { groupId, partitions } = group;
+    const measuredAt = stopped?.findMeasuredAt(group) ?? source.now;
     for (const item of partitions) {
       const { topic, waiting = Number.NaN, received = Number.NaN, oldestAgeMs = Number.NaN } = item;
       const ends = endsByTopic.get(topic) ?? readEnds(source, topic);
@@ -104,7 +114,7 @@ function collectValues({ source, aheadMs, groups, progress }: LagMeasurement): M
       valuesByKey.set(key, values);
       setValue(values, item, lagFields.lag, waiting);
       setValue(values, item, lagFields.received, received);
-      setValue(values, item, lagFields.oldestAt, source.now - aheadMs - oldestAgeMs);
+      setValue(values, item, lagFields.oldestAt, measuredAt - aheadMs - oldestAgeMs);
     }
   }
   for (const { groupId, offsets } of groups)

@@ -29,6 +29,7 @@ import { findCurrentTopics, type Membership } from './membership.ts';
 import { PartitionHistory } from './partitionHistory.ts';
 import { type OwnerLister, ReaderIndex } from './readerIndex.ts';
 import { SkipTracker } from './skipTracker.ts';
+import { type GroupResult, StoppedGroupCache } from './stoppedGroupCache.ts';
 import { summarizeProgress } from './summarizeProgress.ts';
 import { toPartitionProgress } from './toPartitionProgress.ts';
 
@@ -39,11 +40,12 @@ export interface WaitingPartition extends PartitionView {
 
 /** The result of an update. */
 export interface ConsumerState extends Pick<ProgressModel, 'members' | 'readers'> {
+  /** An unchanged stopped group keeps its object, whose ages need `stopped.withCurrentAges`. */
   readonly groups: readonly GroupProgress[];
   readonly waitingPartitions: readonly WaitingPartition[];
 }
 
-interface GroupHistory {
+export interface GroupHistory {
   readonly partitions: Map<string, PartitionHistory>;
   readonly commitInterval: CommitInterval;
   readonly skips: SkipTracker;
@@ -79,6 +81,7 @@ export class ProgressModel {
   readonly outages = new CoordinatorOutages();
   readonly readers: ReaderIndex;
   readonly deliveries: DeliveryHistory;
+  readonly stopped: StoppedGroupCache = new StoppedGroupCache(this);
   readonly #outputs = new OutputIndex(this.connections);
   readonly #groups = new BoundedMap<string, GroupHistory>(maxGroups);
 
@@ -88,6 +91,7 @@ export class ProgressModel {
   }
 
   observe(activity: ClientActivity): void {
+    this.stopped.observe(activity);
     this.connections.observe(activity);
     this.deliveries.observe(activity);
     this.members.observe(activity);
@@ -112,9 +116,9 @@ export class ProgressModel {
     const progress = groups
       .filter((group) => !isElectionGroup(group))
       .map((group) => {
-        const measured = this.#updateGroup(source, group, waitingPartitions);
-        const hold = findGroupHold(measured, group, this.members, source.now);
-        return hold === undefined ? measured : { ...measured, hold };
+        const result = this.stopped.find(source, group) ?? this.#measureGroup(source, group);
+        for (const partition of result.waitingPartitions) waitingPartitions.push(partition);
+        return result.progress;
       });
     return { groups: progress, waitingPartitions, members: this.members, readers: this.readers };
   }
@@ -132,11 +136,16 @@ export class ProgressModel {
 
   /** Forgets the groups that no longer exist. */
   retain(groupIds: ReadonlySet<string>): void {
-    for (const groupId of this.#groups.keys()) if (!groupIds.has(groupId)) this.#groups.delete(groupId);
+    for (const groupId of this.#groups.keys()) {
+      if (groupIds.has(groupId)) continue;
+      this.#groups.delete(groupId);
+      this.stopped.delete(groupId);
+    }
   }
 
   /** Starts all waits again, because the clock has jumped or the cluster was disturbed. */
   restartWaits(): void {
+    this.stopped.clear();
     for (const { partitions } of this.#groups.values())
       for (const history of partitions.values()) history.wait = undefined;
   }
@@ -180,6 +189,7 @@ export class ProgressModel {
     // Eddy's views read the offsets of all groups.
     const isView = client.family === 'eddy' && this.connections.findMemberGroup(client.clientId) !== groupId;
     if (memberId === undefined && isView) return;
+    this.stopped.delete(groupId);
     this.readers.observe(activity);
     this.deliveries.addOffsetRead(activity, memberId);
     if (memberId === undefined) {
@@ -195,6 +205,15 @@ export class ProgressModel {
     if (history.takeover?.memberId !== memberId) history.takeover = { memberId, at };
     const consumer = { memberId, clientId: client.clientId, family: client.family };
     history.setConsumer(consumer, at, (previousId) => this.members.hasLeft(previousId));
+  }
+
+  #measureGroup(source: ProgressSource, group: GroupState): GroupResult {
+    const waitingPartitions: WaitingPartition[] = [];
+    const measured = this.#updateGroup(source, group, waitingPartitions);
+    const hold = findGroupHold(measured, group, this.members, source.now);
+    const result = { progress: hold === undefined ? measured : { ...measured, hold }, waitingPartitions };
+    this.stopped.set(source, group, this.#getGroup(group.groupId), result);
+    return result;
   }
 
   #updateGroup(

@@ -86,6 +86,11 @@ export class ReaderIndex {
     return readers.filter((reader) => isOwn(reader) || isPossible(reader));
   }
 
+  /** Returns true if the connection has fetched the partition before. */
+  hasReader(fetch: Fetched): boolean {
+    return this.#getConsumers(fetch, fetch.client).readers.has(fetch.client.connectionId);
+  }
+
   #deleteTopic(deleted: string): void {
     this.#lookups = new WeakMap();
     for (const [key, { topic }] of this.#consumers) if (topic === deleted) this.#consumers.delete(key);

@@ -4,6 +4,7 @@
 
 import type { TopicPartition } from '../../../base/topicPartition.ts';
 import type { ClusterInspector } from '../../broker/clusterInspector.ts';
+import type { GroupSnapshot } from '../../broker/group/groupSnapshot.ts';
 import type { ClientFamily } from '../../diagnosis/clientFamily.ts';
 import {
   type GroupState,
@@ -108,17 +109,29 @@ export class GroupMonitor {
     this.#latestProgress = consumers.groups;
     const isReusable = groups.length >= minGroupsForReuse && !this.#counter.isScanning;
     this.#reusable = isReusable ? { at: source.now, groups: consumers.groups } : undefined;
-    this.lag.onMeasured({ source, groups, progress: consumers.groups, aheadMs: this.clock.aheadMs });
+    this.lag.onMeasured({
+      source,
+      groups,
+      progress: consumers.groups,
+      aheadMs: this.clock.aheadMs,
+      stopped: this.#model.stopped,
+    });
     return { source, groups, consumers };
   }
 
   /** Returns the progress of one group or of all groups. */
   readProgress(groupId: string | undefined): readonly GroupProgress[] {
+    return this.#toClientTimes(this.readComparableProgress(groupId));
+  }
+
+  /**
+   * Like `readProgress`, but an unchanged stopped group keeps its object. Its ages are therefore not current,
+   * and all times are on the cluster's clock.
+   */
+  readComparableProgress(groupId: string | undefined): readonly GroupProgress[] {
     if (groupId === undefined) {
       const latest = this.#reusable;
-      return this.#toWallClock(
-        latest && this.canReuse(latest.at) ? latest.groups : this.update().consumers.groups,
-      );
+      return latest && this.canReuse(latest.at) ? latest.groups : this.update().consumers.groups;
     }
     return this.#measure(
       this.#listGroups().filter((group) => group.groupId === groupId && group.kind !== 'share'),
@@ -128,7 +141,8 @@ export class GroupMonitor {
   /** Returns a description of the group's state, or undefined if the group meets the condition. */
   findObstacle(condition: GroupCondition): string | undefined {
     const { inspector, fetches } = this.#host;
-    const readProgress = (group: GroupState) => this.#measure([group])[0] as GroupProgress;
+    const readProgress = (group: GroupState) =>
+      this.#toClientTimes(this.#measure([group]))[0] as GroupProgress;
     const { connections, members } = this.#model;
     return findGroupObstacle(
       { inspector, fetches, connections, members, groups: this.#listGroups(), readProgress },
@@ -232,7 +246,7 @@ export class GroupMonitor {
   }
 
   #measure(groups: readonly GroupState[]): readonly GroupProgress[] {
-    return this.#toWallClock(this.#model.update(this.#readSource(), groups).groups);
+    return this.#model.update(this.#readSource(), groups).groups;
   }
 
   #readSource(): ProgressSource {
@@ -240,10 +254,20 @@ export class GroupMonitor {
   }
 
   #listGroups(): readonly GroupState[] {
-    return this.#host.inspector.listGroups().map((group) => ({
-      ...group,
-      members: group.members.map((member) => ({ ...member, family: this.#host.getFamily(member.clientId) })),
-    }));
+    return this.#host.inspector.listGroups().map((group) => {
+      // The progress model recognizes an unchanged empty group by its object.
+      if (isEmpty(group)) return group;
+      const members = group.members.map((member) => ({
+        ...member,
+        family: this.#host.getFamily(member.clientId),
+      }));
+      return { ...group, members };
+    });
+  }
+
+  #toClientTimes(groups: readonly GroupProgress[]): readonly GroupProgress[] {
+    const now = this.#host.now();
+    return this.#toWallClock(groups.map((group) => this.#model.stopped.withCurrentAges(group, now)));
   }
 
   /** The user can advance the cluster's clock, and compares the time in a note with the application's log. */
@@ -256,4 +280,8 @@ export class GroupMonitor {
     };
     return groups.map((group) => ({ ...convert(group), partitions: group.partitions.map(convert) }));
   }
+}
+
+function isEmpty(group: GroupSnapshot): group is GroupSnapshot & GroupState {
+  return group.members.length === 0;
 }

@@ -42,6 +42,7 @@ export function readProgressSource(
     if (!leaders.has(key)) leaders.set(key, inspector.findLeader(partition));
     return leaders.get(key);
   };
+  const versions = new Map<string, string>();
   return {
     now,
     reportsFetches: true,
@@ -56,6 +57,12 @@ export function readProgressSource(
       };
     },
     readMessages: createMessageReader(inspector),
+    getTopicVersion(topic) {
+      if (counter.isScanning) return undefined;
+      if (!versions.has(topic))
+        versions.set(topic, `${inspector.countPartitions(topic)} ${inspector.hashLogPositions([topic])}`);
+      return versions.get(topic);
+    },
     countPartitions: (topic) => inspector.countPartitions(topic),
     countMessages(partition, offset) {
       const leader = findLeader(partition);
