@@ -132,7 +132,7 @@ export class BrokerLifecycle {
       const sendNext = (): void => this.#sendHeartbeat();
       const isUnfenced = response?.errorCode === errorCodes.NONE && response.isFenced === false;
       if (isShuttingDown) this.#scheduleNext(retryBackoffMs, sendNext);
-      else if (isUnfenced) this.#scheduleNext(heartbeatIntervalMs, sendNext);
+      else if (isUnfenced) this.#scheduleNext(heartbeatIntervalMs, sendNext, { isRoutine: true });
       else this.#scheduleRetry(sendNext);
     });
   }
@@ -142,12 +142,13 @@ export class BrokerLifecycle {
     this.#scheduleNext(retryBackoffMs, retry);
   }
 
-  #scheduleNext(delayMs: number, run: () => void): void {
+  #scheduleNext(delayMs: number, run: () => void, { isRoutine = false } = {}): void {
     const { timers } = this.#options;
     this.#timer?.cancel();
-    this.#timer = timers.schedule(timers.now + delayMs, () => {
+    const onDue = (): void => {
       this.#pendingRetry = undefined;
       run();
-    });
+    };
+    this.#timer = timers.schedule(timers.now + delayMs, onDue, isRoutine);
   }
 }

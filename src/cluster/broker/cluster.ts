@@ -349,11 +349,12 @@ export class Cluster {
   /**
    * Returns when the host must next call `advanceTo`, in milliseconds since the epoch, or undefined if
    * nothing is scheduled.
+   * @param routineDelayMs the time that heartbeats and empty fetches between nodes may wait for that call
    */
-  nextDeadline(): number | undefined {
+  nextDeadline(routineDelayMs = 0): number | undefined {
     let deadline = earlierOf(this.#timers.nextDeadline(), this.#options.network.nextDeliveryAt());
     for (const { broker } of this.#nodes.values())
-      deadline = earlierOf(deadline, broker?.timers.nextDeadline());
+      deadline = earlierOf(deadline, broker?.timers.nextWakeUp(routineDelayMs));
     return deadline;
   }
 

@@ -12,6 +12,8 @@ export interface Deadline extends Timer {
    * deterministic.
    */
   readonly sequence: number;
+  /** See `Timers.schedule`. */
+  readonly isRoutine: boolean;
   run: ((now: number) => void) | undefined;
 }
 
@@ -29,10 +31,11 @@ export class DeadlineHeap {
   }
 
   /** @param at the due time, in milliseconds since the epoch */
-  add(at: number, sequence: number, run: (now: number) => void): Timer {
+  add(at: number, sequence: number, run: (now: number) => void, isRoutine = false): Timer {
     const entry: Deadline = {
       at: at - this.#originMs,
       sequence,
+      isRoutine,
       run,
       cancel: () => {
         if (entry.run === undefined) return;
@@ -50,6 +53,11 @@ export class DeadlineHeap {
   nextDeadline(): number | undefined {
     const first = this.peek();
     return first === undefined ? undefined : first.at + this.#originMs;
+  }
+
+  /** Returns the earliest due time of the entries that are not routine, or `latestMs` if that is earlier. */
+  nextUrgentDeadline(latestMs: number): number {
+    return this.#findUrgent(0, latestMs);
   }
 
   peek(): Deadline | undefined {
@@ -73,6 +81,14 @@ export class DeadlineHeap {
 
   postponeAll(ms: number): void {
     this.#originMs += ms;
+  }
+
+  #findUrgent(index: number, latestMs: number): number {
+    const entry = this.#heap[index];
+    if (entry === undefined || entry.at + this.#originMs >= latestMs) return latestMs;
+    if (entry.run !== undefined && !entry.isRoutine) return entry.at + this.#originMs;
+    const left = 2 * index + 1;
+    return this.#findUrgent(left + 1, this.#findUrgent(left, latestMs));
   }
 
   #compact(): void {

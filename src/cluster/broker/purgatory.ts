@@ -13,6 +13,8 @@ export interface DelayedOperation {
   tryComplete(): boolean;
   /** Sends a response with the available results. Called at the deadline. */
   expire(): void;
+  /** True if no client waits for the expiration (see `Timers.schedule`). */
+  readonly isRoutine?: boolean;
 }
 
 /**
@@ -76,10 +78,11 @@ export class Purgatory {
       watchers.add(watched);
     }
     if (deadline < Number.POSITIVE_INFINITY) {
-      watched.timer = this.#timers.schedule(deadline, () => {
+      const expire = (): void => {
         this.#remove(watched);
         operation.expire();
-      });
+      };
+      watched.timer = this.#timers.schedule(deadline, expire, operation.isRoutine);
     }
     return () => this.#remove(watched);
   }

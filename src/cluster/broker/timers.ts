@@ -58,9 +58,12 @@ export class Timers {
     return this.#wokeAtMs;
   }
 
-  /** Calls `run` at the time `at`. A deadline in the past runs at the next `advanceTo`. */
-  schedule(at: number, run: (now: number) => void): Timer {
-    return this.#timeouts.add(at, this.#sequence++, run);
+  /**
+   * Calls `run` at the time `at`. A deadline in the past runs at the next `advanceTo`.
+   * @param isRoutine true if `run` only keeps idle nodes in contact, so that no client waits for it
+   */
+  schedule(at: number, run: (now: number) => void, isRoutine = false): Timer {
+    return this.#timeouts.add(at, this.#sequence++, run, isRoutine);
   }
 
   /**
@@ -95,6 +98,13 @@ export class Timers {
   /** Returns the earliest deadline, or undefined if nothing is scheduled. */
   nextDeadline(): number | undefined {
     return earlierOf(this.#timeouts.nextDeadline(), this.#expiries.nextDeadline());
+  }
+
+  /** Like `nextDeadline`, but routine deadlines count as `routineDelayMs` later. */
+  nextWakeUp(routineDelayMs: number): number | undefined {
+    const first = this.nextDeadline();
+    if (first === undefined || routineDelayMs === 0) return first;
+    return earlierOf(this.#timeouts.nextUrgentDeadline(first + routineDelayMs), this.nextExpiry());
   }
 
   nextExpiry(): number | undefined {

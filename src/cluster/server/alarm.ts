@@ -4,14 +4,14 @@
  * An idle cluster has about 20 deadlines per second, and waking up costs more than running them. While the
  * cluster is idle, the alarm therefore fires only every `idleIntervalMs`. This does not change the
  * cluster's history, because `Cluster.advanceTo` runs each deadline at its scheduled time, and does so before
- * any new input.
+ * any new input. While clients are active, only the routine deadlines between nodes wait that long.
  */
 import type { Clock } from '../../base/clock.ts';
 
 /** The maximum delay of a Node.js timer. For a later deadline, the alarm is set again after it fires. */
 const maxTimerMs = 2 ** 31 - 1;
 /** It must be less than the delay that `Cluster.advanceTo` catches up on. */
-const idleIntervalMs = 250;
+export const idleIntervalMs = 250;
 /** Long enough for the effects of an input, such as a failover, to be reported without a delay. */
 const idleAfterMs = 1_000;
 

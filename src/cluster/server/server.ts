@@ -12,7 +12,7 @@ import { BrokerConfigs } from '../broker/config/configs.ts';
 import type { Disk } from '../broker/disk.ts';
 import { FaultInjectingNetwork } from '../broker/faultInjectingNetwork.ts';
 import type { HoldMode } from '../diagnosis/events.ts';
-import { Alarm } from './alarm.ts';
+import { Alarm, idleIntervalMs } from './alarm.ts';
 import type {
   BrokerAddress,
   Fault,
@@ -402,7 +402,7 @@ export class KafkaServer {
       action();
       const active = findActiveController(this.#cluster);
       if (active !== undefined) this.#eventLog.update(active.nodeId, active.image);
-      this.#alarm.set(this.#cluster.nextDeadline());
+      this.#alarm.set(this.#cluster.nextDeadline(idleIntervalMs));
       reportMemory(this.#memoryMonitor, this.#cluster, this.#host, this.#clock.now());
       this.#persistence?.startWriting();
     } catch (error) {

@@ -102,6 +102,11 @@ export class FetchRead {
     });
   }
 
+  /** True if a follower has nothing to acknowledge, and any update would complete its fetch immediately. */
+  get isRoutine(): boolean {
+    return this.#isFollower && !this.#lingers && this.#request.topics.length === 0;
+  }
+
   /** Returns true if the response is due: there are enough bytes, an error, or new offsets for a follower. */
   isSatisfied(): boolean {
     const minBytes = Math.min(this.#request.minBytes, this.#maxBytes);

@@ -66,6 +66,7 @@ export const fetch = handler({
         return true;
       },
       expire: sendResponse,
+      isRoutine: read.isRoutine,
     };
     const cancel = broker.purgatory.tryCompleteElseWatch(operation, [session], read.deadline);
     context.onClose(() => {

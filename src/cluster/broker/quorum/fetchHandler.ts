@@ -89,6 +89,7 @@ export class FetchHandler {
         return true;
       },
       expire: complete,
+      isRoutine: fetchReplicaId(request) >= 0,
     };
     this.#purgatory.tryCompleteElseWatch(operation, [watchKey], deadline);
   }

@@ -22,6 +22,26 @@ describe('Timers', () => {
     assert.equal(timers.nextDeadline(), undefined);
   });
 
+  it('delays the wake-up only for routine timers', () => {
+    const entry = fc.record({
+      at: fc.nat(1_000),
+      kind: fc.constantFrom('routine', 'routine', 'urgent', 'expiry', 'cancelled'),
+    });
+    const property = fc.property(fc.array(entry), (entries) => {
+      const timers = new Timers(0);
+      let expected = Infinity;
+      for (const { at, kind } of entries) {
+        const isRoutine = kind === 'routine';
+        const timer =
+          kind === 'expiry' ? timers.scheduleExpiry(at, () => {}) : timers.schedule(at, () => {}, isRoutine);
+        if (kind === 'cancelled') timer.cancel();
+        else expected = Math.min(expected, isRoutine ? at + 250 : at);
+      }
+      assert.equal(timers.nextWakeUp(250) ?? Infinity, expected);
+    });
+    fc.assert(property, { seed: 1 });
+  });
+
   it('runs an already due timer that a callback schedules in the same call', () => {
     const timers = new Timers(0);
     const ran: number[] = [];
