@@ -21,9 +21,13 @@ export interface LagMeasurement {
   readonly stopped?: Pick<StoppedGroupCache, 'findMeasuredAt'>;
 }
 
+type ValuesByKey = ReadonlyMap<string, readonly number[]>;
+
 export class LagRecorder {
   readonly #maxBytes: number;
   readonly #series = new Map<string, LagSeries>();
+  /** The values of each cached progress of a stopped group. */
+  readonly #stoppedValues = new WeakMap<object, { readonly aheadMs: number; readonly values: ValuesByKey }>();
   #confirmedAt = 0;
 
   constructor(maxBytes = defaultMaxBytes) {
@@ -35,7 +39,7 @@ export class LagRecorder {
     const { at } = measurement;
     // The system clock was set back, so the stored times are no longer comparable.
     if (at < this.#confirmedAt) this.#series.clear();
-    const values = collectValues(measurement);
+    const values = this.#collectValues(measurement);
     for (const key of values.keys()) if (!this.#series.has(key)) this.#series.set(key, new LagSeries(key));
     let sizeBytes = 0;
     for (const [key, series] of this.#series) {
@@ -62,6 +66,28 @@ export class LagRecorder {
   read(groupId: string, topic: string, spanMs: number, now: number): readonly LagPeriod[] {
     const from = now - Math.min(spanMs, historySpanMs);
     return this.#series.get(toKey(topic, groupId))?.read(from, this.#confirmedAt, now) ?? [];
+  }
+
+  #collectValues({ source, aheadMs, groups, progress, stopped }: LagMeasurement): ValuesByKey {
+    const endsByTopic = new Map<string, readonly number[]>();
+    const getEnds = (topic: string): readonly number[] => {
+      const ends = endsByTopic.get(topic) ?? readEnds(source, topic);
+      endsByTopic.set(topic, ends);
+      return ends;
+    };
+    const offsetsByGroup = new Map(groups.map(({ groupId, offsets }) => [groupId, offsets]));
+    const readValues = (group: LagMeasurement['progress'][number]): ValuesByKey => {
+      const cached = this.#stoppedValues.get(group);
+      if (cached?.aheadMs === aheadMs) return cached.values;
+      const cachedAt = stopped?.findMeasuredAt(group);
+      const offsets = offsetsByGroup.get(group.groupId) ?? [];
+      const values = collectGroupValues(group, offsets, (cachedAt ?? source.now) - aheadMs, getEnds);
+      if (cachedAt !== undefined) this.#stoppedValues.set(group, { aheadMs, values });
+      return values;
+    };
+    const valuesByKey = new Map<string, readonly number[]>();
+    for (const group of progress) for (const [key, values] of readValues(group)) valuesByKey.set(key, values);
+    return valuesByKey;
   }
 
   /** Downsamples the largest series. If that is not enough, deletes missing groups, and then the newest. */
@@ -93,33 +119,25 @@ function toKey(topic: string, groupId: string): string {
   return `${topic} ${groupId}`;
 }
 
-function collectValues({
-  source,
-  aheadMs,
-  groups,
-  progress,
-  stopped,
-}: LagMeasurement): Map<string, number[]> {
-  const endsByTopic = new Map<string, readonly number[]>();
+/** @param measuredAt the system time to which the ages refer */
+function collectGroupValues(
+  { groupId, partitions }: LagMeasurement['progress'][number],
+  offsets: GroupState['offsets'],
+  measuredAt: number,
+  getEnds: (topic: string) => readonly number[],
+): ValuesByKey {
   const valuesByKey = new Map<string, number[]>();
-  for (const group of progress) {
-    const { groupId, partitions } = group;
-    const measuredAt = stopped?.findMeasuredAt(group) ?? source.now;
-    for (const item of partitions) {
-      const { topic, waiting = Number.NaN, received = Number.NaN, oldestAgeMs = Number.NaN } = item;
-      const ends = endsByTopic.get(topic) ?? readEnds(source, topic);
-      endsByTopic.set(topic, ends);
-      const key = toKey(topic, groupId);
-      const values = valuesByKey.get(key) ?? ends.slice();
-      valuesByKey.set(key, values);
-      setValue(values, item, lagFields.lag, waiting);
-      setValue(values, item, lagFields.received, received);
-      setValue(values, item, lagFields.oldestAt, measuredAt - aheadMs - oldestAgeMs);
-    }
+  for (const item of partitions) {
+    const { topic, waiting = Number.NaN, received = Number.NaN, oldestAgeMs = Number.NaN } = item;
+    const key = toKey(topic, groupId);
+    const values = valuesByKey.get(key) ?? getEnds(topic).slice();
+    valuesByKey.set(key, values);
+    setValue(values, item, lagFields.lag, waiting);
+    setValue(values, item, lagFields.received, received);
+    setValue(values, item, lagFields.oldestAt, measuredAt - oldestAgeMs);
   }
-  for (const { groupId, offsets } of groups)
-    for (const item of offsets)
-      setValue(valuesByKey.get(toKey(item.topic, groupId)) ?? [], item, lagFields.committed, item.offset);
+  for (const item of offsets)
+    setValue(valuesByKey.get(toKey(item.topic, groupId)) ?? [], item, lagFields.committed, item.offset);
   return valuesByKey;
 }
 

@@ -121,17 +121,11 @@ export class GroupMonitor {
 
   /** Returns the progress of one group or of all groups. */
   readProgress(groupId: string | undefined): readonly GroupProgress[] {
-    return this.#toClientTimes(this.readComparableProgress(groupId));
-  }
-
-  /**
-   * Like `readProgress`, but an unchanged stopped group keeps its object. Its ages are therefore not current,
-   * and all times are on the cluster's clock.
-   */
-  readComparableProgress(groupId: string | undefined): readonly GroupProgress[] {
     if (groupId === undefined) {
       const latest = this.#reusable;
-      return latest && this.canReuse(latest.at) ? latest.groups : this.update().consumers.groups;
+      return this.#toClientTimes(
+        latest && this.canReuse(latest.at) ? latest.groups : this.update().consumers.groups,
+      );
     }
     return this.#measure(
       this.#listGroups().filter((group) => group.groupId === groupId && group.kind !== 'share'),
@@ -141,8 +135,7 @@ export class GroupMonitor {
   /** Returns a description of the group's state, or undefined if the group meets the condition. */
   findObstacle(condition: GroupCondition): string | undefined {
     const { inspector, fetches } = this.#host;
-    const readProgress = (group: GroupState) =>
-      this.#toClientTimes(this.#measure([group]))[0] as GroupProgress;
+    const readProgress = (group: GroupState) => this.#measure([group])[0] as GroupProgress;
     const { connections, members } = this.#model;
     return findGroupObstacle(
       { inspector, fetches, connections, members, groups: this.#listGroups(), readProgress },
@@ -246,7 +239,7 @@ export class GroupMonitor {
   }
 
   #measure(groups: readonly GroupState[]): readonly GroupProgress[] {
-    return this.#model.update(this.#readSource(), groups).groups;
+    return this.#toClientTimes(this.#model.update(this.#readSource(), groups).groups);
   }
 
   #readSource(): ProgressSource {
