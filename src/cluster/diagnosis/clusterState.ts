@@ -88,7 +88,7 @@ export interface ProgressSource extends Pick<ClusterState, 'now' | 'openTransact
   /** Undefined for a polled cluster, whose request budget has no room for it. */
   readonly readMessages?: ClusterState['readMessages'];
   /**
-   * Returns a value that changes with the topic's ranges and counts, or undefined while counts are incomplete.
+   * Returns a value that changes with the topic's ranges and counts, or undefined during a long count.
    * Without it, the model caches nothing.
    */
   readonly getTopicVersion?: (topic: string) => string | undefined;
