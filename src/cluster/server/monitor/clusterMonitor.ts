@@ -129,6 +129,7 @@ export class ClusterMonitor {
     this.#rules = rules.filter(({ id }) => !host.disabledRules.includes(id));
     this.groups = new GroupMonitor({
       inspector: host.inspector,
+      hasSeedFiles: host.hasSeedFiles,
       fetches: this.#fetches,
       now: () => host.now(),
       getFamily: (clientId) => this.#getFamily(clientId),

@@ -30,6 +30,7 @@ import { WallClock } from './wallClock.ts';
 
 interface GroupMonitorHost {
   readonly inspector: ClusterInspector;
+  readonly hasSeedFiles?: boolean | undefined;
   readonly fetches: FetchIndex;
   now(): number;
   getFamily(clientId: string): ClientFamily;

@@ -7,6 +7,7 @@ import { toRanges } from '../../../../client/consume/partitionSpans.ts';
 import { readsTopic } from '../../../../client/groups/groupsOfTopic.ts';
 import { HistoryReader } from '../../../../client/history/historyReader.ts';
 import type { GroupDetail, PartitionOffsets } from '../../../../client/model.ts';
+import type { PartitionMessageCount } from '../../../../cluster/diagnosis/clusterState.ts';
 import { compareOutcomes, judgeOutcome } from '../../../../cluster/diagnosis/history/judgeOutcome.ts';
 import type { ServiceNames } from '../../../../services/flow/serviceNames.ts';
 import type { ServiceNameReader } from '../../flow/serviceNameReader.ts';
@@ -20,7 +21,11 @@ export interface DeliveryDependencies {
   readonly serviceNames?: Pick<ServiceNameReader, 'read'>;
   readonly live: {
     readonly snapshot:
-      | { readonly groups: readonly GroupDetail[]; readonly offsets?: readonly PartitionOffsets[] }
+      | {
+          readonly groups: readonly GroupDetail[];
+          readonly offsets?: readonly PartitionOffsets[];
+          readonly messageCounts?: readonly PartitionMessageCount[];
+        }
       | undefined;
   };
 }
