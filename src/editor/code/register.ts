@@ -35,7 +35,7 @@ export function registerTopicsInCode(
   { live, liveFlow, clusters, explorer, payloads, lensPacer, treePanes }: CodeDependencies,
   sources: NameSources,
 ) {
-  const watch = new TopicWatch(live, clusters);
+  const watch = new TopicWatch(live, clusters, liveFlow);
   const listeners = new ListenerStates(sources.names, liveFlow);
   const lenses = new TopicLenses(sources.names, watch, listeners);
   const listenerLenses = new ListenerLenses(sources.names, clusters, payloads);

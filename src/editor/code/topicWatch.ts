@@ -4,9 +4,12 @@
  */
 
 import * as vscode from 'vscode';
+import { ChangeDetector } from '../../base/changeDetector.ts';
 import type { Disposable } from '../../base/disposable.ts';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { listViewInputs } from '../../services/clusters/live/listViewInputs.ts';
 import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
+import type { LiveFlow } from '../../views/dashboard/flow/liveFlow.ts';
 import { asOfText, noMajorityText } from '../../views/sidebar/labels.ts';
 import {
   findStaleTime,
@@ -15,10 +18,13 @@ import {
   type TopicSummary,
 } from '../../views/sidebar/topicSummary.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
+import { showsUtc } from '../common/timeZone.ts';
 
 export class TopicWatch implements vscode.Disposable {
   readonly #live: LiveCluster;
   readonly #clusters: ClusterAccess;
+  readonly #flow: LiveFlow;
+  readonly #inputs = new ChangeDetector();
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #subscription: Disposable;
   /** Set while at least one topic is watched. */
@@ -26,10 +32,11 @@ export class TopicWatch implements vscode.Disposable {
   #topics: ReadonlySet<string> = new Set();
   #summaries: ReadonlyMap<string, TopicSummary> | undefined;
 
-  /** Fires after each poll, and when the connection changes or closes. */
+  /** Fires after a poll that can change a lens, and when the connection changes or closes. */
   readonly onDidChange = this.#changed.event;
 
-  constructor(live: LiveCluster, clusters: ClusterAccess) {
+  constructor(live: LiveCluster, clusters: ClusterAccess, flow: LiveFlow) {
+    this.#flow = flow;
     this.#live = live;
     this.#clusters = clusters;
     this.#subscription = live.onDidChange(() => this.#update());
@@ -69,6 +76,7 @@ export class TopicWatch implements vscode.Disposable {
       this.#polling = undefined;
       // Without polling, the summaries would become outdated.
       this.#summaries = undefined;
+      this.#inputs.reset();
     } else if (this.#polling === undefined) {
       this.#polling = this.#live.watch((all, groups) => getTopicDemand(this.#topics, all, groups));
     } else if (hasNewTopic) {
@@ -82,9 +90,22 @@ export class TopicWatch implements vscode.Disposable {
     this.#changed.dispose();
   }
 
+  /** `DeniedTopics` checks a name only while a view queries it after each poll. */
+  #listDenials(): readonly (boolean | undefined)[] {
+    const { snapshot } = this.#live;
+    if (snapshot === undefined) return [];
+    const existing = new Set(snapshot.cluster.topics.map(({ name }) => name));
+    return [...this.#topics].filter((topic) => !existing.has(topic)).map((topic) => this.isDenied(topic));
+  }
+
   #update(): void {
     if (this.#polling === undefined) return;
-    const { snapshot } = this.#live;
+    const { snapshot, failure } = this.#live;
+    const graceClock = this.#flow.isInGrace ? snapshot?.at : undefined;
+    if (
+      !this.#inputs.update([listViewInputs(snapshot, failure), this.#listDenials(), graceClock, showsUtc()])
+    )
+      return;
     this.#summaries = snapshot && summarizeTopics(snapshot);
     this.#changed.fire();
   }

@@ -121,7 +121,7 @@ export class WorkspaceTopics implements vscode.Disposable {
     const clusterTopics = new Set(topics.current);
     const rows = workspaceTopicsTree(this.#listReferences(), (topic) => clusterTopics.has(topic), this.#l10n);
     const { layout } = this.#explorer;
-    this.#pane.show(groupTopicRows(rows, { ...defaultViewOptions, layout }, this.#l10n));
+    this.#pane.show(() => groupTopicRows(rows, { ...defaultViewOptions, layout }, this.#l10n));
     void vscode.commands.executeCommand('setContext', `${viewId}.layout`, layout);
     const count = rows.filter(({ target }) => target.topic !== undefined).length;
     this.#pane.setDescription(count === 0 ? '' : this.#l10n.count(count));

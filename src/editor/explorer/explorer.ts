@@ -4,11 +4,12 @@
  */
 
 import * as vscode from 'vscode';
+import { ChangeDetector } from '../../base/changeDetector.ts';
 import { type Disposable, DisposableStore } from '../../base/disposable.ts';
 import { createFormattingLocalizer, type FormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { lazy } from '../../base/lazy.ts';
 import { pollUntil } from '../../base/retry.ts';
 import { inBackground } from '../../client/connection/inBackground.ts';
-import { KafkaError, toKafkaError } from '../../client/errors.ts';
 import type { GroupDetail, TopicInfo } from '../../client/model.ts';
 import { ClientWatcher } from '../../services/clusters/embedded/clientWatcher.ts';
 import type { Activities } from '../../services/clusters/live/activities.ts';
@@ -19,11 +20,8 @@ import { RegistryWatcher, schemasTopic } from '../../services/clusters/live/regi
 import type { ProgramNames } from '../../services/flow/programNames.ts';
 import type { RemoteClusters } from '../../services/savedClusters/remoteClusters.ts';
 import { editFocus } from '../../views/dashboard/host/editFocus.ts';
-import type { AclsState } from '../../views/sidebar/aclItems.ts';
 import { expandedBrokersId } from '../../views/sidebar/brokerItems.ts';
 import { clusterTree, type ExplorerState } from '../../views/sidebar/clusterTree.ts';
-import { type ConfigsResult, configsNodeId } from '../../views/sidebar/configItems.ts';
-import { brokerConfigOwner, topicConfigOwner } from '../../views/sidebar/configOwner.ts';
 import { problemsText } from '../../views/sidebar/findingItems.ts';
 import { groupsTree } from '../../views/sidebar/groupsTree.ts';
 import { schemasNodeId } from '../../views/sidebar/schemaItems.ts';
@@ -37,14 +35,14 @@ import {
   topicPageSize,
   withSelectedGroup,
 } from '../../views/sidebar/viewOptions.ts';
-import type { ClusterConnection } from '../clusters/clusterAccess.ts';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
 import { timeZoneOptions } from '../common/timeZone.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { TopicNaming } from '../naming/topicNaming.ts';
-import type { RowHandle, TreePane, TreePanes } from './treePane.ts';
+import { listPolledInputs } from './listPolledInputs.ts';
+import { RowDetails } from './rowDetails.ts';
+import type { TreePane, TreePanes } from './treePane.ts';
 
-const noAclsLoaded = { connection: undefined, result: undefined };
 const viewId = 'eddy.explorer';
 const groupsViewId = 'eddy.groups';
 const showInternalKey = 'eddy.explorer.showInternal';
@@ -62,6 +60,7 @@ interface ExplorerDependencies {
 export class Explorer implements vscode.Disposable {
   readonly registry = new RegistryWatcher(() => this.#render());
   readonly #clients = new ClientWatcher();
+  readonly #inputs = new ChangeDetector();
   readonly #clusters: WindowClusters;
   readonly #live: LiveCluster;
   readonly #findings: LiveFindings;
@@ -85,9 +84,7 @@ export class Explorer implements vscode.Disposable {
   #showInternal: boolean;
   #viewOptions: TreeViewOptions;
   #streamsTopics: StreamsTopics = new Map();
-  /** The loaded configs, by the ID of their Configs row. */
-  readonly #configs = new Map<string, ConfigsResult>();
-  #acls: { readonly connection: ClusterConnection | undefined; readonly result: AclsState } = noAclsLoaded;
+  readonly #details: RowDetails;
 
   constructor(
     { live, findings, programs, treePanes }: ExplorerDependencies,
@@ -103,6 +100,7 @@ export class Explorer implements vscode.Disposable {
     this.#programs = programs;
     this.#findings = findings;
     this.#clusters = clusters;
+    this.#details = new RowDetails(clusters, () => this.#render());
     this.#remotes = remotes;
     this.#naming = naming;
     this.#activities = activities;
@@ -122,26 +120,26 @@ export class Explorer implements vscode.Disposable {
       clusters.onDidChange(() => {
         const { extraPages, revealed } = defaultViewOptions;
         this.#viewOptions = { ...this.#viewOptions, extraPages, revealed };
-        this.#configs.clear();
+        this.#details.clear();
         this.#clients.clear();
         this.#streamsTopics = new Map();
-        this.#acls = noAclsLoaded;
       }),
       live.onDidChange(() => {
         this.#pollRegistry();
-        this.#render();
+        this.#renderIfChanged();
         void inBackground(() => Promise.all([this.#readAcls(), this.#readClients()]));
       }),
       this.onDidSelect(({ group }) => {
         this.#viewOptions = withSelectedGroup(this.#viewOptions, group, live.snapshot?.groups);
       }),
+      live.focus.onDidChange(() => this.#render()),
       live.onDidForgetDenials(() => void this.#reloadDetails()),
       findings.onDidChange(() => this.#render()),
       clusters.local.project.onDidChangePending(() => this.#render()),
       naming.onDidChange(() => this.#render()),
       remotes.onDidChange(() => this.#render()),
       activities.onDidChange(() => this.#render()),
-      this.#clusterPane.view.onDidExpandElement(({ element }) => void this.#readConfigs(element)),
+      this.#clusterPane.view.onDidExpandElement(({ element }) => void this.#details.readConfigs(element)),
       this.#clusterPane.onDidRequestChildren(({ id, subject }) => {
         if (id === schemasNodeId || id === `subject ${subject}`) void this.registry.expand(subject);
       }),
@@ -268,45 +266,20 @@ export class Explorer implements vscode.Disposable {
     await this.#live.updateDemand();
   }
 
-  /**
-   * Configs are numerous and rarely change, so they are read only when their row is expanded or the view is
-   * refreshed.
-   */
-  async #readConfigs({ id, topic, broker }: RowHandle): Promise<void> {
-    const { current } = this.#clusters;
-    const owner = topic === undefined ? brokerConfigOwner(broker ?? -1) : topicConfigOwner(topic);
-    if (current === undefined || id !== configsNodeId(owner)) return;
-    const result = await owner.read(current.service.admin).catch(toKafkaError);
-    // Discard the result if the connection changed. The new cluster may have a topic with the same name.
-    if (current !== this.#clusters.current) return;
-    this.#configs.set(id, result);
-    this.#render();
-  }
-
-  /** ACLs rarely change, so they are read once for each connection and when the view is refreshed. */
   async #readAcls(): Promise<void> {
-    const { current } = this.#clusters;
-    if (current === this.#acls.connection || this.#live.snapshot === undefined || !this.isVisible) return;
-    this.#acls = { connection: current, result: this.#acls.result };
-    const result = await current?.service.admin.describeAcls().catch(toKafkaError);
-    if (current !== this.#clusters.current) return;
-    const isRetriable = result instanceof KafkaError && result.retriable;
-    this.#acls = isRetriable ? noAclsLoaded : { connection: current, result };
-    this.#render();
+    if (this.#live.snapshot !== undefined && this.isVisible) await this.#details.readAcls();
   }
 
   /** Reloads the data that a poll does not contain. The ACLs are read after the next poll. */
   async #reloadDetails(): Promise<void> {
-    this.#acls = { ...this.#acls, connection: undefined };
     // Not awaited, so that an unresponsive registry does not delay topic commands.
     void inBackground(() => this.registry.refresh());
     void this.#findings.refresh();
-    const rows = this.#clusterPane.handles.filter(({ id }) => this.#configs.has(id));
-    await Promise.all(rows.map((row) => this.#readConfigs(row)));
+    await this.#details.reload(this.#clusterPane.handles);
   }
 
   async #readClients(): Promise<void> {
-    if (this.isVisible && (await this.#clients.refresh(this.#clusters.control))) this.#render();
+    if (this.isVisible && (await this.#clients.refresh(this.#clusters.control))) this.#renderIfChanged();
   }
 
   #pollRegistry(): void {
@@ -364,12 +337,36 @@ export class Explorer implements vscode.Disposable {
     void this.#updateViewOptions({ revealed: new Set(this.#viewOptions.revealed).add(topic) });
   }
 
+  /** Renders after an event whose change may be missing from the compared inputs. */
   #render(): void {
+    this.#inputs.reset();
+    this.#renderIfChanged();
+  }
+
+  /** Compares the inputs that have no event of their own, apart from the poll. */
+  #renderIfChanged(): void {
+    const polled = listPolledInputs(this.#live, this.#clusters, this.#clients.list);
+    const inputs = [polled, this.#listDeniedTopics(), this.#programs.revision, this.registry.snapshot];
+    if (!this.#inputs.update([...inputs, this.#viewOptions])) return;
     const { snapshot } = this.#live;
     if (snapshot !== undefined)
       this.#streamsTopics = findStreamsTopics(snapshot.cluster.topics, snapshot.groups, this.#streamsTopics);
+    const getState = lazy(() => this.#createState());
+    this.#clusterPane.show(() => clusterTree(getState(), this.#l10n));
+    this.#groupPane.show(() => {
+      const { rows, description } = groupsTree(getState(), this.#l10n);
+      this.#groupPane.setDescription(description);
+      return rows;
+    });
+    const { length: value } = this.#findings.state.findings;
+    this.#clusterPane.view.badge =
+      value === 0 ? undefined : { value, tooltip: problemsText(value, this.#l10n) };
+  }
+
+  #createState(): ExplorerState {
+    const { snapshot } = this.#live;
     const groups = snapshot?.groups.map((group) => this.#programs.addPrograms(group)) ?? [];
-    const state: ExplorerState = {
+    return {
       status: this.#clusters.local.status,
       remotes: this.#remotes.list,
       currentLocation: this.#remotes.currentLocation,
@@ -386,23 +383,16 @@ export class Explorer implements vscode.Disposable {
       },
       activities: this.#activities.running,
       deniedTopics: this.#listDeniedTopics(),
-      hadBrokerProblem: this.#clusterPane.has(expandedBrokersId),
-      acls: this.#acls.result,
+      hadBrokerProblem: this.#clusterPane.handles.some(({ id }) => id === expandedBrokersId),
+      acls: this.#details.acls,
       clients: this.#clients.list.clients,
       hasSeenApplication: this.#clients.list.hasSeenApplication,
       registry: this.registry.snapshot,
       security: this.#clusters.local.security.settings,
       pendingChanges: this.#clusters.local.project.pending,
-      configs: (owner) => this.#configs.get(configsNodeId(owner)),
+      configs: (owner) => this.#details.getConfigs(owner),
       usesConvention: (allTopics) => this.#naming.usesConvention(allTopics),
       getNamingWarning: (topic, allTopics) => this.#naming.getWarning(topic, allTopics),
     };
-    this.#clusterPane.show(clusterTree(state, this.#l10n));
-    const { rows, description } = groupsTree(state, this.#l10n);
-    this.#groupPane.show(rows);
-    this.#groupPane.setDescription(description);
-    const { length: value } = state.diagnosis.findings;
-    this.#clusterPane.view.badge =
-      value === 0 ? undefined : { value, tooltip: problemsText(value, this.#l10n) };
   }
 }

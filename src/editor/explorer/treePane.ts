@@ -1,10 +1,12 @@
 /**
  * A tree view that renders plain `TreeNode` data. On each update, it refreshes only the rows that changed.
+ * It reads children and tooltips only after VS Code has requested them, and builds nothing while it is hidden.
  */
 
 import * as vscode from 'vscode';
+import { DisposableStore } from '../../base/disposable.ts';
 import { PendingRefreshes } from '../../views/sidebar/pendingRefreshes.ts';
-import { diffTrees, indexTree, type Target, type TreeNode } from '../../views/sidebar/tree.ts';
+import { diffTrees, findPath, getTooltip, type Target, type TreeNode } from '../../views/sidebar/tree.ts';
 import type { DisplayedRow } from '../commands/restoreLostRows.ts';
 import { RowCommands } from './rowCommands.ts';
 
@@ -38,9 +40,19 @@ export class TreePane implements vscode.TreeDataProvider<RowHandle>, vscode.Disp
   readonly #childrenRequested = new vscode.EventEmitter<RowHandle>();
   readonly #handles = new Map<string, RowHandle>();
   readonly #commands: RowCommands;
+  readonly #disposables = new DisposableStore();
+  /** The rows whose children VS Code holds. */
+  readonly #openIds = new Set<string>();
+  /** VS Code retains the children of a collapsed row until it reads the row again. */
+  readonly #collapsedIds = new Set<string>();
+  /** The tooltips that VS Code has requested, by row ID. It caches them until the row is refreshed. */
+  readonly #tooltips = new Map<string, string>();
+  /** Set while the rows are outdated, because the view is hidden. */
+  #build: (() => readonly TreeNode[]) | undefined;
   #roots: readonly TreeNode[] = [];
-  #nodes: ReadonlyMap<string, TreeNode> = new Map();
-  #parents: ReadonlyMap<string, string> = new Map();
+  /** The roots, and the children of the open rows. */
+  readonly #nodes = new Map<string, TreeNode>();
+  readonly #parents = new Map<string, string>();
 
   readonly onDidChangeTreeData = this.#changed.event;
   /**
@@ -56,18 +68,42 @@ export class TreePane implements vscode.TreeDataProvider<RowHandle>, vscode.Disp
       canSelectMany: true,
       showCollapseAll: true,
     });
+    this.#disposables.addAll(
+      this.view,
+      this.#commands,
+      this.#changed,
+      this.#childrenRequested,
+      this.view.onDidChangeVisibility(() => this.#update()),
+      this.view.onDidCollapseElement(({ element }) => this.#collapsedIds.add(element.id)),
+      this.view.onDidExpandElement(({ element }) => this.#collapsedIds.delete(element.id)),
+    );
   }
 
   getTreeItem(handle: RowHandle): vscode.TreeItem {
     this.#pending.markRead(handle);
+    if (this.#collapsedIds.delete(handle.id)) this.#openIds.delete(handle.id);
     const node = this.#nodes.get(handle.id);
     return node === undefined ? new vscode.TreeItem('') : toTreeItem(node, this.#commands.get(node));
   }
 
+  resolveTreeItem(item: vscode.TreeItem, { id }: RowHandle): vscode.TreeItem {
+    const node = this.#nodes.get(id);
+    if (node === undefined) return item;
+    item.tooltip = getTooltip(node);
+    this.#tooltips.set(id, item.tooltip);
+    return item;
+  }
+
   getChildren(handle?: RowHandle): RowHandle[] {
-    if (handle !== undefined) this.#childrenRequested.fire(handle);
-    const nodes = handle === undefined ? this.#roots : (this.#nodes.get(handle.id)?.children ?? []);
-    return nodes.map((node) => this.#getHandle(node));
+    // The request can arrive before the event that the view is visible.
+    this.#update();
+    if (handle === undefined) return this.#roots.map((node) => this.#getHandle(node));
+    this.#childrenRequested.fire(handle);
+    this.#collapsedIds.delete(handle.id);
+    const parent = this.#nodes.get(handle.id);
+    if (parent === undefined) return [];
+    this.#open(parent);
+    return parent.children.map((node) => this.#getHandle(node));
   }
 
   getParent(handle: RowHandle): RowHandle | undefined {
@@ -91,31 +127,25 @@ export class TreePane implements vscode.TreeDataProvider<RowHandle>, vscode.Disp
     if (this.view.description !== description) this.view.description = description;
   }
 
+  /** Also searches below collapsed rows. */
   has(id: string): boolean {
-    return this.#nodes.has(id);
+    this.#update();
+    return findPath(this.#roots, id) !== undefined;
   }
 
-  show(roots: readonly TreeNode[]): void {
-    const previousRoots = this.#roots;
-    this.#roots = roots;
-    this.#nodes = indexTree(roots);
-    this.#parents = indexParents(roots);
-    this.#commands.update(this.#nodes);
-    for (const id of this.#handles.keys()) {
-      if (!this.#nodes.has(id)) this.#handles.delete(id);
-    }
-    const { root, ids } = diffTrees(previousRoots, roots);
-    if (root) this.#changed.fire(undefined);
-    const changed = ids.flatMap((id) => this.#handles.get(id) ?? []);
-    const due = this.#pending.request(changed, performance.now());
-    // VS Code would handle separate events in two refreshes.
-    if (due.length > 0) this.#changed.fire(due);
+  /** Replaces the rows. A hidden view calls only the last `build`, when it needs the rows. */
+  show(build: () => readonly TreeNode[]): void {
+    this.#build = build;
+    if (this.view.visible) this.#update();
   }
 
   /** Selects a row. Returns false if the view does not have it yet. */
   async reveal(id: string): Promise<boolean> {
-    const node = this.#nodes.get(id);
+    this.#update();
+    const path = findPath(this.#roots, id) ?? [];
+    const node = path.at(-1);
     if (node === undefined) return false;
+    for (const ancestor of path.slice(0, -1)) this.#open(ancestor);
     const revealed = this.view.reveal(this.#getHandle(node), { select: true, focus: false });
     return await Promise.resolve(revealed).then(
       () => true,
@@ -124,10 +154,60 @@ export class TreePane implements vscode.TreeDataProvider<RowHandle>, vscode.Disp
   }
 
   dispose(): void {
-    this.view.dispose();
-    this.#commands.dispose();
-    this.#changed.dispose();
-    this.#childrenRequested.dispose();
+    this.#disposables.dispose();
+  }
+
+  #update(): void {
+    const build = this.#build;
+    if (build === undefined) return;
+    this.#build = undefined;
+    const previousRoots = this.#roots;
+    this.#roots = build();
+    this.#indexRows();
+    const { root, ids } = diffTrees(previousRoots, this.#roots, ({ id }) => this.#openIds.has(id));
+    if (root) this.#changed.fire(undefined);
+    const changedIds = new Set([...ids, ...this.#removeOutdatedTooltips()]);
+    const changed = [...changedIds].flatMap((id) => this.#handles.get(id) ?? []);
+    const due = this.#pending.request(changed, performance.now());
+    // VS Code would handle separate events in two refreshes.
+    if (due.length > 0) this.#changed.fire(due);
+  }
+
+  #indexRows(): void {
+    this.#nodes.clear();
+    this.#parents.clear();
+    for (const root of this.#roots) this.#add(root);
+    this.#commands.update(this.#nodes);
+    for (const collection of [this.#handles, this.#openIds, this.#collapsedIds, this.#tooltips]) {
+      for (const id of collection.keys()) {
+        if (!this.#nodes.has(id)) collection.delete(id);
+      }
+    }
+  }
+
+  #add(node: TreeNode): void {
+    this.#nodes.set(node.id, node);
+    if (this.#openIds.has(node.id)) this.#open(node);
+  }
+
+  #open(parent: TreeNode): void {
+    this.#openIds.add(parent.id);
+    for (const child of parent.children) {
+      this.#parents.set(child.id, parent.id);
+      this.#add(child);
+    }
+  }
+
+  /** Returns the IDs of their rows. */
+  #removeOutdatedTooltips(): readonly string[] {
+    const ids: string[] = [];
+    for (const [id, tooltip] of this.#tooltips) {
+      const node = this.#nodes.get(id);
+      if (node === undefined || getTooltip(node) === tooltip) continue;
+      this.#tooltips.delete(id);
+      ids.push(id);
+    }
+    return ids;
   }
 
   #getHandle(node: TreeNode): RowHandle {
@@ -137,18 +217,6 @@ export class TreePane implements vscode.TreeDataProvider<RowHandle>, vscode.Disp
     this.#handles.set(node.id, handle);
     return handle;
   }
-}
-
-function indexParents(roots: readonly TreeNode[]): ReadonlyMap<string, string> {
-  const parents = new Map<string, string>();
-  const visit = (node: TreeNode): void => {
-    for (const child of node.children) {
-      parents.set(child.id, node.id);
-      visit(child);
-    }
-  };
-  roots.forEach(visit);
-  return parents;
 }
 
 function toTreeItem({ id, view }: TreeNode, command: vscode.Command | undefined): vscode.TreeItem {
@@ -162,9 +230,6 @@ function toTreeItem({ id, view }: TreeNode, command: vscode.Command | undefined)
   item.accessibilityInformation = { label: view.accessibilityLabel };
   if (view.description !== undefined) {
     item.description = view.description;
-  }
-  if (view.tooltip !== undefined) {
-    item.tooltip = view.tooltip;
   }
   if (command !== undefined) {
     item.command = command;

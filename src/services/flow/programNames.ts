@@ -40,6 +40,12 @@ export class ProgramNames {
   /** By topic and client ID. */
   readonly #publishers = new Map<string, string[]>();
   #memberRevision = 0;
+  #revision = 0;
+
+  /** Increases when any name may have changed. */
+  get revision(): number {
+    return this.#revision;
+  }
 
   /** Increases when a member is added, or when its program or process changes. */
   get memberRevision(): number {
@@ -48,6 +54,7 @@ export class ProgramNames {
 
   /** @param input undefined if the cluster reports no application */
   update(input: FlowInput | undefined): void {
+    if (input !== undefined || this.#groups.size + this.#publishers.size > 0) this.#revision++;
     this.#groups.clear();
     this.#publishers.clear();
     if (input?.cluster === undefined) return;

@@ -8,7 +8,7 @@ import type { FindingsState } from '../../services/clusters/live/liveFindings.ts
 import { commaList, joinLabels } from './labels.ts';
 import { noticeNode } from './notices.ts';
 import { shortenRows } from './shortenRows.ts';
-import type { ItemView, TreeNode } from './tree.ts';
+import { type TreeNode, withChildren, withView } from './tree.ts';
 
 /** The maximum number of findings that the tooltip of a group or topic explains. */
 const maxTooltipFindings = 3;
@@ -40,8 +40,8 @@ export function markFindings(
   }
   const mark = (node: TreeNode): TreeNode => {
     const rowFindings = findingsByRow.get(node.id);
-    const view = rowFindings === undefined ? node.view : markView(node.view, rowFindings, l10n);
-    return { ...node, view, children: node.children.map(mark) };
+    const marked = rowFindings === undefined ? node : markRow(node, rowFindings, l10n);
+    return withChildren(marked, () => node.children.map(mark));
   };
   return nodes.map(mark);
 }
@@ -50,24 +50,20 @@ export function problemsText(count: number, l10n: FormattingLocalizer): string {
   return count === 1 ? l10n.t('1 problem') : l10n.t('{0} problems', l10n.count(count));
 }
 
-function markView(
-  view: ItemView,
-  findings: readonly DisplayedFinding[],
-  l10n: FormattingLocalizer,
-): ItemView {
+function markRow(node: TreeNode, findings: readonly DisplayedFinding[], l10n: FormattingLocalizer): TreeNode {
+  const { view } = node;
   const labels = new Set(findings.map(({ label }) => label));
   const label = labels.size === 1 ? findings[0]?.label : problemsText(findings.length, l10n);
   const explanations = findings.slice(0, maxTooltipFindings).map(explanationText);
   // The status of a group can have the same words as its finding.
   const isShown = label !== undefined && view.description?.includes(label);
-  return {
-    ...view,
+  const change = {
     description: joinLabels([view.description, isShown ? undefined : label]),
-    tooltip: [...explanations, view.tooltip].join('\n\n'),
     // A topic without a leader keeps its error icon.
     ...(view.icon === 'error' ? {} : { icon: 'warning', color: 'list.warningForeground', problem: label }),
     accessibilityLabel: joinLabels([view.accessibilityLabel, label]),
   };
+  return withView(node, change, (tooltip) => [...explanations, tooltip].join('\n\n'));
 }
 
 function explanationText({ message, fix }: DisplayedFinding): string {

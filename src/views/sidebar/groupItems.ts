@@ -30,7 +30,7 @@ import {
   shortProgressTexts,
 } from './lagLabels.ts';
 import { withShortLabel } from './shortenRows.ts';
-import type { TreeNode } from './tree.ts';
+import { type TreeNode, withChildren } from './tree.ts';
 
 type LagNodeBuilder = (partitions: readonly GroupPartition[]) => readonly TreeNode[];
 
@@ -57,15 +57,15 @@ export function groupNode(group: PolledGroup, l10n: FormattingLocalizer): TreeNo
       ? [...shortProgressTexts(progress, l10n), ...outsideLogTexts(partitions, l10n), idleText]
       : [unknownMembersText(failure, l10n)];
   const notableState = notableStateText(group, l10n);
-  const unassignedPartitions = partitions.filter((partition) => partition.memberId === undefined);
-  const lagNodes = createLagNodeBuilder(group, l10n);
-  return {
+  const row: Omit<TreeNode, 'children'> = {
     id: `group ${groupId}`,
     target: { group: groupId },
     view: {
       label: groupId,
       description: joinLabels([...facts, notableState, group.program]),
-      tooltip: groupTooltip({ ...group, partitions }, joinLabels([...details, notableState]), l10n),
+      get tooltip() {
+        return groupTooltip({ ...group, partitions }, joinLabels([...details, notableState]), l10n);
+      },
       ...(group.lastKnown === true && group.lastWarning === undefined
         ? { icon: 'history', color: 'disabledForeground' }
         : progressIcon(progress)),
@@ -80,13 +80,17 @@ export function groupNode(group: PolledGroup, l10n: FormattingLocalizer): TreeNo
         noteText(progress, l10n),
       ]),
     },
-    children: [
+  };
+  return withChildren(row, () => {
+    const unassignedPartitions = partitions.filter((partition) => partition.memberId === undefined);
+    const lagNodes = createLagNodeBuilder(group, l10n);
+    return [
       ...groupLinkNodes(group, l10n),
       ...members.toSorted(compareMembers).map((member) => memberNode(group, member, lagNodes, l10n)),
       ...lagNodes(unassignedPartitions),
       ...oldOffsetNodes(group, oldTopics, lagNodes, l10n),
-    ],
-  };
+    ];
+  });
 }
 
 /** The row has no lag, and no rows for members, because they own no partitions. */
@@ -236,7 +240,7 @@ function memberNode(
     member.tasks === undefined
       ? memberDescription(assignedPartitions, lagTexts, isMemberIdle, l10n)
       : streamsTaskTexts(member.tasks, l10n);
-  return {
+  const row: Omit<TreeNode, 'children'> = {
     id: `member ${group.groupId} ${member.memberId}`,
     target: { group: group.groupId, member: member.memberId },
     view: {
@@ -252,8 +256,8 @@ function memberNode(
       collapsible: assignedPartitions.length === 0 ? 'none' : 'collapsed',
       accessibilityLabel: joinLabels([l10n.t('consumer {0}', getMemberName(member)), ...descriptionParts]),
     },
-    children: lagNodes(assignedPartitions),
   };
+  return withChildren(row, () => lagNodes(assignedPartitions));
 }
 
 function memberDescription(

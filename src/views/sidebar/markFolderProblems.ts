@@ -1,6 +1,6 @@
 /** Shows the worst problem of a folder's topics on the folder, so that a collapsed row does not hide it. */
 import { joinLabels } from './labels.ts';
-import type { ItemView, TreeNode } from './tree.ts';
+import { type ItemView, type TreeNode, withChildren } from './tree.ts';
 
 const folderContexts = new Set(['folder', 'streamsApplication']);
 
@@ -8,7 +8,9 @@ const folderContexts = new Set(['folder', 'streamsApplication']);
 export function markFolderProblems(node: TreeNode): TreeNode {
   if (node.target.topic !== undefined) return node;
   const view = folderContexts.has(node.view.context) ? markFolder(node) : node.view;
-  return { ...node, view, children: node.children.map(markFolderProblems) };
+  return withChildren({ id: node.id, target: node.target, view }, () =>
+    node.children.map(markFolderProblems),
+  );
 }
 
 function markFolder(folder: TreeNode): ItemView {

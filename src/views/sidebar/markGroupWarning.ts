@@ -4,7 +4,7 @@ import type { GroupOfTopic } from '../../client/groups/groupsOfTopic.ts';
 import { describeStatus } from '../../cluster/diagnosis/progress/describeProgress.ts';
 import { needsAttention } from '../../cluster/diagnosis/progress/needsAttention.ts';
 import { joinLabels } from './labels.ts';
-import type { TreeNode } from './tree.ts';
+import { type TreeNode, withView } from './tree.ts';
 
 /** Names the first group that needs attention. A problem of the topic itself takes precedence. */
 export function markGroupWarning(
@@ -18,16 +18,12 @@ export function markGroupWarning(
     ?.find(({ group, progress }) => !group.isFolded && needsAttention(progress));
   if (reader?.progress === undefined || view.problem !== undefined) return row;
   const problem = l10n.t('{0}: {1}', reader.group.groupId, describeStatus(reader.progress, l10n));
-  return {
-    ...row,
-    view: {
-      ...view,
-      problem,
-      icon: 'warning',
-      color: 'list.warningForeground',
-      description: joinLabels([view.description, problem]),
-      tooltip: `${view.tooltip}\n${problem}`,
-      accessibilityLabel: joinLabels([view.accessibilityLabel, problem]),
-    },
+  const change = {
+    problem,
+    icon: 'warning',
+    color: 'list.warningForeground',
+    description: joinLabels([view.description, problem]),
+    accessibilityLabel: joinLabels([view.accessibilityLabel, problem]),
   };
+  return withView(row, change, (tooltip) => `${tooltip}\n${problem}`);
 }

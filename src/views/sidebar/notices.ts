@@ -11,7 +11,7 @@ import {
   type PolledGroup,
 } from '../../services/clusters/live/clusterSnapshot.ts';
 import { asOfText, joinLabels, noMajorityText } from './labels.ts';
-import type { ItemView, TreeNode } from './tree.ts';
+import { type ItemView, type TreeNode, withChildren, withView } from './tree.ts';
 
 export function noticeNode(id: string, view: Pick<ItemView, 'label' | 'icon'> & Partial<ItemView>): TreeNode {
   const accessibilityLabel = joinLabels([view.label, view.description]);
@@ -99,15 +99,17 @@ export function markAge(
 ): TreeNode {
   if (!isStale(snapshot, at)) return node;
   const ageText = asOfText(at, l10n);
-  const { label, description, accessibilityLabel, tooltip = label, icon } = node.view;
-  const view = {
-    ...node.view,
+  const { description, accessibilityLabel } = node.view;
+  const labels = {
     description: joinLabels([description, ageText]),
     accessibilityLabel: joinLabels([accessibilityLabel, ageText]),
-    tooltip: `${tooltip}\n${ageText}`,
   };
-  if (icon === 'pass') view.icon = 'history';
-  return { ...node, view };
+  return withView(withoutCheckMark(node), labels, (tooltip) => `${tooltip}\n${ageText}`);
+}
+
+/** A check mark would claim that an outdated state is still fine. */
+function withoutCheckMark(node: TreeNode): TreeNode {
+  return node.view.icon === 'pass' ? withView(node, { icon: 'history' }) : node;
 }
 
 /** The row of a group without a coordinator already has its time. */
@@ -130,17 +132,8 @@ export function dimNode(node: TreeNode, ageText?: string): TreeNode {
           description: joinLabels([ageText, view.description]),
           accessibilityLabel: joinLabels([view.accessibilityLabel, ageText]),
         };
-  return {
-    ...node,
-    // A check mark would claim that the outdated state is still fine.
-    view: {
-      ...view,
-      ...ageLabels,
-      ...(view.icon === 'pass' ? { icon: 'history' } : {}),
-      color: 'disabledForeground',
-    },
-    children: node.children.map((child) => dimNode(child)),
-  };
+  const dimmed = withView(withoutCheckMark(node), { ...ageLabels, color: 'disabledForeground' });
+  return withChildren(dimmed, () => node.children.map((child) => dimNode(child)));
 }
 
 /** @param nodes Empty if their state is unknown. */

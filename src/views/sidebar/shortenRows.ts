@@ -1,6 +1,6 @@
 /** Fits the names of sibling rows into the side bar. VS Code would cut their end, where they differ. */
 import { shortenNames } from '../../base/shortenNames.ts';
-import type { TreeNode } from './tree.ts';
+import { type TreeNode, withView } from './tree.ts';
 import type { TopicLayout } from './viewOptions.ts';
 
 /** A longer label hides a count at the side bar's default width. No API reports the actual width. */
@@ -30,5 +30,5 @@ export function shortenRows(
 
 export function withShortLabel(row: TreeNode, shortLabel: string | undefined): TreeNode {
   if (shortLabel === undefined || shortLabel === row.view.label) return row;
-  return { ...row, view: { tooltip: row.view.label, ...row.view, shortLabel } };
+  return withView(row, { shortLabel });
 }

@@ -1,7 +1,7 @@
 /** The row that contains the stopped temporary groups of the cluster, or of one topic. */
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { describeTemporaryGroups } from '../../cluster/diagnosis/progress/describeProgress.ts';
-import type { Target, TreeNode } from './tree.ts';
+import { type Target, type TreeNode, withChildren } from './tree.ts';
 
 export function temporaryGroupsNodeId({ topic = '' }: Target): string {
   return `temporaryGroups ${topic}`;
@@ -23,5 +23,5 @@ export function temporaryGroupNodes(
     collapsible: 'collapsed',
     accessibilityLabel: label,
   } as const;
-  return [{ id: temporaryGroupsNodeId(target), target, view, children: createRows() }];
+  return [withChildren({ id: temporaryGroupsNodeId(target), target, view }, createRows)];
 }

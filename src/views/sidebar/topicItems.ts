@@ -42,7 +42,7 @@ import { foldStreamsTopics, type StreamsTopics } from './streamsTopics.ts';
 import { temporaryGroupNodes } from './temporaryGroupNodes.ts';
 import { groupTopicRows } from './topicFolders.ts';
 import { appendWaitText, transactionWaitText } from './transactionLabels.ts';
-import type { TreeNode } from './tree.ts';
+import { type TreeNode, withChildren } from './tree.ts';
 import { arrangeTopics, isFoldedRow, type TreeViewOptions } from './viewOptions.ts';
 
 /** A localized warning about a topic name that violates the naming convention. */
@@ -161,16 +161,16 @@ function topicNode(topic: TopicInfo, input: TopicContext, l10n: FormattingLocali
     waitText,
     visibleWarning?.label,
   ];
-  return {
+  const row: Omit<TreeNode, 'children'> = {
     id: `topic ${name}`,
     target: { topic: name },
     view: {
       label: name,
       description: joinLabels([shortSize, health?.label, waitText]),
-      tooltip: appendWaitText(
-        topicTooltip(topic, [fullSize, ...explainGaps(knownRanges, l10n)], visibleWarning, health, l10n),
-        waitText,
-      ),
+      get tooltip() {
+        const sizeLines = [fullSize, ...explainGaps(knownRanges, l10n)];
+        return appendWaitText(topicTooltip(topic, sizeLines, visibleWarning, health, l10n), waitText);
+      },
       ...topicIcon(topic, health, waitText !== undefined, isPinned),
       problem: health?.label ?? (waitText && l10n.t('blocked by a transaction')),
       context: topic.internal ? 'topic.internal' : isPinned ? 'topic.user.pinned' : 'topic.user',
@@ -179,22 +179,15 @@ function topicNode(topic: TopicInfo, input: TopicContext, l10n: FormattingLocali
       command: 'eddy.panel.open',
       argument: { view: 'messages', topic: name, preserveFocus: true },
     },
-    children: [
-      ...partitions.map((partition, index) =>
-        partitionNode(
-          name,
-          partition,
-          ranges[index],
-          moveTargets[index] ?? [],
-          input.unreachableBrokers,
-          l10n,
-        ),
-      ),
-      ...readerNodes(name, input, l10n),
-      ...input.relatedRows(name),
-      configsNode(owner, input.configs(owner), l10n),
-    ],
   };
+  return withChildren(row, () => [
+    ...partitions.map((partition, index) =>
+      partitionNode(name, partition, ranges[index], moveTargets[index] ?? [], input.unreachableBrokers, l10n),
+    ),
+    ...readerNodes(name, input, l10n),
+    ...input.relatedRows(name),
+    configsNode(owner, input.configs(owner), l10n),
+  ]);
 }
 
 /** Formats the size of a topic. While a broker is down, the message count may cover only some partitions. */
@@ -238,7 +231,9 @@ function topicGroupNode(topic: string, topicGroup: GroupOfTopic, l10n: Formattin
         notableStateText(group, l10n),
         group.program,
       ]),
-      tooltip: [group.groupId, summary, ...progressTooltipLines(progress, partitions, l10n)].join('\n'),
+      get tooltip() {
+        return [group.groupId, summary, ...progressTooltipLines(progress, partitions, l10n)].join('\n');
+      },
       ...(needsAttention(progress) ? progressIcon(progress) : { icon: 'organization' }),
       context: groupContext(group),
       collapsible: 'none',

@@ -3,6 +3,7 @@
  * rows.
  */
 
+import { lazy } from '../../base/lazy.ts';
 import type { AclTarget } from '../../client/adminService.ts';
 import type { CommandId } from '../commands/table.ts';
 
@@ -39,6 +40,7 @@ export interface ItemView {
   /** Replaces `label` in the tree, where the surrounding rows provide the context. */
   readonly shortLabel?: string | undefined;
   readonly description?: string;
+  /** Read only when the user points at the row, so it can be a getter. Defaults to `label`. */
   readonly tooltip?: string;
   /** The name of a codicon. Without an icon, the label starts where the icon would be. */
   readonly icon?: string;
@@ -64,7 +66,49 @@ export interface TreeNode {
   readonly id: string;
   readonly target: Target;
   readonly view: ItemView;
+  /** Read only when the row is expanded, so it can be a getter. */
   readonly children: readonly TreeNode[];
+}
+
+/** Returns true if the children of a row are needed. */
+type IsOpen = (node: TreeNode) => boolean;
+
+/** Returns a row whose children are built when they are first read. */
+export function withChildren(
+  { id, target, view }: Omit<TreeNode, 'children'>,
+  build: () => readonly TreeNode[],
+): TreeNode {
+  const getChildren = lazy(build);
+  return {
+    id,
+    target,
+    view,
+    get children() {
+      return getChildren();
+    },
+  };
+}
+
+/** Returns a row with another appearance. Unlike a spread, it builds neither the children nor the tooltip. */
+export function withView(
+  node: TreeNode,
+  change: Partial<Omit<ItemView, 'tooltip'>>,
+  editTooltip: (tooltip: string) => string = (tooltip) => tooltip,
+): TreeNode {
+  const { id, target, view: original } = node;
+  const fields = Object.keys(original).filter((field) => field !== 'tooltip') as (keyof ItemView)[];
+  const view = {
+    ...Object.fromEntries(fields.map((field) => [field, original[field]])),
+    ...change,
+    get tooltip() {
+      return editTooltip(getTooltip(node));
+    },
+  } as ItemView;
+  return withChildren({ id, target, view }, () => node.children);
+}
+
+export function getTooltip({ view }: TreeNode): string {
+  return view.tooltip ?? view.label;
 }
 
 /**
@@ -78,14 +122,18 @@ export interface TreeChange {
 
 /**
  * Returns the smallest set of nodes to refresh. Refreshing a node includes its descendants, so they are not
- * listed.
+ * listed. Tooltips are not compared.
  */
-export function diffTrees(before: readonly TreeNode[], after: readonly TreeNode[]): TreeChange {
+export function diffTrees(
+  before: readonly TreeNode[],
+  after: readonly TreeNode[],
+  isOpen: IsOpen = () => true,
+): TreeChange {
   if (!sameIds(before, after)) {
     return { root: true, ids: [] };
   }
   const ids: string[] = [];
-  collectChanges(before, after, ids);
+  collectChanges(before, after, isOpen, ids);
   return { root: false, ids };
 }
 
@@ -100,18 +148,39 @@ export function indexTree(roots: readonly TreeNode[]): ReadonlyMap<string, TreeN
   return index;
 }
 
+/** Returns a node, preceded by its ancestors. It searches level by level, so it builds no deeper rows. */
+export function findPath(roots: readonly TreeNode[], id: string): readonly TreeNode[] | undefined {
+  let level = roots.map((node) => ({ node, path: [node] }));
+  while (level.length > 0) {
+    const match = level.find(({ node }) => node.id === id);
+    if (match !== undefined) return match.path;
+    level = level.flatMap(({ node, path }) =>
+      node.children.map((child) => ({ node: child, path: [...path, child] })),
+    );
+  }
+  return undefined;
+}
+
 /** Both lists must have the same IDs in the same order. */
-function collectChanges(before: readonly TreeNode[], after: readonly TreeNode[], ids: string[]): void {
+function collectChanges(
+  before: readonly TreeNode[],
+  after: readonly TreeNode[],
+  isOpen: IsOpen,
+  ids: string[],
+): void {
   for (const [index, node] of after.entries()) {
     const previous = before[index];
     if (previous === undefined || previous === node) {
       continue;
     }
-    if (sameView(previous.view, node.view) && sameIds(previous.children, node.children)) {
-      collectChanges(previous.children, node.children, ids);
-    } else {
+    if (!sameView(previous.view, node.view)) {
       ids.push(node.id);
+      continue;
     }
+    if (!isOpen(node)) continue;
+    if (sameIds(previous.children, node.children))
+      collectChanges(previous.children, node.children, isOpen, ids);
+    else ids.push(node.id);
   }
 }
 
@@ -127,7 +196,6 @@ const viewFields = [
   'label',
   'shortLabel',
   'description',
-  'tooltip',
   'icon',
   'color',
   'context',

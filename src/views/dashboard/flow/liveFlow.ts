@@ -3,11 +3,13 @@
  * `eddy ui`. It polls and records only a local Eddy cluster, and sends no request to a remote one.
  */
 
+import { ChangeDetector } from '../../../base/changeDetector.ts';
 import { DisposableStore } from '../../../base/disposable.ts';
 import { Emitter } from '../../../base/emitter.ts';
 import { errorMessage } from '../../../base/errors.ts';
 import { Poller } from '../../../base/poller.ts';
 import { isStale } from '../../../services/clusters/live/clusterSnapshot.ts';
+import { listViewInputs } from '../../../services/clusters/live/listViewInputs.ts';
 import type { LiveCluster, WatchedCluster } from '../../../services/clusters/live/liveCluster.ts';
 import { buildFlowGraph, observeTraffic } from '../../../services/flow/buildFlowGraph.ts';
 import type { FlowGraph } from '../../../services/flow/flowGraph.ts';
@@ -36,6 +38,7 @@ interface JoinedFlow {
   readonly inputs: readonly unknown[];
   readonly graph: FlowGraph;
   readonly owners: FlowOwners;
+  readonly isInGrace: boolean;
 }
 
 const pollIntervalMs = 3_000;
@@ -57,6 +60,7 @@ export class LiveFlow {
   #recorded: readonly unknown[] = [];
   /** The traffic from which `programs` was built. It is cleared when the code changes. */
   #namedTraffic: FlowCluster | undefined;
+  readonly #polledInputs = new ChangeDetector();
   #joined: JoinedFlow | undefined;
   #grace = new SubscriptionGrace();
   #isStarted = false;
@@ -100,6 +104,11 @@ export class LiveFlow {
 
   get owners(): FlowOwners {
     return this.#join().owners;
+  }
+
+  /** True if the last graph hides a missing subscription, which a later poll can show without any change. */
+  get isInGrace(): boolean {
+    return this.#joined?.isInGrace === true;
   }
 
   /** Hides the missing subscriptions that are still new. Flow and the lenses share this clock. */
@@ -150,13 +159,22 @@ export class LiveFlow {
     // A snapshot is polled only while a view needs it, but the local traffic is always current.
     const isOutdated = this.#traffic !== undefined && isStale({ at: Date.now() }, live.snapshot?.at);
     const snapshot = isOutdated ? undefined : live.snapshot;
-    const inputs = [flowCode.read(), this.observations, this.#traffic, snapshot, findings?.state.connect];
-    if (this.#joined !== undefined && areSame(inputs, this.#joined.inputs)) return this.#joined;
+    const inputs = [flowCode.read(), this.observations, this.#traffic];
+    const hasChanged = this.#polledInputs.update([
+      listViewInputs(snapshot),
+      findings?.state.connect,
+      clusters.remote && live.deniedTopics.listMissing(),
+      this.isInGrace ? snapshot?.at : undefined,
+    ]);
+    if (this.#joined !== undefined && !hasChanged && areSame(inputs, this.#joined.inputs))
+      return this.#joined;
     const publishers = clusters.remote === undefined ? (this.#traffic?.publishers ?? []) : undefined;
     const members = this.#traffic?.groups.flatMap(({ processes = [] }) => processes);
     const cluster = snapshot && toFlowCluster(snapshot, publishers, [], this.#getKnownDenials(), members);
-    const graph = this.applyGrace(buildFlowGraph(this.#createInput(cluster)));
-    this.#joined = { inputs, graph, owners: new FlowOwners(graph) };
+    const built = buildFlowGraph(this.#createInput(cluster));
+    const graph = this.applyGrace(built);
+    const isInGrace = !areSame(built.edges, graph.edges);
+    this.#joined = { inputs, graph, owners: new FlowOwners(graph), isInGrace };
     return this.#joined;
   }
 

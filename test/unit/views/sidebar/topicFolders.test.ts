@@ -142,7 +142,10 @@ describe('topic folders', () => {
   it('does not redraw a folder when messages arrive', () => {
     const offsets = createSnapshot().offsets.map((range) => ({ ...range, high: range.high + range.high }));
     const after = buildTree({ snapshot: createSnapshot({ offsets }) });
-    assert.deepEqual(diffTrees(buildTree(), after).ids, [`topic ${orders}`]);
+    assert.deepEqual(
+      diffTrees(buildTree(), after).ids,
+      [0, 1, 2].map((index) => `partition ${orders}/${index}`),
+    );
   });
 
   describe('with 10,000 topics', () => {
