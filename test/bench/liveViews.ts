@@ -2,16 +2,14 @@
  * Measures the CPU time and the delay of the live views, with the VSIX in the browser workbench. Each
  * argument is another built checkout, which is measured in the same run. Linux only.
  */
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { basename, join, resolve } from 'node:path';
+import { basename } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
-import { prepareExtensions } from '../e2e/extensions.ts';
 import { dashboardFrame, openEddy, openWorkbench, runCommand } from '../e2e/workbench.ts';
+import { installCheckout, listCheckouts } from './checkouts.ts';
 import { NumberedTraffic, trafficTopic } from './numberedTraffic.ts';
-import { options, rejectOptions } from './options.ts';
+import { options } from './options.ts';
 import { cpuSeconds, listDescendants } from './processes.ts';
 import { medianAndSpread, milliseconds, printHeading, printRow } from './resultTable.ts';
 
@@ -34,22 +32,13 @@ const counters: Partial<Record<View, { readonly selector: string; readonly patte
   flow: { selector: '#view', pattern: /\.v1\n([\d,]+)\n/ },
 };
 
-const checkouts = [
-  join(import.meta.dirname, '..', '..'),
-  ...options.positionals.map((path) => resolve(path)),
-];
-const unbuilt = checkouts.find((checkout) => !existsSync(join(checkout, 'dist', 'webview.js')));
-if (unbuilt !== undefined) rejectOptions(`${unbuilt} is not a built checkout. Run npm run build there.`);
+const checkouts = listCheckouts();
 for (let round = 0; round < (options.rounds ?? 1); round++) {
   for (const checkout of checkouts) await measureCheckout(checkout);
 }
 
 async function measureCheckout(checkout: string): Promise<void> {
-  const extensions = mkdtempSync(join(tmpdir(), 'eddy-bench-'));
-  process.once('exit', () => rmSync(extensions, { recursive: true, force: true }));
-  const { packageExtension } = await import(join(checkout, 'scripts', 'package.ts'));
-  await prepareExtensions(extensions, await packageExtension(extensions));
-  process.env.EDDY_TEST_EXTENSIONS = extensions;
+  await installCheckout(checkout);
   const port = await findFreePortRange(3);
   const { page, close } = await openWorkbench({ 'eddy.cluster.port': port }, 'orders.kafka');
   let traffic: NumberedTraffic | undefined;

@@ -2,6 +2,7 @@
 import { parseArgs } from 'node:util';
 
 const usage = `Usage: npm run bench -- [--kafka] [--only TABLE,…] [--rounds N]
+The idle table also takes [--seconds N] [--profiles FOLDER].
 The storage tables also take [--megabytes N] [--partitions N] [--replicas N] [--compaction-seconds N].`;
 
 export const options = parseOptions();
@@ -20,6 +21,8 @@ function parseOptions() {
         kafka: { type: 'boolean', default: false },
         only: { type: 'string', multiple: true },
         rounds: { type: 'string' },
+        seconds: { type: 'string' },
+        profiles: { type: 'string' },
         megabytes: { type: 'string' },
         partitions: { type: 'string' },
         replicas: { type: 'string' },
@@ -31,6 +34,10 @@ function parseOptions() {
       only: values.only?.flatMap((names) => names.split(',')),
       /** Replaces each table's own number of rounds. */
       rounds: parseCount('rounds', values.rounds, 100),
+      /** The duration of each idle measurement. */
+      seconds: parseCount('seconds', values.seconds, 3_600),
+      /** The folder for CPU profiles. */
+      profiles: values.profiles,
       megabytes: parseCount('megabytes', values.megabytes, 100_000),
       partitions: parseCount('partitions', values.partitions, 10_000),
       /** The number of brokers, each of which has a replica of every partition. */
