@@ -137,17 +137,6 @@ export function diffTrees(
   return { root: false, ids };
 }
 
-/** Returns all nodes by ID. */
-export function indexTree(roots: readonly TreeNode[]): ReadonlyMap<string, TreeNode> {
-  const index = new Map<string, TreeNode>();
-  const visit = (node: TreeNode): void => {
-    index.set(node.id, node);
-    node.children.forEach(visit);
-  };
-  roots.forEach(visit);
-  return index;
-}
-
 /** Returns a node, preceded by its ancestors. It searches level by level, so it builds no deeper rows. */
 export function findPath(roots: readonly TreeNode[], id: string): readonly TreeNode[] | undefined {
   let level = roots.map((node) => ({ node, path: [node] }));

@@ -10,11 +10,11 @@ import { type GroupSource, GroupWatcher } from '../../../../src/views/dashboard/
 import { ScheduledGroupSource } from '../../../../src/views/dashboard/groups/scheduledGroupSource.ts';
 import { groupsTree } from '../../../../src/views/sidebar/groupsTree.ts';
 import { consumerGroupsText, summarizeTopics } from '../../../../src/views/sidebar/topicSummary.ts';
-import { indexTree } from '../../../../src/views/sidebar/tree.ts';
 import { defaultViewOptions } from '../../../../src/views/sidebar/viewOptions.ts';
 import { use } from '../../../unit/views/dashboard/flow/fakeFlowCode.ts';
 import { FlowHarness } from '../../../unit/views/dashboard/flow/flowHarness.ts';
 import { buildTree } from '../../../unit/views/sidebar/buildTree.ts';
+import { indexTree } from '../../../unit/views/sidebar/indexTree.ts';
 import type { LagScope } from './expectLag.ts';
 import type { ShownLag, ViewReading } from './findViolations.ts';
 import { groups, topics } from './steps.ts';

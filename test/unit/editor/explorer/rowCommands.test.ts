@@ -1,7 +1,7 @@
 /** Tests that a click on a row works while VS Code redraws it. */
 import assert from 'node:assert/strict';
 import { noticeNode } from '../../../../src/views/sidebar/notices.ts';
-import { indexTree } from '../../../../src/views/sidebar/tree.ts';
+import { indexTree } from '../../views/sidebar/indexTree.ts';
 import { commands, registeredCommands } from '../fakeVscode.ts';
 
 const { RowCommands } = await import('../../../../src/editor/explorer/rowCommands.ts');

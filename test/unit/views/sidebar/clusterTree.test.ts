@@ -7,9 +7,10 @@ import type { ClusterStatus } from '../../../../src/services/clusters/embedded/c
 import { sanitizeSecuritySettings } from '../../../../src/services/clusters/embedded/embeddedSecurity.ts';
 import type { SavedCluster } from '../../../../src/services/savedClusters/savedCluster.ts';
 import type { ExplorerState } from '../../../../src/views/sidebar/clusterTree.ts';
-import { indexTree, type TreeNode } from '../../../../src/views/sidebar/tree.ts';
+import type { TreeNode } from '../../../../src/views/sidebar/tree.ts';
 import { defaultViewOptions } from '../../../../src/views/sidebar/viewOptions.ts';
 import { buildTree, running } from './buildTree.ts';
+import { indexTree } from './indexTree.ts';
 import {
   createGroups,
   createSnapshot,

@@ -4,8 +4,9 @@ import type { ClusterSnapshot, PolledGroup } from '../../../../src/services/clus
 import { noFindings } from '../../../../src/services/clusters/live/liveFindings.ts';
 import type { ExplorerState } from '../../../../src/views/sidebar/clusterTree.ts';
 import { type GroupsTree, groupsTree } from '../../../../src/views/sidebar/groupsTree.ts';
-import { indexTree, type TreeNode } from '../../../../src/views/sidebar/tree.ts';
+import type { TreeNode } from '../../../../src/views/sidebar/tree.ts';
 import { defaultViewOptions } from '../../../../src/views/sidebar/viewOptions.ts';
+import { indexTree } from './indexTree.ts';
 import { createGroups, createSnapshot, l10n, orders, retrying } from './support.ts';
 
 const failure = { code: -1, name: 'NETWORK', retriable: true, message: 'connect ECONNREFUSED' };

@@ -5,8 +5,8 @@ import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { type RegistryAdmin, RegistryError } from '../../../../src/client/schemas/registryService.ts';
 import { RegistryWatcher } from '../../../../src/services/clusters/live/registryWatcher.ts';
 import { schemasNode, topicSubjectNodes } from '../../../../src/views/sidebar/schemaItems.ts';
-import { indexTree } from '../../../../src/views/sidebar/tree.ts';
 import { defaultViewOptions } from '../../../../src/views/sidebar/viewOptions.ts';
+import { indexTree } from './indexTree.ts';
 
 const l10n = createFormattingLocalizer(englishLocalizer, 'en');
 

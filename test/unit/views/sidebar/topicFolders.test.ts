@@ -3,9 +3,10 @@ import assert from 'node:assert/strict';
 import type { TopicInfo } from '../../../../src/client/model.ts';
 import type { DisplayedFinding } from '../../../../src/services/clusters/live/displayedFinding.ts';
 import { noFindings } from '../../../../src/services/clusters/live/liveFindings.ts';
-import { diffTrees, indexTree, type TreeNode } from '../../../../src/views/sidebar/tree.ts';
+import { diffTrees, type TreeNode } from '../../../../src/views/sidebar/tree.ts';
 import { defaultViewOptions, type TreeViewOptions } from '../../../../src/views/sidebar/viewOptions.ts';
 import { buildTree } from './buildTree.ts';
+import { indexTree } from './indexTree.ts';
 import { createSnapshot, orders, partition, topic } from './support.ts';
 
 const created = 'shop.order.event.created.v1';

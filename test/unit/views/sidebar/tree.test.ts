@@ -1,7 +1,8 @@
 /** Tests that a tree diff covers every changed node and nothing else. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { diffTrees, indexTree, type TreeNode } from '../../../../src/views/sidebar/tree.ts';
+import { diffTrees, type TreeNode } from '../../../../src/views/sidebar/tree.ts';
+import { indexTree } from './indexTree.ts';
 
 function node(id: string, children: readonly TreeNode[] = [], label = id): TreeNode {
   const view = { label, icon: 'x', context: 'x', collapsible: 'none', accessibilityLabel: label } as const;
