@@ -1,6 +1,6 @@
 /**
  * A tree view that renders plain `TreeNode` data. On each update, it refreshes only the rows that changed.
- * It reads children and tooltips only after VS Code has requested them, and builds nothing while it is hidden.
+ * It reads children and tooltips only on request, and builds nothing while it is hidden.
  */
 
 import * as vscode from 'vscode';
