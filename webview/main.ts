@@ -15,8 +15,10 @@ import { announceChanges } from './frame/announceChanges.ts';
 import { Announcer } from './frame/announcer.ts';
 import { renderApp } from './frame/app.ts';
 import { connect } from './frame/connect.ts';
+import { showConnectionStatus } from './frame/connectionBanner.ts';
 import { views } from './frame/views.ts';
-import { useChannel } from './page/host.ts';
+import { post, useChannel } from './page/host.ts';
+import { hostMonitor } from './page/hostMonitor.ts';
 import { watchTheme } from './rendering/colours.ts';
 import * as state from './state/state.ts';
 
@@ -24,7 +26,8 @@ function start(root: HTMLElement): void {
   registerControls();
   const announcer = new Announcer();
   if (root.dataset.host === 'browser') connectBrowser(root);
-  else connect(views);
+  else connectVsCode(root);
+  hostMonitor.start(() => post({ type: 'ping' }));
   watchTheme(() => {
     state.theme.value++;
   });
@@ -36,8 +39,14 @@ function start(root: HTMLElement): void {
   document.addEventListener('keydown', (event) => onKey(event));
 }
 
+function connectVsCode(root: HTMLElement): void {
+  showConnectionStatus(root);
+  connect(views);
+}
+
 function connectBrowser(root: HTMLElement): void {
-  const channel = new BrowserChannel(root);
+  const channel = new BrowserChannel();
+  showConnectionStatus(root, channel.connection);
   useChannel(channel);
   connect(views);
   followAddress(views, (message) => channel.deliver(message));

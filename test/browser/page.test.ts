@@ -6,6 +6,7 @@ import { assertAccessible } from '../e2e/accessibility.ts';
 import { button, capture, dialog, messageRows, openView, selectTopic, viewNames } from './controls.ts';
 import type { EddyProcess } from './eddyProcess.ts';
 import { TestBed } from './testBed.ts';
+import { fillValue, readValue, valueEditor } from './valueEditor.ts';
 
 describe('the page of eddy ui', function () {
   this.bail(true);
@@ -81,6 +82,28 @@ describe('the page of eddy ui', function () {
     await notice.waitFor({ state: 'hidden' });
     await produce('orders', 'order after the restart');
     await message('order after the restart').waitFor();
+  });
+
+  it('mutes every view while the server is suspended, and continues with the typed text', async function () {
+    if (process.platform === 'win32') this.skip();
+    const notice = page.getByRole('alert').getByText('Eddy is not responding');
+    assert.ok(ui.processId !== undefined);
+    await openView(page, 'Publish');
+    await valueEditor(page).waitFor();
+    process.kill(ui.processId, 'SIGSTOP');
+    try {
+      await notice.waitFor();
+      await fillValue(page, 'typed without a server');
+      for (const name of viewNames) {
+        await openView(page, name);
+        await page.locator('#panel.offline').getByRole('tab', { name, selected: true }).waitFor();
+      }
+    } finally {
+      process.kill(ui.processId, 'SIGCONT');
+    }
+    await notice.waitFor({ state: 'hidden' });
+    await openView(page, 'Publish');
+    assert.equal(await readValue(page), 'typed without a server');
   });
 
   it('shows no data without the token, and explains why', async () => {

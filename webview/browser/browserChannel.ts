@@ -1,17 +1,17 @@
 /** The page's channel in a browser. It connects the socket with the dialogs, the storage and the views. */
 import { effect, untracked } from '@preact/signals-core';
 import * as l10n from '@vscode/l10n';
-import type { DashboardRequest } from '../../src/views/dashboard/dashboardProtocol.ts';
+import type { DashboardRequest, Ping } from '../../src/views/dashboard/dashboardProtocol.ts';
 import type { BrowserRequest, BrowserUpdate } from '../../src/views/dashboard/host/browserProtocol.ts';
 import { type HostChannel, parseHostMessage } from '../page/host.ts';
+import { hostMonitor } from '../page/hostMonitor.ts';
 import { pageLifetime } from '../page/lifetime.ts';
 import { asFields, stringOr } from '../page/saved.ts';
 import { schedule, sending } from '../publish/publishState.ts';
-import { showConnectionStatus } from './connectionBanner.ts';
+import { hostState, largeValue, pageState, reconnectWarning, token } from './browserStorage.ts';
 import { followSystemTheme } from './followSystemTheme.ts';
 import { HostCalls } from './hostCalls.ts';
-import { HostSocket, type SocketStatus } from './hostSocket.ts';
-import { hostState, largeValue, pageState, reconnectWarning, token } from './storedValue.ts';
+import { HostSocket, type SocketState, type SocketStatus } from './hostSocket.ts';
 
 /** The close codes for a request that exceeded the server's rate limit or size limit. */
 const limitCloseCodes = [1008, 1009];
@@ -28,10 +28,9 @@ export class BrowserChannel implements HostChannel {
   /** The parts of the Publish form's large value. The tab stores it, so that it outlives the server. */
   #largeValue = '';
 
-  constructor(panel: HTMLElement) {
+  constructor() {
     followSystemTheme();
     takeToken();
-    showConnectionStatus(panel, this.#socket);
     effect(() => {
       const status = this.#socket.status.value;
       untracked(() => this.#onStatus(status));
@@ -49,7 +48,11 @@ export class BrowserChannel implements HostChannel {
     this.#socket.connect();
   }
 
-  postMessage(request: DashboardRequest): void {
+  get connection(): SocketState {
+    return this.#socket;
+  }
+
+  postMessage(request: DashboardRequest | Ping): void {
     if (request.type === 'storeLargeValue') {
       this.#largeValue = this.#largeValue.slice(0, request.from) + request.part;
       if (this.#largeValue.length === request.length) largeValue.write(this.#largeValue);
@@ -76,6 +79,7 @@ export class BrowserChannel implements HostChannel {
   }
 
   #receive(message: object): void {
+    hostMonitor.recordMessage();
     const update = message as BrowserUpdate;
     switch (update.type) {
       case 'store':

@@ -9,6 +9,8 @@ import { parseMessage } from '../../src/base/socketJson.ts';
 /** `restored` means that the server is available again, and the page must start a new session. */
 export type SocketStatus = 'connecting' | 'connected' | 'lost' | 'rejected' | 'tooManyTabs' | 'restored';
 
+export type SocketState = Pick<HostSocket, 'status' | 'lostWithCode'>;
+
 export interface SocketOptions {
   open(): Pick<WebSocket, 'send' | 'onopen' | 'onmessage' | 'onclose'>;
   receive(message: { readonly type?: unknown }): void;

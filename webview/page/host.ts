@@ -6,21 +6,24 @@ import type {
   BatchAcknowledgement,
   DashboardRequest,
   DashboardUpdate,
+  Ping,
   UpdateBatch,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
+import { hostMonitor } from './hostMonitor.ts';
 import { pageLifetime } from './lifetime.ts';
 import { selectLatestState } from './saved.ts';
+import { readWindowState, writeWindowState } from './windowState.ts';
 
 /** The transport and the storage of the page. VS Code provides them, or `browser/browserChannel.ts`. */
 export interface HostChannel {
-  postMessage(message: DashboardRequest): void;
+  postMessage(message: DashboardRequest | Ping): void;
   getState(): unknown;
   setState(state: unknown): void;
   listen(listener: (message: unknown) => void): void;
 }
 
 declare function acquireVsCodeApi(): Pick<HostChannel, 'getState' | 'setState'> & {
-  postMessage(message: DashboardRequest | BatchAcknowledgement): void;
+  postMessage(message: DashboardRequest | Ping | BatchAcknowledgement): void;
 };
 
 const channel = pageLifetime.variable<HostChannel | undefined>(undefined);
@@ -37,7 +40,9 @@ function getChannel(): HostChannel {
 
 function createVsCodeChannel(): HostChannel {
   const api = acquireVsCodeApi();
+  const workspaceId = document.getElementById('panel')?.dataset.workspace ?? '';
   const unpack = (data: unknown, listener: (message: unknown) => void): void => {
+    hostMonitor.recordMessage();
     const updates = isBatch(data) ? data.updates : [data];
     for (const update of updates) {
       try {
@@ -50,8 +55,11 @@ function createVsCodeChannel(): HostChannel {
   };
   return {
     postMessage: (message) => api.postMessage(message),
-    getState: () => api.getState(),
-    setState: (state) => api.setState(state),
+    getState: () => selectLatestState(readWindowState(workspaceId), api.getState()),
+    setState: (state) => {
+      api.setState(state);
+      writeWindowState(workspaceId, state);
+    },
     listen: (listener) => window.addEventListener('message', (event) => unpack(event.data, listener)),
   };
 }
@@ -61,12 +69,12 @@ function isBatch(data: unknown): data is UpdateBatch {
   return type === 'batch' && Array.isArray(updates);
 }
 
-export function post(message: DashboardRequest): void {
+export function post(message: DashboardRequest | Ping): void {
   getChannel().postMessage(message);
 }
 
 /**
- * Returns the later of the two saved states: VS Code's own, and the copy that the extension embeds in the
+ * Returns the later of the two saved states: the page's own, and the copy that the extension embeds in the
  * page's HTML.
  */
 export function readState(): unknown {

@@ -72,6 +72,9 @@ export class BrowserHost implements DashboardHost {
       case 'hello':
         this.#options.send({ type: 'welcome' });
         break;
+      case 'ping':
+        this.#options.send({ type: 'pong' });
+        break;
       case 'visibility':
         this.#options.onVisibilityChange(request.isVisible);
         break;

@@ -18,3 +18,10 @@ export async function openResource(uri: vscode.Uri): Promise<void> {
 export async function showDiff(left: vscode.Uri, right: vscode.Uri, title?: string): Promise<void> {
   await vscode.commands.executeCommand('vscode.diff', left, right, title, { viewColumn: chooseFileColumn() });
 }
+
+/** Makes a text file's tab the active editor again, without moving the focus. Other tabs are ignored. */
+export async function reactivateTab({ input, group, isPreview }: vscode.Tab): Promise<void> {
+  if (!(input instanceof vscode.TabInputText)) return;
+  const options = { viewColumn: group.viewColumn, preview: isPreview, preserveFocus: true };
+  await vscode.window.showTextDocument(input.uri, options);
+}

@@ -26,6 +26,7 @@ import { createCorrectionCommands } from './correctionCommands.ts';
 import type { DashboardDependencies } from './createSession.ts';
 import { renderWebviewHtml } from './html.ts';
 import { MessageDiffDocuments } from './messageDiffDocuments.ts';
+import { listDashboardTabs, replaceVisibleTab, watchOrphanedTabs } from './orphanedTabs.ts';
 import { createSendStatusItem } from './sendStatusItem.ts';
 import { createVsCodeHost } from './vsCodeHost.ts';
 
@@ -40,10 +41,9 @@ export function registerDashboard(
   const { clusters } = dependencies;
   const workspaceState = context.workspaceState;
   const diffs = new MessageDiffDocuments();
-  let openPanel: DashboardPanel | undefined;
   // The session outlives the panel, so its activities continue after the panel is closed.
   let session: DashboardSession | undefined;
-  const post = (message: DashboardUpdate) => openPanel?.post(message);
+  const post = (message: DashboardUpdate): void => tab.current?.post(message);
   const getSession = async (): Promise<DashboardSession> => {
     // The views are loaded on first use, to keep the activation fast.
     const { createSession } = await import('./createSession.ts');
@@ -54,50 +54,28 @@ export function registerDashboard(
     });
     return session;
   };
-  const attachPanel = (panel: vscode.WebviewPanel, panelSession: DashboardSession): void => {
-    const dashboard = new DashboardPanel(panel, panelSession, clusters);
-    panel.onDidDispose(() => {
-      openPanel = openPanel === dashboard ? undefined : openPanel;
-    });
-    openPanel = dashboard;
-    trackDashboardColumn(panel, workspaceState);
-    loadPage(panel, context.extensionUri, workspaceState.get(pageStateKey));
-  };
+  const tab = new DashboardTab(context, clusters, getSession);
   const show = async (argument: unknown): Promise<void> => {
     const options = await selectTopic(readOpenOptions(argument));
     if (options === undefined) return;
     // A selected tree row keeps the focus.
     const preserveFocus = Object(argument).preserveFocus === true;
     let view = getRequestedView(options);
-    // A panel that is already open stays on its view.
-    if (view === undefined && openPanel === undefined && (await hasFlow(dependencies))) view = 'flow';
-    const panelSession = await getSession();
-    if (openPanel === undefined) {
-      const title = vscode.l10n.t('Eddy: Kafka');
-      const showOptions = { viewColumn: chooseDashboardColumn(workspaceState), preserveFocus };
-      attachPanel(vscode.window.createWebviewPanel(dashboardViewType, title, showOptions), panelSession);
-    } else {
-      openPanel.panel.reveal(undefined, preserveFocus);
-    }
-    if (view !== undefined) openPanel?.show({ ...options, view });
+    // A tab that is already open stays on its view.
+    if (view === undefined && !tab.isOpen && (await hasFlow(dependencies))) view = 'flow';
+    await tab.reveal(preserveFocus);
+    if (view !== undefined) tab.current?.show({ ...options, view });
   };
-  const serializer = vscode.window.registerWebviewPanelSerializer(dashboardViewType, {
-    async deserializeWebviewPanel(panel: vscode.WebviewPanel): Promise<void> {
-      // The webview restores its form and selections from its own state.
-      attachPanel(panel, await getSession());
-    },
-  });
   const dispose = (): void => {
-    openPanel?.panel.dispose();
     void session?.close();
     dependencies.example.stop();
     void dependencies.practice.closeAll();
   };
   context.subscriptions.push(
-    serializer,
+    tab,
     diffs,
     createSendStatusItem(dependencies),
-    dependencies.onDidSelectRow((row) => openPanel?.follow(row)),
+    dependencies.onDidSelectRow((row) => tab.current?.follow(row)),
     clusters.onDidChange(() => session?.syncConnection()),
     { dispose },
   );
@@ -106,6 +84,90 @@ export function registerDashboard(
     'eddy.panel.openFlow': () => show({ view: 'flow' }),
     ...createCorrectionCommands(() => createVsCodeHost(workspaceState, diffs), dependencies.names.index),
   } satisfies Handlers;
+}
+
+/** Creates, restores and replaces the panel. A window has only one, because the session serves one page. */
+class DashboardTab implements vscode.WebviewPanelSerializer, vscode.Disposable {
+  current: DashboardPanel | undefined;
+  readonly #context: vscode.ExtensionContext;
+  readonly #clusters: ClusterAccess;
+  readonly #getSession: () => Promise<DashboardSession>;
+  /** The panels that VS Code has restored, while the session is still loading. */
+  readonly #restoringPanels = new Set<vscode.WebviewPanel>();
+  readonly #listeners: vscode.Disposable;
+
+  constructor(
+    context: vscode.ExtensionContext,
+    clusters: ClusterAccess,
+    getSession: () => Promise<DashboardSession>,
+  ) {
+    this.#context = context;
+    this.#clusters = clusters;
+    this.#getSession = getSession;
+    this.#listeners = vscode.Disposable.from(
+      vscode.window.registerWebviewPanelSerializer(dashboardViewType, this),
+      watchOrphanedTabs(
+        () => this.#hasPanel,
+        () => this.#replaceOrphan(),
+      ),
+    );
+  }
+
+  get isOpen(): boolean {
+    return this.#hasPanel || listDashboardTabs().length > 0;
+  }
+
+  async reveal(preserveFocus: boolean): Promise<void> {
+    const session = await this.#getSession();
+    if (this.current === undefined) this.#create(session, preserveFocus);
+    else this.current.panel.reveal(undefined, preserveFocus);
+  }
+
+  /** The webview restores its form and selections from its own state. */
+  async deserializeWebviewPanel(panel: vscode.WebviewPanel): Promise<void> {
+    this.#restoringPanels.add(panel);
+    panel.onDidDispose(() => this.#restoringPanels.delete(panel));
+    const session = await this.#getSession();
+    const isStillOpen = this.#restoringPanels.delete(panel);
+    if (!isStillOpen) return;
+    if (this.current === undefined) return this.#attach(panel, session);
+    panel.dispose();
+    this.current.panel.reveal(undefined, true);
+  }
+
+  dispose(): void {
+    this.#listeners.dispose();
+    this.current?.panel.dispose();
+  }
+
+  get #hasPanel(): boolean {
+    return this.current !== undefined || this.#restoringPanels.size > 0;
+  }
+
+  async #replaceOrphan(): Promise<void> {
+    const session = await this.#getSession();
+    if (!this.#hasPanel) await replaceVisibleTab(() => this.#create(session, true));
+  }
+
+  /** The new panel replaces any tab that is orphaned or not restored yet. */
+  #create(session: DashboardSession, preserveFocus: boolean): void {
+    const oldTabs = listDashboardTabs();
+    const viewColumn = oldTabs[0]?.group.viewColumn ?? chooseDashboardColumn(this.#context.workspaceState);
+    const title = vscode.l10n.t('Eddy: Kafka');
+    const panel = vscode.window.createWebviewPanel(dashboardViewType, title, { viewColumn, preserveFocus });
+    this.#attach(panel, session);
+    // The old tabs close last, because a group closes with its last tab.
+    if (oldTabs.length > 0) void vscode.window.tabGroups.close(oldTabs, true);
+  }
+
+  #attach(panel: vscode.WebviewPanel, session: DashboardSession): void {
+    this.current = new DashboardPanel(panel, session, this.#clusters);
+    panel.onDidDispose(() => {
+      this.current = undefined;
+    });
+    trackDashboardColumn(panel, this.#context.workspaceState);
+    loadPage(panel, this.#context);
+  }
 }
 
 /** Wraps one webview panel for as long as it is open. */
@@ -167,6 +229,10 @@ class DashboardPanel {
 
   #receive(message: unknown): void {
     const { type } = Object(message);
+    if (type === 'ping') {
+      void this.panel.webview.postMessage({ type: 'pong' });
+      return;
+    }
     // A new page may never have received the last batch.
     if (type === 'batchApplied' || type === 'ready') this.#updates.flush();
     if (type === 'batchApplied') return;
@@ -188,7 +254,8 @@ async function hasFlow({ names, live }: DashboardDependencies): Promise<boolean>
   return !(await waitForScan(names, maxScanWaitMs)) || names.hasTopics;
 }
 
-function loadPage(panel: vscode.WebviewPanel, extensionUri: vscode.Uri, savedState: unknown): void {
+function loadPage(panel: vscode.WebviewPanel, context: vscode.ExtensionContext): void {
+  const { extensionUri, storageUri, workspaceState } = context;
   const { webview } = panel;
   const assets = vscode.Uri.joinPath(extensionUri, 'dist');
   const asset = (name: string): string => webview.asWebviewUri(vscode.Uri.joinPath(assets, name)).toString();
@@ -201,7 +268,8 @@ function loadPage(panel: vscode.WebviewPanel, extensionUri: vscode.Uri, savedSta
     style: asset('webview.css'),
     language: vscode.env.language,
     title: vscode.l10n.t('Eddy: Kafka'),
-    savedState,
+    savedState: workspaceState.get(pageStateKey),
+    workspaceId: storageUri?.toString() ?? '',
   });
 }
 

@@ -12,6 +12,8 @@ export interface WebviewHtmlOptions {
   readonly title: string;
   /** The state that an earlier page saved. It is embedded as JSON for the script to read. */
   readonly savedState?: unknown;
+  /** Identifies the workspace to which the page's state belongs. */
+  readonly workspaceId?: string;
 }
 
 export function renderWebviewHtml(options: WebviewHtmlOptions): string {
@@ -34,7 +36,7 @@ export function renderWebviewHtml(options: WebviewHtmlOptions): string {
 <link rel="stylesheet" href="${escapeHtml(options.style)}">
 </head>
 <body>
-<div id="panel" data-kept="${escapeHtml(JSON.stringify(options.savedState ?? null))}"></div>
+<div id="panel" data-kept="${escapeHtml(JSON.stringify(options.savedState ?? null))}" data-workspace="${escapeHtml(options.workspaceId ?? '')}"></div>
 <script nonce="${options.nonce}" src="${escapeHtml(options.script)}"></script>
 </body>
 </html>

@@ -77,6 +77,11 @@ export interface UpdateBatch {
   readonly updates: readonly DashboardUpdate[];
 }
 
+/** Checks that a silent host is still running. The host responds with `pong`, without using the session. */
+export interface Ping {
+  readonly type: 'ping';
+}
+
 export interface BatchAcknowledgement {
   readonly type: 'batchApplied';
 }

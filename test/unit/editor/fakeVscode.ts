@@ -62,6 +62,7 @@ export const commands = {
     registeredCommands.set(id, run);
     return new Disposable(() => registeredCommands.delete(id));
   },
+  getCommands: async () => [...registeredCommands.keys()],
   executeCommand: async (id: string, ...args: unknown[]) => await registeredCommands.get(id)?.(...args),
 };
 

@@ -34,6 +34,7 @@ export type BrowserRequest = Infer<typeof browserRequest>;
 export const browserRequest = requestUnion(() => [
   // The first message of a connection. The host responds with `welcome`.
   request('hello', {}),
+  request('ping', {}),
   request('visibility', { isVisible: z.boolean() }),
   // The values of `DashboardHost.state`. The browser stores them for all of its tabs.
   request('storedState', { values: anyObject }),
@@ -45,6 +46,7 @@ export const browserRequest = requestUnion(() => [
 /** A message from the browser host to the page. */
 export type BrowserUpdate =
   | { readonly type: 'welcome' }
+  | { readonly type: 'pong' }
   | { readonly type: 'store'; readonly key: string; readonly value: unknown }
   | { readonly type: 'startCall'; readonly id: number; readonly call: HostCall }
   | { readonly type: 'changeCall'; readonly id: number; readonly change: CallChange }

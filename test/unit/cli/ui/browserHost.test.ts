@@ -50,6 +50,12 @@ describe('the browser host', () => {
     assert.deepEqual(visibility, [false]);
   });
 
+  it('responds to a ping', () => {
+    const { host, sent } = createPage();
+    assert.equal(host.receive({ type: 'ping' }), true);
+    assert.deepEqual(sent, [{ type: 'pong' }]);
+  });
+
   it("reads and updates the browser's stored state", async () => {
     const { host, sent } = createPage();
     host.receive({ type: 'storedState', values: { filters: ['a'] } });

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { StoredValue } from '../../../../webview/browser/storedValue.ts';
+import { StoredValue } from '../../../../webview/page/storedValue.ts';
 
 describe("a value in the browser's storage", () => {
   it('stays in memory while the storage is full, and does not destroy the stored value', () => {
