@@ -210,7 +210,7 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
     ...registerSubjectCommands(context, clusters, explorer.registry),
     ...topicCommands({ clusters, explorer, live, recreationNotice, index: names.index, naming }),
     ...topicActions(clusters, publishHistory, payloads, naming),
-    ...groupActions(liveFlow.programs),
+    ...groupActions(liveFlow.programs, live, services.treePanes),
     ...exampleCommands(example, clusters),
     ...practiceCommands(practice),
     ...registerLearning(context, { ...shared, rules: naming, topicsChanged }),

@@ -49,4 +49,23 @@ describe('a used cluster in the editor', function () {
       await dashboardFrame(page).locator('.group-lag', { hasText: lag }).waitFor();
     });
   }
+
+  it('folds the temporary groups in the picker, and deletes them from their row', async () => {
+    const { page } = workbench;
+    const label = '3 stopped temporary groups';
+    await runCommand(page, 'Eddy: Delete Group');
+    await page.getByRole('option', { name: label }).click();
+    await page.getByRole('option', { name: used.temporaryGroupPrefix }).nth(2).waitFor();
+    await page.keyboard.press('Escape');
+    await page
+      .getByRole('treeitem', { name: /^group / })
+      .first()
+      .press('End');
+    const row = page.getByRole('treeitem', { name: /stopped temporary group/ });
+    await row.hover();
+    await row.getByRole('button', { name: 'Delete Temporary Groups…' }).click();
+    await page.getByRole('dialog').getByText(`Delete ${label}?`).waitFor();
+    await page.getByRole('dialog').getByRole('button', { name: 'Delete', exact: true }).click();
+    await row.waitFor({ state: 'detached' });
+  });
 });

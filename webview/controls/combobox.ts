@@ -11,11 +11,18 @@ import { isPattern } from '../../src/base/wildcard.ts';
 import { type FilteredOptions, filterListOptions, filterOptions, splitLastEntry } from './filterOptions.ts';
 import { type IconName, icon } from './icons.ts';
 
+export interface OptionFold {
+  readonly label: string;
+  readonly options: ReadonlySet<string>;
+}
+
 interface ComboboxOptions {
   readonly label: string;
   readonly icon: IconName;
   readonly value: string;
   readonly options: readonly string[];
+  /** Options that share the last row, until the user selects that row or types. */
+  readonly fold?: OptionFold | undefined;
   /** Short texts that follow the names of options. */
   readonly details?: ReadonlyMap<string, string>;
   readonly placeholder: string;
@@ -47,6 +54,7 @@ interface OpenState {
   /** The text typed since the list opened. While it is undefined, all options are shown. */
   readonly typedText: string | undefined;
   readonly activeIndex: number;
+  readonly isUnfolded?: boolean;
 }
 
 const monospaceWidthEm = 0.6;
@@ -106,7 +114,7 @@ export class Combobox {
   }
 
   #renderList(open: OpenState | undefined, options: ComboboxOptions): TemplateResult {
-    const { shown, more } = findMatches(options, open?.typedText ?? '');
+    const { shown, more } = findMatches(options, open?.typedText ?? '', open?.isUnfolded);
     const detailLength = Math.max(0, ...shown.map((option) => options.details?.get(option)?.length ?? 0));
     const labels = open && shortenNames(shown, this.#countColumns() - detailLength);
     return html`<ul id="${this.#id}-list" class="options" role="listbox" aria-label=${options.label} ?hidden=${open === undefined}>
@@ -117,14 +125,14 @@ export class Combobox {
               (option, index) => html`<li
                 id="${this.#id}-${index}"
                 role="option"
-                class="mono cut"
+                class="${option === options.fold?.label ? 'fold' : 'mono'} cut"
                 title=${option}
                 aria-label=${option}
                 aria-description=${options.details?.get(option) ?? nothing}
                 aria-selected=${index === open.activeIndex ? 'true' : 'false'}
                 @mousedown=${(event: MouseEvent) => event.preventDefault()}
                 @click=${() => this.#choose(this.#complete(option, options), options)}
-              >${labels?.get(option)}</li>`,
+              >${option === options.fold?.label ? html`${icon('chevron-down')}${option}` : labels?.get(option)}</li>`,
             )
       }
       ${open !== undefined && shown.length === 0 ? html`<li class="muted none">${options.noMatch}<div>${options.incompleteReason}</div></li>` : nothing}
@@ -192,6 +200,11 @@ export class Combobox {
   }
 
   #choose(value: string, options: ComboboxOptions): void {
+    const open = this.#openState.value;
+    if (open !== undefined && value === options.fold?.label) {
+      this.#openState.value = { ...open, isUnfolded: true };
+      return;
+    }
     this.#openState.value = undefined;
     options.onChoose(value);
     requestAnimationFrame(() => {
@@ -217,7 +230,7 @@ export class Combobox {
 
   #onKeyDown(event: KeyboardEvent, options: ComboboxOptions): void {
     const open = this.#openState.value;
-    const { shown } = findMatches(options, open?.typedText ?? '');
+    const { shown } = findMatches(options, open?.typedText ?? '', open?.isUnfolded);
     const active = shown[open?.activeIndex ?? -1];
     switch (event.key) {
       case 'ArrowDown':
@@ -262,7 +275,16 @@ export class Combobox {
   }
 }
 
-function findMatches({ options, listHint }: ComboboxOptions, text: string): FilteredOptions {
+function findMatches(
+  { options, listHint, fold }: ComboboxOptions,
+  text: string,
+  isUnfolded = false,
+): FilteredOptions {
+  if (fold !== undefined) {
+    const others = options.filter((option) => !fold.options.has(option));
+    const last = isUnfolded || text !== '' ? fold.options : [fold.label];
+    return filterOptions([...others, ...last], text);
+  }
   return listHint === undefined ? filterOptions(options, text) : filterListOptions(options, text);
 }
 

@@ -1,9 +1,8 @@
 /** Renders the button that expands or collapses a section. */
 import { html, type TemplateResult } from 'lit-html';
-import type { OwnedSignal } from '../page/lifetime.ts';
 import { icon } from './icons.ts';
 
-export function sectionToggle(label: string, isExpanded: OwnedSignal<boolean>): TemplateResult {
+export function sectionToggle(label: string, isExpanded: { value: boolean }): TemplateResult {
   const toggle = (): void => {
     isExpanded.value = !isExpanded.value;
   };

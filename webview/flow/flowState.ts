@@ -4,6 +4,7 @@ import type { DashboardUpdate, FlowPath, FlowUpdate } from '../../src/views/dash
 import { clusterLifetime, createActionLifetime, pageLifetime } from '../page/lifetime.ts';
 import * as frame from '../state/state.ts';
 import { describeFlow } from './describeFlow.ts';
+import { foldGroups, listFoldedGroups } from './foldGroups.ts';
 import { narrowToFocus } from './narrowToFocus.ts';
 import { omitInferredEdges } from './omitInferredEdges.ts';
 import { chooseVisibleNodes, type RecentProblems, trackProblems } from './visibleNodes.ts';
@@ -13,6 +14,9 @@ export type FlowSnapshot = Extract<FlowUpdate, { readonly type: 'flow' }>;
 export const flowTables = ['groups', 'services', 'topics'] as const;
 export type FlowTableId = (typeof flowTables)[number];
 
+/** A constant, so that the graph is not computed again. */
+const noGroups: readonly string[] = [];
+
 /** The last graph. The host sends one only when it has changed. */
 const received = clusterLifetime.signal<FlowSnapshot | undefined>(undefined);
 /** True if the user has chosen to see the arrows that are only inferred. */
@@ -20,13 +24,28 @@ export const showsInferred = pageLifetime.signal(false);
 export const inferredCount = computed(
   () => received.value?.graph.edges.filter(({ isInferred }) => isInferred).length ?? 0,
 );
-/** True if the toolbar offers to show something that the graph omits by default. */
-export const hasOmissions = computed(() => inferredCount.value + (received.value?.denialCount ?? 0) > 0);
+/** True if the view offers to show something that the graph omits by default. */
+export const hasOmissions = computed(
+  () => inferredCount.value + (received.value?.denialCount ?? 0) + temporaryGroups.value.length > 0,
+);
+export const showsTemporaryGroups = clusterLifetime.signal(false);
+/** The groups of the folded row. On a shared cluster, it offers to delete only groups in the focus. */
+export const temporaryGroups = computed((): readonly string[] => {
+  const snapshot = received.value;
+  const groupIds = frame.cluster.value.temporaryGroups;
+  if (snapshot === undefined || groupIds === undefined) return noGroups;
+  const { graph, focus } = snapshot;
+  const inFocus = groupIds.filter((groupId) => !focus?.isNarrowed || focus.groups.includes(groupId));
+  return listFoldedGroups(graph, inFocus, flowFilter.value, flowPath.value?.nodeIds ?? []);
+});
 /** The graph that the picture, the tables and the headline show. */
 export const flow = computed((): FlowSnapshot | undefined => {
   const snapshot = received.value;
-  if (snapshot === undefined || showsInferred.value) return snapshot;
-  return { ...snapshot, graph: omitInferredEdges(snapshot.graph) };
+  if (snapshot === undefined) return undefined;
+  let { graph } = snapshot;
+  if (!showsInferred.value) graph = omitInferredEdges(graph);
+  if (!showsTemporaryGroups.value) graph = foldGroups(graph, temporaryGroups.value);
+  return { ...snapshot, graph };
 });
 /** True during the first scan. A client without a service may still get one. */
 export const isScanning = computed(() => flow.value?.code === 'reading');

@@ -9,6 +9,7 @@ import { island } from '../rendering/island.ts';
 import { isNarrowWindow } from '../rendering/windowSize.ts';
 import { getStartAction } from '../state/actions.ts';
 import * as frame from '../state/state.ts';
+import { renderTemporaryGroups } from '../texts/temporaryGroups.ts';
 import { clearPath, selectTable, setFilter, startExample, toggleShowAll } from './flowActions.ts';
 import { listGroupRows, listServiceRows, listTopicRows } from './flowRows.ts';
 import * as state from './flowState.ts';
@@ -32,6 +33,7 @@ export function renderFlowView(): TemplateResult {
   return html`<div class="above" @keydown=${onControlKey}>${renderFlowToolbar(snapshot)}</div>
     <div class="main flow-view" id="view" role="tabpanel" aria-labelledby="tab-flow" @keydown=${onControlKey}>
       ${showsPicture ? renderPicture(state.visibleNodes.value) : nothing}${showsTables ? island(renderTables) : nothing}
+      ${renderTemporaryGroups(state.temporaryGroups.value, state.showsTemporaryGroups)}
     </div>`;
 }
 

@@ -29,6 +29,7 @@ import { inlineStyle } from '../rendering/inlineStyle.ts';
 import { getRetryAction, openView } from '../state/actions.ts';
 import { describeEmptyList } from '../texts/describeEmptyList.ts';
 import { disableIfReadOnly } from '../texts/disableIfReadOnly.ts';
+import { foldGroupOptions } from '../texts/temporaryGroups.ts';
 import { renderConsumerList } from './consumerList.ts';
 import { describeLag } from './describeGroup.ts';
 import { renderFindings } from './findingList.ts';
@@ -246,6 +247,7 @@ function renderToolbar(input: GroupsInput): TemplateResult {
       icon: 'organization',
       value: watch.group,
       options: cluster.groups,
+      fold: foldGroupOptions(cluster.groups, watch.group),
       details: describeGroupLags(input),
       // Most group IDs end with the same word, such as `-service` or `-group`.
       cutsEnd: true,

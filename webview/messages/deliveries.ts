@@ -19,12 +19,15 @@ import type {
 } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { icon } from '../controls/icons.ts';
 import { formatClock } from '../format/format.ts';
+import { clusterLifetime } from '../page/lifetime.ts';
 import { cluster, numbers } from '../state/state.ts';
 import { describeProcessState } from '../texts/describeProcessState.ts';
-import { deliveries, findRowHistory, selectedHistory } from './messagesState.ts';
+import { renderTemporaryGroups } from '../texts/temporaryGroups.ts';
+import { deliveries, findRowHistory, query, selectedHistory } from './messagesState.ts';
 import { listReaderLines, renderReader, renderReaderSummary } from './readerDeliveries.ts';
 
 const localizer = { t: l10n.t, count: (value: number) => numbers.value.count(value), time: formatClock };
+const showsTemporaryGroups = clusterLifetime.signal(false);
 
 export function renderDeliveries(): TemplateResult {
   const history = selectedHistory.value;
@@ -88,9 +91,11 @@ export function renderStepDeliveries(position: RecordPosition): TemplateResult |
 
 /** Lists the groups that have the same state as the first one. */
 function listLeadingGroups({ history, omittedGroups }: ShownHistory): string {
-  const states = history.deliveries.map((delivery) => describeState(delivery));
-  const names = history.deliveries.filter((_, index) => states[index] === states[0]).map(describeGroup);
-  if (omittedGroups > 0 && names.length === states.length) names.push('…');
+  const listed = history.deliveries.filter(({ isFolded }, index) => index === 0 || !isFolded);
+  const states = listed.map((delivery) => describeState(delivery));
+  const names = listed.filter((_, index) => states[index] === states[0]).map(describeGroup);
+  const hasMore = omittedGroups > 0 || listed.length < history.deliveries.length;
+  if (hasMore && names.length === states.length) names.push('…');
   return names.join(', ');
 }
 
@@ -100,9 +105,21 @@ function renderGroups(history: NamedHistory): TemplateResult {
     return html`<p>${l10n.t('No known group reads this partition.')}</p>`;
   const omitted = deliveries.value.selected?.omittedGroups ?? 0;
   const sharedGap = history.deliveries.every(({ gap }) => gap === first?.gap) ? first?.gap : undefined;
-  return html`<ul>${history.deliveries.map((delivery) => renderGroup(delivery, sharedGap === undefined))}${history.readers?.map(renderReader)}</ul>
+  const render = (delivery: NamedDelivery): TemplateResult => renderGroup(delivery, sharedGap === undefined);
+  const listed = history.deliveries.filter((delivery) => !isFoldedDelivery(delivery));
+  const folded = history.deliveries.filter(isFoldedDelivery);
+  const foldedIds = folded.map(({ group }) => group);
+  return html`<ul>${listed.map(render)}${history.readers?.map(renderReader)}</ul>
+    ${renderTemporaryGroups(foldedIds, showsTemporaryGroups)}
+    ${showsTemporaryGroups.value ? html`<ul>${folded.map(render)}</ul>` : nothing}
     ${omitted > 0 ? html`<p>${l10n.t('{0} more not shown', omitted)}</p>` : nothing}
     ${sharedGap === undefined ? nothing : html`<p>${describeHistoryGap(sharedGap, l10n)}</p>`}`;
+}
+
+/** The group that the user has selected in "Not committed by" keeps its row. */
+function isFoldedDelivery({ group, isFolded = false }: NamedDelivery): boolean {
+  const { from } = query.value;
+  return isFolded && !(from.kind === 'pending' && from.group === group);
 }
 
 /** An ordinary delivery takes one line, with the time of its latest event. */

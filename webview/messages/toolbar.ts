@@ -19,6 +19,7 @@ import { formatClock, formatTimestamp } from '../format/format.ts';
 import { isToday } from '../format/timeZone.ts';
 import { inlineStyle } from '../rendering/inlineStyle.ts';
 import { isNarrowWindow } from '../rendering/windowSize.ts';
+import { foldGroupOptions } from '../texts/temporaryGroups.ts';
 import { renderListMenu } from './listMenu.ts';
 import {
   changeFilter,
@@ -129,6 +130,7 @@ function renderGroupField(from: MessagesFrom, cluster: ClusterSummary): Template
     icon: 'organization',
     value: from.group,
     options: deliveries.value.groups,
+    fold: foldGroupOptions(deliveries.value.groups, from.group),
     placeholder: l10n.t('Consumer group'),
     noMatch: l10n.t('No matches'),
     incompleteReason: explainIncompleteList('groups', cluster.completeness.groups, l10n),

@@ -16,13 +16,18 @@ import { linkButton } from '../controls/controls.ts';
 import { type IconName, icon } from '../controls/icons.ts';
 import type { NumberFormatter } from '../format/format.ts';
 import { post } from '../page/host.ts';
+import { clusterLifetime } from '../page/lifetime.ts';
 import { cluster } from '../state/state.ts';
 import { disableIfReadOnly } from '../texts/disableIfReadOnly.ts';
+import { renderTemporaryGroups } from '../texts/temporaryGroups.ts';
 import { describeCommitTime, describeProgress, describeSkip } from './describeProgress.ts';
 import { findSendProgress, progress, requestedCopy } from './progressState.ts';
 
 /** The groups that share one line. The first one represents them. */
 type Row = [MessageProgress, ...MessageProgress[]];
+
+/** The send whose temporary groups are listed. */
+const unfoldedSendId = clusterLifetime.signal<string | undefined>(undefined);
 
 const pendingIcons: Readonly<Partial<Record<MessageProgress['state'], IconName>>> = {
   skipped: 'debug-step-over',
@@ -37,13 +42,15 @@ export function renderGroupProgress(
 ): TemplateResult | typeof nothing {
   const followed = findSendProgress(send.id);
   if (followed === undefined) return nothing;
-  const { groups, omittedGroups, isFollowed } = followed;
+  const { groups, omittedGroups, isFollowed, temporaryGroups = [] } = followed;
   const isPending = groups.some(({ state }) =>
     ['waiting', 'retrying', 'stopped', 'interrupted', 'stuck', 'stuckEarlier'].includes(state),
   );
   const completeness = cluster.value.completeness.groups;
   const notes = [
-    ...(groups.length === 0 && isFollowed ? [describeNoReaders(completeness, l10n)] : []),
+    ...(groups.length + temporaryGroups.length === 0 && isFollowed
+      ? [describeNoReaders(completeness, l10n)]
+      : []),
     ...(groups.length > 0 && completeness === 'filtered'
       ? [l10n.t('Other groups may also read this topic.')]
       : []),
@@ -61,7 +68,22 @@ export function renderGroupProgress(
       (row) => renderRow(send, row, row === caveatRow, numbers),
     )}
     ${notes.map((note) => html`<p class="muted">${note}</p>`)}
+    ${renderFolded(send.id, temporaryGroups)}
   </div>`;
+}
+
+function renderFolded(sendId: string, groupIds: readonly string[]): TemplateResult {
+  const isExpanded = {
+    get value(): boolean {
+      return unfoldedSendId.value === sendId;
+    },
+    set value(expands: boolean) {
+      unfoldedSendId.value = expands ? sendId : undefined;
+    },
+  };
+  const listed = isExpanded.value ? groupIds : [];
+  return html`${renderTemporaryGroups(groupIds, isExpanded)}
+    ${listed.map((groupId) => html`<div class="group-row">${icon('circle-slash', 'muted')}<div>${groupId}</div></div>`)}`;
 }
 
 /** A dead letter has the reason of a failure, so it precedes the other warnings. */
@@ -70,14 +92,15 @@ function rankGroup(group: MessageProgress): number {
   return group.state === 'forwarded' ? 0 : 1;
 }
 
-/** Warnings come first, and plain commits share the last line. */
+/** Warnings come first, and stopped groups last. Plain commits share one line. */
 function listRows({ id, groups }: SendProgress): readonly Row[] {
   const isPlain = ({ groupId, state, kind, note }: MessageProgress): boolean =>
     state === 'committed' && kind !== 'share' && note === '' && findSkip(id, groupId) === undefined;
   const sorted = groups.toSorted((a, b) => rankGroup(a) - rankGroup(b) || a.groupId.localeCompare(b.groupId));
   const rows = sorted.filter((group) => !isPlain(group)).map((group): Row => [group]);
   const [first, ...others] = sorted.filter(isPlain);
-  return first === undefined ? rows : [...rows, [first, ...others]];
+  if (first !== undefined) rows.push([first, ...others]);
+  return rows.sort(([a], [b]) => Number(a.state === 'stopped') - Number(b.state === 'stopped'));
 }
 
 function findSkip(sendId: string, groupId: string): SkipStatus | undefined {

@@ -1,5 +1,7 @@
 /** Plans and executes the deletion of a group of any type. It needs no partition leader. */
-import type { ActionResult } from '../actionResult.ts';
+
+import { toPartitionKey } from '../../base/topicPartition.ts';
+import { type ActionResult, toActionResult } from '../actionResult.ts';
 import type { AdminService } from '../adminService.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { GroupDetail } from '../model.ts';
@@ -9,6 +11,8 @@ import { evictMembers } from './removeMembers.ts';
 type DeletionService = Pick<ClusterService, 'describeGroup'> & {
   readonly admin: Pick<AdminService, 'removeMembers' | 'deleteGroups'>;
 };
+
+const maxParallelGroups = 20;
 
 export interface GroupDeletionPlan extends GroupPlan {
   /** The topics that the group reads. Their offsets cannot be restored. */
@@ -33,6 +37,36 @@ export async function executeGroupDeletion(
   const error = (await service.admin.deleteGroups([groupId])).get(groupId);
   if (error !== undefined) throw error;
   return { status: 'done', summary: (l10n) => l10n.t('Deleted consumer group {0}.', groupId) };
+}
+
+/**
+ * Deletes groups that had stopped at the time of a preview. The preview is outdated if one of them has
+ * a member or a new commit. Kafka would delete the group of a running consumer that is not a member.
+ */
+export async function deleteStoppedGroups(
+  service: DeletionService,
+  groups: readonly GroupDetail[],
+): Promise<ActionResult> {
+  for (let start = 0; start < groups.length; start += maxParallelGroups) {
+    const batch = groups.slice(start, start + maxParallelGroups);
+    const resumed = await Promise.all(batch.map((group) => hasResumed(service, group)));
+    const active = batch.find((_, index) => resumed[index]);
+    if (active !== undefined) return createOutdatedResult(active.groupId);
+  }
+  const groupIds = groups.map(({ groupId }) => groupId);
+  const errors = await service.admin.deleteGroups(groupIds);
+  const deleted = groupIds.filter((groupId) => !errors.has(groupId));
+  const failures = [...errors]
+    .filter(([, error]) => error.name !== 'GROUP_ID_NOT_FOUND')
+    .map(([name, error]) => ({ name, error }));
+  return toActionResult(deleted, failures, (l10n) => l10n.t('Consumer groups deleted: {0}.', deleted.length));
+}
+
+async function hasResumed(service: DeletionService, previous: GroupDetail): Promise<boolean> {
+  const { members, partitions } = await service.describeGroup(previous.groupId);
+  if (members.length > 0) return true;
+  const commits = new Map(previous.partitions.map((item) => [toPartitionKey(item), item.committed]));
+  return partitions.some((item) => item.committed !== commits.get(toPartitionKey(item)));
 }
 
 /**

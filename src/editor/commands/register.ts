@@ -38,6 +38,7 @@ export interface CommandHost {
     readonly remote: SavedCluster | undefined;
     ensureConnection(): Promise<Connection | undefined>;
   };
+  readonly live?: Connection['live'];
   readonly remotes: { readonly list: readonly SavedCluster[] };
   readonly explorer: { refresh(): Promise<unknown>; readonly registry: { refresh(): Promise<unknown> } };
   readonly treePanes: { listRows(): readonly DisplayedRow[] };
@@ -72,7 +73,12 @@ async function invoke(
   if (type !== undefined) {
     const l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language);
     target = await (needsConnection(type)
-      ? connection && connectedResolvers[type](readRow(args[0]), connection, l10n)
+      ? connection &&
+        connectedResolvers[type](
+          readRow(args[0]),
+          { service: connection.service, registry: connection.registry, live: host.live },
+          l10n,
+        )
       : argumentResolvers[type](args, host.remotes.list));
     if (target === undefined) return undefined;
   }

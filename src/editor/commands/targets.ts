@@ -9,10 +9,13 @@ import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { assessLists } from '../../client/assessLists.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
+import { describeTemporaryGroups } from '../../cluster/diagnosis/progress/describeProgress.ts';
 import { isUserTopic } from '../../formats/naming/derivedTopics.ts';
+import { type FoldedGroupSource, readFoldedGroups } from '../../services/clusters/live/readFoldedGroups.ts';
 import type { SavedCluster } from '../../services/savedClusters/savedCluster.ts';
 import type { ConnectedTarget, TargetType } from '../../views/commands/entry.ts';
 import type { Target } from '../../views/sidebar/tree.ts';
+import { createNameFilter } from '../../views/sidebar/viewOptions.ts';
 import { toBlockReference } from '../common/blocks.ts';
 import { blockAtCursor } from '../common/openBlock.ts';
 import { pick } from '../common/quickInputs.ts';
@@ -27,6 +30,7 @@ export type Row = Target & { readonly id?: number; readonly transactionalId?: st
 export interface Connection {
   readonly service: ClusterService;
   readonly registry?: RegistryAdmin | undefined;
+  readonly live?: FoldedGroupSource | undefined;
 }
 
 export class NoRegistryError extends Error {}
@@ -41,8 +45,8 @@ export const connectedResolvers = {
     const topic = row.topic ?? (await pickTopic(service));
     return topic === undefined ? undefined : { ...row, service, l10n, topic };
   },
-  async group(row, { service }, l10n) {
-    const group = row.group ?? (await pickGroup(service));
+  async group(row, { service, live }, l10n) {
+    const group = row.group ?? (await pickGroup(service, live));
     return group === undefined ? undefined : { ...row, service, l10n, group };
   },
   registry: registryTarget,
@@ -135,7 +139,7 @@ export async function pickTopic(service: ClusterService): Promise<string | undef
   return await pickName(names, vscode.l10n.t('Select a topic'), hint);
 }
 
-async function pickGroup(service: ClusterService): Promise<string | undefined> {
+async function pickGroup(service: ClusterService, live: Connection['live']): Promise<string | undefined> {
   const names = (await service.groups()).map(({ groupId }) => groupId);
   const cluster = await service.metadata([]);
   const gap = explainIncompleteList('groups', assessLists(cluster, service).groups, vscode.l10n);
@@ -143,7 +147,20 @@ async function pickGroup(service: ClusterService): Promise<string | undefined> {
     gap === undefined
       ? vscode.l10n.t('Eddy found no consumer groups in this cluster. Start a consumer first.')
       : `${vscode.l10n.t('No visible consumer groups.')} ${gap}`;
-  return await pickName(names, vscode.l10n.t('Select a consumer group'), hint);
+  const title = vscode.l10n.t('Select a consumer group');
+  const foldedGroups = live === undefined ? [] : await readFoldedGroups(live, names);
+  const folded = foldedGroups.map(({ groupId }) => groupId);
+  if (folded.length === 0) return await pickName(names, title, hint);
+  const foldedRow = { label: describeTemporaryGroups(folded.length, vscode.l10n), value: folded };
+  const picked = await pick<string | string[]>(
+    names.filter((name) => !folded.includes(name)).map(toNameItem),
+    {
+      title,
+      itemsWithoutText: [foldedRow],
+      itemsForText: (text) => folded.filter(createNameFilter(text)).map(toNameItem),
+    },
+  );
+  return Array.isArray(picked) ? await pickName(picked, title, hint) : picked;
 }
 
 async function pickSubject(registry: RegistryAdmin): Promise<string | undefined> {
@@ -158,6 +175,9 @@ async function pickName(
   emptyHint: string,
 ): Promise<string | undefined> {
   if (names.length === 0) return void showNotice('info', emptyHint);
-  const items = names.map((name) => ({ label: name, value: name }));
-  return await pick(items, { title });
+  return await pick(names.map(toNameItem), { title });
+}
+
+function toNameItem(name: string): { readonly label: string; readonly value: string } {
+  return { label: name, value: name };
 }

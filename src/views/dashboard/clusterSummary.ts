@@ -66,7 +66,7 @@ function buildSummary(input: SummaryInput): ClusterSummary {
   );
   const ranked = rankGroups(groups.filter((group) => !isElectionGroup(group)));
   const rankedIds = ranked.map((group) => group.groupId);
-  const summary: ClusterSummary = {
+  let summary: ClusterSummary = {
     status: 'running',
     name: input.name,
     brokers: reachableBrokerIds.length,
@@ -84,6 +84,8 @@ function buildSummary(input: SummaryInput): ClusterSummary {
       .filter(({ lastKnown, coordinator }) => lastKnown === true || !reachableBrokerIds.includes(coordinator))
       .map((group) => group.groupId),
   };
+  const temporaryGroups = groups.filter(({ isFolded }) => isFolded).map(({ groupId }) => groupId);
+  if (temporaryGroups.length > 0) summary = { ...summary, temporaryGroups };
   if (topicsAt === undefined)
     return { ...summary, defaultGroup: rankedIds[0], readers: ranked.flatMap(listWatchTargets) };
   const focused = new Set(focusedGroups);

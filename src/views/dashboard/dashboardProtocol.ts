@@ -143,6 +143,8 @@ export interface ClusterSummary {
   /** A topic that is deleted and created again has another ID. */
   readonly topics: readonly { readonly name: string; readonly id?: string; readonly partitions: number }[];
   readonly groups: readonly string[];
+  /** The stopped temporary groups among `groups`, which the views fold. Omitted if there is none. */
+  readonly temporaryGroups?: readonly string[];
   readonly completeness: ListCompleteness;
   /**
    * The group that opens without a selection. On a shared cluster, it is in the focus, because opening a

@@ -9,7 +9,7 @@ import type { FindingAction } from '../../../services/clusters/live/displayedFin
 import { type ActionInputs, runDirectWrite, runWrite } from '../actionInputs.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';
 import { createTopic } from '../topics/createTopic.ts';
-import { deleteGroup, removeMember } from './groupDialogs.ts';
+import { deleteGroup, deleteTemporaryGroups, removeMember } from './groupDialogs.ts';
 import type { GroupAction } from './groupsRequests.ts';
 import type { GroupTarget } from './groupTarget.ts';
 import { resetOffsets } from './resetOffsets.ts';
@@ -32,6 +32,10 @@ export function createGroupActions(inputs: ActionInputs) {
         groupDialogs[action](host, { service, group, topic }),
       );
     },
+    deleteTemporaryGroups: (groupIds: readonly string[]) =>
+      runDirectWrite(inputs, ({ service }) =>
+        deleteTemporaryGroups(host, service, inputs.cluster.live, groupIds),
+      ),
     holdConsumers: (change: HoldChange) =>
       runDirectWrite(inputs, ({ service }) => holdConsumers(service, change)),
     findingAction: (action: FindingAction, id: string) => runFindingAction(inputs, action, id),

@@ -1,13 +1,23 @@
 /** The Delete Offsets, Remove Member and Delete Group dialogs. */
 
+import { formatNameList } from '../../../client/actionResult.ts';
 import { toKafkaError } from '../../../client/errors.ts';
-import { executeGroupDeletion, planGroupDeletion } from '../../../client/groups/deleteGroup.ts';
+import {
+  deleteStoppedGroups,
+  executeGroupDeletion,
+  planGroupDeletion,
+} from '../../../client/groups/deleteGroup.ts';
 import { executeOffsetDeletion, planOffsetDeletion } from '../../../client/groups/deleteOffsets.ts';
 import { createGroupPlan } from '../../../client/groups/groupPlan.ts';
 import { getMemberName, isRemovable } from '../../../client/groups/members.ts';
 import { executeMemberRemoval } from '../../../client/groups/removeMembers.ts';
 import type { GroupPartition } from '../../../client/model.ts';
 import { describeClusterResult } from '../../../client/remoteName.ts';
+import { describeTemporaryGroups } from '../../../cluster/diagnosis/progress/describeProgress.ts';
+import {
+  type FoldedGroupSource,
+  readFoldedGroups,
+} from '../../../services/clusters/live/readFoldedGroups.ts';
 import type { ProgramNames } from '../../../services/flow/programNames.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';
 import { confirmGroupPlan } from './confirmGroupPlan.ts';
@@ -104,6 +114,36 @@ export async function deleteGroup(host: HostDialogs, { service, group }: GroupTa
   if (!(await confirmGroupPlan(host, plan, { question, consequence, action }))) return;
   const result = await executeWhenEmpty(host, { service, group }, () => executeGroupDeletion(service, plan));
   if (result !== undefined) void host.notify(...describeClusterResult(result, service.profile, l10n));
+}
+
+/** Deletes the groups of a folded row. It never waits for a consumer, and never removes a member. */
+export async function deleteTemporaryGroups(
+  host: HostDialogs,
+  service: GroupTarget['service'],
+  live: FoldedGroupSource,
+  groupIds: readonly string[],
+): Promise<void> {
+  const { l10n } = host;
+  const groups = await readFoldedGroups(live, groupIds);
+  const [first] = groups;
+  if (first === undefined)
+    return void host.notify(
+      'info',
+      l10n.t('Nothing was deleted. These groups are no longer known to be stopped.'),
+    );
+  const names = formatNameList(
+    groups.map(({ groupId }) => groupId),
+    l10n,
+  );
+  const texts = {
+    question: l10n.t('Delete {0}?', describeTemporaryGroups(groups.length, l10n)),
+    consequence: l10n.t('These groups and all their offsets are deleted: {0}', names),
+    action: l10n.t('Delete'),
+  };
+  if (!(await confirmGroupPlan(host, createGroupPlan(service, first.groupId), texts))) return;
+  void host.notify(
+    ...describeClusterResult(await deleteStoppedGroups(service, groups), service.profile, l10n),
+  );
 }
 
 /** Returns the committed offset, or the start offset for a share group. */

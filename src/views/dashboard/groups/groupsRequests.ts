@@ -34,6 +34,7 @@ export const groupsRequest = requestUnion(() => [
   request('killPractice', { name: resourceName }),
   // Starts a command on the watched group. `topic` is absent while the view shows all its topics.
   request('groupAction', { action: groupAction, group: resourceName, topic: z.optional(resourceName) }),
+  request('deleteTemporaryGroups', { groupIds: z.array(resourceName).check(z.maxLength(100_000)) }),
   request('holdConsumers', {
     groupId: resourceName,
     clientIds: z.array(resourceName).check(z.maxLength(maxHoldCandidates)),

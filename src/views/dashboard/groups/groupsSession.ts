@@ -40,6 +40,7 @@ export interface GroupsDependencies {
   embedded(): EmbeddedClusterControl | undefined;
   /** Runs a command on a group. Resolves when the command has finished. */
   groupAction(action: GroupAction, group: string, topic?: string): Promise<unknown>;
+  deleteTemporaryGroups(groupIds: readonly string[]): Promise<void>;
   holdConsumers(change: HoldChange): Promise<void>;
   /**
    * Prompts whether practice consumers may join a group that an application may be using.
@@ -198,6 +199,9 @@ export class GroupsSession implements ViewSession {
         return this.#pool.setRate(request.name, request.messagesPerSecond);
       case 'groupAction':
         await this.#deps.groupAction(request.action, request.group, request.topic);
+        return this.#frame.refreshMetadata();
+      case 'deleteTemporaryGroups':
+        await this.#deps.deleteTemporaryGroups(request.groupIds);
         return this.#frame.refreshMetadata();
       case 'holdConsumers':
         await this.#deps.holdConsumers(request);

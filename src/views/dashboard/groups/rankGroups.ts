@@ -2,10 +2,11 @@
 import type { GroupDetail } from '../../../client/model.ts';
 import { needsAttention } from '../../../cluster/diagnosis/progress/needsAttention.ts';
 
-/** Sorts running groups first, then groups with a problem, and then by descending lag. */
+/** Sorts running groups first, then groups with a problem, and then by descending lag. Folded groups are last. */
 export function rankGroups(groups: readonly GroupDetail[]): readonly GroupDetail[] {
   return groups.toSorted(
     (a, b) =>
+      Number(a.isFolded === true) - Number(b.isFolded === true) ||
       Number(isRunning(b)) - Number(isRunning(a)) ||
       Number(needsAttention(b.progress)) - Number(needsAttention(a.progress)) ||
       (b.progress?.waiting ?? 0) - (a.progress?.waiting ?? 0) ||

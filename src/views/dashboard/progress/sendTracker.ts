@@ -32,6 +32,7 @@ interface TrackerHost {
 interface TrackedSend {
   readonly messages: PublishedMessages;
   readonly groups: Map<string, MessageProgress>;
+  readonly temporaryGroups: Set<string>;
   samples: readonly SampledMessage[];
   omittedGroups: number;
   /** False until all groups have been read. An empty list would mean that no group reads the topic. */
@@ -56,6 +57,7 @@ export class SendTracker {
       .map(([id, send]) => ({
         id,
         groups: [...send.groups.values()],
+        temporaryGroups: [...send.temporaryGroups],
         omittedGroups: send.omittedGroups,
         ...describeUnattributedCopy(send.samples, [...send.groups.keys()], this.#host.l10n),
         isFollowed: this.#isFollowed(send),
@@ -64,13 +66,25 @@ export class SendTracker {
 
   /** Starts to follow a send. Above the limit, the oldest send is removed. */
   add(id: string, messages: PublishedMessages): void {
-    this.#sends.set(id, { messages, groups: new Map(), samples: [], omittedGroups: 0, isKnown: false });
+    this.#sends.set(id, {
+      messages,
+      groups: new Map(),
+      temporaryGroups: new Set(),
+      samples: [],
+      omittedGroups: 0,
+      isKnown: false,
+    });
     for (const oldest of [...this.#sends.keys()].slice(0, -maxSends)) this.remove(oldest);
   }
 
   /** Copies the sends of another tracker. An update translates each note whose evidence still exists. */
   copyFrom(other: SendTracker): void {
-    for (const [id, send] of other.#sends) this.#sends.set(id, { ...send, groups: new Map(send.groups) });
+    for (const [id, send] of other.#sends)
+      this.#sends.set(id, {
+        ...send,
+        groups: new Map(send.groups),
+        temporaryGroups: new Set(send.temporaryGroups),
+      });
   }
 
   has(id: string): boolean {
@@ -106,6 +120,10 @@ export class SendTracker {
     await this.#readHistory();
     const existing = new Set(allGroups.map(({ groupId }) => groupId));
     const groups = allGroups.filter(({ failure }) => failure === undefined);
+    const folded = new Set(groups.filter(({ isFolded }) => isFolded).map(({ groupId }) => groupId));
+    for (const { temporaryGroups } of this.#sends.values()) {
+      for (const groupId of temporaryGroups) if (!folded.has(groupId)) temporaryGroups.delete(groupId);
+    }
     for (const send of this.#followedSends) {
       for (const progress of send.groups.values()) {
         if (!isFinal(progress) && !existing.has(progress.groupId)) send.groups.delete(progress.groupId);
@@ -169,11 +187,23 @@ export class SendTracker {
     return hint === undefined ? progress : { ...progress, note: `${progress.note} ${hint}`.trimStart() };
   }
 
+  /** Returns false for a group that keeps its row, such as one that has stopped on one of the messages. */
+  #fold(group: GroupDetail, send: TrackedSend): boolean {
+    if (!group.isFolded) return false;
+    if (send.temporaryGroups.has(group.groupId)) return true;
+    const { state } = this.#follow(group, send);
+    if (state !== 'stopped' && state !== 'missed') return false;
+    send.groups.delete(group.groupId);
+    send.temporaryGroups.add(group.groupId);
+    return true;
+  }
+
   #apply(groups: readonly GroupDetail[]): void {
     for (const send of this.#followedSends) {
       for (const group of groups) {
         const previous = send.groups.get(group.groupId);
         if (previous === undefined && !readsTopic(group, send.messages.topic)) continue;
+        if (this.#fold(group, send)) continue;
         if (previous === undefined && send.groups.size >= maxGroupsPerSend) send.omittedGroups++;
         else send.groups.set(group.groupId, this.#follow(group, send));
       }

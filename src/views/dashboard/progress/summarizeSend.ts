@@ -8,17 +8,29 @@ import {
 } from '../../../cluster/diagnosis/history/judgeOutcome.ts';
 import type { SendProgress } from './progressProtocol.ts';
 
-/** Describes the most serious outcome. Returns undefined if no known group reads the topic. */
+/**
+ * Describes the most serious outcome. A stopped group only follows the commits of the others, because it has
+ * the same outcome for every send. Returns undefined if no known group reads the topic.
+ */
 export function summarizeSend(
-  { groups, deadLetterNote }: SendProgress,
+  { groups, deadLetterNote, temporaryGroups = [] }: SendProgress,
   isSingleMessage: boolean,
   l10n: Localizer,
 ): { readonly severity: OutcomeSeverity; readonly text: string } | undefined {
-  const [worst] = groups.toSorted(compareOutcomes);
+  const stopped = groups.find(({ state }) => state === 'stopped');
+  const others = groups.filter(({ state }) => state !== 'stopped');
+  const worst = others.toSorted(compareOutcomes)[0] ?? stopped;
   if (deadLetterNote !== undefined && worst?.state !== 'forwarded')
     return { severity: 'warning', text: deadLetterNote };
-  if (worst === undefined) return undefined;
-  const named = worst.state === 'committed' ? groups : [worst];
+  if (worst === undefined) {
+    if (temporaryGroups.length === 0) return undefined;
+    return { severity: 'pending', text: l10n.t('No known group of this topic has running consumers.') };
+  }
+  const named = worst.state === 'committed' ? others : [worst];
   const names = named.map(({ groupId }) => groupId).join(', ');
-  return { severity: getSeverity(worst), text: `${names} ${describeOutcome(worst, l10n, isSingleMessage)}` };
+  const severity = getSeverity(worst);
+  const texts = [`${names} ${describeOutcome(worst, l10n, isSingleMessage)}`];
+  if (severity === 'neutral' && stopped !== undefined)
+    texts.push(`${stopped.groupId} ${describeOutcome(stopped, l10n, isSingleMessage)}`);
+  return { severity, text: texts.join(' · ') };
 }

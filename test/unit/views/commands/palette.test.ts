@@ -95,7 +95,13 @@ describe('the Command Palette', () => {
   }
 
   it('omits only commands that need a row, or that repeat a listed command', () => {
-    const needsRow = ['finding.skipMessage', 'schemas.deletePermanently', 'acl.delete', 'explorer.showMore'];
+    const needsRow = [
+      'finding.skipMessage',
+      'group.deleteTemporary',
+      'schemas.deletePermanently',
+      'acl.delete',
+      'explorer.showMore',
+    ];
     const repeats = [
       'cluster.menu',
       'schemas.comparePrevious',

@@ -157,6 +157,7 @@ describe('DashboardSession', () => {
       findings: new LiveFindings(),
       findingAction: async () => undefined,
       promptForTopic: async () => undefined,
+      deleteTemporaryGroups: async () => undefined,
       holdConsumers: async () => undefined,
       groupAction: async () => undefined,
       practice: new PracticePool(activities, live),

@@ -40,6 +40,7 @@ const validRequests: readonly DashboardRequest[] = [
   { type: 'killPractice', name: 'practice-1' },
   { type: 'findingAction', action: 'skipMessage', finding: 'stuck-consumer billing' },
   { type: 'promptForTopic' },
+  { type: 'deleteTemporaryGroups', groupIds: ['console-consumer-1'] },
   { type: 'holdConsumers', groupId: 'billing', clientIds: ['app'], isHeld: true },
   { type: 'groupAction', action: 'resetOffsets', group: 'billing' },
   { type: 'startCluster' },

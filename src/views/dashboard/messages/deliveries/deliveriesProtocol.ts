@@ -23,7 +23,11 @@ export interface DeliveriesState {
 }
 
 /** Only a waiting message has a `processState`. */
-export type NamedDelivery = GroupDelivery & GroupService;
+export type NamedDelivery = GroupDelivery &
+  GroupService & {
+    /** True for a stopped temporary group that had no problem with this message. */
+    readonly isFolded?: boolean;
+  };
 
 export interface NamedHistory extends MessageHistory {
   /** The service of the publisher. */
@@ -33,7 +37,7 @@ export interface NamedHistory extends MessageHistory {
 }
 
 export interface ShownHistory extends RecordPosition {
-  /** Exceptional deliveries come first, and ordinary commits last. */
+  /** Exceptional deliveries come first, then waiting ones, ordinary commits and folded groups. */
   readonly history: NamedHistory;
   readonly omittedGroups: number;
 }

@@ -13,7 +13,13 @@ import type { ServiceNames } from '../../../../services/flow/serviceNames.ts';
 import type { ServiceNameReader } from '../../flow/serviceNameReader.ts';
 import type { DashboardFrame } from '../../viewSession.ts';
 import type { RecordPosition } from '../messagesRequests.ts';
-import type { DeliveriesState, GroupDelivery, MessageHistory, ShownHistory } from './deliveriesProtocol.ts';
+import type {
+  DeliveriesState,
+  GroupDelivery,
+  MessageHistory,
+  NamedDelivery,
+  ShownHistory,
+} from './deliveriesProtocol.ts';
 import { nameHistory } from './nameHistory.ts';
 import { RangeSet } from './rangeSet.ts';
 
@@ -73,8 +79,11 @@ export class DeliveryWatcher {
   #listReaders(topics: readonly string[]): readonly string[] {
     return (this.#deps.live.snapshot?.groups ?? [])
       .filter((group) => topics.some((topic) => readsTopic(group, topic)))
-      .map(({ groupId }) => groupId)
-      .sort();
+      .sort(
+        (a, b) =>
+          Number(a.isFolded === true) - Number(b.isFolded === true) || (a.groupId < b.groupId ? -1 : 1),
+      )
+      .map(({ groupId }) => groupId);
   }
 
   async #post(): Promise<boolean> {
@@ -84,11 +93,17 @@ export class DeliveryWatcher {
     const polledGroups = this.#deps.live.snapshot?.groups;
     const groups = this.#listReaders(watched.topics);
     const reader = new HistoryReader(connection.service, polledGroups && (() => polledGroups));
+    const foldedIds = new Set(polledGroups?.filter(({ isFolded }) => isFolded).map(({ groupId }) => groupId));
     let deliveries: DeliveriesState;
     try {
       const [[selected = null], rows] = await Promise.all([
-        readShown(reader, watched.selected === undefined ? [] : [watched.selected], maxDetailGroups),
-        readRows(reader, watched),
+        readShown(
+          reader,
+          watched.selected === undefined ? [] : [watched.selected],
+          maxDetailGroups,
+          foldedIds,
+        ),
+        readRows(reader, watched, foldedIds),
       ]);
       const hasMessages = selected !== null || rows.length > 0;
       const names = hasMessages ? await this.#deps.serviceNames?.read() : undefined;
@@ -109,24 +124,27 @@ export class DeliveryWatcher {
 async function readRows(
   reader: HistoryReader,
   { rows, steps }: WatchedMessages,
+  foldedIds: ReadonlySet<string>,
 ): Promise<readonly ShownHistory[]> {
-  if (steps !== undefined) return await readShown(reader, steps, maxRowGroups);
+  if (steps !== undefined) return await readShown(reader, steps, maxRowGroups, foldedIds);
   const exceptions = await reader.listExceptions(rows.map(({ topic }) => topic));
   const exceptional = new RangeSet(toRanges(exceptions ?? []));
   const marked = rows.filter((row) => exceptional.has(row));
-  return await readShown(reader, marked, maxRowGroups);
+  return await readShown(reader, marked, maxRowGroups, foldedIds);
 }
 
 async function readShown(
   reader: HistoryReader,
   positions: readonly RecordPosition[],
   maxGroups: number,
+  foldedIds: ReadonlySet<string>,
 ): Promise<readonly ShownHistory[]> {
   const histories = await reader.readHistories(positions);
   return positions.map(({ topic, partition, offset }, index) => {
     const history = histories[index] as MessageHistory;
     const deliveries = history.deliveries
-      .toSorted((a, b) => rank(a) - rank(b) || compareOutcomes(judgeOutcome(a), judgeOutcome(b)))
+      .map((delivery) => markFolded(delivery, foldedIds))
+      .sort((a, b) => rank(a) - rank(b) || compareOutcomes(judgeOutcome(a), judgeOutcome(b)))
       .slice(0, maxGroups);
     const omittedGroups = history.deliveries.length - deliveries.length;
     return { topic, partition, offset, history: { ...history, deliveries }, omittedGroups };
@@ -138,7 +156,15 @@ function addServices(shown: ShownHistory, names: ServiceNames | undefined): Show
   return { ...shown, history: nameHistory(shown.topic, shown.history, names) };
 }
 
-function rank({ isExceptional, state }: GroupDelivery): number {
+/** A group that has failed or stopped on the message keeps its row. */
+function markFolded(delivery: GroupDelivery, foldedIds: ReadonlySet<string>): NamedDelivery {
+  const { group, isExceptional, state, copies } = delivery;
+  const isNotable = isExceptional || state === 'received' || copies !== undefined;
+  return foldedIds.has(group) && !isNotable ? { ...delivery, isFolded: true } : delivery;
+}
+
+function rank({ isExceptional, state, isFolded }: NamedDelivery): number {
+  if (isFolded) return state === 'committed' ? 3 : 4;
   if (isExceptional) return 0;
   return state === 'committed' ? 2 : 1;
 }

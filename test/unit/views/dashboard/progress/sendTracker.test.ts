@@ -336,3 +336,30 @@ describe('SendTracker with a group that stops', () => {
     assert.equal((await progressAt(1, { status: 'stopped' }))[0], 'interrupted');
   });
 });
+
+describe('A send to a topic with stopped groups', () => {
+  const summarize = () => summarizeSend(tracker.progress[0] ?? assert.fail(), true, englishFormatter)?.text;
+  const createStopped = (groupId: string, isFolded: boolean) =>
+    withProgress({ ...service.group, groupId, members: [], isFolded }, { status: 'stopped', isFine: false });
+  beforeEach(createTracker);
+
+  it('reports the running group first, and no temporary one', async () => {
+    recordDelivery(committed);
+    await tracker.update([createStopped('audit', false), createStopped('test', true), service.group]);
+    assert.equal(summarize(), 'stock committed it · audit has no running consumers');
+    assert.deepEqual(tracker.progress[0]?.temporaryGroups, ['test']);
+  });
+
+  it('does not fold a group that stopped on the message', async () => {
+    recordDelivery({ ...committed, state: 'received' });
+    await tracker.update([createStopped('stock', true)]);
+    assert.equal(tracker.progress[0]?.groups[0]?.state, 'interrupted');
+  });
+
+  it('follows a temporary group that starts again', async () => {
+    await tracker.update([createStopped('stock', true)]);
+    assert.equal(summarize(), 'No known group of this topic has running consumers.');
+    assert.equal((await progressAt(1))[0], 'waiting');
+    assert.deepEqual(tracker.progress[0]?.temporaryGroups, []);
+  });
+});

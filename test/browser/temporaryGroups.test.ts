@@ -1,0 +1,119 @@
+/** Tests that 60 stopped temporary groups leave the first screen of each view to the running groups. */
+import assert from 'node:assert/strict';
+import type { Locator, Page } from 'playwright-core';
+import { assertAccessible } from '../e2e/accessibility.ts';
+import { button, capture, dialog, messageRows, newestSend } from './controls.ts';
+import { assertInView } from './layout.ts';
+import { shop } from './shopScene.ts';
+import { type RunningCluster, TestBed } from './testBed.ts';
+import { used } from './usedScene/names.ts';
+import { UsedScene } from './usedScene/usedScene.ts';
+import { fillValue } from './valueEditor.ts';
+
+const label = '60 stopped temporary groups';
+
+describe('stopped temporary groups', () => {
+  const scene = new UsedScene();
+  after(() => scene.stop());
+  const bed = new TestBed();
+  let cluster: RunningCluster;
+  let page: Page;
+  const open = (address: string) => page.goto(new URL(address, page.url()).href);
+  const names = (scope: Page | Locator): Locator => scope.getByText(used.temporaryGroupPrefix);
+
+  async function listTemporaryGroups(): Promise<readonly string[]> {
+    const groupIds = (await cluster.client.groups()).map(({ groupId }) => groupId);
+    return groupIds.filter((groupId) => groupId.startsWith(used.temporaryGroupPrefix));
+  }
+
+  async function assertExpands(scope: Locator): Promise<void> {
+    assert.equal(await names(scope).count(), 0);
+    await button(page, label).click();
+    await names(scope).nth(59).waitFor();
+    await button(page, label).click();
+  }
+
+  before('start the cluster', async () => {
+    cluster = await bed.startCluster();
+    page = cluster.page;
+    await scene.start(cluster.brokers);
+    await page.setViewportSize({ width: 500, height: 660 });
+  });
+
+  it('take one row in Flow, unless the filter finds them', async () => {
+    await open('#/flow');
+    await assertInView(button(page, label));
+    await assertInView(page.locator('.flow-canvas').getByText('billing', { exact: true }));
+    await capture(page, 'temporary-flow');
+    assert.equal(await names(page).count(), 0);
+    await button(page, 'Tables').click();
+    await assertInView(page.getByRole('rowheader', { name: /billing|mailer|fulfilment|notifications/ }));
+    await capture(page, 'temporary-table');
+    await assertAccessible(page, 'Flow with temporary groups');
+    await assertExpands(page.locator('.flow-row:not(.removed)'));
+    const [groupId = ''] = await listTemporaryGroups();
+    await page.keyboard.press('/');
+    await page.locator('input:focus').fill(groupId);
+    await assertInView(button(page, groupId));
+    await page.keyboard.press('Escape');
+  });
+
+  it('take the last row of the group picker', async () => {
+    await open('#/groups');
+    await page.locator('.group-lag').waitFor();
+    assert.doesNotMatch(await page.locator('#group').inputValue(), /anonymous/);
+    await page.locator('#group').click();
+    await assertInView(page.getByRole('option', { name: /billing|fulfilment|notifications/ }), 3);
+    await page.keyboard.press('ArrowUp');
+    await page.getByRole('option', { name: label, selected: true }).waitFor();
+    await capture(page, 'temporary-picker');
+    await page.keyboard.press('Enter');
+    await page.getByRole('option', { name: used.temporaryGroupPrefix }).nth(59).waitFor();
+    await page.keyboard.press('Escape');
+  });
+
+  it('follow the deliveries of a message to the running groups', async () => {
+    await open(`#/messages?topic=${shop.orders}`);
+    await messageRows(page).first().click();
+    const summary = page.locator('.delivery-summary');
+    await assertInView(summary);
+    assert.doesNotMatch(await summary.innerText(), /anonymous/);
+    await summary.click();
+    await button(page, label).waitFor();
+    await capture(page, 'temporary-messages');
+    await assertExpands(page.getByRole('group', { name: 'Deliveries' }));
+  });
+
+  it('follow the outcomes of the running groups in Publish', async () => {
+    await open(`#/publish?topic=${shop.orders}`);
+    await fillValue(page, '{"orderId":"o-900","amount":5}');
+    await page.keyboard.press('Control+Enter');
+    await button(page, label).waitFor();
+    await assertInView(newestSend(page).getByText(/^(billing|mailer)$/), 2);
+    await capture(page, 'temporary-publish');
+    await assertExpands(newestSend(page));
+  });
+
+  it('are not deleted if one of them commits during the preview', async () => {
+    await open('#/flow');
+    await button(page.locator('.flow-view'), 'Delete…').click();
+    await dialog(page).getByText(`Delete ${label}?`).waitFor();
+    await capture(page, 'temporary-preview');
+    const [groupId = ''] = await listTemporaryGroups();
+    await cluster.client.admin.alterGroupOffsets(groupId, [{ topic: shop.orders, partition: 0, offset: 1 }]);
+    await button(dialog(page), 'Delete').click();
+    await page.getByText(`Nothing was changed. The group ${groupId}`).first().waitFor();
+    assert.equal((await listTemporaryGroups()).length, 60);
+  });
+
+  it('are deleted after the preview, and no other group is', async () => {
+    const groupCount = (await cluster.client.groups()).length;
+    await page.reload();
+    await button(page, label).waitFor();
+    await button(page, 'Delete…').click();
+    await button(dialog(page), 'Delete').click();
+    await page.locator('.temporary-groups').waitFor({ state: 'detached' });
+    assert.deepEqual(await listTemporaryGroups(), []);
+    assert.equal((await cluster.client.groups()).length, groupCount - 60);
+  });
+});

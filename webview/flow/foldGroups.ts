@@ -1,0 +1,48 @@
+/** Removes the stopped temporary groups from the graph. One row below the view represents them. */
+import type { FlowGraph, FlowNode, FlowReading } from '../../src/views/dashboard/dashboardProtocol.ts';
+import { matchesAny } from './flowFilter.ts';
+
+/** A group remains if the filter matches its ID, if it has a finding, or if it stopped on the marked path. */
+export function listFoldedGroups(
+  { readings }: FlowGraph,
+  temporaryGroups: readonly string[],
+  filter: string,
+  pathIds: readonly string[],
+): readonly string[] {
+  const remains = ({ groupId, problem, fact, service }: FlowReading): boolean => {
+    if (problem !== undefined) return true;
+    if (filter.trim() !== '' && matchesAny([groupId], filter)) return true;
+    return fact?.type === 'departed' && fact.offset !== undefined && pathIds.includes(service);
+  };
+  const foldable = new Set(readings.map(({ groupId }) => groupId));
+  for (const { groupId } of readings.filter(remains)) foldable.delete(groupId);
+  return temporaryGroups.filter((groupId) => foldable.has(groupId));
+}
+
+/** A service of the workspace keeps its node and its arrows, and loses only these groups. */
+export function foldGroups(graph: FlowGraph, groupIds: readonly string[]): FlowGraph {
+  if (groupIds.length === 0) return graph;
+  const folded = new Set(groupIds);
+  const isListed = ({ groupId }: FlowReading): boolean => !folded.has(groupId);
+  const readings = graph.readings.filter(isListed);
+  const nodes = graph.nodes.flatMap((node) => foldNode(node, folded, readings) ?? []);
+  const nodeIds = new Set(nodes.map(({ id }) => id));
+  const edges = graph.edges
+    .filter(({ service }) => nodeIds.has(service))
+    .map((edge) => ({ ...edge, readings: edge.readings.filter(isListed) }));
+  return { ...graph, nodes, edges, readings };
+}
+
+function foldNode(
+  node: FlowNode,
+  folded: ReadonlySet<string>,
+  readings: readonly FlowReading[],
+): FlowNode | undefined {
+  if (node.type !== 'service') return node;
+  const groups = node.groups.filter(({ id }) => !folded.has(id));
+  if (groups.length === node.groups.length) return node;
+  if (node.origin === 'group' && node.state !== 'running' && groups.length === 0) return undefined;
+  const hasOwnProblem = node.problem !== undefined || node.deadLetters !== undefined;
+  const hasWarning = readings.some(({ service, needsAttention }) => needsAttention && service === node.id);
+  return { ...node, groups, needsAttention: node.needsAttention && (hasOwnProblem || hasWarning) };
+}
