@@ -38,6 +38,8 @@ describe('stopped temporary groups', () => {
     page = cluster.page;
     await scene.start(cluster.brokers);
     await page.setViewportSize({ width: 500, height: 660 });
+    // The page has seen these groups while they were running.
+    await page.reload();
   });
 
   it('take one row in Flow, unless the filter finds them', async () => {
@@ -45,7 +47,7 @@ describe('stopped temporary groups', () => {
     await assertInView(button(page, label));
     await assertInView(page.locator('.flow-canvas').getByText('billing', { exact: true }));
     await capture(page, 'temporary-flow');
-    assert.equal(await names(page).count(), 0);
+    assert.deepEqual(await names(page).allTextContents(), []);
     await button(page, 'Tables').click();
     await assertInView(page.getByRole('rowheader', { name: /billing|mailer|fulfilment|notifications/ }));
     await capture(page, 'temporary-table');
@@ -53,7 +55,7 @@ describe('stopped temporary groups', () => {
     await assertExpands(page.locator('.flow-row:not(.removed)'));
     const [groupId = ''] = await listTemporaryGroups();
     await page.keyboard.press('/');
-    await page.locator('input:focus').fill(groupId);
+    await page.getByPlaceholder('Filter (/)').fill(groupId);
     await assertInView(button(page, groupId));
     await page.keyboard.press('Escape');
   });
@@ -78,7 +80,7 @@ describe('stopped temporary groups', () => {
     const summary = page.locator('.delivery-summary');
     await assertInView(summary);
     assert.doesNotMatch(await summary.innerText(), /anonymous/);
-    await summary.click();
+    await page.getByRole('button', { name: /^Deliveries/ }).click();
     await button(page, label).waitFor();
     await capture(page, 'temporary-messages');
     await assertExpands(page.getByRole('group', { name: 'Deliveries' }));

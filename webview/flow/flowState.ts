@@ -32,8 +32,8 @@ export const showsTemporaryGroups = clusterLifetime.signal(false);
 /** The groups of the folded row. On a shared cluster, it offers to delete only groups in the focus. */
 export const temporaryGroups = computed((): readonly string[] => {
   const snapshot = received.value;
-  const groupIds = frame.cluster.value.temporaryGroups;
-  if (snapshot === undefined || groupIds === undefined) return noGroups;
+  const groupIds = snapshot?.temporaryGroups ?? [];
+  if (snapshot === undefined || groupIds.length === 0) return noGroups;
   const { graph, focus } = snapshot;
   const inFocus = groupIds.filter((groupId) => !focus?.isNarrowed || focus.groups.includes(groupId));
   return listFoldedGroups(graph, inFocus, flowFilter.value, flowPath.value?.nodeIds ?? []);

@@ -22,6 +22,19 @@ import { maxDrawnNodes } from './picture/pictureGraph.ts';
 import { reportShown } from './reportShown.ts';
 import { maxVisibleNodes, type VisibleNodes } from './visibleNodes.ts';
 
+/** Expanding the folded row opens the table of groups, because the picture may have no room for them. */
+const isFoldExpanded = {
+  get value(): boolean {
+    return state.showsTemporaryGroups.value;
+  },
+  set value(expands: boolean) {
+    state.showsTemporaryGroups.value = expands;
+    if (!expands) return;
+    selectTable('groups');
+    if (isNarrowWindow.value) state.prefersTables.value = true;
+  },
+};
+
 export function renderFlowView(): TemplateResult {
   const snapshot = state.flow.value;
   if (snapshot === undefined || (snapshot.graph.nodes.length === 0 && !state.hasOmissions.value)) {
@@ -33,7 +46,7 @@ export function renderFlowView(): TemplateResult {
   return html`<div class="above" @keydown=${onControlKey}>${renderFlowToolbar(snapshot)}</div>
     <div class="main flow-view" id="view" role="tabpanel" aria-labelledby="tab-flow" @keydown=${onControlKey}>
       ${showsPicture ? renderPicture(state.visibleNodes.value) : nothing}${showsTables ? island(renderTables) : nothing}
-      ${renderTemporaryGroups(state.temporaryGroups.value, state.showsTemporaryGroups)}
+      ${renderTemporaryGroups(state.temporaryGroups.value, isFoldExpanded)}
     </div>`;
 }
 

@@ -14,8 +14,12 @@ export function listFoldedGroups(
     if (filter.trim() !== '' && matchesAny([groupId], filter)) return true;
     return fact?.type === 'departed' && fact.offset !== undefined && pathIds.includes(service);
   };
-  const foldable = new Set(readings.map(({ groupId }) => groupId));
-  for (const { groupId } of readings.filter(remains)) foldable.delete(groupId);
+  const listIds = ({ groupId, foldedGroups = [] }: FlowReading): readonly string[] => [
+    groupId,
+    ...foldedGroups,
+  ];
+  const foldable = new Set(readings.flatMap(listIds));
+  for (const groupId of readings.filter(remains).flatMap(listIds)) foldable.delete(groupId);
   return temporaryGroups.filter((groupId) => foldable.has(groupId));
 }
 

@@ -53,7 +53,9 @@ export function renderDeliverySummary(): TemplateResult | undefined {
       renderReaderSummary(history) ?? html`<span class="cut">${l10n.t('No known consumer group')}</span>`
     );
   const otherCount =
-    others.length + (history.readers?.length ?? 0) + (deliveries.value.selected?.omittedGroups ?? 0);
+    others.filter(({ isFolded }) => !isFolded).length +
+    (history.readers?.length ?? 0) +
+    (deliveries.value.selected?.omittedGroups ?? 0);
   const text = l10n.t('{0}: {1}', describeGroup(first), describeState(first));
   return html`${isWarning(first) ? icon('warning', 'warn') : nothing}<span class="cut delivery-summary" title=${text}>${text}</span>
     ${otherCount > 0 ? html`<span>${l10n.t('+{0} more', localizer.count(otherCount))}</span>` : nothing}`;

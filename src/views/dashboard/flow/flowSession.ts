@@ -221,6 +221,7 @@ export class FlowSession implements ViewSession {
       scanGap: describeScanGap(code.unanalyzedPaths ?? [], l10n),
       canCreateTopics,
       isStale,
+      temporaryGroups: groups.filter(({ isFolded }) => isFolded).map(({ groupId }) => groupId),
       assignmentProblems,
       denialCount: code.denials?.length ?? 0,
       connectGap: connectGap && describeConnectGap(connectGap, l10n),

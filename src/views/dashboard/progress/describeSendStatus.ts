@@ -13,7 +13,7 @@ interface SendStatus {
   readonly text: string;
 }
 
-/** Describes the first of the sends that have the worst outcome. */
+/** Describes the first of the sends that have the worst outcome. Stopped groups come after running ones. */
 export function describeWorstSend(
   sends: readonly PublishResult[],
   progress: readonly SendProgress[],
@@ -21,9 +21,12 @@ export function describeWorstSend(
 ): (SendStatus & { readonly send: PublishResult }) | undefined {
   const statuses = sends.map((send) => {
     const sendProgress = progress.find(({ id }) => id === send.id);
-    return { send, ...describeSendStatus(send, sendProgress, l10n) };
+    const status = { send, ...describeSendStatus(send, sendProgress, l10n) };
+    const isStopped =
+      status.icon === icons.pending && sendProgress?.groups.every(({ state }) => state === 'stopped');
+    return { status, rank: isStopped ? iconsWorstFirst.length : iconsWorstFirst.indexOf(status.icon) };
   });
-  return statuses.sort((a, b) => iconsWorstFirst.indexOf(a.icon) - iconsWorstFirst.indexOf(b.icon))[0];
+  return statuses.sort((a, b) => a.rank - b.rank)[0]?.status;
 }
 
 export function describeSendStatus(

@@ -30,7 +30,7 @@ describe('describeSendStatus', () => {
   });
 
   it('selects the worst outcome of several sends', () => {
-    const progress = (['committed', 'waiting', 'retrying'] as const).map((state) => ({
+    const progress = (['stopped', 'committed', 'waiting', 'retrying'] as const).map((state) => ({
       id: state,
       groups: [{ groupId: 'fees', kind: 'consumer', state, elapsedMs: 5, note: '' }] as const,
       omittedGroups: 0,
