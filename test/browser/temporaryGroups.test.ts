@@ -88,8 +88,10 @@ describe('stopped temporary groups', () => {
 
   it('follow the outcomes of the running groups in Publish', async () => {
     await open(`#/publish?topic=${shop.orders}`);
+    await page.getByText('Suggested from the last').first().waitFor();
+    await page.locator('.editor .cm-line').first().waitFor();
     await fillValue(page, '{"orderId":"o-900","amount":5}');
-    await page.keyboard.press('Control+Enter');
+    await button(page, 'Publish').click();
     await button(page, label).waitFor();
     await assertInView(newestSend(page).getByText(/^(billing|mailer)$/), 2);
     await capture(page, 'temporary-publish');

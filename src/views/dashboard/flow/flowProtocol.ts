@@ -13,7 +13,7 @@ export type FlowUpdate =
       readonly at: number;
       /** True while the cluster does not respond. The graph then shows its last known state, as of `at`. */
       readonly isStale?: boolean;
-      /** The groups to fold. The cluster summary has them too, but does not arrive together with the graph. */
+      /** The groups to fold. The cluster summary has them too, but it arrives separately. */
       readonly temporaryGroups?: readonly string[];
       /** `reading` during the first scan. `unavailable` without a folder, or if it cannot be scanned. */
       readonly code: 'read' | 'reading' | 'unavailable';

@@ -2,7 +2,7 @@
 import type { GroupDetail } from '../../../client/model.ts';
 import { needsAttention } from '../../../cluster/diagnosis/progress/needsAttention.ts';
 
-/** Sorts running groups first, then groups with a problem, and then by descending lag. Folded groups are last. */
+/** Sorts running groups first, then groups with a problem, then by descending lag. Folded groups are last. */
 export function rankGroups(groups: readonly GroupDetail[]): readonly GroupDetail[] {
   return groups.toSorted(
     (a, b) =>
