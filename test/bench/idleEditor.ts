@@ -41,7 +41,9 @@ export class IdleEditor {
     const port = await findFreePortRange(3);
     const code = readFileSync(join(import.meta.dirname, '../browser/usedScene', listenerFile), 'utf8');
     const files = { [listenerFile]: code };
-    const workbench = await openWorkbench({ 'eddy.cluster.port': port }, listenerFile, { files });
+    // Unlike a desktop's extension host, a remote one would scan all processes for ports every few seconds.
+    const settings = { 'eddy.cluster.port': port, 'remote.autoForwardPortsSource': 'output' };
+    const workbench = await openWorkbench(settings, listenerFile, { files });
     return new IdleEditor(workbench, `127.0.0.1:${port}`);
   }
 

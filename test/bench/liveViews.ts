@@ -2,6 +2,7 @@
  * Measures the CPU time and the delay of the live views, with the VSIX in the browser workbench. Each
  * argument is another built checkout, which is measured in the same run. Linux only.
  */
+import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from 'playwright-core';

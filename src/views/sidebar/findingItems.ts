@@ -8,7 +8,7 @@ import type { FindingsState } from '../../services/clusters/live/liveFindings.ts
 import { commaList, joinLabels } from './labels.ts';
 import { noticeNode } from './notices.ts';
 import { shortenRows } from './shortenRows.ts';
-import { type TreeNode, withChildren, withView } from './tree.ts';
+import { type ItemView, type TreeNode, withChildren, withView } from './tree.ts';
 
 /** The maximum number of findings that the tooltip of a group or topic explains. */
 const maxTooltipFindings = 3;
