@@ -17,6 +17,7 @@ export class FlowOwners {
   readonly #byGroupId = new Map<string | undefined, ServiceNode[]>();
   readonly #byClientId = new Map<string | undefined, ServiceNode[]>();
   readonly #edgesByTopicId = new Map<string, FlowEdge[]>();
+  readonly #edgesByGroupId = new Map<string | undefined, FlowEdge[]>();
 
   constructor({ nodes, edges }: Pick<FlowGraph, 'nodes' | 'edges'>) {
     for (const node of nodes) {
@@ -25,7 +26,11 @@ export class FlowOwners {
       for (const { id } of node.groups) addTo(this.#byGroupId, id, node);
       for (const { id } of node.clients) addTo(this.#byClientId, id, node);
     }
-    for (const edge of edges) addTo(this.#edgesByTopicId, edge.topic, edge);
+    for (const edge of edges) {
+      addTo(this.#edgesByTopicId, edge.topic, edge);
+      if (edge.direction !== 'reads') continue;
+      for (const { groupId } of edge.readings) addTo(this.#edgesByGroupId, groupId, edge);
+    }
   }
 
   /** Returns the code of a finding. Without an owner in the graph, it returns the candidates in the code. */
@@ -91,9 +96,8 @@ export class FlowOwners {
       );
     }
     const nodes = this.#byGroupId.get(groupId) ?? [];
-    const edges = this.#listEdges(topic ?? '', 'reads').filter(({ readings }) =>
-      readings.some((reading) => reading.groupId === groupId),
-    );
+    const topicId = toTopicNodeId(topic ?? '');
+    const edges = (this.#edgesByGroupId.get(groupId) ?? []).filter((edge) => edge.topic === topicId);
     return edges.length === 0 ? nodes : selectNodes(nodes, edges);
   }
 
