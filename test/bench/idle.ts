@@ -13,7 +13,7 @@ import { printComparisonRow, printHeading } from './resultTable.ts';
 
 const { seconds = 30, profiles } = options;
 /** The time for the views to show a change, and for the compiler to finish. */
-const settleMs = (seconds * 1_000) / 3;
+const settleMs = 5_000;
 const groupNames = {
   generated: () => `anonymous.${randomUUID()}`,
   ordinary: (index: number) => `reporting-${index}`,

@@ -79,12 +79,14 @@ export class IdleEditor {
     const { admin } = this.#client;
     if (this.#stoppedGroupIds.length > 0)
       assert.deepEqual(await admin.deleteGroups(this.#stoppedGroupIds), new Map());
+    // Each poll confirms only some of the deletions.
+    await this.#waitForGroupCount(1);
     this.#stoppedGroupIds = groupIds;
     for (const [offset, id] of groupIds.entries()) {
       const offsets = partitions.map((partition) => ({ topic: used.accounts, partition, offset }));
       await admin.alterGroupOffsets(id, offsets);
     }
-    assert.equal((await this.#client.describeGroups()).length, groupIds.length + 1);
+    await this.#waitForGroupCount(groupIds.length + 1);
   }
 
   async openGroups(): Promise<void> {
@@ -111,6 +113,11 @@ export class IdleEditor {
   async close(): Promise<void> {
     await Promise.allSettled([this.#clients.disconnect(), this.#client.close()]);
     await this.#workbench.close();
+  }
+
+  async #waitForGroupCount(count: number): Promise<void> {
+    const hasText = new RegExp(`\\b${count} group`);
+    await this.#workbench.page.locator('.sidebar .pane-header .description', { hasText }).waitFor();
   }
 
   async #probe(durationMs: number, profilePrefix?: string): Promise<ProbeResult> {
