@@ -53,6 +53,7 @@ export class ClusterWorker {
   /** Set while an in-memory cluster holds the lock of its memory file. */
   #memoryStore: MemoryFileStore | undefined;
   #autoSave: AutoSave | undefined;
+  #isAutoSaveEnabled = false;
   /** Serializes requests, so that a stop waits for the preceding start. */
   readonly #requests = new TaskQueue();
 
@@ -95,6 +96,9 @@ export class ClusterWorker {
         this.#requireServer().holds.setDebuggedProcesses(message.scope !== 'none', message.targets);
         this.#isDebuggerPaused = message.scope === 'all';
         this.#requireServer().setHold(this.#isDebuggerPaused ? 'debugger' : 'off');
+        return { type: 'done', id };
+      case 'enableAutoSave':
+        this.#isAutoSaveEnabled = true;
         return { type: 'done', id };
       case 'saveSnapshot':
         writeSnapshot(message.path, this.#requireServer().exportData());
@@ -161,6 +165,7 @@ export class ClusterWorker {
     }
     this.#startOptions = options;
     this.#isDebuggerPaused = false;
+    this.#isAutoSaveEnabled = false;
     if (options.storage !== undefined) writeSaveSummary(options.storage.directory, undefined);
     return this.#server;
   }
@@ -239,6 +244,7 @@ export class ClusterWorker {
     });
     if (store === undefined) return server;
     this.#autoSave = new AutoSave({
+      isEnabled: () => this.#isAutoSaveEnabled,
       readVersion: () => tracker.readVersion(server.disks),
       measure: () => measureData(server.disks),
       save: (size) =>

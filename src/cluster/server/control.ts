@@ -358,6 +358,8 @@ export type ControlRequest =
   | ClusterRequest
   /** Replaces the naming policy. Undefined disables it. */
   | { readonly type: 'enforceNaming'; readonly policy: NamingPolicy | undefined }
+  /** Allows automatic saves until the cluster stops. They include the earlier changes. */
+  | { readonly type: 'enableAutoSave' }
   /** Writes the running cluster to a file. The folder is created, and an existing file is replaced. */
   | { readonly type: 'saveSnapshot'; readonly path: string }
   /**

@@ -16,6 +16,7 @@ const maxSpacingMs = 4 * 60_000;
 const maxBytes = maxAutoSaveMebibytes * 1024 * 1024;
 
 export interface AutoSaveHost {
+  isEnabled(): boolean;
   /** Returns a value that changes whenever the data does. */
   readVersion(): number;
   measure(): DataSize;
@@ -51,6 +52,7 @@ export class AutoSave {
   }
 
   async #check(): Promise<void> {
+    if (!this.#host.isEnabled()) return;
     this.#nowMs += autoSaveCheckIntervalMs;
     const version = this.#host.readVersion();
     const isPause = version === this.#version;

@@ -267,7 +267,7 @@ export class ClusterLifecycle {
       launch.signal.throwIfAborted();
       switch (result.kind) {
         case 'running':
-          return;
+          return this.#embedded.enableAutoSave();
         case 'failed':
           return this.#host.notify({ kind: 'startFailed', reason: result.reason });
         case 'otherBrokerCount':

@@ -140,6 +140,12 @@ export class EmbeddedCluster {
     }
   }
 
+  /** Call this after the seed files, because a cluster that is restored from a save does not run them. */
+  enableAutoSave(): void {
+    // If the worker has exited, `onExit` reports that.
+    this.#channel?.request({ type: 'enableAutoSave' }, 'done').catch(() => {});
+  }
+
   /** Stops the cluster. In-memory data is discarded unless `save` is true. */
   async stop(save = false): Promise<void> {
     const channel = this.#channel;

@@ -95,6 +95,20 @@ describe('the automatic save of a cluster in memory', () => {
     assert.ok(existsSync(file));
   });
 
+  it('waits for the seed files, because a restored cluster does not run them again', async () => {
+    window.seed = async () => {
+      await window.client.createTopic('orders', {});
+      await window.client.produce('orders', ['a']);
+      await pause();
+    };
+    assert.deepEqual(await window.run('start'), []);
+    assert.ok(!existsSync(file));
+    window.seed = undefined;
+    await pause();
+    await crashAndStart();
+    assert.deepEqual(await window.client.read('orders'), ['0:a']);
+  });
+
   it('ignores reads and repeated commits, but not a new offset', async () => {
     await startAndPublish();
     await window.client.commit('billing', 'orders', 1);

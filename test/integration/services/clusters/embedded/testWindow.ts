@@ -31,6 +31,8 @@ export class TestWindow {
   /** The responses to the prompts. A missing one cancels. */
   readonly choices: { data?: DataPlace; brokers?: 'keep' | 'delete'; partialSave?: boolean } = {};
   workspaceState = new Map<string, unknown>();
+  /** Runs after a start, where the editor runs the seed files. */
+  seed: (() => Promise<void>) | undefined;
   lifecycle: ClusterLifecycle;
   embedded!: EmbeddedCluster;
   #shown: string[] = [];
@@ -87,7 +89,7 @@ export class TestWindow {
       readConfiguredLimitBytes: () => 2 ** 30,
       readConfiguredBrokerCount: async () => this.settings.brokers,
       plan: async (request) => this.#plan(request),
-      launch: (_, start) => start(),
+      launch: (_, start) => start().finally(this.seed),
       attach: (servers) => show(`attach ${servers}`, undefined),
       showPortConflict: () => show('port conflict', undefined),
       chooseData: () => show('choose data', this.choices.data),

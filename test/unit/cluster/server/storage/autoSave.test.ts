@@ -29,6 +29,7 @@ describe('AutoSave', () => {
     saveTimes = [];
     lines = [];
     autoSave = new AutoSave({
+      isEnabled: () => true,
       readVersion: () => version,
       measure: () => size,
       save: () => {
