@@ -284,12 +284,17 @@ export class LiveCluster {
       this.#details = details;
       this.#pollCount += 1;
       const { cluster } = this.#metadata;
-      const intervalMs = topicDetailsMaxAgeMs[this.#clusters.remote === undefined ? 'local' : 'remote'];
-      const maxAgeMs = Math.max(intervalMs, source.topicsUnchangedMs ?? 0);
+      const maxAgeMs = topicDetailsMaxAgeMs[this.#clusters.remote === undefined ? 'local' : 'remote'];
       const { detailedTopics } = this.#demand;
       // The sizes of a shared cluster must not delay its offsets and groups.
       if (source.hasBudget && detailedTopics.size > 0) this.#fireChange();
-      await this.#topicDetails.update(service.admin, cluster, detailedTopics, maxAgeMs);
+      await this.#topicDetails.update(
+        service.admin,
+        cluster,
+        detailedTopics,
+        maxAgeMs,
+        source.topicsUnchangedMs,
+      );
     } finally {
       clearTimeout(earlyUpdateTimer);
     }

@@ -8,8 +8,7 @@ import type { ClusterInfo, TopicInfo } from '../../../client/model.ts';
 
 /** A value is undefined if it is unknown. */
 export interface TopicDetails {
-  /** The time of the request, in milliseconds since the epoch. */
-  /** A time from `monotonicNow`. */
+  /** The time of the request, from `monotonicNow`. */
   readonly at: number;
   /** The size of the leader replicas. It requires the Describe permission on the cluster. */
   readonly sizeBytes: number | 'denied' | undefined;
@@ -43,18 +42,26 @@ export class TopicDetailsCache {
     this.#isExpired = true;
   }
 
-  /** Reads the topics that are missing or older than `maxAgeMs`. */
+  /**
+   * Reads the topics that are missing or older than `maxAgeMs`.
+   * @param unchangedMs the time for which the topics are known to be unchanged, except the internal ones
+   */
   async update(
     admin: TopicDetailsAdmin,
     cluster: ClusterInfo,
     names: ReadonlySet<string>,
     maxAgeMs: number,
+    unchangedMs = 0,
   ): Promise<void> {
     const isExpired = this.#isExpired;
     this.#isExpired = false;
     const getAgeMs = (name: string): number => monotonicNow() - (this.#details.get(name)?.at ?? -maxAgeMs);
     const topics = [...names].flatMap((name) => findTopicInfo(cluster, name) ?? []);
-    if (!isExpired && topics.every(({ name }) => getAgeMs(name) < maxAgeMs)) return;
+    const isCurrent = ({ name, internal }: TopicInfo): boolean => {
+      if (getAgeMs(name) < maxAgeMs) return true;
+      return !internal && isComplete(this.#details.get(name)) && getAgeMs(name) < unchangedMs;
+    };
+    if (!isExpired && topics.every(isCurrent)) return;
     // All visible topics are read together, so that they are next due in the same request.
     const oldest = topics.toSorted((a, b) => getAgeMs(b.name) - getAgeMs(a.name)).slice(0, maxTopicsPerPoll);
     const retained = [...this.#details].filter(
@@ -62,6 +69,10 @@ export class TopicDetailsCache {
     );
     this.#details = new Map([...retained, ...(await readTopicDetails(admin, oldest))]);
   }
+}
+
+function isComplete(details: TopicDetails | undefined): boolean {
+  return details?.sizeBytes !== undefined && details.retention !== undefined;
 }
 
 async function readTopicDetails(

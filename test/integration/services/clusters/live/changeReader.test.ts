@@ -237,6 +237,23 @@ describe('the polls of a local Eddy cluster', () => {
     assert.equal((await pollGroup('billing'))?.progress?.waiting, 1);
   });
 
+  it('reads a size again if it was unavailable, or if its topic is internal', async () => {
+    const detailedTopics = ['audit'];
+    live.watch(() => ({ detailedTopics }));
+    const pollSize = async (topic: string): Promise<number> => {
+      elapsedMs += 2_000;
+      return Number((await poll()).topicDetails?.get(topic)?.sizeBytes);
+    };
+    const logDirs = mock.method(service.admin, 'describeLogDirs');
+    logDirs.mock.mockImplementationOnce(() => Promise.reject(new Error('timeout')));
+    assert.equal(await pollSize('audit'), Number.NaN);
+    assert.ok((await pollSize('audit')) > 0);
+    detailedTopics.push('__consumer_offsets');
+    const sizeBytes = await pollSize('__consumer_offsets');
+    await member.commit('orders', 0, 0);
+    assert.ok((await pollSize('__consumer_offsets')) > sizeBytes);
+  });
+
   it('shows a change that the cluster has missed after a refresh, or within a minute', async () => {
     mock.method(server.monitor.changes, 'read', (revision: ClusterRevision) => ({
       revision,
