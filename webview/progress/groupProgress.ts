@@ -47,13 +47,10 @@ export function renderGroupProgress(
     ['waiting', 'retrying', 'stopped', 'interrupted', 'stuck', 'stuckEarlier'].includes(state),
   );
   const completeness = cluster.value.completeness.groups;
+  const hasReaders = groups.length + temporaryGroups.length > 0;
   const notes = [
-    ...(groups.length + temporaryGroups.length === 0 && isFollowed
-      ? [describeNoReaders(completeness, l10n)]
-      : []),
-    ...(groups.length > 0 && completeness === 'filtered'
-      ? [l10n.t('Other groups may also read this topic.')]
-      : []),
+    ...(!hasReaders && isFollowed ? [describeNoReaders(completeness, l10n)] : []),
+    ...(hasReaders && completeness === 'filtered' ? [l10n.t('Other groups may also read this topic.')] : []),
     ...(omittedGroups > 0 ? [l10n.t('Groups not shown: {0}', numbers.count(omittedGroups))] : []),
     ...(isPending && !isFollowed ? [l10n.t('No longer updated.')] : []),
   ];

@@ -9,7 +9,7 @@ import { type Infer, request, resourceName } from '../requestSchema.ts';
 export interface SendProgress {
   readonly id: string;
   readonly groups: readonly MessageProgress[];
-  /** The stopped temporary groups that have not received the messages. They are not in `groups`. */
+  /** The stopped temporary groups that had no problem with the messages. They are not in `groups`. */
   readonly temporaryGroups?: readonly string[];
   /** The number of further groups that read the topic and are not followed. */
   readonly omittedGroups: number;

@@ -192,7 +192,9 @@ export class SendTracker {
     if (!group.isFolded) return false;
     if (send.temporaryGroups.has(group.groupId)) return true;
     const { state } = this.#follow(group, send);
-    if (state !== 'stopped' && state !== 'missed') return false;
+    // Each test run can read the messages again. One commit remains, so that the send keeps its outcome.
+    const isFurtherCommit = state === 'committed' && hasOtherCommit(send, group.groupId);
+    if (state !== 'stopped' && state !== 'missed' && !isFurtherCommit) return false;
     send.groups.delete(group.groupId);
     send.temporaryGroups.add(group.groupId);
     return true;
@@ -209,4 +211,8 @@ export class SendTracker {
       }
     }
   }
+}
+
+function hasOtherCommit({ groups }: TrackedSend, groupId: string): boolean {
+  return [...groups.values()].some((other) => other.groupId !== groupId && other.state === 'committed');
 }

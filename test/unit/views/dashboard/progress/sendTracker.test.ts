@@ -356,6 +356,17 @@ describe('A send to a topic with stopped groups', () => {
     assert.equal(tracker.progress[0]?.groups[0]?.state, 'interrupted');
   });
 
+  it('folds the test runs that have committed the message, and leaves room for the application', async () => {
+    service.committed = 3;
+    const runs = Array.from({ length: 12 }, (_, index) => createStopped(`test-${index}`, true));
+    await tracker.update(runs);
+    await tracker.update(runs);
+    assert.equal(summarize(), 'test-0 committed it');
+    await tracker.update([...runs, service.group]);
+    assert.equal(summarize(), 'stock committed it');
+    assert.equal(tracker.progress[0]?.temporaryGroups?.length, 12);
+  });
+
   it('follows a temporary group that starts again', async () => {
     await tracker.update([createStopped('stock', true)]);
     assert.equal(summarize(), 'No known group of this topic has running consumers.');
