@@ -78,7 +78,7 @@ export class FolderProject {
 
   readonly checkTypeId: TypeIdCheck = (query) => this.#index.checkTypeId(query);
 
-  get index(): Pick<WorkspaceIndex, 'model' | 'onDidChange'> {
+  get index(): Pick<WorkspaceIndex, 'model' | 'status' | 'onDidChange'> {
     return this.#index;
   }
 

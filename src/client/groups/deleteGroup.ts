@@ -4,6 +4,7 @@ import { toPartitionKey } from '../../base/topicPartition.ts';
 import { type ActionResult, toActionResult } from '../actionResult.ts';
 import type { AdminService } from '../adminService.ts';
 import type { ClusterService } from '../clusterService.ts';
+import { localError } from '../errors.ts';
 import type { GroupDetail } from '../model.ts';
 import { createGroupPlan, createOutdatedResult, type GroupPlan } from './groupPlan.ts';
 import { evictMembers } from './removeMembers.ts';
@@ -11,8 +12,6 @@ import { evictMembers } from './removeMembers.ts';
 type DeletionService = Pick<ClusterService, 'describeGroup'> & {
   readonly admin: Pick<AdminService, 'removeMembers' | 'deleteGroups'>;
 };
-
-const maxParallelGroups = 20;
 
 export interface GroupDeletionPlan extends GroupPlan {
   /** The topics that the group reads. Their offsets cannot be restored. */
@@ -42,18 +41,19 @@ export async function executeGroupDeletion(
 /**
  * Deletes groups that had stopped at the time of a preview. The preview is outdated if one of them has
  * a member or a new commit. Kafka would delete the group of a running consumer that is not a member.
+ * @throws {KafkaError} if a group cannot be described
  */
 export async function deleteStoppedGroups(
-  service: DeletionService,
+  service: Pick<ClusterService, 'describeGroups' | 'admin'>,
   groups: readonly GroupDetail[],
 ): Promise<ActionResult> {
-  for (let start = 0; start < groups.length; start += maxParallelGroups) {
-    const batch = groups.slice(start, start + maxParallelGroups);
-    const resumed = await Promise.all(batch.map((group) => hasResumed(service, group)));
-    const active = batch.find((_, index) => resumed[index]);
-    if (active !== undefined) return createOutdatedResult(active.groupId);
+  const previews = new Map(groups.map((group) => [group.groupId, group]));
+  const current = await service.describeGroups({ groupIds: new Set(previews.keys()), omitsLag: true });
+  for (const group of current) {
+    if (group.failure !== undefined) throw localError('NOT_COMPLETED', group.failure.message);
+    if (hasResumed(group, previews.get(group.groupId))) return createOutdatedResult(group.groupId);
   }
-  const groupIds = groups.map(({ groupId }) => groupId);
+  const groupIds = current.map(({ groupId }) => groupId);
   const errors = await service.admin.deleteGroups(groupIds);
   const deleted = groupIds.filter((groupId) => !errors.has(groupId));
   const failures = [...errors]
@@ -62,10 +62,9 @@ export async function deleteStoppedGroups(
   return toActionResult(deleted, failures, (l10n) => l10n.t('Consumer groups deleted: {0}.', deleted.length));
 }
 
-async function hasResumed(service: DeletionService, previous: GroupDetail): Promise<boolean> {
-  const { members, partitions } = await service.describeGroup(previous.groupId);
+function hasResumed({ members, partitions }: GroupDetail, previous: GroupDetail | undefined): boolean {
   if (members.length > 0) return true;
-  const commits = new Map(previous.partitions.map((item) => [toPartitionKey(item), item.committed]));
+  const commits = new Map(previous?.partitions.map((item) => [toPartitionKey(item), item.committed]));
   return partitions.some((item) => item.committed !== commits.get(toPartitionKey(item)));
 }
 

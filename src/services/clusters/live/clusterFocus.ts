@@ -20,7 +20,11 @@ import {
 
 export interface FocusSources {
   readonly store: UntypedStorage;
-  readonly index: { readonly model: WorkspaceModel; onDidChange(listener: () => void): Disposable };
+  readonly index: {
+    readonly model: WorkspaceModel;
+    readonly status?: 'read' | 'reading' | 'unavailable';
+    onDidChange(listener: () => void): Disposable;
+  };
   /** Starts a scan if the index needs one. */
   startScan(): void;
   /** Returns the ID of the selected cluster's profile. */
@@ -62,6 +66,11 @@ export class ClusterFocus {
     const stored = store.get(this.#key);
     if (!isObject(stored)) return { pinned: toNames(store.get(sharedPinsKey)), patterns: [] };
     return { pinned: toNames(stored.pinned), patterns: toNames(stored.patterns) };
+  }
+
+  /** True until the first scan has ended. The groups that the code names are unknown until then. */
+  get isReadingCode(): boolean {
+    return this.#sources.index.status === 'reading';
   }
 
   /** Returns undefined for a local cluster, which is always shown and read in full. */

@@ -3,7 +3,9 @@ import type { PolledGroup } from './clusterSnapshot.ts';
 import { isTemporaryGroupId } from './isTemporaryGroupId.ts';
 import type { LiveCluster } from './liveCluster.ts';
 
-export type FoldedGroupSource = Pick<LiveCluster, 'watch' | 'updateDemand' | 'snapshot'>;
+export type FoldedGroupSource = Pick<LiveCluster, 'watch' | 'updateDemand' | 'snapshot'> & {
+  readonly focus: Pick<LiveCluster['focus'], 'isReadingCode'>;
+};
 
 /** Returns those of the given groups that the views fold. */
 export async function readFoldedGroups(

@@ -131,13 +131,23 @@ export async function deleteTemporaryGroups(
       'info',
       l10n.t('Nothing was deleted. These groups are no longer known to be stopped.'),
     );
+  if (live.focus.isReadingCode)
+    return void host.notify(
+      'info',
+      l10n.t(
+        'Nothing was deleted. Eddy is still checking whether your code uses these groups. Try again in a moment.',
+      ),
+    );
   const names = formatNameList(
     groups.map(({ groupId }) => groupId),
     l10n,
   );
+  const caveat = l10n.t(
+    'Only their IDs suggest that they are temporary. An application that uses one again loses its position.',
+  );
   const texts = {
     question: l10n.t('Delete {0}?', describeTemporaryGroups(groups.length, l10n)),
-    consequence: l10n.t('These groups and all their offsets are deleted: {0}', names),
+    consequence: `${l10n.t('These groups and all their offsets are deleted: {0}', names)}\n\n${caveat}`,
     action: l10n.t('Delete'),
   };
   if (!(await confirmGroupPlan(host, createGroupPlan(service, first.groupId), texts))) return;

@@ -5,6 +5,7 @@ import { requireDone } from '../../../../src/client/actionResult.ts';
 import { planGroupReset } from '../../../../src/client/admin/groupOffsets.ts';
 import { ConnectionPool } from '../../../../src/client/connection/connectionPool.ts';
 import { findTopicInfo } from '../../../../src/client/connection/metadata.ts';
+import { deleteStoppedGroups } from '../../../../src/client/groups/deleteGroup.ts';
 import { executeOffsetReset, planOffsetReset } from '../../../../src/client/groups/resetOffsets.ts';
 import { joinGroupApi } from '../../../../src/formats/protocol/messages/joinGroup.ts';
 import {
@@ -50,6 +51,17 @@ describe('group actions', () => {
       (await service.describeGroup(group)).partitions.map((item) => item.committed ?? item.startOffset);
     return { server, service, readTopic, readOffsets, target: { service, group, topic } };
   }
+
+  it('deletes only the stopped groups of a preview that is still current', async () => {
+    const { service } = await start();
+    for (const groupId of [group, 'audit']) await service.admin.alterGroupOffsets(groupId, [at(0)]);
+    const preview = await service.describeGroup(group);
+    await service.admin.alterGroupOffsets(group, [at(0, 1)]);
+    assert.equal((await deleteStoppedGroups(service, [preview])).status, 'outdated');
+    requireDone(await deleteStoppedGroups(service, [await service.describeGroup(group)]));
+    const remaining = (await service.groups()).map(({ groupId }) => groupId);
+    assert.deepEqual(remaining, ['audit']);
+  });
 
   for (const [type, method] of [
     ['consumer', 'alterGroupOffsets'],
