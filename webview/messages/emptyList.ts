@@ -109,7 +109,8 @@ function describeNoMatch({ search, isPartial }: MessagesState): string {
 function explainRemoved(records: MessagesState): EmptyStateOptions | undefined {
   const { removal, query, hasOpenTransaction } = records;
   if (removal === undefined || hasOpenTransaction || isSubset(query.from)) return undefined;
-  const options = explainQuery(records) ?? explainEmptyTopic(records);
+  // Another start position or partition would show no messages either.
+  const options = explainEmptyTopic(records);
   return { ...options, message: l10n.t('No messages are left.'), detail: describeRemoval(removal, l10n) };
 }
 

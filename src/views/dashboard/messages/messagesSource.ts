@@ -4,6 +4,7 @@
  */
 
 import { TaskQueue } from '../../../base/taskQueue.ts';
+import { toPartitionKey } from '../../../base/topicPartition.ts';
 import { inForeground } from '../../../client/connection/inBackground.ts';
 import { findTopicInfo } from '../../../client/connection/metadata.ts';
 import { findRemoval } from '../../../client/consume/findRemoval.ts';
@@ -105,7 +106,13 @@ export class MessagesSource {
   }
 
   get removal(): Removal | undefined {
-    return findRemoval(this.polledOffsets, this.#options.live.snapshot?.messageCounts);
+    const { polledOffsets } = this;
+    const removal = findRemoval(polledOffsets, this.#options.live.snapshot?.messageCounts);
+    if (removal === undefined) return undefined;
+    // A partition that has no leader, or was not polled yet, can still have messages.
+    const polledKeys = new Set(polledOffsets.map(toPartitionKey));
+    const isComplete = this.#topics.partitions.every((item) => polledKeys.has(toPartitionKey(item)));
+    return isComplete ? removal : undefined;
   }
 
   /** Returns no offsets on failure. The reader and the poll report connection errors. */

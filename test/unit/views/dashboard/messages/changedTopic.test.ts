@@ -31,6 +31,14 @@ describe('Messages of a changing topic', () => {
     assert.deepEqual([read, shown, isPaused, page.last('recordDetail').detail], [0, 0, false, null]);
   });
 
+  it('reports that no messages are left only if the offsets of all partitions are known', async () => {
+    await deleteBefore(2);
+    assert.ok(page.last('records').records.removal);
+    await page.createTopics('payments');
+    await page.read('orders,payments', { kind: 'latest' });
+    assert.equal(page.last('records').records.removal, undefined);
+  });
+
   it('removes expired messages only after the list resumes', async () => {
     await deleteBefore(1);
     assert.equal(page.rows.length, 2);
