@@ -347,7 +347,7 @@ export class Explorer implements vscode.Disposable {
   #renderIfChanged(): void {
     const polled = listPolledInputs(this.#live, this.#clusters, this.#clients.list);
     const inputs = [polled, this.#listDeniedTopics(), this.#programs.revision, this.registry.snapshot];
-    if (!this.#inputs.update([...inputs, this.#viewOptions])) return;
+    if (!this.#inputs.update([...inputs, this.#viewOptions, this.#showInternal])) return;
     const { snapshot } = this.#live;
     if (snapshot !== undefined)
       this.#streamsTopics = findStreamsTopics(snapshot.cluster.topics, snapshot.groups, this.#streamsTopics);
