@@ -102,10 +102,8 @@ export class TopicWatch implements vscode.Disposable {
     if (this.#polling === undefined) return;
     const { snapshot, failure } = this.#live;
     const graceClock = this.#flow.isInGrace ? snapshot?.at : undefined;
-    if (
-      !this.#inputs.update([listViewInputs(snapshot, failure), this.#listDenials(), graceClock, showsUtc()])
-    )
-      return;
+    const inputs = [listViewInputs(snapshot, failure), this.#listDenials(), graceClock, showsUtc()];
+    if (!this.#inputs.update(inputs)) return;
     this.#summaries = snapshot && summarizeTopics(snapshot);
     this.#changed.fire();
   }

@@ -31,13 +31,10 @@ export async function explainFailure(
   };
   const topics = file.blocks.flatMap((item) => read(findProperty(item.block, 'topic')?.value.text, item));
   const ownGroupIds = file.blocks.flatMap((item) => read(readExpectation(item.block).group?.text, item));
+  const formatter = createFormattingLocalizer(l10n, 'en-GB', () => timeZone);
   // An error of these requests must not replace the result of the expectation.
   const lines = await Promise.all([
-    listGroupFacts(
-      service,
-      { topics, ownGroupIds },
-      createFormattingLocalizer(l10n, 'en-GB', () => timeZone),
-    ).catch(() => []),
+    listGroupFacts(service, { topics, ownGroupIds }, formatter).catch(() => []),
     listCauses(service, topics, l10n).catch(() => []),
   ]);
   return { ...outcome, text: [outcome.text, ...lines.flat()].join('\n') };
