@@ -8,6 +8,8 @@ import { capture, openView } from './controls.ts';
 import { type RunningCluster, TestBed } from './testBed.ts';
 
 const explanation = /removed, because they exceeded retention\.ms\..*"eddy apply --seed"/;
+/** The day on which daylight saving time ends has 25 hours. */
+const longestDayMs = 25 * 3_600_000;
 
 describe('old seed messages', function () {
   this.bail(true);
@@ -53,11 +55,12 @@ describe('old seed messages', function () {
   it('get their date after midnight, also in a narrow window', async () => {
     const { page } = cluster;
     await page.clock.install();
-    await page.setViewportSize({ width: 780, height: 600 });
+    await page.setViewportSize({ width: 500, height: 660 });
     await page.reload();
     await page.getByRole('gridcell', { name: 'teapot' }).waitFor();
-    await page.clock.fastForward(86_400_000);
-    const cell = page.getByRole('gridcell', { name: /^\d\d-\d\d \d\d:\d\d:\d\d$/ });
+    await page.clock.fastForward(longestDayMs);
+    // On the last day of a year, the cell gets the year instead of the time.
+    const cell = page.getByRole('gridcell', { name: /^(\d\d-\d\d \d\d:\d\d:\d\d|\d{4}-\d\d-\d\d)$/ });
     assert.ok(await cell.evaluate(({ scrollWidth, clientWidth }) => scrollWidth <= clientWidth));
     await capture(page, 'messages-dated');
   });

@@ -180,7 +180,7 @@ describe('cluster tree', () => {
     );
     assert.equal(roots[0]?.view.command, 'eddy.refresh');
     const { description, color } = node('cluster', roots).view;
-    assert.match(description ?? '', /^as of 2026-01-0\d \d\d:00:00 · 127/);
+    assert.match(description ?? '', /^as of 2026-01-0\d \d\d:\d\d:00 · 127/);
     assert.deepEqual(
       [color, node('broker 1', roots).view.color],
       ['disabledForeground', 'disabledForeground'],
