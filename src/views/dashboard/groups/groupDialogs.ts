@@ -11,7 +11,7 @@ import { executeOffsetDeletion, planOffsetDeletion } from '../../../client/group
 import { createGroupPlan } from '../../../client/groups/groupPlan.ts';
 import { getMemberName, isRemovable } from '../../../client/groups/members.ts';
 import { executeMemberRemoval } from '../../../client/groups/removeMembers.ts';
-import type { GroupPartition } from '../../../client/model.ts';
+import type { GroupDetail, GroupPartition } from '../../../client/model.ts';
 import { describeClusterResult } from '../../../client/remoteName.ts';
 import { describeTemporaryGroups } from '../../../cluster/diagnosis/progress/describeProgress.ts';
 import {
@@ -124,9 +124,8 @@ export async function deleteTemporaryGroups(
   groupIds: readonly string[],
 ): Promise<void> {
   const { l10n } = host;
-  const groups = await readFoldedGroups(live, groupIds);
-  const [first] = groups;
-  if (first === undefined)
+  const folded = await readFoldedGroups(live, groupIds);
+  if (folded.length === 0)
     return void host.notify(
       'info',
       l10n.t('Nothing was deleted. These groups are no longer known to be stopped.'),
@@ -138,6 +137,9 @@ export async function deleteTemporaryGroups(
         'Nothing was deleted. Eddy is still checking whether your code uses these groups. Try again in a moment.',
       ),
     );
+  const groups = service.profile.isRemote ? await pickOwnGroups(host, folded) : folded;
+  const [first] = groups;
+  if (first === undefined) return;
   const names = formatNameList(
     groups.map(({ groupId }) => groupId),
     l10n,
@@ -154,6 +156,16 @@ export async function deleteTemporaryGroups(
   void host.notify(
     ...describeClusterResult(await deleteStoppedGroups(service, groups), service.profile, l10n),
   );
+}
+
+/** Other people use a remote cluster too, and a preview names only the first groups. */
+async function pickOwnGroups(
+  host: HostDialogs,
+  groups: readonly GroupDetail[],
+): Promise<readonly GroupDetail[]> {
+  const items = groups.map((group) => ({ label: group.groupId, value: group }));
+  const title = host.l10n.t('Select the groups to delete. Some may belong to other teams.');
+  return (await host.pickMany(items, { title })) ?? [];
 }
 
 /** Returns the committed offset, or the start offset for a share group. */

@@ -11,16 +11,28 @@ const { group: running, profile } = new FakeGroupService();
 const first = { ...running, groupId: 'console-consumer-1', members: [], isFolded: true };
 const second = { ...first, groupId: 'console-consumer-2' };
 
-/** Confirms the preview of both groups, and returns the deleted IDs. */
-async function confirm(afterPreview: readonly PolledGroup[], isReadingCode = false): Promise<string[]> {
+/** Confirms the preview of both groups, and returns the deleted IDs. In a list, it selects the last group. */
+async function confirm(
+  afterPreview: readonly PolledGroup[],
+  { isReadingCode = false, isRemote = false } = {},
+): Promise<string[]> {
   const deleted: string[] = [];
   const host = new ScriptedHost();
   host.confirm = async ({ actions }) => actions[0];
+  host.pickMany = async (entries) =>
+    entries
+      .slice(-1)
+      .flatMap((entry) => ('value' in entry && entry.value !== undefined ? [entry.value] : []));
   const deleteGroups = async (groupIds: readonly string[]) => {
     deleted.push(...groupIds);
     return new Map();
   };
-  const service = { profile, describeGroups: async () => afterPreview, admin: { deleteGroups } };
+  const service = {
+    profile: { ...profile, isRemote },
+    describeGroups: async ({ groupIds }: { groupIds: ReadonlySet<string> }) =>
+      afterPreview.filter(({ groupId }) => groupIds.has(groupId)),
+    admin: { deleteGroups },
+  };
   const live = {
     focus: { isReadingCode },
     snapshot: createSnapshot({ groups: [first, second] }),
@@ -41,7 +53,11 @@ describe('deleteTemporaryGroups', () => {
   });
 
   it('deletes nothing before the code is read, because the code may name a group', async () => {
-    assert.deepEqual(await confirm([first, second], true), []);
+    assert.deepEqual(await confirm([first, second], { isReadingCode: true }), []);
+  });
+
+  it('deletes only the selected groups on a remote cluster', async () => {
+    assert.deepEqual(await confirm([first, second], { isRemote: true }), [second.groupId]);
   });
 
   it('fails if the state of a group is unknown', async () => {
