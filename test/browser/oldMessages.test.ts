@@ -62,6 +62,7 @@ describe('old seed messages', function () {
     // On the last day of a year, the cell gets the year instead of the time.
     const cell = page.getByRole('gridcell', { name: /^(\d\d-\d\d \d\d:\d\d:\d\d|\d{4}-\d\d-\d\d)$/ });
     assert.ok(await cell.evaluate(({ scrollWidth, clientWidth }) => scrollWidth <= clientWidth));
+    assert.equal(await page.locator('.histo .lb.x:visible').count(), 2);
     await capture(page, 'messages-dated');
   });
 });

@@ -133,7 +133,8 @@ function renderAxis({ from, stepMs, counts }: Histogram, formatTime: (at: number
   const at = (fraction: number): number => from + Math.round(fraction * counts.length) * stepMs;
   // Only the outer labels have room for both the date and the seconds.
   const formatInner = formatTime === formatClock ? formatWithoutDate : formatTime;
-  return html`<span class="lb x first">${formatTime(at(0))}</span
+  const hasDate = !isToday(at(0)) || !isToday(at(1));
+  return html`<span class="lb x first ${hasDate ? 'dated' : ''}">${formatTime(at(0))}</span
     ><span class="lb x third">${formatInner(at(1 / 3))}</span
     ><span class="lb x two-thirds">${formatInner(at(2 / 3))}</span
     ><span class="lb x last">${formatTime(at(1))}</span>`;
