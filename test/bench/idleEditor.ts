@@ -79,7 +79,6 @@ export class IdleEditor {
     const { admin } = this.#client;
     if (this.#stoppedGroupIds.length > 0)
       assert.deepEqual(await admin.deleteGroups(this.#stoppedGroupIds), new Map());
-    // Each poll confirms only some of the deletions.
     await this.#waitForGroupCount(1);
     this.#stoppedGroupIds = groupIds;
     for (const [offset, id] of groupIds.entries()) {

@@ -59,7 +59,8 @@ export function isStale(snapshot: Pick<ClusterSnapshot, 'at'>, at: number | unde
  * A group that is missing from the group list is described with a separate request. This is the maximum
  * number of such requests per snapshot. The other missing groups keep their last known state.
  */
-const maxGroupLookups = 20;
+const maxGroupLookups = 1_000;
+const lookupBatchSize = 20;
 
 /** The parts of a snapshot that are read after the metadata. */
 export type ClusterDetails = Pick<
@@ -160,13 +161,23 @@ async function readGroups(
   const currentGroupIds = new Set(currentGroups.map(({ groupId }) => groupId));
   const groupsById = new Map([...describedGroups, ...previousGroups].map((group) => [group.groupId, group]));
   const missingGroups = [...groupsById.values()].filter(({ groupId }) => !currentGroupIds.has(groupId));
-  const lookups = await Promise.all(
-    missingGroups.map((group, index) =>
-      index < maxGroupLookups ? lookUpGroup(service, group) : asLastKnown(group),
-    ),
-  );
+  const lookups = await lookUpGroups(service, missingGroups);
   const remainingGroups = lookups.filter(({ state }) => state !== 'Dead');
   return [...currentGroups, ...remainingGroups].toSorted((a, b) => (a.groupId < b.groupId ? -1 : 1));
+}
+
+/** Continues only while all groups were deleted, so that an outage costs one batch of requests. */
+async function lookUpGroups(
+  service: ReadableCluster,
+  groups: readonly PolledGroup[],
+): Promise<readonly PolledGroup[]> {
+  const results: PolledGroup[] = [];
+  const maxCount = Math.min(groups.length, maxGroupLookups);
+  while (results.length < maxCount && results.every(({ state }) => state === 'Dead')) {
+    const batch = groups.slice(results.length, results.length + lookupBatchSize);
+    results.push(...(await Promise.all(batch.map((group) => lookUpGroup(service, group)))));
+  }
+  return [...results, ...groups.slice(results.length).map(asLastKnown)];
 }
 
 async function lookUpGroup(service: ReadableCluster, group: PolledGroup): Promise<PolledGroup> {

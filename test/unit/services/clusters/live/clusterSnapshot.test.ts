@@ -58,6 +58,23 @@ const read = async (service: ClusterService, before: readonly PolledGroup[]) =>
   );
 
 describe('groups that are no longer listed', () => {
+  const createGroups = (length: number) => Array.from({ length }, (_, index) => group(`test-${index}`));
+
+  it('removes up to 1,000 deleted groups in one poll', async () => {
+    const service = clusterWith([], async (groupId) => group(groupId, 'Dead'));
+    assert.deepEqual(await read(service, createGroups(1_001)), ['test-1000 Stable last known']);
+  });
+
+  it('looks up only 20 groups while their coordinator is unavailable', async () => {
+    let requestCount = 0;
+    const service = clusterWith([], async () => {
+      requestCount++;
+      throw notCoordinatorError;
+    });
+    assert.equal((await read(service, createGroups(60))).length, 60);
+    assert.equal(requestCount, 20);
+  });
+
   it('keeps the last known state while the coordinator moves', async () => {
     const service = clusterWith([group('audit')], () => Promise.reject(notCoordinatorError));
     assert.deepEqual(await read(service, [group('audit'), group('billing')]), [
@@ -88,19 +105,6 @@ describe('groups that are no longer listed', () => {
   it('uses the state from the new coordinator once it responds', async () => {
     const service = clusterWith([], async (groupId) => group(groupId, 'Empty'));
     assert.deepEqual(await read(service, [{ ...group('billing'), lastKnown: true }]), ['billing Empty']);
-  });
-
-  it('limits the number of groups that it describes per refresh', async () => {
-    let requestCount = 0;
-    const service = clusterWith([], async (groupId) => {
-      requestCount += 1;
-      return group(groupId, 'Dead');
-    });
-    const groups = Array.from({ length: 100 }, (_, index) => group(`g-${String(index).padStart(2, '0')}`));
-    const remaining = await read(service, groups);
-    assert.equal(requestCount + remaining.length, 100);
-    assert.ok(requestCount < 50, `${requestCount} requests in one refresh`);
-    assert.ok(remaining.every((label) => label.endsWith('last known')));
   });
 
   it('describes failed groups individually, and falls back to the last known or listed state', async () => {
