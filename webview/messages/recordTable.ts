@@ -25,8 +25,8 @@ import { renderExcerpt } from './matchMarks.ts';
 import { handleScroll, resumeFollowing } from './messagesActions.ts';
 import * as state from './messagesState.ts';
 import { changeSelection, isRowSelected, type SelectionMode } from './multiSelection.ts';
+import { renderRowTime } from './renderRowTime.ts';
 import { openRowMenu } from './rowMenu.ts';
-import { formatShortDate, formatTimeOfDay } from './timeFormat.ts';
 
 export interface RecordTableInput {
   readonly numbers: NumberFormatter;
@@ -173,18 +173,6 @@ function renderCells(
     >${records.hasTypes ? html`<span role="gridcell" class="mono cut" title=${row.typeName ?? nothing}>${row.typeName}</span>` : nothing}${row.cells.map((cell) => html`<span role="gridcell" class="mono cut">${cell ?? ''}</span>`)}<span role="gridcell" class="cut" title=${describeDecoding('value')}>${renderExceptionMark(row)}${row.sentBack ? html`<span class="tag">${l10n.t('sent back')}</span> ` : nothing}${renderUncommittedTag(row.uncommitted)}${renderUndecodedIcon(row.undecoded?.value)}${renderRowValue(row)}</span
     ><span role="gridcell" class="num">${row.headers}</span
     ><span role="gridcell" class="num">${bytes}</span>`;
-}
-
-/**
- * Renders a row's time. The stylesheet hides the parts inside `<i>` elements when there is not enough space.
- */
-export function renderRowTime(at: number, showsDate: boolean): TemplateResult {
-  if (at < 0) return html`<span class="muted">${l10n.t('none')}</span>`;
-  const date = formatShortDate(at);
-  if (showsDate && !date.includes(' ')) return html`${date}<i> ${formatTimeOfDay(at).slice(0, 5)}</i>`;
-  const day = `${date.slice(0, 5)} `;
-  const prefix = isToday(at) ? html`<i>${day}</i>` : day;
-  return html`${showsDate ? prefix : nothing}${formatTimeOfDay(at).slice(0, 8)}<i>${formatTimeOfDay(at).slice(8)}</i>`;
 }
 
 /** Renders nothing for a committed record. */

@@ -13,7 +13,7 @@ import { findFieldPath } from '../../../../webview/messages/findFieldPath.ts';
 import { countHexLines, fitBytesPerLine, formatHexLine } from '../../../../webview/messages/hexLines.ts';
 import { locateTokens } from '../../../../webview/messages/locateTokens.ts';
 import { createOffsetRestorer, movePayloadFirst } from '../../../../webview/messages/movePayloadFirst.ts';
-import { renderRowTime } from '../../../../webview/messages/recordTable.ts';
+import { renderRowTime } from '../../../../webview/messages/renderRowTime.ts';
 import { parseSavedState } from '../../../../webview/messages/savedState.ts';
 import {
   formatBucketWidth,
