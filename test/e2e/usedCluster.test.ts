@@ -26,7 +26,7 @@ describe('a used cluster in the editor', function () {
     await openEddy(page);
     await runCommand(page, 'Eddy: Start Cluster');
     await page.locator('.statusbar-item', { hasText: 'Kafka: 3 brokers' }).waitFor();
-    await scene.start([`127.0.0.1:${port}`], { temporaryGroupCount: 3 });
+    await scene.start([`127.0.0.1:${port}`]);
     await showAllRows(page);
   });
 
@@ -52,15 +52,14 @@ describe('a used cluster in the editor', function () {
 
   it('folds the temporary groups in the picker, and deletes them from their row', async () => {
     const { page } = workbench;
-    const label = '3 stopped temporary groups';
+    const label = '60 stopped temporary groups';
     await runCommand(page, 'Eddy: Delete Group');
     await page.getByRole('option', { name: label }).click();
     await page.getByRole('option', { name: used.temporaryGroupPrefix }).nth(2).waitFor();
     await page.keyboard.press('Escape');
-    await page
-      .getByRole('treeitem', { name: /^group / })
-      .first()
-      .press('End');
+    // A row cannot take the focus, so the key must go to its tree.
+    const groupRow = page.getByRole('treeitem', { name: /^group / });
+    await page.getByRole('tree').filter({ has: groupRow }).press('End');
     const row = page.getByRole('treeitem', { name: /stopped temporary group/ });
     await row.hover();
     await row.getByRole('button', { name: 'Delete Temporary Groups…' }).click();
