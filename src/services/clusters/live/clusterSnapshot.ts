@@ -98,7 +98,8 @@ export async function readClusterDetails(
   previousTransactions?: OpenTransactions,
 ): Promise<ClusterDetails> {
   const [offsets, groups, reassignments, transactions] = await Promise.all([
-    visibleTopics.length === 0 ? [] : service.offsets(visibleTopics),
+    // One dead broker can lead all visible partitions. Their offsets are then unknown, but the cluster is up.
+    visibleTopics.length === 0 ? [] : service.offsets(visibleTopics).catch(() => []),
     readGroups(service, previousGroups),
     readReassignments(service, cluster),
     readTransactions(service, previousTransactions),

@@ -197,7 +197,7 @@ function omitPartitions(point: LagPoint): LagPoint {
   return { ...point, lags: [], ages: ages.sort((a, b) => b - a).slice(0, 1) };
 }
 
-/** Of several topics, the one with the largest batch gets the hint. Commits in the others do not matter. */
+/** Returns the hint for the topic with the largest batch. Commits in the other topics do not matter. */
 function findShownCommitHint(
   { detail, history, columns, l10n }: SnapshotInput,
   shown: readonly ShownPartition[],

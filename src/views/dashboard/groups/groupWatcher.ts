@@ -179,7 +179,8 @@ export class GroupWatcher {
 
 /**
  * Fetches the end offsets of the topics whose partitions are not all in the group's description. The
- * description omits partitions that have no committed offset and no assigned consumer.
+ * description omits partitions that have no committed offset and no assigned consumer. While a leader is down,
+ * its end offsets are unknown.
  */
 async function fetchMissingEnds(
   service: Pick<ClusterService, 'offsets'>,
@@ -191,7 +192,7 @@ async function fetchMissingEnds(
     ({ name, partitions }) => narrow(name).partitions.length !== partitions.length,
   );
   if (incomplete.length === 0) return [];
-  return await service.offsets(incomplete.map(({ name }) => name));
+  return await service.offsets(incomplete.map(({ name }) => name)).catch(() => []);
 }
 
 async function fetchSessionTimeout(

@@ -212,15 +212,18 @@ describe('the polls of a local Eddy cluster', () => {
     }
   });
 
-  it('reads everything during a fault, and after a broker is killed', async () => {
+  it('reads everything during a fault', async () => {
     const metadata = mock.method(service, 'metadata');
     await handleClusterRequest(server, { type: 'slowNode', nodeId: 1, delayMs: 1 });
     await poll();
     assert.equal(metadata.mock.callCount(), 1);
     await handleClusterRequest(server, { type: 'healAll' });
     await waitForIdle();
-    const { controllerId } = (await poll()).cluster;
-    const nodeId = (controllerId % 3) + 1;
+  });
+
+  it('shows a killed broker, even if it led every shown partition', async () => {
+    const orders = (await poll()).cluster.topics.find(({ name }) => name === 'orders');
+    const nodeId = orders?.partitions[0]?.leader ?? assert.fail('no leader');
     await handleClusterRequest(server, { type: 'killNode', nodeId });
     await poll();
     const { brokers } = (await poll()).cluster;

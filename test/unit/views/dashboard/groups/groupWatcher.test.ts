@@ -146,6 +146,23 @@ describe('GroupWatcher', () => {
     assert.deepEqual([lag, points[0]?.total, topicRows.map((row) => row.lag)], [11, 11, [9, 2]]);
   });
 
+  it('shows a group although the leader of its unread partitions is down', async () => {
+    const group = createGroup({ orders: 9 });
+    const source = {
+      describeGroup: async () => group,
+      offsets: () => Promise.reject(new Error('connection refused')),
+      eddy: async () => undefined,
+    } as unknown as GroupSource;
+    const cluster = { topics: [{ ...sampleTopic, name: 'orders' }] } as unknown as ClusterInfo;
+    const snapshot = await watcher.poll(
+      source,
+      cluster,
+      { group: group.groupId, topic: '' },
+      () => new Map(),
+    );
+    assert.equal(snapshot?.lag, 9);
+  });
+
   it('omits old offsets from the total and from the chart', async () => {
     const { topic, lag, points } = await poll(
       createGroup({ legacy: 50, orders: 9 }, { legacy: { fact: { type: 'unsubscribed', topic: 'legacy' } } }),
