@@ -138,7 +138,7 @@ describe('the Publish view', function () {
     await selectTopic(page, 'loans');
     const note = page.getByText('New each time: key, id');
     await note.waitFor();
-    await fillValue(page, '{"id":8,"days":2}');
+    await fillValue(page, '{"id":20001,"days":2}');
     await button(page, 'Publish').click();
     await waitForPublish(page);
     await button(page, 'Reset to suggestion').click();
@@ -146,10 +146,10 @@ describe('the Publish view', function () {
   });
 
   it('suggests the next ID after each publish, although the application publishes nothing', async () => {
-    for (const id of [9, 10, 11]) {
+    for (const id of [20002, 20003, 20004]) {
       await eventually(`the key ${id}`, async () => (await field('Key').inputValue()) === String(id));
       assert.deepEqual(JSON.parse(await readValue(page)), { id, days: 1 });
-      if (id < 11) await button(page, 'Publish').click();
+      if (id < 20004) await button(page, 'Publish').click();
     }
   });
 

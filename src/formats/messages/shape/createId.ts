@@ -4,6 +4,12 @@ import { isUuid } from '../../../base/isUuid.ts';
 /** Returns this many random hexadecimal digits. */
 export type RandomHex = (length: number) => string;
 
+interface Counter {
+  readonly prefix: string;
+  readonly digits: string;
+  readonly value: bigint;
+}
+
 const maxIdLength = 200;
 const uuidLength = 36;
 
@@ -15,7 +21,7 @@ export function createId(id: string, others: readonly (string | undefined)[], ra
   if (id.length > maxIdLength) return id;
   if (endsWithUuid(id))
     return `${id.slice(0, -uuidLength)}${randomHex(8)}-${randomHex(4)}-4${randomHex(3)}-8${randomHex(3)}-${randomHex(12)}`;
-  if (/^(?=.*[a-f])[\da-f]{16,64}$/.test(id)) return randomHex(id.length);
+  if (isRandomHex(id)) return randomHex(id.length);
   return incrementCounter(id, others) ?? renewRandomPart(id, randomHex);
 }
 
@@ -24,15 +30,24 @@ export function endsWithUuid(id: string): boolean {
 }
 
 export function incrementCounter(id: string, others: readonly (string | undefined)[]): string | undefined {
-  const split = (text = ''): readonly string[] =>
-    /^(\D{0,64}|[A-Za-z][\w-]{0,62}[_-])(\d{1,18})$/.exec(text)?.slice(1) ?? [];
-  const [prefix, digits] = split(id);
-  if (digits === undefined) return undefined;
-  const counters = [id, ...others]
-    .map(split)
-    .flatMap(([otherPrefix, other = '0']) => (otherPrefix === prefix ? BigInt(other) : []));
-  const next = counters.reduce((max, counter) => (counter > max ? counter : max)) + 1n;
-  return prefix + String(next).padStart(digits.length, '0');
+  const counter = splitCounter(id);
+  if (counter === undefined) return undefined;
+  const last = others
+    .flatMap((other) => splitCounter(other ?? '') ?? [])
+    .filter(({ prefix }) => prefix === counter.prefix)
+    .reduce((max, { value }) => (value > max ? value : max), counter.value);
+  return counter.prefix + String(last + 1n).padStart(counter.digits.length, '0');
+}
+
+/** Returns undefined for an ID that is no counter, such as a UUID that ends with digits. */
+export function splitCounter(id: string): Counter | undefined {
+  const [, prefix = '', digits] = /^(\D{0,64}|[A-Za-z][\w-]{0,62}[_-])(\d{1,18})$/.exec(id) ?? [];
+  if (digits === undefined || isRandomHex(id) || endsWithUuid(id)) return undefined;
+  return { prefix, digits, value: BigInt(digits) };
+}
+
+function isRandomHex(id: string): boolean {
+  return /^(?=.*[a-f])[\da-f]{16,64}$/.test(id);
 }
 
 /** Renews the end of an ID such as `parcel_9f3a1c7e`. A ULID retains its time. */

@@ -13,6 +13,7 @@ import { headerText } from '../decoded.ts';
 import type { ReceivedRecord } from '../message.ts';
 import { createId, endsWithUuid, type RandomHex } from './createId.ts';
 import { isSchemaHeader, isTracingHeader } from './headerKinds.ts';
+import { isLaterEvent } from './isLaterEvent.ts';
 import { hasIdName, keyText, scalarText } from './keyField.ts';
 import {
   getEncoding,
@@ -29,11 +30,6 @@ const messageIdWords =
 /** Words that, followed by "id", identify the process that handles one entity. */
 const processIdWords =
   /^(?:x|ce)?(?:saga|workflow|process|orchestration|execution|conversation|command)(?:instance|run)?$/;
-
-/** The type name of an event or a command, such as `OrderShipped`, `order.paid` or `ShipOrderCommand`. */
-const actionNames = /(?:ed|[Pp]aid|[Ss]ent|[Ss]old|Command)(?![a-z])|(?:ED|PAID|SENT|SOLD)(?![A-Z])/;
-/** The actions that introduce a new ID. */
-const creationWords = /creat|(?<!re)(?:place|new)|regist|submit|open|start|initiat|request|receiv/i;
 
 /**
  * Returns IDs outside the sample, which a new counter value must also exceed.
@@ -89,7 +85,9 @@ export function toFreshExample(
   const root = isEditable(text.valueFormat) && /^\s*[[{]/.test(json) ? parseJson(json).node : undefined;
   const pretty = root && printJson(root, 'lines');
   const fields = listJsonFields(pretty === undefined ? undefined : parseJson(pretty).node);
-  const ownIds = findOwnIds(fields, record.topic).filter((field) => !refersToExisting(field, sample));
+  const ownIds = findOwnIds(fields, record.topic).filter(
+    (field) => !refersToExisting(field, record.topic, sample),
+  );
   // An ID that appears in the key, the value and a header gets the same new value in all of them.
   const replacements = new Map<string, string>();
   const renew = (place: string, id: string | undefined, others: readonly (string | undefined)[]): void => {
@@ -151,7 +149,8 @@ export function toFreshExample(
 /** Returns true if the ID identifies something that existed before the message, such as a product. */
 function refersToExisting(
   { name, path }: JsonField,
-  { records, peers, typeName = '' }: ExampleSample,
+  topic: string,
+  { records, peers, typeName }: ExampleSample,
 ): boolean {
   const isPlainId = getIdWord(name) === '';
   // A repeated event ID is a duplicate, which a consumer may drop.
@@ -164,7 +163,7 @@ function refersToExisting(
     .flatMap((field) => scalarText(field) ?? []);
   if (new Set(ids).size < ids.length) return true;
   // A few messages may have no repetition yet, but `ProductReserved` still needs an existing product.
-  return !isPlainId && actionNames.test(typeName) && !creationWords.test(typeName);
+  return !isPlainId && isLaterEvent(typeName, topic);
 }
 
 /**

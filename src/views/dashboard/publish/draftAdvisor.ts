@@ -3,7 +3,6 @@
  * topic's recent messages or from the types in the code.
  */
 
-import { setTimeout } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { Disposable } from '../../../base/disposable.ts';
 import { inBackground } from '../../../client/connection/inBackground.ts';
@@ -22,6 +21,7 @@ import type {
   DeclaredPayload,
   TopicPayloads,
 } from '../../../formats/messages/shape/declaredPayload.ts';
+import { raiseExampleCounters } from '../../../formats/messages/shape/raiseExampleCounters.ts';
 import type { TopicShape } from '../../../formats/messages/shape/topicShape.ts';
 import { parseSchemaOrigin } from '../../../formats/schema/origin.ts';
 import type { RecordSide } from '../../../formats/schema/wire.ts';
@@ -30,6 +30,7 @@ import type { DashboardFrame, SessionConnection } from '../viewSession.ts';
 import type { AdvisorDependencies } from './advisorDependencies.ts';
 import type { CompletionSources } from './completeValue.ts';
 import { CopyVariation, listSuggestedIds, type Variation, withKeyFromField } from './copyVariation.ts';
+import { isSlowScan } from './isSlowScan.ts';
 import { listCopyNotes } from './listCopyNotes.ts';
 import { localizeWarning } from './localizeWarning.ts';
 import { OffsetWatch } from './offsetWatch.ts';
@@ -59,9 +60,6 @@ interface SuggestionRequest {
   readonly listener: CodeLocation | undefined;
   readonly typeName: string | undefined;
 }
-
-/** After this time, recent messages fill the form until the code has been read. */
-const maxCodeWaitMs = 500;
 
 export class DraftAdvisor {
   readonly #frame: Frame;
@@ -145,7 +143,7 @@ export class DraftAdvisor {
       });
     };
     const needsCode = shape === undefined || listener !== undefined || typeName !== undefined;
-    if (!needsCode && this.#suggested?.topic !== topic && (await isSlow(found))) await post(undefined);
+    if (!needsCode && this.#suggested?.topic !== topic && (await isSlowScan(found))) await post(undefined);
     await post(await found);
   }
 
@@ -368,7 +366,13 @@ export class DraftAdvisor {
     }
     const notes = listCopyNotes(selected.notes, selected.shape);
     const copyNotes = notes.map(({ template, values }) => l10n.t(template, ...values));
-    return { ...suggestFromMessages(selected.shape, { key, value }, l10n), copyNotes, ...choices };
+    const example = raiseExampleCounters(selected.shape, {
+      listUsedIds: (place) => this.#variation.listLastIds(topic, place),
+      payloads: found?.payloads ?? [],
+      encoders: { key, value },
+    });
+    const raised = { ...selected.shape, example };
+    return { ...suggestFromMessages(raised, { key, value }, l10n), copyNotes, ...choices };
   }
 
   /** Loads no schema, because the registry may not be running yet. */
@@ -396,10 +400,6 @@ export class DraftAdvisor {
       inBackground(() => this.#deps.formSchemas.load(request, registry)),
     );
   }
-}
-
-function isSlow(found: Promise<unknown>): Promise<boolean> {
-  return Promise.race([found.then(() => false), setTimeout(maxCodeWaitMs, true, { ref: false })]);
 }
 
 export function hasTemplates({ key, value, headers }: Draft): boolean {

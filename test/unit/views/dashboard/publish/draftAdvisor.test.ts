@@ -111,8 +111,8 @@ describe('DraftAdvisor', () => {
     const draft = { ...initialDraft, topic: 'payments', ...suggestion?.fields };
     assert.equal(suggestion?.source, 'Suggested from the last 3 messages');
     assert.match(suggestion?.ids?.map(({ name }) => name).join(', ') ?? '', /key, id/);
-    assert.deepEqual([draft.key, draft.keyFormat, draft.headers], ['4', 'long', [typeHeader]]);
-    assert.deepEqual(JSON.parse(draft.value), { id: 4, price: 200 });
+    assert.deepEqual([draft.key, draft.keyFormat, draft.headers], ['20001', 'long', [typeHeader]]);
+    assert.deepEqual(JSON.parse(draft.value), { id: 20001, price: 200 });
     assert.deepEqual(await check(draft), []);
   });
 
@@ -299,9 +299,25 @@ describe('DraftAdvisor', () => {
     const { key, value, headers } = await loadDraft();
     assert.deepEqual(
       [key, JSON.parse(value), headers[0]?.value],
-      ['order-93-4', { orderId: 'order-93-4', eventId: 503 }, '10'],
+      ['order-93-20003', { orderId: 'order-93-20003', eventId: 20003 }, '20003'],
     );
   });
+
+  for (const [topic, type, orderId] of [
+    ['shop.order.created.v1', undefined, 20001],
+    ['shared.order-feed', undefined, 20001],
+    ['shop.order.cancelled.v1', undefined, 501],
+    ['marketplace.order-paid', undefined, 501],
+    ['validated-orders', 'OrderCreated', 20001],
+  ] as const) {
+    it(`suggests order ${orderId} after order 501 in ${topic}`, async () => {
+      const { cluster, suggest } = setup();
+      cluster.topics.set(topic, [0]);
+      await cluster.add([record(0, { topic, key: '501', value: { type, orderId: 501 } })]);
+      const { key, value = '' } = (await suggest(topic))?.fields ?? {};
+      assert.deepEqual([key, JSON.parse(value).orderId], [String(orderId), orderId]);
+    });
+  }
 
   it('names the copied references if it renews no ID', async () => {
     const { cluster, suggest } = setup();

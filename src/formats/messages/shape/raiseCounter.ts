@@ -1,0 +1,44 @@
+/** Moves an invented counter value far above the application's, whose database assigns the next ones. */
+import { splitCounter } from './createId.ts';
+
+/** 10,000 values above it still fit into 16 bits, and 2,000,000,000 still fits into 32 bits. */
+const usualStart = 20_000n;
+/** A value stays within the smallest of these types that holds it. */
+const typeLimits = [2n ** 31n - 1n, 2n ** 32n - 1n, 2n ** 53n - 1n, 10n ** 18n - 1n];
+
+/**
+ * Returns the same ID if it is no counter, has no room, or continues a counter that was raised before.
+ * @param id the value that follows those of the application and `usedIds`
+ * @param usedIds the last IDs that the form has published
+ * @param limits the largest values that the field's declarations allow
+ */
+export function raiseCounter(id: string, usedIds: readonly string[], limits: readonly bigint[] = []): string {
+  const counter = splitCounter(id);
+  if (counter === undefined) return id;
+  const { prefix, digits, value } = counter;
+  const allLimits = [...limits, ...typeLimits.filter((limit) => limit >= value)];
+  const hasFixedWidth = digits.startsWith('0') || (prefix !== '' && digits.length >= 4);
+  if (hasFixedWidth) allLimits.push(getMaxValue(digits.length));
+  const max = allLimits.reduce((left, right) => (left < right ? left : right));
+  const starts = listStarts(max);
+  // The topic can contain the test messages of a colleague. Two forms must not raise each other's counters.
+  const isNearStart = starts.some((start) => value > start && value <= start + start / 20n);
+  const isRaised = usedIds
+    .flatMap((usedId) => splitCounter(usedId) ?? [])
+    .filter((used) => used.prefix === prefix && starts.some((start) => used.value > start))
+    .some((used) => isNearStart || used.value + 1n >= value);
+  const start = starts.find((candidate) => candidate >= 2n * value) ?? ((max + 1n) * 9n) / 10n;
+  if (isRaised || start < value || start >= max) return id;
+  return prefix + String(start + 1n).padStart(digits.length, '0');
+}
+
+export function getMaxValue(digitCount: number): bigint {
+  return 10n ** BigInt(Math.max(0, Math.min(digitCount, 18))) - 1n;
+}
+
+/** Returns 20,000, 200,000 and so on. A narrow field gets one smaller start. */
+function listStarts(max: bigint): readonly bigint[] {
+  const starts: bigint[] = [];
+  for (let start = 20n; start < max; start *= 10n) starts.push(start);
+  return starts.filter((start) => start >= usualStart || start === starts.at(-1));
+}

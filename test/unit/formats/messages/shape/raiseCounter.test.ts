@@ -1,0 +1,65 @@
+import assert from 'node:assert/strict';
+import { emptyText } from '../../../../../src/formats/kafkaFile/producerText.ts';
+import type { PayloadSchema } from '../../../../../src/formats/messages/shape/declaredPayload.ts';
+import { raiseCounter } from '../../../../../src/formats/messages/shape/raiseCounter.ts';
+import { raiseExampleCounters } from '../../../../../src/formats/messages/shape/raiseExampleCounters.ts';
+import { summarizeShape } from '../../../../../src/formats/messages/shape/topicShape.ts';
+import { listener, object } from './payloadFixtures.ts';
+
+describe('raiseCounter', () => {
+  for (const [id, expected] of [
+    ['5', '20001'],
+    ['20005', '200001'],
+    ['ORD-0007', 'ORD-2001'],
+    ['ORD-4711', 'ORD-9001'],
+    ['ORD-9500', 'ORD-9500'],
+    ['900000000', '2000000001'],
+    ['2147483000', '2147483000'],
+    ['af2b8c1e-5a4d-4e6f-8a7b-000000000001', 'af2b8c1e-5a4d-4e6f-8a7b-000000000001'],
+  ] as const)
+    it(`returns ${expected} for ${id}`, () => assert.equal(raiseCounter(id, []), expected));
+
+  it("does not raise a counter again after many copies, or after a colleague's message", () => {
+    assert.equal(raiseCounter('30002', ['30001']), '30002');
+    assert.equal(raiseCounter('200002', ['20001']), '200002');
+    assert.equal(raiseCounter('ORD-2002', ['ORD-2001']), 'ORD-2002');
+  });
+
+  it('raises a counter that version 0.8 stored, or that the application has passed', () => {
+    assert.equal(raiseCounter('6', ['5']), '20001');
+    assert.equal(raiseCounter('45000', ['20001']), '200001');
+  });
+});
+
+describe('raiseExampleCounters', () => {
+  function raise(schema: PayloadSchema, maxEncodable = Infinity): string {
+    const example = { ...emptyText, tombstone: false, key: '11', value: '{"id":11,"customerId":11}' };
+    const { key, value } = raiseExampleCounters(
+      { ...summarizeShape([], example), renewedIds: ['key', 'id'] },
+      {
+        listUsedIds: () => [],
+        payloads: [listener('Shop.java', object('Order', { id: schema }))],
+        encoders: {
+          key: {
+            encode: (json) =>
+              Number(json) <= maxEncodable ? { bytes: Buffer.from(json) } : { problems: [] },
+          },
+        },
+      },
+    );
+    assert.equal(value, `{"id":${key},"customerId":11}`);
+    return key;
+  }
+
+  it('stays within the limits in the code', () => {
+    assert.equal(raise({ anyOf: [{ maximum: 5000 }, { type: 'null' }] }), '2001');
+    assert.equal(raise({ maxLength: 3 }), '201');
+    assert.equal(raise({ pattern: '\\d{2}' }), '91');
+    assert.equal(raise({ pattern: '\\d+' }), '20001');
+  });
+
+  it('stays within the limits of the encoder', () => {
+    assert.equal(raise({}, 500), '201');
+    assert.equal(raise({}, 12), '11');
+  });
+});
