@@ -22,19 +22,35 @@ describe('schemas in the dashboard', function () {
   this.bail(true);
   const bed = new TestBed({ files });
   let page: Page;
+  let registryUrl: string;
 
   before('start a cluster with a schema and one message', async () => {
     const registry = ['--schema-registry', '0', '--schema', `${subject}=order.avsc`];
-    const cluster = await bed.startCluster('--topic', `${topic}:1`, ...registry);
+    const cluster = await bed.startCluster('--topic', `${topic}:1`, '--topic', 'refunds:1', ...registry);
     ({ page } = cluster);
     const { eddy } = cluster;
-    const target = [
-      '--bootstrap-servers',
-      eddy.printed('ready'),
-      '--schema-registry',
-      eddy.printed('registry'),
-    ];
+    registryUrl = eddy.printed('registry');
+    const target = ['--bootstrap-servers', eddy.printed('ready'), '--schema-registry', registryUrl];
     execFileSync(process.execPath, [bed.cli, 'run', 'order.kafka', ...target], { cwd: bed.folder });
+  });
+
+  it('fills an untouched form from a newly registered schema, and from its next version', async () => {
+    await openView(page, 'Publish');
+    await selectTopic(page, 'refunds');
+    await page.locator('.form .source').waitFor();
+    for (const name of ['reason', 'comment']) {
+      const added = { name, type: 'string', default: '' };
+      const schema = JSON.stringify({ type: 'record', name: 'shop.Refund', fields: [...fields, added] });
+      await fetch(`${registryUrl}/subjects/refunds-value/versions`, {
+        method: 'POST',
+        headers: { 'content-type': 'application/json' },
+        body: JSON.stringify({ schema }),
+      });
+      await valueEditor(page)
+        .filter({ hasText: `"${name}"` })
+        .waitFor();
+      await page.getByText('Matches the schema').waitFor();
+    }
   });
 
   it('selects the schema in the form, and shows where a value does not match it', async () => {

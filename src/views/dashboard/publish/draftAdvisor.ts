@@ -5,10 +5,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import type { Disposable } from '../../../base/disposable.ts';
-import { inBackground } from '../../../client/connection/inBackground.ts';
 import { loadTopicShape } from '../../../client/formats/loadTopicShape.ts';
-import type { EncoderRequest, LoadedEncoder } from '../../../client/schemas/encoder.ts';
-import { RecentEncoders } from '../../../client/schemas/recentEncoders.ts';
 import type { ProducerPlan } from '../../../formats/kafkaFile/plan.ts';
 import { isTemplate, planProducerText } from '../../../formats/kafkaFile/producerText.ts';
 import { renderRecord } from '../../../formats/kafkaFile/render.ts';
@@ -23,11 +20,11 @@ import type {
 } from '../../../formats/messages/shape/declaredPayload.ts';
 import { raiseExampleCounters } from '../../../formats/messages/shape/raiseExampleCounters.ts';
 import type { TopicShape } from '../../../formats/messages/shape/topicShape.ts';
-import { parseSchemaOrigin } from '../../../formats/schema/origin.ts';
 import type { RecordSide } from '../../../formats/schema/wire.ts';
 import { withEncoders } from '../../../services/run/planEncoders.ts';
 import type { DashboardFrame, SessionConnection } from '../viewSession.ts';
 import type { AdvisorDependencies } from './advisorDependencies.ts';
+import { AdvisorEncoders, type EncoderFrame } from './advisorEncoders.ts';
 import type { CompletionSources } from './completeValue.ts';
 import { CopyVariation, listSuggestedIds, type Variation, withKeyFromField } from './copyVariation.ts';
 import { isSlowScan } from './isSlowScan.ts';
@@ -53,7 +50,7 @@ export interface PlannedDraft {
   readonly functions: TemplateFunctions | undefined;
 }
 
-type Frame = Pick<DashboardFrame, 'connection' | 'post' | 'now'>;
+type Frame = EncoderFrame & Pick<DashboardFrame, 'post'>;
 
 interface SuggestionRequest {
   readonly topic: string;
@@ -64,7 +61,7 @@ interface SuggestionRequest {
 export class DraftAdvisor {
   readonly #frame: Frame;
   readonly #deps: AdvisorDependencies;
-  readonly #encoderCache = new RecentEncoders();
+  readonly #encoders: AdvisorEncoders;
   readonly #variation: CopyVariation;
   #sample: { connection: SessionConnection; topic: string; shape: TopicShape | undefined } | undefined;
   /** The types in the code do not depend on the connection. `loaded` resolves when `payloads` is set. */
@@ -90,6 +87,7 @@ export class DraftAdvisor {
 
   constructor(frame: Frame, dependencies: AdvisorDependencies) {
     this.#frame = frame;
+    this.#encoders = new AdvisorEncoders(frame, dependencies);
     this.#deps = dependencies;
     this.#variation = new CopyVariation(dependencies.workspaceState);
   }
@@ -99,7 +97,7 @@ export class DraftAdvisor {
     const { connection } = this.#frame;
     const count = ++this.#suggestCount;
     const isLatest = (): boolean => count === this.#suggestCount;
-    this.#encoderCache.clear();
+    this.#encoders.clear();
     const found = this.#findPayloads(topic, listener);
     const shape = connection && (await this.#loadShape(connection, topic));
     if (!isLatest()) return;
@@ -147,11 +145,16 @@ export class DraftAdvisor {
     await post(await found);
   }
 
-  /** Suggests again when the application publishes the topic's first messages. */
-  async followTopic(): Promise<void> {
+  /** Suggests again when the application publishes the topic's first messages, or registers its schema. */
+  async followTopic(onNewSchema?: () => Promise<void>): Promise<void> {
     const { connection } = this.#frame;
     if (connection === undefined || this.#suggested === undefined) return;
     const { topic, listener, typeName, count } = this.#suggested;
+    if (count !== this.#suggestCount) return;
+    await this.#encoders.poll(async () => {
+      await onNewSchema?.();
+      if (count === this.#suggestCount) await this.suggest(topic, listener, typeName);
+    });
     if (count !== this.#suggestCount || this.#getShape(topic) !== undefined) return;
     await this.#offsetWatch.poll(connection.service, topic, async () => {
       const shape = await this.#loadShape(connection, topic);
@@ -353,9 +356,7 @@ export class DraftAdvisor {
     const shape = selected.origin === 'traffic' ? selected.shape : topicShape;
     const loadDefault = async (side: RecordSide) => {
       if (shape !== undefined && !shape.example[`${side}Schema`]) return undefined;
-      const origin = parseSchemaOrigin('');
-      const loaded = await this.#loadEncoder({ topic, side, origin, kind: undefined, message: undefined });
-      return loaded.failure ? undefined : loaded.encoder;
+      return await this.#encoders.loadDefault(topic, side);
     };
     const [key, value] = await Promise.all([loadDefault('key'), loadDefault('value')]);
     if (selected.origin === 'code') {
@@ -390,15 +391,8 @@ export class DraftAdvisor {
   async #plan(draft: Draft): Promise<PlannedDraft | undefined> {
     const planned = await this.#planText(draft);
     if (planned === undefined) return undefined;
-    const loaded = await withEncoders(planned.plan, (request) => this.#loadEncoder(request));
+    const loaded = await withEncoders(planned.plan, (request) => this.#encoders.load(request));
     return 'plan' in loaded ? { ...planned, plan: loaded.plan } : undefined;
-  }
-
-  #loadEncoder(request: EncoderRequest): Promise<LoadedEncoder> {
-    const registry = this.#frame.connection?.registry;
-    return this.#encoderCache.get([request, registry?.url], this.#frame.now(), () =>
-      inBackground(() => this.#deps.formSchemas.load(request, registry)),
-    );
   }
 }
 

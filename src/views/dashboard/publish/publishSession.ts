@@ -103,7 +103,8 @@ export class PublishSession implements ViewSession {
   }
 
   async poll(): Promise<void> {
-    if (this.#frame.view === 'publish' && !this.#frame.isScheduled) void this.#advisor.followTopic();
+    if (this.#frame.view === 'publish' && !this.#frame.isScheduled)
+      void this.#advisor.followTopic(() => this.#schemas.recheck());
   }
 
   onMetadataUpdate(): void {
@@ -301,10 +302,7 @@ export class PublishSession implements ViewSession {
     }).finally(() => this.#abortControllers.delete(id));
   }
 
-  /**
-   * Returns false if the cluster was switched or the dashboard was closed, which can happen while templates
-   * load.
-   */
+  /** Returns false if the cluster was switched or the dashboard was closed while templates were loading. */
   #isCurrent({ connection }: PreparedSend): boolean {
     return !this.#isClosed && this.#frame.connection === connection;
   }
