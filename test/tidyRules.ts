@@ -246,6 +246,7 @@ const sharedTexts = [
   'src/cluster/diagnosis/history/judgeOutcome.ts',
   'src/views/dashboard/progress/summarizeSend.ts',
   'src/formats/messages/filter/describeFilterWarning.ts',
+  'src/formats/naming/derivedTopics.ts',
 ];
 
 /** Files whose types, but not values, may be imported from the given folders. */

@@ -15,6 +15,7 @@ import {
   getWarnings,
   isAwaitingSuggestion,
   isFixCurrent,
+  isFormLoading,
   openSuggestionSource,
   selectType,
   showsCopiedMessage,
@@ -51,6 +52,8 @@ export function renderTypePicker(topic: string): TemplateResult | typeof nothing
 
 export function renderSuggestionSource(): TemplateResult | typeof nothing {
   const suggestion = getSuggestion();
+  if (isFormLoading() && !isAwaitingSuggestion())
+    return html`<span>${l10n.t('Loading a suggestion…')}</span>`;
   if (suggestion === null)
     return isAwaitingSuggestion()
       ? html`<span>${l10n.t('Reading the type of the listener…')}</span>`

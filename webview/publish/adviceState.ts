@@ -83,6 +83,13 @@ export function isAwaitingSuggestion(): boolean {
   return isRequested && state.suggestedTopic.value !== state.draft.value.topic;
 }
 
+/** Returns true while a suggestion is about to replace the form's message. Typed input does not wait. */
+export function isFormLoading(): boolean {
+  if (isAwaitingSuggestion()) return true;
+  if (state.editedFields.value.size > 0 || shownTopic.value === '') return false;
+  return state.suggestedTopic.value !== shownTopic.value;
+}
+
 export function openSuggestionSource(): void {
   post({ type: 'openSuggestionSource' });
 }
@@ -173,7 +180,7 @@ export function handleAdviceMessage(message: DashboardUpdate): void {
   const { types = [], typeName = '' } = message.suggestion;
   response.value = message;
   const type = types.length > 1 ? { topic: message.topic, name: typeName } : null;
-  const isOtherType = switchType(type, state.suggestedTopic.value === '');
+  const isOtherType = switchType(type, state.suggestedTopic.value === '' && isAwaitingSuggestion());
   if (message.topic !== state.suggestedTopic.value) loadTopicEdits(message.topic);
   // A later suggestion for the same topic replaces all fields or none, so that the IDs in the key and the
   // value stay equal.

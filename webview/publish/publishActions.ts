@@ -14,12 +14,13 @@ import {
   getFollowedField,
   getSuggestion,
   handleAdviceMessage,
-  isAwaitingSuggestion,
+  isFormLoading,
   suggestForListener,
   suggestWhileShown,
   warnWhileTyping,
 } from './adviceState.ts';
 import { getCopyPlan } from './copyPlan.ts';
+import { isFailureTopic, trackDeadLetters } from './failureTopics.ts';
 import { followTestMessage } from './followTestMessage.ts';
 import { showKeptIds } from './keepIds.ts';
 import { isLarge } from './largeValue.ts';
@@ -162,7 +163,8 @@ function openOnTopic(selected: string | undefined): void {
   const isDeleted = topic === state.existingTopic.value && !frame.hasTopic(topic) && !state.listener.value;
   const hasDraft = state.editedFields.value.size > 0 || state.schedule.value !== null;
   const fallback = isDeleted ? '' : topic;
-  const next = hasDraft && fallback !== '' ? topic : (selected ?? fallback);
+  const offered = selected === undefined || isFailureTopic(selected) ? fallback : selected;
+  const next = hasDraft && fallback !== '' ? topic : offered;
   if (next !== topic) changeTopic(next);
 }
 
@@ -219,6 +221,7 @@ export function cancelPublish(): void {
  */
 export function runPrimaryAction(): void {
   if (state.schedule.value !== null) post({ type: 'stopSchedule' });
+  else if (isFormLoading()) state.wasPressedEarly.value = true;
   else if (state.draft.value.every === '') publish();
   else if (canPublish() && checkTypedTime()) {
     prepareSend();
@@ -283,18 +286,16 @@ export function getSetUpStep(): 'startCluster' | 'createTopic' | undefined {
 
 /** Returns true if the form can be published. If not, the form shows the reason. */
 export function canPublish(): boolean {
-  if (isAwaitingSuggestion()) return false;
+  if (isFormLoading()) return false;
   if (getSetUpStep() !== undefined) return true;
+  const { status, topics } = frame.cluster.value;
+  if (status !== 'running' || frame.isReadOnly.value) return false;
   const info = state.draftInfo.value;
   const { topic, partition } = state.draft.value;
-  return (
-    frame.cluster.value.status === 'running' &&
-    !frame.isReadOnly.value &&
-    topic !== '' &&
-    info?.topic === topic &&
-    info.exists &&
-    (partition === null || partition < info.partitions)
-  );
+  if (info?.topic === topic && !info.exists) return false;
+  // The description arrives after a debounce. Only a topic that the list omits has to wait for it.
+  const target = info?.topic === topic ? info : topics.find(({ name }) => name === topic);
+  return target !== undefined && (partition === null || partition < target.partitions);
 }
 
 /** Loads an earlier record into the form, without sending it. */
@@ -356,6 +357,7 @@ function handleMessage(message: DashboardUpdate): void {
   state.receive(message);
   handleAdviceMessage(message);
   handleCompletionMessage(message);
+  trackDeadLetters(message);
   followTestMessage(message, withoutEmptyHeaders(state.draft.value));
   const change = handleSchemaMessage(message);
   if (change !== undefined) changeDraft(change);

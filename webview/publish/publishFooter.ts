@@ -11,7 +11,7 @@ import { renderCountField } from './countField.ts';
 import { renderFieldProblems } from './draftProblems.ts';
 import { cancelPublish, canPublish, getSetUpStep, runPrimaryAction } from './publishActions.ts';
 import type { FormInput } from './publishForm.ts';
-import { keepConfirmation } from './publishState.ts';
+import { keepConfirmation, wasPressedEarly } from './publishState.ts';
 import { renderRenewedIds } from './renewedIds.ts';
 
 const maxNameLength = 25;
@@ -93,12 +93,17 @@ function getDisabledReason(input: FormInput): string | undefined {
   return undefined;
 }
 
+function describeEarlyPress(): string | undefined {
+  if (!wasPressedEarly.value) return undefined;
+  return l10n.t('Not sent, because the form was still loading. Try again.');
+}
+
 function renderFooterStatus(input: FormInput): TemplateResult | typeof nothing {
   const { numbers, sending, isReadOnly } = input;
   const confirmation = keepConfirmation.value;
   if (confirmation !== undefined)
     return html`<span class="fact" title=${confirmation}>${icon('pin')}<span>${confirmation}</span></span>`;
-  const reason = getDisabledReason(input);
+  const reason = getDisabledReason(input) ?? describeEarlyPress();
   if (reason !== undefined)
     return html`<span class="fact" title=${reason}>${icon(isReadOnly ? 'lock' : 'warning')}<span>${reason}</span></span>`;
   if (sending === null) return nothing;

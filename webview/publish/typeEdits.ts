@@ -56,7 +56,10 @@ export function switchType(next: TopicType | null, isRequested: boolean): boolea
   return true;
 }
 
-/** Stores the input before another topic opens. A large value stays, or a reload would lose it. */
+/**
+ * Stores the input and empties the form before another topic opens. A large value stays, or a reload would
+ * lose it.
+ */
 export function leaveTopic(nextTopic: string): void {
   const { topic, value } = state.draft.value;
   if (topic === '' || topic === nextTopic) return;
@@ -66,8 +69,7 @@ export function leaveTopic(nextTopic: string): void {
   storeEdits(formType.value?.topic === topic ? formType.value : { topic, name: '' });
   formType.value = null;
   state.draft.value = { ...state.draft.value, tombstone: false };
-  if (!hasInput) return;
-  state.leftDraft.value = state.draft.value;
+  if (hasInput) state.leftDraft.value = state.draft.value;
   state.suggestedTopic.value = '';
   state.sampleTopic.value = '';
   setMessage(state.initialDraft);

@@ -229,7 +229,7 @@ describe('dashboard actions', () => {
     publishing.keepName('orderCreated');
     page.unload();
     const typed = { ...initialDraft, topic: topicName, value: 'the last word' };
-    assert.deepEqual(page.savedState.publish, {
+    assert.deepEqual(JSON.parse(JSON.stringify(page.savedState.publish)), {
       ...typed,
       isTimeTyped: false,
       keptNames: ['orderCreated'],
@@ -510,6 +510,20 @@ describe('dashboard actions', () => {
       assert.deepEqual(page.last('suggest'), { type: 'suggest', topic: 'orders' });
       suggest('15');
       assert.deepEqual(content(), ['15', 'long', '{"id":15}']);
+    });
+
+    it("neither shows nor sends the previous topic's suggestion while the next one loads", () => {
+      suggest('14');
+      publishing.changeTopic(topicName);
+      publishing.runPrimaryAction();
+      assert.equal(page.last('publish'), undefined);
+      assert.deepEqual([...content(), draft.value.headers], ['', '', '{}', []]);
+    });
+
+    it('sends typed text before the host has described the topic', () => {
+      publishing.changeDraft({ value: 'typed' });
+      publishing.runPrimaryAction();
+      assert.equal(page.posted.findLast((request) => request.type === 'publish')?.draft.value, 'typed');
     });
 
     it('keeps typed text and gives it the suggested format, until the user resets the form', () => {
@@ -839,6 +853,18 @@ describe('dashboard actions', () => {
       openView('messages');
       assert.deepEqual([list.query.value.topic, page.savedState.topic], ['payments', 'payments']);
     });
+
+    for (const topic of ['orders.DLT', 'orders-retry-0', 'dead-letters']) {
+      it(`moves the form to ${topic} only on request`, () => {
+        setTopics('orders', topic);
+        openView('publish');
+        page.receive({ type: 'show', view: 'messages', topic });
+        openView('publish');
+        assert.equal(draft.value.topic, 'orders');
+        openPublish(topic);
+        assert.equal(draft.value.topic, topic);
+      });
+    }
 
     it('keeps the topic of a draft, even if that topic is not created yet', () => {
       for (const topic of [topicName, 'new']) {
