@@ -7,7 +7,12 @@ import { asBuffer, decodeUtf8 } from '../bytes.ts';
 import { headerText } from '../decoded.ts';
 import { decodeHeaders } from '../formats/headers.ts';
 import type { MessageToSend, ReceivedRecord, RecordHeader } from '../message.ts';
-import { originalTopicHeaders, readFailureOrigin } from './readFailure.ts';
+import {
+  isFrameworkFailureHeader,
+  listFailureHeaders,
+  originalTopicHeaders,
+  readFailureOrigin,
+} from './readFailure.ts';
 
 interface DeadLetter {
   /** The topic that the message is in now. */
@@ -16,10 +21,6 @@ interface DeadLetter {
   readonly value: Uint8Array | null;
   readonly headers: readonly RecordHeader[];
 }
-
-/** The headers in which these frameworks describe the error. */
-const errorHeaders =
-  /^(kafka_(dlt-|original-|(key-)?exception-)|springDeserializerException|x-(original-(topic|partition|offset|timestamp)|exception-)|__(connect|streams)\.errors\.|dead-letter-)/;
 
 /**
  * The headers with Spring Kafka's retry count and timestamps. If a redelivered message still had them, Spring
@@ -52,16 +53,16 @@ export function isDeadLetterOf(letter: DeadLetter, record: ReceivedRecord): bool
   if (latest?.partition === record.partition && latest.offset === record.offset) return true;
   const decoded = { headers: decodeHeaders(headers) };
   const [partition, offset] = ['partition', 'offset'].map((suffix) => {
-    const index = headers.findIndex(({ key }) => errorHeaders.test(key) && key.endsWith(suffix));
+    const index = headers.findIndex(({ key }) => isFrameworkFailureHeader(key) && key.endsWith(suffix));
     return headerText({ headers, decoded }, index);
   });
   if (partition && offset) return Number(partition) === record.partition && Number(offset) === record.offset;
   return value !== null && record.value !== null && asBuffer(value).equals(record.value);
 }
 
-/** Returns true for a header that describes a failure or counts its retries. */
+/** Returns true for a framework's header that describes a failure or counts its retries. */
 export function isErrorHeader(name: string): boolean {
-  return errorHeaders.test(name) || retryHeaders.test(name);
+  return isFrameworkFailureHeader(name) || retryHeaders.test(name);
 }
 
 export function isRetryHeader({ key }: RecordHeader): boolean {
@@ -73,7 +74,7 @@ export function hasRetryHeaders({ headers }: Pick<DeadLetter, 'headers'>): boole
 }
 
 export function hasErrorHeaders({ headers }: Pick<DeadLetter, 'headers'>): boolean {
-  return headers.some(({ key }) => errorHeaders.test(key));
+  return headers.some(({ key }) => isFrameworkFailureHeader(key));
 }
 
 /**
@@ -82,6 +83,7 @@ export function hasErrorHeaders({ headers }: Pick<DeadLetter, 'headers'>): boole
  * the retry headers.
  */
 export function toRedeliveryMessage({ key, value, headers }: DeadLetter, keepsError: boolean): MessageToSend {
-  const retained = headers.filter((header) => keepsError || !errorHeaders.test(header.key));
+  const removed = new Set(keepsError ? [] : listFailureHeaders(headers));
+  const retained = headers.filter((header) => !removed.has(header));
   return { key: key ?? undefined, value, headers: retained };
 }

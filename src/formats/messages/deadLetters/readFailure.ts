@@ -23,7 +23,9 @@ export const originalTopicHeaders: ReadonlySet<string> = new Set(
   originPrefixes.map((prefix) => `${prefix}topic`),
 );
 /** The names that applications without a framework choose, such as `original-topic` or `dlq.source.topic`. */
-const customTopicHeader = /^(?:x[._-])?(?:original|dl[qt][._-]?(?:original|source))[._-]?topic$/i;
+const customOrigin = '(?:x[._-])?(?:original|dl[qt][._-]?(?:original|source))[._-]?';
+const customTopicHeader = new RegExp(`^${customOrigin}topic$`, 'i');
+const customOriginHeader = new RegExp(`^${customOrigin}(?:topic|partition|offset|timestamp)$`, 'i');
 
 const springException = '(?:kafka_(?:dlt-)?(?:key-)?|x-)exception';
 const matchNames = (...names: readonly string[]): RegExp => new RegExp(`^(?:${names.join('|')})$`);
@@ -50,10 +52,38 @@ const headerNames = {
     /^(?:x[._-])?(?:dl[qt][._-]?)?(?:(?:error|exception|failure)(?:[._-]?(?:message|reason))?|reason)$/i,
 };
 
+/** All names above except the custom ones, and the further details that the same frameworks add. */
+const frameworkHeader = matchNames(
+  `${springException}-.*`,
+  '(?:kafka_dlt-|springDeserializerException).*',
+  // Other headers with this prefix, such as `x-original-url`, are ordinary data.
+  'x-original-(?:topic|partition|offset|timestamp).*',
+  ...originPrefixes.filter((prefix) => prefix !== 'x-original-').map((prefix) => `${prefix}.*`),
+);
+const plainReasonHeader = /^(?:x[._-])?reason$/i;
+
 const causeMarker = '\nCaused by: ';
 const springWrapper = /^(?:Listener (?:failed|method '.*?' threw exception); )+/;
 const maxTextBytes = 1_024;
 const maxReasonLength = 200;
+
+/** Returns true for a header that shows a failure in any topic. */
+export function isFrameworkFailureHeader(name: string): boolean {
+  return frameworkHeader.test(name);
+}
+
+/**
+ * Lists the headers about the failure of a message that is known to have failed. A plain `reason` is the
+ * message's own data if the failure is read from another header.
+ */
+export function listFailureHeaders(headers: readonly RecordHeader[]): readonly RecordHeader[] {
+  const hasException = (readRootCause(headers) ?? readException(headers)) !== undefined;
+  const source = hasException ? undefined : headers.findLast(({ key }) => headerNames.custom.test(key));
+  return headers.filter(({ key }) => {
+    if (plainReasonHeader.test(key)) return key === source?.key;
+    return [frameworkHeader, customOriginHeader, headerNames.custom].some((name) => name.test(key));
+  });
+}
 
 /**
  * Returns the position of the first failure. Later failures may add headers that name a retry topic. A

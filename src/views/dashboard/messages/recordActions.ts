@@ -3,7 +3,8 @@
 import { toEditableText } from '../../../client/formats/editableText.ts';
 import { writeProducerText } from '../../../formats/kafkaFile/producerText.ts';
 import { decodeLosslessText, formatHex } from '../../../formats/messages/bytes.ts';
-import { isErrorHeader } from '../../../formats/messages/deadLetters/deadLetter.ts';
+import { isRetryHeader } from '../../../formats/messages/deadLetters/deadLetter.ts';
+import { listFailureHeaders } from '../../../formats/messages/deadLetters/readFailure.ts';
 import { decodedText } from '../../../formats/messages/decoded.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 import { toProducerText } from '../../../formats/messages/producerForm.ts';
@@ -84,7 +85,8 @@ export class RecordActions {
     let text = toEditableText(record, await this.#decoder.inspect(record));
     const topic = deadLetters.findTarget(record);
     if (topic !== undefined) {
-      const isError = record.headers.map(({ key }) => isErrorHeader(key));
+      const failure = new Set(listFailureHeaders(record.headers));
+      const isError = record.headers.map((header) => failure.has(header) || isRetryHeader(header));
       text = { ...text, topic, headers: text.headers.filter((_, index) => !isError[index]) };
     }
     this.#frame.post({ type: 'draft', draft: { ...text, copies: 1, stopAfter: null } });

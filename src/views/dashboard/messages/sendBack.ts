@@ -6,7 +6,8 @@
 import { randomUUID } from 'node:crypto';
 import type { Completeness } from '../../../base/completeness.ts';
 import type { Localizer } from '../../../base/localizer.ts';
-import { hasErrorHeaders, toRedeliveryMessage } from '../../../formats/messages/deadLetters/deadLetter.ts';
+import { toRedeliveryMessage } from '../../../formats/messages/deadLetters/deadLetter.ts';
+import { listFailureHeaders } from '../../../formats/messages/deadLetters/readFailure.ts';
 import type { MessageToSend, StoredRecord } from '../../../formats/messages/message.ts';
 import { byAge } from '../../../formats/messages/recordList.ts';
 import { isUserTopic } from '../../../formats/naming/derivedTopics.ts';
@@ -112,7 +113,9 @@ export async function sendBack(
     alreadySentCount: records.length - unsent.length,
     isResend,
     isPartial,
-    hasErrorHeaders: existingRoutes.some((route) => route.records.some(hasErrorHeaders)),
+    hasErrorHeaders: existingRoutes.some((route) =>
+      route.records.some(({ headers }) => listFailureHeaders(headers).length > 0),
+    ),
   });
   if (confirmation === undefined) return;
   const partitionCounts = await fetchPartitionCounts(service);

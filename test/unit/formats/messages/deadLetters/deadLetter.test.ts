@@ -120,3 +120,23 @@ describe('dead letters', () => {
     assert.deepEqual([key, value], [undefined, null]);
   });
 });
+
+describe('the custom failure headers of a dead letter', () => {
+  function listRetained(names: readonly string[], keepsError = false): readonly string[] | undefined {
+    const headers = names.map((key) => ({ key, value: Buffer.from('text') }));
+    const letter = { topic: 'orders.dlt', key: null, value: null, headers };
+    return toRedeliveryMessage(letter, keepsError).headers?.map(({ key }) => key);
+  }
+
+  it('are removed, unless the user keeps them', () => {
+    for (const name of ['x-error', 'errorMessage', 'reason', 'dlq.source.topic', 'original-partition']) {
+      assert.deepEqual(listRetained(['x-original-url', name]), ['x-original-url']);
+      assert.deepEqual(listRetained([name], true), [name]);
+    }
+  });
+
+  it('do not include a plain reason if another header describes the failure', () => {
+    assert.deepEqual(listRetained(['reason', 'x-error']), ['reason']);
+    assert.deepEqual(listRetained(['kafka_dlt-exception-message', 'reason']), ['reason']);
+  });
+});
