@@ -18,9 +18,14 @@ import {
 import { renderRecord } from '../../formats/kafkaFile/render.ts';
 import { decodeUtf8, isReadableText } from '../../formats/messages/bytes.ts';
 import type { MessageToSend } from '../../formats/messages/message.ts';
-import { compareShape, type ShapeWarning } from '../../formats/messages/shape/compareShape.ts';
+import {
+  compareShape,
+  missingHeaderTemplate,
+  type ShapeWarning,
+} from '../../formats/messages/shape/compareShape.ts';
 import type { TopicShape } from '../../formats/messages/shape/topicShape.ts';
 import type { RecordSide } from '../../formats/schema/wire.ts';
+import { createIdHeaderFixes } from './createIdHeaderFixes.ts';
 
 const maxCheckedMessages = 100;
 const maxWarnings = 8;
@@ -28,13 +33,24 @@ const maxWarnings = 8;
 const batchSize = 500;
 
 type EncoderLoader = (request: EncoderRequest) => Promise<LoadedEncoder>;
+type MessageComparer = (message: MessageToSend) => readonly ShapeWarning[];
+
+function createComparer(shape: TopicShape): MessageComparer {
+  const findIdFix = createIdHeaderFixes(shape);
+  return (message) =>
+    compareShape(message, shape).map((warning) => {
+      if (warning.template !== missingHeaderTemplate) return warning;
+      const [, name = ''] = warning.values;
+      return { ...warning, fix: warning.fix ?? findIdFix(name, message) };
+    });
+}
 
 /** Returns the distinct warnings of the first messages. */
 export function compareFirstMessages(
   messages: readonly MessageToSend[],
   shape: TopicShape,
 ): readonly ShapeWarning[] {
-  const warnings = messages.slice(0, maxCheckedMessages).flatMap((message) => compareShape(message, shape));
+  const warnings = messages.slice(0, maxCheckedMessages).flatMap(createComparer(shape));
   const distinct = new Map(
     warnings.map((warning) => [[warning.template, ...warning.values].join(), warning]),
   );
@@ -46,7 +62,8 @@ export type MessageFixer = (message: MessageToSend) => MessageToSend | undefined
 
 export async function loadMessageFixer(shape: TopicShape, loadEncoder: EncoderLoader): Promise<MessageFixer> {
   const encoders = await loadExampleEncoders(shape.example, loadEncoder);
-  return (message) => fixMessage(message, shape, encoders);
+  const compare = createComparer(shape);
+  return (message) => fixMessage(message, compare, encoders);
 }
 
 /**
@@ -88,10 +105,10 @@ async function loadExampleEncoders(
 
 function fixMessage(
   message: MessageToSend,
-  shape: TopicShape,
+  compare: MessageComparer,
   encoders: ReadonlyMap<RecordSide, PayloadEncoder>,
 ): MessageToSend | undefined {
-  const warnings = compareShape(message, shape);
+  const warnings = compare(message);
   if (warnings.length === 0) return message;
   let fixed = message;
   for (const { field, fix } of warnings) {
@@ -103,7 +120,7 @@ function fixMessage(
     if (next === undefined) return undefined;
     fixed = next;
   }
-  return compareShape(fixed, shape).length === 0 ? fixed : undefined;
+  return compare(fixed).length === 0 ? fixed : undefined;
 }
 
 function addHeaders(message: MessageToSend, text: ProducerText): MessageToSend | undefined {

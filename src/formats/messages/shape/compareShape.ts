@@ -49,6 +49,7 @@ export interface ShapeFix extends ShapeText {
 /** A single message is no evidence of what the topic's consumers need. */
 export const minSampleSize = 2;
 const maxFieldWarnings = 5;
+export const missingHeaderTemplate = 'The header {1} is missing, but the last {0} messages have it.';
 const keyFixTemplate = 'Use the key {0}';
 
 const encodingTemplates = {
@@ -208,8 +209,12 @@ function checkHeaders({ headers = [] }: MessageToSend, shape: TopicShape): reado
           headers: [...text.headers.filter(({ key, value }) => key || value), header],
         }),
       };
-      const template = 'The header {1} is missing, but the last {0} messages have it.';
-      return { field: 'headers', template, values: [String(shape.sampleSize), name], fix };
+      return {
+        field: 'headers',
+        template: missingHeaderTemplate,
+        values: [String(shape.sampleSize), name],
+        fix,
+      };
     });
 }
 

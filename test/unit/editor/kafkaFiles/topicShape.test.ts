@@ -157,6 +157,32 @@ describe('the shape warning for a selection or a file', () => {
     assert.deepEqual(user.messages, []);
   });
 
+  async function addHeader(name: string, ids: readonly string[], field = 'note') {
+    const records = ids.map((id, offset) =>
+      record(offset, { key: 'a', value: { [field]: id }, headers: { [name]: id } }),
+    );
+    const messages = ['x', 'y'].map((id) => message('a', JSON.stringify({ [field]: id })));
+    user.selects = 'Fix and Publish';
+    const choice = await confirmShape(createWorkspaceScope(), sourceOf(records), 'orders', messages);
+    return choice?.messages.flatMap(({ headers = [] }) => headers.map(({ value }) => decode(value)));
+  }
+
+  it('adds a missing ID header with a new value for each message', async () => {
+    for (const ids of [
+      ['req-1', 'req-2'],
+      ['9f3a1c7e9f3a1c7e', '0f3a1c7e9f3a1c7b'],
+      ['left', 'right'],
+    ]) {
+      const added = (await addHeader('correlation-id', ids)) ?? [];
+      assert.equal(new Set([...ids, ...added]).size, 4);
+    }
+  });
+
+  it('copies an ID header from the field that it repeats, and invents no reference', async () => {
+    assert.deepEqual(await addHeader('event-id', ['e-1', 'e-2'], 'eventId'), ['x', 'y']);
+    assert.equal(await addHeader('tenant-id', ['t-1', 't-2']), undefined);
+  });
+
   it('publishes the messages unchanged on request, and nothing if cancelled', async () => {
     assert.deepEqual(await confirm('Publish Anyway', message('13')), [message('13')]);
     assert.equal(await confirm('', message('13')), undefined);
