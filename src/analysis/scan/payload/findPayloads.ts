@@ -1,9 +1,20 @@
 /** Finds the message that the code declares at a use of a topic. */
-import type { DeclaredPart, DeclaredPayload } from '../../../formats/messages/shape/declaredPayload.ts';
+import type {
+  DeclaredPart,
+  DeclaredPayload,
+  PayloadSchema,
+} from '../../../formats/messages/shape/declaredPayload.ts';
 import { csharpPayloads } from './csharp/csharpPayloads.ts';
 import { goPayloads } from './go/goPayloads.ts';
 import { jvmPayloads } from './jvm/jvmPayloads.ts';
-import type { PartType, PayloadLanguage, PayloadSite, SourceWorkspace, TopicSite } from './payloadType.ts';
+import type {
+  PartType,
+  PayloadLanguage,
+  PayloadSite,
+  PayloadType,
+  SourceWorkspace,
+  TopicSite,
+} from './payloadType.ts';
 import { pythonPayloads } from './python/pythonPayloads.ts';
 import { SchemaWriter } from './schemaWriter.ts';
 import { typescriptPayloads } from './typescript/typescriptPayloads.ts';
@@ -25,10 +36,22 @@ export function findPayloads(topicSite: TopicSite, workspace: SourceWorkspace): 
 }
 
 function toDeclaredPayload(
-  { value, key, headers = [], gaps = [], typeId, ...unchanged }: PayloadSite,
+  site: PayloadSite,
   role: DeclaredPayload['role'],
   workspace: SourceWorkspace,
 ): DeclaredPayload {
+  const {
+    value,
+    key,
+    headers = [],
+    gaps = [],
+    typeId,
+    declared = site,
+    unbranchedValue,
+    ...unchanged
+  } = site;
+  const writeDeclared = (type: PayloadType): PayloadSchema =>
+    new SchemaWriter(workspace, { omitsInferred: true }).write(type);
   const toPart = ({ type, isRequired, format }: PartType): DeclaredPart => ({
     isRequired,
     format,
@@ -46,5 +69,13 @@ function toDeclaredPayload(
     key: key && toPart(key),
     headers: headers.map((header) => ({ name: header.name, ...toPart(header) })),
     typeId,
+    declared: {
+      value: writeDeclared(declared.value),
+      requiresKey: declared.key?.isRequired === true,
+      requiredHeaders: (declared.headers ?? [])
+        .filter(({ isRequired }) => isRequired)
+        .map(({ name }) => name),
+    },
+    unbranchedValue: unbranchedValue && writeDeclared(unbranchedValue),
   };
 }

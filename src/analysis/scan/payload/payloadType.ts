@@ -22,6 +22,8 @@ export type PayloadType =
       readonly values: readonly (string | number | boolean)[];
       /** The same constants of a JVM enum, as a mapper without settings spells them. */
       readonly defaultSpellings?: readonly string[] | undefined;
+      /** True for the constant value of a field whose type allows other values. */
+      readonly isInferred?: boolean;
     }
   /** A string that contains JSON. */
   | { readonly kind: 'jsonText'; readonly content: PayloadType }
@@ -55,6 +57,8 @@ export interface ObjectType {
   readonly fields: readonly Field[];
   /** True if the type collects unknown fields, so that no field is a mistake. */
   readonly isOpen?: boolean | undefined;
+  /** True for the type of an object literal. */
+  readonly isInferred?: boolean;
 }
 
 /** A named type. It is resolved only when it is needed, which bounds the files that are read. */
@@ -99,6 +103,10 @@ export interface PayloadSite {
   readonly key?: PartType | undefined;
   readonly headers?: readonly (PartType & { readonly name: string })[] | undefined;
   readonly typeId?: DeclaredTypeId | undefined;
+  /** See `DeclaredPayload.declared`. Call `retainDeclared` before a use changes one of these parts. */
+  readonly declared?: Pick<PayloadSite, 'value' | 'key' | 'headers'>;
+  /** See `DeclaredPayload.unbranchedValue`. */
+  readonly unbranchedValue?: PayloadType | undefined;
   /** The unknown parts that the type itself does not show. */
   readonly gaps?: DeclaredPayload['gaps'];
   /** See `DeclaredPayload.unknownGuard`. */
@@ -106,6 +114,12 @@ export interface PayloadSite {
   readonly discriminator?: Discriminator | undefined;
   /** True if the listener certainly throws for a type that has no handler. */
   readonly failsOnOtherTypes?: boolean | undefined;
+}
+
+/** Stores the parts as they are declared, unless an earlier step has stored them. */
+export function retainDeclared(site: PayloadSite): PayloadSite & Required<Pick<PayloadSite, 'declared'>> {
+  const { value, key, headers } = site.declared ?? site;
+  return { ...site, declared: { value, key, headers } };
 }
 
 /** A place at which the linter has found a topic. It can be in a configuration file, as with a binding. */

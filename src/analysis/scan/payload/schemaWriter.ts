@@ -17,14 +17,18 @@ interface Place {
 export class SchemaWriter {
   readonly gaps: PayloadGap[] = [];
   readonly #workspace: Pick<SourceWorkspace, 'isExhausted'>;
+  readonly #omitsInferred: boolean;
   #typeCount = 0;
 
-  constructor(workspace: Pick<SourceWorkspace, 'isExhausted'>) {
+  constructor(workspace: Pick<SourceWorkspace, 'isExhausted'>, { omitsInferred = false } = {}) {
+    this.#omitsInferred = omitsInferred;
     this.#workspace = workspace;
   }
 
   write(type: PayloadType, place: Place = { field: '', stack: [] }): PayloadSchema {
     this.#typeCount++;
+    if (this.#omitsInferred && 'isInferred' in type && type.isInferred)
+      return type.kind === 'object' ? { type: 'object' } : {};
     switch (type.kind) {
       case 'any':
         return {};

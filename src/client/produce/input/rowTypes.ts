@@ -30,14 +30,19 @@ export function toRowType(schema: TopicEncoder): RowType {
   return { name: schema.name ?? schemaKindNames[schema.kind], fields: schema.fieldsAt([]) };
 }
 
-export function toCodeRowType({ typeName, value }: Pick<DeclaredPayload, 'typeName' | 'value'>): RowType {
+export function toCodeRowType({
+  typeName,
+  value,
+  declared,
+}: Pick<DeclaredPayload, 'typeName' | 'value' | 'declared'>): RowType {
+  const declaredFields = (declared?.value ?? value)?.properties;
   return {
     name: typeName,
     fields: Object.entries(value?.properties ?? {}).flatMap(([field, type]) =>
       [field, ...(type['x-aliases'] ?? [])].map((name) => ({
         name,
         type: formatPayloadType(type),
-        codeType: type,
+        codeType: declaredFields?.[field] ?? {},
         symbols: type.enum?.filter((symbol) => typeof symbol === 'string') ?? [],
       })),
     ),

@@ -16,7 +16,10 @@ export interface RowType {
 }
 
 interface RowField extends SchemaField {
-  /** Undefined for the field of a schema, whose encoder validates the texts. */
+  /**
+   * The declared type, which is empty if `type` is only inferred from a use. Undefined for the field of a
+   * schema, whose encoder validates the texts.
+   */
   readonly codeType?: PayloadSchema;
 }
 
@@ -98,6 +101,7 @@ export function createTypedCellReader(
     if (doubt !== undefined && !hasCommas) onDoubt(name, doubt);
     const isNullable = declared === undefined || field?.type.split(' | ').includes('null');
     const allowsEmptyText = type === 'string' && !field?.symbols.length;
+    const isInferred = field?.codeType !== undefined && Object.keys(field.codeType).length === 0;
     return (cell: CsvCell, line: number): JsonNode | undefined => {
       const text = type === 'string' ? getText(cell) : cell.text.trim();
       if (text === '') {
@@ -105,6 +109,7 @@ export function createTypedCellReader(
         return isNullable ? toJsonNode(null) : undefined;
       }
       const node = convertCell(hasCommas ? toPointNotation(text) : text, type);
+      if (isInferred) return node ?? stringNode(text);
       if (node === undefined) onMismatch(line, name, { type: field?.type ?? type });
       else if (field?.codeType !== undefined && node.type === 'string') {
         const example = findExpectedText(text, field.codeType);

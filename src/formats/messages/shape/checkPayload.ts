@@ -4,9 +4,9 @@ import type { HeaderText } from '../../kafkaFile/producerText.ts';
 import { decodeUtf8, isReadableText } from '../bytes.ts';
 import type { MessageToSend } from '../message.ts';
 import { checkValue, isFormatWarning, unknownFieldTemplate } from './checkValue.ts';
-import { findMessageType, listCodeTypes } from './codeTypes.ts';
+import { findMessageType, hasDiscriminator, listCodeTypes } from './codeTypes.ts';
 import type { ShapeFix, ShapeWarning } from './compareShape.ts';
-import type { DeclaredPayload } from './declaredPayload.ts';
+import type { DeclaredPayload, PayloadSchema } from './declaredPayload.ts';
 import {
   acceptsTypeId,
   getDistinctFileName,
@@ -32,16 +32,33 @@ export function checkPayload(
 ): readonly ShapeWarning[] {
   const { value } = message;
   if (value === null) return [];
+  const skipsBranch = (payload: DeclaredPayload): boolean =>
+    payload.unbranchedValue !== undefined &&
+    payload.discriminator !== undefined &&
+    !hasDiscriminator(message, payload);
+  const selectSchema = (payload: DeclaredPayload): PayloadSchema | undefined => {
+    if (!skipsBranch(payload)) return payload.declared?.value ?? payload.value;
+    // A listener that tests a field has parsed the value as an object.
+    const isParsed = payload.discriminator?.kind === 'field';
+    return isParsed ? { type: 'object', ...payload.unbranchedValue } : payload.unbranchedValue;
+  };
   const checkOwnValue = (payload: DeclaredPayload): readonly ShapeWarning[] => {
-    const warnings = isReadableText(value) ? checkValue(value, payload) : [];
+    const warnings = isReadableText(value)
+      ? checkValue(value, { ...payload, value: selectSchema(payload) })
+      : [];
     // A publisher that sends UUIDs does not prove that a listener needs them.
     return warnings.filter((warning) => payload.role === 'reads' || !isFormatWarning(warning));
   };
   const type = findMessageType(message, listCodeTypes(payloads));
   const own = type?.payloads ?? payloads;
-  const results = selectReceivers(payloads, own).map((types) =>
-    selectClosest(types, (payload) => [...checkParts(message, payload, payloads), ...checkOwnValue(payload)]),
-  );
+  const results = selectReceivers(payloads, own).map((types) => {
+    const reached = types.filter((payload) => !skipsBranch(payload));
+    const candidates = reached.length > 0 ? reached : types;
+    return selectClosest(candidates, (payload) => [
+      ...checkParts(message, payload, payloads),
+      ...checkOwnValue(payload),
+    ]);
+  });
   const hasFields = ({ value: schema }: DeclaredPayload): boolean =>
     (schema?.properties ?? schema?.items ?? schema?.anyOf) !== undefined;
   const publishers = own.filter((payload) => payload.role === 'writes' && hasFields(payload));
@@ -90,7 +107,8 @@ function checkParts(
 ): readonly ShapeWarning[] {
   const warnings: ShapeWarning[] = [];
   const listener = getFileName(payload);
-  if (key === undefined && payload.key?.isRequired) {
+  const requiresKey = payload.declared?.requiresKey ?? payload.key?.isRequired;
+  if (key === undefined && requiresKey) {
     const template = 'The message has no key, but {0} requires one.';
     warnings.push({ field: 'key', template, values: [listener] });
   }
@@ -100,7 +118,8 @@ function checkParts(
     warnings.push({ field: 'headers', template, values: [name, listener], fix });
   };
   for (const header of payload.headers) {
-    const { name, isRequired, format } = header;
+    const { name, format } = header;
+    const isRequired = payload.declared?.requiredHeaders.includes(name) ?? header.isRequired;
     if (!isRequired || findHeader(name) !== undefined) continue;
     // A fix never invents a value.
     const isConstant = header.schema.enum?.length === 1;

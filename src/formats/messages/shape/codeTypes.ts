@@ -2,7 +2,7 @@
 import { printJson } from '../../schema/exactJson.ts';
 import type { MessageToSend, ReceivedRecord } from '../message.ts';
 import { checkValue, isFormatWarning } from './checkValue.ts';
-import type { DeclaredPayload, Discriminator } from './declaredPayload.ts';
+import type { DeclaredPayload } from './declaredPayload.ts';
 import { isSameType, listGeneralListeners, rankSources, typeIdHeader } from './listeners.ts';
 import { listValueFields, parseJsonBytes } from './topicShape.ts';
 import { readTypeValue, shortenTypeName } from './trafficTypes.ts';
@@ -55,10 +55,7 @@ export function findMessageType(message: MessageContent, types: readonly CodeTyp
 /** Returns the type that the message's discriminator or type header names. */
 function findNamedType(message: MessageContent, types: readonly CodeType[]): CodeType | undefined {
   const selected = types.find(({ payloads }) =>
-    payloads.some(
-      ({ discriminator, isQuoted }) =>
-        discriminator && hasDiscriminator(isQuoted ? unquoteValue(message) : message, discriminator),
-    ),
+    payloads.some((payload) => hasDiscriminator(message, payload)),
   );
   const id =
     readTypeValue(message, { kind: 'header', name: typeIdHeader }) ?? message.decoded?.value?.schema?.name;
@@ -91,7 +88,12 @@ function lacksDiscriminator({ payloads }: CodeType): boolean {
   return payloads.every(({ discriminator }) => discriminator === undefined);
 }
 
-function hasDiscriminator(message: MessageContent, discriminator: Discriminator): boolean {
+export function hasDiscriminator(
+  content: MessageContent,
+  { discriminator, isQuoted }: DeclaredPayload,
+): boolean {
+  if (discriminator === undefined) return false;
+  const message = isQuoted ? unquoteValue(content) : content;
   const { kind, name, value } = discriminator;
   if (kind === 'header' || typeof value === 'string')
     return readTypeValue(message, discriminator) === String(value);

@@ -97,6 +97,17 @@ export interface DeclaredPayload {
   readonly declaration: CodeLocation | undefined;
   /** Undefined if the type is outside the workspace. */
   readonly value: PayloadSchema | undefined;
+  /**
+   * The requirements without the comparisons, casts and parsers in the code. Such uses shape `value`, `key`
+   * and `headers` for samples, but they do not prove that another message is invalid.
+   */
+  readonly declared?: {
+    readonly value: PayloadSchema;
+    readonly requiresKey: boolean;
+    readonly requiredHeaders: readonly string[];
+  };
+  /** The declared type of a message that does not enter the branch of `discriminator`. */
+  readonly unbranchedValue?: PayloadSchema | undefined;
   /** True if the value's text must be sent inside a JSON string. */
   readonly isQuoted?: boolean | undefined;
   /**

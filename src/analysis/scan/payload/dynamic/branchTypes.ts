@@ -1,7 +1,7 @@
 /** Splits a payload into one message type per branch, in TypeScript, Python, Go and C#. */
 import type { CodeLocation } from '../../../../formats/messages/shape/declaredPayload.ts';
 import type { SyntaxNode } from '../../code/syntax/syntaxNode.ts';
-import type { Field, PayloadSite, PayloadType } from '../payloadType.ts';
+import { type Field, type PayloadSite, type PayloadType, retainDeclared } from '../payloadType.ts';
 import type { Constant } from './expressions.ts';
 import { changeSlot, findFields, type MessageSlot, simplifyName, withField } from './messageSlot.ts';
 import type { Sources } from './sources.ts';
@@ -77,8 +77,9 @@ export function listBranchTypes(
         type: { kind: 'enum', values: [value] },
         isRequired: true,
       });
+      const unbranchedValue = option.unbranchedValue ?? retainDeclared(option).declared.value;
       const discriminator = { kind, name: fields.map(({ name }) => name).join('.'), value };
-      return [{ ...changeSlot(option, branch, restrict, sources), site, discriminator }];
+      return [{ ...changeSlot(option, branch, restrict, sources), site, discriminator, unbranchedValue }];
     }
     return [];
   });
@@ -105,15 +106,19 @@ function listOptions(
   sources: Sources,
 ): readonly PayloadSite[] {
   const root = expand(payload.value, sources);
+  const { declared, unbranchedValue = declared.value } = retainDeclared(payload);
   if (root.kind === 'union')
     return root.options.map((value) => {
       const typeName = value.kind === 'reference' ? describeType(value) : payload.typeName;
-      return { ...payload, value, typeName };
+      return { ...payload, value, typeName, declared: { ...declared, value }, unbranchedValue };
     });
   if (path.length !== 1 || findFields(root, path, sources) !== undefined) return [payload];
   // The code can test the parsed JSON before it converts it to a class without that field.
-  const field = { name: path.join(), type: anyType, isRequired: true };
-  return [{ ...payload, value: withField(payload.value, field, sources) }];
+  const field = { name: path.join(), type: anyType, isRequired: false };
+  const extend = (type: PayloadType): PayloadType => withField(type, field, sources);
+  return [
+    { ...payload, value: extend(payload.value), declared: { ...declared, value: extend(declared.value) } },
+  ];
 }
 
 function chooseSpelling(

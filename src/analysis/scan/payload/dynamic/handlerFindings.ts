@@ -133,7 +133,10 @@ export class HandlerFindings {
       return this.#toSite(site, common, []).flatMap((payload) => this.#splitShared(payload));
     return relevant.flatMap((uses) =>
       this.#toSite(site, uses, common).flatMap((payload) =>
-        this.#splitOwn(payload, uses[0]?.discriminators.at(-1)),
+        this.#splitOwn(
+          { ...payload, unbranchedValue: root?.type ?? anyType },
+          uses[0]?.discriminators.at(-1),
+        ),
       ),
     );
   }
@@ -175,15 +178,25 @@ export class HandlerFindings {
     const main = root ?? nested[0]?.type;
     if (main === undefined) return [];
     const fields: Field[] = nested.map(({ path: [name = ''], type }) => ({ name, type, isRequired: true }));
+    const declaredFields = fields.map((field) => ({
+      ...field,
+      isRequired: findField(root ?? anyType, field.name, this.#sources)?.isRequired === true,
+    }));
     const metadata = new Map(this.#metadata);
     for (const { part, values } of uses[0]?.discriminators ?? []) {
       const type: PayloadType = { kind: 'enum', values };
-      if (part.kind === 'value') fields.push({ name: part.path[0] ?? '', type, isRequired: true });
-      else metadata.set(part.path[0], { type, isRequired: true });
+      if (part.kind !== 'value') {
+        metadata.set(part.path[0], { type, isRequired: true });
+        continue;
+      }
+      const [name = ''] = part.path;
+      fields.push({ name, type, isRequired: true });
+      if (findField(root ?? anyType, name, this.#sources) === undefined)
+        declaredFields.push({ name, type: anyType, isRequired: false });
     }
-    const headers = [...metadata].flatMap(([name, part]) => (name === undefined ? [] : [{ name, ...part }]));
+    const declared = { value: this.#combine(root, declaredFields), ...splitMetadata(this.#metadata) };
     const value = this.#combine(root, fields);
-    return [{ site, typeName: describeType(main), value, key: metadata.get(undefined), headers }];
+    return [{ site, typeName: describeType(main), value, ...splitMetadata(metadata), declared }];
   }
 
   #combine(root: PayloadType | undefined, fields: readonly Field[]): PayloadType {
@@ -200,6 +213,13 @@ export class HandlerFindings {
       fields,
     }));
   }
+}
+
+function splitMetadata(
+  metadata: ReadonlyMap<string | undefined, PartType>,
+): Pick<PayloadSite, 'key' | 'headers'> {
+  const headers = [...metadata].flatMap(([name, part]) => (name === undefined ? [] : [{ name, ...part }]));
+  return { key: metadata.get(undefined), headers };
 }
 
 /** Returns the use with the best evidence, or undefined if unknown conditions choose between types. */

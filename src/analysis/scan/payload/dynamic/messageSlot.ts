@@ -1,5 +1,5 @@
 /** Changes the type of the key, a header or a field in a payload. */
-import type { Field, PayloadSite, PayloadType } from '../payloadType.ts';
+import { type Field, type PayloadSite, type PayloadType, retainDeclared } from '../payloadType.ts';
 import type { Sources } from './sources.ts';
 import { derive, describeType, expand, flatten, stringType, withoutNull } from './typeAlgebra.ts';
 
@@ -33,13 +33,14 @@ export function simplifyName(name: unknown): string {
   return String(name).toLowerCase().replace(/[_-]/g, '');
 }
 
-/** Adds a missing key or header. Returns the payload unchanged if a field is not declared. */
+/** Applies a use, which affects only samples. It adds a missing key or header, but no undeclared field. */
 export function changeSlot(
-  payload: PayloadSite,
+  site: PayloadSite,
   { kind, path }: MessageSlot,
   change: (field: Field) => Field,
   sources: Sources,
 ): PayloadSite {
+  const payload = retainDeclared(site);
   const text: Field = { name: path[0] ?? '', type: stringType, isRequired: false };
   if (kind === 'key') return { ...payload, key: change({ ...text, ...payload.key }) };
   if (kind === 'header') {

@@ -103,7 +103,7 @@ function inferObjectType(node: SyntaxNode, dialect: Dialect): PayloadType {
         : { kind: 'union', options: [{ kind: 'enum', values: [constant] }, stringType] };
     return { name, type, isRequired: false };
   });
-  return { kind: 'object', parents, fields };
+  return { kind: 'object', parents, fields, isInferred: true };
 }
 
 function inferResultType({ callee, name, receiver, values }: CallParts, dialect: Dialect) {

@@ -3,7 +3,15 @@ import { listBranchTypes, preferValues, splitSharedType } from '../dynamic/branc
 import { type MessageSlot, simplifyName } from '../dynamic/messageSlot.ts';
 import { applyParsedTexts } from '../dynamic/parsedTexts.ts';
 import type { Sources } from '../dynamic/sources.ts';
-import { createUnion, derive, describeType, expand, flatten, isStructured } from '../dynamic/typeAlgebra.ts';
+import {
+  anyType,
+  createUnion,
+  derive,
+  describeType,
+  expand,
+  flatten,
+  isStructured,
+} from '../dynamic/typeAlgebra.ts';
 import type { Field, PayloadSite, PayloadType } from '../payloadType.ts';
 import type { Language } from './language.ts';
 import type { Conversion, Guard, TopicUse, Value } from './value.ts';
@@ -27,6 +35,7 @@ export function describeUse(
     ...guards.map(({ subject }) => subject.decoded?.conversion),
   ]);
   const reader = new ConversionReader(language, sources);
+  const declaredReader = new ConversionReader(language, sources, { ignoresValues: true });
   return use.conversions.flatMap((conversion) => {
     const value = envelopes.includes(conversion) ? undefined : reader.readMessage(conversion);
     if (value === undefined || !isStructured(value, sources)) return [];
@@ -36,7 +45,13 @@ export function describeUse(
       typeName: describeType(value),
       value,
       key: use.key,
-      headers: listHeaders(use, conversion),
+      headers: listHeaders(use, conversion.guards),
+      declared: {
+        value: declaredReader.readMessage(conversion) ?? anyType,
+        key: use.key,
+        headers: listHeaders(use, []),
+      },
+      unbranchedValue: declaredReader.readUnguarded(conversion),
     };
     const texts = use.parsedTexts
       .filter(({ subject }) => belongsTo(subject, conversion))
@@ -93,7 +108,7 @@ function toSlots({ part, decoded, name }: Value): readonly MessageSlot[] {
   return path.length > 0 ? [{ kind: 'field', path }] : [];
 }
 
-function listHeaders({ requiredHeaders }: TopicUse, { guards }: Conversion) {
+function listHeaders({ requiredHeaders }: TopicUse, guards: readonly Guard[]) {
   const types = new Map<string, PayloadType>([...requiredHeaders].map((name) => [name, { kind: 'string' }]));
   for (const { subject, values } of guards) {
     const constants = values.flatMap((value) => value.constants?.[0] ?? []);
@@ -106,8 +121,11 @@ function listHeaders({ requiredHeaders }: TopicUse, { guards }: Conversion) {
 class ConversionReader {
   readonly #language: Language;
   readonly #sources: Sources;
+  /** True if the values in conditions do not change the types of fields. */
+  readonly #ignoresValues: boolean;
 
-  constructor(language: Language, sources: Sources) {
+  constructor(language: Language, sources: Sources, { ignoresValues = false } = {}) {
+    this.#ignoresValues = ignoresValues;
     this.#language = language;
     this.#sources = sources;
   }
@@ -129,9 +147,16 @@ class ConversionReader {
     return type && this.#addProbedFields(type, current, conversion.guards);
   }
 
+  /** Returns the type of the innermost conversion or envelope that no condition selects. */
+  readUnguarded(conversion: Conversion | undefined): PayloadType {
+    if (conversion === undefined) return anyType;
+    if (conversion.guards.length > 0) return this.readUnguarded(conversion.outer?.conversion);
+    return this.readMessage(conversion) ?? anyType;
+  }
+
   #read(conversion: Conversion, guards: readonly Guard[]): PayloadType | undefined {
     const declared = conversion.type && this.#language.toPayloadType(conversion.type, conversion.serializer);
-    if (declared === undefined) return undefined;
+    if (declared === undefined || this.#ignoresValues) return declared;
     const own = guards.filter(({ subject }) => subject.decoded?.conversion === conversion);
     const expected = conversion.expectations.filter(
       ({ subject }) => !own.some((guard) => guard.subject === subject),

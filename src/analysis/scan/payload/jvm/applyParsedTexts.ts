@@ -1,5 +1,11 @@
 /** Narrows the strings of a message to the texts that its listener can parse. */
-import type { Field, PartType, PayloadSite, PayloadType } from '../payloadType.ts';
+import {
+  type Field,
+  type PartType,
+  type PayloadSite,
+  type PayloadType,
+  retainDeclared,
+} from '../payloadType.ts';
 import type { ClassIndex } from './classIndex.ts';
 import { getSerializerClass } from './clientProperties.ts';
 import type { Listener } from './describeListener.ts';
@@ -27,7 +33,7 @@ export function applyParsedTexts(
   });
   const described = sites.length > 0 ? sites : describeText(texts.get('value'), listener, config.index);
   return described.map((site) => ({
-    ...site,
+    ...retainDeclared(site),
     value: narrow(site.value, undefined, texts),
     key: site.key && narrowPart(site.key, 'key'),
     headers: site.headers?.map((header) => narrowPart(header, `header ${header.name}`)),

@@ -1,5 +1,6 @@
 /** Describes the messages of a method that receives them, either as objects or as text that it parses. */
-import type { PayloadSite } from '../payloadType.ts';
+import { createUnion } from '../dynamic/typeAlgebra.ts';
+import type { PayloadSite, PayloadType } from '../payloadType.ts';
 import { mapPattern } from './builtinTypes.ts';
 import { type ClientProperties, getSerializerClass } from './clientProperties.ts';
 import { describeMessage } from './describeMessage.ts';
@@ -10,7 +11,7 @@ import type { JvmMethod } from './jvmClass.ts';
 import { formatType, type JvmType, toType } from './jvmType.ts';
 import { readHeaders, readKey } from './readParts.ts';
 import type { ServiceConfig } from './serviceConfig.ts';
-import { applyVariant } from './trace/applyVariant.ts';
+import { applyConversions, applyVariant } from './trace/applyVariant.ts';
 import { listVariants, type Variant } from './trace/listVariants.ts';
 import type { MessagePart } from './trace/traceValue.ts';
 import { isUntyped, unwrapMessage } from './unwrapMessage.ts';
@@ -80,9 +81,17 @@ export function describeListener(listener: Listener, config: ServiceConfig): rea
       },
     ];
   };
-  const sites = listVariants(listener, config).flatMap((variant) =>
-    describeVariant(variant).flatMap((site) => applyVariant(site, variant, config)),
-  );
+  const describeUnbranched = (variant: Variant): PayloadType => {
+    const uses = variant.uses.filter(({ tests }) => tests.length === 0);
+    const common = describeVariant({ ...variant, fixed: [], uses });
+    return createUnion(common.map((site) => applyConversions(site.value, uses, config)));
+  };
+  const sites = listVariants(listener, config).flatMap((variant) => {
+    const unbranchedValue = variant.fixed.length > 0 ? describeUnbranched(variant) : undefined;
+    return describeVariant(variant).flatMap((site) =>
+      applyVariant({ ...site, unbranchedValue }, variant, config),
+    );
+  });
   if (sites.length > 0) return removeDuplicates(sites);
   if (value !== undefined && !isUntyped(value)) return describe({ type: value });
   if (!usesSpringJson(properties, 'deserializer') || value?.name === 'String') return [];

@@ -149,7 +149,9 @@ export class JsonBinder {
     const named = findAnnotation(property, ...(this.#mapper.isGson ? ['SerializedName'] : nameAnnotations));
     const constant = property.type?.name === 'String' ? evaluate(property.constant) : undefined;
     const type: PayloadType =
-      constant === undefined ? this.convert(property.type, property) : { kind: 'enum', values: [constant] };
+      constant === undefined
+        ? this.convert(property.type, property)
+        : { kind: 'enum', values: [constant], isInferred: true };
     const aliases = [
       ...listValues(findAnnotation(property, 'JsonAlias'), 'value'),
       ...listValues(named, 'alternate'),

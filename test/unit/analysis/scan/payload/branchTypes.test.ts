@@ -1,5 +1,6 @@
 /** Tests the message types and the values that follow from branches and parsers. */
 import assert from 'node:assert/strict';
+import { checkPayload } from '../../../../../src/formats/messages/shape/checkPayload.ts';
 import { createPayloadSample } from '../../../../../src/formats/messages/shape/payloadSample.ts';
 import { describePayloads } from './describePayloads.ts';
 import { scanPayloads } from './scanPayloads.ts';
@@ -186,4 +187,67 @@ describe('declared types', () => {
       o.labels().forEach((name, text) -> use(name.toString()));`;
     assert.equal(await describeTypes(java(body, fields)), await describeTypes(java('', fields)));
   });
+});
+
+describe('warnings and inferred uses', () => {
+  const tree = (body: string): Files => ({
+    'App.java': `import org.springframework.kafka.annotation.KafkaListener; record Item(int count) {}
+      enum Kind { A, B } class App { ObjectMapper mapper; @KafkaListener(topics = "orders")
+      void on(String text, @Header(name = "kind", required = false) String kind) {
+      JsonNode o = mapper.readTree(text); ${body} } }`,
+  });
+  const withEnum = (body: string): Files => ({
+    ...java(body, 'Kind type, String id'),
+    'Kind.java': 'enum Kind { A, B, C }',
+  });
+  const other = '{"type":"b","id":"x"}';
+  const wrongId = '{"type":"b","id":1}';
+  const union = "{ type: 'a'; id: number } | { type: 'b'; id: string }";
+  const inBranch = (part: string): Files =>
+    tree(`if ("a".equals(o.get("type").asText())) save(mapper.treeToValue(${part}, Item.class));`);
+  const cases: readonly (readonly [name: string, files: Files, valid: string, invalid: string])[] = [
+    ['a comparison in Java', java('save(o); if ("a".equals(o.type())) f();'), other, wrongId],
+    ['a compared field that is absent', java('if ("a".equals(o.type())) f();'), '{}', wrongId],
+    ['a comparison in Kotlin', kotlin('if (o.type == "a") f()'), other, '{"id":"x"}'],
+    ['a handled constant', withEnum('if (o.type() == Kind.A) f();'), '{"type":"B"}', '{"type":"D"}'],
+    ['a skipped constant', withEnum('if (o.type() == Kind.A) return; f(o);'), '{"type":"A"}', '{"type":"D"}'],
+    ['a parser in Java', java('try { UUID.fromString(o.id()); } catch (Exception e) {}'), other, wrongId],
+    ['an accessor', tree('f(o.get("id").asInt());'), '{"id":"1"}', '{'],
+    ['a lookup of a constant', tree('f(Kind.valueOf(o.get("type").asText()));'), other, '{'],
+    ['a compared header', tree('f(o.get("id")); if ("a".equals(kind)) g();'), other, '{'],
+    ['the class of another branch', inBranch('o'), other, '{"type":"a","count":"x"}'],
+    [
+      'the inner class of another branch',
+      inBranch('o.get("data")'),
+      '{"type":"b","data":{"count":"x"}}',
+      '{"type":"a","data":{"count":"x"}}',
+    ],
+    ['a guard in TypeScript', typescript("if (o.type !== 'a') return;"), other, wrongId],
+    ['a guard on a union', typescript("if (o.type !== 'a') return;", union), other, '{"type":"c","id":"x"}'],
+    ['a guard on a header', typescript("if (message.headers.eventType !== 'a') return;"), other, wrongId],
+    ['a guard in Python', python('if o.type != "a": continue'), other, wrongId],
+    ['a parser in Python', python('UUID(o.id)'), other, wrongId],
+    ['a guard in Go', go(`${decode}if o.Type != "a" { return }`), other, wrongId],
+    [
+      'a switch in C#',
+      csharp('switch (o.Type) { case "a": F(); break; }'),
+      '{"Type":"b","Id":"x"}',
+      '{"Type":"b","Id":1}',
+    ],
+    [
+      'a published literal',
+      {
+        'app.py': `from kafka import KafkaProducer\np = KafkaProducer()\np.send("orders", json.dumps({"id": 1}))\n`,
+      },
+      other,
+      '{',
+    ],
+  ];
+  for (const [name, files, valid, invalid] of cases) {
+    it(`reports only the declaration, not ${name}`, async () => {
+      const payloads = await scanPayloads(files);
+      assert.deepEqual(checkPayload({ value: Buffer.from(valid) }, payloads), []);
+      assert.equal(checkPayload({ value: Buffer.from(invalid) }, payloads).length, 1);
+    });
+  }
 });

@@ -269,6 +269,23 @@ describe('CSV without a value column', () => {
     }
   });
 
+  it('converts cells to inferred types, but reports no mismatch with them', async () => {
+    const rowType = toCodeRowType({
+      typeName: 'Loan',
+      value: { properties: { n: { type: 'integer' }, status: { enum: ['URGENT'] } } },
+      declared: {
+        value: { properties: { status: { type: 'string' } } },
+        requiresKey: false,
+        requiredHeaders: [],
+      },
+    });
+    const { values, notes } = await readRows('n,status\n1,LOW\nnone,LOW', {
+      findRowTypes: async () => [rowType],
+    });
+    assert.deepEqual(values, ['{"n":1,"status":"LOW"}', '{"n":"none","status":"LOW"}']);
+    assert.match(notes, /types of Loan\.$/);
+  });
+
   const avroTypes = {
     zip_code: ['null', 'string'],
     id: 'long',

@@ -19,31 +19,55 @@ export function applyVariant(
   variant: Variant,
   config: ServiceConfig,
 ): readonly PayloadSite[] {
-  let value = base.value;
-  // The listener can read a field from a tree, and then parse a class that lacks this field.
-  for (const {
-    path: [name],
-    isLookup,
-  } of variant.uses)
-    if (isLookup && name !== undefined && name !== '[]') value = addField(value, name);
-  // An outer part must have its type before its fields are looked up.
-  const uses = variant.uses
-    .filter(({ path }) => path.length > 0)
-    .sort((a, b) => a.path.length - b.path.length);
-  for (const use of uses)
-    value = changeField(value, use.path, (field) => {
-      // `applyParsedTexts` handles the strings of classes.
-      if (field.member !== undefined && field.type.kind === 'string' && !use.isJsonText) return field;
-      return { ...field, type: applyUse(field.type, use, config) };
-    });
+  let value = applyUses(base.value, variant.uses, config);
   for (const { subject, values } of variant.excluded.filter((test) => test.subject.kind === 'field'))
     value = changeField(value, subject.path, (field) => excludeValues(field, values));
-  let site: PayloadSite | undefined = { ...base, value };
+  const declared = { ...base, value: applyConversions(base.value, variant.uses, config) };
+  let site: PayloadSite | undefined = { ...base, value, declared };
   for (const fixed of variant.fixed) site &&= fixValue(site, fixed);
   if (site === undefined) return [];
   site = variant.unknownGuards.annotate(site);
   const isBranch = site.discriminator !== base.discriminator;
   return [{ ...site, gaps: listGaps(site, variant), site: (isBranch && variant.site) || base.site }];
+}
+
+/** Adds the classes that the listener converts parts to. Other uses, such as `asInt()`, declare nothing. */
+export function applyConversions(
+  base: PayloadType,
+  uses: readonly PartUse[],
+  config: ServiceConfig,
+): PayloadType {
+  const isConversion = (use: PartUse): boolean =>
+    use.isJsonText === true || (use.parser !== undefined && !isUntypedPart(use));
+  const value = applyUses(base, uses, config, isConversion);
+  const readsFields = uses.some(({ isLookup, path }) => isLookup && path[0] !== '[]');
+  return value.kind === 'any' && readsFields ? { kind: 'object', fields: [], isOpen: true } : value;
+}
+
+function applyUses(
+  base: PayloadType,
+  uses: readonly PartUse[],
+  config: ServiceConfig,
+  setsType: (use: PartUse) => boolean = () => true,
+): PayloadType {
+  let value = base;
+  // The listener can read a field from a tree, and then parse a class that lacks this field.
+  for (const {
+    path: [name],
+    isLookup,
+  } of uses)
+    if (isLookup && name !== undefined && name !== '[]') value = addField(value, name);
+  // An outer part must have its type before its fields are looked up.
+  const sorted = uses
+    .filter((use) => use.path.length > 0 && setsType(use))
+    .sort((a, b) => a.path.length - b.path.length);
+  for (const use of sorted)
+    value = changeField(value, use.path, (field) => {
+      // `applyParsedTexts` handles the strings of classes.
+      if (field.member !== undefined && field.type.kind === 'string' && !use.isJsonText) return field;
+      return { ...field, type: applyUse(field.type, use, config) };
+    });
+  return value;
 }
 
 function listGaps(
