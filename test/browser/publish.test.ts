@@ -23,7 +23,7 @@ import {
 } from './controls.ts';
 import type { EddyProcess } from './eddyProcess.ts';
 import { TestBed } from './testBed.ts';
-import { fillValue, readValue } from './valueEditor.ts';
+import { fillValue, readValue, valueEditor } from './valueEditor.ts';
 
 const topic = 'ecommerce.order.event.created.v1';
 const returnFiles = {
@@ -151,6 +151,59 @@ describe('the Publish view', function () {
       assert.deepEqual(JSON.parse(await readValue(page)), { id, days: 1 });
       if (id < 20004) await button(page, 'Publish').click();
     }
+  });
+
+  const readLoan = async (): Promise<{ readonly id: number }> => JSON.parse(await readValue(page));
+
+  async function waitForIdAbove(id: number): Promise<void> {
+    await eventually(`an ID above ${id}`, async () => (await readLoan()).id > id);
+  }
+
+  async function assertSendsShown(): Promise<void> {
+    const shown = [await field('Key').inputValue(), await readValue(page)];
+    await button(page, 'Publish').click();
+    await waitForPublish(page);
+    const [record] = await sampleTopic(client, 'loans');
+    assert.deepEqual(
+      [record?.key, record?.value].map((bytes) => Buffer.from(bytes ?? []).toString()),
+      shown,
+    );
+  }
+
+  it('writes the next ID into an edited value, and retains the cursor, a composition and Undo', async () => {
+    const { id } = await readLoan();
+    await fillValue(page, `{"id":${id},"note":""}`);
+    for (const key of ['ArrowLeft', 'ArrowLeft']) await page.keyboard.press(key);
+    const session = await page.context().newCDPSession(page);
+    const compose = (text: string) =>
+      session.send('Input.imeSetComposition', { text, selectionStart: 1, selectionEnd: 1 });
+    await compose('하');
+    // A real click would move the focus, which ends the composition.
+    await button(page, 'Publish').dispatchEvent('click');
+    await waitForIdAbove(id);
+    await compose('한');
+    await session.send('Input.insertText', { text: '한' });
+    assert.deepEqual(await readLoan(), { id: id + 1, note: '한' });
+    assert.equal(await valueEditor(page).locator('.next-id').innerText(), String(id + 1));
+    await page.keyboard.press('ControlOrMeta+z');
+    assert.deepEqual(await readLoan(), { id: id + 1, note: '' });
+    await page.keyboard.press('ControlOrMeta+z');
+    assert.deepEqual(await readLoan(), { id: id + 1, days: 1 });
+  });
+
+  it('resends the IDs of a history entry until New IDs is selected', async () => {
+    const { id } = await readLoan();
+    await assertSendsShown();
+    await waitForIdAbove(id);
+    await button(page, 'Edit and resend').first().click();
+    await button(page, 'Same each time: key, id').waitFor();
+    await assertSendsShown();
+    assert.equal((await readLoan()).id, id);
+    await button(page, 'New IDs').click();
+    await waitForIdAbove(id);
+    await assertSendsShown();
+    await fillValue(page, '{}');
+    await button(page, 'Reset to suggestion').click();
   });
 
   it('varies only the suggested IDs of copies, and resets the count with the message', async () => {

@@ -81,6 +81,8 @@ export function iconButton(options: IconButtonOptions): TemplateResult {
 }
 
 export interface TextOptions {
+  /** Marks a generated text that changes after it is used. */
+  readonly isUnderlined?: boolean;
   /** The accessible name. The toolkit takes it from the element's text and overwrites `aria-label`. */
   readonly label: string;
   readonly value: string;
@@ -96,6 +98,7 @@ export function textField(options: TextOptions): TemplateResult {
     placeholder=${options.placeholder ?? ''}
     autocomplete="off"
     spellcheck="false"
+    ?data-underlined=${options.isUnderlined ?? false}
     ?disabled=${options.disabled ?? false}
     .value=${live(options.value)}
     @input=${(event: Event) => options.onInput(getTargetValue(event))}

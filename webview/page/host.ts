@@ -137,6 +137,7 @@ const requiredFields: Readonly<Record<DashboardUpdate['type'], readonly [field: 
   testMessageRenamed: ['name', 'string'],
   draftWarnings: ['warnings', 'object'],
   keptIds: ['draft', 'object'],
+  nextIds: ['topic', 'string'],
   valueCompletions: ['suggestions', 'object'],
   draftInfo: ['info', 'object'],
   schemaStatus: ['status', 'object'],

@@ -68,8 +68,11 @@ export function renderSuggestionSource(): TemplateResult | typeof nothing {
     : l10n.t('Reset to suggestion');
   const link = html`<button type="button" class="link" title=${l10n.t('Replaces the key, the value and the headers, and sets the count to 1')} @click=${acceptSuggestion}>${resetLabel}</button>`;
   if (showsCopiedMessage()) return link;
+  // After a send, an untouched form has the next IDs before the suggestion has them.
+  const isUntouched = suggestion === state.appliedSuggestion.value && state.editedFields.value.size === 0;
+  const isChanged = !isUntouched && differsFromSuggestion();
   return html`<span class="fact source">${icon('info')}${label}</span>
-    ${differsFromSuggestion() || state.draft.value.copies > 1 ? link : nothing}`;
+    ${isChanged || state.draft.value.copies > 1 ? link : nothing}`;
 }
 
 /** Renders the link to input that the form no longer shows. */

@@ -26,12 +26,9 @@ const checkDebounceMs = 250;
 const response = clusterLifetime.signal<
   Extract<DashboardUpdate, { readonly type: 'suggestion' }> | undefined
 >(undefined);
-const checked = clusterLifetime.signal<{
-  readonly draft: Draft;
-  readonly warnings: readonly DraftWarning[];
-  readonly variedIds?: Draft['suggestedIds'];
-  readonly replacesKey?: boolean | undefined;
-} | null>(null);
+const checked = clusterLifetime.signal<
+  (Extract<DashboardUpdate, { readonly type: 'draftWarnings' }> & { readonly draft: Draft }) | null
+>(null);
 const lastCheck = pageLifetime.variable({ id: 0, draft: state.initialDraft });
 
 /**
@@ -170,12 +167,7 @@ export function isFixCurrent(change: Partial<Draft>): boolean {
 
 export function handleAdviceMessage(message: DashboardUpdate): void {
   if (message.type === 'draftWarnings' && message.id === lastCheck.value.id)
-    checked.value = {
-      draft: lastCheck.value.draft,
-      warnings: message.warnings,
-      variedIds: message.variedIds,
-      replacesKey: message.replacesKey,
-    };
+    checked.value = { ...message, draft: lastCheck.value.draft };
   if (message.type !== 'suggestion' || message.topic !== state.draft.value.topic) return;
   const { types = [], typeName = '' } = message.suggestion;
   response.value = message;

@@ -22,7 +22,17 @@ export function getCopyPlan(): CopyPlan {
   const check = getIdCheck();
   const ids = suggestedIds.filter((id) => check?.variedIds?.some((other) => isSamePlace(id, other)) ?? true);
   const plan = { varies: true, ids, isPending: check?.draft !== draft };
+  if (draft.copies === 1 && draft.every === '') return { ...plan, key: 'stays' };
   if (!ids.some(({ field, isKept }) => field === 'key' && !isKept)) return { ...plan, key: 'stays' };
   if (check?.draft.key !== draft.key) return { ...plan, key: 'unknown' };
-  return { ...plan, key: check.replacesKey ? 'varies' : 'stays' };
+  return { ...plan, key: 'varies' };
+}
+
+/** Returns the IDs that the form replaces after a send. */
+export function listUnderlinedIds(): SuggestedIds {
+  return getCopyPlan().ids.filter(({ isKept, isCopied }) => !isKept && !isCopied);
+}
+
+export function isUnderlined(placed: SuggestedIds[number]): boolean {
+  return listUnderlinedIds().some((other) => isSamePlace(placed, other) && placed.id.includes(other.id));
 }

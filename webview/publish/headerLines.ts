@@ -3,6 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { iconButton, textField } from '../controls/controls.ts';
 import { renderWarnings } from './adviceLines.ts';
+import { isUnderlined } from './copyPlan.ts';
 import { renderFieldProblems } from './draftProblems.ts';
 import { renderFormatPicker } from './formatPicker.ts';
 import { nullFormat } from './formats.ts';
@@ -44,6 +45,7 @@ function renderHeaderRow(
     value: format === nullFormat ? '' : value,
     placeholder: isNew ? l10n.t('value') : format === nullFormat ? nullFormat : '',
     disabled: format === nullFormat,
+    isUnderlined: isUnderlined({ field: 'headers', name: key, id: value }),
     onInput: (text) => change({ value: text }),
   })}${
     isNew

@@ -14,7 +14,7 @@ const lastKeep = pageLifetime.variable({ id: '', draft: state.initialDraft });
 export function keepIds(ids: SuggestedIds, isKept: boolean): void {
   const draft = state.draft.value;
   const updated = (draft.suggestedIds ?? []).map((placed) =>
-    ids.some((other) => isSamePlace(placed, other)) ? { ...placed, isKept } : placed,
+    ids.some((other) => isSamePlace(placed, other)) ? { ...placed, isKept, isResent: false } : placed,
   );
   batch(() => {
     // An edited value also retains the key and the headers of its suggestion.

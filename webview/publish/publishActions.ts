@@ -25,6 +25,7 @@ import { followTestMessage } from './followTestMessage.ts';
 import { showKeptIds } from './keepIds.ts';
 import { isLarge } from './largeValue.ts';
 import { findDifferences, type TrackedField, trackedFields } from './mergeSuggestion.ts';
+import { showNextIds, withResentIds } from './nextIds.ts';
 import * as state from './publishState.ts';
 import { rememberInput, restoreReplacedDrafts, saveReplacedDrafts } from './replacedDrafts.ts';
 import { revealHistory } from './revealHistory.ts';
@@ -301,7 +302,7 @@ export function canPublish(): boolean {
 /** Loads an earlier record into the form, without sending it. */
 export function editAgain(send: PublishResult): void {
   if (send.draft !== null) {
-    editCopy(send.draft);
+    editCopy(send.copies === 1 ? withResentIds(send.draft) : send.draft);
   }
 }
 
@@ -356,6 +357,7 @@ function handleMessage(message: DashboardUpdate): void {
   if (message.type === 'keptIds') showKeptIds(message.id, message.draft);
   state.receive(message);
   handleAdviceMessage(message);
+  showNextIds(message);
   handleCompletionMessage(message);
   trackDeadLetters(message);
   followTestMessage(message, withoutEmptyHeaders(state.draft.value));

@@ -29,7 +29,7 @@ import {
   renderWarnings,
 } from './adviceLines.ts';
 import { getFollowedField } from './adviceState.ts';
-import { getCopyPlan } from './copyPlan.ts';
+import { getCopyPlan, isUnderlined } from './copyPlan.ts';
 import { describeOptions } from './describeOptions.ts';
 import { renderFieldProblems } from './draftProblems.ts';
 import { emptyFormat } from './formats.ts';
@@ -171,6 +171,7 @@ function renderKeyField(input: FormInput): TemplateResult {
         value: draft.keyFormat === emptyFormat ? '' : draft.key,
         placeholder: draft.keyFormat === emptyFormat ? l10n.t('empty: 0 bytes') : l10n.t('none'),
         disabled: draft.keyFormat === emptyFormat,
+        isUnderlined: isUnderlined({ field: 'key', name: 'key', id: draft.key }),
         onInput: (key) => changeDraft({ key }),
       })}
       ${followed === undefined ? nothing : html`<span class="muted cut" title=${l10n.t('The key follows this field until you edit the key.')}>= ${followed}</span>`}

@@ -6,11 +6,22 @@ import { moreMenu } from '../controls/moreMenu.ts';
 import { getSuggestion } from './adviceState.ts';
 import { getCopyPlan } from './copyPlan.ts';
 import { keepIds } from './keepIds.ts';
+import { listRenewableIds, requestNewIds } from './nextIds.ts';
+import { focusValue } from './publishActions.ts';
 import type { SuggestedIds } from './suggestedIds.ts';
 
 export function renderRenewedIds(): TemplateResult {
   const { ids, isPending } = getCopyPlan();
-  return html`<span class="renewed-ids" aria-busy=${isPending}>${ids.length === 0 ? nothing : renderMenu(ids)}</span>`;
+  return html`<span class="renewed-ids" aria-busy=${isPending}>${ids.length === 0 ? nothing : renderMenu(ids)}${renderNewIdsLink()}</span>`;
+}
+
+function renderNewIdsLink(): TemplateResult | typeof nothing {
+  if (listRenewableIds().length === 0) return nothing;
+  const renew = (): void => {
+    requestNewIds();
+    focusValue();
+  };
+  return html`<button type="button" class="link" title=${l10n.t('Replaces the IDs, for a consumer that skips duplicates')} @click=${renew}>${l10n.t('New IDs')}</button>`;
 }
 
 function renderMenu(ids: SuggestedIds): TemplateResult {

@@ -32,11 +32,12 @@ export function isSamePlace(left: SuggestedIds[number], right: SuggestedIds[numb
 
 export function parseSuggestedIds(saved: unknown): SuggestedIds {
   if (!Array.isArray(saved)) return [];
-  return saved.map(asFields).flatMap(({ field, name, id, isKept, isCopied }): SuggestedIds => {
+  return saved.map(asFields).flatMap(({ field, name, id, isKept, isResent, isCopied }): SuggestedIds => {
     if (field !== 'key' && field !== 'value' && field !== 'headers') return [];
     if (typeof name !== 'string' || typeof id !== 'string') return [];
     let placed: SuggestedIds[number] = { field, name, id };
     if (isKept === true) placed = { ...placed, isKept };
+    if (isResent === true) placed = { ...placed, isResent };
     if (typeof isCopied === 'boolean') placed = { ...placed, isCopied };
     return [placed];
   });

@@ -7,6 +7,7 @@ import type { SchemaStatus } from '../../src/views/dashboard/dashboardProtocol.t
 import { loadScript } from '../page/bundleFiles.ts';
 import { pageLifetime } from '../page/lifetime.ts';
 import { type EditorPhrases, getEditorPhrases } from './editorPhrases.ts';
+import type { SuggestedIds } from './suggestedIds.ts';
 import type { ValueCompletions } from './valueCompletions.ts';
 
 /** Offsets count each line ending as one character. */
@@ -15,6 +16,9 @@ export interface ValueEditorOptions {
   readonly historyKey: string;
   readonly label: string;
   readonly value: string;
+  /** A change of only these IDs retains the cursor and an open composition, and is not an Undo step. */
+  readonly ids: SuggestedIds;
+  readonly underlinedIds: SuggestedIds;
   readonly placeholder: string;
   readonly disabled: boolean;
   readonly readOnly: boolean;

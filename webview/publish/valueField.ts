@@ -10,6 +10,7 @@ import { menuItem, moreMenu } from '../controls/moreMenu.ts';
 import { byteLength, type NumberFormatter } from '../format/format.ts';
 import { clusterId } from '../state/state.ts';
 import { renderWarnings } from './adviceLines.ts';
+import { listUnderlinedIds } from './copyPlan.ts';
 import { renderFieldProblems } from './draftProblems.ts';
 import { countEncodedBytes, parseSchemaFormat } from './formats.ts';
 import { renderLiteralHint } from './headerLines.ts';
@@ -37,6 +38,8 @@ export function renderValueField(input: FormInput, fullValue: string): TemplateR
     historyKey: JSON.stringify([clusterId.value, draft.topic]),
     label: l10n.t('Value'),
     value: draft.value,
+    ids: draft.suggestedIds ?? [],
+    underlinedIds: listUnderlinedIds(),
     disabled: draft.tombstone,
     readOnly: isTruncated,
     invalid: isInvalid || schemaProblems.length > 0,

@@ -1,11 +1,12 @@
 /** Keeps a CodeMirror view and the value of the Publish form equal. */
 import { autocompletion, closeBrackets } from '@codemirror/autocomplete';
-import { history, isolateHistory, undo, undoDepth } from '@codemirror/commands';
+import { history, historyField, isolateHistory, undo, undoDepth } from '@codemirror/commands';
 import { bracketMatching, foldGutter, indentOnInput } from '@codemirror/language';
 import { linter } from '@codemirror/lint';
 import { search } from '@codemirror/search';
 import { Compartment, EditorState, type Extension, type Transaction } from '@codemirror/state';
 import { EditorView, highlightSpecialChars, keymap, lineNumbers, placeholder } from '@codemirror/view';
+import { type IdChange, listIdEdits, replaceValueIds } from '../../src/views/dashboard/publish/replaceIds.ts';
 import type { EditorPhrases } from '../publish/editorPhrases.ts';
 import { quoteTemplate } from '../publish/templates.ts';
 import type { ValueEditor, ValueEditorOptions } from '../publish/valueEditor.ts';
@@ -13,11 +14,13 @@ import { completeFromHost } from './completeFromHost.ts';
 import { editorKeys, takeOverHostCommands } from './editorKeys.ts';
 import { editorTheme } from './editorTheme.ts';
 import { findDiagnostics } from './findDiagnostics.ts';
-import { createExactState, readExactValue, replaceExactValue } from './lineEndings.ts';
+import { createExactState, findFirstDifference, readExactValue, replaceExactValue } from './lineEndings.ts';
+import { underlineIds } from './underlineIds.ts';
 import { valueLanguage } from './valueLanguage.ts';
 
 const lintDebounceMs = 400;
 const settings = new Compartment();
+const undoHistory = new Compartment();
 const separateStep = { annotations: isolateHistory.of('full') };
 
 export class CodeMirrorEditor implements ValueEditor {
@@ -46,11 +49,16 @@ export class CodeMirrorEditor implements ValueEditor {
     const view = this.#view;
     const previous = this.#options;
     this.#options = options;
-    const isReplaced = options.value !== previous.value;
+    const idChanges = findIdChanges(previous, options);
+    if (idChanges.length > 0) this.#replaceIds(idChanges);
+    const isReplaced = options.value !== previous.value && idChanges.length === 0;
     // Undo must not restore the preview of a large value, or a text that only preceded the suggestion.
     const canUndo = undoDepth(view.state) > 0 && !options.readOnly && !previous.readOnly;
     if (options.historyKey !== previous.historyKey || (isReplaced && !canUndo)) {
+      const { selection, doc } = view.state;
       view.setState(this.#createState());
+      // The suggestion after a send often differs only in its times.
+      if (view.state.doc.length === doc.length) view.dispatch({ selection });
       return;
     }
     if (isReplaced) view.dispatch(replaceExactValue(view.state, options.value), separateStep);
@@ -85,6 +93,26 @@ export class CodeMirrorEditor implements ValueEditor {
     this.focus();
   }
 
+  /**
+   * Also replaces the IDs in all Undo steps, so that Undo restores no ID that was sent. CodeMirror could map
+   * its history instead, but undoing a paste would then leave the new ID behind as stray text.
+   */
+  #replaceIds(idChanges: readonly IdChange[]): void {
+    const view = this.#view;
+    const { historyKey, readUndoSteps, saveUndoSteps } = this.#options;
+    saveUndoSteps(
+      historyKey,
+      readUndoSteps(historyKey).map((step) => replaceValueIds(step, idChanges)),
+    );
+    const replayed = this.#createState().field(historyField);
+    const edit = view.state.update({
+      changes: listIdEdits(view.state.doc.toString(), idChanges),
+      effects: undoHistory.reconfigure([]),
+    });
+    const effects = undoHistory.reconfigure([history(), historyField.init(() => replayed)]);
+    view.update([edit, edit.state.update({ effects })]);
+  }
+
   #apply(transactions: readonly Transaction[]): void {
     this.#view.update(transactions);
     if (!transactions.some(({ docChanged }) => docChanged)) return;
@@ -113,7 +141,11 @@ export class CodeMirrorEditor implements ValueEditor {
     if (!readOnly) saveUndoSteps(historyKey, steps);
     const [oldest = value, ...later] = [...steps, value];
     let state = createExactState(oldest, this.#createExtensions());
-    for (const text of later) state = state.update(replaceExactValue(state, text), separateStep).state;
+    for (const text of later) {
+      // Undo returns the cursor to this position.
+      state = state.update({ selection: { anchor: findFirstDifference(state, text) } }).state;
+      state = state.update(replaceExactValue(state, text), { selection: { anchor: 0 } }, separateStep).state;
+    }
     return state;
   }
 
@@ -128,7 +160,7 @@ export class CodeMirrorEditor implements ValueEditor {
       lineNumbers(),
       foldGutter(),
       highlightSpecialChars(),
-      history(),
+      undoHistory.of(history()),
       indentOnInput(),
       bracketMatching(),
       closeBrackets(),
@@ -157,11 +189,29 @@ export class CodeMirrorEditor implements ValueEditor {
         'aria-disabled': String(disabled),
         tabindex: disabled ? '-1' : '0',
       }),
+      underlineIds(this.#options.underlinedIds),
       placeholder(this.#options.placeholder),
     ];
   }
 }
 
-function printSettings({ label, disabled, readOnly, invalid, problems }: ValueEditorOptions): string {
-  return JSON.stringify([label, disabled, readOnly, invalid, problems]);
+/** Returns an empty list unless the two values differ only in their IDs. */
+function findIdChanges(previous: ValueEditorOptions, next: ValueEditorOptions): readonly IdChange[] {
+  if (previous.value === next.value || previous.historyKey !== next.historyKey) return [];
+  const changes = previous.ids.flatMap((placed) => {
+    const nextId = next.ids.find(({ field, name }) => field === placed.field && name === placed.name)?.id;
+    return nextId === undefined || nextId === placed.id ? [] : [{ ...placed, nextId }];
+  });
+  return replaceValueIds(previous.value, changes) === next.value ? changes : [];
+}
+
+function printSettings({
+  label,
+  disabled,
+  readOnly,
+  invalid,
+  problems,
+  underlinedIds,
+}: ValueEditorOptions): string {
+  return JSON.stringify([label, disabled, readOnly, invalid, problems, underlinedIds]);
 }

@@ -46,6 +46,7 @@ export const editorTheme: Extension = [
     '.cm-content': { caretColor: colour('input-foreground') },
     '.cm-content ::selection': selected,
     '.cm-line': { paddingLeft: '2px' },
+    '.next-id': { textDecoration: 'underline dotted' },
     '.template, .template *': { color: colour('textLink-foreground') },
     '.cm-content[aria-disabled=true] *': { color: colour('disabledForeground') },
     '.cm-placeholder': { color: colour('input-placeholderForeground') },

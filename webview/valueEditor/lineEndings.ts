@@ -47,6 +47,17 @@ export function replaceExactValue(state: EditorState, value: string): Transactio
   };
 }
 
+/** Returns the position at which the document starts to differ from a value. */
+export function findFirstDifference(state: EditorState, value: string): number {
+  const other = normalize(value);
+  let position = 0;
+  for (const character of state.doc.toString()) {
+    if (!other.startsWith(character, position)) break;
+    position += character.length;
+  }
+  return position;
+}
+
 function normalize(text: string): string {
   return text.replaceAll('\r\n', '\n');
 }

@@ -1,11 +1,10 @@
-/** Gives each message of the form unused values for the suggested IDs. The user's input stays. */
+/** Selects the IDs that get new values, in the form and in its copies. The user's input stays. */
 import { addTo } from '../../../base/multimap.ts';
-import { randomHex } from '../../../client/formats/loadTopicShape.ts';
 import type { ProducerPlan } from '../../../formats/kafkaFile/plan.ts';
 import { renderSeededText } from '../../../formats/kafkaFile/render.ts';
 import type { TemplateFunctions } from '../../../formats/kafkaFile/template.ts';
 import type { MessageText } from '../../../formats/kafkaFile/variables/scope.ts';
-import { createId, endsWithUuid, incrementCounter } from '../../../formats/messages/shape/createId.ts';
+import { createId, endsWithUuid } from '../../../formats/messages/shape/createId.ts';
 import {
   findOwnIds,
   isMessageId,
@@ -21,9 +20,11 @@ import {
   type TopicShape,
 } from '../../../formats/messages/shape/topicShape.ts';
 import type { DashboardHost } from '../host/dashboardHost.ts';
+import { IdCounters, type IdPlace } from './idCounters.ts';
 import { type Draft, draftLimits, type PlacedId } from './publishRequests.ts';
+import { type IdChange, isSameId } from './replaceIds.ts';
 
-interface Original {
+export interface Original {
   readonly draft: Draft;
   readonly plan: ProducerPlan;
   readonly functions: TemplateFunctions | undefined;
@@ -36,56 +37,17 @@ interface MessageIds {
   readonly headers: Draft['headers'];
 }
 
-/** The key, field or header that contains an ID. Each has its own counter, because their ranges differ. */
-interface IdPlace {
-  readonly name: string;
-  readonly recentId: string | undefined;
-}
-
 export interface Variation {
-  /** True if the next message gets another key than the draft has. */
-  readonly replacesKey: boolean;
   /** The IDs that get new values, unless the user keeps them. */
   readonly ids: readonly PlacedId[];
   apply(text: MessageText): MessageText;
 }
 
-const storageKey = 'publish.lastIds';
-const maxCounters = 500;
-const maxUsedDigits = 200_000;
-/** Random texts with this many hexadecimal digits do not repeat in practice. */
-const safeRandomLength = 14;
-
 export class CopyVariation {
-  readonly #workspaceState: DashboardHost['state'];
-  /** The last ID of each topic, place and prefix, so that a second send repeats no ID. */
-  #savedIds: ReadonlyMap<string, string> = new Map();
-  readonly #unsavedIds = new Map<string, string>();
-  readonly #usedDigits = new Set<string>();
+  readonly counters: IdCounters;
 
   constructor(workspaceState: DashboardHost['state']) {
-    this.#workspaceState = workspaceState;
-  }
-
-  /** Persists the most recently used counters, so that a reopened dashboard continues them. */
-  async saveCounters(): Promise<void> {
-    if (this.#unsavedIds.size === 0) return;
-    const others = [...this.#loadCounters()].filter(([counter]) => !this.#unsavedIds.has(counter));
-    this.#savedIds = new Map([...others, ...this.#unsavedIds].slice(-maxCounters));
-    this.#unsavedIds.clear();
-    await this.#workspaceState.update(storageKey, Object.fromEntries(this.#savedIds));
-  }
-
-  #loadCounters(): ReadonlyMap<string, string> {
-    const entries = Object.entries(this.#workspaceState.get(storageKey) ?? {});
-    return new Map(entries.filter((entry): entry is [string, string] => typeof entry[1] === 'string'));
-  }
-
-  /** Returns the last ID of each prefix. */
-  listLastIds(topic: string, place: string): readonly string[] {
-    return [...this.#loadCounters(), ...this.#unsavedIds]
-      .filter(([counter, id]) => counter === getCounterName(topic, place, id))
-      .map(([, id]) => id);
+    this.counters = new IdCounters(workspaceState);
   }
 
   /** Marks the suggested IDs as used. Skips typed IDs, because they can be the maximum of their type. */
@@ -93,42 +55,44 @@ export class CopyVariation {
     const { topic, suggestedIds } = original.draft;
     const found = suggestedIds && findIds(original, shape, findTypedIds(original, shape));
     if (found === undefined) return;
-    this.#savedIds = this.#loadCounters();
-    for (const [id, places] of groupPlacesById(found, shape)) {
-      for (const { name } of places) {
-        if (!this.#isUsed(topic, name, id)) this.#unsavedIds.set(getCounterName(topic, name, id), id);
-      }
-    }
+    this.counters.refresh();
+    for (const [id, places] of groupPlacesById(found, shape)) this.counters.markUsed(topic, id, places);
   }
 
-  /** A counter value is used if it does not exceed the last one. A random ID is used if it has an entry. */
-  #isUsed(topic: string, place: string, id: string): boolean {
-    const counter = getCounterName(topic, place, id);
-    return [this.#savedIds.get(counter), this.#unsavedIds.get(counter)].some(
-      (last) => last !== undefined && incrementCounter(last, [id]) === incrementCounter(last, []),
+  /** Returns the next values of the suggested IDs, for display in the form. References and kept IDs stay. */
+  listChanges(original: Original, shape: TopicShape | undefined, scope: 'all' | 'used'): readonly IdChange[] {
+    const { draft } = original;
+    const { topic, tombstone, suggestedIds = [] } = draft;
+    if (tombstone || suggestedIds.length === 0) return [];
+    const found = findIds(original, shape, findTypedIds(original, shape), listReferences(draft));
+    if (found === undefined) return [];
+    this.counters.refresh();
+    const renewed = withoutKeptIds(found, draft);
+    const renewedIds = suggestedIds.filter((placed) =>
+      toPlacedIds(renewed).some((other) => isSameId(placed, other)),
     );
+    return [...groupPlacesById(renewed, shape)].flatMap(([id, places]) => {
+      const equalIds = renewedIds.filter((placed) => placed.id === id);
+      const isUsed =
+        equalIds.some(mayExistInTopic) || places.some(({ name }) => this.counters.isUsed(topic, name, id));
+      if (scope === 'used' && !isUsed) return [];
+      const nextId = this.counters.createNext(topic, id, places);
+      return nextId === id ? [] : equalIds.map((placed) => ({ ...placed, nextId }));
+    });
   }
 
-  /** Returns undefined for a tombstone, because new keys would delete other messages. */
+  /** Plans the copies. Returns undefined for a tombstone, because new keys would delete other messages. */
   plan(original: Original, shape: TopicShape | undefined): Variation | undefined {
     const { draft } = original;
     if (draft.tombstone) return undefined;
     const references = draft.copies === 1 ? listReferences(draft) : [];
     const found = findIds(original, shape, findTypedIds(original, shape), references);
     if (found === undefined) return undefined;
-    this.#savedIds = this.#loadCounters();
+    this.counters.refresh();
     const renewed = withoutKeptIds(found, draft);
     const { key, fields, headers } = renewed;
-    const isPublished = (id: string, places: readonly IdPlace[]): boolean =>
-      draft.suggestedIds?.some((placed) => placed.id === id && mayExistInTopic(placed)) ||
-      places.some(({ name }) => this.#isUsed(draft.topic, name, id));
-    // A single message has the IDs that the form shows, unless they have been published before.
-    const placesById = new Map(
-      [...groupPlacesById(renewed, shape)].filter(
-        ([id, places]) => draft.copies > 1 || isPublished(id, places),
-      ),
-    );
-    const paths = fields.filter((field) => placesById.has(scalarText(field) ?? '')).map(({ path }) => path);
+    const placesById = groupPlacesById(renewed, shape);
+    const paths = fields.map(({ path }) => path);
     const headerNames = headers.map((header) => header.key);
     const listVaried = (value: string | null): readonly JsonField[] =>
       paths.length === 0 ? [] : listFields(value).filter(({ path }) => paths.includes(path));
@@ -147,31 +111,12 @@ export class CopyVariation {
         ),
       };
     };
-    return { ids: toPlacedIds(found), replacesKey: key !== undefined && placesById.has(key), apply };
+    return { ids: toPlacedIds(found), apply };
   }
 
   #createId(topic: string, id: string, places: readonly IdPlace[]): string {
     // A key such as `anna` gets a counter.
-    const model = isRenewable(id) ? id : `${id}-0`;
-    const counters = places.map(({ name }) => getCounterName(topic, name, model));
-    const earlierIds = [
-      ...places.map(({ recentId }) => recentId),
-      ...counters.flatMap((counter) => [this.#savedIds.get(counter), this.#unsavedIds.get(counter)]),
-    ];
-    const next = createId(model, earlierIds, (length) => this.#createDigits(length, model));
-    for (const counter of counters) this.#unsavedIds.set(counter, next);
-    return next;
-  }
-
-  /** Six random digits would repeat about three times in 10,000 copies. */
-  #createDigits(length: number, model: string): string {
-    if (length >= safeRandomLength || endsWithUuid(model)) return randomHex(length);
-    if (this.#usedDigits.size >= maxUsedDigits) this.#usedDigits.clear();
-    this.#usedDigits.add(model.slice(-length).toLowerCase());
-    let digits = randomHex(length);
-    while (this.#usedDigits.has(digits)) digits = randomHex(length);
-    this.#usedDigits.add(digits);
-    return digits;
+    return this.counters.takeNext(topic, isRenewable(id) ? id : `${id}-0`, places);
   }
 }
 
@@ -200,10 +145,6 @@ function withoutKeptIds({ key, fields, headers }: MessageIds, { suggestedIds = [
   };
 }
 
-function getCounterName(topic: string, place: string, id: string): string {
-  return `${topic} ${place} ${id.replace(/\d{1,18}$/, '')}`;
-}
-
 /** Returns the IDs of a suggested message, within the limits of a draft. */
 export function listSuggestedIds(sample: Original, shape: TopicShape | undefined): readonly PlacedId[] {
   const shapes = shape === undefined ? [] : [shape, ...(shape.types ?? []).map((type) => type.shape)];
@@ -212,6 +153,20 @@ export function listSuggestedIds(sample: Original, shape: TopicShape | undefined
     .filter(({ name, id }) => Math.max(name.length, id.length) <= draftLimits.idLength)
     .slice(0, draftLimits.suggestedIds)
     .map((placed) => ({ ...placed, isCopied: copiedTexts.has(`${placed.name} ${placed.id}`) }));
+}
+
+/** Returns the constant IDs of any message, except those that the topic's messages use as references. */
+export function listOwnIds(original: Original, shape: TopicShape | undefined): readonly PlacedId[] {
+  if (original.draft.tombstone) return [];
+  const shapes = shape === undefined ? [] : [shape, ...(shape.types ?? []).map((type) => type.shape)];
+  const copiedTexts = shapes.flatMap(listCopiedTexts);
+  const suggestedIds = listSuggestedIds(original, shape).map((placed) => ({
+    ...placed,
+    isCopied: copiedTexts.some((text) => text.startsWith(`${placed.name} `)),
+  }));
+  const found = findIds(original, shape, new Set(), listReferences({ ...original.draft, suggestedIds }));
+  const ownIds = found === undefined ? [] : toPlacedIds(found);
+  return suggestedIds.filter((placed) => ownIds.some((other) => isSameId(placed, other)));
 }
 
 /** Returns `NAME TEXT` for the key and for each field and header that the example has not renewed. */
@@ -226,8 +181,7 @@ function listCopiedTexts({ example, renewedIds }: TopicShape): readonly string[]
 /** A typed ID stays in every place that repeats it, so that the key still equals its field. */
 function findTypedIds(original: Original, shape: TopicShape | undefined): ReadonlySet<string> {
   const { suggestedIds = [] } = original.draft;
-  const isSuggested = ({ field, name, id }: PlacedId): boolean =>
-    suggestedIds.some((other) => other.field === field && other.name === name && other.id === id);
+  const isSuggested = (placed: PlacedId): boolean => suggestedIds.some((other) => isSameId(placed, other));
   const typed = listAllIds(original, shape).filter((placed) => !isSuggested(placed));
   return new Set(typed.map(({ id }) => id));
 }

@@ -26,14 +26,14 @@ import type { DashboardFrame, SessionConnection } from '../viewSession.ts';
 import type { AdvisorDependencies } from './advisorDependencies.ts';
 import { AdvisorEncoders, type EncoderFrame } from './advisorEncoders.ts';
 import type { CompletionSources } from './completeValue.ts';
-import { CopyVariation, listSuggestedIds, type Variation, withKeyFromField } from './copyVariation.ts';
+import { DraftIds } from './draftIds.ts';
 import { isSlowScan } from './isSlowScan.ts';
 import { listCopyNotes } from './listCopyNotes.ts';
 import { localizeWarning } from './localizeWarning.ts';
 import { OffsetWatch } from './offsetWatch.ts';
 import { PublishedValues } from './publishedValues.ts';
 import type { DraftWarning } from './publishProtocol.ts';
-import type { Draft, PlacedId, SendRequest } from './publishRequests.ts';
+import type { Draft } from './publishRequests.ts';
 import {
   listTypeChoices,
   type SourcedSuggestion,
@@ -62,7 +62,7 @@ export class DraftAdvisor {
   readonly #frame: Frame;
   readonly #deps: AdvisorDependencies;
   readonly #encoders: AdvisorEncoders;
-  readonly #variation: CopyVariation;
+  readonly ids: DraftIds;
   #sample: { connection: SessionConnection; topic: string; shape: TopicShape | undefined } | undefined;
   /** The types in the code do not depend on the connection. `loaded` resolves when `payloads` is set. */
   #declared: { topic: string; payloads: readonly DeclaredPayload[]; loaded: Promise<unknown> } | undefined;
@@ -89,7 +89,12 @@ export class DraftAdvisor {
     this.#frame = frame;
     this.#encoders = new AdvisorEncoders(frame, dependencies);
     this.#deps = dependencies;
-    this.#variation = new CopyVariation(dependencies.workspaceState);
+    this.ids = new DraftIds({
+      workspaceState: dependencies.workspaceState,
+      post: (update) => frame.post(update),
+      getShape: (topic) => this.#getShape(topic),
+      planText: (draft) => this.#planText(draft),
+    });
   }
 
   /** Reads the topic and the code again, and posts a suggestion. It also works without a cluster. */
@@ -106,12 +111,14 @@ export class DraftAdvisor {
     const post = async (code: TopicPayloads | undefined): Promise<void> => {
       const { origin, noted, ...suggestion } = await this.#createSuggestion(request, shape, code);
       const isSaved = code?.saved?.some(({ text }) => text.value === suggestion.fields.value);
-      const { fields, differences } = isSaved
+      const { fields: sampleFields, differences } = isSaved
         ? { fields: suggestion.fields, differences: [] }
         : await this.#checkSample(topic, suggestion.fields, noted);
-      const ids = isSaved ? [] : await this.#listIds(toDraft(topic, fields));
+      // This loads no schema, because the registry may not be running yet.
+      const planned = isSaved ? undefined : await this.#planText(toDraft(topic, sampleFields));
       if (!isLatest()) return;
       if (connection !== this.#frame.connection) return await this.suggest(topic, listener, typeName);
+      const { fields, ids } = this.ids.renewSample(sampleFields, planned);
       this.#suggested = {
         ...request,
         origin,
@@ -205,22 +212,13 @@ export class DraftAdvisor {
     await this.#declared?.loaded;
     const planned = await this.#plan(draft);
     const warnings = planned ? this.findWarnings(planned) : [];
-    const variation = planned && this.#variation.plan(planned, this.#getShape(draft.topic));
-    const variedIds = planned && (variation?.ids ?? []);
-    this.#frame.post({ type: 'draftWarnings', id, warnings, variedIds, replacesKey: variation?.replacesKey });
-  }
-
-  /** Returns the function that sets the IDs and the key of each copy. Call it before `recordPublished`. */
-  createAdjuster(planned: PlannedDraft, { varies, keyField }: SendRequest): Variation['apply'] {
-    const variation = varies ? this.#variation.plan(planned, this.#getShape(planned.draft.topic)) : undefined;
-    const templateField = isTemplate(planned.draft.key) ? keyField : undefined;
-    return (text) => withKeyFromField(variation?.apply(text) ?? text, templateField);
+    this.#frame.post({ type: 'draftWarnings', id, warnings, ...(planned && this.ids.check(planned)) });
   }
 
   /** Records the value and the IDs of a published draft, because `suggest` skips Eddy's own messages. */
   recordPublished(planned: PlannedDraft): void {
     this.#publishedValues.add(planned.draft);
-    this.#variation.advanceCounters(planned, this.#getShape(planned.draft.topic));
+    this.ids.markUsed(planned);
   }
 
   /** Returns the types and the messages that `suggest` has read, and the last published draft. */
@@ -238,10 +236,6 @@ export class DraftAdvisor {
       types: this.#getPayloads(topic).flatMap(({ value }) => value ?? []),
       samples: messages.flatMap((message) => message?.value ?? []),
     };
-  }
-
-  saveCounters(): Promise<void> {
-    return this.#variation.saveCounters();
   }
 
   /** Compares a draft with what `suggest` has read. It sends no request, so it never delays publishing. */
@@ -315,7 +309,7 @@ export class DraftAdvisor {
     // On the example's topic, Eddy's traffic replaces the application.
     return await loadTopicShape(service, topic, decoder, {
       avoidsFailed: true,
-      listUsedIds: (place) => this.#variation.listLastIds(topic, place),
+      listUsedIds: (place) => this.ids.counters.listLastIds(topic, place),
       includesOwn: this.#deps.isExampleTopic(topic),
     });
   }
@@ -368,18 +362,12 @@ export class DraftAdvisor {
     const notes = listCopyNotes(selected.notes, selected.shape);
     const copyNotes = notes.map(({ template, values }) => l10n.t(template, ...values));
     const example = raiseExampleCounters(selected.shape, {
-      listUsedIds: (place) => this.#variation.listLastIds(topic, place),
+      listUsedIds: (place) => this.ids.counters.listLastIds(topic, place),
       payloads: found?.payloads ?? [],
       encoders: { key, value },
     });
     const raised = { ...selected.shape, example };
     return { ...suggestFromMessages(raised, { key, value }, l10n), copyNotes, ...choices };
-  }
-
-  /** Loads no schema, because the registry may not be running yet. */
-  async #listIds(sample: Draft): Promise<readonly PlacedId[]> {
-    const planned = await this.#planText(sample);
-    return planned ? listSuggestedIds(planned, this.#getShape(sample.topic)) : [];
   }
 
   async #planText(draft: Draft): Promise<PlannedDraft | undefined> {

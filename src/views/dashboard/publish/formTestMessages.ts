@@ -37,9 +37,13 @@ export class FormTestMessages {
   }
 
   async #keep(draft: Draft): Promise<void> {
+    const { l10n } = this.#deps.formSchemas;
+    const ids = await this.#advisor.ids.listConstant(draft);
+    const notes =
+      ids.length === 0 ? [] : [l10n.t('Each send repeats {0}. For new IDs, use a template.', ids.join(', '))];
     // Beside an editor, a notification of VS Code would cover Publish.
     const name = await this.#deps.testMessages.keep(draft, (text) =>
-      this.#frame.post({ type: 'keepConfirmation', text }),
+      this.#frame.post({ type: 'keepConfirmation', text: [text, ...notes].join(' ') }),
     );
     const blocks = await this.#advisor.refreshSaved();
     if (name !== undefined) this.#postSaved(name, draft, blocks);

@@ -7,6 +7,7 @@ import type { KeyField } from '../../../formats/messages/shape/topicShape.ts';
 import type { SchemaProblem } from '../../../formats/schema/schema.ts';
 import type { RecordSide } from '../../../formats/schema/wire.ts';
 import type { Draft, PlacedId, SchemaField } from './publishRequests.ts';
+import type { IdChange } from './replaceIds.ts';
 
 export type { ProducerField } from '../../../formats/kafkaFile/producerFields.ts';
 
@@ -39,15 +40,13 @@ export type PublishUpdate =
       readonly previousName: string;
       readonly name: string;
     }
-  | {
+  | ({
       readonly type: 'draftWarnings';
       readonly id: number;
       readonly warnings: readonly DraftWarning[];
-      /** True if the next message gets another key than the form shows. */
-      readonly replacesKey?: boolean | undefined;
-      /** The IDs that are new in each message, unless the user keeps them. */
-      readonly variedIds?: readonly PlacedId[] | undefined;
-    }
+    } & Partial<IdCheck>)
+  /** The IDs of the form's next message, after a send or a `renewIds` request. */
+  | { readonly type: 'nextIds'; readonly topic: string; readonly changes: readonly IdChange[] }
   /** The draft of `keepIds`, in which the kept IDs have the values that were sent last. */
   | { readonly type: 'keptIds'; readonly id: string; readonly draft: Draft }
   /** Restores the form's large value after the webview has loaded again. */
@@ -59,6 +58,15 @@ export type PublishUpdate =
   | { readonly type: 'progress'; readonly id: string; readonly sent: number; readonly total: number }
   /** The publish history, newest first. `finished` is the ID of the publish that has just ended. */
   | { readonly type: 'sends'; readonly sends: readonly PublishResult[]; readonly finished: string | null };
+
+export interface IdCheck {
+  /** The replacements for suggested IDs that have already been published. */
+  readonly idChanges: readonly IdChange[];
+  /** The IDs that New IDs replaces in a copied message. */
+  readonly ownIds: readonly PlacedId[];
+  /** The IDs that are new in each message, unless the user keeps them. */
+  readonly variedIds: readonly PlacedId[];
+}
 
 /**
  * The status of a field's schema. If the field's format uses no schema, the status describes the topic's

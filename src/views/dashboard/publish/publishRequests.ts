@@ -34,6 +34,8 @@ const placedId = z.object({
   id: text(draftLimits.idLength),
   /** True if the user chose to send this ID in every message. */
   isKept: z.optional(z.boolean()),
+  /** True if "Edit and resend" has set `isKept`. New IDs releases only these IDs. */
+  isResent: z.optional(z.boolean()),
   /** True if the suggestion took this ID unchanged from the topic. Drafts of version 0.7 omit it. */
   isCopied: z.optional(z.boolean()),
 });
@@ -101,7 +103,7 @@ const send = {
   draft: draft.check(z.refine(({ topic }) => topic !== '')),
   /** Set while the key follows this field of the value. */
   keyField: z.optional(z.object({ path: key, isQuoted: z.boolean() })),
-  /** If true, no message repeats a suggested ID, unless the user keeps it. */
+  /** If true, the copies of a count or a schedule get new IDs, except for the kept ones. */
   varies: z.optional(z.boolean()),
 };
 
@@ -129,6 +131,8 @@ export const publishRequest = requestUnion(() => [
     draft,
     ids: z.array(placedId).check(z.maxLength(draftLimits.suggestedIds)),
   }),
+  // The host responds with `nextIds`.
+  request('renewIds', { draft }),
   // With `setsUp`, the host first starts the local cluster and creates the topic, if necessary.
   request('publish', { ...send, setsUp: z.optional(z.boolean()) }),
   // Sends one part of a value that is too long for the webview's saved state. `length` is the length of the

@@ -7,7 +7,7 @@ import { toKafkaError } from '../../../client/errors.ts';
 import { PublishSchedule } from '../../../client/produce/publishSchedule.ts';
 import { followTopic, type SendSettings } from '../../../client/produce/send/sendSettings.ts';
 import { fetchTopicLimits, type TopicLimits } from '../../../client/produce/stages/topicLimits.ts';
-import { planProducerText, readProducerText } from '../../../formats/kafkaFile/producerText.ts';
+import { planProducerText } from '../../../formats/kafkaFile/producerText.ts';
 import { withEncoders } from '../../../services/run/planEncoders.ts';
 import type {
   DashboardViewId,
@@ -26,7 +26,7 @@ import { LargeValue } from './largeValue.ts';
 import type { PublishDependencies } from './publishDependencies.ts';
 import { mergePublishResults, type PublishOutcome, publish } from './publishing.ts';
 import { type PublishRequest, publishRequest, type SendRequest } from './publishRequests.ts';
-import { SentIds } from './sentIds.ts';
+import { readPastedDraft } from './readPastedDraft.ts';
 
 interface PreparedSend extends PlannedDraft {
   readonly id: string;
@@ -49,7 +49,6 @@ export class PublishSession implements ViewSession {
   readonly #inspector: DraftInspector;
   #inspectedFields = { topic: '', key: '', keyFormat: '' };
   readonly #historySubscription: Disposable;
-  readonly #sentIds = new SentIds();
   #schedule: { readonly runner: PublishSchedule; readonly status: ScheduleStatus } | undefined;
   readonly #largeValue: LargeValue;
   #isClosed = false;
@@ -127,14 +126,13 @@ export class PublishSession implements ViewSession {
         return await this.#schemas.complete(request, this.#advisor.getKnownValues(request.field.topic));
       case 'checkDraft':
         return await this.#advisor.check(request.id, request.draft);
-      case 'keepIds': {
-        const draft = this.#sentIds.copyInto(request.draft, request.ids);
-        return this.#frame.post({ type: 'keptIds', id: request.id, draft });
-      }
+      case 'keepIds':
+      case 'renewIds':
+        return await this.#advisor.ids.handle(request);
       case 'publish':
         if (!(await this.#confirm(request, request.draft.copies))) return;
         if (request.setsUp && !(await this.#setUp(request))) return;
-        return await this.#publish(request).finally(() => this.#advisor.saveCounters());
+        return await this.#publish(request).finally(() => this.#advisor.ids.counters.save());
       case 'storeLargeValue':
         return await this.#largeValue.addPart(request);
       case 'cancelPublish':
@@ -145,7 +143,7 @@ export class PublishSession implements ViewSession {
       case 'stopSchedule':
         return this.#stopSchedule();
       case 'pasteKafka':
-        return await this.#paste();
+        return this.#frame.post(await readPastedDraft(this.#deps));
       case 'keepDraft':
       case 'updateTestMessage':
       case 'renameTestMessage':
@@ -224,6 +222,7 @@ export class PublishSession implements ViewSession {
     this.#inspector.expirePartitioner();
     if (result !== undefined && prepared !== undefined) {
       const { service } = prepared.connection;
+      this.#advisor.ids.postNext(prepared);
       this.#deps.publishHistory.add(service.profile, await withIsrShortage(service, result.send));
     } else if (prepared !== undefined || !this.#canSend(draft)) {
       this.#postHistory(id);
@@ -280,19 +279,21 @@ export class PublishSession implements ViewSession {
     return connection !== undefined && cluster?.topics.some(({ name }) => name === topic) === true;
   }
 
-  async #send(prepared: PreparedSend, request: SendRequest): Promise<PublishOutcome | undefined> {
+  async #send(
+    prepared: PreparedSend,
+    request: SendRequest,
+    isRepeat = false,
+  ): Promise<PublishOutcome | undefined> {
     const { id, connection, draft } = prepared;
     const topic = this.#frame.cluster?.topics.find(({ name }) => name === draft.topic);
     if (topic === undefined || !this.#isCurrent(prepared)) return undefined;
     const controller = new AbortController();
     this.#abortControllers.set(id, controller);
-    const adjust = this.#advisor.createAdjuster(prepared, request);
-    this.#advisor.recordPublished(prepared);
-    return await publish(connection.service, {
+    const outcome = await publish(connection.service, {
       ...prepared,
       l10n: this.#deps.formSchemas.l10n,
       warnings: this.#advisor.findWarnings(prepared).map(({ message }) => message),
-      adjust: (text) => this.#sentIds.record(draft.topic, adjust(text)),
+      adjust: this.#advisor.ids.createAdjuster(prepared, request, isRepeat),
       partitions: topic.partitions.length,
       signal: controller.signal,
       now: () => this.#frame.now(),
@@ -300,6 +301,9 @@ export class PublishSession implements ViewSession {
       problemText: (problem) => this.#deps.problemText(problem),
       onProgress: (sent) => this.#frame.post({ type: 'progress', id, sent, total: draft.copies }),
     }).finally(() => this.#abortControllers.delete(id));
+    // After a failure, the form retains its IDs, so that the user can retry the same message.
+    if ('send' in outcome && outcome.send.error === null) this.#advisor.recordPublished(prepared);
+    return outcome;
   }
 
   /** Returns false if the cluster was switched or the dashboard was closed while templates were loading. */
@@ -319,7 +323,7 @@ export class PublishSession implements ViewSession {
       intervalMs,
       stopAfter: draft.stopAfter,
       send: async () => {
-        const result = await this.#send(prepared, request);
+        const result = await this.#send(prepared, request, total !== undefined);
         if (result === undefined) return undefined;
         if ('problem' in result) {
           this.#postProblems(id, [{ field: null, message: result.problem }]);
@@ -337,6 +341,7 @@ export class PublishSession implements ViewSession {
       },
       ended: () => {
         if (this.#schedule?.runner !== runner) return;
+        this.#advisor.ids.postNext(prepared);
         // Post the history before the schedule is cleared, so that the form shows how many records were sent
         // and why the schedule ended.
         if (total === undefined) this.#postHistory(id);
@@ -364,16 +369,9 @@ export class PublishSession implements ViewSession {
   #endSchedule(): void {
     if (this.#schedule === undefined) return;
     this.#schedule = undefined;
-    void this.#advisor.saveCounters();
+    void this.#advisor.ids.counters.save();
     this.#deps.activities.remove(activityId);
     this.#postSchedule();
-  }
-
-  async #paste(): Promise<void> {
-    const text = readProducerText(await this.#deps.readClipboard());
-    if (text === undefined)
-      return this.#postProblems('', [{ field: null, message: this.#deps.noProducerText }]);
-    this.#frame.post({ type: 'draft', draft: { ...text, copies: 1, stopAfter: null } });
   }
 
   async #createTopic(name: string): Promise<void> {

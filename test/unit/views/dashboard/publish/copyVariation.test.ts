@@ -4,9 +4,11 @@ import { summarizeShape, type TopicShape } from '../../../../../src/formats/mess
 import type { Draft } from '../../../../../src/views/dashboard/dashboardProtocol.ts';
 import {
   CopyVariation,
+  listOwnIds,
   listSuggestedIds,
   withKeyFromField,
 } from '../../../../../src/views/dashboard/publish/copyVariation.ts';
+import { replaceIds } from '../../../../../src/views/dashboard/publish/replaceIds.ts';
 import { initialDraft } from '../../../../../webview/publish/publishState.ts';
 import { parseSuggestedIds } from '../../../../../webview/publish/suggestedIds.ts';
 
@@ -28,11 +30,17 @@ function suggest(fields: Partial<Draft>, shape?: TopicShape): Partial<Draft> {
   return { suggestedIds: listSuggestedIds(toOriginal(fields), shape), ...fields };
 }
 
-/** Without `suggestedIds`, the whole message counts as suggested. */
+/** Without `suggestedIds`, the whole message counts as suggested. A single message is renewed in the form. */
 function vary(fields: Partial<Draft>, copies = createCopies(), shape?: TopicShape) {
   const original = toOriginal(suggest(fields, shape));
   const variation = copies.plan(original, shape);
-  return variation && { names: variation.ids.map(({ name }) => name), ...variation.apply(original.draft) };
+  if (variation === undefined) return undefined;
+  const { draft } = original;
+  const { key, value, headers } =
+    draft.copies > 1
+      ? variation.apply(draft)
+      : replaceIds(draft, copies.listChanges(original, shape, 'used'));
+  return { names: variation.ids.map(({ name }) => name), key, value, headers };
 }
 
 describe('CopyVariation', () => {
@@ -45,19 +53,19 @@ describe('CopyVariation', () => {
     assert.deepEqual(type({ headers: [{ key: 'event-id', value: 'e-5' }] }), ['key', 'orderId', 'sagaId']);
   });
 
-  it('sends the shown IDs once, and then new ones, also after a restart', async () => {
+  it('replaces the IDs of a restored draft only if they were sent', async () => {
     const stored = new Map<string, unknown>();
     const headers = [{ key: 'messageId', value: '3f2b8c1e-5a4d-4e6f-8a7b-9c0d1e2f3a4b' }];
     const original = toOriginal(suggest({ copies: 1, key: 'anna', value: '{"orderId":7}', headers }));
     const sentIds: unknown[] = [];
     for (const orderId of [7, 8, 9]) {
       const copies = createCopies(stored);
-      const variation = copies.plan(original, undefined) ?? assert.fail();
-      copies.advanceCounters(original, undefined);
-      const sent = variation.apply(original.draft);
+      const sent = replaceIds(original.draft, copies.listChanges(original, undefined, 'used'));
+      assert.deepEqual(copies.listChanges(toOriginal(sent), undefined, 'used'), []);
+      copies.advanceCounters(toOriginal(sent), undefined);
       assert.deepEqual([sent.key, sent.value], ['anna', JSON.stringify({ orderId })]);
       sentIds.push(sent.headers[0]?.value);
-      await copies.saveCounters();
+      await copies.counters.save();
     }
     assert.equal(sentIds[0], headers[0]?.value);
     assert.equal(new Set(sentIds).size, 3);
@@ -71,7 +79,7 @@ describe('CopyVariation', () => {
     assert.deepEqual([sent?.key, sent?.value], ['8', '{"orderId":8}']);
   });
 
-  it('renews the IDs of a draft from version 0.7 in its first message, unless they are kept', () => {
+  it('renews the IDs of a draft from version 0.7, unless they are kept', () => {
     const id = '3f2b8c1e-5a4d-4e6f-8a7b-9c0d1e2f3a4b';
     const send = (isKept?: boolean) => {
       const suggestedIds = parseSuggestedIds([{ field: 'key', name: 'key', id, isKept }]);
@@ -95,6 +103,14 @@ describe('CopyVariation', () => {
         assert.deepEqual(vary(draft, copies), { names: ['eventId'], key: 'o-7', value, headers: [] });
         copies.advanceCounters(toOriginal(draft), undefined);
       }
+    });
+
+    it('does not count a reference as an own ID of another message', () => {
+      const other = toOriginal({ key: 'o-2', value: '{"eventId":1,"orderId":"o-2"}' });
+      assert.deepEqual(
+        listOwnIds(other, createShape('eventId')).map(({ name }) => name),
+        ['eventId'],
+      );
     });
 
     it('renews an event ID that equals a reference by chance', () => {
@@ -124,10 +140,22 @@ describe('CopyVariation', () => {
     });
   });
 
-  it('reports a replaced key only if the next message gets another one', () => {
-    const replacesKey = (copies: number) =>
-      createCopies().plan(toOriginal(suggest({ key: 'o-7', copies })), undefined)?.replacesKey;
-    assert.deepEqual([replacesKey(1), replacesKey(2)], [false, true]);
+  it('writes the next IDs into text that was edited during the send', () => {
+    const sent = toOriginal(suggest({ key: '7', value: '{"id":7}' }));
+    const changes = createCopies().listChanges(sent, undefined, 'all');
+    const edit = (value: string) => {
+      const next = replaceIds({ ...sent.draft, value }, changes);
+      return [next.key, next.value];
+    };
+    for (const text of [
+      '"a":{"id":7},',
+      '"a":[7,{"id":7}],',
+      '"a":{{$timestamp}},',
+      '"a":"open {\r\n',
+      '"a":7 ',
+    ])
+      assert.deepEqual(edit(`{${text}"id" : 7}`), ['8', `{${text}"id" : 8}`]);
+    assert.deepEqual(edit('{"id":77}'), ['7', '{"id":77}']);
   });
 
   it('repeats a kept ID, and renews another ID with the same value', () => {
@@ -190,7 +218,7 @@ describe('CopyVariation', () => {
     const keys: unknown[] = [];
     for (const copies of [first, second, first]) {
       keys.push(vary({ key: 'o-9' }, copies)?.key);
-      await copies.saveCounters();
+      await copies.counters.save();
     }
     assert.deepEqual(keys, ['o-10', 'o-11', 'o-12']);
   });
