@@ -179,8 +179,8 @@ export class GroupWatcher {
 
 /**
  * Fetches the end offsets of the topics whose partitions are not all in the group's description. The
- * description omits partitions that have no committed offset and no assigned consumer. While a leader is down,
- * its end offsets are unknown.
+ * description omits partitions that have no committed offset and no assigned consumer. While a leader is
+ * down, its end offsets are unknown.
  */
 async function fetchMissingEnds(
   service: Pick<ClusterService, 'offsets'>,

@@ -159,6 +159,8 @@ describe('GroupWatcher', () => {
       cluster,
       { group: group.groupId, topic: '' },
       () => new Map(),
+      undefined,
+      () => now,
     );
     assert.equal(snapshot?.lag, 9);
   });
