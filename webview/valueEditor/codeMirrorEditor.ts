@@ -27,11 +27,13 @@ export class CodeMirrorEditor implements ValueEditor {
   readonly element = document.createElement('div');
   readonly #view: EditorView;
   readonly #getPhrases: () => EditorPhrases;
+  #phrases: EditorPhrases;
   /** The last options, with the editor's current text as `value`. */
   #options: ValueEditorOptions;
 
   constructor(getPhrases: () => EditorPhrases, options: ValueEditorOptions) {
     this.#getPhrases = getPhrases;
+    this.#phrases = getPhrases();
     this.#options = options;
     // In a shadow root, CodeMirror uses a constructed style sheet. Elsewhere, it adds a <style> element,
     // which the content security policy blocks.
@@ -179,8 +181,11 @@ export class CodeMirrorEditor implements ValueEditor {
 
   #createSettings(): Extension {
     const { label, disabled, readOnly, invalid } = this.#options;
+    const phrases = this.#getPhrases();
+    // With another phrases object, CodeMirror rebuilds its DOM, which ends an open composition.
+    if (JSON.stringify(phrases) !== JSON.stringify(this.#phrases)) this.#phrases = phrases;
     return [
-      EditorState.phrases.of(this.#getPhrases()),
+      EditorState.phrases.of(this.#phrases),
       EditorState.readOnly.of(readOnly || disabled),
       EditorView.editable.of(!disabled),
       EditorView.contentAttributes.of({
