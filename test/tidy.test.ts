@@ -40,7 +40,7 @@ describe('project code rules', () => {
     },
     { name: 'every file starts with a header comment', rule: findMissingHeader, paths: /^(src|webview)\// },
     { name: 'only an action sends its writing request', rule: findWritesOutsideActions, paths: /^src\// },
-    { name: 'prompts stay open when the focus moves', rule: findDirectPrompts, paths: /^src\// },
+    { name: 'only one file opens prompts', rule: findDirectPrompts, paths: /^src\// },
     { name: 'files do not cover the dashboard', rule: findDirectEditors, paths: /^src\// },
     { name: 'module-level state has a lifetime', rule: findUndeclaredState, paths: /^webview\// },
     { name: 'comments fit the line width', rule: findWideComments, paths: /^(src|webview)\// },

@@ -316,10 +316,11 @@ export const findImpureCode: Rule = (path, text) => {
   );
 };
 
-/** By default, VS Code closes a prompt and discards its text when the focus moves. */
+/** A direct prompt discards its text when the focus moves, and the next prompt can lose the focus. */
 export const findDirectPrompts: Rule = (path, text) =>
-  path !== 'src/editor/common/prompts.ts' && /\bwindow\.(?:show|create)(?:InputBox|QuickPick)\b/.test(text)
-    ? [`${path} must open its prompt with editor/common/prompts.ts`]
+  path !== 'src/editor/common/quickInputs.ts' &&
+  /\b(?:show|create)(?:InputBox|QuickPick|WorkspaceFolderPick)\b/.test(text)
+    ? [`${path} must open its prompt with editor/common/quickInputs.ts`]
     : [];
 
 /** By default, VS Code opens a file in the active group, even if that shows the dashboard. */

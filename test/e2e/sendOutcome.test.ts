@@ -67,7 +67,13 @@ describe('the outcome of a send in the workbench', function () {
     await page.keyboard.type('loan.json');
     await page.locator('.quick-input-list .monaco-list-row', { hasText: 'loan.json' }).first().click();
     await page.getByRole('button', { name: 'Publish File to Topic' }).click();
-    await pickItem(page, 'Publish the whole file to a topic', topic);
+    await page.locator('.quick-input-title', { hasText: 'Publish the whole file to a topic' }).waitFor();
+    // The workbench sorts the entries again. Enter must select the match, and not create a topic.
+    const input = page.locator('.quick-input-box input');
+    await input.fill('loan');
+    await page.locator('.quick-input-list', { hasText: 'Create topic loan' }).waitFor();
+    await page.locator('.quick-input-list .focused[data-index="0"]', { hasText: topic }).waitFor();
+    await input.press('Enter');
     await waitForFailure(2);
     await page.locator(`.statusbar-item[aria-label*="l-9 · ${topic}"]`).waitFor();
     const menuItem = page.getByRole('menuitem', { name: 'Publish Selection to Topic' });

@@ -8,7 +8,7 @@ import type { Activities } from '../../services/clusters/live/activities.ts';
 import { activityIcon, activityLabels } from '../../views/sidebar/activityLabels.ts';
 import { joinLabels } from '../../views/sidebar/labels.ts';
 import type { Handlers } from '../commands/register.ts';
-import { showQuickPick } from '../common/prompts.ts';
+import { pick } from '../common/quickInputs.ts';
 
 const contextKey = 'eddy.isActive';
 
@@ -45,19 +45,17 @@ async function pickActivityToStop(activities: Activities): Promise<void> {
   const { running } = activities;
   const items = running.map(({ activity, stop }) => ({
     ...activityLabels(activity, vscode.l10n),
-    iconPath: new vscode.ThemeIcon(activityIcon(activity)),
-    stop,
+    icon: activityIcon(activity),
+    value: stop,
   }));
   const stopAllItem = {
     label: vscode.l10n.t('Stop all'),
-    iconPath: new vscode.ThemeIcon('debug-stop'),
-    stop: () => {
+    icon: 'debug-stop',
+    value: () => {
       for (const { stop } of running) stop();
     },
   };
   const title = vscode.l10n.t('Select what to stop');
-  const selected = await showQuickPick(running.length > 1 ? [...items, stopAllItem] : items, {
-    title,
-  });
-  selected?.stop();
+  const stopSelected = await pick(running.length > 1 ? [...items, stopAllItem] : items, { title });
+  stopSelected?.();
 }

@@ -7,7 +7,7 @@ import { defaultSlowDelayMs, validateDelayInput } from '../../services/clusters/
 import { promptForFault } from '../../views/dashboard/cluster/faultWizard.ts';
 import type { Handlers } from '../commands/register.ts';
 import type { Row } from '../commands/targets.ts';
-import { showInputBox, showQuickPick } from '../common/prompts.ts';
+import { input, pick, toInputError } from '../common/quickInputs.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { WindowClusters } from './windowClusters.ts';
@@ -37,23 +37,23 @@ export function brokerCommands(clusters: WindowClusters) {
 async function pickBroker({ control }: WindowClusters, offered: BrokerChoice): Promise<number | undefined> {
   const items = (control?.nodes ?? [])
     .filter(({ state }) => (state === 'running') === (offered === 'running'))
-    .map(({ nodeId }) => ({ label: vscode.l10n.t('Broker {0}', nodeId), nodeId }));
+    .map(({ nodeId }) => ({ label: vscode.l10n.t('Broker {0}', nodeId), value: nodeId }));
   if (items.length === 0)
     return void showNotice('info', vscode.l10n.t('This command does not apply to any broker now.'));
-  return (await showQuickPick(items, { title: vscode.l10n.t('Select a broker') }))?.nodeId;
+  return await pick(items, { title: vscode.l10n.t('Select a broker') });
 }
 
 async function addLatency(clusters: WindowClusters, nodeId: number): Promise<void> {
-  const input = await showInputBox({
+  const entered = await input({
     title: vscode.l10n.t('Add Network Latency to Broker {0}', nodeId),
     prompt: vscode.l10n.t(
       'Delay in milliseconds for each message to or from another broker. At 200, acks=all is slow. From 250, another controller is elected. From 400, other brokers lead its partitions.',
     ),
     value: String(defaultSlowDelayMs),
-    validateInput: (text) => validateDelayInput(text, vscode.l10n),
+    validate: (text) => toInputError(validateDelayInput(text, vscode.l10n)),
   });
-  if (input !== undefined) {
-    await changeNode(clusters, { type: 'slowNode', nodeId, delayMs: Number(input) });
+  if (entered !== undefined) {
+    await changeNode(clusters, { type: 'slowNode', nodeId, delayMs: Number(entered) });
   }
 }
 

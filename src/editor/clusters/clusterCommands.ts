@@ -16,7 +16,7 @@ import { runCommand } from '../commands/runCommand.ts';
 import type { TargetOf } from '../commands/targets.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { withViewProgress } from '../common/progress.ts';
-import { showQuickPick } from '../common/prompts.ts';
+import { pick } from '../common/quickInputs.ts';
 import { copyWithStatus } from '../common/showNotice.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import { brokerCommands } from './brokerCommands.ts';
@@ -130,10 +130,7 @@ async function showMenu(clusters: WindowClusters): Promise<void> {
     await runCommand('eddy.cluster.start');
     return;
   }
-  const menuItem = (icon: string, label: string, command: CommandId) => ({
-    label: `$(${icon}) ${label}`,
-    command,
-  });
+  const menuItem = (icon: string, label: string, value: CommandId) => ({ icon, label, value });
   const connectedItems = [
     menuItem('copy', vscode.l10n.t('Copy Bootstrap Servers'), 'eddy.cluster.copyBootstrapServers'),
     menuItem('code', vscode.l10n.t('Show Client Configuration…'), 'eddy.cluster.showClientSetup'),
@@ -157,14 +154,8 @@ async function showMenu(clusters: WindowClusters): Promise<void> {
     kind === 'failed'
       ? [...stopItems.slice(0, 1), ...commonItems]
       : [...connectedItems, ...stopItems, ...commonItems];
-  // This is the status bar's menu, so a click elsewhere closes it.
-  const picked = await showQuickPick(items, {
-    title: vscode.l10n.t('Eddy: Kafka cluster'),
-    ignoreFocusOut: false,
-  });
-  if (picked !== undefined) {
-    await runCommand(picked.command);
-  }
+  const command = await pick(items, { title: vscode.l10n.t('Eddy: Kafka cluster'), isMenu: true });
+  if (command !== undefined) await runCommand(command);
 }
 
 async function copyBootstrapServers({ service }: TargetOf<'cluster'>): Promise<void> {

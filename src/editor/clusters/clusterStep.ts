@@ -9,6 +9,7 @@ import {
 } from '../../services/savedClusters/secretPrompt.ts';
 import {
   promptChoice,
+  promptPassword,
   promptText,
   type StepHeader,
   type StepResult,
@@ -86,7 +87,7 @@ export function secretStep(
     const requiredMessage = l10n.t('Required to log in.');
     const validate = (text: string) =>
       normalizeSecret(field, text) === '' && !mayBeEmpty ? requiredMessage : undefined;
-    const result = await promptText({ prompt: labels.prompt, password: true, value, validate }, position);
+    const result = await promptPassword({ prompt: labels.prompt, value, validate }, position);
     if (result.kind === 'back' && secretPrompt.kind === 'choice') return await run(draft, position);
     if (result.kind !== 'next') return result;
     const secrets = withSecret(draft.secrets, field, normalizeSecret(field, result.value));

@@ -11,7 +11,6 @@ import { createProbe, testCluster } from '../../services/savedClusters/testClust
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { findSavedCluster } from '../commands/targets.ts';
-import { showQuickPick } from '../common/prompts.ts';
 import { pick } from '../common/quickInputs.ts';
 import { showNotice } from '../common/showNotice.ts';
 import {
@@ -199,28 +198,35 @@ async function switchCluster(
   remotes: RemoteClusters,
   id: string | undefined,
 ): Promise<void> {
-  const selectedId = id ?? (await pickCluster(clusters, remotes));
+  const selectedId = id ?? (await pickCluster(remotes));
   if (selectedId !== undefined) await clusters.select(selectedId);
 }
 
 /** Returns undefined if the user cancels or chooses to add a cluster. */
-async function pickCluster(clusters: WindowClusters, remotes: RemoteClusters): Promise<string | undefined> {
+async function pickCluster(remotes: RemoteClusters): Promise<string | undefined> {
   const items = [
-    { label: `$(database) ${vscode.l10n.t('Embedded cluster')}`, id: 'embedded' },
+    { label: vscode.l10n.t('Embedded cluster'), icon: 'database', value: 'embedded' },
     ...remotes.list.map(({ id, name, bootstrapServers, readOnly }) => ({
-      label: `$(${readOnly ? 'lock' : 'remote'}) ${name}`,
+      label: name,
+      icon: readOnly ? 'lock' : 'remote',
       description: bootstrapServers[0] ?? '',
-      id,
+      value: id,
     })),
-  ].map((item) => ({ ...item, picked: item.id === clusters.selected }));
-  const addItem = { label: `$(add) ${vscode.l10n.t('Connect to Kafka Cluster…')}`, id: '' };
+  ];
+  const addItem = {
+    label: vscode.l10n.t('Connect to Kafka Cluster…'),
+    icon: 'add',
+    alwaysShow: true,
+    isFallback: true,
+    value: '',
+  };
   const title = vscode.l10n.t('Select a cluster');
-  const picked = await showQuickPick([...items, addItem], { title });
-  if (picked?.id === '') {
+  const picked = await pick([...items, addItem], { title });
+  if (picked === '') {
     await runCommand('eddy.cluster.add');
     return undefined;
   }
-  return picked?.id;
+  return picked;
 }
 
 async function testConnection(

@@ -3,15 +3,11 @@ import * as vscode from 'vscode';
 import type { Subject } from '../../cluster/diagnosis/rule.ts';
 import type { LiveFlow } from '../../views/dashboard/flow/liveFlow.ts';
 import { showTextDocument } from '../common/openEditor.ts';
-import { createQuickPick } from '../common/prompts.ts';
+import { pick } from '../common/quickInputs.ts';
 import { scanWithProgress } from '../naming/scanWithProgress.ts';
 import { showNotFound } from '../naming/showNotFound.ts';
 import { type NameSources, occurrencesInSourceFile } from '../naming/topicOccurrences.ts';
 import { createFindingLocator } from './findingLocations.ts';
-
-interface LocationItem extends vscode.QuickPickItem {
-  readonly location: vscode.Location;
-}
 
 export async function findInCode(sources: NameSources, topic: string): Promise<void> {
   const folders = vscode.workspace.workspaceFolders ?? [];
@@ -54,32 +50,22 @@ export async function showLocations(topic: string, locations: readonly vscode.Lo
 }
 
 async function pickLocation(topic: string, locations: readonly vscode.Location[]): Promise<void> {
-  const picker = createQuickPick<LocationItem>();
-  picker.title = vscode.l10n.t('{0} in Code', topic);
-  picker.placeholder = vscode.l10n.t(
-    'References: {0}. Use the arrow keys to preview them.',
-    locations.length,
-  );
-  picker.matchOnDescription = true;
-  picker.items = locations.map((location) => {
+  const items = locations.map((location) => {
     const path = vscode.workspace.asRelativePath(location.uri);
     const lastSlash = path.lastIndexOf('/');
     return {
       label: `${path.slice(lastSlash + 1)}:${location.range.start.line + 1}`,
       description: path.slice(0, Math.max(lastSlash, 0)),
-      location,
+      value: location,
     };
   });
-  picker.onDidChangeActive(([item]) => {
-    if (item !== undefined) void openLocation(item.location, true);
+  const selected = await pick(items, {
+    title: vscode.l10n.t('{0} in Code', topic),
+    placeholder: vscode.l10n.t('References: {0}. Use the arrow keys to preview them.', locations.length),
+    matchOnDescription: true,
+    preview: (location) => void openLocation(location, true),
   });
-  picker.onDidAccept(() => {
-    const [item] = picker.selectedItems;
-    picker.hide();
-    if (item !== undefined) void openLocation(item.location, false);
-  });
-  picker.onDidHide(() => picker.dispose());
-  picker.show();
+  if (selected !== undefined) await openLocation(selected, false);
 }
 
 async function openLocation({ uri, range }: vscode.Location, preserveFocus: boolean): Promise<void> {

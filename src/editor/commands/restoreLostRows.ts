@@ -6,8 +6,9 @@
 import * as vscode from 'vscode';
 import type { CommandEntry, MenuItem } from '../../views/commands/entry.ts';
 import { submenuTable } from '../../views/commands/table.ts';
+import type { PickItem } from '../../views/dashboard/host/dashboardHost.ts';
 import type { TreeNode } from '../../views/sidebar/tree.ts';
-import { showQuickPick } from '../common/prompts.ts';
+import { pick, pickMany } from '../common/quickInputs.ts';
 import { showNotice } from '../common/showNotice.ts';
 
 /** A row that a view has displayed. */
@@ -31,19 +32,18 @@ export async function restoreLostRows(
   [, selection]: readonly unknown[],
   rows: readonly DisplayedRow[],
 ): Promise<readonly unknown[] | undefined> {
-  const items = new Map<string, vscode.QuickPickItem & Pick<TreeNode, 'target'>>();
+  const items = new Map<string, PickItem<Pick<TreeNode, 'target'>>>();
   for (const { node, parent } of rows) {
     const key = JSON.stringify(node.target);
     if (items.has(key) || !isOffered(menus, node.view.context)) continue;
-    items.set(key, { label: node.view.label, description: parent?.view.label ?? '', target: node.target });
+    items.set(key, { label: node.view.label, description: parent?.view.label ?? '', value: node });
   }
   if (items.size === 0) return void showNotice('info', vscode.l10n.t('This row no longer exists.'));
   // Even a single row needs a confirmation, because the clicked row may have been deleted.
-  const picked = await showQuickPick([...items.values()], {
-    title: vscode.l10n.t('Select the row for this command'),
-    matchOnDescription: true,
-    canPickMany: target === 'topics' && selection !== undefined,
-  });
+  const entries = [...items.values()];
+  const options = { title: vscode.l10n.t('Select the row for this command'), matchOnDescription: true };
+  const isMultiple = target === 'topics' && selection !== undefined;
+  const picked = isMultiple ? await pickMany(entries, options) : await pick(entries, options);
   const targets = [picked ?? []].flat().map((item) => item.target);
   return targets.length === 0 ? undefined : [targets[0], targets];
 }

@@ -1,4 +1,7 @@
-/** The pickers and the text input of `HostDialogs`, built on VS Code's quick picks and input boxes. */
+/**
+ * All pickers and text inputs of the editor, including those of `HostDialogs`. They stay open when the focus
+ * moves, because the user may copy a value from a file.
+ */
 import * as vscode from 'vscode';
 import type {
   InputMessage,
@@ -8,7 +11,30 @@ import type {
   PickOptions,
   PromptOptions,
 } from '../../views/dashboard/host/dashboardHost.ts';
-import { createInputBox, createQuickPick } from './prompts.ts';
+import { joinLabels } from '../../views/sidebar/labels.ts';
+
+interface EditorPromptOptions extends PromptOptions {
+  /** A click elsewhere closes the prompt. */
+  readonly isMenu?: boolean;
+}
+
+interface EditorPickOptions<Value> extends PickOptions<Value>, EditorPromptOptions {
+  readonly matchOnDetail?: boolean;
+  /** Receives the value of each item that becomes active. */
+  preview?(value: Value): void;
+}
+
+interface PickManyOptions extends PromptOptions {
+  readonly matchOnDescription?: boolean;
+  /** The picker stays open until at least one item is checked. */
+  readonly isRequired?: boolean;
+}
+
+interface EditorInputOptions extends InputOptions {
+  readonly password?: boolean;
+  /** Receives the text after every change. */
+  preview?(text: string): void;
+}
 
 interface Item<Value> extends vscode.QuickPickItem {
   readonly value?: Value | undefined;
@@ -23,34 +49,41 @@ const closeDelayMs = 200;
 
 export async function pick<Value>(
   entries: readonly PickEntry<Value>[],
-  options: PickOptions<Value>,
+  options: EditorPickOptions<Value>,
 ): Promise<Value | undefined> {
-  const picker = createQuickPick<Item<Value>>();
-  const items = entries.map(toItem);
+  const picker = vscode.window.createQuickPick<Item<Value>>();
+  let listed = entries;
   let text = options.value?.trim() ?? '';
   let typed: readonly PickItem<Value>[] = [];
   const showItems = (): void => {
     typed = (text === '' ? options.itemsWithoutText : options.itemsForText?.(text)) ?? [];
-    picker.items = [...items, ...typed.map(toItem)];
+    const rank = (entry: PickEntry<Value>) => (text === '' ? entry : demoteFallback(entry));
+    // A listed name that the user has typed in full is not a search term.
+    const ranked = listed.map((entry) => ('label' in entry && entry.label === text ? entry : rank(entry)));
+    picker.items = [...ranked, ...typed.map(rank)].map(toItem);
   };
   picker.value = options.value ?? '';
   showItems();
-  const active = items.filter(({ picked }) => picked);
+  const active = picker.items.filter(({ picked }) => picked);
   if (active.length > 0) picker.activeItems = active;
   picker.matchOnDescription = options.matchOnDescription ?? false;
+  picker.matchOnDetail = options.matchOnDetail ?? false;
   picker.busy = options.moreEntries !== undefined;
   void options.moreEntries?.then((more) => {
     picker.busy = false;
     if (more.length === 0) return;
-    for (const entry of more) items.push(toItem(entry));
+    listed = [...entries, ...more];
     showItems();
   });
-  if (options.itemsForText !== undefined) {
+  if (options.itemsForText !== undefined || entries.some((entry) => 'isFallback' in entry)) {
     picker.onDidChangeValue((value) => {
       text = value.trim();
       showItems();
     });
   }
+  picker.onDidChangeActive(([item]) => {
+    if (item?.value !== undefined) options.preview?.(item.value);
+  });
   return await show<Value>(picker, options, (accept) => {
     picker.onDidAccept(() => {
       // After a paste or fast typing, Enter can arrive before VS Code shows the item for the text.
@@ -65,22 +98,25 @@ export async function pick<Value>(
 
 export function pickMany<Value>(
   entries: readonly PickEntry<Value>[],
-  options: PromptOptions,
+  options: PickManyOptions,
 ): Promise<readonly Value[] | undefined> {
-  const picker = createQuickPick<Item<Value>>();
+  const picker = vscode.window.createQuickPick<Item<Value>>();
   picker.canSelectMany = true;
+  picker.matchOnDescription = options.matchOnDescription ?? false;
   picker.items = entries.map(toItem);
   picker.selectedItems = picker.items.filter(({ picked }) => picked);
   return show<readonly Value[]>(picker, options, (accept) => {
-    picker.onDidAccept(() =>
-      accept(picker.selectedItems.flatMap(({ value }) => (value === undefined ? [] : [value]))),
-    );
+    picker.onDidAccept(() => {
+      if (options.isRequired && picker.selectedItems.length === 0) return;
+      accept(picker.selectedItems.flatMap(({ value }) => (value === undefined ? [] : [value])));
+    });
   });
 }
 
-export function input(options: InputOptions): Promise<string | undefined> {
-  const box = createInputBox();
+export function input(options: EditorInputOptions): Promise<string | undefined> {
+  const box = vscode.window.createInputBox();
   box.prompt = options.prompt;
+  box.password = options.password ?? false;
   box.value = options.value ?? '';
   if (options.selection !== undefined) box.valueSelection = [options.selection.start, options.selection.end];
   /** Returns true if the text can be accepted. A result for text that has changed since is discarded. */
@@ -91,7 +127,7 @@ export function input(options: InputOptions): Promise<string | undefined> {
     return result?.severity !== 'error';
   };
   const canAccept = async (text: string): Promise<boolean> => {
-    if (!(await validate(text))) return false;
+    if (!box.enabled || !(await validate(text))) return false;
     if (options.validateOnAccept === undefined) return true;
     [box.busy, box.enabled] = [true, false];
     const error = await options.validateOnAccept(text);
@@ -100,17 +136,24 @@ export function input(options: InputOptions): Promise<string | undefined> {
     return error === undefined;
   };
   return show<string>(box, options, (accept, reject) => {
+    box.onDidChangeValue((text) => options.preview?.(text));
     box.onDidChangeValue((text) => validate(text).catch(reject));
     box.onDidAccept(() => canAccept(box.value).then((isValid) => isValid && accept(box.value), reject));
   });
 }
 
+/** Converts an optional error text to the result of `validate`. */
+export function toInputError(message: string | undefined): InputMessage | undefined {
+  return message === undefined ? undefined : { severity: 'error', message };
+}
+
 /** Resolves with the accepted value, or with undefined after Back or Escape. */
 function show<Value>(
   quickInput: vscode.InputBox | vscode.QuickPick<vscode.QuickPickItem>,
-  { title, placeholder, step }: PromptOptions,
+  { title, placeholder, step, isMenu = false }: EditorPromptOptions,
   listen: (accept: (value: Value | undefined) => void, reject: (error: unknown) => void) => void,
 ): Promise<Value | undefined> {
+  quickInput.ignoreFocusOut = !isMenu;
   quickInput.title = title;
   quickInput.placeholder = placeholder;
   if (step !== undefined && step.total > 1) {
@@ -126,7 +169,20 @@ function show<Value>(
     });
     quickInput.onDidHide(() => resolve(undefined));
     quickInput.show();
-  }).finally(() => setTimeout(() => quickInput.dispose(), closeDelayMs));
+  }).finally(() => {
+    quickInput.enabled = false;
+    setTimeout(() => quickInput.dispose(), closeDelayMs);
+  });
+}
+
+/**
+ * VS Code sorts the items whose label matches the typed text, and its stable API cannot turn that off. The
+ * other items follow in their original order, so a fallback shows its label in the description.
+ */
+function demoteFallback<Value>(entry: PickEntry<Value>): PickEntry<Value> {
+  if ('separator' in entry || !entry.isFallback) return entry;
+  const { label, description = '', icon = 'add' } = entry;
+  return { ...entry, icon, label: '', description: joinLabels([label, description]) };
 }
 
 function toItem<Value>(entry: PickEntry<Value>): Item<Value> {

@@ -21,7 +21,7 @@ import type { Target } from '../../views/sidebar/tree.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import type { Handlers } from '../commands/register.ts';
 import { chooseDashboardColumn, dashboardViewType, trackDashboardColumn } from '../common/editorColumns.ts';
-import { showQuickPick } from '../common/prompts.ts';
+import { pick } from '../common/quickInputs.ts';
 import { createCorrectionCommands } from './correctionCommands.ts';
 import type { DashboardDependencies } from './createSession.ts';
 import { renderWebviewHtml } from './html.ts';
@@ -279,8 +279,9 @@ async function selectTopic({
   ...options
 }: OpenDashboardOptions): Promise<OpenDashboardOptions | undefined> {
   if (topics === undefined) return options;
-  const placeHolder = vscode.l10n.t('Select the topic for this message type');
-  const topic = topics.length === 1 ? topics[0] : await showQuickPick(topics, { placeHolder });
+  const placeholder = vscode.l10n.t('Select the topic for this message type');
+  const items = topics.map((label) => ({ label, value: label }));
+  const topic = topics.length === 1 ? topics[0] : await pick(items, { placeholder });
   return topic === undefined ? undefined : { ...options, topic };
 }
 

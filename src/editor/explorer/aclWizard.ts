@@ -3,16 +3,13 @@ import * as vscode from 'vscode';
 import type { AclTarget } from '../../client/adminService.ts';
 import type { ClusterProfile } from '../../client/model.ts';
 import { appendRemoteName } from '../../client/remoteName.ts';
-import { createQuickPick } from '../common/prompts.ts';
+import { pickMany } from '../common/quickInputs.ts';
 import {
-  configureInput,
   mapStepResult,
   promptChoice,
+  promptStep,
   promptText,
   runWizard,
-  type StepHeader,
-  type StepResult,
-  showInput,
   type WizardStep,
 } from '../common/wizard.ts';
 
@@ -125,29 +122,13 @@ const permissionStep: WizardStep<NewAcl> = {
 
 const operationStep: WizardStep<NewAcl> = {
   run: async ({ type, operations }, position) => {
-    const result = await promptMultiple(['All', ...(operationsByType[type] ?? [])], operations, position);
+    const names = ['All', ...(operationsByType[type] ?? [])];
+    const items = names.map((label) => ({ label, value: label, isSelected: operations.includes(label) }));
+    const result = await promptStep(position, (header) =>
+      pickMany(items, { ...header, placeholder: vscode.l10n.t('Operations'), isRequired: true }),
+    );
     return mapStepResult(result, (selected) => ({
       operations: selected.includes('All') ? ['All'] : selected,
     }));
   },
 };
-
-/** Requires at least one selected item. */
-function promptMultiple(
-  labels: readonly string[],
-  selected: readonly string[],
-  position: StepHeader,
-): Promise<StepResult<readonly string[]>> {
-  const picker = createQuickPick();
-  configureInput(picker, position);
-  picker.placeholder = vscode.l10n.t('Operations');
-  picker.canSelectMany = true;
-  picker.items = labels.map((label) => ({ label }));
-  picker.selectedItems = picker.items.filter(({ label }) => selected.includes(label));
-  return showInput(picker, (resolve) => {
-    picker.onDidAccept(() => {
-      const value = picker.selectedItems.map(({ label }) => label);
-      if (value.length > 0) resolve({ kind: 'next', value });
-    });
-  });
-}

@@ -7,7 +7,7 @@ import { executeMoveCancellation } from '../../services/admin/moveCancellation.t
 import { commaList } from '../../views/sidebar/labels.ts';
 import { readOnlyReason } from '../commands/checkWritable.ts';
 import type { TargetOf } from '../commands/targets.ts';
-import { showQuickPick } from '../common/prompts.ts';
+import { pick, pickMany } from '../common/quickInputs.ts';
 import { showNotice } from '../common/showNotice.ts';
 
 export async function cancelMoves(target: TargetOf<'cluster'>): Promise<void> {
@@ -33,19 +33,18 @@ async function pickMoves(
   const items = moves.map((move) => ({
     label: `${move.topic} · ${l10n.t('Partition {0}', move.partition)}`,
     description: describeMove(move, l10n),
-    picked: move.topic === topic && move.partition === partition,
-    move,
+    isSelected: move.topic === topic && move.partition === partition,
+    value: move,
   }));
-  items.sort((a, b) => Number(b.picked) - Number(a.picked));
+  items.sort((a, b) => Number(b.isSelected) - Number(a.isSelected));
   const title = appendRemoteName(l10n.t('Partition Reassignments'), service.profile, l10n);
   const { readOnly, name } = service.profile;
   if (readOnly === true) {
-    await showQuickPick(items, { title, placeHolder: readOnlyReason(name) });
+    await pick(items, { title, placeholder: readOnlyReason(name) });
     return [];
   }
-  const placeHolder = l10n.t('Select the reassignments to cancel');
-  const selected = await showQuickPick(items, { title, placeHolder, canPickMany: true });
-  return selected?.map(({ move }) => move) ?? [];
+  const placeholder = l10n.t('Select the reassignments to cancel');
+  return (await pickMany(items, { title, placeholder })) ?? [];
 }
 
 /** A reassignment that changes the replication factor may only add replicas, or only remove them. */

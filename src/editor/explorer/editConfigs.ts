@@ -13,12 +13,11 @@ import {
   planConfigChange,
   validateConfigChange,
 } from '../../services/admin/configChange.ts';
+import type { PickEntry, PickItem } from '../../views/dashboard/host/dashboardHost.ts';
 import type { ConfigOwner } from '../../views/sidebar/configOwner.ts';
-import { createQuickPick } from '../common/prompts.ts';
+import { pick } from '../common/quickInputs.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { promptChoice, promptText } from '../common/wizard.ts';
-
-type ConfigItem = vscode.QuickPickItem & { readonly entry: ConfigEntry };
 
 /** Repeats until the user closes the list. */
 export async function editConfigs(
@@ -55,44 +54,32 @@ function pickConfig(
 ): Promise<ConfigEntry | undefined> {
   const changed = entries.filter(({ source }) => owner.overrideSources.includes(source));
   const unchanged = entries.filter(({ source }) => !owner.overrideSources.includes(source));
-  const separator = (label: string) => ({ label, kind: vscode.QuickPickItemKind.Separator }) as ConfigItem;
-  const items: readonly ConfigItem[] = [
-    ...(changed.length === 0 ? [] : [separator(l10n.t('changed from default'))]),
-    ...changed.map((entry) => toItem(entry, owner, l10n)),
-    separator(l10n.t('default')),
-    ...unchanged.map((entry) => toItem(entry, owner, l10n)),
-  ];
-  const picker = createQuickPick<ConfigItem>();
-  picker.title = title;
-  picker.placeholder = l10n.t('Select a config to change');
-  picker.matchOnDetail = true;
-  picker.matchOnDescription = true;
-  picker.items = items;
-  picker.activeItems = items.filter((item) => item.entry?.name === last);
-  return new Promise((resolve) => {
-    picker.onDidAccept(() => {
-      resolve(picker.selectedItems[0]?.entry);
-      picker.dispose();
-    });
-    picker.onDidHide(() => {
-      resolve(undefined);
-      picker.dispose();
-    });
-    picker.show();
+  const toEntry = (entry: ConfigEntry) => ({
+    ...toItem(entry, owner, l10n),
+    isSelected: entry.name === last,
   });
+  const items: readonly PickEntry<ConfigEntry>[] = [
+    ...(changed.length === 0 ? [] : [{ separator: l10n.t('changed from default') }]),
+    ...changed.map(toEntry),
+    { separator: l10n.t('default') },
+    ...unchanged.map(toEntry),
+  ];
+  const placeholder = l10n.t('Select a config to change');
+  return pick(items, { title, placeholder, matchOnDescription: true, matchOnDetail: true });
 }
 
-function toItem(entry: ConfigEntry, owner: ConfigOwner, l10n: FormattingLocalizer): ConfigItem {
+function toItem(entry: ConfigEntry, owner: ConfigOwner, l10n: FormattingLocalizer): PickItem<ConfigEntry> {
   const isChanged = owner.overrideSources.includes(entry.source);
   const icon = entry.readOnly ? 'lock' : isChanged ? 'circle-filled' : 'circle-outline';
   const value = entry.sensitive ? l10n.t('hidden') : (entry.value ?? '');
   return {
-    label: `$(${icon}) ${entry.name}`,
+    label: entry.name,
+    icon,
     description: isChanged
       ? l10n.t('{0} (default: {1})', value, defaultValue(entry, owner) ?? l10n.t('none'))
       : value,
     detail: firstSentence(entry),
-    entry,
+    value: entry,
   };
 }
 

@@ -15,7 +15,7 @@ import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { pickTopic, type TargetOf } from '../commands/targets.ts';
 import { withViewProgress } from '../common/progress.ts';
-import { createInputBox } from '../common/prompts.ts';
+import { input } from '../common/quickInputs.ts';
 import { copyWithStatus, showNotice } from '../common/showNotice.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import { promptText } from '../common/wizard.ts';
@@ -65,24 +65,13 @@ export function topicCommands(dependencies: TopicCommandDependencies) {
 /** The tree updates on every keystroke. Escape restores the previous filter. */
 async function promptForFilter(explorer: Explorer, l10n: FormattingLocalizer): Promise<void> {
   const previousFilter = explorer.filter;
-  const input = createInputBox();
-  input.title = l10n.t('Filter Topics and Groups');
-  input.prompt = l10n.t('Enter parts of names, separated by spaces. Leave it empty to show all.');
-  input.value = previousFilter;
-  await new Promise<void>((resolve) => {
-    let isAccepted = false;
-    input.onDidChangeValue((text) => void explorer.setFilter(text.trim()));
-    input.onDidAccept(() => {
-      isAccepted = true;
-      input.hide();
-    });
-    input.onDidHide(() => {
-      if (!isAccepted) void explorer.setFilter(previousFilter);
-      resolve();
-    });
-    input.show();
+  const filter = await input({
+    title: l10n.t('Filter Topics and Groups'),
+    prompt: l10n.t('Enter parts of names, separated by spaces. Leave it empty to show all.'),
+    value: previousFilter,
+    preview: (text) => void explorer.setFilter(text.trim()),
   });
-  input.dispose();
+  if (filter === undefined) await explorer.setFilter(previousFilter);
 }
 
 /** Returns the name of the new topic, or undefined if the user cancels. */

@@ -29,7 +29,7 @@ import { createRunVariables } from '../../services/run/variables.ts';
 import { parseDocument } from '../common/blocks.ts';
 import type { OpenBlock } from '../common/openBlock.ts';
 import { showTextDocument } from '../common/openEditor.ts';
-import { showInputBox } from '../common/prompts.ts';
+import { input } from '../common/quickInputs.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { getFileAccess } from '../schemas/encoders.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
@@ -122,7 +122,7 @@ export class WorkspaceEnvironments implements vscode.Disposable {
 
   /** Prompts for a secret and stores it. Empty input deletes the stored value. */
   async promptForSecret(environment: ClusterEnvironment, name: string): Promise<string | undefined> {
-    const value = await showInputBox({
+    const value = await input({
       title: vscode.l10n.t('Secret "{0}" for {1}', name, environment.cluster.name),
       prompt: vscode.l10n.t('Saved in the secret storage of VS Code. An empty value removes it.'),
       password: true,

@@ -6,7 +6,7 @@ import * as vscode from 'vscode';
 import type { Handlers } from '../commands/register.ts';
 import type { TargetOf } from '../commands/targets.ts';
 import { languageId } from '../common/blocks.ts';
-import { showInputBox } from '../common/prompts.ts';
+import { input, toInputError } from '../common/quickInputs.ts';
 import { ConsumerOutputs } from './consumerOutput.ts';
 import { Consumers } from './consumers.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
@@ -108,16 +108,16 @@ async function runBlock(
 }
 
 async function promptForCount(): Promise<number | undefined> {
-  const input = await showInputBox({
+  const entered = await input({
     title: vscode.l10n.t('Publish messages'),
     prompt: vscode.l10n.t('Number of messages. Template values are generated for each message.'),
     value: '100',
-    validateInput: (text) =>
+    validate: (text) =>
       isValidCount(Number(text))
         ? undefined
-        : vscode.l10n.t('Enter a number from 1 to {0}.', maxMessageCount),
+        : toInputError(vscode.l10n.t('Enter a number from 1 to {0}.', maxMessageCount)),
   });
-  return input === undefined ? undefined : toMessageCount(Number(input));
+  return entered === undefined ? undefined : toMessageCount(Number(entered));
 }
 
 function isValidCount(count: number): boolean {

@@ -5,8 +5,9 @@
 import * as vscode from 'vscode';
 import { isUserTopic } from '../../formats/naming/derivedTopics.ts';
 import { findPlaceholder } from '../../formats/naming/validity.ts';
+import type { PickItem } from '../../views/dashboard/host/dashboardHost.ts';
 import { completeName } from '../../views/dashboard/topics/completeName.ts';
-import { createQuickPick } from '../common/prompts.ts';
+import { pick } from '../common/quickInputs.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { Conventions } from '../naming/conventions.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
@@ -17,10 +18,7 @@ export interface PickedTopic {
   readonly isNew: boolean;
 }
 
-interface TopicItem extends vscode.QuickPickItem {
-  /** Undefined if the name is not allowed. */
-  readonly choice: PickedTopic | undefined;
-}
+type TopicItem = PickItem<PickedTopic>;
 
 /** Lists `lastTopic` first. Returns undefined if the user cancels. */
 export async function pickTopic(
@@ -45,32 +43,18 @@ async function showPicker(
   lastTopic: string | undefined,
 ): Promise<PickedTopic | undefined> {
   await topics.refresh(true);
-  const picker = createQuickPick<TopicItem>();
-  picker.title = title;
-  picker.placeholder = vscode.l10n.t('Select a topic or enter a new topic name');
-  picker.matchOnDescription = true;
   const existing = existingItems(topics).toSorted(
     (a, b) => Number(b.label === lastTopic) - Number(a.label === lastTopic),
   );
   // If the last topic is missing, Enter must create it and not select an unrelated topic.
-  const missing = newItems(lastTopic ?? '', topics, conventions).slice(-1);
-  picker.items = [...missing, ...existing];
-  return await new Promise((resolve) => {
-    picker.onDidChangeValue((value) => {
-      picker.items = [...existing, ...newItems(value.trim(), topics, conventions)];
-    });
-    picker.onDidAccept(() => {
-      const choice = picker.selectedItems[0]?.choice;
-      if (choice !== undefined) {
-        resolve(choice);
-        picker.hide();
-      }
-    });
-    picker.onDidHide(() => {
-      resolve(undefined);
-      picker.dispose();
-    });
-    picker.show();
+  const missing = newItems(lastTopic ?? '', topics, conventions).filter(
+    ({ value }) => value === undefined || value.topic === lastTopic,
+  );
+  return await pick(existing, {
+    title,
+    placeholder: vscode.l10n.t('Select a topic or enter a new topic name'),
+    itemsWithoutText: missing.map((item) => ({ ...item, isSelected: true })),
+    itemsForText: (text) => newItems(text, topics, conventions),
   });
 }
 
@@ -80,7 +64,7 @@ function existingItems(topics: KnownTopics): readonly TopicItem[] {
     if (!isUserTopic({ name, internal: topic?.internal === true })) return [];
     const count = topic?.partitions.length ?? 0;
     const description = count === 1 ? vscode.l10n.t('1 partition') : vscode.l10n.t('{0} partitions', count);
-    return { label: name, description, choice: { topic: name, isNew: false } };
+    return { label: name, description, value: { topic: name, isNew: false } };
   });
 }
 
@@ -92,23 +76,26 @@ function newItems(name: string, topics: KnownTopics, conventions: Conventions): 
   const nameError = conventions.validateNewName(name, topics.current);
   const [finding] = findings;
   const detail = nameError ?? (finding === undefined ? undefined : findingText(finding));
-  const typedItem: TopicItem = {
-    label: nameError === undefined ? `$(add) ${vscode.l10n.t('Create topic {0}', name)}` : `$(error) ${name}`,
+  let typedItem: TopicItem = {
+    label: vscode.l10n.t('Create topic {0}', name),
+    icon: 'add',
     ...(detail === undefined ? {} : { detail }),
     alwaysShow: true,
-    choice: nameError === undefined ? { topic: name, isNew: true } : undefined,
+    isFallback: true,
+    value: { topic: name, isNew: true },
   };
+  if (nameError !== undefined) typedItem = { ...typedItem, label: name, icon: 'error', value: undefined };
   const suggestion = finding?.existingName ?? finding?.suggestion;
   if (suggestion === undefined) {
     return [typedItem];
   }
   const isNew = !topics.current.includes(suggestion);
-  const label = isNew
-    ? `$(lightbulb) ${vscode.l10n.t('Create topic {0}', suggestion)}`
-    : `$(lightbulb) ${vscode.l10n.t('Use {0}', suggestion)}`;
+  const label = isNew ? vscode.l10n.t('Create topic {0}', suggestion) : vscode.l10n.t('Use {0}', suggestion);
   const description =
     finding?.existingName === undefined
       ? vscode.l10n.t('follows the naming convention')
       : vscode.l10n.t('existing name');
-  return [{ label, description, alwaysShow: true, choice: { topic: suggestion, isNew } }, typedItem];
+  const value = { topic: suggestion, isNew };
+  const suggestedItem = { label, icon: 'lightbulb', description, alwaysShow: true, isFallback: isNew, value };
+  return isNew ? [typedItem, suggestedItem] : [suggestedItem, typedItem];
 }

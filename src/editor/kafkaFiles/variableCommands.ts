@@ -10,7 +10,7 @@ import type { Handlers } from '../commands/register.ts';
 import { parseDocument } from '../common/blocks.ts';
 import { spanToRange } from '../common/openBlock.ts';
 import { showTextDocument } from '../common/openEditor.ts';
-import { showQuickPick } from '../common/prompts.ts';
+import { pick } from '../common/quickInputs.ts';
 import { getBaseFolder } from '../schemas/encoders.ts';
 import type { WorkspaceEnvironments } from './environments.ts';
 import { fileVariables, type VariableListItem } from './fileVariables.ts';
@@ -29,18 +29,19 @@ async function showVariables(uri: vscode.Uri, environments: WorkspaceEnvironment
     label: name,
     description: value,
     detail: originText(origin),
-    origin,
+    value: { name, origin },
   }));
   const editItem = {
-    label: `$(edit) ${vscode.l10n.t('Edit {0}', environmentsPath)}`,
-    origin: 'environment' as const,
+    label: vscode.l10n.t('Edit {0}', environmentsPath),
+    icon: 'edit',
+    value: { name: '', origin: 'environment' as const },
   };
-  const selected = await showQuickPick([...items, editItem], {
+  const selected = await pick([...items, editItem], {
     title: vscode.l10n.t('Variables for {0}', environment.cluster.name),
-    placeHolder: vscode.l10n.t('Select a variable to change it'),
+    placeholder: vscode.l10n.t('Select a variable to change it'),
   });
   if (selected === undefined) return;
-  if (selected.origin === 'secret') await environments.promptForSecret(environment, selected.label);
+  if (selected.origin === 'secret') await environments.promptForSecret(environment, selected.name);
   else if (selected.origin === 'environment') await editEnvironments(uri, environments);
   else await showTextDocument(document, { selection: spanToRange(document, selected.origin) });
 }

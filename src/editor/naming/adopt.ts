@@ -8,6 +8,7 @@ import { getVerdict } from '../../formats/naming/check.ts';
 import { getIntendedName } from '../../formats/naming/misspellings.ts';
 import { addToIgnoreList, readTeamConfig, teamConfigPath } from '../../formats/naming/teamConfig.ts';
 import { showTextDocument } from '../common/openEditor.ts';
+import { pick } from '../common/quickInputs.ts';
 import { showNotice, showStatus } from '../common/showNotice.ts';
 import { offerRenameAll } from './offerRenameAll.ts';
 import { pickConvention } from './pickConvention.ts';
@@ -157,5 +158,7 @@ async function pickFolder(): Promise<vscode.WorkspaceFolder | undefined> {
   if (folders.length === 0) {
     void showNotice('info', vscode.l10n.t('Open a folder first. The naming convention is saved in it.'));
   }
-  return folders.length > 1 ? vscode.window.showWorkspaceFolderPick() : folders[0];
+  if (folders.length <= 1) return folders[0];
+  const items = folders.map((value) => ({ label: value.name, description: value.uri.fsPath, value }));
+  return await pick(items, { placeholder: vscode.l10n.t('Select the folder for the naming convention') });
 }

@@ -16,7 +16,7 @@ import type { Handlers } from '../commands/register.ts';
 import type { TargetOf } from '../commands/targets.ts';
 import { showTextDocument } from '../common/openEditor.ts';
 import { withProgress } from '../common/progress.ts';
-import { showQuickPick } from '../common/prompts.ts';
+import { pick } from '../common/quickInputs.ts';
 import { showNotice, showStatus } from '../common/showNotice.ts';
 import { showsUtc, timeZoneOptions } from '../common/timeZone.ts';
 import type { Conventions } from './conventions.ts';
@@ -117,15 +117,15 @@ export class TopicAudits implements vscode.TextDocumentContentProvider, vscode.D
       return;
     }
     // CSV has no place for this note.
-    const placeHolder = explainIncompleteList('topics', report.source.completeness, vscode.l10n) ?? '';
-    const choice = await showQuickPick(
+    const placeholder = explainIncompleteList('topics', report.source.completeness, vscode.l10n) ?? '';
+    const choice = await pick<{ readonly format: 'csv' | 'json'; readonly isSaved: boolean }>(
       [
-        { label: vscode.l10n.t('Save as CSV…'), format: 'csv', isSaved: true } as const,
-        { label: vscode.l10n.t('Save as JSON…'), format: 'json', isSaved: true } as const,
-        { label: vscode.l10n.t('Copy as CSV'), format: 'csv', isSaved: false } as const,
-        { label: vscode.l10n.t('Copy as JSON'), format: 'json', isSaved: false } as const,
+        { label: vscode.l10n.t('Save as CSV…'), value: { format: 'csv', isSaved: true } },
+        { label: vscode.l10n.t('Save as JSON…'), value: { format: 'json', isSaved: true } },
+        { label: vscode.l10n.t('Copy as CSV'), value: { format: 'csv', isSaved: false } },
+        { label: vscode.l10n.t('Copy as JSON'), value: { format: 'json', isSaved: false } },
       ],
-      { title: vscode.l10n.t('Save or copy the results for all topic names'), placeHolder },
+      { title: vscode.l10n.t('Save or copy the results for all topic names'), placeholder },
     );
     if (choice === undefined) return;
     const text = exportAudit(report.audit, report.source, choice.format);

@@ -16,7 +16,7 @@ import {
   type RenameWarning,
   readSurroundings,
 } from '../../services/rename/renamePlan.ts';
-import { showQuickPick } from '../common/prompts.ts';
+import { pickMany } from '../common/quickInputs.ts';
 import { toFileUri } from './workspaceFiles.ts';
 
 const maxListedWarnings = 8;
@@ -51,12 +51,12 @@ export async function previewEdits(
   const shortPaths = uniquePathSuffixes([
     ...new Set([...certain, ...doubtful].map(({ file }) => formatPlace(file))),
   ]);
-  const toItem = (edit: RenameEdit, description: string, picked: boolean) => ({
+  const toItem = (edit: RenameEdit, description: string, isSelected: boolean) => ({
     label: `${shortPaths.get(formatPlace(edit.file)) ?? edit.file.path}:${edit.line + 1}`,
     description,
     detail: formatChangedLine(edit),
-    picked,
-    edits: [edit],
+    isSelected,
+    value: [edit],
   });
   const certainItems = certain.map((edit) => {
     const otherEnd = otherEnds.find(({ family }) => family.includes(edit.oldName));
@@ -67,17 +67,16 @@ export async function previewEdits(
   });
   const doubtfulItems = rankDoubtfulEdits(doubtful, true).map((group) => ({
     ...toItem(group[0], describeEditGroup(group, vscode.l10n), false),
-    edits: [...group],
+    value: [...group],
   }));
   const items = [...certainItems, ...doubtfulItems];
-  const selected = await showQuickPick(items, {
+  const selected = await pickMany(items, {
     title:
       renames.size > 1 ? vscode.l10n.t('Rename {0} topics', renames.size) : [...renames].flat().join(' → '),
-    placeHolder: formatInstruction(items.filter(({ picked }) => !picked).length),
-    canPickMany: true,
+    placeholder: formatInstruction(items.filter(({ isSelected }) => !isSelected).length),
     matchOnDescription: true,
   });
-  return selected?.flatMap(({ edits }) => edits);
+  return selected?.flat();
 }
 
 /** The doubtful places are last, so a long list can hide them. */

@@ -3,7 +3,7 @@ import * as vscode from 'vscode';
 import type { CommandId } from '../../views/commands/table.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { isKafkaFile } from '../common/blocks.ts';
-import { showQuickPick } from '../common/prompts.ts';
+import { pick } from '../common/quickInputs.ts';
 import type { NameSources } from './topicOccurrences.ts';
 
 interface IgnoreOption {
@@ -45,8 +45,12 @@ export async function pickIgnoreOption(
 ): Promise<void> {
   if (typeof name !== 'string' || !(resource instanceof vscode.Uri)) return;
   const document = await vscode.workspace.openTextDocument(resource);
-  const picked = await showQuickPick(listIgnoreOptions(sources, name, document, true), {
-    placeHolder: vscode.l10n.t('Select how to ignore {0}', name),
+  const items = listIgnoreOptions(sources, name, document, true).map((value) => ({
+    label: value.label,
+    value,
+  }));
+  const picked = await pick(items, {
+    placeholder: vscode.l10n.t('Select how to ignore {0}', name),
   });
   if (picked !== undefined) await runCommand(picked.command, ...picked.args);
 }

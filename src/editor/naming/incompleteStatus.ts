@@ -8,7 +8,7 @@ import { DisposableStore } from '../../base/disposable.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { showTextDocument } from '../common/openEditor.ts';
-import { showQuickPick } from '../common/prompts.ts';
+import { pick } from '../common/quickInputs.ts';
 import { toFileUri } from './workspaceFiles.ts';
 import type { WorkspaceNames } from './workspaceNames.ts';
 
@@ -69,12 +69,12 @@ export class IncompleteStatus implements vscode.Disposable {
         await runCommand('eddy.naming.checkWorkspace');
       return;
     }
-    const items = files.map((uri) => ({ label: vscode.workspace.asRelativePath(uri), uri }));
-    const picked = await showQuickPick(items, {
+    const items = files.map((uri) => ({ label: vscode.workspace.asRelativePath(uri), value: uri }));
+    const picked = await pick(items, {
       title: vscode.l10n.t('Files that were not fully analyzed'),
-      placeHolder: vscode.l10n.t('Topic names in these files may be missing. Select a file to open it.'),
+      placeholder: vscode.l10n.t('Topic names in these files may be missing. Select a file to open it.'),
     });
-    if (picked !== undefined) await showTextDocument(picked.uri);
+    if (picked !== undefined) await showTextDocument(picked);
   }
 }
 

@@ -3,7 +3,7 @@ import * as vscode from 'vscode';
 import { NameLinter, type UsedName } from '../../formats/naming/nameLinter.ts';
 import { conventionFor, type TeamConfig } from '../../formats/naming/teamConfig.ts';
 import { suggestRenames } from '../../services/rename/suggestRenames.ts';
-import { showQuickPick } from '../common/prompts.ts';
+import { pick } from '../common/quickInputs.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { promptForService } from './promptForService.ts';
 import { type RenameSources, runRename } from './runRename.ts';
@@ -50,22 +50,21 @@ export async function offerRenameAll(
 }
 
 async function promptForRename(): Promise<boolean | undefined> {
-  const picked = await showQuickPick(
+  return await pick(
     [
       {
         label: vscode.l10n.t('Rename the existing names…'),
         detail: vscode.l10n.t('Shows a preview first. Existing messages stay in the old topics.'),
-        shouldRename: true,
+        value: true,
       },
       {
         label: vscode.l10n.t('Keep the existing names'),
         detail: vscode.l10n.t('Only new names must follow the convention.'),
-        shouldRename: false,
+        value: false,
       },
     ],
-    { placeHolder: vscode.l10n.t('Some names do not follow the convention') },
+    { placeholder: vscode.l10n.t('Some names do not follow the convention') },
   );
-  return picked?.shouldRename;
 }
 
 function suggestInFolder(

@@ -7,7 +7,7 @@ import type { NameContext, NamingConvention } from '../../formats/naming/convent
 import { setConvention } from '../../formats/naming/setConvention.ts';
 import { minCoveredNames, suggestConvention } from '../../formats/naming/suggestConvention.ts';
 import { formatTeamConfig } from '../../formats/naming/teamConfig.ts';
-import { showQuickPick } from '../common/prompts.ts';
+import { pick } from '../common/quickInputs.ts';
 import { showNotice } from '../common/showNotice.ts';
 
 /**
@@ -32,7 +32,7 @@ export async function pickConvention(
   }
   if (proposal === undefined || proposal.keys.template === current.template) return text;
   const describeCoverage = (count: number) => vscode.l10n.t('Matches {0} of {1} names', count, names.length);
-  const picked = await showQuickPick(
+  return await pick(
     [
       {
         label: proposal.style ?? proposal.keys.template,
@@ -41,16 +41,15 @@ export async function pickConvention(
           'Suggested from existing names, such as {0}',
           proposal.covered.slice(0, 2).join(', '),
         ),
-        text: setConvention(text, proposal.keys),
+        value: setConvention(text, proposal.keys),
       },
       {
         label: current.template,
         description: describeCoverage(currentCount),
         detail: vscode.l10n.t('From your settings'),
-        text,
+        value: text,
       },
     ],
-    { placeHolder: vscode.l10n.t('Select the naming convention for new topics') },
+    { placeholder: vscode.l10n.t('Select the naming convention for new topics') },
   );
-  return picked?.text;
 }

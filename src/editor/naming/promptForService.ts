@@ -1,26 +1,28 @@
 /** Prompts for the service word if it is unknown, or only a guess. */
 import * as vscode from 'vscode';
 import { containsService, isServiceWord } from '../../formats/naming/serviceNames.ts';
-import { showInputBox } from '../common/prompts.ts';
+import { input, toInputError } from '../common/quickInputs.ts';
 import type { Conventions } from './conventions.ts';
 
 /** Saves the word for all later suggestions. Returns false if the user cancels. */
 export async function promptForService(conventions: Conventions, resource: vscode.Uri): Promise<boolean> {
   if (!needsService(conventions, resource)) return true;
-  const input = await showInputBox({
+  const entered = await input({
     title: vscode.l10n.t('Service for suggested topic names'),
     prompt: vscode.l10n.t(
       'Enter one word for the whole product. To change it later, set eddy.naming.service.',
     ),
     value: conventions.getOrigin('').project?.service ?? '',
-    placeHolder: 'ecommerce',
-    validateInput: (value) => {
+    placeholder: 'ecommerce',
+    validate: (value) => {
       if (isServiceWord(value.trim())) return undefined;
-      return vscode.l10n.t('Enter a lowercase word, such as ecommerce, that is not an environment name.');
+      return toInputError(
+        vscode.l10n.t('Enter a lowercase word, such as ecommerce, that is not an environment name.'),
+      );
     },
   });
-  if (input === undefined) return false;
-  await conventions.saveServiceWord(input.trim());
+  if (entered === undefined) return false;
+  await conventions.saveServiceWord(entered.trim());
   return true;
 }
 

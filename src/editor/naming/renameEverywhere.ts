@@ -2,7 +2,7 @@
 import * as vscode from 'vscode';
 import { getIntendedName } from '../../formats/naming/misspellings.ts';
 import { findPlaceholder } from '../../formats/naming/validity.ts';
-import { showInputBox, showQuickPick } from '../common/prompts.ts';
+import { input, pick } from '../common/quickInputs.ts';
 import { confirmSuggestion } from './confirmSuggestion.ts';
 import { type RenameSources, runRename } from './runRename.ts';
 import { scanWorkspace } from './scanWithProgress.ts';
@@ -72,9 +72,8 @@ async function pickTopicName(
     showNotFound(sources.names, vscode.l10n.t('No topic names were found in this workspace.'));
     return undefined;
   }
-  return showQuickPick(names, {
-    placeHolder: vscode.l10n.t('Select the topic name to change'),
-  });
+  const items = names.map((label) => ({ label, value: label }));
+  return pick(items, { placeholder: vscode.l10n.t('Select the topic name to change') });
 }
 
 async function promptForNewName(
@@ -89,25 +88,22 @@ async function promptForNewName(
   const scopeNote = vscode.l10n.t(
     'This changes the name in your files only. The topic in Kafka is not renamed, and its messages are not moved.',
   );
-  const input = await showInputBox({
+  const entered = await input({
     title: vscode.l10n.t('Rename {0} everywhere', oldName),
-    // VS Code does not validate the initial value.
+    // The initial value is validated only on Enter.
     prompt: otherNames.has(suggestion) ? describeMerge(suggestion) : scopeNote,
     value: suggestion,
-    valueSelection: [start, end],
-    validateInput: (value) => {
+    selection: { start, end },
+    validate: (value) => {
       if (otherNames.has(value.trim())) {
         const message = describeMerge(value.trim());
-        return { message, severity: vscode.InputBoxValidationSeverity.Warning };
+        return { message, severity: 'warning' };
       }
       const [finding] = sources.conventions.check(value.trim(), [], uri);
       if (finding === undefined) return undefined;
-      const severity =
-        finding.level === 'illegal'
-          ? vscode.InputBoxValidationSeverity.Error
-          : vscode.InputBoxValidationSeverity.Warning;
+      const severity = finding.level === 'illegal' ? 'error' : 'warning';
       return { message: findingText(finding), severity };
     },
   });
-  return input?.trim();
+  return entered?.trim();
 }

@@ -6,7 +6,7 @@ import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { withViewProgress } from '../common/progress.ts';
-import { showInputBox } from '../common/prompts.ts';
+import { input, toInputError } from '../common/quickInputs.ts';
 import { showNotice, showStatus } from '../common/showNotice.ts';
 import { pickSnapshot } from './pickSnapshot.ts';
 
@@ -51,10 +51,10 @@ async function reset({ local }: WindowClusters): Promise<void> {
 
 async function saveSnapshot({ local }: WindowClusters, store: SnapshotStore): Promise<void> {
   const snapshots = await store.list();
-  const name = await showInputBox({
+  const name = await input({
     title: vscode.l10n.t('Save Snapshot'),
     prompt: vscode.l10n.t('Snapshot name'),
-    validateInput: (text) => store.validateName(text, snapshots),
+    validate: (text) => toInputError(store.validateName(text, snapshots)),
   });
   if (name === undefined) return;
   const existing = findSnapshot(snapshots, name);

@@ -5,7 +5,7 @@ import type { ImportReport } from '../../services/project/compose/describeImport
 import { runCommand } from '../commands/runCommand.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { withViewProgress } from '../common/progress.ts';
-import { showQuickPick } from '../common/prompts.ts';
+import { pick } from '../common/quickInputs.ts';
 import { copyWithStatus, showNotice } from '../common/showNotice.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
 import { pickCodeTopics } from './pickCodeTopics.ts';
@@ -64,13 +64,13 @@ async function pickComposeFile(): Promise<ComposeFile | undefined> {
   const items = files.map((file) => ({
     label: file.path,
     description: isMultiRoot ? file.folder.name : '',
-    file,
+    value: file,
   }));
   const options = {
     title: vscode.l10n.t('Import from Docker Compose'),
-    placeHolder: vscode.l10n.t('Select a Compose file'),
+    placeholder: vscode.l10n.t('Select a Compose file'),
   };
-  return (await showQuickPick(items, options))?.file;
+  return await pick(items, options);
 }
 
 async function notifyNoComposeFile(): Promise<void> {

@@ -5,7 +5,7 @@ import { errorMessage } from '../../base/errors.ts';
 import type { ClusterFile } from '../../services/project/clusterFile.ts';
 import type { CodeTopics } from '../../services/project/compose/findCodeTopics.ts';
 import { withProgress } from '../common/progress.ts';
-import { showQuickPick } from '../common/prompts.ts';
+import { pickMany } from '../common/quickInputs.ts';
 import { showNotice } from '../common/showNotice.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
 
@@ -29,16 +29,15 @@ export async function pickCodeTopics(
   if (topics.size === 0) return topics;
   const items = [...topics].map(([label, topic]) => ({
     label,
-    topic,
+    value: [label, topic] as const,
     description: topic.partitions === undefined ? '' : vscode.l10n.t('Partitions: {0}', topic.partitions),
-    picked: true,
+    isSelected: true,
   }));
-  const selected = await showQuickPick(items, {
+  const selected = await pickMany(items, {
     title: vscode.l10n.t('Add the topics that your code uses?'),
-    placeHolder: vscode.l10n.t('Select topics to create, or press Escape for none'),
-    canPickMany: true,
+    placeholder: vscode.l10n.t('Select topics to create, or press Escape for none'),
   });
-  return new Map(selected?.map(({ label, topic }) => [label, topic]));
+  return new Map(selected);
 }
 
 /** The import continues after a failure. */

@@ -2,13 +2,10 @@
 import * as vscode from 'vscode';
 import { formatSize } from '../../base/formatSize.ts';
 import type { SnapshotStore, StoredSnapshot } from '../../services/clusters/embedded/snapshotStore.ts';
+import type { PickItem } from '../../views/dashboard/host/dashboardHost.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
-import { createQuickPick } from '../common/prompts.ts';
+import { pick } from '../common/quickInputs.ts';
 import { timeZoneOptions } from '../common/timeZone.ts';
-
-interface SnapshotItem extends vscode.QuickPickItem {
-  readonly snapshot: StoredSnapshot;
-}
 
 interface SnapshotChoice {
   readonly action: 'restore' | 'delete';
@@ -32,23 +29,17 @@ function showSnapshots(snapshots: readonly StoredSnapshot[]): Promise<SnapshotCh
     timeStyle: 'short',
     ...timeZoneOptions(),
   });
-  const buttons = [{ iconPath: new vscode.ThemeIcon('trash'), tooltip: vscode.l10n.t('Delete Snapshot') }];
-  const picker = createQuickPick<SnapshotItem>();
-  picker.title = vscode.l10n.t('Restore Snapshot');
-  picker.placeholder = vscode.l10n.t('Select a snapshot');
-  picker.items = snapshots.map((snapshot) => ({
-    label: snapshot.name,
-    description: `${dates.format(snapshot.savedAtMs)} · ${formatSize(snapshot.sizeBytes)}`,
-    buttons,
-    snapshot,
-  }));
-  return new Promise<SnapshotChoice | undefined>((resolve) => {
-    picker.onDidAccept(() => {
-      const [item] = picker.selectedItems;
-      if (item !== undefined) resolve({ action: 'restore', snapshot: item.snapshot });
-    });
-    picker.onDidTriggerItemButton(({ item }) => resolve({ action: 'delete', snapshot: item.snapshot }));
-    picker.onDidHide(() => resolve(undefined));
-    picker.show();
-  }).finally(() => picker.dispose());
+  const tooltip = vscode.l10n.t('Delete Snapshot');
+  const items = snapshots.map(
+    (snapshot): PickItem<SnapshotChoice> => ({
+      label: snapshot.name,
+      description: `${dates.format(snapshot.savedAtMs)} · ${formatSize(snapshot.sizeBytes)}`,
+      buttons: [{ icon: 'trash', tooltip, value: { action: 'delete', snapshot } }],
+      value: { action: 'restore', snapshot },
+    }),
+  );
+  return pick(items, {
+    title: vscode.l10n.t('Restore Snapshot'),
+    placeholder: vscode.l10n.t('Select a snapshot'),
+  });
 }

@@ -6,7 +6,7 @@ import type { TargetCluster } from '../../services/project/clusterPlan.ts';
 import type { ClusterDescription } from '../../services/project/describeAsClusterFile.ts';
 import { mergeDescription } from '../../services/project/mergeDescription.ts';
 import { withViewProgress } from '../common/progress.ts';
-import { showQuickPick } from '../common/prompts.ts';
+import { pick } from '../common/quickInputs.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { findClusterFileFolder, requireProjectFolders, showClusterFile } from './projectFolders.ts';
 
@@ -44,9 +44,9 @@ export async function saveClusterAsFile(cluster: TargetCluster): Promise<void> {
 async function pickFolder(): Promise<vscode.WorkspaceFolder | undefined> {
   const folders = requireProjectFolders();
   if (folders.length === 1) return folders[0];
-  const items = folders.map((folder) => ({ label: folder.name, folder }));
-  const placeHolder = vscode.l10n.t('Select the folder for the cluster file');
-  return (await showQuickPick(items, { placeHolder }))?.folder;
+  const items = folders.map((folder) => ({ label: folder.name, value: folder }));
+  const placeholder = vscode.l10n.t('Select the folder for the cluster file');
+  return await pick(items, { placeholder });
 }
 
 async function promptForExistingFiles(paths: readonly string[]): Promise<'merge' | 'replace' | undefined> {

@@ -2,8 +2,9 @@
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
 import { packageFolders, toFolderGlob } from '../../base/skippedFolders.ts';
+import type { PickItem } from '../../views/dashboard/host/dashboardHost.ts';
 import { pickSchemaFile as pickProjectFile } from '../../views/dashboard/publish/pickSchemaFile.ts';
-import { createQuickPick } from '../common/prompts.ts';
+import { pick } from '../common/quickInputs.ts';
 import { createWorkspaceScope } from '../schemas/encoders.ts';
 import type { TopicNameCheck } from './annotations.ts';
 import { mayBeSchemaFile } from './schemaDocument.ts';
@@ -49,36 +50,17 @@ export function pickSubject(
   const existing = new Set(registered);
   const topicSubjects = topics.filter((topic) => !topic.startsWith('_')).map((topic) => `${topic}-value`);
   const names = new Set([...fileSubjects, ...registered.toSorted(), ...topicSubjects.sort()]);
-  const toItem = (label: string) => ({
-    label,
-    description: existing.has(label) ? '' : vscode.l10n.t('new subject'),
-  });
-  const items = Array.from(names, toItem);
-  const picker = createQuickPick();
-  picker.title = vscode.l10n.t('Subject for {0}', basename(file.fsPath));
-  picker.placeholder = vscode.l10n.t('Select a subject or enter a name, such as orders-value');
-  picker.items = items;
-  picker.onDidChangeValue((value) => {
-    const input = value.trim();
-    // The input may be only a search term, so the new subject comes last and Enter selects a match first.
-    const isNew = input !== '' && !names.has(input);
-    const label = `$(add) ${vscode.l10n.t('New subject')}`;
-    picker.items = isNew
-      ? [...items, { label, description: input, detail: checkTopicName(input) ?? '', alwaysShow: true }]
-      : items;
-  });
-  return new Promise((resolve) => {
-    picker.onDidAccept(() => {
-      const [item] = picker.selectedItems;
-      const subject = item === undefined || item.alwaysShow ? picker.value.trim() : item.label;
-      if (subject === '') return;
-      resolve(subject);
-      picker.hide();
-    });
-    picker.onDidHide(() => {
-      resolve(undefined);
-      picker.dispose();
-    });
-    picker.show();
+  const toItem = (label: string): PickItem<string> => {
+    if (existing.has(label)) return { label, value: label };
+    return { label, description: vscode.l10n.t('new subject'), isFallback: true, value: label };
+  };
+  return pick(Array.from(names, toItem), {
+    title: vscode.l10n.t('Subject for {0}', basename(file.fsPath)),
+    placeholder: vscode.l10n.t('Select a subject or enter a name, such as orders-value'),
+    matchOnDescription: true,
+    itemsForText(text) {
+      if (names.has(text)) return [];
+      return [{ ...toItem(text), detail: checkTopicName(text) ?? '', alwaysShow: true }];
+    },
   });
 }

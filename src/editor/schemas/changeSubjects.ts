@@ -9,7 +9,7 @@ import {
   type SchemaDeletion,
 } from '../../services/admin/schemaDeletion.ts';
 import type { TargetOf } from '../commands/targets.ts';
-import { showQuickPick } from '../common/prompts.ts';
+import { pick } from '../common/quickInputs.ts';
 import { showNotice, showStatus } from '../common/showNotice.ts';
 import { formatSubjectVersion } from './findSchema.ts';
 
@@ -30,13 +30,17 @@ export async function setLevel({ service, registry, selector }: TargetOf<'regist
   const items = [
     ...defaultLevelItems,
     ...Object.entries(levelDetails()).map(([level, detail]) => ({ label: level, detail, level })),
-  ].map((item) => ({ ...item, description: item.level === currentLevel ? vscode.l10n.t('current') : '' }));
+  ].map((item) => ({
+    ...item,
+    value: item,
+    description: item.level === currentLevel ? vscode.l10n.t('current') : '',
+  }));
   const label =
     subject === undefined
       ? vscode.l10n.t('Default compatibility level of {0}', registry.url)
       : vscode.l10n.t('Compatibility level of {0}', subject);
   const title = appendRemoteName(label, service.profile, vscode.l10n);
-  const picked = await showQuickPick(items, { title });
+  const picked = await pick(items, { title });
   if (picked === undefined || picked.level === currentLevel) return;
   await registry.setLevel(subject, picked.level);
   showStatus(`${title}: ${picked.label}`);

@@ -7,7 +7,7 @@ import type { RegisteredSchema, RegistryAdmin } from '../../client/schemas/regis
 import { schemaFileName } from '../../client/schemas/schemaNames.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { showDiff, showTextDocument } from '../common/openEditor.ts';
-import { showQuickPick } from '../common/prompts.ts';
+import { pick } from '../common/quickInputs.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { findSchema, type SchemaSelector, type SubjectSelector, toSchemaSelector } from './findSchema.ts';
 
@@ -115,6 +115,6 @@ export async function formatRegisteredSchema(
 }
 
 async function pickVersion(version: number, otherVersions: readonly number[]): Promise<number | undefined> {
-  const items = otherVersions.map((other) => ({ label: vscode.l10n.t('Version {0}', other), other }));
-  return (await showQuickPick(items, { title: vscode.l10n.t('Compare version {0} with', version) }))?.other;
+  const items = otherVersions.map((other) => ({ label: vscode.l10n.t('Version {0}', other), value: other }));
+  return await pick(items, { title: vscode.l10n.t('Compare version {0} with', version) });
 }

@@ -17,7 +17,7 @@ import { clusterSection } from '../clusters/settings.ts';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
 import type { Handlers } from '../commands/register.ts';
 import { showTextDocument } from '../common/openEditor.ts';
-import { showInputBox, showQuickPick } from '../common/prompts.ts';
+import { input, pick } from '../common/quickInputs.ts';
 import { showStatus } from '../common/showNotice.ts';
 import { ClientSetups } from './clientSetups.ts';
 
@@ -101,10 +101,11 @@ async function offerClusterFile(user: string, path: string): Promise<void> {
 async function promptForPassword(keys: KeyStore, requestedUser: string | undefined): Promise<boolean> {
   const { users } = readSecuritySettings();
   const title = vscode.l10n.t('Set Password');
-  const user = requestedUser ?? (await showQuickPick([...users], { title }));
+  const items = users.map((label) => ({ label, value: label }));
+  const user = requestedUser ?? (await pick(items, { title }));
   if (user === undefined) return false;
   const prompt = vscode.l10n.t('Password of {0} (saved in VS Code secret storage)', user);
-  const password = await showInputBox({ title, prompt, password: true });
+  const password = await input({ title, prompt, password: true });
   if (password === undefined || password === '') return false;
   await keys.setPassword(user, password);
   return true;

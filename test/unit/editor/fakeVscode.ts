@@ -89,13 +89,6 @@ export const window = withStubs({
   showErrorMessage: showMessage('error'),
   showWarningMessage: showMessage('warning'),
   showInformationMessage: showMessage('information'),
-  showInputBox: async () => user.types,
-  async showQuickPick(items: readonly (string | PickItem)[], options?: { readonly canPickMany?: boolean }) {
-    const labeled = items.map((item) => (typeof item === 'string' ? { label: item } : item));
-    user.quickPicks.push(labeled);
-    const selected = items[labeled.findIndex(({ label }) => label === user.selects)];
-    return options?.canPickMany ? selected && [selected] : selected;
-  },
   createQuickPick() {
     const [accepted, hidden] = [new EventEmitter<void>(), new EventEmitter<void>()];
     const picker = withStubs({

@@ -16,8 +16,7 @@ import type { FileSearchPaths } from '../../../services/savedClusters/import/loc
 import type { MissingPlaceholder } from '../../../services/savedClusters/import/placeholders.ts';
 import { YamlSyntaxError } from '../../../services/savedClusters/import/yamlFile.ts';
 import type { SavedCluster } from '../../../services/savedClusters/savedCluster.ts';
-import { showInputBox } from '../../common/prompts.ts';
-import { pick } from '../../common/quickInputs.ts';
+import { input, pick } from '../../common/quickInputs.ts';
 import { showNotice } from '../../common/showNotice.ts';
 import { type OpenedConfig, openConfig, statKind, uriWithPath } from './openConfig.ts';
 import { showFileMessage } from './showFileMessage.ts';
@@ -138,10 +137,10 @@ async function promptForPlaceholder(
   { name, key }: MissingPlaceholder,
   isSecret: boolean,
 ): Promise<string | undefined> {
-  return await showInputBox({
+  return await input({
     title: vscode.l10n.t('Import Cluster'),
     prompt: vscode.l10n.t('{1} uses {0}, which is not defined in the file or the environment.', name, key),
-    placeHolder: name,
+    placeholder: name,
     password: isSecret,
   });
 }

@@ -83,7 +83,13 @@ async function pickService(
       value: service,
     }),
   );
-  items.push({ label: l10n.t('Another folder…'), icon: 'folder', alwaysShow: true, value: 'browse' });
+  items.push({
+    label: l10n.t('Another folder…'),
+    icon: 'folder',
+    alwaysShow: true,
+    isFallback: true,
+    value: 'browse',
+  });
   if (current !== undefined)
     items.push({ label: l10n.t('Remove the assignment'), icon: 'close', value: null });
   const options = {

@@ -162,6 +162,11 @@ export interface PickItem<Value> {
   readonly isSelected?: boolean;
   /** The typed text does not hide the item. */
   readonly alwaysShow?: boolean;
+  /**
+   * Keeps the item below the matches of the typed text. Set it if the item creates something, and list the
+   * item last. It needs `alwaysShow` or `matchOnDescription` to stay visible.
+   */
+  readonly isFallback?: boolean;
   readonly buttons?: readonly { readonly icon: string; readonly tooltip: string; readonly value: Value }[];
 }
 

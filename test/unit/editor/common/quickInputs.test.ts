@@ -94,6 +94,32 @@ describe('quick inputs', () => {
     assert.equal(await result, 'audit');
   });
 
+  it('hides the label of a fallback from sorting, unless it is a listed name that is typed in full', async () => {
+    const picker = fakeQuickInput();
+    const result = pick(
+      [
+        { label: 'old-orders', value: 1 },
+        { label: 'orders', isFallback: true, value: 2 },
+      ],
+      {},
+    );
+    const labels = ['order', '', 'orders'].map((text) => {
+      picker.type(text);
+      return picker.items.map(({ label }) => label.trim()).join();
+    });
+    assert.deepEqual(labels, ['old-orders,$(add)', 'old-orders,orders', 'old-orders,orders']);
+    await picker.accept('orders');
+    assert.equal(await result, 2);
+  });
+
+  it('does not accept an empty selection if one is required', async () => {
+    const picker = fakeQuickInput();
+    const result = pickMany([{ label: 'a', value: 1 }], { isRequired: true });
+    await picker.accept();
+    await picker.accept('a');
+    assert.deepEqual(await result, [1]);
+  });
+
   it('keeps an input open until both validations pass', async () => {
     const box = fakeQuickInput();
     const result = input({

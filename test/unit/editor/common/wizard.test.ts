@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import { resetUser, user } from '../fakeVscode.ts';
 
-const { promptText } = await import('../../../../src/editor/common/wizard.ts');
+const { promptPassword, promptText } = await import('../../../../src/editor/common/wizard.ts');
 const position = { title: 'Connect', step: 1, total: 1 };
 
-describe('promptText', () => {
+describe('text steps', () => {
   afterEach(resetUser);
 
   it('trims ordinary text', async () => {
@@ -20,7 +20,7 @@ describe('promptText', () => {
     user.types = ' secret ';
     const validated = new Set<string>();
     const validate = (text: string) => void validated.add(text);
-    const result = await promptText({ prompt: 'Password', value: '', password: true, validate }, position);
+    const result = await promptPassword({ prompt: 'Password', value: '', validate }, position);
     assert.deepEqual(result, { kind: 'next', value: ' secret ' });
     assert.deepEqual([...validated], [' secret ']);
   });

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { mock } from 'node:test';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { brokerConfigOwner, topicConfigOwner } from '../../../../src/views/sidebar/configOwner.ts';
-import { EventEmitter, resetUser, user, window, withStubs } from '../fakeVscode.ts';
+import { resetUser, user, window, withStubs } from '../fakeVscode.ts';
 
 const { editConfigs } = await import('../../../../src/editor/explorer/editConfigs.ts');
 
@@ -16,13 +16,16 @@ const brokerConfig = {
 
 /** Selects the config once, enters the value, and returns the number of applied changes. */
 async function edit(entry: object, source: string, value: string): Promise<number> {
-  const selections = [{ entry }];
+  const selections = [{ value: entry }];
   const createQuickPick = () =>
     withStubs({
+      items: [],
       selectedItems: selections.splice(0),
       onDidAccept: queueMicrotask,
-      onDidHide: new EventEmitter().event,
+      onDidHide: queueMicrotask,
     });
+  // A second mock of the method would later restore the first one.
+  mock.reset();
   mock.method(window, 'createQuickPick', createQuickPick);
   user.types = value;
   const alter = mock.fn(async (_name: unknown, _change: unknown, _options: { validateOnly: boolean }) => {});
@@ -40,7 +43,7 @@ async function edit(entry: object, source: string, value: string): Promise<numbe
 
 describe('editConfigs', () => {
   beforeEach(resetUser);
-  afterEach(() => mock.restoreAll());
+  afterEach(() => mock.reset());
 
   for (const [entry, source] of [
     [topicConfig, 'dynamic-topic'],

@@ -14,7 +14,7 @@ export function pickColumn(host: HostDialogs, paths: readonly string[]): Promise
   return host.pick(items, {
     title: l10n.t('Add Column'),
     placeholder: l10n.t('Select a field, or enter an expression such as {0}', 'value.orderId'),
-    itemsForText: (text) => listTypedItems(text, paths, l10n),
+    itemsForText: (text) => listTypedItems(text, paths, l10n).map((item) => ({ ...item, isFallback: true })),
   });
 }
 
@@ -30,6 +30,6 @@ function listTypedItems(
   const { detail, suggestion } = compiled.error;
   // A part of a listed path only narrows the list.
   if (suggestion === undefined || paths.some((path) => path.toLowerCase().includes(text.toLowerCase())))
-    return [{ label: text, description: detail, value: undefined, alwaysShow: true }];
+    return [{ label: text, icon: 'info', description: detail, value: undefined, alwaysShow: true }];
   return [{ label: suggestion, value: suggestion, alwaysShow: true }];
 }
