@@ -107,6 +107,37 @@ describe('the Messages view', function () {
     await page.getByRole('button', { name: /^Expression/ }).click();
   });
 
+  it('keeps the space before a match, and offers both meanings of a name', async () => {
+    const filter = page.locator('#records-filter');
+    await client.createTopic({ name: 'hats', partitions: 1, replicationFactor: 3 });
+    await client.produce([{ topic: 'hats', value: Buffer.from('{"name":"red cap","size":58}') }]);
+    await selectTopic(page, 'hats');
+    await messageRows(page).filter({ hasText: 'red cap' }).waitFor();
+    await filter.fill('cap');
+    const isSpaceLast = await page.locator('.before-match > span').evaluate((span) => {
+      const text = span.lastChild as Text;
+      const space = new Range();
+      space.setStart(text, text.length - 1);
+      space.setEnd(text, text.length);
+      return span.getBoundingClientRect().right - space.getBoundingClientRect().right < 1;
+    });
+    assert.ok(isSpaceLast);
+    await filter.fill('size = 58');
+    await button(page, 'Compare the message itself').click();
+    await page.getByText('No messages match the filter.').waitFor();
+    assert.equal(await filter.inputValue(), 'size == 58');
+    await filter.fill('');
+    await messageRows(page).filter({ hasText: 'red cap' }).waitFor();
+    await page.getByRole('button', { name: /^Expression/ }).click();
+    await filter.fill('size = 58');
+    await button(page, 'Compare the field').click();
+    await button(page, 'Compare the field').waitFor({ state: 'detached' });
+    assert.equal(await filter.inputValue(), 'value.size == 58');
+    await messageRows(page).filter({ hasText: 'red cap' }).waitFor();
+    await filter.fill('');
+    await page.getByRole('button', { name: /^Expression/ }).click();
+  });
+
   it('offers a text search for an invalid expression, and the matches that a pause hides', async () => {
     const filter = page.locator('#records-filter');
     await client.createTopic({ name: 'cities', partitions: 1, replicationFactor: 3 });

@@ -1,4 +1,4 @@
-/** Renders an empty view with a message, an optional explanation, and at most one button. */
+/** Renders an empty view with a message, an optional explanation, and at most one primary button. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { type ButtonOptions, button } from './controls.ts';
@@ -7,6 +7,7 @@ export interface EmptyStateOptions {
   readonly message: string;
   readonly detail?: string;
   readonly action?: ButtonOptions | undefined;
+  readonly secondaryAction?: ButtonOptions;
 }
 
 export function renderEmptyState(options: EmptyStateOptions): TemplateResult {
@@ -14,6 +15,7 @@ export function renderEmptyState(options: EmptyStateOptions): TemplateResult {
     <p>${options.message}</p>
     ${options.detail === undefined ? nothing : html`<p class="muted">${options.detail}</p>`}
     ${options.action === undefined ? nothing : button({ ...options.action, appearance: 'primary' })}
+    ${options.secondaryAction === undefined ? nothing : button(options.secondaryAction)}
   </div>`;
 }
 

@@ -64,7 +64,7 @@ function explainFilter(records: MessagesState, numbers: NumberFormatter): EmptyS
     search === null
       ? l10n.t('Messages searched: {0}.', numbers.count(retained))
       : describeSearched(search, records, numbers);
-  if (records.suggestion !== undefined) return offerExpression(records.suggestion.expression);
+  if (records.suggestion !== undefined) return offerExpression(records.suggestion);
   const warnings = describeWarnings(filterWarnings);
   if (warnings === '' && unevaluated !== null && !unevaluated.only) {
     return {
@@ -87,16 +87,27 @@ function offerNewMessages(count: string): EmptyStateOptions {
   };
 }
 
-function offerExpression(text: string): EmptyStateOptions {
-  const onPress = (): void => {
+function offerExpression({
+  expression,
+  alternative,
+}: NonNullable<MessagesState['suggestion']>): EmptyStateOptions {
+  const accept = (text: string): void => {
     acceptFilter({ text, mode: 'expression' });
     document.getElementById('records-filter')?.focus();
   };
-  return {
+  const options: EmptyStateOptions = {
     message: l10n.t('No loaded messages contain this text. To compare the field, use this expression:'),
-    detail: text,
-    action: { label: l10n.t('Use expression'), icon: 'filter', key: 'Enter', onPress },
+    detail: expression,
+    action: {
+      label: l10n.t('Use expression'),
+      icon: 'filter',
+      key: 'Enter',
+      onPress: () => accept(expression),
+    },
   };
+  if (alternative === undefined) return options;
+  const label = l10n.t('Compare the message itself');
+  return { ...options, secondaryAction: { label, tooltip: alternative, onPress: () => accept(alternative) } };
 }
 
 function describeNoMatch({ search, isPartial }: MessagesState): string {

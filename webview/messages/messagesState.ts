@@ -177,6 +177,13 @@ export function rowAt(index: number): RecordRow | undefined {
   return rows.value.items[index - rows.value.first];
 }
 
+/** An excerpt can be longer than the row's key, because a matching UUID is not shortened. */
+function measureKey({ key, matches }: RecordRow): number {
+  if (matches?.key === undefined) return key?.length ?? 0;
+  const { before, match, after } = matches.key;
+  return before.length + match.length + after.length;
+}
+
 function measureCells(items: readonly RecordRow[]): void {
   const { topic } = query.value;
   const previous = longestCells.value.topic === topic ? longestCells.value : emptyCells;
@@ -184,7 +191,7 @@ function measureCells(items: readonly RecordRow[]): void {
     topic,
     partition: Math.max(previous.partition, ...items.map(({ partition }) => String(partition).length)),
     offset: Math.max(previous.offset, ...items.map(({ offset }) => String(offset).length)),
-    key: Math.max(previous.key, ...items.map(({ key }) => key?.length ?? 0)),
+    key: Math.max(previous.key, ...items.map(measureKey)),
     type: Math.max(previous.type, ...items.map(({ typeName }) => typeName?.length ?? 0)),
     value: Math.max(previous.value, ...items.map(({ value }) => value.length)),
   };

@@ -202,6 +202,16 @@ function renderRowKey({ key, matches }: RecordRow): TemplateResult | string {
 }
 
 export function renderRowValue(row: RecordRow): TemplateResult {
+  return html`${renderFailureReason(row)}${renderContent(row)}`;
+}
+
+/** A matching header replaces the reason, which it usually repeats. */
+function renderFailureReason({ failureReason, matches }: RecordRow): TemplateResult | typeof nothing {
+  if (failureReason === undefined || matches?.header !== undefined) return nothing;
+  return html`<span class="row-reason" title=${failureReason}>${icon('warning', 'warn')} ${failureReason}</span> `;
+}
+
+function renderContent(row: RecordRow): TemplateResult {
   const { value, header } = row.matches ?? {};
   if (value !== undefined)
     return html`${renderOperationTag(row.operation)}<span class="mono excerpt">${renderExcerpt(value)}</span>`;

@@ -7,14 +7,14 @@ import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { explainIncompleteList } from '../../src/base/completeness.ts';
 import { isTopicList } from '../../src/base/topicList.ts';
-import { appendSuggestion } from '../../src/formats/messages/filter/describeFilterWarning.ts';
+import { appendCorrection } from '../../src/formats/messages/filter/describeFilterWarning.ts';
 import type { MessagesActionResult, MessagesState } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { linkButton } from '../controls/controls.ts';
 import { icon } from '../controls/icons.ts';
 import { formatSize, type NumberFormatter } from '../format/format.ts';
 import { post } from '../page/host.ts';
 import { getRetryAction } from '../state/actions.ts';
-import { renderCorrectionButton } from './correctionButton.ts';
+import { renderErrorCorrections } from './correctionButton.ts';
 import { describeDeliveriesError } from './deliveries.ts';
 import { describeSubsetGap } from './describeSubset.ts';
 import { cancelReading, changeFilter, resumeFollowing, togglePause } from './messagesActions.ts';
@@ -37,7 +37,7 @@ export function renderStatusLine(input: StatusInput): TemplateResult {
   const error = startInputError ?? describeFilterError(records);
   return html`${renderCounts(input, records)}${renderTopics(input, records)}
     ${error === undefined ? nothing : html`<span class="bad" role="alert">${icon('error')}<span class="filter-warning">${error}</span></span>`}
-    ${startInputError === null ? renderCorrectionButton(records.filterError?.suggestion) : nothing}
+    ${startInputError === null ? renderErrorCorrections(records.filterError) : nothing}
     ${records.filterError ? renderTextSearchButton() : nothing}
     ${error === undefined ? html`${renderPartitionProblem(records)}${renderUnevaluated(records, input.numbers)}${renderDeliveriesError()}${renderLimit(input, records)}` : nothing}
     ${renderResult(input)}${renderPause(input, records)}`;
@@ -184,11 +184,7 @@ function describeFilterError({ filterError }: MessagesState): string | undefined
     case 'regex':
       return l10n.t('Invalid regular expression: {0}', filterError.detail);
     case 'expression':
-      return appendSuggestion(
-        l10n.t('Invalid expression: {0}', filterError.detail),
-        filterError.suggestion,
-        l10n,
-      );
+      return appendCorrection(l10n.t('Invalid expression: {0}', filterError.detail), filterError, l10n);
     case 'result':
       return l10n.t('The expression must return true or false, but it returns {0}', filterError.detail);
   }

@@ -15,7 +15,7 @@ export class ExpressionHint {
     this.#text = text;
     this.#expression = suggestExpression(text, []);
     // A text such as "status = PAID" is a comparison only if the messages have that field.
-    const needsSample = this.#expression === undefined && isComparison(text);
+    const needsSample = this.#dependsOnFields && isComparison(text);
     this.#batchesToRequest = needsSample ? maxSampleBatches : 0;
     this.#batchesToSample = this.#batchesToRequest;
   }
@@ -30,7 +30,12 @@ export class ExpressionHint {
   sample(records: readonly StoredRecord[]): void {
     if (this.#batchesToSample === 0 || records.length === 0) return;
     this.#batchesToSample -= 1;
-    this.#expression ??= suggestExpression(this.#text, records);
+    if (this.#dependsOnFields) this.#expression = suggestExpression(this.#text, records) ?? this.#expression;
+  }
+
+  /** `size > 5` is valid, but more probably means a field if the values have one with that name. */
+  get #dependsOnFields(): boolean {
+    return this.#expression === undefined || /^(?:size|timestamp)\b/.test(this.#expression);
   }
 
   describe(): string | undefined {

@@ -6,7 +6,7 @@ import { isPattern } from '../../base/wildcard.ts';
 import type { ReadScope } from '../../client/consume/readPlan.ts';
 import { listTimeWarnings, parseReadPosition } from '../../client/consume/readPosition.ts';
 import type { SelectionQuery } from '../../client/search/messageSelection.ts';
-import { appendSuggestion } from '../../formats/messages/filter/describeFilterWarning.ts';
+import { appendCorrection } from '../../formats/messages/filter/describeFilterWarning.ts';
 import type { RecordTest } from '../../formats/messages/filter/filter.ts';
 import { compileFilter, type MessageFilter } from '../../formats/messages/filter/filter.ts';
 import type { RecordSide } from '../../formats/schema/wire.ts';
@@ -145,9 +145,9 @@ function compileTests(
   if (text === undefined) return [];
   const compiled = compileFilter({ text, mode, matchCase: false });
   if ('error' in compiled) {
-    const { kind, detail, suggestion } = compiled.error;
+    const { kind, detail } = compiled.error;
     const reason = kind === 'result' ? `the result must be true or false, but its type is ${detail}` : detail;
-    throw new UsageError(`${option} ${text}: ${appendSuggestion(reason, suggestion, englishLocalizer)}`);
+    throw new UsageError(`${option} ${text}: ${appendCorrection(reason, compiled.error, englishLocalizer)}`);
   }
   return compiled.test === undefined ? [] : [compiled.test];
 }

@@ -6,6 +6,7 @@ import { compressionChoices } from '../../client/produce/send/batchCompression.t
 import { partitionerChoices } from '../../client/produce/send/sendSettings.ts';
 import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
 import { compileConditions } from '../../formats/messages/filter/conditions.ts';
+import { appendCorrection } from '../../formats/messages/filter/describeFilterWarning.ts';
 import { parseReadFormat } from '../../formats/messages/formats/readFormats.ts';
 import type { ClusterHandle } from '../mcpClusters.ts';
 import { z } from '../mcpLibraries.ts';
@@ -52,8 +53,8 @@ export function parseFilter(filter: string | undefined) {
   if ('conditions' in compiled) return compiled.conditions;
   const { kind, detail, suggestion } = compiled.error;
   const reason = kind === 'result' ? `The result must be true or false, not ${detail}` : detail;
-  const advice = suggestion === undefined ? `Example: ${filterExample}` : `Did you mean ${suggestion}?`;
-  throw new Error(`Invalid filter: ${reason}. ${advice}`);
+  if (suggestion === undefined) throw new Error(`Invalid filter: ${reason}. Example: ${filterExample}`);
+  throw new Error(appendCorrection(`Invalid filter: ${reason}`, compiled.error, l10n));
 }
 
 /**

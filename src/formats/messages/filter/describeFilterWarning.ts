@@ -2,6 +2,7 @@
 import type { Localizer } from '../../../base/localizer.ts';
 import { describeDoubtfulTime } from '../../../base/parseTime.ts';
 import type { EvaluationFailure, FilterWarning, TypedOperand } from './evaluationFailure.ts';
+import type { FilterCorrection } from './filter.ts';
 
 /** Describes the problem. The caller adds how to select a format, which differs between the front ends. */
 export function describeFilterWarning(warning: FilterWarning, l10n: Localizer): string {
@@ -41,7 +42,17 @@ export function describeEvaluationFailure(
   return appendSuggestion(text, suggestion, l10n);
 }
 
-export function appendSuggestion(text: string, suggestion: string | undefined, l10n: Localizer): string {
+export function appendCorrection(
+  text: string,
+  { suggestion, alternative }: FilterCorrection,
+  l10n: Localizer,
+): string {
+  const question = appendSuggestion(text, suggestion, l10n);
+  if (alternative === undefined) return question;
+  return l10n.t('{0} For the message itself instead of a field, use {1}', question, alternative);
+}
+
+function appendSuggestion(text: string, suggestion: string | undefined, l10n: Localizer): string {
   return suggestion === undefined ? text : l10n.t('{0}. Did you mean {1}?', text, suggestion);
 }
 

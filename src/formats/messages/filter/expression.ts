@@ -11,7 +11,7 @@ import { translateToCel } from './correction/translateToCel.ts';
 import { type EvaluationFailure, explainEvaluationError, nonBooleanFailure } from './evaluationFailure.ts';
 import { arithmetic } from './exactNumbers.ts';
 import { type CelNode, childNodes, inexactNumberError, rewriteAst } from './expressionTree.ts';
-import type { FilterError, RecordTest } from './filter.ts';
+import type { FilterCorrection, FilterError, RecordTest } from './filter.ts';
 import { findUnsearchedPart } from './findUnsearchedPart.ts';
 import {
   EveryHeader,
@@ -30,6 +30,8 @@ export const maxFilterLength = 2_000;
 const maxCachedPatterns = 20;
 const maxCachedReasons = 100;
 const maxTimeCorrections = 10;
+/** The variables of a message that are also common field names. */
+const commonFieldNames: readonly string[] = ['size', 'timestamp'];
 
 /** @param instrument can replace the evaluation of nodes, after the type check */
 export function compileExpression(
@@ -54,7 +56,8 @@ export function compileSelector(
 ): { readonly read: (record: StoredRecord) => unknown } | { readonly error: FilterError } {
   const compiled = compile(text);
   if ('cause' in compiled) {
-    return toFilterError(compiled.cause, findCorrection(text)?.text);
+    const suggestion = findCorrection(text, [])?.text;
+    return toFilterError(compiled.cause, suggestion === undefined ? {} : { suggestion });
   }
   const read = (record: StoredRecord): unknown => {
     try {
@@ -224,16 +227,28 @@ function matchesPattern(text: string, pattern: string): boolean {
 /**
  * Keeps only the first line of the library's message. The other lines only mark the position of the error.
  */
-function toFilterError(error: unknown, suggestion?: string): { readonly error: FilterError } {
+function toFilterError(error: unknown, correction: FilterCorrection): { readonly error: FilterError } {
   const [detail = ''] = errorMessage(error).split('\n');
-  if (suggestion === undefined) return { error: { kind: 'expression', detail } };
+  if (correction.suggestion === undefined) return { error: { kind: 'expression', detail } };
   // The parser often names a character that is not the cause, such as the "d" of "and".
   const reason = /^(?:Unexpected|Expected) /.test(detail) ? 'Syntax error' : detail;
-  return { error: { kind: 'expression', detail: reason, suggestion } };
+  return { error: { kind: 'expression', detail: reason, ...correction } };
 }
 
-function correctCondition(text: string): string | undefined {
-  const correction = findCorrection(text);
+/** @param valueFields the top-level fields of the values, if messages were read */
+export function correctCondition(text: string, valueFields = commonFieldNames): FilterCorrection {
+  // A user who writes both `value.size` and `size` distinguishes them.
+  const qualified = new Set(text.match(/(?<=\bvalue\.)\w+/g));
+  const bareFields = valueFields.filter((name) => !qualified.has(name));
+  const withVariables = findCondition(text, []);
+  const suggestion = findCondition(text, bareFields) ?? withVariables;
+  if (suggestion === undefined) return {};
+  if (withVariables === undefined || withVariables === suggestion) return { suggestion };
+  return { suggestion, alternative: withVariables };
+}
+
+function findCondition(text: string, valueFields: readonly string[]): string | undefined {
+  const correction = findCorrection(text, valueFields);
   if (correction === undefined || !mayBeBoolean(correction.type)) return undefined;
   // Words such as "not found" are more probably a search text than boolean fields.
   const isSearchText = !/[=<>(]| in /.test(correction.text) && !/\b(?:value\.|tombstone)/.test(text);
@@ -241,9 +256,12 @@ function correctCondition(text: string): string | undefined {
 }
 
 /** Returns a correction only if it compiles. */
-function findCorrection(invalidText: string): { readonly text: string; readonly type: string } | undefined {
+function findCorrection(
+  invalidText: string,
+  valueFields: readonly string[],
+): { readonly text: string; readonly type: string } | undefined {
   if (invalidText.length > maxFilterLength) return undefined;
-  let text: string | undefined = translateToCel(invalidText) ?? invalidText;
+  let text: string | undefined = translateToCel(invalidText, valueFields) ?? invalidText;
   for (let count = 0; text !== undefined && count <= maxTimeCorrections; count++) {
     if (text.length > maxFilterLength) return undefined;
     const compiled = compile(text);

@@ -31,15 +31,20 @@ export interface MessageFilter {
   readonly matchCase: boolean;
 }
 
-export interface FilterError {
+export interface FilterCorrection {
+  /** The whole expression with corrections. It compiles. */
+  readonly suggestion?: string;
+  /** Set if a name such as `size` is ambiguous. It is a field in `suggestion`, and a variable here. */
+  readonly alternative?: string;
+}
+
+export interface FilterError extends FilterCorrection {
   /**
    * `result` means that the expression does not return a boolean. `detail` is then the type that it returns.
    */
   readonly kind: 'regex' | 'expression' | 'result';
   /** The library's English message. */
   readonly detail: string;
-  /** The whole expression with corrections. It compiles. */
-  readonly suggestion?: string;
 }
 
 /**

@@ -42,7 +42,12 @@ export function readConditions(
 }
 
 function toProblem({ kind, detail }: FilterError, expression: TextSpan): KafkaFileProblem {
-  const suggestion = correctWithTemplates(expression.text);
+  const [suggestion, alternative] = correctWithTemplates(expression.text);
+  if (suggestion !== undefined && alternative !== undefined) {
+    const ambiguityTemplate =
+      'The condition is not valid: {0}. Did you mean {1}? For the message itself instead of a field, use {2}';
+    return createProblem('pragma', 'error', expression, ambiguityTemplate, detail, suggestion, alternative);
+  }
   if (suggestion !== undefined) {
     const suggestionTemplate = 'The condition is not valid: {0}. Did you mean {1}?';
     return createProblem('pragma', 'error', expression, suggestionTemplate, detail, suggestion);
@@ -55,7 +60,7 @@ function toProblem({ kind, detail }: FilterError, expression: TextSpan): KafkaFi
 }
 
 /** Replaces each template with a unique field during the correction, and then restores it. */
-function correctWithTemplates(text: string): string | undefined {
+function correctWithTemplates(text: string): readonly (string | undefined)[] {
   const templates = new Map<string, string>();
   const compiled = compileExpression(
     text.replace(templatePattern, (template) => {
@@ -64,7 +69,16 @@ function correctWithTemplates(text: string): string | undefined {
       return field;
     }),
   );
-  let suggestion = 'error' in compiled ? compiled.error.suggestion : undefined;
+  if (!('error' in compiled)) return [];
+  const { suggestion, alternative } = compiled.error;
+  return [suggestion, alternative].map((corrected) => restoreTemplates(corrected, templates));
+}
+
+function restoreTemplates(
+  corrected: string | undefined,
+  templates: ReadonlyMap<string, string>,
+): string | undefined {
+  let suggestion = corrected;
   for (const [field, template] of templates) {
     if (!suggestion?.includes(field)) return undefined;
     suggestion = suggestion.replaceAll(field, () => template);

@@ -8,7 +8,7 @@ import { compileFilter, type RecordTest } from '../../../formats/messages/filter
 import { FilterWarningCollector } from '../../../formats/messages/filter/filterWarnings.ts';
 import { createMatchFinder, type MatchFinder } from '../../../formats/messages/filter/matchFinder.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
-import { suggestExpression } from './fieldExpressions.ts';
+import { correctForRecords, suggestExpression } from './fieldExpressions.ts';
 import type { FilterError, MessageFilter, MessagesState, UnevaluatedRecords } from './messagesProtocol.ts';
 import { RowExcerpts } from './rowExcerpts.ts';
 import { UnevaluatedTally } from './unevaluatedTally.ts';
@@ -28,7 +28,7 @@ export class ActiveFilter {
   /** The text of the filter, if it is a plain text. */
   #text = '';
   #cachedSuggestion:
-    | { readonly input: readonly StoredRecord[]; readonly expression: string | undefined }
+    | { readonly input: readonly StoredRecord[]; readonly suggestion: MessagesState['suggestion'] }
     | undefined;
   #onlyUnevaluated = false;
   #reasons = new WeakMap<StoredRecord, EvaluationFailure>();
@@ -75,10 +75,13 @@ export class ActiveFilter {
     return this.isFiltering ? [] : this.#warningCollector.warnings;
   }
 
-  /** Activates a filter. Returns false and keeps the previous filter if the new one is invalid. */
-  change(filter: MessageFilter): boolean {
+  /**
+   * Activates a filter. Returns false and keeps the previous filter if the new one is invalid.
+   * @param records the loaded records, whose fields determine the correction of an invalid expression
+   */
+  change(filter: MessageFilter, records: readonly StoredRecord[] = []): boolean {
     const compiled = compileFilter(filter);
-    this.error = 'error' in compiled ? compiled.error : null;
+    this.error = 'error' in compiled ? refineCorrection(compiled.error, filter.text, records) : null;
     if ('error' in compiled) return false;
     this.#test = compiled.test;
     this.finder = createMatchFinder(filter);
@@ -93,9 +96,8 @@ export class ActiveFilter {
   /** Returns the expression for a text such as `customer.id = c-42`. */
   suggestExpression(records: readonly StoredRecord[]): MessagesState['suggestion'] {
     if (this.#cachedSuggestion?.input !== records)
-      this.#cachedSuggestion = { input: records, expression: suggestExpression(this.#text, records) };
-    const { expression } = this.#cachedSuggestion;
-    return expression === undefined ? undefined : { text: this.#text, expression };
+      this.#cachedSuggestion = { input: records, suggestion: createSuggestion(this.#text, records) };
+    return this.#cachedSuggestion.suggestion;
   }
 
   showUnevaluated(onlyUnevaluated: boolean): void {
@@ -126,4 +128,16 @@ export class ActiveFilter {
     }
     return tally.summarize(this.#onlyUnevaluated);
   }
+}
+
+function refineCorrection(error: FilterError, text: string, records: readonly StoredRecord[]): FilterError {
+  const { kind, detail } = error;
+  if (kind !== 'expression' || records.length === 0) return error;
+  return { kind, detail, ...correctForRecords(text, records) };
+}
+
+function createSuggestion(text: string, records: readonly StoredRecord[]): MessagesState['suggestion'] {
+  const expression = suggestExpression(text, records);
+  if (expression === undefined) return undefined;
+  return { text, expression, alternative: correctForRecords(text, records).alternative };
 }

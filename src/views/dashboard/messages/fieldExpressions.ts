@@ -1,8 +1,12 @@
 /** Builds filter expressions from a field of a message, or from a text such as `customer.id = c-42`. */
 
-import { maxFilterLength } from '../../../formats/messages/filter/expression.ts';
+import { correctCondition, maxFilterLength } from '../../../formats/messages/filter/expression.ts';
 import { collectFieldPaths } from '../../../formats/messages/filter/fieldPath.ts';
-import { compileFilter, type RecordTest } from '../../../formats/messages/filter/filter.ts';
+import {
+  compileFilter,
+  type FilterCorrection,
+  type RecordTest,
+} from '../../../formats/messages/filter/filter.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 import type { TraceField } from './trace/traceFields.ts';
 
@@ -36,21 +40,34 @@ export function createFieldExpression(
 /** Returns undefined unless the text is an expression, or compares a field that the last records have. */
 export function suggestExpression(text: string, records: readonly StoredRecord[]): string | undefined {
   const usesVariable = /\b(?:value|key|headers)[.[]|^(?:offset|partition|size|timestamp)\b/.test(text);
-  if (usesVariable && /[=<>(]/.test(text) && isValid(text)) return text;
+  if (usesVariable && /[=<>(]/.test(text) && isValid(text)) {
+    const { suggestion, alternative } = correctForRecords(text, records);
+    return alternative === undefined ? text : suggestion;
+  }
   // A line that is copied from JSON can end with a comma.
   const [, name, sign, operand] = comparison.exec(text.trim().replace(/,$/, '')) ?? [];
   const isComplex = complexCondition.test(text.replace(/"[^"]*"|'[^']*'/g, '""'));
   if (isComplex || name === undefined || sign === undefined || operand === undefined) {
     const subject = name ?? sqlPredicate.exec(text.trim())?.[1];
     const startsWithField = subject !== undefined && isKnownField(subject, records);
-    return startsWithField || (usesVariable && /[=<>(\s]/.test(text)) ? correct(text) : undefined;
+    return startsWithField || (usesVariable && /[=<>(\s]/.test(text)) ? correct(text, records) : undefined;
   }
   const operator = /^[=:]/.test(sign) ? '==' : sign;
   const sample = takeSample(records);
+  const isAmbiguous = correctForRecords(text, records).alternative !== undefined;
   const candidates = findPaths(name, sample)
+    // The message's own variable is offered as the alternative.
+    .filter((path) => !isAmbiguous || path !== name)
     .map((path) => formatComparison(path, `${operator} ${toLiteral(operand, path, sample)}`))
     .filter(isValid);
   return candidates.find((expression) => matchesAny(expression, sample)) ?? candidates[0];
+}
+
+/** A name such as `size` has two meanings only if one of the last values has that field. */
+export function correctForRecords(text: string, records: readonly StoredRecord[]): FilterCorrection {
+  const paths = collectFieldPaths(takeSample(records));
+  const fields = paths.flatMap((path) => /^value\.(\w+)/.exec(path)?.[1] ?? []);
+  return correctCondition(text, fields);
 }
 
 /** Returns true if the text consists of a name, an operator and a value. */
@@ -96,9 +113,8 @@ function formatComparison(path: string, condition: string): string {
   return `${lists.join('.exists(item, item')} ${condition}${')'.repeat(lists.length - 1)}`;
 }
 
-function correct(text: string): string | undefined {
-  const compiled = compileFilter({ text, mode: 'expression', matchCase: false });
-  return 'error' in compiled ? compiled.error.suggestion : undefined;
+function correct(text: string, records: readonly StoredRecord[]): string | undefined {
+  return isValid(text) ? undefined : correctForRecords(text, records).suggestion;
 }
 
 function isValid(expression: string): boolean {

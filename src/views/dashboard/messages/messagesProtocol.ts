@@ -116,7 +116,9 @@ export interface MessagesState {
   readonly unevaluated: UnevaluatedRecords | null;
   readonly filterWarnings: readonly FilterWarning[];
   /** The expression to offer for a text filter that matches nothing. */
-  readonly suggestion?: { readonly text: string; readonly expression: string } | undefined;
+  readonly suggestion?:
+    | { readonly text: string; readonly expression: string; readonly alternative: string | undefined }
+    | undefined;
   /** The earliest and latest timestamps in the list. */
   readonly span: TimeRange | null;
   /** Read errors, at most one per partition. */
@@ -182,12 +184,14 @@ export interface RecordRow extends RecordPosition {
   readonly isNew: boolean;
   /** -1 if the record has no timestamp, as in Kafka. */
   readonly timestamp: number;
-  /** The truncated key, or null if the record has none. */
+  /** The truncated key with shortened UUIDs, or null if the record has none. */
   readonly key: string | null;
   readonly binaryKey: boolean;
-  /** The start of the value on one line, as text or hex. */
+  /** The start of the value on one line, as hex or as text with shortened UUIDs. */
   readonly value: string;
   readonly kind: ValueKind;
+  /** The shortened reason of a dead letter or a retried message. */
+  readonly failureReason?: string | undefined;
   readonly matches?: RowMatches | undefined;
   /** Set for a change event. `value` is then its table row, if it has one. */
   readonly operation?: ChangeOperation;

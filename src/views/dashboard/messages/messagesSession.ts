@@ -180,7 +180,7 @@ export class MessagesSession implements ViewSession {
         return this.#read(request.query);
       case 'filterRecords':
         this.#search.followFilter(request.filter);
-        return this.#filter.change(request.filter) ? this.#refilter() : this.#postAll();
+        return this.#filter.change(request.filter, this.#list.all) ? this.#refilter() : this.#postAll();
       case 'showUnevaluated':
         if (this.#search.current !== undefined) return this.#search.restart(request.only);
         this.#filter.showUnevaluated(request.only);

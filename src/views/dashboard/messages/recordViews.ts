@@ -29,6 +29,7 @@ import type {
   RecordRow,
   ValueKind,
 } from './messagesProtocol.ts';
+import { maxShorteningFactor, shortenUuids } from './shortenUuids.ts';
 
 const maxKeyLength = 120;
 const maxValueLength = 320;
@@ -40,6 +41,10 @@ const maxDetailBytes = 64 * 1024 * 1024;
 const maxStackTraceBytes = 64 * 1024;
 const maxHeaders = 500;
 const maxHeaderBytes = 8 * 1024;
+/** These class names explain nothing, and would fill a narrow row. */
+const genericException = /^(?:(?:IllegalArgument|IllegalState|Runtime)?Exception|Error): /;
+/** Cached because the same rows are posted many times, and an envelope has to be parsed. */
+const rowReasons = new WeakMap<StoredRecord, string | undefined>();
 
 export function toRecordRow(
   record: StoredRecord,
@@ -60,15 +65,16 @@ export function toRecordRow(
     offset,
     isNew,
     timestamp,
-    key: key === null ? null : binaryKey ? formatHex(key, maxHexBytes) : toSingleLine(key, maxKeyLength),
+    key: key === null ? null : binaryKey ? formatHex(key, maxHexBytes) : toRowText(key, maxKeyLength),
     binaryKey,
     value:
       value === null
         ? ''
         : kind === 'binary'
           ? formatHex(value, maxHexBytes)
-          : toSingleLine(value, maxValueLength),
+          : toRowText(value, maxValueLength),
     kind,
+    failureReason: getRowReason(record),
     ...(operation && { operation }),
     ...((undecoded.key ?? undecoded.value) && { undecoded }),
     ...((formats.key ?? formats.value) && { formats }),
@@ -113,10 +119,23 @@ export function toRecordDetail(
   };
 }
 
+/** A message that was sent back can still have the headers of its earlier failure. */
+function hasFailed(record: StoredRecord): boolean {
+  return findOriginalTopic(record) !== undefined || isDeadLetterName(record.topic);
+}
+
+function getRowReason(record: StoredRecord): string | undefined {
+  if (!hasFailed(record)) return undefined;
+  if (!rowReasons.has(record)) {
+    const reason = readFailureReason(withEnvelopeHeaders(record));
+    rowReasons.set(record, reason && shortenUuids(reason.replace(genericException, '')));
+  }
+  return rowReasons.get(record);
+}
+
 function toFailureDetail(record: StoredRecord): FailureDetail | undefined {
   const { topic } = record;
-  // A message that was sent back can still have the headers of its earlier failure.
-  if (findOriginalTopic(record) === undefined && !isDeadLetterName(topic)) return undefined;
+  if (!hasFailed(record)) return undefined;
   const headers = withEnvelopeHeaders(record);
   const original = readFailureOrigin(topic, headers);
   const reason = readFailureReason(headers);
@@ -174,6 +193,10 @@ function classifyValue(value: Uint8Array | null): ValueKind {
     return 'tombstone';
   }
   return value.length === 0 ? 'empty' : isReadableText(value) ? 'text' : 'binary';
+}
+
+function toRowText(bytes: Uint8Array, maxLength: number): string {
+  return shortenUuids(toSingleLine(bytes, maxLength * maxShorteningFactor)).slice(0, maxLength);
 }
 
 function toSingleLine(bytes: Uint8Array, maxLength: number): string {

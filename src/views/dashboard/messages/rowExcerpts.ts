@@ -6,6 +6,7 @@ import { maxJsonBytes } from '../../../formats/messages/filter/recordFields.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 import { summarizeSide } from '../../../formats/messages/summarizeSide.ts';
 import type { Excerpt, RecordSide, RowMatches } from './messagesProtocol.ts';
+import { maxShorteningFactor, shortenUuids } from './shortenUuids.ts';
 
 const maxBeforeLength = 120;
 const maxMatchLength = 200;
@@ -62,15 +63,21 @@ export class RowExcerpts {
   /** The prefix and the suffix are displayed, but not searched. */
   #cut(text: string, prefix = '', suffix = ''): Excerpt | undefined {
     const deadline = performance.now() + maxSkipMs;
-    const [range] = this.#find(text, 1, () => performance.now() > deadline);
+    const shouldStop = (): boolean => performance.now() > deadline;
+    const [range] = this.#find(text, 1, shouldStop);
     if (range === undefined) return undefined;
-    const before = prefix + text.slice(0, range.start);
     const isLong = range.end - range.start > maxMatchLength;
     const end = isLong ? range.start + maxMatchLength : range.end;
+    // The first match splits its UUID, which therefore stays complete.
+    const before = shortenUuids(
+      (prefix + text.slice(0, range.start)).slice(-maxBeforeLength * maxShorteningFactor),
+    );
+    const rest = (text.slice(end) + suffix).slice(0, maxAfterLength * maxShorteningFactor);
+    const after = shortenUuids(rest, (uuid) => this.#find(uuid, 1, shouldStop).length > 0);
     return {
       before: copyAsLine(before.length > maxBeforeLength ? `…${before.slice(-maxBeforeLength)}` : before),
       match: copyAsLine(text.slice(range.start, end)),
-      after: copyAsLine((text.slice(end) + suffix).slice(0, maxAfterLength)),
+      after: copyAsLine(after.slice(0, maxAfterLength)),
     };
   }
 }

@@ -27,10 +27,13 @@ const stringPattern = /^[rb]?(?:"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')/;
 /** Does not match `007`, `555-0100` or `2026-11-22`, which are probably texts without quotes. */
 const numberPattern = /^(?:0x[\da-f]+|(?:0|[1-9]\d*)(?:\.\d+)?(?:e[+-]?\d+)?)u?(?![\w.]|[-/]\d)/i;
 
-/** Returns undefined if the text is invalid or ambiguous. The result may still fail to compile. */
-export function translateToCel(text: string): string | undefined {
+/**
+ * Returns undefined if the text is invalid or ambiguous. The result may still fail to compile.
+ * @param valueFields the names that mean a field of the value, even if the message has such a variable
+ */
+export function translateToCel(text: string, valueFields: readonly string[] = []): string | undefined {
   try {
-    return new Translator(text).translate();
+    return new Translator(text, valueFields).translate();
   } catch (error) {
     if (error instanceof UntranslatableError) return undefined;
     throw error;
@@ -42,8 +45,10 @@ class Translator {
   #depth = 0;
   /** The variables of the message, and those of the enclosing loops. */
   readonly #variables = [...messageVariables];
+  readonly #valueFields: readonly string[];
 
-  constructor(text: string) {
+  constructor(text: string, valueFields: readonly string[]) {
+    this.#valueFields = valueFields;
     this.#rest = text;
   }
 
@@ -219,7 +224,7 @@ class Translator {
     if (/^(?:true|false|null)$/i.test(name)) return { cel: name.toLowerCase(), kind: 'literal' };
     if (/^(?:undefined|None|nil)$/.test(name)) return { cel: 'null', kind: 'literal' };
     const word = this.#readHyphens(name);
-    if (this.#variables.includes(word)) return { cel: word, kind: 'field' };
+    if (this.#variables.includes(word)) return { cel: this.#resolveVariable(word), kind: 'field' };
     // These can be a field, a misspelled variable, a variable of the shell, or the current time.
     const isUnclear =
       /^(?:now|today|yesterday|sysdate|current_(?:date|timestamp))$|^\$/i.test(word) ||
@@ -229,6 +234,13 @@ class Translator {
     const isLoopField = this.#variables.length > messageVariables.length && /[a-z]/.test(word);
     if (isUnclear || isLoopField) throw new UntranslatableError();
     return { cel: formatFieldPath(['value', word]), kind: 'bareField', word };
+  }
+
+  #resolveVariable(name: string): string {
+    const isLoopVariable = this.#variables.includes(name, messageVariables.length);
+    const startsPath = /^(?:value|key|headers|schema)$/.test(name) && /^\s*\??[.[]/.test(this.#rest);
+    if (isLoopVariable || startsPath || !this.#valueFields.includes(name)) return name;
+    return `value.${name}`;
   }
 
   #readItems(end: RegExp): readonly Term[] {

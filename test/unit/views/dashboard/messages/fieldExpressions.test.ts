@@ -57,6 +57,28 @@ describe('expressions for fields', () => {
     }
   });
 
+  for (const [text, meanings] of Object.entries({
+    'size = 42': ['value.size == 42', 'size == 42'],
+    'offset = 1': ['value.offset == 1', 'offset == 1'],
+    'size > 1 and partition = 0': ['value.size > 1 && partition == 0', 'size > 1 && partition == 0'],
+    'timestamp <> 1': ['timestamp != 1', undefined],
+  })) {
+    it(`offers the meanings of ${text} that the loaded values allow, in both modes`, () => {
+      const records = [record(1, { value: { size: 42, offset: 9 } })];
+      const filter = new ActiveFilter();
+      filter.change({ text, mode: 'expression', matchCase: false }, records);
+      assert.deepEqual([filter.error?.suggestion, filter.error?.alternative], meanings);
+      filter.change({ text, mode: 'text', matchCase: false });
+      const suggestion = filter.suggestExpression(records);
+      assert.deepEqual([suggestion?.expression, suggestion?.alternative], meanings);
+    });
+  }
+
+  it('prefers an existing field if a search text is also a valid expression', () => {
+    assert.equal(suggestExpression('size > 5', [record(1, { value: { size: 7 } })]), 'value.size > 5');
+    assert.equal(suggestExpression('size > 5', [order]), 'size > 5');
+  });
+
   it('builds an expression with the type of each field', () => {
     assert.deepEqual(
       findFields(order, {}, null, 'filter').map((field) => createFieldExpression(order, field)),

@@ -21,6 +21,27 @@ describe('record rows and details', () => {
     assert.deepEqual([row.key, row.kind, row.headers, row.offset], ['order-7', 'text', 2, 7]);
   });
 
+  it('shortens UUIDs before it cuts a row, and not in the details', () => {
+    const id = '0193a5c2-7b10-7e44-9c01-5d2f8e6a41D7';
+    const stored = record(1, { key: id, value: `${`${id} `.repeat(20)}${id}0` });
+    const { key, value } = toRecordRow(stored);
+    assert.deepEqual([key, value], ['0193…41D7', `${'0193…41D7 '.repeat(20)}${id}0`]);
+    assert.equal(Buffer.from(toRecordDetail(stored, false).key?.bytes ?? []).toString(), id);
+  });
+
+  it('has a reason only for a failed message', () => {
+    const topic = 'orders-dlt';
+    const reasons = [
+      { topic, headers: { error: 'java.lang.IllegalStateException: no stock' } },
+      { topic, headers: { error: "KeyError: 'id'" } },
+      { topic, value: { error: 'too late', originalMessage: 'a' } },
+      { topic },
+      { headers: { reason: 'gift' } },
+      { headers: { error: 'sent back', 'kafka_dlt-original-topic': 'orders' } },
+    ].map((options: object) => toRecordRow(record(1, options)).failureReason);
+    assert.deepEqual(reasons, ['no stock', "KeyError: 'id'", 'too late', undefined, undefined, undefined]);
+  });
+
   it('distinguishes tombstones, empty values and binary values', () => {
     assert.equal(toRecordRow(record(1, { value: null })).kind, 'tombstone');
     assert.equal(toRecordRow(record(1, { value: '' })).kind, 'empty');

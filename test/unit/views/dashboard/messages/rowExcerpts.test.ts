@@ -17,6 +17,22 @@ describe('the excerpts of rows', () => {
     await page.session.close();
   });
 
+  it('shorten only the UUIDs without a match', async () => {
+    const other = '11112222-3333-4444-5555-666677778888';
+    const matching = other.replace('3333', 'beef');
+    const page = new MessagesPage(clock);
+    await page.createTopics('orders');
+    await page.cluster.add([record(0, { value: [other, matching, other, matching].join(' ') })]);
+    await page.read('orders');
+    await page.send({ type: 'filterRecords', filter: { text: 'beef', mode: 'text', matchCase: false } });
+    assert.deepEqual(page.rows[0]?.matches?.value, {
+      before: '1111…8888 11112222-',
+      match: 'beef',
+      after: `-4444-5555-666677778888 1111…8888 ${matching}`,
+    });
+    await page.session.close();
+  });
+
   it('arrive for more large values than one update searches, and end with the filter', async () => {
     const page = new MessagesPage(clock);
     const filterBy = (text: string) =>

@@ -80,6 +80,7 @@ describe('corrected expressions', () => {
 
   for (const text of [
     'Busan',
+    "value like '%cold%'",
     'not found',
     'kg = max',
     'max-kg > 1',
@@ -108,6 +109,26 @@ describe('corrected expressions', () => {
   it('offers nothing if the correction would be too long', () => {
     assert.equal(correct(`tags${'.includes("a")'.repeat(40)}`), undefined);
     assert.equal(correct(`${'('.repeat(40)}kg${' between 1 and 2)'.repeat(40)}`), undefined);
+  });
+
+  for (const [text, meanings] of Object.entries({
+    'size = 3': ['value.size == 3', 'size == 3'],
+    'timestamp is null': ['value.timestamp == null', 'timestamp == null'],
+    'size = XL': ['value.size == "XL"', undefined],
+    'size(tags) = 1': ['size(value.tags) == 1', undefined],
+    'value.size = 3 and size > 9': ['value.size == 3 && size > 9', undefined],
+    'boxes.some(size => size = 3)': ['value.boxes.exists(size, size == 3)', undefined],
+  })) {
+    it(`offers each meaning of ${text}`, () => {
+      const compiled = compileExpression(text);
+      assert.ok('error' in compiled);
+      assert.deepEqual([compiled.error.suggestion, compiled.error.alternative], meanings);
+    });
+  }
+
+  it('offers both meanings in a .kafka file', () => {
+    const file = parseKafkaFile('CONSUMER\ntopic: a\n-- @expect: size = {{n}}');
+    assert.match(JSON.stringify(expressionProblems(file)), /value\.size == \{\{n\}\}.*[ "]size == \{\{n\}\}/);
   });
 
   it('corrects a column, which needs no condition', () => {
