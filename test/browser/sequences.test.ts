@@ -1,27 +1,22 @@
 /** Runs generated sequences of a user's steps, and checks after each step that no state is left over or lost. */
 import fc from 'fast-check';
+import { listSeeds } from './sequences/listSeeds.ts';
 import { runSequence } from './sequences/runSequence.ts';
 import { sequences } from './sequences/steps.ts';
 import { TestBed } from './testBed.ts';
 
 /** Together, these seeds run every step. Select them again when you change the list of steps. */
 const quickSeeds = [4, 6, 17, 19];
-const { EDDY_SEED, EDDY_SEQUENCES, EDDY_SHRINK } = process.env;
+const { EDDY_SHRINK } = process.env;
 /** Shrinking takes minutes, because each failing attempt waits for its timeout. */
 const shrinks = EDDY_SHRINK === '1';
-
-function listSeeds(): readonly number[] {
-  if (EDDY_SEED === undefined && EDDY_SEQUENCES === undefined) return quickSeeds;
-  const first = Number(EDDY_SEED ?? 1);
-  return Array.from({ length: Number(EDDY_SEQUENCES ?? 1) }, (_, index) => first + index);
-}
 
 describe('sequences of steps in the dashboard', function () {
   this.timeout(shrinks ? 0 : 300_000);
   const bed = new TestBed();
   const property = fc.asyncProperty(sequences, (commands) => runSequence(bed, commands));
 
-  for (const seed of listSeeds()) {
+  for (const seed of listSeeds(quickSeeds)) {
     it(`keeps the invariants with seed ${seed}`, async () => {
       await fc.assert(property, { seed, numRuns: 1, unbiased: true, endOnFailure: !shrinks });
     });
