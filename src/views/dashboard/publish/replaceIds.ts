@@ -26,11 +26,10 @@ export function findIdRanges<Id extends PlacedId>(value: string, ids: readonly I
     const text = content ?? token;
     if (token === '{' || token === '[') path.push(token);
     else if (token === '}' || token === ']') path.pop();
-    else if (colon !== undefined) path.splice(-1, 1, text);
+    else if (colon !== undefined) path.splice(-1, 1, unescapeJson(text));
     else {
-      const placed = valueIds.find(
-        ({ name, id }) => escapeJson(id) === text && escapeJson(name) === path.join('.'),
-      );
+      const scalar = unescapeJson(text);
+      const placed = valueIds.find(({ name, id }) => id === scalar && name === path.join('.'));
       const from = content === undefined ? match.index : match.index + 1;
       if (placed !== undefined) ranges.push({ from, to: from + text.length, placed });
     }
@@ -59,7 +58,7 @@ export function replaceValueIds(value: string, changes: readonly IdChange[]): st
 /** An ID that the user has edited or kept stays in all places, so that a key still equals its field. */
 export function replaceIds(draft: Draft, offered: readonly IdChange[]): Draft {
   const fixedIds = offered.filter((change) => !isReplaceable(draft, change)).map(({ id }) => id);
-  const changes = offered.filter(({ id }) => !fixedIds.includes(id));
+  const changes = [...offered, ...listRepeats(draft, offered)].filter(({ id }) => !fixedIds.includes(id));
   if (changes.length === 0) return draft;
   const findNext = (placed: PlacedId): string | undefined =>
     changes.find((change) => isSameId(change, placed))?.nextId;
@@ -83,6 +82,18 @@ export function isSameId(left: PlacedId, right: PlacedId): boolean {
   return left.field === right.field && left.name === right.name && left.id === right.id;
 }
 
+/** The host finds no fields in invalid JSON. They must still follow the key or header that they repeat. */
+function listRepeats(draft: Draft, offered: readonly IdChange[]): readonly IdChange[] {
+  if (offered.some(({ field }) => field === 'value')) return [];
+  return (draft.suggestedIds ?? [])
+    .filter(({ field, isCopied }) => field === 'value' && !isCopied)
+    .flatMap((placed) => {
+      const nextId = offered.find(({ id }) => id === placed.id)?.nextId;
+      return nextId === undefined ? [] : [{ ...placed, nextId }];
+    })
+    .filter((change) => isReplaceable(draft, change));
+}
+
 function isReplaceable(draft: Draft, change: IdChange): boolean {
   const { field, name, id } = change;
   if (!draft.suggestedIds?.some((placed) => isSameId(placed, change) && !placed.isKept)) return false;
@@ -90,6 +101,11 @@ function isReplaceable(draft: Draft, change: IdChange): boolean {
   if (field === 'key') return draft.key === id || draft.key === `"${id}"`;
   if (field === 'headers') return draft.headers.some(({ key, value }) => key === name && value === id);
   return findIdRanges(draft.value, [change]).length > 0;
+}
+
+/** Python and .NET escape all characters outside ASCII, and PHP escapes slashes. */
+function unescapeJson(text: string): string {
+  return text.replace(/\\(?:u[\da-fA-F]{4}|["\\/bfnrt])/g, (sequence) => JSON.parse(`"${sequence}"`));
 }
 
 function escapeJson(text: string): string {

@@ -79,6 +79,23 @@ describe('CopyVariation', () => {
     assert.deepEqual([sent?.key, sent?.value], ['8', '{"orderId":8}']);
   });
 
+  it('renews an ID whose text or path has JSON escapes', () => {
+    const copies = createCopies();
+    const value = String.raw`{"\uc8fc\ubb38":{"orderId":"shop\/7"}}`;
+    const sample = suggest({ copies: 1, key: 'shop/7', value });
+    copies.advanceCounters(toOriginal(sample), undefined);
+    const next = vary(sample, copies);
+    assert.deepEqual([next?.key, JSON.parse(next?.value ?? '')], ['shop/8', { 주문: { orderId: 'shop/8' } }]);
+  });
+
+  it('keeps the key equal to its field after a send of invalid JSON', () => {
+    const copies = createCopies();
+    const broken = { ...suggest({ copies: 1, key: '7', value: '{"orderId":7}' }), value: '{"orderId":7,' };
+    copies.advanceCounters(toOriginal(broken), undefined);
+    const next = vary(broken, copies);
+    assert.deepEqual([next?.key, next?.value], ['8', '{"orderId":8,']);
+  });
+
   it('renews the IDs of a draft from version 0.7, unless they are kept', () => {
     const id = '3f2b8c1e-5a4d-4e6f-8a7b-9c0d1e2f3a4b';
     const send = (isKept?: boolean) => {
