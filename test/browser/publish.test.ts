@@ -202,7 +202,18 @@ describe('the Publish view', function () {
     await button(page, 'New IDs').click();
     await waitForIdAbove(id);
     await assertSendsShown();
-    await fillValue(page, '{}');
+  });
+
+  it('replaces an ID that was already sent when it restores a draft', async () => {
+    const { id } = await readLoan();
+    await fillValue(page, `{"id":${id},"note":"earlier"}`);
+    await button(page, 'Edit and resend').first().click();
+    await button(page, 'New IDs').click();
+    await waitForIdAbove(id - 1);
+    await assertSendsShown();
+    await button(page, 'Restore earlier text').click();
+    await valueEditor(page).getByText('earlier').waitFor();
+    await waitForIdAbove(id);
     await button(page, 'Reset to suggestion').click();
   });
 
@@ -369,6 +380,7 @@ describe('the Publish view', function () {
     await field('Key').fill('loan-1');
     await runAction('Keep as test message');
     await page.getByText('Saved the test message "loan-1"').first().waitFor();
+    await page.getByText('Each send repeats key.').first().waitFor();
     assert.equal(await button(page, 'Rename…').count(), 0);
     await page.getByText('Suggested from test-messages.kafka').waitFor();
     assert.equal(await readValue(page), '{"weight": 302}');
