@@ -301,9 +301,8 @@ export function canPublish(): boolean {
 
 /** Loads an earlier record into the form, without sending it. */
 export function editAgain(send: PublishResult): void {
-  if (send.draft !== null) {
-    editCopy(send.copies === 1 ? withResentIds(send.draft) : send.draft);
-  }
+  if (send.draft === null) return;
+  editCopy(send.copies === 1 ? withResentIds(send.draft) : send.draft);
 }
 
 export function clearForm(): void {
