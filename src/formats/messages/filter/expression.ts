@@ -32,6 +32,8 @@ const maxCachedReasons = 100;
 const maxTimeCorrections = 10;
 /** The variables of a message that are also common field names. */
 const commonFieldNames: readonly string[] = ['size', 'timestamp'];
+/** The correction of `value like '%text%'` would fail for every JSON object. */
+const wholeValueSearch = /(?<![\w.-])value\s+(?:not\s+)?i?like\s*["']%[^"']*%["']/i;
 
 /** @param instrument can replace the evaluation of nodes, after the type check */
 export function compileExpression(
@@ -237,6 +239,8 @@ function toFilterError(error: unknown, correction: FilterCorrection): { readonly
 
 /** @param valueFields the top-level fields of the values, if messages were read */
 export function correctCondition(text: string, valueFields = commonFieldNames): FilterCorrection {
+  const mayMeanObject = valueFields.length > 0 && !valueFields.includes('value');
+  if (mayMeanObject && wholeValueSearch.test(text)) return {};
   // A user who writes both `value.size` and `size` distinguishes them.
   const qualified = new Set(text.match(/(?<=\bvalue\.)\w+/g));
   const bareFields = valueFields.filter((name) => !qualified.has(name));

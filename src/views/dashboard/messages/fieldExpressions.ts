@@ -66,7 +66,7 @@ export function suggestExpression(text: string, records: readonly StoredRecord[]
 /** A name such as `size` has two meanings only if one of the last values has that field. */
 export function correctForRecords(text: string, records: readonly StoredRecord[]): FilterCorrection {
   const paths = collectFieldPaths(takeSample(records));
-  const fields = paths.flatMap((path) => /^value\.(\w+)/.exec(path)?.[1] ?? []);
+  const fields = paths.flatMap((path) => /^value[.[]([^.[\]]+)/.exec(path)?.[1] ?? []);
   return correctCondition(text, fields);
 }
 

@@ -76,8 +76,6 @@ export function translateLike(subject: Term, literal: Term, ignoresCase: boolean
   const call = (name: string, text: string): Term =>
     translateMethod(subject, name, [{ cel: JSON.stringify(text), kind: 'literal' }]);
   const [, anyStart, text, anyEnd] = /^(%?)([^%_]*)(%?)$/.exec(pattern) ?? [];
-  // This is a text search. `contains` and `matches` would fail for every JSON object.
-  if (subject.cel === 'value' && anyStart && anyEnd) throw new UntranslatableError();
   if (text === undefined || ignoresCase) {
     const escaped = pattern.replace(/[$()*+.?[\]^{|}]/g, '\\$&');
     const flags = ignoresCase ? '(?is)' : '(?s)';

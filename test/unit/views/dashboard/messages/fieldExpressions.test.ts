@@ -74,6 +74,18 @@ describe('expressions for fields', () => {
     });
   }
 
+  it('corrects a search in the whole value only if the values are plain text', () => {
+    const suggestions = ['hello kim', { name: 'kim' }, { 이름: 'kim' }, { value: 'kim' }].map((value) =>
+      suggestExpression("value like '%kim%'", [record(1, { value })]),
+    );
+    assert.deepEqual(suggestions, [
+      'value.contains("kim")',
+      undefined,
+      undefined,
+      'value.value.contains("kim")',
+    ]);
+  });
+
   it('prefers an existing field if a search text is also a valid expression', () => {
     assert.equal(suggestExpression('size > 5', [record(1, { value: { size: 7 } })]), 'value.size > 5');
     assert.equal(suggestExpression('size > 5', [order]), 'size > 5');
