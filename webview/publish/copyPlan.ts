@@ -20,12 +20,21 @@ export function getCopyPlan(): CopyPlan {
   if (tombstone || suggestedIds.length === 0)
     return { varies: false, ids: [], isPending: false, key: 'stays' };
   const check = getIdCheck();
-  const ids = suggestedIds.filter((id) => check?.variedIds?.some((other) => isSamePlace(id, other)) ?? true);
+  const ids = suggestedIds.filter(
+    (id) => check?.variedIds?.some((other) => isSamePlace(id, other)) ?? !id.isCopied,
+  );
   const plan = { varies: true, ids, isPending: check?.draft !== draft };
   if (draft.copies === 1 && draft.every === '') return { ...plan, key: 'stays' };
   if (!ids.some(({ field, isKept }) => field === 'key' && !isKept)) return { ...plan, key: 'stays' };
   if (check?.draft.key !== draft.key) return { ...plan, key: 'unknown' };
+  // The recent messages can all have the same key.
+  if (ids.some((placed) => placed.field === 'key' && isRotated(placed))) return { ...plan, key: 'unknown' };
   return { ...plan, key: 'varies' };
+}
+
+/** Returns true if the copies take the ID from recent messages. */
+export function isRotated(placed: SuggestedIds[number]): boolean {
+  return getIdCheck()?.variedIds?.some((other) => other.isCopied && isSamePlace(placed, other)) ?? false;
 }
 
 /** Returns the IDs that the form replaces after a send. */

@@ -10,17 +10,21 @@ import { isSamePlace, type SuggestedIds, withSuggestedIds } from './suggestedIds
 /** The last `keepIds` request. Its response must not replace a later edit. */
 const lastKeep = pageLifetime.variable({ id: '', draft: state.initialDraft });
 
-/** A kept ID counts as input, so that the next suggestion does not replace it. */
-export function keepIds(ids: SuggestedIds, isKept: boolean): void {
+/** A choice counts as input, so that the next suggestion does not replace it. */
+export function updateIds(ids: SuggestedIds, choice: Partial<SuggestedIds[number]>): void {
   const draft = state.draft.value;
   const updated = (draft.suggestedIds ?? []).map((placed) =>
-    ids.some((other) => isSamePlace(placed, other)) ? { ...placed, isKept, isResent: false } : placed,
+    ids.some((other) => isSamePlace(placed, other)) ? { ...placed, ...choice } : placed,
   );
   batch(() => {
     // An edited value also retains the key and the headers of its suggestion.
     state.editedFields.value = new Set([...state.editedFields.value, 'value']);
     state.draft.value = withSuggestedIds(draft, updated);
   });
+}
+
+export function keepIds(ids: SuggestedIds, isKept: boolean): void {
+  updateIds(ids, { isKept, isResent: false });
   if (!isKept) return;
   lastKeep.value = { id: nanoid(), draft: state.draft.value };
   post({ type: 'keepIds', ...lastKeep.value, ids });

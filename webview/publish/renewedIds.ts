@@ -4,8 +4,8 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { checkbox } from '../controls/controls.ts';
 import { moreMenu } from '../controls/moreMenu.ts';
 import { getSuggestion } from './adviceState.ts';
-import { getCopyPlan } from './copyPlan.ts';
-import { keepIds } from './keepIds.ts';
+import { getCopyPlan, isRotated } from './copyPlan.ts';
+import { keepIds, updateIds } from './keepIds.ts';
 import { listRenewableIds, requestNewIds } from './nextIds.ts';
 import { focusValue } from './publishActions.ts';
 import type { SuggestedIds } from './suggestedIds.ts';
@@ -25,11 +25,7 @@ function renderNewIdsLink(): TemplateResult | typeof nothing {
 }
 
 function renderMenu(ids: SuggestedIds): TemplateResult {
-  const renewed = ids.filter(({ isKept }) => !isKept);
-  const text =
-    renewed.length === 0
-      ? l10n.t('Same each time: {0}', joinNames(ids))
-      : l10n.t('New each time: {0}', joinNames(renewed));
+  const text = describeIds(ids);
   const choices = groupKeyWithField(ids).map((group) =>
     checkbox({
       label: l10n.t('Keep {0}', joinNames(group)),
@@ -37,7 +33,33 @@ function renderMenu(ids: SuggestedIds): TemplateResult {
       onChange: (isKept) => keepIds(group, isKept),
     }),
   );
-  return moreMenu({ id: 'renewed-ids', label: text, text, content: html`${choices}` });
+  return moreMenu({
+    id: 'renewed-ids',
+    label: text,
+    text,
+    content: html`${choices}${renderNewValuesChoice(ids)}`,
+  });
+}
+
+function describeIds(ids: SuggestedIds): string {
+  const varied = ids.filter(({ isKept }) => !isKept);
+  if (varied.length === 0) return l10n.t('Same each time: {0}', joinNames(ids));
+  const rotated = varied.filter(isRotated);
+  const renewed = varied.filter((placed) => !rotated.includes(placed));
+  const parts: string[] = [];
+  if (renewed.length > 0) parts.push(l10n.t('New each time: {0}', joinNames(renewed)));
+  if (rotated.length > 0) parts.push(l10n.t('From recent messages: {0}', joinNames(rotated)));
+  return parts.join(' · ');
+}
+
+function renderNewValuesChoice(ids: SuggestedIds): TemplateResult | typeof nothing {
+  const references = ids.filter((placed) => !placed.isForeign && (placed.isNew || isRotated(placed)));
+  if (references.length === 0) return nothing;
+  return checkbox({
+    label: l10n.t('New values for {0}', joinNames(references)),
+    checked: references.some(({ isNew, isKept }) => isNew && !isKept),
+    onChange: (isNew) => updateIds(references, { isNew, isKept: false, isResent: false }),
+  });
 }
 
 /** The key and the field that it repeats are one choice, so that they stay equal. */

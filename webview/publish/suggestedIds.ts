@@ -32,13 +32,16 @@ export function isSamePlace(left: SuggestedIds[number], right: SuggestedIds[numb
 
 export function parseSuggestedIds(saved: unknown): SuggestedIds {
   if (!Array.isArray(saved)) return [];
-  return saved.map(asFields).flatMap(({ field, name, id, isKept, isResent, isCopied }): SuggestedIds => {
+  return saved.map(asFields).flatMap((fields): SuggestedIds => {
+    const { field, name, id, isKept, isResent, isCopied, isForeign, isNew } = fields;
     if (field !== 'key' && field !== 'value' && field !== 'headers') return [];
     if (typeof name !== 'string' || typeof id !== 'string') return [];
     let placed: SuggestedIds[number] = { field, name, id };
     if (isKept === true) placed = { ...placed, isKept };
     if (isResent === true) placed = { ...placed, isResent };
     if (typeof isCopied === 'boolean') placed = { ...placed, isCopied };
+    if (isForeign === true) placed = { ...placed, isForeign };
+    if (isNew === true) placed = { ...placed, isNew };
     return [placed];
   });
 }

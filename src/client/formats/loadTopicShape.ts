@@ -12,6 +12,7 @@ import {
   toFreshExample,
 } from '../../formats/messages/shape/freshExample.ts';
 import { inferKeyField } from '../../formats/messages/shape/keyField.ts';
+import { listRecentIds } from '../../formats/messages/shape/recentIds.ts';
 import { summarizeShape, type TopicShape, type TypeShape } from '../../formats/messages/shape/topicShape.ts';
 import { groupByTrafficType } from '../../formats/messages/shape/trafficTypes.ts';
 import type { PublishedRange } from '../../formats/protocol/publishedRange.ts';
@@ -107,6 +108,10 @@ async function summarizeTopic(
     return {
       ...summarizeShape(peers, example),
       ...ids,
+      recentIds: listRecentIds(
+        peers.filter((peer) => !failed.has(peer)),
+        record,
+      ),
       keyField: inferKeyField(peers, example.key),
       copiesFailed: failed.has(record),
       copiesUnchecked: !check?.isComplete,

@@ -172,7 +172,9 @@ function inspectForm(pressesPublish: boolean): ShownForm | undefined {
     key: form.querySelector<HTMLInputElement>('#key')?.value ?? '',
     value: lines.map((line) => line.textContent).join('\n'),
     count: Number(/\d+/.exec(publish.textContent)?.[0] ?? 1),
-    variedNames: /New each time: (.*)/.exec(text)?.[1]?.split(', ') ?? [],
+    variedNames: [...text.matchAll(/(?:New each time|From recent messages): ([^·\n]*)/g)].flatMap(
+      ([, names = '']) => names.trim().split(', '),
+    ),
   };
   if (pressesPublish) publish.click();
   return shown;

@@ -196,6 +196,10 @@ export function isMessageId(name: string): boolean {
   return messageIdWords.test(getIdWord(name) ?? '-');
 }
 
+export function isEntityId(name: string): boolean {
+  return /^_?id$/i.test(name) || !isMessageId(name);
+}
+
 export function isProcessId(name: string): boolean {
   return processIdWords.test(getIdWord(name) ?? '');
 }

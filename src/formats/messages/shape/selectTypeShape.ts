@@ -16,8 +16,9 @@ export function selectTypeShape(
   const value = readTypeValue(message, first.discriminator) ?? findSchemaName(message, types);
   // The fixes come from the example, so it must be of the type that the user probably means.
   if (value === undefined) {
-    const { example, keyField, varyingHeaders = [] } = (findSimilarType(message, types) ?? first).shape;
-    return { ...topic, example, keyField, varyingHeaders };
+    const similar = findSimilarType(message, types) ?? first;
+    const { example, keyField, varyingHeaders = [], recentIds = [] } = similar.shape;
+    return { ...topic, example, keyField, varyingHeaders, recentIds };
   }
   const own = types.find(({ discriminator }) => discriminator.value === value)?.shape;
   if (own !== undefined && own.sampleSize >= minSampleSize) return own;

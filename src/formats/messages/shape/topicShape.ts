@@ -35,6 +35,8 @@ export interface TopicShape {
   readonly renewedIds?: readonly string[];
   /** The example's own IDs that were not renewed, because their style is unknown. */
   readonly copiedIds?: readonly string[];
+  /** The IDs of each message without a known failure, newest first. */
+  readonly recentIds?: readonly RecentIds[];
   readonly keyField?: KeyField | undefined;
   /** The headers whose values differ between the messages. */
   readonly varyingHeaders?: readonly string[];
@@ -47,6 +49,9 @@ export interface TopicShape {
   /** The shape of each type, with the example's type first. Only the shape of a whole topic has it. */
   readonly types?: readonly TypeShape[];
 }
+
+/** The short texts of one message, by `key key`, `value PATH` and `headers NAME`. */
+export type RecentIds = ReadonlyMap<string, string>;
 
 /** The field of the value that equals the key. */
 export interface KeyField {

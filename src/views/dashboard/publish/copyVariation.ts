@@ -7,6 +7,7 @@ import type { MessageText } from '../../../formats/kafkaFile/variables/scope.ts'
 import { createId, endsWithUuid } from '../../../formats/messages/shape/createId.ts';
 import {
   findOwnIds,
+  isEntityId,
   isMessageId,
   isProcessId,
   replaceFields,
@@ -23,6 +24,7 @@ import type { DashboardHost } from '../host/dashboardHost.ts';
 import { IdCounters, type IdPlace } from './idCounters.ts';
 import { type Draft, draftLimits, type PlacedId } from './publishRequests.ts';
 import { type IdChange, isSameId } from './replaceIds.ts';
+import { includesPlace, listForeignIds, planRotation } from './rotateReferences.ts';
 
 export interface Original {
   readonly draft: Draft;
@@ -38,7 +40,7 @@ interface MessageIds {
 }
 
 export interface Variation {
-  /** The IDs that get new values, unless the user keeps them. */
+  /** The IDs that get new values, or recent ones if they have `isCopied`, unless the user keeps them. */
   readonly ids: readonly PlacedId[];
   apply(text: MessageText): MessageText;
 }
@@ -53,7 +55,9 @@ export class CopyVariation {
   /** Marks the suggested IDs as used. Skips typed IDs, because they can be the maximum of their type. */
   advanceCounters(original: Original, shape: TopicShape | undefined): void {
     const { topic, suggestedIds } = original.draft;
-    const found = suggestedIds && findIds(original, shape, findTypedIds(original, shape));
+    // A reference belongs to the application's counter, which the form must not continue.
+    const references = listCopiedIds(suggestedIds);
+    const found = suggestedIds && findIds(original, shape, findTypedIds(original, shape), references);
     if (found === undefined) return;
     this.counters.refresh();
     for (const [id, places] of groupPlacesById(found, shape)) this.counters.markUsed(topic, id, places);
@@ -85,7 +89,10 @@ export class CopyVariation {
   plan(original: Original, shape: TopicShape | undefined): Variation | undefined {
     const { draft } = original;
     if (draft.tombstone) return undefined;
-    const references = draft.copies === 1 ? listReferences(draft) : [];
+    const references =
+      draft.copies === 1
+        ? listReferences(draft)
+        : listCopiedIds(draft.suggestedIds?.filter(({ isNew }) => !isNew));
     const found = findIds(original, shape, findTypedIds(original, shape), references);
     if (found === undefined) return undefined;
     this.counters.refresh();
@@ -111,7 +118,12 @@ export class CopyVariation {
         ),
       };
     };
-    return { ids: toPlacedIds(found), apply };
+    const ids = toPlacedIds(found);
+    if (draft.copies === 1) return { ids, apply };
+    const shown = renderSeededText(original.plan, 1, 0, original.functions);
+    if ('problem' in shown) return undefined;
+    const rotation = planRotation(draft, shown.value, shape, ids);
+    return { ids: [...ids, ...rotation.ids], apply: (text) => rotation.apply(apply(text)) };
   }
 
   #createId(topic: string, id: string, places: readonly IdPlace[]): string {
@@ -125,14 +137,19 @@ function mayExistInTopic({ isCopied }: PlacedId): boolean {
   return isCopied ?? true;
 }
 
-/** Returns the IDs that a consumer may look up. They only get new values to distribute many copies. */
+/** Returns the IDs that a consumer may look up. */
 function listReferences(draft: Draft): readonly string[] {
-  // The ID of a process is new whenever its entity is new.
-  const ids = (draft.suggestedIds ?? [])
-    .filter(({ name, isCopied }) => isCopied && !isProcessId(name.slice(name.lastIndexOf('.') + 1)))
-    .map(({ id }) => id);
+  const ids = listCopiedIds(draft.suggestedIds);
   // A key such as `anna` was not generated.
   return isRenewable(draft.key) ? ids : [...ids, draft.key];
+}
+
+/** Omits the ID of a process, which is new whenever its entity is new. */
+function listCopiedIds(ids: readonly PlacedId[] = []): readonly string[] {
+  return ids
+    .filter(({ isCopied, isForeign }) => isCopied && !isForeign)
+    .filter(({ name }) => !isProcessId(name.slice(name.lastIndexOf('.') + 1)))
+    .map(({ id }) => id);
 }
 
 function withoutKeptIds({ key, fields, headers }: MessageIds, { suggestedIds = [] }: Draft): MessageIds {
@@ -149,7 +166,11 @@ function withoutKeptIds({ key, fields, headers }: MessageIds, { suggestedIds = [
 export function listSuggestedIds(sample: Original, shape: TopicShape | undefined): readonly PlacedId[] {
   const shapes = shape === undefined ? [] : [shape, ...(shape.types ?? []).map((type) => type.shape)];
   const copiedTexts = new Set(shapes.flatMap(listCopiedTexts));
-  return listAllIds(sample, shape)
+  const ids = listAllIds(sample, shape);
+  const foreignIds = listForeignIds(sample.draft).filter(
+    (placed) => !includesPlace(ids, placed) && copiedTexts.has(`${placed.name} ${placed.id}`),
+  );
+  return [...ids, ...foreignIds]
     .filter(({ name, id }) => Math.max(name.length, id.length) <= draftLimits.idLength)
     .slice(0, draftLimits.suggestedIds)
     .map((placed) => ({ ...placed, isCopied: copiedTexts.has(`${placed.name} ${placed.id}`) }));
@@ -181,7 +202,8 @@ function listCopiedTexts({ example, renewedIds }: TopicShape): readonly string[]
 /** A typed ID stays in every place that repeats it, so that the key still equals its field. */
 function findTypedIds(original: Original, shape: TopicShape | undefined): ReadonlySet<string> {
   const { suggestedIds = [] } = original.draft;
-  const isSuggested = (placed: PlacedId): boolean => suggestedIds.some((other) => isSameId(placed, other));
+  const isSuggested = (placed: PlacedId): boolean =>
+    suggestedIds.some((other) => !other.isForeign && isSameId(placed, other));
   const typed = listAllIds(original, shape).filter((placed) => !isSuggested(placed));
   return new Set(typed.map(({ id }) => id));
 }
@@ -271,10 +293,6 @@ function findIds(
     return repeatsKey || isNewProcess(name, value) || (isMessageId(name) && isRenewable(value));
   });
   return { key, fields: untypedFields.filter(isVaried), headers };
-}
-
-function isEntityId(name: string): boolean {
-  return /^_?id$/i.test(name) || !isMessageId(name);
 }
 
 function isIdLike(field: JsonField): boolean {

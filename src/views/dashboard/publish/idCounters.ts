@@ -1,6 +1,7 @@
 /** Records the IDs that the form has sent, and creates unused ones. */
 import { randomHex } from '../../../client/formats/loadTopicShape.ts';
 import { createId, endsWithUuid, incrementCounter } from '../../../formats/messages/shape/createId.ts';
+import { raiseCounter } from '../../../formats/messages/shape/raiseCounter.ts';
 import type { DashboardHost } from '../host/dashboardHost.ts';
 
 /** The key, field or header that contains an ID. Each has its own counter, because their ranges differ. */
@@ -69,11 +70,17 @@ export class IdCounters {
   /** The result stays unused until `markUsed` is called, so showing it skips no counter value. */
   createNext(topic: string, model: string, places: readonly IdPlace[]): string {
     const counters = places.map(({ name }) => getCounterName(topic, name, model));
-    const earlierIds = [
-      ...places.map(({ recentId }) => recentId),
-      ...counters.flatMap((counter) => [this.#savedIds.get(counter), this.#unsavedIds.get(counter)]),
-    ];
-    return createId(model, earlierIds, (length) => this.#createDigits(length, model));
+    const recentIds = places.flatMap(({ recentId }) => recentId ?? []);
+    const usedIds = counters
+      .flatMap((counter) => [this.#savedIds.get(counter), this.#unsavedIds.get(counter)])
+      .filter((id) => id !== undefined);
+    const next = createId(model, [...recentIds, ...usedIds], (length) => this.#createDigits(length, model));
+    // A recent ID comes from the topic's example, which can already follow the last used ID.
+    const ownIds = usedIds.flatMap((id) => [id, incrementCounter(id, [])]);
+    const followsApplication = recentIds.some(
+      (id) => !ownIds.includes(id) && incrementCounter(id, []) === next,
+    );
+    return followsApplication ? raiseCounter(next, usedIds) : next;
   }
 
   /** Creates the ID of a copy. All random IDs of one model share an entry, which limits the memory. */

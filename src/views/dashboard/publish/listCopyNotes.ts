@@ -7,7 +7,7 @@ import { scalarText } from '../../../formats/messages/shape/keyField.ts';
 import { listValueFields, type TopicShape } from '../../../formats/messages/shape/topicShape.ts';
 
 /** Matches `sagaId` and `saga_id`, but not `paid`. */
-const idNamePattern = /(?:^|[._-])(?:id|ID)$|Id$|[a-z]ID$/;
+export const idNamePattern = /(?:^|[._-])(?:id|ID)$|Id$|[a-z]ID$/;
 const maxNames = 8;
 
 /** Omits the renewed IDs, because the form has its own line for them. */

@@ -64,7 +64,7 @@ export interface IdCheck {
   readonly idChanges: readonly IdChange[];
   /** The IDs that New IDs replaces in a copied message. */
   readonly ownIds: readonly PlacedId[];
-  /** The IDs that are new in each message, unless the user keeps them. */
+  /** The IDs that get new values, or recent ones if they have `isCopied`, unless the user keeps them. */
   readonly variedIds: readonly PlacedId[];
 }
 

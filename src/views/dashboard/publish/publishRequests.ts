@@ -38,6 +38,10 @@ const placedId = z.object({
   isResent: z.optional(z.boolean()),
   /** True if the suggestion took this ID unchanged from the topic. Drafts of version 0.7 omit it. */
   isCopied: z.optional(z.boolean()),
+  /** True for a reference such as `customerId` that is not the key. It is never invented. */
+  isForeign: z.optional(z.boolean()),
+  /** True if the user chose new values instead of recent ones for the copies of a copied ID. */
+  isNew: z.optional(z.boolean()),
 });
 
 /**

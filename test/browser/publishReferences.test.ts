@@ -1,0 +1,42 @@
+/** Tests that the copies of a later event refer to existing orders, unless the user chooses new ones. */
+import assert from 'node:assert/strict';
+import kafkajs from 'kafkajs';
+import { sampleTopic } from '../../src/client/formats/loadTopicShape.ts';
+import { eventually } from '../conformance/support.ts';
+import { button, openView, selectTopic } from './controls.ts';
+import { TestBed } from './testBed.ts';
+
+const topic = 'order-paid';
+
+describe('references in the Publish view', () => {
+  const bed = new TestBed();
+
+  it('sends recent orders in turn, and new ones on request', async () => {
+    const { page, client, brokers } = await bed.startCluster('--topic', `${topic}:1`);
+    const producer = new kafkajs.Kafka({ brokers, logLevel: kafkajs.logLevel.NOTHING }).producer();
+    await producer.connect();
+    const messages = [1, 2].map((id) => ({
+      key: `${id}`,
+      value: `{"orderId":${id},"customerId":"c-${id}"}`,
+    }));
+    await producer.send({ topic, messages }).finally(() => producer.disconnect());
+    async function publishCopies(total: number): Promise<readonly string[]> {
+      await button(page, 'Publish 3').click();
+      await eventually(`${total} messages`, async () => (await sampleTopic(client, topic)).length === total);
+      const records = (await sampleTopic(client, topic)).slice(0, 3).toReversed();
+      return records.map(({ key }) => Buffer.from(key ?? []).toString());
+    }
+    await openView(page, 'Publish');
+    await selectTopic(page, topic);
+    await page.getByText('Suggested from the last 2 messages').waitFor();
+    await page.getByRole('textbox', { name: 'Count', exact: true }).fill('3');
+    const line = button(page, 'From recent messages: key, orderId, customerId');
+    await line.waitFor();
+    assert.deepEqual(await publishCopies(5), ['2', '1', '2']);
+    await line.click();
+    await page.getByRole('checkbox', { name: 'New values for key, orderId' }).click();
+    await button(page, 'New each time: key, orderId · From recent messages: customerId').waitFor();
+    await page.keyboard.press('Escape');
+    assert.deepEqual(await publishCopies(8), ['20001', '20002', '20003']);
+  });
+});
