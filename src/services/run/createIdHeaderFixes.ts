@@ -7,6 +7,7 @@ import type { ShapeFix } from '../../formats/messages/shape/compareShape.ts';
 import { createId, endsWithUuid } from '../../formats/messages/shape/createId.ts';
 import { isMessageId } from '../../formats/messages/shape/freshExample.ts';
 import { scalarText } from '../../formats/messages/shape/keyField.ts';
+import { raiseCounter } from '../../formats/messages/shape/raiseCounter.ts';
 import { listValueFields, type TopicShape } from '../../formats/messages/shape/topicShape.ts';
 
 /** Returns undefined if the header is no ID of the message, as with `tenant-id`, or if it is not text. */
@@ -21,7 +22,9 @@ export function createIdHeaderFixes(shape: TopicShape): FindIdHeaderFix {
   const createNextId = ({ key, value }: HeaderText): string => {
     const last = lastIds.get(key) ?? value;
     const styled = createId(last, [], (length) => randomBytes(length).toString('hex').slice(0, length));
-    const id = styled === last ? randomUUID() : styled;
+    let id = styled === last ? randomUUID() : styled;
+    // A consumer that skips duplicates would skip the real message with the next counter value.
+    if (!lastIds.has(key)) id = raiseCounter(id, []);
     lastIds.set(key, id);
     return id;
   };

@@ -178,6 +178,10 @@ describe('the shape warning for a selection or a file', () => {
     }
   });
 
+  it("does not use the application's next counter values in an ID header", async () => {
+    assert.deepEqual(await addHeader('event-id', ['e-1', 'e-2']), ['e-20001', 'e-20002']);
+  });
+
   it('copies an ID header from the field that it repeats, and invents no reference', async () => {
     assert.deepEqual(await addHeader('event-id', ['e-1', 'e-2'], 'eventId'), ['x', 'y']);
     assert.equal(await addHeader('tenant-id', ['t-1', 't-2']), undefined);
