@@ -57,7 +57,7 @@ export async function pick<Value>(
   let typed: readonly PickItem<Value>[] = [];
   const showItems = (): void => {
     typed = (text === '' ? options.itemsWithoutText : options.itemsForText?.(text)) ?? [];
-    const rank = (entry: PickEntry<Value>) => (text === '' ? entry : demoteFallback(entry));
+    const rank = (entry: PickEntry<Value>) => (text === '' ? entry : demoteFallback(entry, text));
     // A listed name that the user has typed in full is not a search term.
     const ranked = listed.map((entry) => ('label' in entry && entry.label === text ? entry : rank(entry)));
     picker.items = [...ranked, ...typed.map(rank)].map(toItem);
@@ -179,10 +179,11 @@ function show<Value>(
  * VS Code sorts the items whose label matches the typed text, and its stable API cannot turn that off. The
  * other items follow in their original order, so a fallback shows its label in the description.
  */
-function demoteFallback<Value>(entry: PickEntry<Value>): PickEntry<Value> {
+function demoteFallback<Value>(entry: PickEntry<Value>, text: string): PickEntry<Value> {
   if ('separator' in entry || !entry.isFallback) return entry;
   const { label, description = '', icon = 'add' } = entry;
-  return { ...entry, icon, label: '', description: joinLabels([label, description]) };
+  const alwaysShow = entry.alwaysShow || label.toLowerCase().includes(text.toLowerCase());
+  return { ...entry, icon, alwaysShow, label: '', description: joinLabels([label, description]) };
 }
 
 function toItem<Value>(entry: PickEntry<Value>): Item<Value> {

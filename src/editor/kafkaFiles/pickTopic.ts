@@ -20,7 +20,7 @@ export interface PickedTopic {
 
 type TopicItem = PickItem<PickedTopic>;
 
-/** Lists `lastTopic` first. Returns undefined if the user cancels. */
+/** Preselects `lastTopic`. Returns undefined if the user cancels. */
 export async function pickTopic(
   topics: KnownTopics,
   conventions: Conventions,

@@ -57,7 +57,6 @@ export function pickSubject(
   return pick(Array.from(names, toItem), {
     title: vscode.l10n.t('Subject for {0}', basename(file.fsPath)),
     placeholder: vscode.l10n.t('Select a subject or enter a name, such as orders-value'),
-    matchOnDescription: true,
     itemsForText(text) {
       if (names.has(text)) return [];
       return [{ ...toItem(text), detail: checkTopicName(text) ?? '', alwaysShow: true }];

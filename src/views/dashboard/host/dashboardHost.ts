@@ -164,7 +164,7 @@ export interface PickItem<Value> {
   readonly alwaysShow?: boolean;
   /**
    * Keeps the item below the matches of the typed text. Set it if the item creates something, and list the
-   * item last. It needs `alwaysShow` or `matchOnDescription` to stay visible.
+   * item last.
    */
   readonly isFallback?: boolean;
   readonly buttons?: readonly { readonly icon: string; readonly tooltip: string; readonly value: Value }[];

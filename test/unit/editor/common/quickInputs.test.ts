@@ -112,6 +112,23 @@ describe('quick inputs', () => {
     assert.equal(await result, 2);
   });
 
+  it('shows a fallback if its hidden label contains the text', async () => {
+    const picker = fakeQuickInput();
+    const entries = [
+      { label: 'orders-value', description: 'new subject', isFallback: true, value: 1 },
+      { label: 'daily-News-value', description: 'new subject', isFallback: true, value: 2 },
+      { label: 'Browse', isFallback: true, alwaysShow: true, value: 3 },
+    ];
+    const result = pick(entries, {});
+    picker.type('NEWS');
+    assert.deepEqual(
+      picker.items.map((item) => 'alwaysShow' in item && item.alwaysShow),
+      [false, true, true],
+    );
+    picker.goBack();
+    await result;
+  });
+
   it('does not accept an empty selection if one is required', async () => {
     const picker = fakeQuickInput();
     const result = pickMany([{ label: 'a', value: 1 }], { isRequired: true });
