@@ -159,22 +159,35 @@ function describeOtherType(
   const values = [receiver.site.path, receiver.typeName];
   if (receiver.value === undefined)
     return [{ template: '{0} reads {1}, which is not declared in the analyzed files.', values }];
-  const missing = listOtherFields(receiver.value, source.value ?? {}, '');
+  const declared = receiver.declared?.value ?? receiver.value;
+  const missing = listOtherFields(receiver.value, declared, source.value ?? {}, '');
   if (missing.length === 0) return [];
   const template = '{0} reads {1}, which has other fields: {2}.';
   return [{ template, values: [...values, missing.slice(0, maxNotesPerKind).join(', ')] }];
 }
 
-/** Returns the paths of the fields that the sent type lacks, or declares differently. */
-function listOtherFields(read: PayloadSchema, sent: PayloadSchema, path: string): readonly string[] {
+/**
+ * Returns the paths of the fields that the sent type lacks, or declares differently.
+ * @param declared the type `read` without the uses in the code, which restrict no value
+ */
+function listOtherFields(
+  read: PayloadSchema,
+  declared: PayloadSchema | undefined,
+  sent: PayloadSchema,
+  path: string,
+): readonly string[] {
   const [wanted, given] = [removeNull(read), removeNull(sent)];
-  if (path !== '' && !acceptsType(wanted, given)) return [path];
-  if (wanted.items && given.items) return listOtherFields(wanted.items, given.items, `${path}[]`);
+  const allowed = removeNull(declared ?? {});
+  if (path !== '' && !acceptsType(allowed, given)) return [path];
+  if (wanted.items && given.items)
+    return listOtherFields(wanted.items, allowed.items, given.items, `${path}[]`);
   const givenFields = new Map(Object.entries(given.properties ?? {}));
   return Object.entries(wanted.properties ?? {}).flatMap(([name, field]) => {
     const fieldPath = path === '' ? name : `${path}.${name}`;
     const other = givenFields.get(name);
-    return other === undefined ? fieldPath : listOtherFields(field, other, fieldPath);
+    return other === undefined
+      ? fieldPath
+      : listOtherFields(field, allowed.properties?.[name], other, fieldPath);
   });
 }
 

@@ -250,4 +250,16 @@ describe('warnings and inferred uses', () => {
       assert.equal(checkPayload({ value: Buffer.from(invalid) }, payloads).length, 1);
     });
   }
+
+  it('reports no other fields if two listeners skip different constants of one enum', async () => {
+    const payloads = await scanPayloads({
+      ...withEnum('if (o.type() == Kind.A) return; f(o);'),
+      'Audit.java': `import org.springframework.kafka.annotation.KafkaListener;
+        record Entry(Kind type) {} class Audit {
+        @KafkaListener(topics = "orders") void on(Entry o) { if (o.type() == Kind.C) return; f(o); } }`,
+    });
+    const { notes } = createPayloadSample('orders', { payloads, useCount: 2, unreadCount: 0 }, { now: 0 });
+    assert.equal(payloads.length, 2);
+    assert.deepEqual(notes, []);
+  });
 });
