@@ -137,6 +137,17 @@ describe('quick inputs', () => {
     assert.deepEqual(await result, [1]);
   });
 
+  it('previews every change of an input', async () => {
+    const box = fakeQuickInput();
+    const previews: string[] = [];
+    const result = input({ title: 'Filter', prompt: 'Name', preview: (text) => void previews.push(text) });
+    box.type('a');
+    box.type('ab');
+    await box.accept();
+    assert.equal(await result, 'ab');
+    assert.deepEqual(previews, ['a', 'ab']);
+  });
+
   it('keeps an input open until both validations pass', async () => {
     const box = fakeQuickInput();
     const result = input({
