@@ -79,6 +79,15 @@ describe('CopyVariation', () => {
     assert.deepEqual([sent?.key, sent?.value], ['8', '{"orderId":8}']);
   });
 
+  it("gives a copied real message an ID far above the application's counter", () => {
+    const example = { ...initialDraft, key: '8', value: '{"orderId":8}' };
+    const shape = { ...summarizeShape([], example), renewedIds: ['key', 'orderId'] };
+    const message = { copies: 1, key: '3', value: '{"orderId":3}' };
+    const copy = toOriginal({ ...message, suggestedIds: listOwnIds(toOriginal(message), shape) });
+    const next = replaceIds(copy.draft, createCopies().listChanges(copy, shape, 'all'));
+    assert.deepEqual([next.key, next.value], ['20001', '{"orderId":20001}']);
+  });
+
   it('renews an ID whose text or path has JSON escapes', () => {
     const copies = createCopies();
     const value = String.raw`{"\uc8fc\ubb38":{"orderId":"shop\/7"}}`;
