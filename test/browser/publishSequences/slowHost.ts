@@ -5,13 +5,14 @@ import type { Page } from 'playwright-core';
 const maxDelayMs = 60;
 
 export class SlowHost {
-  #hold: PromiseWithResolvers<void> | undefined;
+  #hold: Promise<void> | undefined;
+  #endHold: (() => void) | undefined;
 
   async attach(page: Page, random: () => number): Promise<void> {
     await page.routeWebSocket(/./, (socket) => {
       let delivered = Promise.resolve();
       socket.connectToServer().onMessage((text) => {
-        const delays = [delivered, this.#hold?.promise, setTimeout(random() * maxDelayMs)];
+        const delays = [delivered, this.#hold, setTimeout(random() * maxDelayMs)];
         delivered = Promise.all(delays).then(() => socket.send(text));
       });
     });
@@ -19,11 +20,13 @@ export class SlowHost {
 
   /** Withholds all further updates until `release`. A race then occurs on a machine of any speed. */
   hold(): void {
-    this.#hold ??= Promise.withResolvers();
+    this.#hold ??= new Promise((resolve) => {
+      this.#endHold = resolve;
+    });
   }
 
   release(): void {
-    this.#hold?.resolve();
+    this.#endHold?.();
     this.#hold = undefined;
   }
 }
