@@ -11,7 +11,7 @@ import { asBuffer, decodeUtf8 } from '../bytes.ts';
 import { isErrorHeader } from '../deadLetters/deadLetter.ts';
 import { headerText } from '../decoded.ts';
 import type { ReceivedRecord } from '../message.ts';
-import { createId, endsWithUuid, type RandomHex } from './createId.ts';
+import { createId, endsWithUuid, type RandomHex, splitCounter } from './createId.ts';
 import { isSchemaHeader, isTracingHeader } from './headerKinds.ts';
 import { isLaterEvent } from './isLaterEvent.ts';
 import { hasIdName, keyText, scalarText } from './keyField.ts';
@@ -85,9 +85,8 @@ export function toFreshExample(
   const root = isEditable(text.valueFormat) && /^\s*[[{]/.test(json) ? parseJson(json).node : undefined;
   const pretty = root && printJson(root, 'lines');
   const fields = listJsonFields(pretty === undefined ? undefined : parseJson(pretty).node);
-  const ownIds = findOwnIds(fields, record.topic).filter(
-    (field) => !refersToExisting(field, record.topic, sample),
-  );
+  const topicIds = findOwnIds(fields, record.topic);
+  const ownIds = topicIds.filter((field) => !refersToExisting(field, record.topic, sample));
   // An ID that appears in the key, the value and a header gets the same new value in all of them.
   const replacements = new Map<string, string>();
   const renew = (place: string, id: string | undefined, others: readonly (string | undefined)[]): void => {
@@ -104,7 +103,8 @@ export function toFreshExample(
     ]);
   }
   const isReference = fields.some((field) => hasIdName(field) && scalarText(field) === key);
-  if (!isReference && new Set(keys).size === keys.length) renew('key', key, keys);
+  const endsWithReference = topicIds.some((field) => !ownIds.includes(field) && endsWithId(key, field));
+  if (!isReference && !endsWithReference && new Set(keys).size === keys.length) renew('key', key, keys);
   const isRenewed = (id = ''): boolean => (replacements.get(id) ?? id) !== id;
   const renewedIds = ownIds.filter((field) => isRenewed(scalarText(field))).map(({ path }) => path);
   const copiedIds = ownIds
@@ -144,6 +144,14 @@ export function toFreshExample(
     headers,
   };
   return { example, renewedIds: [...new Set(renewedIds)], copiedIds };
+}
+
+/** Returns true for the key `order-7` or `ORD-007` and the ID `7`, but not for `order-17`. */
+function endsWithId(key: string | undefined, field: JsonField): boolean {
+  const id = scalarText(field);
+  if (key === undefined || !id) return false;
+  if (/^\d+$/.test(id)) return splitCounter(key)?.value.toString() === id;
+  return key.endsWith(id);
 }
 
 /** Returns true if the ID identifies something that existed before the message, such as a product. */

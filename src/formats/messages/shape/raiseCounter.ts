@@ -16,9 +16,7 @@ export function raiseCounter(id: string, usedIds: readonly string[], limits: rea
   const counter = splitCounter(id);
   if (counter === undefined) return id;
   const { prefix, digits, value } = counter;
-  const allLimits = [...limits, ...typeLimits.filter((limit) => limit >= value)];
-  const hasFixedWidth = digits.startsWith('0') || (prefix !== '' && digits.length >= 4);
-  if (hasFixedWidth) allLimits.push(getMaxValue(digits.length));
+  const allLimits = [...limits, ...listWidthLimits(id), ...typeLimits.filter((limit) => limit >= value)];
   const max = allLimits.reduce((left, right) => (left < right ? left : right));
   const starts = listStarts(max);
   // The topic can contain the test messages of a colleague. Two forms must not raise each other's counters.
@@ -27,9 +25,24 @@ export function raiseCounter(id: string, usedIds: readonly string[], limits: rea
     .flatMap((usedId) => splitCounter(usedId) ?? [])
     .filter((used) => used.prefix === prefix && starts.some((start) => used.value > start))
     .some((used) => isNearStart || used.value + 1n >= value);
-  const start = starts.find((candidate) => candidate >= 2n * value) ?? ((max + 1n) * 9n) / 10n;
+  const start = starts.find((candidate) => candidate >= 2n * value) ?? getLastStart(value, max);
   if (isRaised || start < value || start >= max) return id;
   return prefix + String(start + 1n).padStart(digits.length, '0');
+}
+
+/** Returns a limit if the ID appears to have a fixed width. A long number usually contains a date. */
+export function listWidthLimits(id: string): readonly bigint[] {
+  const { prefix = '', digits = '' } = splitCounter(id) ?? {};
+  const minFixedLength = prefix === '' ? 11 : 4;
+  const hasFixedWidth = digits.startsWith('0') || digits.length >= minFixedLength;
+  return hasFixedWidth ? [getMaxValue(digits.length)] : [];
+}
+
+/** Leaves at least half of the remaining values to the application. */
+function getLastStart(value: bigint, max: bigint): bigint {
+  const roundStart = ((max + 1n) * 9n) / 10n;
+  const middle = (value + max) / 2n;
+  return roundStart > middle ? roundStart : middle;
 }
 
 export function getMaxValue(digitCount: number): bigint {

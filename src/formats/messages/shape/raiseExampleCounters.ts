@@ -6,7 +6,7 @@ import { splitCounter } from './createId.ts';
 import type { DeclaredPayload, PayloadSchema } from './declaredPayload.ts';
 import { type ListUsedIds, replaceFields } from './freshExample.ts';
 import { scalarText } from './keyField.ts';
-import { getMaxValue, raiseCounter } from './raiseCounter.ts';
+import { getMaxValue, listWidthLimits, raiseCounter } from './raiseCounter.ts';
 import { removeQuotes } from './sampleKey.ts';
 import { listValueFields, type TopicShape } from './topicShape.ts';
 
@@ -66,7 +66,13 @@ function raiseWithin(
   for (const { id } of places) {
     const equalPlaces = places.filter((place) => place.id === id);
     const usedIds = equalPlaces.flatMap(({ name }) => listUsedIds(name));
-    const limits = equalPlaces.flatMap(({ schemas }) => schemas).flatMap((schema) => listLimits(schema, id));
+    // The key `order-7` and the field `7` must get the same number.
+    const limits = places
+      .filter((place) => splitCounter(place.id)?.value === splitCounter(id)?.value)
+      .flatMap((place) => [
+        ...listWidthLimits(place.id),
+        ...place.schemas.flatMap((schema) => listLimits(schema, place.id)),
+      ]);
     const raised = raiseCounter(id, usedIds, [max, ...limits]);
     if (raised !== id) replacements.set(id, raised);
   }

@@ -266,7 +266,7 @@ describe('CopyVariation', () => {
     const send = () => vary({ value: '{"id":7,"eventId":1700000000000}' }, copies, shape)?.value;
     assert.deepEqual(
       [send(), send()],
-      ['{"id":20001,"eventId":20000000000001}', '{"id":20002,"eventId":20000000000002}'],
+      ['{"id":20001,"eventId":9000000000001}', '{"id":20002,"eventId":9000000000002}'],
     );
   });
 

@@ -305,6 +305,9 @@ describe('DraftAdvisor', () => {
 
   for (const [topic, type, orderId] of [
     ['shop.order.created.v1', undefined, 20001],
+    ['enriched-orders', undefined, 20001],
+    ['order-added', undefined, 20001],
+    ['order-added-to-batch', undefined, 501],
     ['shared.order-feed', undefined, 20001],
     ['shop.order.cancelled.v1', undefined, 501],
     ['marketplace.order-paid', undefined, 501],
@@ -316,6 +319,19 @@ describe('DraftAdvisor', () => {
       await cluster.add([record(0, { topic, key: '501', value: { type, orderId: 501 } })]);
       const { key, value = '' } = (await suggest(topic))?.fields ?? {};
       assert.deepEqual([key, JSON.parse(value).orderId], [String(orderId), orderId]);
+    });
+  }
+
+  for (const [topic, orderId] of [
+    ['orders', 9001],
+    ['order-paid', 4711],
+  ] as const) {
+    it(`suggests a key that ends with the order's ID in ${topic}`, async () => {
+      const { cluster, suggest } = setup();
+      cluster.topics.set(topic, [0]);
+      await cluster.add([record(0, { topic, key: 'order-4711', value: { orderId: 4711 } })]);
+      const { key, value = '' } = (await suggest(topic))?.fields ?? {};
+      assert.deepEqual([key, JSON.parse(value).orderId], [`order-${orderId}`, orderId]);
     });
   }
 
