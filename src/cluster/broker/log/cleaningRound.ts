@@ -45,7 +45,7 @@ export class CleaningRound {
     this.#work = this.#clean();
   }
 
-  /** Runs one step. Returns true if more work remains. */
+  /** Runs one step. Returns true if more work remains, which can depend on pending writes. */
   step(): boolean {
     const { configs, cleaner } = this.#log;
     if (!configs.cleanupPolicy.includes('compact') || cleaner.rewindCount !== this.#initialRewindCount)
@@ -70,13 +70,23 @@ export class CleaningRound {
     };
     const transactions = new CleanedTransactionMetadata(log.producers.abortedTransactions(0, upperBound));
     const segments = log.segments.filter(({ baseOffset }) => baseOffset < Math.min(endOffset, upperBound));
-    for (const group of groupSegments(segments, log.configs)) {
+    const groups = groupSegments(segments, log.configs);
+    const throttle = log.source?.cache.compactionThrottle;
+    for (const group of groups) {
       const cleaned = yield* this.#cleanGroup(group, transactions, rules);
+      // The checkpoint is written together with the last group.
+      const willWrite = cleaned !== undefined || group === groups.at(-1);
+      if (willWrite && throttle !== undefined) yield* throttle.wait();
       // Any read can start a repair, which can add records that are not in the offset map.
       if (log.cleaner.rewindCount !== this.#initialRewindCount) return;
-      if (cleaned !== undefined && !log.replaceSegments(group, cleaned, transactions.retainedAborts)) return;
+      if (cleaned === undefined) continue;
+      if (!log.replaceSegments(group, cleaned, transactions.retainedAborts)) return;
+      throttle?.recordWrite();
+      // Without this pause, the round would have waited as long as those that have not written yet.
+      if (throttle !== undefined && group !== groups.at(-1)) yield;
     }
     log.advanceFirstDirtyOffset(endOffset, upperBound);
+    throttle?.recordWrite();
   }
 
   /** Maps each key in the dirty range to its last offset. Stops early if the map is full. */

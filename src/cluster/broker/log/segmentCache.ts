@@ -6,17 +6,11 @@
  * its batches have been written. A read therefore never depends on a pending file operation.
  */
 import { ChunkWriter } from './chunkWriter.ts';
+import { CompactionThrottle } from './compactionThrottle.ts';
 import type { LogMemory } from './logMemory.ts';
 import type { Segment } from './segment.ts';
 import type { Block } from './segmentSummary.ts';
-
-/** The progress of the file operations of all brokers, which are performed in order. */
-export interface WriteProgress {
-  /** The number of operations that were ever queued. */
-  readonly operationCount: number;
-  /** The number of operations that have been performed. */
-  readonly writtenCount: number;
-}
+import type { WriteProgress } from './writeProgress.ts';
 
 /** The batches that all logs have appended during one period. */
 export interface Generation {
@@ -34,6 +28,7 @@ const minCachedBlocks = 2;
 export class SegmentCache {
   readonly memory: LogMemory;
   readonly blockBytes: number;
+  readonly compactionThrottle: CompactionThrottle;
   /** The total size of the blocks that were ever read from files. */
   loadedBytes = 0;
   readonly #shareBytes: number;
@@ -50,6 +45,7 @@ export class SegmentCache {
   constructor(sizeBytes: number, memory: LogMemory, progress: WriteProgress) {
     this.memory = memory;
     this.#progress = progress;
+    this.compactionThrottle = new CompactionThrottle(progress);
     this.#shareBytes = sizeBytes / (maxGenerations + 1);
     this.blockBytes = Math.min(maxBlockBytes, this.#shareBytes / minCachedBlocks);
   }

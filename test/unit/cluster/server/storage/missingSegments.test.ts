@@ -13,11 +13,11 @@ import { smallCacheEnvironment } from '../../../../smallCache.ts';
 import { useFileSystemDoubles } from '../../../fileSystemDoubles.ts';
 import {
   appendKeyed,
-  clean,
   compactedLog,
   keyedBatch,
   readKeyedRecords,
 } from '../../broker/log/compactionHelpers.ts';
+import { cleanOnDisk } from './cleanOnDisk.ts';
 import { temporaryDirectory } from './temporaryDirectory.ts';
 
 const { configs } = compactedLog();
@@ -136,7 +136,7 @@ for (const name of ['orders', '__consumer_offsets']) {
         const path = toPath(segmentJournalName);
         const before = readFileSync(path);
         log().updateConfigs({ ...configs, segmentBytes: 150 });
-        clean(log());
+        await cleanOnDisk(log(), persistence);
         await restart(() => {
           if (journal === 'current') return;
           if (journal === 'torn') return truncateSync(path, before.length + 5);

@@ -14,12 +14,12 @@ import { completeRestore, stageRestore } from '../../../../../src/cluster/server
 import { useFileSystemDoubles } from '../../../fileSystemDoubles.ts';
 import {
   appendKeyed,
-  clean,
   compactedLog,
   keyedBatch,
   readKeyedRecords,
 } from '../../broker/log/compactionHelpers.ts';
 import { filesUnder, RecordedStorage } from '../../broker/storage/recordedStorage.ts';
+import { cleanOnDisk } from './cleanOnDisk.ts';
 import { type DiskImage, ForgetfulDisk, writeImage } from './forgetfulDisk.ts';
 import { temporaryDirectory } from './temporaryDirectory.ts';
 
@@ -35,9 +35,9 @@ describe('a power failure with flush=os', () => {
     if (process.platform === 'win32') this.skip();
   });
 
-  async function withLog(action?: (log: Log) => void): Promise<void> {
+  async function withLog(action?: (log: Log, persistence: Persistence) => unknown): Promise<void> {
     const persistence = await Persistence.open({ directory: directory(), flush: 'os' }, [1], () => {});
-    action?.(persistence.disk(1).openLog(topic, 0, configs).log);
+    await action?.(persistence.disk(1).openLog(topic, 0, configs).log, persistence);
     await persistence.close();
   }
 
@@ -61,11 +61,11 @@ describe('a power failure with flush=os', () => {
         appendKeyed(log, ...['a:1', 'b:1 c:1', 'd:1', 'e:1'].map((pairs) => keyedBatch(pairs))),
       );
       const images = await cutPowerDuring(() =>
-        withLog((log) => {
+        withLog(async (log, persistence) => {
           log.updateConfigs(configs);
           appendKeyed(log, keyedBatch('a:2 b:2'), keyedBatch('e:2'));
           log.updateConfigs({ ...configs, segmentBytes });
-          clean(log);
+          await cleanOnDisk(log, persistence);
           assert.equal(readKeyedRecords(log)[0], '2 c:1');
         }),
       );

@@ -20,6 +20,7 @@ import {
   noon,
   sequencedBatch,
 } from '../../broker/log/batches.ts';
+import { startRound } from './cleanOnDisk.ts';
 import { temporaryDirectory } from './temporaryDirectory.ts';
 
 /** The recovery treats this topic as compacted without any metadata. */
@@ -57,8 +58,7 @@ describe('the compaction of a log on disk', () => {
 
   async function compact(afterStep?: (stepCount: number) => void): Promise<void> {
     await write();
-    const range = findCleanableRange(log(), log().logEndOffset, noon) ?? assert.fail();
-    const round = new CleaningRound(log(), range, noon);
+    const round = startRound(log());
     for (let stepCount = 1; round.step(); stepCount++) {
       afterStep?.(stepCount);
       await write();
