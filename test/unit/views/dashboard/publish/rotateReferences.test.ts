@@ -4,8 +4,10 @@ import { createTopicDecoder } from '../../../../../src/client/formats/createTopi
 import { loadTopicShape } from '../../../../../src/client/formats/loadTopicShape.ts';
 import { noChoices } from '../../../../../src/client/schemas/topicChoices.ts';
 import { planProducerText } from '../../../../../src/formats/kafkaFile/producerText.ts';
+import type { TopicShape } from '../../../../../src/formats/messages/shape/topicShape.ts';
 import { CopyVariation, listSuggestedIds } from '../../../../../src/views/dashboard/publish/copyVariation.ts';
 import type { Draft, PlacedId } from '../../../../../src/views/dashboard/publish/publishRequests.ts';
+import { listForeignIds, planRotation } from '../../../../../src/views/dashboard/publish/rotateReferences.ts';
 import { toDraft } from '../../../../../src/views/dashboard/publish/suggestDraft.ts';
 import { parseSuggestedIds } from '../../../../../webview/publish/suggestedIds.ts';
 import { FakeCluster } from '../fakeCluster.ts';
@@ -60,6 +62,18 @@ describe('references in copies', () => {
       await sendCopies('order-paid', { key: { isNew: true }, orderId: { isNew: true } }),
       expected,
     );
+  });
+
+  it('rotates references in headers, but no message IDs, type IDs or other data', () => {
+    const headers = ['tenant-id', 'event-id', 'schema-id', 'region'].map((key) => ({ key, value: 'a' }));
+    const sample = toDraft('orders', { key: '', value: '{}', headers });
+    const suggestedIds = listForeignIds(sample).map((placed) => ({ ...placed, isCopied: true }));
+    const recentIds = ['a', 'b'].map((id) => new Map(headers.map(({ key }) => [`headers ${key}`, id])));
+    const shape = { recentIds } as unknown as TopicShape;
+    const rotation = planRotation({ ...sample, suggestedIds }, sample, shape, []);
+    const sendCopy = (): readonly unknown[] => rotation.apply(sample).headers.map(({ value }) => value);
+    assert.deepEqual(sendCopy(), ['a', 'a', 'a', 'a']);
+    assert.deepEqual(sendCopy(), ['b', 'a', 'a', 'a']);
   });
 
   it('uses only the orders of a kept customer', async () => {
