@@ -41,8 +41,8 @@ const maxDetailBytes = 64 * 1024 * 1024;
 const maxStackTraceBytes = 64 * 1024;
 const maxHeaders = 500;
 const maxHeaderBytes = 8 * 1024;
-/** These class names explain nothing, and would fill a narrow row. */
-const genericException = /^(?:(?:IllegalArgument|IllegalState|Runtime)?Exception|Error): /;
+/** A class name would fill a narrow row. Only a message of one word, such as an ID, needs it. */
+const exceptionPrefix = /^\w*(?:Exception|Error): (?=\S+ \S)/;
 /** Cached because the same rows are posted many times, and an envelope has to be parsed. */
 const rowReasons = new WeakMap<StoredRecord, string | undefined>();
 
@@ -128,7 +128,7 @@ function getRowReason(record: StoredRecord): string | undefined {
   if (!hasFailed(record)) return undefined;
   if (!rowReasons.has(record)) {
     const reason = readFailureReason(withEnvelopeHeaders(record));
-    rowReasons.set(record, reason && shortenUuids(reason.replace(genericException, '')));
+    rowReasons.set(record, reason && shortenUuids(reason.replace(exceptionPrefix, '')));
   }
   return rowReasons.get(record);
 }

@@ -32,7 +32,7 @@ describe('record rows and details', () => {
   it('has a reason only for a failed message', () => {
     const topic = 'orders-dlt';
     const reasons = [
-      { topic, headers: { error: 'java.lang.IllegalStateException: no stock' } },
+      { topic, headers: { error: 'shop.ReservationException: no stock' } },
       { topic, headers: { error: "KeyError: 'id'" } },
       { topic, value: { error: 'too late', originalMessage: 'a' } },
       { topic },
