@@ -23,12 +23,12 @@ export async function flushDirectory(directory: string): Promise<void> {
   }
 }
 
-/** Flushes a directory and everything in it. */
-export async function flushTree(directory: string): Promise<void> {
+/** Flushes a directory and everything in it, except the contents of the files that `canSkip` accepts. */
+export async function flushTree(directory: string, canSkip?: (file: string) => boolean): Promise<void> {
   for (const entry of await retryWhileBusy(() => readFolder(directory))) {
     const path = join(directory, entry.name);
-    if (entry.isDirectory()) await flushTree(path);
-    else if (entry.isFile()) await flushContents(path);
+    if (entry.isDirectory()) await flushTree(path, canSkip);
+    else if (entry.isFile() && !canSkip?.(path)) await flushContents(path);
   }
   await flushDirectory(directory);
 }

@@ -1,6 +1,6 @@
 /**
- * Allows only one pending write of a compaction, for all brokers together. Such a write takes several flushes,
- * and each response waits for all earlier writes.
+ * Allows only one pending write of a compaction, for all brokers together. Such a write takes several
+ * flushes, and each response waits for all earlier writes.
  */
 import type { WriteProgress } from './writeProgress.ts';
 

@@ -4,7 +4,7 @@ import type { LogSegment } from '../log/segment.ts';
 import type { SegmentSummary } from '../log/segmentSummary.ts';
 import { buildSegmentIndexes, listBaseOffsets, readIndexedRange, segmentName } from './segmentFiles.ts';
 import { encodeJournalEntry, isNewerThanJournal, segmentJournalName } from './segmentJournal.ts';
-import type { Storage, StoredFiles } from './storage.ts';
+import { fileSize, type Storage, type StoredFiles } from './storage.ts';
 import { encodeSummary, readCurrentSummary, summaryName } from './summaryFile.ts';
 
 export class DerivedFiles {
@@ -71,7 +71,7 @@ export class DerivedFiles {
   #restoreIndexes(segment: LogSegment, isRepaired: boolean): void {
     const indexName = `${segmentName(segment.baseOffset)}.index`;
     const timeIndexName = `${segmentName(segment.baseOffset)}.timeindex`;
-    if (hasSummaryFile(segment) && this.#files.has(indexName) && this.#files.has(timeIndexName)) return;
+    if (hasSummaryFile(segment) && this.#hasContents(indexName) && this.#hasContents(timeIndexName)) return;
     const restore = (name: string, bytes: Buffer): void => {
       if (isRepaired || !this.#files.get(name)?.bytes.equals(bytes))
         this.#storage.replace(`${this.#path}/${name}`, bytes);
@@ -90,6 +90,12 @@ export class DerivedFiles {
     const file = this.#files.get(name);
     const [, lastOffset] = (file && readIndexedRange(name, file.bytes)) ?? [];
     return lastOffset !== undefined && lastOffset + 1 === summary.nextOffset;
+  }
+
+  /** A power failure can leave an unflushed file empty. */
+  #hasContents(name: string): boolean {
+    const file = this.#files.get(name);
+    return file !== undefined && fileSize(file) > 0;
   }
 
   #hasCorrectSummary(segment: LogSegment): boolean {

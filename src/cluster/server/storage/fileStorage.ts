@@ -13,6 +13,7 @@ import { open, readdir, rename, rm, truncate } from '../../../base/retryingFs.ts
 import { retryWhileBusy } from '../../../base/retryWhileBusy.ts';
 import type { FileOperation, StorageQueue, StorageStep } from '../../broker/storage/storageQueue.ts';
 import type { FlushPolicy } from '../control.ts';
+import { isDerivedFromSegments, isRebuildable } from './rebuildableFiles.ts';
 import { UnsyncedFiles } from './unsyncedFiles.ts';
 
 /** The number of files that stay open between appends. */
@@ -21,12 +22,6 @@ const maxOpenFiles = 200;
 const maxConcurrentFiles = 4;
 /** The suffix of the temporary file that atomically replaces another. */
 export const temporarySuffix = '.tmp';
-/**
- * The files that Eddy rebuilds if a power failure leaves them empty. Every replica has them, so flushing
- * them would delay each topic creation and each election.
- */
-const rebuildableFile =
-  /\.(index|timeindex|summary)$|\/((cleaner|leader-epoch)-checkpoint|partition\.metadata)$/;
 /** Segments and metadata snapshots. */
 const recordFile = /\.(log|checkpoint)$/;
 
@@ -40,7 +35,7 @@ export interface FileStorageHost {
 export class FileStorage {
   readonly #root: string;
   readonly #queue: StorageQueue;
-  readonly #flush: FlushPolicy;
+  #flush: FlushPolicy;
   readonly #host: FileStorageHost;
   /** The files that are open for appending. */
   readonly #handles = new Map<string, FileHandle>();
@@ -49,6 +44,7 @@ export class FileStorage {
   readonly #listedDirectories = new Set<string>();
   #draining: Promise<void> | undefined;
   #hasFailed = false;
+  #isSuperseded = false;
   #onProgress: (() => void) | undefined;
 
   constructor(root: string, queue: StorageQueue, flush: FlushPolicy, host: FileStorageHost) {
@@ -70,6 +66,12 @@ export class FileStorage {
         this.#draining = undefined;
         this.drain();
       });
+  }
+
+  /** Declares that a committed restore replaces all files, so that a clean stop need not flush them. */
+  markSuperseded(): void {
+    this.#isSuperseded = true;
+    this.#flush = 'os';
   }
 
   /**
@@ -149,7 +151,7 @@ export class FileStorage {
     // A summary must not be older than its segment, and Windows can set a file's time when it is closed.
     if (path.endsWith('.summary')) await this.#close(path.replace(/summary$/, 'log'));
     const isNewAndEmpty = bytes.length === 0 && !existsSync(join(this.#root, path));
-    if (isNewAndEmpty || rebuildableFile.test(path))
+    if (isNewAndEmpty || isRebuildable(path))
       await this.#writeAndRename(path, bytes, { shouldFlush: this.#flush === 'always' });
     else if (recordFile.test(path)) await this.#replaceRecords(path, bytes);
     else await this.#writeAndRename(path, bytes, { shouldFlush: true });
@@ -160,7 +162,7 @@ export class FileStorage {
     const directory = dirname(path);
     await this.#trackExistingFiles(directory);
     // Compaction removes a record because a later segment has the same key, so that segment must survive.
-    const files = this.#unsynced.filesIn(directory).filter((file) => !rebuildableFile.test(file));
+    const files = this.#unsynced.filesIn(directory).filter((file) => file !== path && !isRebuildable(file));
     await forEachConcurrently(maxConcurrentFiles, files, async (file) => {
       try {
         await this.#syncFile(file);
@@ -238,7 +240,10 @@ export class FileStorage {
 
   /** Flushes all changes to disk, so that they survive a power failure. */
   async #sync(): Promise<void> {
-    await forEachConcurrently(maxConcurrentFiles, this.#unsynced.files, (path) => this.#syncFile(path));
+    // The root contains the commit of the restore. Once that is flushed, no start reads the old files.
+    if (this.#isSuperseded) return await this.#syncDirectories(['.']);
+    const files = this.#unsynced.files.filter((path) => !isDerivedFromSegments(path));
+    await forEachConcurrently(maxConcurrentFiles, files, (path) => this.#syncFile(path));
     await this.#syncDirectories(this.#unsynced.directories);
     this.#unsynced.clear();
   }

@@ -11,7 +11,7 @@ import { DirectoryLock } from './directoryLock.ts';
 import { DirectoryRecovery, type RecoveredDirectory } from './directoryRecovery.ts';
 import { requireDiskSpace } from './diskSpace.ts';
 import { FileStorage } from './fileStorage.ts';
-import { completeRestore } from './stagedRestore.ts';
+import { completeRestore, hasCommittedRestore } from './stagedRestore.ts';
 import { StorageError } from './storageError.ts';
 
 /** Clients are paused while more than this many bytes are waiting to be written. */
@@ -29,6 +29,7 @@ export class Persistence {
   readonly clusterId: string;
   /** Tracks the memory of the logs on all disks. */
   readonly memory: LogMemory;
+  readonly #directory: string;
   readonly #lock: DirectoryLock;
   readonly #disks: ReadonlyMap<number, Disk>;
   readonly #queue: StorageQueue;
@@ -69,6 +70,7 @@ export class Persistence {
   private constructor({ directory, flush }: StorageOptions, lock: DirectoryLock, opened: RecoveredDirectory) {
     this.clusterId = opened.clusterId;
     this.memory = opened.cache.memory;
+    this.#directory = directory;
     this.#lock = lock;
     this.#disks = opened.disks;
     this.#queue = opened.queue;
@@ -121,6 +123,7 @@ export class Persistence {
 
   /** Writes the remaining changes, unless a write has failed, and releases the lock. */
   async close(onProgress?: () => void): Promise<void> {
+    if (hasCommittedRestore(this.#directory)) this.#files.markSuperseded();
     try {
       await this.#files.close(onProgress);
     } finally {

@@ -10,12 +10,14 @@ import { flushDirectory, flushTree } from '../../../base/flush.ts';
 import { makeDirectory } from '../../../base/makeDirectory.ts';
 import { readdir, rename, rm, utimes, writeFile } from '../../../base/retryingFs.ts';
 import { randomUuid } from '../../broker/randomUuid.ts';
+import { metadataDirectory } from '../../broker/storage/nodeDirectory.ts';
 import { metaPropertiesName, writeMetaProperties } from '../../broker/storage/nodeFiles.ts';
 import { fileParts, fileSize, type StoredFiles } from '../../broker/storage/storage.ts';
 import type { StorageOptions } from '../control.ts';
 import { nodeDirectoryName } from './dataDirectory.ts';
 import { DirectoryAliases } from './directoryAliases.ts';
 import { requireRoomForCopy } from './diskSpace.ts';
+import { isRebuildable } from './rebuildableFiles.ts';
 import { StorageError } from './storageError.ts';
 
 const incompleteName = '.eddy-restore.tmp';
@@ -51,7 +53,7 @@ export async function stageRestore(
         await utimes(path, new Date(file.modified), new Date(file.modified));
       }
     }
-    await flushTree(incomplete);
+    await flushTree(incomplete, haveSameMetadata(nodes) ? isRebuildable : undefined);
     await rename(incomplete, join(directory, committedName));
   } catch (error) {
     await rm(incomplete, recursively);
@@ -59,11 +61,26 @@ export async function stageRestore(
   }
 }
 
+/** A broker that has missed metadata can have the log of a deleted topic, which only its ID reveals. */
+function haveSameMetadata(nodes: ReadonlyMap<number, StoredFiles>): boolean {
+  const segmentLists = [...nodes.values()].map((files) =>
+    [...files]
+      .filter(([name]) => dirname(name) === metadataDirectory && name.endsWith('.log'))
+      .map(([name, file]) => `${name} ${fileSize(file)}`)
+      .join(),
+  );
+  return new Set(segmentLists).size === 1;
+}
+
+export function hasCommittedRestore(directory: string): boolean {
+  return existsSync(join(directory, committedName));
+}
+
 /** Completes a committed restore and discards an incomplete one. It can be repeated after a crash. */
 export async function completeRestore(directory: string): Promise<void> {
   await rm(join(directory, incompleteName), recursively);
+  if (!hasCommittedRestore(directory)) return;
   const committed = join(directory, committedName);
-  if (!existsSync(committed)) return;
   // The commit must be on the disk before the old data is deleted.
   await flushDirectory(directory);
   for (const name of await readdir(committed)) {

@@ -94,6 +94,20 @@ for (const name of ['orders', '__consumer_offsets']) {
       assert.deepEqual(readFileSync(toPath(segmentJournalName)), Buffer.concat(entries));
     });
 
+    for (const suffix of ['index', 'timeindex']) {
+      it(`is not reported for an empty .${suffix} file, which is rebuilt`, async () => {
+        // A start trusts the summaries only if the logs exceed the cache.
+        appendKeyed(log(), keyedBatch(`f:${'x'.repeat(300_000)}`));
+        await restart();
+        const file = toPath(`${segmentName(2)}.${suffix}`);
+        const bytes = readFileSync(file);
+        await restart(() => truncateSync(file));
+        assert.deepEqual(lines, []);
+        await restart();
+        assert.deepEqual(readFileSync(file), bytes);
+      });
+    }
+
     it('is not reported after a truncation', async () => {
       log().truncateTo(3);
       log().truncateFullyAndStartAt(10);

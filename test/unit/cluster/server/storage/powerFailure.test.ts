@@ -9,9 +9,15 @@ import { segmentName } from '../../../../../src/cluster/broker/storage/segmentFi
 import type { Storage } from '../../../../../src/cluster/broker/storage/storage.ts';
 import { StorageQueue } from '../../../../../src/cluster/broker/storage/storageQueue.ts';
 import { FileStorage } from '../../../../../src/cluster/server/storage/fileStorage.ts';
+import { readMemoryFile } from '../../../../../src/cluster/server/storage/memoryFile.ts';
 import { Persistence } from '../../../../../src/cluster/server/storage/persistence.ts';
+import {
+  exportRunningCluster,
+  writeSnapshot,
+} from '../../../../../src/cluster/server/storage/snapshotFile.ts';
 import { completeRestore, stageRestore } from '../../../../../src/cluster/server/storage/stagedRestore.ts';
 import { useFileSystemDoubles } from '../../../fileSystemDoubles.ts';
+import { allBatches } from '../../broker/log/batches.ts';
 import {
   appendKeyed,
   compactedLog,
@@ -19,6 +25,7 @@ import {
   readKeyedRecords,
 } from '../../broker/log/compactionHelpers.ts';
 import { filesUnder, RecordedStorage } from '../../broker/storage/recordedStorage.ts';
+import { TestCluster } from '../../broker/testCluster.ts';
 import { cleanOnDisk } from './cleanOnDisk.ts';
 import { type DiskImage, ForgetfulDisk, writeImage } from './forgetfulDisk.ts';
 import { temporaryDirectory } from './temporaryDirectory.ts';
@@ -142,6 +149,88 @@ describe('a power failure with flush=os', () => {
     const image = disk.cutPower('none');
     disk.stop();
     assert.deepEqual([...image.keys()], []);
+  });
+
+  it('retains the messages and the topic ID after a write barrier, which skips the index', async () => {
+    const names = ['0.log', 'partition.metadata', '0.index'];
+    await withStorage((storage) => storage.append('marker', Buffer.from('x')));
+    const disk = new ForgetfulDisk(directory(), fileSystem);
+    await withStorage((storage) => {
+      for (const name of names) storage.append(`t-0/${name}`, Buffer.from('x'));
+      storage.sync();
+    });
+    const image = disk.cutPower('none');
+    disk.stop();
+    assert.deepEqual(
+      names.map((name) => String(image.get(`node-1/t-0/${name}`))),
+      ['x', 'x', ''],
+    );
+  });
+
+  it('retains the commit of a restore instead of the old logs after a clean stop', async () => {
+    const persistence = await Persistence.open({ directory: directory(), flush: 'os' }, [1], () => {});
+    const test = TestCluster.started({ nodes: 1, openDisk: (nodeId) => persistence.disk(nodeId) });
+    test.createTopic('orders', [[1]]);
+    persistence.startWriting();
+    await persistence.written();
+    const disk = new ForgetfulDisk(directory(), fileSystem);
+    test.produce(1, 'orders', ['old']);
+    const files = new Map([['t-0/0.log', { bytes: Buffer.from('new'), modified: 0 }]]);
+    await stageRestore({ directory: directory() }, new Map([[1, files]]), 'cluster');
+    test.cluster.close();
+    await persistence.close();
+    const image = disk.cutPower('none');
+    disk.stop();
+    assert.equal(String(image.get('.eddy-restore/node-1/t-0/0.log')), 'new');
+    assert.equal(image.get(`node-1/orders-0/${segmentName(0)}.log`), undefined);
+  });
+
+  describe('after the restore of a snapshot', () => {
+    let source: TestCluster;
+    const topicIdFile = 'node-3/orders-0/partition.metadata';
+    const snapshotDirectory = temporaryDirectory();
+
+    beforeEach(() => {
+      source = TestCluster.started();
+      source.createTopic('orders', [[1, 2, 3]]);
+      source.produce(1, 'orders', ['a', 'b']);
+    });
+
+    async function restoreAndCutPower(): Promise<DiskImage> {
+      const file = join(snapshotDirectory(), 'saved');
+      writeSnapshot(file, exportRunningCluster(source.cluster));
+      const { nodes } = readMemoryFile(file) ?? assert.fail();
+      const disk = new ForgetfulDisk(directory(), fileSystem);
+      await stageRestore({ directory: directory() }, nodes, source.cluster.clusterId);
+      await completeRestore(directory());
+      const image = disk.cutPower('none');
+      disk.stop();
+      return image;
+    }
+
+    it('loses only files that the next start rebuilds', async () => {
+      const image = await restoreAndCutPower();
+      assert.equal(image.get(topicIdFile)?.length, 0);
+      assert.equal(image.get('node-3/orders-0/leader-epoch-checkpoint')?.length, 0);
+      writeImage(directory(), image);
+      const persistence = await Persistence.open({ directory: directory(), flush: 'os' }, [1, 2, 3], (line) =>
+        assert.fail(line),
+      );
+      await persistence.close();
+      const expected = source.replica(1, 'orders').log;
+      for (const nodeId of [1, 2, 3]) {
+        const log = persistence.disk(nodeId).log(source.topicId('orders'), 0) ?? assert.fail();
+        assert.deepEqual(allBatches(log), allBatches(expected));
+        assert.deepEqual(log.epochs.entries, expected.epochs.entries);
+      }
+    });
+
+    it('retains the topic IDs of a broker that has missed metadata', async () => {
+      source.network.isCut = (from, to) => from === 3 || to === 3;
+      source.advance(30_000);
+      const image = await restoreAndCutPower();
+      assert.ok(image.get(topicIdFile)?.includes(source.topicId('orders')));
+    });
   });
 
   it('leaves the old data or the snapshot on all brokers during a restore', async () => {
