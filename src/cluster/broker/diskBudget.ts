@@ -71,6 +71,12 @@ export class DiskBudget {
     return baselineBytes === undefined ? 0 : (this.#topicBytes.get(topicId) ?? 0) - baselineBytes;
   }
 
+  /** Returns how much a topic can grow before the free space limits it. */
+  getBytesUntilLimited(topicId: string): number {
+    if (this.cause !== 'freeSpace') return this.estimateRoomBytes();
+    return Math.max(0, this.#freeBytes * largeTopicRatio - (this.#topicBytes.get(topicId) ?? 0));
+  }
+
   /** Returns the size of a new topic that the free space allows, if every node stores a replica. */
   estimateRoomBytes(): number {
     const { nodeCount } = this.#topics;

@@ -1,25 +1,42 @@
 /** The reasons for which the cluster's limits reject a write. Producers, the log and `doctor` show them. */
 import { minFreeDiskBytes } from './diskBudget.ts';
+import { isInternalTopic } from './internalTopics.ts';
+import type { LogConfig } from './log/logConfig.ts';
 import type { MeasuredTopic } from './storedTopics.ts';
+
+export const fullTombstoneReserveReason =
+  'The cluster is full, and so is its reserve for tombstones. Retry after compaction has freed space, or delete topics.';
 
 export function describeFullCluster(
   place: 'memory' | 'disk',
   limitBytes: number,
   largest: MeasuredTopic | undefined,
 ): string {
+  const configs = largest?.leaders[0]?.log.configs;
+  const isUserTopic = largest !== undefined && !isInternalTopic(largest.name);
   return [
     `The cluster has reached its ${place} limit of ${Math.floor(limitBytes / 2 ** 20)} MiB, and no records can be dropped.`,
     ...(largest === undefined ? [] : describeLargestTopic(largest)),
-    'Delete topics or records, or restart the cluster with a higher limit.',
+    describeRemedies(isUserTopic ? configs : undefined, 'restart the cluster with a higher limit'),
   ].join(' ');
 }
 
-export function describeFullDisk(topic: string, hasUnlimitedRetention: boolean): string {
+export function describeFullDisk(topic: string, configs: LogConfig, hasUnlimitedRetention: boolean): string {
   const obstacle = hasUnlimitedRetention ? 'has unlimited retention' : 'has too many unreplicated records';
   return (
     `The disk has less than ${minFreeDiskBytes / 2 ** 30} GiB free, and the large topic ${topic} ${obstacle}. ` +
-    'Free disk space, or delete topics or records.'
+    describeRemedies(configs, 'free disk space')
   );
+}
+
+/** Kafka rejects DeleteRecords for a topic that is only compacted. */
+function describeRemedies(configs: LogConfig | undefined, lastRemedy: string): string {
+  const isOnlyCompacted =
+    configs?.cleanupPolicy.includes('compact') && !configs.cleanupPolicy.includes('delete');
+  if (configs === undefined || !isOnlyCompacted) return `Delete topics or records, or ${lastRemedy}.`;
+  const firstRemedy =
+    configs.minCompactionLagMs > 0 ? 'lower its min.compaction.lag.ms' : 'publish tombstones';
+  return `Retry after its compaction. If that frees too little, ${firstRemedy}, delete topics, or ${lastRemedy}.`;
 }
 
 function describeLargestTopic({ name, isTrimmable, hasOfflineRecords, leaders }: MeasuredTopic): string[] {

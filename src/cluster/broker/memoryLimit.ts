@@ -7,12 +7,14 @@ import { errorCodes } from '../../formats/protocol/errors.ts';
 import type { TopicImage } from './controller/metadataImage.ts';
 import type { DiskBudget, DiskLimitCause } from './diskBudget.ts';
 import { type EvictionCandidate, findEvictionOrder, listEvictionCandidates } from './evictionOrder.ts';
-import { describeFullCluster, describeFullDisk } from './limitReasons.ts';
+import { describeFullCluster, describeFullDisk, fullTombstoneReserveReason } from './limitReasons.ts';
+import type { Log } from './log/log.ts';
 import type { LogConfig } from './log/logConfig.ts';
 import type { LogMemory } from './log/logMemory.ts';
 import type { AppendOrigin, AppendRejection } from './log/validateRecords.ts';
 import type { Partition } from './replica/partition.ts';
 import type { MeasuredTopic, StoredTopics } from './storedTopics.ts';
+import { hasOnlyTombstones, TombstoneReserve } from './tombstoneReserve.ts';
 
 export interface MemoryLimitOptions {
   /** Infinity means no limit. */
@@ -56,7 +58,7 @@ export interface TrimmedTopic {
 
 interface GrowthRejection {
   readonly reason: string;
-  /** Returns false after a change of the topic's retention has outdated the reason. */
+  /** Returns false after a change of the topic's configs has outdated the reason. */
   isCurrent(): boolean;
 }
 
@@ -94,6 +96,7 @@ export class MemoryLimit {
   #largestTopic: MeasuredTopic | undefined;
   /** The reasons of the writes that an almost full disk has rejected, by topic ID. */
   readonly #growthRejections = new Map<string, GrowthRejection>();
+  readonly #tombstoneReserve = new TombstoneReserve();
   #wasLastWriteRejected = false;
   /** The size of the last rejected write, until there is room for it. Smaller writes may fit earlier. */
   #rejectedBytes: number | undefined;
@@ -129,11 +132,47 @@ export class MemoryLimit {
     return Math.max(0, Math.min(roomBytes, diskBudget?.estimateRoomBytes() ?? roomBytes));
   }
 
+  /** Returns how much a topic can grow until it reaches a limit, or 0 while writes are rejected. */
+  getRoomBytes(topicId: string): number {
+    if (this.#rejectedBytes !== undefined && this.#needsEviction(0)) return 0;
+    const untilLimitedBytes =
+      this.#options.diskBudget?.getBytesUntilLimited(topicId) ?? Number.POSITIVE_INFINITY;
+    const growthRoomBytes = untilLimitedBytes + maxGrowthBytes - this.#getGrowthBytes(topicId);
+    return Math.max(0, Math.min(this.#limitBytes - this.#usedBytes, growthRoomBytes));
+  }
+
+  wakeCleaners(): void {
+    this.#options.topics.wakeCleaners();
+  }
+
+  listReplicaLogs(topicId: string, index: number): readonly Log[] {
+    return this.#options.topics.listReplicaLogs(topicId, index);
+  }
+
   /**
-   * Makes room for `bytes` that a leader is about to append.
+   * Makes room for the records that a leader is about to append.
    * @returns the rejection, or undefined if the append is allowed
    */
-  admit(leader: Partition, bytes: number, origin: AppendOrigin, now: number): AppendRejection | undefined {
+  admit(leader: Partition, records: Buffer, origin: AppendOrigin, now: number): AppendRejection | undefined {
+    // The log rejects batches above max.message.bytes, so never free more memory than that.
+    const bytes = Math.min(records.length, leader.log.configs.maxMessageBytes);
+    const rejection = this.#admitWithinLimit(leader, bytes, origin, now);
+    if (this.#rejectedBytes === undefined && this.#growthRejections.size === 0)
+      this.#tombstoneReserve.refill();
+    if (rejection === undefined || origin !== 'client' || !hasOnlyTombstones(records, leader.log))
+      return rejection;
+    if (!this.#tombstoneReserve.take(bytes, this.#usedBytes, this.#limitBytes))
+      return createFullRejection(origin, fullTombstoneReserveReason);
+    this.#options.diskBudget?.adjust(leader.topic.id, bytes);
+    return undefined;
+  }
+
+  #admitWithinLimit(
+    leader: Partition,
+    bytes: number,
+    origin: AppendOrigin,
+    now: number,
+  ): AppendRejection | undefined {
     const { diskBudget } = this.#options;
     diskBudget?.measureIfDue();
     // This check is first, so that a write which it rejects evicts nothing from another topic.
@@ -240,8 +279,10 @@ export class MemoryLimit {
       this.#evictGrowth(topic.id, now);
       if (this.#getGrowthBytes(topic.id) <= maxUnreplicatedGrowthBytes) return undefined;
     }
-    const reason = describeFullDisk(topic.name, isUnlimited);
-    const isCurrent = (): boolean => hasUnlimitedRetention(log.configs) === isUnlimited;
+    const describe = (): string =>
+      describeFullDisk(topic.name, log.configs, hasUnlimitedRetention(log.configs));
+    const reason = describe();
+    const isCurrent = (): boolean => describe() === reason;
     this.#growthRejections.set(topic.id, { reason, isCurrent });
     return reason;
   }

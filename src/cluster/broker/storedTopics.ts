@@ -50,6 +50,15 @@ export class StoredTopics {
     return Array.from(topics, ([id, { name, logs }]) => this.#measureTopic(id, name, logs));
   }
 
+  /** Returns the logs of a partition on the running nodes. */
+  listReplicaLogs(topicId: string, index: number): readonly Log[] {
+    return [...this.#nodes()].flatMap(({ broker }) => broker?.replicas.find(topicId, index)?.log ?? []);
+  }
+
+  wakeCleaners(): void {
+    for (const { broker } of this.#nodes()) broker?.replicas.wakeCleaner();
+  }
+
   /** Called by each broker that has removed its replicas of a deleted topic. */
   markDeleted(topic: TopicImage): void {
     if (this.#hasRecords(topic)) this.#deleted.set(topic.id, topic);

@@ -18,7 +18,7 @@ import {
   leaderHint,
 } from '../handlers/leaderPartition.ts';
 import { BufferLease, withLease } from '../log/bufferLease.ts';
-import type { LogReadResult } from '../log/log.ts';
+import type { LogReadResult } from '../log/readLog.ts';
 import type { Partition } from '../replica/partition.ts';
 import type { ClientPermissions } from '../security/permissions.ts';
 import type { FetchedPartition, FetchRequest, FetchSession, PartitionRequest } from './fetchSession.ts';

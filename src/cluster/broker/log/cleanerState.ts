@@ -7,12 +7,20 @@ export interface CleanerProgress {
   readonly targetOffset: number;
 }
 
-/** Only its log modifies the state. */
+/** The outcome of a complete round. It is not persisted. */
+interface RoundResult {
+  readonly startMs: number;
+  readonly freedBytes: number;
+  /** The time from which all retained tombstones can be removed. Undefined if there are none. */
+  readonly deleteHorizonMs: number | undefined;
+}
+
 export class CleanerState implements CleanerProgress {
   firstDirtyOffset: number;
   targetOffset: number;
   /** Increases with every truncation and repair, which outdate the offset map of a running round. */
   rewindCount = 0;
+  lastRound: RoundResult | undefined;
 
   constructor(logStartOffset: number, stored: CleanerProgress | undefined) {
     this.firstDirtyOffset = Math.max(logStartOffset, stored?.firstDirtyOffset ?? 0);

@@ -6,15 +6,20 @@
  * The work is split into small steps so that a large log does not block the broker. Between steps, the log is
  * consistent and can be read and appended to. A truncation or a repair of the log ends the round.
  */
-import { isControl, readBaseOffset, readLastOffset } from '../../../formats/protocol/recordBatch.ts';
+import {
+  isControl,
+  readBaseOffset,
+  readDeleteHorizon,
+  readLastOffset,
+} from '../../../formats/protocol/recordBatch.ts';
 import { ChunkWriter } from './chunkWriter.ts';
-import type { CleanableRange } from './cleanableRange.ts';
+import { type CleanableRange, sumSizeBytes } from './cleanableRange.ts';
 import { type CleaningRules, cleanBatch, tryDecodeRecords } from './cleanBatch.ts';
 import { CleanedTransactionMetadata } from './cleanedTransactionMetadata.ts';
 import type { Log } from './log.ts';
-import type { LogConfig } from './logConfig.ts';
 import { LogMemory } from './logMemory.ts';
 import { OffsetMap } from './offsetMap.ts';
+import { findReplicaBatches, haveSameRecords } from './replicaBatches.ts';
 import { maxSegmentBytes } from './rolling.ts';
 import { type LogSegment, Segment } from './segment.ts';
 
@@ -27,6 +32,12 @@ const maxFileLogMapBytes = 8 * 1024 * 1024;
 /** Offsets in a segment are stored as 32-bit values relative to its base offset. */
 const maxRelativeOffset = 0x7fffffff;
 
+interface CleaningOptions {
+  readonly maxKeys?: number;
+  /** The logs of the partition's replicas. In memory, they share the batches that they retain. */
+  readonly replicaLogs?: readonly Log[];
+}
+
 export class CleaningRound {
   readonly #log: Log;
   readonly #range: CleanableRange;
@@ -34,13 +45,22 @@ export class CleaningRound {
   readonly #initialRewindCount: number;
   readonly #work: Generator<void, void, void>;
   readonly #maxKeys: number;
+  readonly #otherLogs: readonly Log[];
   #bytesLeft = stepBytes;
+  #freedBytes = 0;
+  #deleteHorizonMs: number | undefined;
 
-  constructor(log: Log, range: CleanableRange, now: number, limits = { maxKeys: defaultMaxKeys }) {
+  constructor(
+    log: Log,
+    range: CleanableRange,
+    now: number,
+    { maxKeys = defaultMaxKeys, replicaLogs = [] }: CleaningOptions = {},
+  ) {
     this.#log = log;
     this.#range = range;
     this.#now = now;
-    this.#maxKeys = limits.maxKeys;
+    this.#maxKeys = maxKeys;
+    this.#otherLogs = replicaLogs.filter((other) => other !== log && other.source === undefined);
     this.#initialRewindCount = log.cleaner.rewindCount;
     this.#work = this.#clean();
   }
@@ -70,7 +90,7 @@ export class CleaningRound {
     };
     const transactions = new CleanedTransactionMetadata(log.producers.abortedTransactions(0, upperBound));
     const segments = log.segments.filter(({ baseOffset }) => baseOffset < Math.min(endOffset, upperBound));
-    const groups = groupSegments(segments, log.configs);
+    const groups = groupSegments(segments, log);
     const throttle = log.source?.cache.compactionThrottle;
     for (const group of groups) {
       const cleaned = yield* this.#cleanGroup(group, transactions, rules);
@@ -87,6 +107,11 @@ export class CleaningRound {
     }
     log.advanceFirstDirtyOffset(endOffset, upperBound);
     throttle?.recordWrite();
+    log.cleaner.lastRound = {
+      startMs: this.#now,
+      freedBytes: this.#freedBytes,
+      deleteHorizonMs: this.#deleteHorizonMs,
+    };
   }
 
   /** Maps each key in the dirty range to its last offset. Stops early if the map is full. */
@@ -140,14 +165,42 @@ export class CleaningRound {
       yield* this.#visitBatches(segment, segment.baseOffset, (batch) => {
         const cleanedBatch = cleanBatch(batch, transactions.onBatchRead(batch), rules);
         if (cleanedBatch !== batch) isChanged = true;
+        if (cleanedBatch === undefined) return true;
+        this.#trackDeleteHorizon(cleanedBatch);
         // Always copy the batch, because a view of it would prevent the whole old chunk from being freed.
-        if (cleanedBatch !== undefined) cleaned.append(chunks.copy(cleanedBatch, 0, cleanedBatch.length), 0);
+        cleaned.append(chunks.copy(cleanedBatch, 0, cleanedBatch.length, cleaned.sizeBytes), 0);
         return true;
       });
     }
     cleaned.nextOffset = last.nextOffset;
     cleaned.lastModifiedMs = last.lastModifiedMs;
-    return isChanged ? cleaned : undefined;
+    this.#freedBytes += sumSizeBytes(group) - cleaned.sizeBytes;
+    return isChanged ? yield* this.#shareBatches(cleaned) : undefined;
+  }
+
+  /** Uses the buffers of a replica that is already compacted. Otherwise, compaction could multiply the memory. */
+  *#shareBatches(cleaned: Segment): Generator<void, Segment, void> {
+    const replicaBatches = findReplicaBatches(cleaned, this.#otherLogs);
+    if (replicaBatches === undefined) return cleaned;
+    const scratchMemory = new LogMemory();
+    const chunks = new ChunkWriter(scratchMemory);
+    const shared = new Segment(cleaned.baseOffset, cleaned.createdMs, scratchMemory);
+    yield* this.#visitBatches(cleaned, cleaned.baseOffset, (batch) => {
+      const other = replicaBatches.get(readBaseOffset(batch, 0));
+      const isSame = other !== undefined && haveSameRecords(batch, other, this.#log.host.compression);
+      shared.append(isSame ? other : chunks.copy(batch, 0, batch.length, shared.sizeBytes), 0);
+      return true;
+    });
+    shared.nextOffset = cleaned.nextOffset;
+    shared.lastModifiedMs = cleaned.lastModifiedMs;
+    return shared;
+  }
+
+  #trackDeleteHorizon(batch: Buffer): void {
+    const horizonMs = readDeleteHorizon(batch, 0);
+    // A batch retains its past horizon after its tombstones were removed.
+    if (horizonMs !== undefined && horizonMs >= (this.#deleteHorizonMs ?? this.#now))
+      this.#deleteHorizonMs = horizonMs;
   }
 
   /** Yields at the end of each step. Stops and returns false as soon as `visit` returns false. */
@@ -175,16 +228,18 @@ export class CleaningRound {
 }
 
 /** Groups adjacent segments that fit into one, so that small segments do not accumulate. */
-function groupSegments(
-  segments: readonly LogSegment[],
-  configs: LogConfig,
-): readonly (readonly LogSegment[])[] {
+function groupSegments(segments: readonly LogSegment[], log: Log): readonly (readonly LogSegment[])[] {
   const groups: LogSegment[][] = [];
   let bytes = 0;
   for (const segment of segments) {
-    const group = groups.at(-1);
+    // The recovery of an interrupted merge requires that no file overlaps the log's last segment.
+    const group = segment === log.segments.at(-1) ? undefined : groups.at(-1);
     const offsetsFit = segment.nextOffset - 1 - (group?.[0]?.baseOffset ?? 0) <= maxRelativeOffset;
-    if (group !== undefined && bytes + segment.sizeBytes <= maxSegmentBytes(segment, configs) && offsetsFit) {
+    if (
+      group !== undefined &&
+      bytes + segment.sizeBytes <= maxSegmentBytes(segment, log.configs) &&
+      offsetsFit
+    ) {
       group.push(segment);
       bytes += segment.sizeBytes;
     } else {

@@ -3,7 +3,6 @@
  * producer sent them, except for baseOffset, leaderEpoch and a wrong maxTimestamp. `Partition` manages the
  * high watermark and replication.
  */
-import { partitionPoint } from '../../../base/partitionPoint.ts';
 import type { RemovalCause } from '../../../base/removalCause.ts';
 import { errorCodes } from '../../../formats/protocol/errors.ts';
 import {
@@ -31,19 +30,12 @@ import type { LogOptions } from './logOptions.ts';
 import { setMaxTimestamp } from './maxTimestamp.ts';
 import { findMaxTimestamp, findTimestamp, type TimestampedOffset } from './offsetSearch.ts';
 import { ProducerState } from './producerState.ts';
+import { findSegmentIndex, type LogReadResult, readLog } from './readLog.ts';
 import { countExpiredSegments, getExpiryCause } from './retention.ts';
 import { rollJitterMs, shouldRoll } from './rolling.ts';
 import { type LogSegment, Segment } from './segment.ts';
 import { stampBatch } from './stampBatch.ts';
 import { type AppendOrigin, validateRecords } from './validateRecords.ts';
-
-export interface LogReadResult {
-  /** Views of the log's memory, with adjacent batches merged. They stay valid after any change to the log. */
-  readonly records: readonly Buffer[];
-  readonly bytes: number;
-  /** The offset at which the next read continues. */
-  readonly nextOffset: number;
-}
 
 export class Log {
   readonly epochs: LeaderEpochCache;
@@ -59,7 +51,7 @@ export class Log {
    */
   #producers: ProducerState | undefined;
   #chunks: ChunkWriter | undefined;
-  /** Oldest first; the last one is active. The array is never mutated, so all empty logs can share one. */
+  /** Oldest first. The array is never mutated, so all empty logs can share one. */
   #segments: readonly LogSegment[];
   /** The reason for the current log start offset, if it is known. It is not persisted. */
   removalCause: RemovalCause | undefined;
@@ -67,6 +59,7 @@ export class Log {
   #logEndOffset: number;
   #sizeBytes = 0;
   #truncationCount = 0;
+  #isLastSegmentClosed = false;
 
   constructor(options: LogOptions) {
     const { configs, startOffset = 0, host = new LogHost(), files, recovered } = options;
@@ -120,6 +113,18 @@ export class Log {
   /** The segments, oldest first. */
   get segments(): readonly LogSegment[] {
     return this.#segments;
+  }
+
+  /** The last segment, unless it is closed. */
+  get activeSegment(): LogSegment | undefined {
+    return this.#isLastSegmentClosed ? undefined : this.#segments.at(-1);
+  }
+
+  /** Lets compaction rewrite the last segment. A restart or a truncation makes it active again. */
+  closeActiveSegment(): void {
+    if (this.activeSegment !== undefined) this.#files?.closed(this.activeSegment);
+    this.#isLastSegmentClosed = true;
+    this.#chunks?.release();
   }
 
   /** Applies new configs, starting with the next operation. */
@@ -194,22 +199,7 @@ export class Log {
     minOneBatch: boolean,
     lease?: BufferLease,
   ): LogReadResult {
-    const records: Buffer[] = [];
-    let bytes = 0;
-    let nextOffset = offset;
-    if (offset < this.#logStartOffset || offset >= this.#logEndOffset) return { records, bytes, nextOffset };
-    for (let index = this.#segmentIndex(offset); index < this.#segments.length; index++) {
-      const segment = this.#segments[index];
-      if (segment === undefined) break;
-      const needsBatch = minOneBatch && bytes === 0;
-      const read = segment.read(nextOffset, maxBytes - bytes, upperBound, needsBatch, records, lease);
-      bytes += read.bytes;
-      if (read.bytes > 0) nextOffset = read.nextOffset;
-      if (!read.reachedEnd) return { records, bytes, nextOffset };
-    }
-    // Continue at the log end offset, because compaction may have removed all records between the last batch
-    // and the log end.
-    return { records, bytes, nextOffset: this.#logEndOffset };
+    return readLog(this, offset, maxBytes, upperBound, minOneBatch, lease);
   }
 
   /**
@@ -227,7 +217,7 @@ export class Log {
       this.truncateFullyAndStartAt(offset);
       return;
     }
-    const index = this.#segmentIndex(offset);
+    const index = findSegmentIndex(this.#segments, offset);
     const last = this.#segments[index];
     last?.truncateTo(offset);
     this.#removeSegmentsFrom(last?.sizeBytes === 0 ? index : index + 1);
@@ -310,7 +300,7 @@ export class Log {
     const areAllPresent = replaced.every((segment, index) => this.#segments[first + index] === segment);
     if (first < 0 || !areAllPresent) return false;
     const next = this.#segments[first + replaced.length];
-    assert(next !== undefined, 'The active segment is never replaced');
+    assert(replaced.at(-1) !== this.activeSegment, 'The active segment is never replaced');
     cleaned.transferTo(this.host.memory);
     const replacement = this.source === undefined ? cleaned : FileSegment.fromUnwritten(cleaned, this.source);
     this.#segments = this.#segments.toSpliced(first, replaced.length, replacement);
@@ -318,7 +308,7 @@ export class Log {
     this.#files?.replaced(replaced, replacement);
     if (cleaned.baseOffset < this.firstDirtyOffset) this.#files?.cleaned(this.cleaner, this.#segments);
     this.#updateSize();
-    this.producers.retainAborted(cleaned.baseOffset, next.baseOffset, aborted);
+    this.producers.retainAborted(cleaned.baseOffset, next?.baseOffset ?? this.#logEndOffset, aborted);
     return true;
   }
 
@@ -389,7 +379,7 @@ export class Log {
     );
     const leaderEpoch = readLeaderEpoch(view, position);
     if (leaderEpoch >= 0) this.epochs.assign(leaderEpoch, Math.max(baseOffset, this.#logStartOffset));
-    const segment = this.#activeSegment(view, position, baseOffset);
+    const segment = this.#maybeRoll(view, position, baseOffset);
     if (baseOffset < this.#logStartOffset) this.#files?.startMoved(this.#logStartOffset, this.#segments);
     segment.append(view, position);
     this.#files?.appended(segment, batchView(view, position));
@@ -408,16 +398,18 @@ export class Log {
     this.#sizeBytes = this.#segments.reduce((sum, segment) => sum + segment.sizeBytes, 0);
   }
 
-  #activeSegment(view: Buffer, position: number, baseOffset: number): LogSegment {
+  #maybeRoll(view: Buffer, position: number, baseOffset: number): LogSegment {
     const { now, memory, random } = this.host;
-    const active = this.#segments.at(-1);
+    const active = this.activeSegment;
     if (active !== undefined && !shouldRoll(active, view, position, this.#configs, now)) {
       active.lastModifiedMs = now;
       return active;
     }
     if (active !== undefined) this.#files?.closed(active);
+    this.#isLastSegmentClosed = false;
     // The first segment starts at the end offset of the empty log, even if compaction left a gap there.
-    const segmentBaseOffset = active === undefined ? Math.min(baseOffset, this.#logEndOffset) : baseOffset;
+    const segmentBaseOffset =
+      this.#segments.length === 0 ? Math.min(baseOffset, this.#logEndOffset) : baseOffset;
     const jitterMs = rollJitterMs(this.#configs, random);
     const segment =
       this.source === undefined
@@ -432,17 +424,13 @@ export class Log {
    * gap between the segment files.
    */
   #removeSegmentsFrom(first: number): void {
+    this.#isLastSegmentClosed = false;
     const removed = this.#segments.slice(first).toReversed();
     this.#segments = this.#segments.slice(0, first);
     for (const segment of removed) {
       segment.release();
       this.#files?.removed(segment);
     }
-  }
-
-  /** Returns the index of the last segment that starts at or before `offset`. */
-  #segmentIndex(offset: number): number {
-    return Math.max(0, partitionPoint(this.#segments, ({ baseOffset }) => baseOffset <= offset) - 1);
   }
 }
 

@@ -228,7 +228,7 @@ export class Segment {
     this.sizeBytes = this.#extents.reduce((sum, { start, end }) => sum + end - start, 0);
   }
 
-  /** Starts tracking the segment's buffers in `memory`, which must not have counted them before. */
+  /** Starts tracking the segment's buffers in `memory`. */
   transferTo(memory: LogMemory): void {
     for (const { bytes } of this.#extents) memory.retain(bytes.buffer);
     this.#memory = memory;

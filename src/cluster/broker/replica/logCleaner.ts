@@ -5,12 +5,14 @@
 import type { BrokerConfigs } from '../config/configs.ts';
 import { type CleanableRange, findCleanableRange } from '../log/cleanableRange.ts';
 import { CleaningRound } from '../log/cleaningRound.ts';
-import type { Timers } from '../timers.ts';
+import type { Timer, Timers } from '../timers.ts';
+import { type CompactionLimit, requestEarlyCompaction } from './earlyCompaction.ts';
 import type { Partition } from './partition.ts';
 
 export interface LogCleanerHost {
   readonly timers: Timers;
   readonly configs: BrokerConfigs;
+  readonly limit: CompactionLimit;
   /** Returns the replicas to consider for cleaning. */
   partitions(): Iterable<Partition>;
   /** Returns true if the replica is still on this broker. */
@@ -22,6 +24,8 @@ const stepPauseMs = 5;
 
 export class LogCleaner {
   readonly #host: LogCleanerHost;
+  /** Undefined while the cleaner is working. */
+  #backoffTimer: Timer | undefined;
 
   constructor(host: LogCleanerHost) {
     this.#host = host;
@@ -30,11 +34,21 @@ export class LogCleaner {
   start(): void {
     const { timers, configs } = this.#host;
     const backoffMs = Math.max(1, configs.number('log.cleaner.backoff.ms'));
-    timers.scheduleExpiry(timers.now + backoffMs, () => this.#cleanDirtiest());
+    this.#backoffTimer = timers.scheduleExpiry(timers.now + backoffMs, () => this.#cleanDirtiest());
+  }
+
+  /** Ends the backoff. */
+  wake(): void {
+    if (this.#backoffTimer === undefined) return;
+    this.#backoffTimer.cancel();
+    this.#backoffTimer = undefined;
+    this.#host.timers.scheduleStep(0, () => this.#cleanDirtiest());
   }
 
   #cleanDirtiest(): void {
-    const { timers } = this.#host;
+    this.#backoffTimer = undefined;
+    const { timers, limit } = this.#host;
+    requestEarlyCompaction(this.#host.partitions(), limit, timers.now);
     let dirtiest: { readonly partition: Partition; readonly range: CleanableRange } | undefined;
     for (const partition of this.#host.partitions()) {
       const range = findCleanableRange(partition.log, partition.highWatermark, timers.now);
@@ -46,7 +60,8 @@ export class LogCleaner {
       return;
     }
     const { partition, range } = dirtiest;
-    this.#runStep(partition, range, new CleaningRound(partition.log, range, timers.now));
+    const replicaLogs = limit.listReplicaLogs(partition.topic.id, partition.index);
+    this.#runStep(partition, range, new CleaningRound(partition.log, range, timers.now, { replicaLogs }));
   }
 
   #runStep(partition: Partition, range: CleanableRange, round: CleaningRound): void {

@@ -28,7 +28,7 @@ export interface PartitionHost {
    */
   getLastFetchMs(brokerId: number): number;
   /** Frees memory for the records, or returns the reason why they do not fit. */
-  admit(partition: Partition, bytes: number, origin: 'client' | 'coordinator'): AppendRejection | undefined;
+  admit(partition: Partition, records: Buffer, origin: 'client' | 'coordinator'): AppendRejection | undefined;
   /** Returns true if the broker is registered and not fenced. */
   isAlive(brokerId: number): boolean;
   /** Called when the high watermark, the log or the role changes, to complete delayed operations. */
@@ -163,9 +163,7 @@ export class Partition {
 
   /** Appends records from a client or a local coordinator. Leader only. */
   append(records: Buffer, origin: 'client' | 'coordinator'): AppendResult {
-    // The log rejects batches above max.message.bytes, so never free more memory than that.
-    const bytes = Math.min(records.length, this.log.configs.maxMessageBytes);
-    const rejection = this.#host.admit(this, bytes, origin);
+    const rejection = this.#host.admit(this, records, origin);
     if (rejection !== undefined) return rejectedAppend(rejection);
     const endBefore = this.log.logEndOffset;
     const result = this.log.appendAsLeader(records, this.leaderEpoch, this.#host.now(), origin);

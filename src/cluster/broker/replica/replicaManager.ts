@@ -56,6 +56,7 @@ export class ReplicaManager {
   readonly #compacted = new Set<Partition>();
   /** The partitions whose high watermark changed since the last checkpoint. */
   readonly #notCheckpointed = new Set<Partition>();
+  #cleaner: LogCleaner | undefined;
   #isCheckpointDue = false;
   /** The cached config of topics without overrides. */
   #defaultLogConfig: LogConfig | undefined;
@@ -70,7 +71,8 @@ export class ReplicaManager {
       isEligible: (broker) => host.image.mayLead(broker),
       getBrokerEpoch: (broker) => host.image.brokers.get(broker)?.epoch ?? -1,
       getLastFetchMs: (broker) => this.#lastFetchMsByBroker.get(broker) ?? -1,
-      admit: (partition, bytes, origin) => host.memoryLimit.admit(partition, bytes, origin, host.timers.now),
+      admit: (partition, records, origin) =>
+        host.memoryLimit.admit(partition, records, origin, host.timers.now),
       isAlive: (broker) => host.image.isActive(broker),
       onChange: (partition) => this.#onPartitionChange(partition),
       onHighWatermarkChange: (partition) => this.#notCheckpointed.add(partition),
@@ -80,7 +82,7 @@ export class ReplicaManager {
 
   /** Starts the periodic tasks: ISR checks, high watermark checkpoints, retention and compaction. */
   start(): void {
-    const { configs, timers } = this.#host;
+    const { configs, timers, memoryLimit: limit } = this.#host;
     this.#repeat(this.#partitionHost.replicaLagTimeMaxMs / 2, () =>
       this.#forEachPartition((partition) => {
         partition.maybeShrinkIsr();
@@ -91,7 +93,18 @@ export class ReplicaManager {
     this.#scheduleRetention(configs.number('log.retention.check.interval.ms'));
     const hasPartition = ({ topic, index, log }: Partition): boolean =>
       this.find(topic.id, index)?.log === log;
-    new LogCleaner({ configs, timers, partitions: () => this.#compacted, hasPartition }).start();
+    this.#cleaner = new LogCleaner({
+      configs,
+      timers,
+      limit,
+      partitions: () => this.#compacted,
+      hasPartition,
+    });
+    this.#cleaner.start();
+  }
+
+  wakeCleaner(): void {
+    this.#cleaner?.wake();
   }
 
   /** Returns this broker's replica of the partition, in any role. */

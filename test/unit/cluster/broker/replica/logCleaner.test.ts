@@ -36,6 +36,11 @@ class CleaningNode {
     });
     const cleaner = new LogCleaner({
       timers: this.timers,
+      limit: {
+        getRoomBytes: () => Number.POSITIVE_INFINITY,
+        listReplicaLogs: () => [],
+        wakeCleaners: () => {},
+      },
       configs: new BrokerConfigs({ 'log.cleaner.backoff.ms': String(backoffMs) }),
       partitions: () => this.partitions.filter((partition) => !this.removedPartitions.has(partition)),
       hasPartition: (partition) => !this.removedPartitions.has(partition),

@@ -111,6 +111,25 @@ describe('the compaction of a log on disk', () => {
       assert.equal(log().firstDirtyOffset, 4);
     });
 
+    it('covers a closed last segment, which receives records again after a restart', async () => {
+      append(log(), createLargeBatch('b'));
+      log().closeActiveSegment();
+      log().updateConfigs({ ...configs, segmentBytes: 4_000_000 });
+      append(log(), ...['c', 'c'].map(createLargeBatch));
+      log().closeActiveSegment();
+      await compact();
+      assert.deepEqual(
+        log().segments.map(({ baseOffset }) => baseOffset),
+        [0, 6],
+        'the last segment is not merged',
+      );
+      await restart();
+      assert.equal(log().firstDirtyOffset, 8);
+      append(log(), sequencedBatch({ id: 2 }, 0));
+      await restart();
+      assert.deepEqual(readRecords(), ['2:a', '4:d', '5:b', '7:c', '8:s0']);
+    });
+
     it('continues an unfinished compaction', async () => {
       const range = findCleanableRange(log(), 5, noon) ?? assert.fail();
       const round = new CleaningRound(log(), range, noon, { maxKeys: 2 });

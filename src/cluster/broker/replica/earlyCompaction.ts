@@ -1,0 +1,82 @@
+/**
+ * Requests the compaction of topics that approach a limit, regardless of their dirty ratio. It closes their
+ * active segments, because a topic whose writes are rejected would never roll them.
+ */
+import { sumSizeBytes } from '../log/cleanableRange.ts';
+import type { Log } from '../log/log.ts';
+import type { MemoryLimit } from '../memoryLimit.ts';
+import type { Partition } from './partition.ts';
+
+export type CompactionLimit = Pick<MemoryLimit, 'getRoomBytes' | 'listReplicaLogs' | 'wakeCleaners'>;
+
+/** A smaller topic keeps its older values, because removing them would not help. */
+const minTopicBytes = 64 * 1024;
+/** After a round that freed nothing, the next one waits this long, unless much of the log is new. */
+const pauseMs = 10_000;
+const minNewRatioDuringPause = 1 / 16;
+
+/**
+ * A topic is due when its new records are as large as its remaining room. The second half of the room is
+ * therefore available for the writes that arrive during the compaction.
+ */
+export function requestEarlyCompaction(
+  partitions: Iterable<Partition>,
+  limit: CompactionLimit,
+  now: number,
+): void {
+  for (const [topicId, replicas] of groupByTopic(partitions)) {
+    const roomBytes = limit.getRoomBytes(topicId);
+    const logs = replicas.map(({ log }) => log);
+    if (sumSizeBytes(logs) < Math.max(minTopicBytes, roomBytes)) continue;
+    if (logs.reduce((sum, log) => sum + measureNewBytes(log), 0) < roomBytes) continue;
+    for (const { log, index } of replicas) {
+      if (roomBytes === 0) removeExpiredTombstones(log, now);
+      if (!hasEnoughNewRecords(log, now)) continue;
+      // Until all replicas are compacted, the memory holds both the old and the new buffers.
+      limit.listReplicaLogs(topicId, index).forEach(compactToEnd);
+      limit.wakeCleaners();
+    }
+  }
+}
+
+/** Omits empty logs. */
+function groupByTopic(partitions: Iterable<Partition>): ReadonlyMap<string, readonly Partition[]> {
+  const topics = new Map<string, Partition[]>();
+  for (const partition of partitions) {
+    if (partition.log.sizeBytes === 0) continue;
+    const replicas = topics.get(partition.topic.id) ?? [];
+    replicas.push(partition);
+    topics.set(partition.topic.id, replicas);
+  }
+  return topics;
+}
+
+/** Returns the size of the segments whose compaction has not been requested. */
+function measureNewBytes({ segments, activeSegment, cleaner }: Log): number {
+  // A restart or a truncation can reopen a segment that was closed for a request.
+  const closedOffset = Math.min(cleaner.targetOffset, activeSegment?.baseOffset ?? Number.POSITIVE_INFINITY);
+  const requestedOffset = Math.max(cleaner.firstDirtyOffset, closedOffset);
+  return sumSizeBytes(segments.filter(({ nextOffset }) => nextOffset > requestedOffset));
+}
+
+function hasEnoughNewRecords(log: Log, now: number): boolean {
+  const { lastRound } = log.cleaner;
+  const isPaused = lastRound !== undefined && lastRound.freedBytes <= 0 && now < lastRound.startMs + pauseMs;
+  return measureNewBytes(log) > (isPaused ? log.sizeBytes * minNewRatioDuringPause : 0);
+}
+
+function compactToEnd(log: Log): void {
+  log.closeActiveSegment();
+  log.cleaner.targetOffset = log.logEndOffset;
+}
+
+/** Only a round removes tombstones, and a round needs a dirty segment. */
+function removeExpiredTombstones(log: Log, now: number): void {
+  const { cleaner, segments, logEndOffset } = log;
+  if (cleaner.firstDirtyOffset < logEndOffset) return;
+  // After a restart, it takes one round to find the tombstones.
+  const horizonMs = cleaner.lastRound === undefined ? now : cleaner.lastRound.deleteHorizonMs;
+  if (horizonMs === undefined || horizonMs > now) return;
+  cleaner.rewind(segments.at(-1)?.baseOffset ?? logEndOffset, log);
+  compactToEnd(log);
+}

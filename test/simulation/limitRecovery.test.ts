@@ -1,0 +1,150 @@
+/** Tests that no rejection is permanent. Compaction makes room, and each remedy in an error message works. */
+import assert from 'node:assert/strict';
+import { deleteRecordsApi } from '../../src/formats/protocol/messages/deleteRecords.ts';
+import { deleteTopicsApi } from '../../src/formats/protocol/messages/deleteTopics.ts';
+import { CompactedTable, limitKinds, valueCapacity } from './compactedTable.ts';
+
+const keyCount = 100;
+const keyExponents = { even: 1, skewed: 6 };
+/** Includes the pause after a round that freed nothing. */
+const recoveryMs = 15_000;
+
+function assertRecovers(table: CompactedTable, waitMs = recoveryMs): void {
+  table.test.advance(waitMs);
+  assert.deepEqual(table.test.cluster.memoryLimit.usage.rejectionReasons, []);
+  assert.equal(table.put(0), undefined);
+}
+
+/** Fills the cluster with values that compaction cannot remove, and returns the reason of the rejection. */
+function fillWithDistinctKeys(table: CompactedTable): string {
+  table.fill();
+  table.test.advance(3_000);
+  return table.fill((step) => 2 * valueCapacity + step);
+}
+
+for (const kind of limitKinds) {
+  describe(`a compacted topic at ${kind}`, function () {
+    this.timeout(60_000);
+
+    for (const partitionCount of [1, 24, 200]) {
+      for (const [distribution, exponent] of Object.entries(keyExponents)) {
+        it(`recovers from a burst, and accepts steady updates: ${partitionCount} partitions, ${distribution} keys`, () => {
+          const table = new CompactedTable(kind, partitionCount);
+          const pickKey = (): number => Math.floor(keyCount * table.random() ** exponent);
+          assert.match(table.fill(pickKey), /Retry after its compaction/);
+          assertRecovers(table, 5_000);
+          for (let step = 0; step < valueCapacity; step++) {
+            assert.equal(table.put(pickKey()), undefined, `update ${step}`);
+            table.test.advance(80);
+          }
+          table.checkValues();
+        });
+      }
+
+      it(`recovers after tombstones for a third of the keys: ${partitionCount} partitions`, () => {
+        const table = new CompactedTable(kind, partitionCount);
+        assert.match(fillWithDistinctKeys(table), /publish tombstones/);
+        for (const key of table.keys.filter(() => table.random() < 1 / 3))
+          assert.equal(table.remove(key), undefined);
+        assertRecovers(table);
+        table.restart();
+        table.checkValues();
+      });
+    }
+
+    it('respects min.compaction.lag.ms, and recovers when it is lowered, also after a restart', () => {
+      const table = new CompactedTable(kind, 24, { 'min.compaction.lag.ms': '3600000' });
+      assert.match(
+        table.fill((step) => step % 24),
+        /lower its min\.compaction\.lag\.ms/,
+      );
+      const listSizes = (): number[] => table.listLogs().map(({ sizeBytes }) => sizeBytes);
+      const sizes = listSizes();
+      table.test.advance(3_000);
+      table.restart();
+      assert.deepEqual(listSizes(), sizes);
+      table.configure('min.compaction.lag.ms', '1000');
+      assertRecovers(table, 5_000);
+    });
+
+    it('recovers when the topic is deleted', () => {
+      const table = new CompactedTable(kind, 1);
+      assert.match(table.fill(), /delete topics/);
+      table.test.request(1, deleteTopicsApi, { topicNames: ['table'], topics: [], timeoutMs: 5_000 }, 5);
+      table.test.advance(1_000);
+      table.test.createTopic('table', [[1]]);
+      assertRecovers(table, 1_000);
+    });
+  });
+}
+
+describe('a cluster that rejects writes', function () {
+  this.timeout(60_000);
+
+  it('recovers after a restart with a higher limit', () => {
+    const table = new CompactedTable('the disk limit', 24);
+    assert.match(fillWithDistinctKeys(table), /restart the cluster with a higher limit/);
+    table.disk.limitBytes *= 2;
+    table.restart();
+    assertRecovers(table, 0);
+    table.checkValues();
+  });
+
+  it('recovers when disk space is freed', () => {
+    const table = new CompactedTable('low free space', 1);
+    assert.match(table.fill(), /free disk space/);
+    table.disk.freeBytes = 2 ** 32;
+    assertRecovers(table, 1_000);
+  });
+
+  it('recovers when the records of a topic without compaction are deleted', () => {
+    const table = new CompactedTable('low free space', 1, {
+      'cleanup.policy': 'delete',
+      'retention.ms': '-1',
+    });
+    const reason = table.fill();
+    assert.match(reason, /Delete topics or records/);
+    assert.equal(table.remove(0), reason);
+    const topics = [{ name: 'table', partitions: [{ partitionIndex: 0, offset: valueCapacity / 2 }] }];
+    table.test.request(1, deleteRecordsApi, { topics, timeoutMs: 1_000 });
+    assertRecovers(table, 1_000);
+  });
+
+  it('does not repeat a round that freed nothing, and pauses before a round for a few new records', () => {
+    const table = new CompactedTable('the disk limit', 1);
+    fillWithDistinctKeys(table);
+    const { cleaner } = table.test.replica(1, 'table').log;
+    const assertNoRound = (durationMs: number): void => {
+      const { lastRound } = cleaner;
+      assert.equal(lastRound?.freedBytes, 0);
+      table.test.advance(durationMs);
+      assert.equal(cleaner.lastRound, lastRound);
+    };
+    assert.equal(table.send(10_000, [Buffer.alloc(4)]), undefined);
+    assertNoRound(5_000);
+    table.test.advance(recoveryMs);
+    assertNoRound(60_000);
+  });
+
+  it('bounds the reserve for tombstones, and accepts more after they have expired', () => {
+    const table = new CompactedTable('the disk limit', 1, { 'delete.retention.ms': '20000' });
+    const reason = table.fill();
+    assert.equal(table.send(0, [null, Buffer.alloc(table.valueBytes)]), reason);
+    const removeUnknownKey = (step: number): string | undefined => table.send(10_000 + step, [null], 100_000);
+    for (let step = 0; step < 5; step++) assert.equal(removeUnknownKey(step), undefined);
+    table.test.advance(recoveryMs);
+    assert.match(removeUnknownKey(5) ?? '', /reserve for tombstones\. Retry after compaction/);
+    table.test.advance(recoveryMs);
+    assert.equal(removeUnknownKey(5), undefined);
+    table.checkValues();
+  });
+
+  it('keeps the older values of a tiny compacted topic', () => {
+    const table = new CompactedTable('the disk limit', 1);
+    for (let step = 0; step < 3; step++) table.put(0);
+    table.disk.limitBytes = table.valueBytes;
+    assert.match(table.put(0) ?? '', /disk limit/);
+    table.test.advance(5_000);
+    assert.equal(table.test.replica(1, 'table').log.firstDirtyOffset, 0);
+  });
+});
