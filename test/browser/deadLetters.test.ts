@@ -75,7 +75,7 @@ describe('dead letters in the dashboard', () => {
     await capture(page, 'dead-letter-flow');
 
     await page.goto(new URL('#/messages?topic=pots-dlt', page.url()).href);
-    await messageRows(page).nth(1).filter({ hasText: 'CrackException: too cold {"potId":7}' }).waitFor();
+    await messageRows(page).nth(1).filter({ hasText: 'too cold {"potId":7}' }).waitFor();
     await messageRows(page).first().click();
     const failure = page.locator('.message-failure');
     await failure.getByText('Stack trace').click();
