@@ -151,6 +151,7 @@ export class SimulatedDisk {
       replace: (path, bytes) => add(path, (files, modified) => files.set(path, { parts: [bytes], modified })),
       remove: (path) =>
         add(path, (files) => {
+          if (files.delete(path)) return;
           for (const name of [...files.keys()]) if (isWithin(name, path)) files.delete(name);
         }),
       rename: (from, to) =>
@@ -226,7 +227,7 @@ function isSyncedImmediately(orderingKey: string): boolean {
 }
 
 function isWithin(name: string, path: string): boolean {
-  return name === path || name.startsWith(`${path}/`);
+  return name === path || (name[path.length] === '/' && name.startsWith(path));
 }
 
 /**

@@ -19,7 +19,7 @@ export async function describeLimits(service: Pick<ClusterService, 'eddy'>): Pro
 
 function* listNotes(memory: MemoryStatus): Generator<string> {
   if (memory.lowFreeBytes !== undefined)
-    yield `The disk has only ${formatSize(memory.lowFreeBytes)} free. Below 2 GiB, large topics stop growing.`;
+    yield `The disk has only ${formatSize(memory.lowFreeBytes)} free. When it is almost full, large topics stop growing.`;
   for (const { name, droppedBytes, cause } of memory.trimmedTopics ?? [])
     yield `Eddy deleted the oldest ${formatSize(droppedBytes)} of the topic ${name}, because ${causeTexts[cause]}.`;
   if (memory.refusing) yield ['The cluster rejects writes.', ...(memory.rejectionReasons ?? [])].join(' ');

@@ -17,8 +17,13 @@ export type DiskLimitCause = 'diskLimit' | 'freeSpace';
 const mebibyte = 1024 * 1024;
 const gibibyte = 1024 * mebibyte;
 const warningFreeBytes = 5 * gibibyte;
-/** Below this free space, large topics stop growing. */
+/** Below this free space, large topics stop growing, unless the cluster is smaller than `guaranteedBytes`. */
 export const minFreeDiskBytes = 2 * gibibyte;
+const guaranteedBytes = gibibyte;
+/** Below this free space, the disk is about to fill up, so large topics stop growing in any cluster. */
+const criticalFreeBytes = 512 * mebibyte;
+/** A fast producer could use up `criticalFreeBytes` between two measurements. */
+const freeSpaceIntervalBytes = 8 * mebibyte;
 /** A topic is large above this fraction of the free space, so each further topic gets less room. */
 const largeTopicRatio = 1 / 8;
 /** A measurement visits every log, so appends only adjust its result. */
@@ -34,6 +39,7 @@ export class DiskBudget {
   readonly #baselineBytes = new Map<string, number>();
   /** An unknown free space limits nothing. */
   #freeBytes = Number.POSITIVE_INFINITY;
+  #bytesSinceFreeSpaceRead = 0;
   #nextMeasurementMs = Number.NEGATIVE_INFINITY;
 
   constructor(
@@ -57,7 +63,8 @@ export class DiskBudget {
 
   get cause(): DiskLimitCause | undefined {
     if (this.limitBytes === undefined) return undefined;
-    return this.#freeBytes < minFreeDiskBytes ? 'freeSpace' : 'diskLimit';
+    const minFreeBytes = this.#storedBytes < guaranteedBytes ? criticalFreeBytes : minFreeDiskBytes;
+    return this.#freeBytes < minFreeBytes ? 'freeSpace' : 'diskLimit';
   }
 
   /** The free space, if it is low enough for a warning. */
@@ -80,7 +87,12 @@ export class DiskBudget {
   /** Returns the size of a new topic that the free space allows, if every node stores a replica. */
   estimateRoomBytes(): number {
     const { nodeCount } = this.#topics;
-    const untilAlmostFullBytes = (this.#freeBytes - minFreeDiskBytes) / nodeCount;
+    const untilCriticalBytes = (this.#freeBytes - criticalFreeBytes) / nodeCount;
+    const guaranteedRoomBytes = Math.min(guaranteedBytes - this.#storedBytes, untilCriticalBytes);
+    const untilAlmostFullBytes = Math.max(
+      guaranteedRoomBytes,
+      (this.#freeBytes - minFreeDiskBytes) / nodeCount,
+    );
     const untilLargeBytes = this.#freeBytes / (1 / largeTopicRatio + nodeCount);
     return Math.floor(Math.max(untilAlmostFullBytes, untilLargeBytes));
   }
@@ -88,6 +100,8 @@ export class DiskBudget {
   /** Counts an append or an eviction until the next measurement. */
   adjust(topicId: string, deltaBytes: number): void {
     this.#storedBytes += deltaBytes;
+    this.#bytesSinceFreeSpaceRead += Math.max(0, deltaBytes);
+    if (this.#bytesSinceFreeSpaceRead >= freeSpaceIntervalBytes) this.#readFreeSpace();
     this.#topicBytes.set(topicId, (this.#topicBytes.get(topicId) ?? 0) + deltaBytes);
     this.#updateBaseline(topicId);
   }
@@ -98,13 +112,18 @@ export class DiskBudget {
 
   measure(): readonly MeasuredTopic[] {
     this.#nextMeasurementMs = this.#now() + measureIntervalMs;
-    if (this.limitBytes !== undefined)
-      this.#freeBytes = this.#options.readFreeBytes() ?? Number.POSITIVE_INFINITY;
+    this.#readFreeSpace();
     const topics = this.#topics.measure();
     this.#storedBytes = topics.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
     this.#topicBytes = new Map(topics.map(({ id, sizeBytes }) => [id, sizeBytes]));
     for (const topicId of this.#baselineBytes.keys()) this.#updateBaseline(topicId);
     return topics;
+  }
+
+  #readFreeSpace(): void {
+    this.#bytesSinceFreeSpaceRead = 0;
+    if (this.limitBytes !== undefined)
+      this.#freeBytes = this.#options.readFreeBytes() ?? Number.POSITIVE_INFINITY;
   }
 
   #updateBaseline(topicId: string): void {

@@ -1,17 +1,20 @@
-/** Chooses the segments that a full cluster may delete, starting with the oldest one of the largest topic. */
+/** Chooses the messages that a full cluster may delete, starting with the oldest of the largest topic. */
+import type { ArrivalOrder } from './arrivalOrder.ts';
+import { assert } from './assert.ts';
+import { FileSegment, maxFileSegmentBytes } from './log/fileSegment.ts';
+import type { Log } from './log/log.ts';
+import type { LogSegment } from './log/segment.ts';
 import type { Partition } from './replica/partition.ts';
 import type { MeasuredTopic } from './storedTopics.ts';
 
-/** A committed segment that can be evicted, together with all earlier segments of its log. */
-interface EvictableSegment {
-  readonly leader: Partition;
+/** A segment, or a part of a large one. It is evicted together with all earlier slices of its log. */
+interface LogSlice {
   readonly endOffset: number;
   readonly sizeBytes: number;
-  /** The newest timestamp in this segment or any earlier one, in milliseconds since the epoch. */
-  readonly newestTimestamp: number;
 }
 
-export interface EvictionCandidate extends EvictableSegment {
+export interface EvictionCandidate extends LogSlice {
+  readonly leader: Partition;
   /** The size of the topic after the earlier candidates have been evicted. */
   readonly topicBytes: number;
 }
@@ -27,18 +30,29 @@ type TrimObstacle = 'compacted' | 'offline' | 'unreplicated';
 
 /** A topic keeps this fraction of the limit if it is trimmed in place of a larger one. */
 const floorRatio = 1 / 20;
+/** The largest slice, as a fraction of its log. A cut then rewrites at most twice as much as it frees. */
+const maxSliceRatio = 1 / 3;
+const minSliceBytes = 16 * 1024;
+/** The size of a new segment, as a fraction of a log that is being trimmed. */
+const rollRatio = 1 / 8;
+/** Most topics are never trimmed, so they should not get many small files. */
+const minUntrimmedSegmentBytes = 1024 * 1024;
 
-export function findEvictionOrder(topics: readonly MeasuredTopic[], limitBytes: number): EvictionOrder {
+export function findEvictionOrder(
+  topics: readonly MeasuredTopic[],
+  limitBytes: number,
+  arrivals: ArrivalOrder,
+): EvictionOrder {
   const maxRemainingBytes = { compacted: 0, offline: 0, unreplicated: 0 };
-  const segments = topics.flatMap((topic) => {
-    const evictable = listEvictionCandidates(topic);
+  const slices = topics.flatMap((topic) => {
+    const evictable = listEvictionCandidates(topic, arrivals);
     const remainingBytes = evictable.reduce((rest, { sizeBytes }) => rest - sizeBytes, topic.sizeBytes);
     const obstacle = findTrimObstacle(topic);
     maxRemainingBytes[obstacle] = Math.max(maxRemainingBytes[obstacle], remainingBytes);
     return evictable;
   });
   const { compacted, offline, unreplicated } = maxRemainingBytes;
-  const candidates = segments.filter(({ topicBytes, sizeBytes }) => {
+  const candidates = slices.filter(({ topicBytes, sizeBytes }) => {
     // The larger topic can be trimmed when its broker returns.
     if (topicBytes <= offline) return false;
     const isLargest = topicBytes > Math.max(compacted, unreplicated);
@@ -48,16 +62,28 @@ export function findEvictionOrder(topics: readonly MeasuredTopic[], limitBytes: 
   return { candidates, maxUnreplicatedBytes: unreplicated };
 }
 
-/** Returns the evictable segments of one topic, oldest first. */
-export function listEvictionCandidates(topic: MeasuredTopic): readonly EvictionCandidate[] {
+/** Returns the committed slices of one topic, ordered by the arrival of their newest message. */
+export function listEvictionCandidates(
+  topic: MeasuredTopic,
+  arrivals: ArrivalOrder,
+): readonly EvictionCandidate[] {
   if (!topic.isTrimmable) return [];
-  const segments = topic.leaders.flatMap(listEvictableSegments);
-  segments.sort((left, right) => left.newestTimestamp - right.newestTimestamp);
+  const slices = topic.leaders.flatMap((leader) =>
+    [...listSlices(leader.log)]
+      .filter(({ endOffset }) => endOffset <= leader.highWatermark)
+      .map(({ endOffset, sizeBytes }) => ({
+        leader,
+        endOffset,
+        sizeBytes,
+        rank: arrivals.getRank(leader, endOffset),
+      })),
+  );
+  slices.sort((left, right) => left.rank - right.rank);
   const candidates: EvictionCandidate[] = [];
   let topicBytes = topic.sizeBytes;
-  for (const segment of segments) {
-    candidates.push({ ...segment, topicBytes });
-    topicBytes -= segment.sizeBytes;
+  for (const { leader, endOffset, sizeBytes } of slices) {
+    candidates.push({ leader, endOffset, sizeBytes, topicBytes });
+    topicBytes -= sizeBytes;
   }
   return candidates;
 }
@@ -67,13 +93,49 @@ function findTrimObstacle({ isTrimmable, hasOfflineRecords }: MeasuredTopic): Tr
   return hasOfflineRecords ? 'offline' : 'unreplicated';
 }
 
-function listEvictableSegments(leader: Partition): readonly EvictableSegment[] {
-  const segments: EvictableSegment[] = [];
-  let newestTimestamp = Number.NEGATIVE_INFINITY;
-  for (const { nextOffset, sizeBytes, largestTimestamp } of leader.log.segments) {
-    if (nextOffset > leader.highWatermark) break;
-    newestTimestamp = Math.max(newestTimestamp, largestTimestamp);
-    segments.push({ leader, endOffset: nextOffset, sizeBytes, newestTimestamp });
+/**
+ * Returns true if the log needs a new segment before it appends `bytes`, so that trimming will not have to
+ * rewrite one. A topic with many partitions can fill the cluster before any segment reaches `segment.bytes`.
+ * @param getExpectedBytes returns the average partition size when trimming starts, or 0 if it has started
+ */
+export function shouldRollEarly(log: Log, bytes: number, getExpectedBytes: () => number): boolean {
+  const activeBytes = log.activeSegment?.sizeBytes ?? 0;
+  const grownBytes = activeBytes + bytes;
+  if (activeBytes === 0 || grownBytes <= Math.max(minSliceBytes, log.sizeBytes * rollRatio)) return false;
+  const expectedBytes = getExpectedBytes();
+  return expectedBytes === 0 || grownBytes > Math.max(minUntrimmedSegmentBytes, expectedBytes * rollRatio);
+}
+
+function* listSlices(log: Log): Generator<LogSlice> {
+  let logBytes = log.sizeBytes;
+  for (const segment of log.segments) {
+    // Old releases wrote larger files. A copy of one might not fit on the disk.
+    const canCut = !(segment instanceof FileSegment) || segment.sizeBytes <= maxFileSegmentBytes;
+    let slicedBytes = 0;
+    let position = 0;
+    while (canCut) {
+      const stepBytes = Math.max(minSliceBytes, Math.ceil((logBytes - position) * maxSliceRatio));
+      position += stepBytes;
+      // A small rest is not worth a new file.
+      if (position + stepBytes / 4 >= segment.sizeBytes) break;
+      const { endOffset, sizeBytes } = measurePrefix(segment, position);
+      if (sizeBytes > slicedBytes) yield { endOffset, sizeBytes: sizeBytes - slicedBytes };
+      slicedBytes = sizeBytes;
+    }
+    yield { endOffset: segment.nextOffset, sizeBytes: segment.sizeBytes - slicedBytes };
+    logBytes -= segment.sizeBytes;
   }
-  return segments;
+}
+
+/** Returns the start of a segment, up to `maxBytes`. It reads no file, so it estimates within a block. */
+function measurePrefix(segment: LogSegment, maxBytes: number): LogSlice {
+  if (!(segment instanceof FileSegment)) {
+    const { nextOffset, bytes } = segment.read(segment.baseOffset, maxBytes, Infinity, false, []);
+    return { endOffset: nextOffset, sizeBytes: bytes };
+  }
+  const block = segment.summary.blocks.findLast(({ position }) => position <= maxBytes);
+  assert(block !== undefined, 'The first block starts at position 0');
+  const recordBytes = block.sizeBytes / (block.nextOffset - block.baseOffset);
+  const count = Math.floor((Math.min(maxBytes, block.lastBatchPosition) - block.position) / recordBytes);
+  return { endOffset: block.baseOffset + count, sizeBytes: block.position + Math.floor(count * recordBytes) };
 }

@@ -4,13 +4,20 @@
  * produce requests are rejected. On an almost full disk, a large topic that grows evicts its own segments.
  */
 import { errorCodes } from '../../formats/protocol/errors.ts';
+import { ArrivalOrder } from './arrivalOrder.ts';
 import type { TopicImage } from './controller/metadataImage.ts';
 import type { DiskBudget, DiskLimitCause } from './diskBudget.ts';
-import { type EvictionCandidate, findEvictionOrder, listEvictionCandidates } from './evictionOrder.ts';
+import {
+  type EvictionCandidate,
+  findEvictionOrder,
+  listEvictionCandidates,
+  shouldRollEarly,
+} from './evictionOrder.ts';
 import { describeFullCluster, describeFullDisk, fullTombstoneReserveReason } from './limitReasons.ts';
 import type { Log } from './log/log.ts';
 import type { LogConfig } from './log/logConfig.ts';
 import type { LogMemory } from './log/logMemory.ts';
+import { SegmentCutter } from './log/segmentCutter.ts';
 import type { AppendOrigin, AppendRejection } from './log/validateRecords.ts';
 import type { Partition } from './replica/partition.ts';
 import type { MeasuredTopic, StoredTopics } from './storedTopics.ts';
@@ -86,9 +93,14 @@ const coordinatorLimitRatio = 5 / 4;
  * there are many partitions.
  */
 const searchPauseMs = 10;
+/** Eviction pauses after rewriting this much, because the copies stay in memory until they are written. */
+const maxRewrittenBytes = 32 * mebibyte;
 
 export class MemoryLimit {
   readonly #options: MemoryLimitOptions;
+  readonly #arrivals = new ArrivalOrder();
+  /** True if the last eviction could have freed more. A later write continues it, and none is rejected. */
+  #isEvictionPaused = false;
   #droppedBytes = 0;
   #trimmedTopic: string | undefined;
   readonly #trimmedTopicsById = new Map<string, TrimmedTopic>();
@@ -180,9 +192,10 @@ export class MemoryLimit {
     if (reason !== undefined) return createFullRejection(origin, reason);
     if (this.#needsEviction(bytes)) this.#makeRoom(bytes, now);
     const maxBytes = origin === 'client' ? this.#limitBytes : this.#limitBytes * coordinatorLimitRatio;
-    const isFull = this.#usedBytes + bytes > maxBytes;
+    const isFull = this.#usedBytes + bytes > maxBytes && !this.#isEvictionPaused;
     if (origin === 'client') this.#recordClientWrite(bytes, isFull);
     if (isFull) return createFullRejection(origin, this.#describeFullCluster());
+    this.#prepareAppend(leader, bytes);
     diskBudget?.adjust(leader.topic.id, bytes);
     return undefined;
   }
@@ -191,6 +204,7 @@ export class MemoryLimit {
   topicRemoved(topic: TopicImage): void {
     const { topics } = this.#options;
     topics.markDeleted(topic);
+    this.#arrivals.removeTopic(topic.id);
     this.#trimmedTopicsById.delete(topic.id);
     this.#growthRejections.delete(topic.id);
     if (this.#rejectedBytes !== undefined) topics.releaseStaleCopies([]);
@@ -210,6 +224,12 @@ export class MemoryLimit {
 
   get #reserveBytes(): number {
     return Math.min(Math.floor(this.#limitBytes * reserveRatio), maxReserveBytes);
+  }
+
+  /** It shrinks with the free space, because many topics and their replicas can grow at the same time. */
+  get #maxUntrimmedGrowthBytes(): number {
+    const freeBytes = this.#options.diskBudget?.lowFreeBytes ?? Number.POSITIVE_INFINITY;
+    return Math.min(maxGrowthBytes, freeBytes / 8);
   }
 
   #needsEviction(bytes: number): boolean {
@@ -234,8 +254,9 @@ export class MemoryLimit {
 
   #makeRoom(bytes: number, now: number): void {
     // A pause must not cause the first rejection.
-    const isUrgent = this.#exceedsLimit(bytes) && !this.#wasLastWriteRejected;
+    const isUrgent = this.#exceedsLimit(bytes) && !this.#wasLastWriteRejected && !this.#isEvictionPaused;
     if (now < this.#nextSearchMs && !isUrgent) return;
+    this.#isEvictionPaused = false;
     // Retention or a deletion may have made room since the last measurement.
     const topics = this.#measure();
     this.#options.topics.releaseStaleCopies(topics);
@@ -254,16 +275,67 @@ export class MemoryLimit {
   }
 
   #evictUntil(topics: readonly MeasuredTopic[], targetBytes: number, appendedBytes: number): void {
-    const { candidates, maxUnreplicatedBytes } = findEvictionOrder(topics, this.#limitBytes);
+    const { candidates, maxUnreplicatedBytes } = findEvictionOrder(topics, this.#limitBytes, this.#arrivals);
     let evictableBytes = candidates.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
-    for (const candidate of candidates) {
-      if (this.#usedBytes <= targetBytes || evictableBytes <= this.#limitBytes * protectedRatio) return;
+    const isNeeded = ({ topicBytes }: EvictionCandidate, plannedBytes: number): boolean => {
+      if (this.#usedBytes - plannedBytes <= targetBytes) return false;
       // While the reserve lasts, wait until the larger topic is replicated.
-      if (candidate.topicBytes < maxUnreplicatedBytes && !this.#exceedsLimit(appendedBytes)) return;
-      if (candidate === candidates[0]) this.#trimmedTopic = candidate.leader.topic.name;
-      this.#evict(candidate, `${this.#place}Limit`);
+      return topicBytes >= maxUnreplicatedBytes || this.#exceedsLimit(appendedBytes - plannedBytes);
+    };
+    const unprotected: EvictionCandidate[] = [];
+    for (const candidate of candidates) {
+      if (evictableBytes <= this.#limitBytes * protectedRatio) break;
+      unprotected.push(candidate);
       evictableBytes -= candidate.sizeBytes;
     }
+    this.#isEvictionPaused = !this.#evictWhile(unprotected, isNeeded, `${this.#place}Limit`);
+  }
+
+  /**
+   * On disk, it combines the slices of each partition, to avoid rewriting what it is about to delete.
+   * In memory, the effect of a slice is only known afterwards, because it depends on shared buffers.
+   * @returns false if it has stopped early, after `maxRewrittenBytes`
+   */
+  #evictWhile(
+    candidates: readonly EvictionCandidate[],
+    isNeeded: (candidate: EvictionCandidate, plannedBytes: number) => boolean,
+    cause: TrimmedTopic['cause'],
+  ): boolean {
+    const isOnDisk = this.#options.diskBudget !== undefined;
+    const cutter = new SegmentCutter();
+    const plan = new Map<Partition, EvictionCandidate>();
+    let plannedBytes = 0;
+    for (const [index, candidate] of candidates.entries()) {
+      if (!isNeeded(candidate, plannedBytes)) break;
+      if (index === 0) this.#trimmedTopic = candidate.leader.topic.name;
+      plan.set(candidate.leader, candidate);
+      plannedBytes += candidate.sizeBytes;
+      const next = candidates[index + 1];
+      if (isOnDisk && next !== undefined && isNeeded(next, plannedBytes)) continue;
+      for (const planned of plan.values()) {
+        if (cutter.rewrittenBytes > maxRewrittenBytes) return false;
+        this.#evict(planned, cause, cutter);
+      }
+      plan.clear();
+      plannedBytes = 0;
+    }
+    return true;
+  }
+
+  /** Keeps the oldest messages of a topic easy to find and to delete. */
+  #prepareAppend(leader: Partition, bytes: number): void {
+    const { topic, log } = leader;
+    if (!log.configs.cleanupPolicy.includes('delete')) return;
+    this.#arrivals.record(leader, bytes);
+    if (shouldRollEarly(log, bytes, () => this.#estimateMaxBytes(topic.id) / topic.partitions.length))
+      this.#options.topics.roll(leader);
+  }
+
+  /** Returns the highest size at which the trimming of a topic can start, or 0 if it has started. */
+  #estimateMaxBytes(topicId: string): number {
+    if (this.#trimmedTopicsById.has(topicId)) return 0;
+    const roomBytes = this.#options.diskBudget?.estimateRoomBytes() ?? Number.POSITIVE_INFINITY;
+    return Math.min(this.#limitBytes, this.#usedBytes + roomBytes);
   }
 
   #getGrowthBytes(topicId: string): number {
@@ -273,8 +345,9 @@ export class MemoryLimit {
   /** Stops the growth of a large topic on an almost full disk. Returns the reason for a rejection. */
   #limitGrowth({ topic, log }: Partition, now: number): string | undefined {
     this.#growthRejections.delete(topic.id);
-    if (this.#getGrowthBytes(topic.id) <= maxGrowthBytes) return undefined;
     const isUnlimited = hasUnlimitedRetention(log.configs);
+    const allowedBytes = isUnlimited ? maxGrowthBytes : this.#maxUntrimmedGrowthBytes;
+    if (this.#getGrowthBytes(topic.id) <= allowedBytes) return undefined;
     if (!isUnlimited) {
       this.#evictGrowth(topic.id, now);
       if (this.#getGrowthBytes(topic.id) <= maxUnreplicatedGrowthBytes) return undefined;
@@ -292,17 +365,22 @@ export class MemoryLimit {
     if (now < this.#nextGrowthSearchMs) return;
     const topic = this.#measure().find(({ id }) => id === topicId);
     if (topic === undefined) return;
-    for (const candidate of listEvictionCandidates(topic)) {
-      if (candidate.sizeBytes > this.#getGrowthBytes(topicId)) break;
-      this.#trimmedTopic = topic.name;
-      this.#evict(candidate, 'freeSpace');
-    }
-    if (this.#getGrowthBytes(topicId) > maxGrowthBytes) this.#nextGrowthSearchMs = now + searchPauseMs;
+    this.#evictWhile(
+      listEvictionCandidates(topic, this.#arrivals),
+      ({ sizeBytes }, plannedBytes) => plannedBytes + sizeBytes <= this.#getGrowthBytes(topicId),
+      'freeSpace',
+    );
+    if (this.#getGrowthBytes(topicId) > this.#maxUntrimmedGrowthBytes)
+      this.#nextGrowthSearchMs = now + searchPauseMs;
   }
 
-  #evict({ leader, endOffset }: EvictionCandidate, cause: TrimmedTopic['cause']): void {
+  #evict(
+    { leader, endOffset }: EvictionCandidate,
+    cause: TrimmedTopic['cause'],
+    cutter: SegmentCutter,
+  ): void {
     const { id, name } = leader.topic;
-    const sizeBytes = this.#options.topics.trim(leader, endOffset);
+    const sizeBytes = this.#options.topics.trim(leader, endOffset, cutter);
     if (sizeBytes === 0) return;
     this.#droppedBytes += sizeBytes;
     this.#options.diskBudget?.adjust(id, -sizeBytes);

@@ -1,8 +1,10 @@
 /** Measures and trims topics across all nodes of the process, including the stopped ones. */
+import { readBaseOffset } from '../../formats/protocol/recordBatch.ts';
 import type { TopicImage } from './controller/metadataImage.ts';
 import type { Disk } from './disk.ts';
 import { isInternalTopic } from './internalTopics.ts';
 import type { Log } from './log/log.ts';
+import type { SegmentCutter } from './log/segmentCutter.ts';
 import type { Partition } from './replica/partition.ts';
 import type { ReplicaManager } from './replica/replicaManager.ts';
 
@@ -75,11 +77,17 @@ export class StoredTopics {
       this.#dropOnAllNodes(topic.id, index, log.logStartOffset);
   }
 
-  /** Deletes the committed records before `endOffset` from all replicas, and returns their size. */
-  trim(leader: Partition, endOffset: number): number {
+  /** Starts a new segment with the leader's next batch, so that all replicas have the same segments. */
+  roll({ topic, index, log }: Partition): void {
+    for (const { disk } of this.#nodes()) disk.log(topic.id, index)?.rollAt(log.logEndOffset);
+  }
+
+  /** Deletes the committed batches that end before `offset` from all replicas, and returns their size. */
+  trim(leader: Partition, offset: number, cutter: SegmentCutter): number {
     const { topic, index, log } = leader;
+    const endOffset = findBatchStart(log, offset);
     const sizeBefore = log.sizeBytes;
-    leader.dropBefore(endOffset);
+    leader.dropBefore(endOffset, cutter);
     for (const { broker } of this.#nodes()) {
       const replica = broker?.replicas.find(topic.id, index);
       // An in-sync follower has the committed records, but may not have received the high watermark yet.
@@ -87,7 +95,7 @@ export class StoredTopics {
         replica?.leaderEpoch === leader.leaderEpoch && leader.isr.includes(broker?.nodeId ?? -1);
       if (isInSync && replica.role === 'follower') replica.appendFetched([], endOffset, -1);
     }
-    this.#dropOnAllNodes(topic.id, index, endOffset);
+    this.#dropOnAllNodes(topic.id, index, endOffset, cutter);
     return sizeBefore - log.sizeBytes;
   }
 
@@ -95,11 +103,12 @@ export class StoredTopics {
    * Includes stopped nodes, because their logs use the same buffers. After a restart, they would move to the
    * leader's log start offset anyway.
    */
-  #dropOnAllNodes(topicId: string, index: number, endOffset: number): void {
+  #dropOnAllNodes(topicId: string, index: number, endOffset: number, cutter?: SegmentCutter): void {
     for (const { disk, broker } of this.#nodes()) {
       const replica = broker?.replicas.find(topicId, index);
       const log = disk.log(topicId, index);
-      if (replica !== undefined) replica.dropBefore(endOffset);
+      if (replica !== undefined) replica.dropBefore(endOffset, cutter);
+      else if (cutter !== undefined) log?.cutBefore(Math.min(endOffset, log.logEndOffset), cutter);
       else log?.advanceLogStartOffset(Math.min(endOffset, log.logEndOffset));
     }
   }
@@ -140,4 +149,11 @@ export class StoredTopics {
     }
     return leader;
   }
+}
+
+/** Rounds an offset down to the start of its batch. The end of a segment needs no read. */
+function findBatchStart(log: Log, offset: number): number {
+  if (log.segments.some(({ nextOffset }) => nextOffset === offset)) return offset;
+  const [batch] = log.read(offset, 0, log.logEndOffset, true).records;
+  return batch === undefined ? offset : Math.min(offset, readBaseOffset(batch, 0));
 }

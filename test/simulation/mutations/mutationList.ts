@@ -65,9 +65,9 @@ const replication: readonly Mutation[] = [
   },
   {
     name: 'leader does not write its epoch into batches',
-    file: 'cluster/broker/log/log.ts',
-    find: 'stampBatch(batch, { baseOffset: this.#logEndOffset, leaderEpoch,',
-    replace: 'stampBatch(batch, { baseOffset: this.#logEndOffset, leaderEpoch: 0,',
+    file: 'cluster/broker/log/appendProduced.ts',
+    find: 'stampBatch(batch, { baseOffset: log.logEndOffset, leaderEpoch,',
+    replace: 'stampBatch(batch, { baseOffset: log.logEndOffset, leaderEpoch: 0,',
   },
   {
     name: 'epoch cache retains the epochs of truncated records',

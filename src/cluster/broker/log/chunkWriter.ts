@@ -1,5 +1,5 @@
 /**
- * Copies a leader's batches into append-only buffers, called chunks. Each new chunk is up to twice as large as
+ * Copies a leader's batches into append-only buffers, called chunks. A new chunk is up to twice as large as
  * the last one, from 1 KB up to 1 MB. The writer never overwrites bytes, because queued responses and
  * follower logs hold views of them.
  */

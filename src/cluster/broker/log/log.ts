@@ -4,20 +4,18 @@
  * high watermark and replication.
  */
 import type { RemovalCause } from '../../../base/removalCause.ts';
-import { errorCodes } from '../../../formats/protocol/errors.ts';
 import {
   batchView,
   hasBatchAt,
-  noTimestamp,
   readBaseOffset,
   readBatchSize,
   readLastOffsetDelta,
   readLeaderEpoch,
-  readMaxTimestamp,
 } from '../../../formats/protocol/recordBatch.ts';
 import { assert } from '../assert.ts';
 import type { AbortedTransaction } from './abortedTransactions.ts';
-import { type AppendResult, duplicateAppend, rejectedAppend } from './appendResult.ts';
+import { appendProduced } from './appendProduced.ts';
+import type { AppendResult } from './appendResult.ts';
 import type { BufferLease } from './bufferLease.ts';
 import { ChunkWriter } from './chunkWriter.ts';
 import { CleanerState } from './cleanerState.ts';
@@ -27,15 +25,16 @@ import type { LogConfig } from './logConfig.ts';
 import type { LogFiles } from './logFiles.ts';
 import { LogHost } from './logHost.ts';
 import type { LogOptions } from './logOptions.ts';
-import { setMaxTimestamp } from './maxTimestamp.ts';
 import { findMaxTimestamp, findTimestamp, type TimestampedOffset } from './offsetSearch.ts';
 import { ProducerState } from './producerState.ts';
 import { findSegmentIndex, type LogReadResult, readLog } from './readLog.ts';
 import { countExpiredSegments, getExpiryCause } from './retention.ts';
 import { rollJitterMs, shouldRoll } from './rolling.ts';
 import { type LogSegment, Segment } from './segment.ts';
-import { stampBatch } from './stampBatch.ts';
-import { type AppendOrigin, validateRecords } from './validateRecords.ts';
+import type { SegmentCutter } from './segmentCutter.ts';
+import type { AppendOrigin } from './validateRecords.ts';
+
+const maxPendingRolls = 32;
 
 export class Log {
   readonly epochs: LeaderEpochCache;
@@ -60,6 +59,8 @@ export class Log {
   #sizeBytes = 0;
   #truncationCount = 0;
   #isLastSegmentClosed = false;
+  /** The offsets from `rollAt` that the log has not reached yet. */
+  #rollOffsets: number[] | undefined;
 
   constructor(options: LogOptions) {
     const { configs, startOffset = 0, host = new LogHost(), files, recovered } = options;
@@ -138,37 +139,15 @@ export class Log {
    * @param now the current time in milliseconds
    */
   appendAsLeader(records: Buffer, leaderEpoch: number, now: number, origin: AppendOrigin): AppendResult {
-    this.host.advanceTime(now);
-    const context = { config: this.#configs, origin, now, compression: this.host.compression };
-    const validated = validateRecords(records, context);
-    if (!Array.isArray(validated)) return rejectedAppend(validated);
-    for (let position = 0; hasBatchAt(records, position); position += readBatchSize(records, position)) {
-      const checkResult = this.producers.check(records, position, origin);
-      if (checkResult?.kind === 'reject') return rejectedAppend(checkResult.rejection);
-      if (checkResult?.kind === 'duplicate') return duplicateAppend(checkResult.original);
-    }
-    const { messageTimestampType: timestampType } = this.#configs;
-    const firstOffset = this.#logEndOffset;
-    const sizeBefore = this.#sizeBytes;
-    let maxTimestamp = noTimestamp;
-    let position = 0;
-    for (const batchMaxTimestamp of validated) {
-      const batch = this.#chunkWriter().copy(records, position, readBatchSize(records, position));
-      position += batch.length;
-      setMaxTimestamp(batch, 0, batchMaxTimestamp);
-      stampBatch(batch, { baseOffset: this.#logEndOffset, leaderEpoch, now, timestampType });
-      this.#append(batch, 0);
-      maxTimestamp = Math.max(maxTimestamp, readMaxTimestamp(batch, 0));
-    }
-    return {
-      error: errorCodes.NONE,
-      firstOffset,
-      lastOffset: this.#logEndOffset - 1,
-      logAppendTime: timestampType === 'LogAppendTime' ? now : noTimestamp,
-      duplicate: false,
-      bytes: this.#sizeBytes - sizeBefore,
-      maxTimestamp,
-    };
+    return appendProduced(
+      this,
+      records,
+      { leaderEpoch, now, origin },
+      {
+        copy: (position, size) => this.#chunkWriter().copy(records, position, size, this.#sizeBytes),
+        append: (batch) => this.#append(batch, 0),
+      },
+    );
   }
 
   /**
@@ -282,6 +261,28 @@ export class Log {
     this.#files?.startMoved(offset, this.#segments);
     this.epochs.truncateFromStart(offset);
     this.#producers?.onLogStartOffset(offset);
+  }
+
+  /** Advances the log start offset, and also frees the deleted batches of the segment that contains it. */
+  cutBefore(offset: number, cutter: SegmentCutter): void {
+    const segment = this.#segments[findSegmentIndex(this.#segments, offset)];
+    if (segment !== undefined) this.advanceLogStartOffset(Math.min(offset, segment.baseOffset));
+    const rest = segment && cutter.cut(segment, offset, this.host.memory);
+    if (segment !== undefined && rest !== undefined) {
+      const replacement = this.source === undefined ? rest : FileSegment.fromUnwritten(rest, this.source);
+      this.#segments = this.#segments.with(this.#segments.indexOf(segment), replacement);
+      segment.release();
+      this.#files?.cut(segment, replacement);
+      if (replacement !== this.activeSegment) this.#files?.closed(replacement);
+      this.#updateSize();
+    }
+    this.advanceLogStartOffset(offset);
+  }
+
+  /** Starts a new segment with the batch at `offset`, which a follower may receive much later. */
+  rollAt(offset: number): void {
+    const pending = this.#rollOffsets?.filter((other) => other >= this.#logEndOffset && other < offset) ?? [];
+    this.#rollOffsets = [...pending.slice(-maxPendingRolls), offset];
   }
 
   /**
@@ -400,8 +401,9 @@ export class Log {
 
   #maybeRoll(view: Buffer, position: number, baseOffset: number): LogSegment {
     const { now, memory, random } = this.host;
+    const isRollRequested = this.#rollOffsets?.includes(baseOffset) === true;
     const active = this.activeSegment;
-    if (active !== undefined && !shouldRoll(active, view, position, this.#configs, now)) {
+    if (active !== undefined && !isRollRequested && !shouldRoll(active, view, position, this.#configs, now)) {
       active.lastModifiedMs = now;
       return active;
     }

@@ -2,11 +2,13 @@
  * One replica of a partition: its log, its role and, on the leader, the state of its followers. It computes
  * the high watermark and the ISR, but sends no requests. Modeled on Kafka's Partition.
  */
+
 import { errorCodes } from '../../../formats/protocol/errors.ts';
 import type { PartitionRegistration, TopicImage } from '../controller/metadataImage.ts';
 import { type AppendResult, rejectedAppend } from '../log/appendResult.ts';
 import type { Log } from '../log/log.ts';
 import type { LogConfig } from '../log/logConfig.ts';
+import type { SegmentCutter } from '../log/segmentCutter.ts';
 import type { AppendRejection } from '../log/validateRecords.ts';
 import { partitionKey } from '../partitionKey.ts';
 import { FollowerState } from './followerState.ts';
@@ -303,10 +305,12 @@ export class Partition {
     return errorCodes.NONE;
   }
 
-  /** Deletes the committed records before `offset`, in any role. */
-  dropBefore(offset: number): void {
+  /** Deletes the committed records before `offset`, in any role. See `Log.cutBefore` for `cutter`. */
+  dropBefore(offset: number, cutter?: SegmentCutter): void {
     const previousLogStart = this.log.logStartOffset;
-    this.log.advanceLogStartOffset(Math.min(offset, this.#highWatermark));
+    const endOffset = Math.min(offset, this.#highWatermark);
+    if (cutter === undefined) this.log.advanceLogStartOffset(endOffset);
+    else this.log.cutBefore(endOffset, cutter);
     if (this.log.logStartOffset !== previousLogStart) this.#host.onChange(this);
   }
 

@@ -41,7 +41,7 @@ export class MemoryMonitor {
 function* describeFreeSpace(usage: MemoryUsage, last: MemoryUsage | undefined): Generator<string> {
   if (usage.lowFreeBytes === undefined) return;
   if (last?.lowFreeBytes !== undefined && usage.limitCause === last.limitCause) return;
-  const when = usage.limitCause === 'freeSpace' ? 'from now on' : 'below 2 GiB';
+  const when = usage.limitCause === 'freeSpace' ? 'from now on' : 'when the disk is almost full';
   const effect = 'a large topic that grows replaces its oldest messages, or rejects writes';
   yield `disk: only ${toMebibytes(usage.lowFreeBytes)} MiB free; ${when}, ${effect}`;
 }

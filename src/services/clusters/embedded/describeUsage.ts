@@ -43,7 +43,7 @@ export function formatFullLabel({ refusing, limitCause }: MemoryStatus, l10n: Lo
 function describeLowSpace(memory: MemoryStatus, l10n: Localizer): string | undefined {
   if (memory.lowFreeBytes === undefined) return undefined;
   if (memory.limitCause === 'freeSpace') return describeLimit('freeSpace', memory, l10n);
-  return l10n.t('The disk has less than 5 GiB free. Below 2 GiB, large topics stop growing.');
+  return l10n.t('The disk has less than 5 GiB free. When it is almost full, large topics stop growing.');
 }
 
 /** Returns undefined if no limit has deleted messages of the topic. */
@@ -59,8 +59,7 @@ export function describeTrimmedTopic(
 }
 
 function describeLimit(cause: TrimCause, { limitBytes }: MemoryStatus, l10n: Localizer): string {
-  if (cause === 'freeSpace')
-    return l10n.t('Large topics stop growing while the disk has less than 2 GiB free.');
+  if (cause === 'freeSpace') return l10n.t('Large topics stop growing while the disk is almost full.');
   if (cause === 'diskLimit')
     return l10n.t('The cluster was near its disk limit of {0}.', formatSize(limitBytes));
   return l10n.t('The cluster was near its memory limit of {0}.', formatSize(limitBytes));

@@ -27,8 +27,24 @@ describe('DiskBudget', () => {
 
   it('limits only large topics, and only below 2 GiB', () => {
     assert.equal(isGrowthLimited(measure(10, 2)), false);
-    assert.equal(isGrowthLimited(measure(10, 1.9, 0.25)), true);
-    assert.equal(isGrowthLimited(measure(10, 1.9, 0.2)), false);
+    assert.equal(isGrowthLimited(measure(10, 1.9, 1)), true);
+    assert.equal(isGrowthLimited(measure(10, 0.4, 0.04)), false);
+  });
+
+  it('limits a cluster below 1 GiB only if the disk is about to fill up', () => {
+    assert.equal(isGrowthLimited(measure(10, 0.5, 0.99)), false);
+    assert.equal(isGrowthLimited(measure(10, 0.49, 0.07)), true);
+    assert.equal(measure(10, 1.25, 0).estimateRoomBytes(), gibibyte / 4);
+  });
+
+  it('detects a fast load before the next measurement', () => {
+    let freeBytes = gibibyte;
+    const options = { limitBytes: 10 * gibibyte, readFreeBytes: () => freeBytes };
+    const budget = new DiskBudget(options, { nodeCount: 3, measure: () => [] }, () => 0);
+    budget.measure();
+    freeBytes = gibibyte / 4;
+    budget.adjust('a', gibibyte / 4);
+    assert.equal(isGrowthLimited(budget), true);
   });
 
   it('ignores the free space if it is unknown, or if the memory limit applies', () => {

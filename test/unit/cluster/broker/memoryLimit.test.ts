@@ -62,13 +62,13 @@ describe('memory limit', () => {
     assert.equal(test.cluster.memoryLimit.usage.trimmedTopic, 'load');
   });
 
-  it('evicts an active segment, and nothing more while the high watermark of followers lags', () => {
+  it('evicts only the older part of an active segment, and nothing from a smaller topic', () => {
     const test = startCluster({ recent: {} });
     test.createTopic('large', [[2, 1, 3]], { 'segment.bytes': String(limitBytes) });
     for (let count = 0; count < 25; count++) test.produce(2, 'large', [largeValue]);
     assert.equal(test.replica(1, 'large').highWatermark, 24);
     fill(test, 'recent', 20);
-    assert.deepEqual(logStartOffsets(test, 'large'), [25, 25, 25]);
+    assert.deepEqual(logStartOffsets(test, 'large'), [10, 10, 10]);
     assert.deepEqual(logStartOffsets(test, 'recent'), [0, 0, 0]);
     assert.equal(test.produce(2, 'large', ['next'])?.baseOffset, 25);
   });

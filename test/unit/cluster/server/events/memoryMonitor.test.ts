@@ -41,7 +41,7 @@ describe('MemoryMonitor', () => {
   it('logs each stage of low disk space once', () => {
     const monitor = new MemoryMonitor();
     const low = { ...normalUsage, limitCause: 'diskLimit', lowFreeBytes: 4_000 * mebibyte } as const;
-    assert.match(monitor.check(low, 0)?.lines[0] ?? '', /only 4000 MiB free; below 2 GiB/);
+    assert.match(monitor.check(low, 0)?.lines[0] ?? '', /only 4000 MiB free; when the disk is almost full/);
     assert.equal(monitor.check({ ...low, lowFreeBytes: 3_000 * mebibyte }, 1_000), undefined);
     assert.match(monitor.check({ ...low, limitCause: 'freeSpace' }, 2_000)?.lines[0] ?? '', /from now on/);
   });

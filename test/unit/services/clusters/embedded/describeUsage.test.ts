@@ -29,7 +29,7 @@ describe('the texts about the usage', () => {
     for (const [cause, expected] of [
       ['diskLimit', /"load".*disk limit of 2 GiB/],
       ['memoryLimit', /memory limit/],
-      ['freeSpace', /less than 2 GiB free/],
+      ['freeSpace', /almost full/],
     ] as const) {
       const memory = { ...onDisk, trimmedTopics: [{ name: 'load', droppedBytes: 1, cause }] };
       assert.match(describeTrimmedTopic('load', memory, l10n) ?? '', expected);
