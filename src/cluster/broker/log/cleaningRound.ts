@@ -178,7 +178,7 @@ export class CleaningRound {
     return isChanged ? yield* this.#shareBatches(cleaned) : undefined;
   }
 
-  /** Uses the buffers of a replica that is already compacted. Otherwise, compaction could multiply the memory. */
+  /** Uses the buffers of a compacted replica. Otherwise, compaction could multiply the memory. */
   *#shareBatches(cleaned: Segment): Generator<void, Segment, void> {
     const replicaBatches = findReplicaBatches(cleaned, this.#otherLogs);
     if (replicaBatches === undefined) return cleaned;
