@@ -58,7 +58,7 @@ export function* restoreLogs(
  * missing or corrupted, or belongs to a topic whose name differs only in case. Version 0.1 stored such topics
  * in one directory if the disk ignored case.
  */
-function resolveTopicId(
+export function resolveTopicId(
   node: StoredNode,
   { directory, topic, partition }: StoredPartition,
   image: MetadataImage,

@@ -8,6 +8,7 @@ import type { Disk } from '../disk.ts';
 import type { Log } from '../log/log.ts';
 import { createGapMarker, maxRelativeOffset } from './logRepair.ts';
 import { directoryName } from './nodeDirectory.ts';
+import { resolveTopicId } from './partitionRecovery.ts';
 import type { StoredNode } from './storedNode.ts';
 import { findMostUpToDateLog, recoveredLogConfig } from './syncReplicaLogs.ts';
 
@@ -29,8 +30,11 @@ export function skipLostOffsets(
       // A replica that is already running may still have the records.
       if (disk === undefined || !replicas.every((nodeId) => disks.has(nodeId))) return;
       const directory = directoryName({ topic: topic.name, partition: index });
+      const stored = { directory, topic: topic.name, partition: index };
       const recordedOffsets = nodes
         .filter(({ recovery }) => replicas.includes(recovery.nodeId))
+        // A broker that was down can have the offsets of a deleted topic with the same name.
+        .filter((node) => resolveTopicId(node, stored, image) === topic.id)
         .map((node) => node.getRecordedOffsets(directory));
       const writtenUpTo = confirmedOffset(recordedOffsets.map((end) => end.writtenUpTo));
       const deletedUpTo = confirmedOffset(recordedOffsets.map((end) => end.deletedUpTo));

@@ -7,8 +7,8 @@ export function isDerivedFromSegments(path: string): boolean {
 
 /**
  * Also includes the topic ID and the leader epochs. Every replica has these files, so flushing them would
- * delay each topic creation and each election. A stopped broker must have them on the disk, because its
- * topics can be recreated and their leaders can change.
+ * delay each topic creation and each election. A stopped broker must have the topic ID on the disk, because
+ * its topics can be recreated.
  */
 export function isRebuildable(path: string): boolean {
   return isDerivedFromSegments(path) || /[/\\](leader-epoch-checkpoint|partition\.metadata)$/.test(path);

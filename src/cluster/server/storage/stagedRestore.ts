@@ -5,13 +5,16 @@
  */
 
 import { existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { flushDirectory, flushTree } from '../../../base/flush.ts';
 import { makeDirectory } from '../../../base/makeDirectory.ts';
 import { readdir, rename, rm, utimes, writeFile } from '../../../base/retryingFs.ts';
 import { randomUuid } from '../../broker/randomUuid.ts';
-import { metadataDirectory } from '../../broker/storage/nodeDirectory.ts';
-import { metaPropertiesName, writeMetaProperties } from '../../broker/storage/nodeFiles.ts';
+import {
+  metaPropertiesName,
+  partitionMetadataName,
+  writeMetaProperties,
+} from '../../broker/storage/nodeFiles.ts';
 import { fileParts, fileSize, type StoredFiles } from '../../broker/storage/storage.ts';
 import type { StorageOptions } from '../control.ts';
 import { nodeDirectoryName } from './dataDirectory.ts';
@@ -53,7 +56,7 @@ export async function stageRestore(
         await utimes(path, new Date(file.modified), new Date(file.modified));
       }
     }
-    await flushTree(incomplete, haveSameMetadata(nodes) ? isRebuildable : undefined);
+    await flushTree(incomplete, canSkipFlush);
     await rename(incomplete, join(directory, committedName));
   } catch (error) {
     await rm(incomplete, recursively);
@@ -61,15 +64,9 @@ export async function stageRestore(
   }
 }
 
-/** A broker that has missed metadata can have the log of a deleted topic, which only its ID reveals. */
-function haveSameMetadata(nodes: ReadonlyMap<number, StoredFiles>): boolean {
-  const segmentLists = [...nodes.values()].map((files) =>
-    [...files]
-      .filter(([name]) => dirname(name) === metadataDirectory && name.endsWith('.log'))
-      .map(([name, file]) => `${name} ${fileSize(file)}`)
-      .join(),
-  );
-  return new Set(segmentLists).size === 1;
+/** If a broker stops and its topic is recreated, only the topic ID shows that its log is outdated. */
+function canSkipFlush(path: string): boolean {
+  return isRebuildable(path) && basename(path) !== partitionMetadataName;
 }
 
 export function hasCommittedRestore(directory: string): boolean {

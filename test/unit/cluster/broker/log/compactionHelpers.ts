@@ -2,6 +2,7 @@
  * Shared helpers for the compaction tests. They create keyed batches, run a cleaning round and read the
  * remaining records.
  */
+import assert from 'node:assert/strict';
 import {
   type CleanableRange,
   findCleanableRange,
@@ -71,6 +72,7 @@ export function appendKeyedInEpoch(epoch: number, log: Log, ...batches: readonly
 
 /** Runs a complete cleaning round if there is anything to clean, and returns the cleaned range. */
 export function clean(log: Log, now = noon, lastStableOffset = log.logEndOffset): CleanableRange | undefined {
+  assert.ok(log.source === undefined, 'A round on disk waits for its writes. Use cleanOnDisk.');
   const range = findCleanableRange(log, lastStableOffset, now);
   if (range === undefined) return undefined;
   const round = new CleaningRound(log, range, now);

@@ -25,6 +25,7 @@ import {
   readKeyedRecords,
 } from '../../broker/log/compactionHelpers.ts';
 import { filesUnder, RecordedStorage } from '../../broker/storage/recordedStorage.ts';
+import { deleteTopic } from '../../broker/storage/storedNodes.ts';
 import { TestCluster } from '../../broker/testCluster.ts';
 import { cleanOnDisk } from './cleanOnDisk.ts';
 import { type DiskImage, ForgetfulDisk, writeImage } from './forgetfulDisk.ts';
@@ -187,7 +188,6 @@ describe('a power failure with flush=os', () => {
 
   describe('after the restore of a snapshot', () => {
     let source: TestCluster;
-    const topicIdFile = 'node-3/orders-0/partition.metadata';
     const snapshotDirectory = temporaryDirectory();
 
     beforeEach(() => {
@@ -210,7 +210,6 @@ describe('a power failure with flush=os', () => {
 
     it('loses only files that the next start rebuilds', async () => {
       const image = await restoreAndCutPower();
-      assert.equal(image.get(topicIdFile)?.length, 0);
       assert.equal(image.get('node-3/orders-0/leader-epoch-checkpoint')?.length, 0);
       writeImage(directory(), image);
       const persistence = await Persistence.open({ directory: directory(), flush: 'os' }, [1, 2, 3], (line) =>
@@ -225,11 +224,26 @@ describe('a power failure with flush=os', () => {
       }
     });
 
-    it('retains the topic IDs of a broker that has missed metadata', async () => {
+    it('does not add the messages of a stopped broker to a recreated topic', async () => {
+      const stoppedFiles = [...(await restoreAndCutPower())].filter(([path]) => path.startsWith('node-3/'));
       source.network.isCut = (from, to) => from === 3 || to === 3;
       source.advance(30_000);
-      const image = await restoreAndCutPower();
-      assert.ok(image.get(topicIdFile)?.includes(source.topicId('orders')));
+      deleteTopic(source, 'orders');
+      source.createTopicOn(1, 'orders', [[1, 2, 3]], []);
+      source.advance(1000);
+      const runningFiles = [...(await restoreAndCutPower())].filter(([path]) => !path.startsWith('node-3/'));
+      writeImage(directory(), new Map([...runningFiles, ...stoppedFiles]));
+      const persistence = await Persistence.open(
+        { directory: directory(), flush: 'os' },
+        [1, 2, 3],
+        () => {},
+      );
+      await persistence.close();
+      const logs = [1, 2, 3].map((nodeId) => persistence.disk(nodeId).log(source.topicId('orders'), 0));
+      assert.deepEqual(
+        logs.map((log) => log?.logEndOffset ?? 0),
+        [0, 0, 0],
+      );
     });
   });
 
