@@ -4,6 +4,7 @@ import { topicResource } from '../../src/cluster/broker/controller/metadataImage
 import type { Log } from '../../src/cluster/broker/log/log.ts';
 import { incrementalAlterConfigsApi } from '../../src/formats/protocol/messages/incrementalAlterConfigs.ts';
 import { produceApi } from '../../src/formats/protocol/messages/produce.ts';
+import { isControl } from '../../src/formats/protocol/recordBatch.ts';
 import { decodeRecords, encodeBatch } from '../../src/formats/protocol/records.ts';
 import { zeroUuid } from '../../src/formats/protocol/schema.ts';
 import { allBatches } from '../unit/cluster/broker/log/batches.ts';
@@ -75,8 +76,8 @@ export class CompactedTable {
   }
 
   /** Returns the reason of a rejection. */
-  put(key: number): string | undefined {
-    const value = Buffer.alloc(this.valueBytes);
+  put(key: number, valueBytes = this.valueBytes): string | undefined {
+    const value = Buffer.alloc(valueBytes);
     const version = this.#nextVersion++;
     value.writeInt32BE(version);
     const reason = this.send(key, [value]);
@@ -91,9 +92,9 @@ export class CompactedTable {
   }
 
   /** Writes without a pause until a write is rejected, and returns the reason. */
-  fill(pickKey = (step: number): number => step): string {
+  fill(pickKey = (step: number): number => step, valueBytes = this.valueBytes): string {
     for (let step = 0; step < 2 * valueCapacity; step++) {
-      const reason = this.put(pickKey(step));
+      const reason = this.put(pickKey(step), valueBytes);
       if (reason !== undefined) return reason;
     }
     return assert.fail('No write was rejected');
@@ -134,6 +135,7 @@ export class CompactedTable {
     for (const nodeId of this.test.cluster.nodeIds) {
       const versions = new Map<number, number>();
       for (const batch of this.listLogs(nodeId).flatMap((log) => allBatches(log))) {
+        if (isControl(batch, 0)) continue;
         for (const { key, value } of decodeRecords(batch)) {
           if (value === null) versions.delete(Number(key));
           else versions.set(Number(key), value.readInt32BE());

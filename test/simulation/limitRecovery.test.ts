@@ -1,10 +1,12 @@
 /** Tests that no rejection is permanent. Compaction makes room, and each remedy in an error message works. */
 import assert from 'node:assert/strict';
+import { encodeEndTransactionMarker } from '../../src/formats/protocol/controlRecords.ts';
 import { deleteRecordsApi } from '../../src/formats/protocol/messages/deleteRecords.ts';
 import { deleteTopicsApi } from '../../src/formats/protocol/messages/deleteTopics.ts';
+import { encodeBatch } from '../../src/formats/protocol/records.ts';
 import { CompactedTable, limitKinds, valueCapacity } from './compactedTable.ts';
 
-const keyCount = 100;
+const keyCount = 200;
 const keyExponents = { even: 1, skewed: 6 };
 /** Includes the pause after a round that freed nothing. */
 const recoveryMs = 15_000;
@@ -31,11 +33,14 @@ for (const kind of limitKinds) {
         it(`recovers from a burst, and accepts steady updates: ${partitionCount} partitions, ${distribution} keys`, () => {
           const table = new CompactedTable(kind, partitionCount);
           const pickKey = (): number => Math.floor(keyCount * table.random() ** exponent);
-          assert.match(table.fill(pickKey), /Retry after its compaction/);
+          // The current values need less than half of the room.
+          const update = (): string | undefined => table.put(pickKey(), table.valueBytes / 2);
+          for (let key = 0; key < keyCount; key++) table.put(key, table.valueBytes / 2);
+          assert.match(table.fill(pickKey, table.valueBytes / 2), /Retry after its compaction/);
           assertRecovers(table, 5_000);
-          for (let step = 0; step < valueCapacity; step++) {
-            assert.equal(table.put(pickKey()), undefined, `update ${step}`);
-            table.test.advance(80);
+          for (let step = 0; step < 1.5 * valueCapacity; step++) {
+            assert.equal(update(), undefined, `update ${step}`);
+            table.test.advance(50);
           }
           table.checkValues();
         });
@@ -65,6 +70,15 @@ for (const kind of limitKinds) {
       assert.deepEqual(listSizes(), sizes);
       table.configure('min.compaction.lag.ms', '1000');
       assertRecovers(table, 5_000);
+    });
+
+    it('does not compact early while most of the room is left', () => {
+      const table = new CompactedTable(kind, 1);
+      for (let step = 0; step < valueCapacity / 3; step++) table.put(0);
+      table.test.advance(3_000);
+      const { log } = table.test.replica(1, 'table');
+      assert.equal(log.firstDirtyOffset, 0);
+      assert.ok(log.activeSegment);
     });
 
     it('recovers when the topic is deleted', () => {
@@ -108,6 +122,63 @@ describe('a cluster that rejects writes', function () {
     const topics = [{ name: 'table', partitions: [{ partitionIndex: 0, offset: valueCapacity / 2 }] }];
     table.test.request(1, deleteRecordsApi, { topics, timeoutMs: 1_000 });
     assertRecovers(table, 1_000);
+  });
+
+  it('does not copy the records that a stopped broker retains, and recovers when it starts', () => {
+    const table = new CompactedTable('the memory limit', 1);
+    const { cluster } = table.test;
+    table.fill((step) => (step % 4 === 0 ? 0 : step));
+    cluster.killNode(3);
+    const { heldBytes } = cluster.memoryLimit.usage;
+    table.test.advance(recoveryMs);
+    const growthBytes = cluster.memoryLimit.usage.heldBytes - heldBytes;
+    assert.ok(growthBytes < table.disk.limitBytes / 8, `grew by ${growthBytes} bytes`);
+    assert.match(table.put(0) ?? '', /Start the stopped brokers/);
+    cluster.startNode(3);
+    assertRecovers(table);
+    table.checkValues();
+  });
+
+  it('recovers without a stopped broker that retains few records', () => {
+    const table = new CompactedTable('the memory limit', 1);
+    table.put(0);
+    table.test.cluster.killNode(3);
+    table.test.advance(recoveryMs);
+    table.fill(() => 0);
+    assertRecovers(table);
+  });
+
+  it('compacts nothing after the start of an open transaction, and recovers when it is aborted', () => {
+    const table = new CompactedTable('low free space', 1);
+    const leader = table.test.replica(1, 'table');
+    table.put(1);
+    const records = [{ key: Buffer.from('1'), value: null, timestamp: table.test.now }];
+    const producer = { producerId: 7, producerEpoch: 0, baseSequence: 0, transactional: true };
+    assert.equal(leader.append(encodeBatch({ records, ...producer }), 'client').error, 0);
+    table.fill(() => 0);
+    table.test.advance(recoveryMs);
+    assert.equal(leader.log.firstDirtyOffset, 0);
+    const marker = encodeEndTransactionMarker(
+      { type: 'abort', coordinatorEpoch: 0 },
+      { id: 7, epoch: 0 },
+      table.test.now,
+    );
+    assert.equal(leader.append(marker, 'coordinator').error, 0);
+    assertRecovers(table);
+    table.checkValues();
+  });
+
+  it('does not close a segment for each small write while compaction has to wait', () => {
+    const table = new CompactedTable('the disk limit', 1, { 'min.compaction.lag.ms': '3600000' });
+    table.fill();
+    table.test.advance(3_000);
+    const { log } = table.test.replica(1, 'table');
+    const segmentCount = log.segments.length;
+    for (let key = 0; key < 10; key++) {
+      assert.equal(table.remove(key), undefined);
+      table.test.advance(1_000);
+    }
+    assert.equal(log.segments.length, segmentCount + 1);
   });
 
   it('does not repeat a round that freed nothing, and pauses before a round for a few new records', () => {

@@ -39,7 +39,18 @@ function describeRemedies(configs: LogConfig | undefined, lastRemedy: string): s
   return `Retry after its compaction. If that frees too little, ${firstRemedy}, delete topics, or ${lastRemedy}.`;
 }
 
-function describeLargestTopic({ name, isTrimmable, hasOfflineRecords, leaders }: MeasuredTopic): string[] {
+function describeLargestTopic({
+  name,
+  isTrimmable,
+  hasOfflineRecords,
+  hasStoppedCopy,
+  leaders,
+}: MeasuredTopic): string[] {
+  if (!isTrimmable && hasStoppedCopy)
+    return [
+      `The largest topic, ${name}, is compacted.`,
+      'Start the stopped brokers, because they retain its old records in memory.',
+    ];
   if (!isTrimmable) return [`The largest topic, ${name}, is compacted.`];
   if (hasOfflineRecords) return [`The largest topic, ${name}, is offline until its brokers return.`];
   if (leaders.some(({ log, highWatermark }) => highWatermark < log.logEndOffset))

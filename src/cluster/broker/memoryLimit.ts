@@ -161,6 +161,10 @@ export class MemoryLimit {
     return this.#options.topics.listReplicaLogs(topicId, index);
   }
 
+  listStoppedLogs(topicId: string, index: number): readonly Log[] {
+    return this.#options.topics.listStoppedLogs(topicId, index);
+  }
+
   /**
    * Makes room for the records that a leader is about to append.
    * @returns the rejection, or undefined if the append is allowed

@@ -21,6 +21,8 @@ export interface MeasuredTopic {
   readonly sizeBytes: number;
   readonly leaders: readonly Partition[];
   readonly hasOfflineRecords: boolean;
+  /** True if a stopped node holds some of its records in memory. */
+  readonly hasStoppedCopy: boolean;
   /** False for compacted and internal topics. */
   readonly isTrimmable: boolean;
 }
@@ -55,6 +57,14 @@ export class StoredTopics {
   /** Returns the logs of a partition on the running nodes. */
   listReplicaLogs(topicId: string, index: number): readonly Log[] {
     return [...this.#nodes()].flatMap(({ broker }) => broker?.replicas.find(topicId, index)?.log ?? []);
+  }
+
+  /** Returns the logs of a partition that stopped nodes hold in memory. No cleaner compacts them. */
+  listStoppedLogs(topicId: string, index: number): readonly Log[] {
+    return [...this.#nodes()]
+      .filter(({ broker }) => broker === undefined)
+      .flatMap(({ disk }) => disk.log(topicId, index) ?? [])
+      .filter(({ source, sizeBytes }) => source === undefined && sizeBytes > 0);
   }
 
   wakeCleaners(): void {
@@ -122,12 +132,14 @@ export class StoredTopics {
   #measureTopic(id: string, name: string, largestLogs: ReadonlyMap<number, Log>): MeasuredTopic {
     const leaders: Partition[] = [];
     let sizeBytes = 0;
+    let hasStoppedCopy = false;
     let isTrimmable = !isInternalTopic(name);
     for (const [index, largestLog] of largestLogs) {
       const leader = this.#findLeader(id, index);
       if (leader !== undefined) leaders.push(leader);
       const log = leader?.log ?? largestLog;
       sizeBytes += log.sizeBytes;
+      hasStoppedCopy ||= log.source === undefined && this.listStoppedLogs(id, index).length > 0;
       isTrimmable &&= log.configs.cleanupPolicy.includes('delete');
     }
     return {
@@ -137,6 +149,7 @@ export class StoredTopics {
       leaders,
       isTrimmable,
       hasOfflineRecords: leaders.length < largestLogs.size,
+      hasStoppedCopy,
     };
   }
 

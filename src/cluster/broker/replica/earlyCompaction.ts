@@ -7,13 +7,18 @@ import type { Log } from '../log/log.ts';
 import type { MemoryLimit } from '../memoryLimit.ts';
 import type { Partition } from './partition.ts';
 
-export type CompactionLimit = Pick<MemoryLimit, 'getRoomBytes' | 'listReplicaLogs' | 'wakeCleaners'>;
+export type CompactionLimit = Pick<
+  MemoryLimit,
+  'getRoomBytes' | 'listReplicaLogs' | 'listStoppedLogs' | 'wakeCleaners'
+>;
 
 /** A smaller topic keeps its older values, because removing them would not help. */
 const minTopicBytes = 64 * 1024;
 /** After a round that freed nothing, the next one waits this long, unless much of the log is new. */
 const pauseMs = 10_000;
 const minNewRatioDuringPause = 1 / 16;
+/** Compaction copies records, so it needs more memory if a stopped node retains the original buffers. */
+const maxStoppedRatio = 1 / 8;
 
 /**
  * A topic is due when its new records are as large as its remaining room. The second half of the room is
@@ -30,6 +35,8 @@ export function requestEarlyCompaction(
     if (sumSizeBytes(logs) < Math.max(minTopicBytes, roomBytes)) continue;
     if (logs.reduce((sum, log) => sum + measureNewBytes(log), 0) < roomBytes) continue;
     for (const { log, index } of replicas) {
+      if (measureSharedBytes(log, limit.listStoppedLogs(topicId, index)) > log.sizeBytes * maxStoppedRatio)
+        continue;
       if (roomBytes === 0) removeExpiredTombstones(log, now);
       if (!hasEnoughNewRecords(log, now)) continue;
       // Until all replicas are compacted, the memory holds both the old and the new buffers.
@@ -51,18 +58,35 @@ function groupByTopic(partitions: Iterable<Partition>): ReadonlyMap<string, read
   return topics;
 }
 
-/** Returns the size of the segments whose compaction has not been requested. */
-function measureNewBytes({ segments, activeSegment, cleaner }: Log): number {
+/** Returns the size of the log's buffers that the other logs also retain. */
+function measureSharedBytes(log: Log, otherLogs: readonly Log[]): number {
+  if (otherLogs.length === 0) return 0;
+  const listBuffers = ({ segments }: Log): ArrayBufferLike[] =>
+    segments.flatMap(({ buffers }) => [...buffers]);
+  const otherBuffers = new Set(otherLogs.flatMap(listBuffers));
+  const sharedBuffers = new Set(listBuffers(log).filter((buffer) => otherBuffers.has(buffer)));
+  return [...sharedBuffers].reduce((sum, { byteLength }) => sum + byteLength, 0);
+}
+
+/** Returns the offset up to which compaction is complete or requested. */
+function getRequestedOffset({ activeSegment, cleaner }: Log): number {
   // A restart or a truncation can reopen a segment that was closed for a request.
   const closedOffset = Math.min(cleaner.targetOffset, activeSegment?.baseOffset ?? Number.POSITIVE_INFINITY);
-  const requestedOffset = Math.max(cleaner.firstDirtyOffset, closedOffset);
-  return sumSizeBytes(segments.filter(({ nextOffset }) => nextOffset > requestedOffset));
+  return Math.max(cleaner.firstDirtyOffset, closedOffset);
+}
+
+/** Returns the size of the segments whose compaction has not been requested. */
+function measureNewBytes(log: Log): number {
+  const requestedOffset = getRequestedOffset(log);
+  return sumSizeBytes(log.segments.filter(({ nextOffset }) => nextOffset > requestedOffset));
 }
 
 function hasEnoughNewRecords(log: Log, now: number): boolean {
   const { lastRound } = log.cleaner;
   const isPaused = lastRound !== undefined && lastRound.freedBytes <= 0 && now < lastRound.startMs + pauseMs;
-  return measureNewBytes(log) > (isPaused ? log.sizeBytes * minNewRatioDuringPause : 0);
+  // A request can wait long for the compaction lag or a transaction, and each further one adds a segment.
+  const isWaiting = log.firstDirtyOffset < getRequestedOffset(log);
+  return measureNewBytes(log) > (isPaused || isWaiting ? log.sizeBytes * minNewRatioDuringPause : 0);
 }
 
 function compactToEnd(log: Log): void {

@@ -39,6 +39,7 @@ class CleaningNode {
       limit: {
         getRoomBytes: () => Number.POSITIVE_INFINITY,
         listReplicaLogs: () => [],
+        listStoppedLogs: () => [],
         wakeCleaners: () => {},
       },
       configs: new BrokerConfigs({ 'log.cleaner.backoff.ms': String(backoffMs) }),
