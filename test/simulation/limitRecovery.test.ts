@@ -81,6 +81,16 @@ for (const kind of limitKinds) {
       assert.ok(log.activeSegment);
     });
 
+    it('does not compact a large table again for one update', () => {
+      const table = new CompactedTable(kind, 1);
+      for (let key = 0; key < 0.6 * valueCapacity; key++) table.put(key);
+      table.test.advance(3_000);
+      assert.equal(table.put(0), undefined);
+      table.test.advance(recoveryMs);
+      const { log } = table.test.replica(1, 'table');
+      assert.equal(log.firstDirtyOffset, log.logEndOffset - 1);
+    });
+
     it('recovers when the topic is deleted', () => {
       const table = new CompactedTable(kind, 1);
       assert.match(table.fill(), /delete topics/);
