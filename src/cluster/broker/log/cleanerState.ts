@@ -18,7 +18,7 @@ interface RoundResult {
 export class CleanerState implements CleanerProgress {
   firstDirtyOffset: number;
   targetOffset: number;
-  /** Increases with every truncation and repair, which outdate the offset map of a running round. */
+  /** Increases with every truncation, cut and repair, which outdate the offset map of a running round. */
   rewindCount = 0;
   lastRound: RoundResult | undefined;
 

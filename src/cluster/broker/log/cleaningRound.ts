@@ -4,7 +4,7 @@
  * without the older records of those keys.
  *
  * The work is split into small steps so that a large log does not block the broker. Between steps, the log is
- * consistent and can be read and appended to. A truncation or a repair of the log ends the round.
+ * consistent and can be read and appended to. A truncation, cut or repair of the log ends the round.
  */
 import {
   isControl,

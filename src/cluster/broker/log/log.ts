@@ -272,6 +272,8 @@ export class Log {
       const replacement = this.source === undefined ? rest : FileSegment.fromUnwritten(rest, this.source);
       this.#segments = this.#segments.with(this.#segments.indexOf(segment), replacement);
       segment.release();
+      // A running round would find no batches in the old segment, and mark the rest as compacted.
+      this.cleaner.rewind(this.firstDirtyOffset, this);
       this.#files?.cut(segment, replacement);
       if (replacement !== this.activeSegment) this.#files?.closed(replacement);
       this.#updateSize();

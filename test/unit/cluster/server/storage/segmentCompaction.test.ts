@@ -7,6 +7,7 @@ import { CleaningRound } from '../../../../../src/cluster/broker/log/cleaningRou
 import { FileSegment } from '../../../../../src/cluster/broker/log/fileSegment.ts';
 import type { Log } from '../../../../../src/cluster/broker/log/log.ts';
 import { defaultLogConfig, type LogConfig } from '../../../../../src/cluster/broker/log/logConfig.ts';
+import { SegmentCutter } from '../../../../../src/cluster/broker/log/segmentCutter.ts';
 import { segmentName } from '../../../../../src/cluster/broker/storage/segmentFiles.ts';
 import { Persistence } from '../../../../../src/cluster/server/storage/persistence.ts';
 import { isControl } from '../../../../../src/formats/protocol/recordBatch.ts';
@@ -86,6 +87,19 @@ describe('the compaction of a log on disk', () => {
       assert.deepEqual(readRecords(), ['3:b', '4:s1', '8:c']);
     });
   }
+
+  it('compacts the rest of a segment that trimming cuts during a round', async () => {
+    log().updateConfigs({ ...configs, segmentBytes: 4_000_000 });
+    append(log(), ...['a', 'b', 'b'].map(createLargeBatch));
+    log().closeActiveSegment();
+    append(log(), createLargeBatch('c'));
+    await compact((stepCount) => {
+      if (stepCount === 1) log().cutBefore(1, new SegmentCutter());
+    });
+    assert.equal(log().firstDirtyOffset, 1);
+    await compact();
+    assert.deepEqual(readRecords(), ['2:b', '3:c']);
+  });
 
   describe('its saved progress', () => {
     const checkpointFile = (): string => join(firstFile('log'), '..', 'cleaner-checkpoint');
