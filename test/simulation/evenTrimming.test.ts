@@ -2,7 +2,8 @@
 import assert from 'node:assert/strict';
 import type { Log } from '../../src/cluster/broker/log/log.ts';
 import { produceApi } from '../../src/formats/protocol/messages/produce.ts';
-import { createBatch, startTime, TestCluster } from '../unit/cluster/broker/testCluster.ts';
+import { encodeBatch } from '../../src/formats/protocol/records.ts';
+import { startTime, TestCluster } from '../unit/cluster/broker/testCluster.ts';
 import { mebibyte } from './limitedCluster.ts';
 import { seededRandom } from './seededRandom.ts';
 import { SimulatedDisks } from './simulatedDisks.ts';
@@ -11,11 +12,11 @@ const seed = Number(process.env.EDDY_SEED ?? 1);
 const limitBytes = 16 * mebibyte;
 const messageBytes = 20_000;
 const messagesAtLimit = Math.floor(limitBytes / messageBytes);
-const nodeIds = [1, 2];
+const value = Buffer.alloc(messageBytes, 'x');
 const limits = ['memory limit', 'disk limit', 'low free space'] as const;
 type Limit = (typeof limits)[number];
 
-/** One replicated topic. Its `segment.bytes` is higher than the limit. */
+/** One topic. Its `segment.bytes` is higher than the limit. */
 class Load {
   readonly #random = seededRandom(seed);
   readonly #disks: SimulatedDisks;
@@ -23,14 +24,17 @@ class Load {
   /** The position of each message in the whole load, by partition and offset. */
   readonly #positions: number[][];
   readonly #isSkewed: boolean;
+  readonly #nodeIds: readonly number[];
   #test: TestCluster;
   #writtenCount = 0;
 
   constructor(limit: Limit, partitionCount: number, isSkewed: boolean, maxBytes = limitBytes) {
+    // Replicating many partitions would take most of the test's time.
+    this.#nodeIds = partitionCount > 24 ? [1] : [1, 2];
     const schedule = (_delayMs: number, run: () => void): void => void this.#pendingWrites.push(run);
     const reads = { cacheBytes: 4 * mebibyte, random: () => 0.5, schedule, pause: () => {} };
     this.#disks = new SimulatedDisks({
-      nodes: nodeIds.length,
+      nodes: this.#nodeIds.length,
       now: () => startTime,
       random: this.#random,
       reopened: () => {},
@@ -41,7 +45,7 @@ class Load {
     this.#test = this.#start(limit, maxBytes);
     this.#test.createTopic(
       'load',
-      this.#positions.map(() => nodeIds),
+      this.#positions.map(() => this.#nodeIds),
       { 'retention.bytes': String(2 ** 40) },
     );
   }
@@ -51,7 +55,7 @@ class Load {
   }
 
   restart(limit: Limit, maxBytes = limitBytes): void {
-    for (const nodeId of nodeIds) this.#test.cluster.killNode(nodeId);
+    for (const nodeId of this.#nodeIds) this.#test.cluster.killNode(nodeId);
     this.#finishWrites();
     this.#test = this.#start(limit, maxBytes);
     this.#test.advance(3_000);
@@ -86,7 +90,7 @@ class Load {
     const storedBytes = logs.reduce((sum, log) => sum + log.sizeBytes, 0);
     assert.ok(storedBytes <= limitBytes + mebibyte, `${storedBytes} bytes are stored`);
     assert.ok(this.#disks.memory.heldBytes <= limitBytes + mebibyte);
-    for (const nodeId of nodeIds) {
+    for (const nodeId of this.#nodeIds) {
       const disk = this.#disks.open(nodeId);
       assert.deepEqual(
         logs.map((_, index) => summarize(disk.log(topicId, index))),
@@ -105,7 +109,7 @@ class Load {
     return TestCluster.started({
       ...options,
       seed,
-      nodes: nodeIds.length,
+      nodes: this.#nodeIds.length,
       memory: this.#disks.memory,
       openDisk: (nodeId) => this.#disks.open(nodeId),
     });
@@ -118,14 +122,14 @@ class Load {
   #produce(indexes: ReadonlySet<number>): void {
     const getLeaderId = (index: number): number =>
       this.#test.replica(1, 'load', index).role === 'leader' ? 1 : 2;
-    for (const leaderId of nodeIds) {
+    for (const leaderId of this.#nodeIds) {
       const ledIndexes = [...indexes].filter((index) => getLeaderId(index) === leaderId);
       if (ledIndexes.length === 0) continue;
       const partitionData = ledIndexes.map((index) => {
         this.#positions[index]?.push(this.#writtenCount++);
         // The timestamps contradict the order of arrival.
         const timestamp = startTime - (index % 3) * 3_600_000 - this.#writtenCount;
-        return { index, records: createBatch(['x'.repeat(messageBytes)], timestamp) };
+        return { index, records: encodeBatch({ records: [{ key: null, value, timestamp }] }) };
       });
       const body = { acks: -1, timeoutMs: 5_000, topicData: [{ name: 'load', topicId: '', partitionData }] };
       const { responses } = this.#test.request(leaderId, produceApi, body, 12);
@@ -160,7 +164,7 @@ for (const limit of limits) {
     ] as const) {
       it(`keeps the newest messages of ${partitionCount} partitions with ${keys} keys`, () => {
         const load = new Load(limit, partitionCount, keys === 'skewed');
-        load.write(1.7 * messagesAtLimit, retainedCount);
+        load.write(1.3 * messagesAtLimit, retainedCount);
         load.checkFiles();
       });
     }

@@ -35,8 +35,8 @@ const maxSliceRatio = 1 / 3;
 const minSliceBytes = 16 * 1024;
 /** The size of a new segment, as a fraction of a log that is being trimmed. */
 const rollRatio = 1 / 8;
-/** Most topics are never trimmed, so they should not get many small files. */
-const minUntrimmedSegmentBytes = 1024 * 1024;
+/** Rolling affects retention and compaction, so it follows the configs below this fraction of the limit. */
+export const earlyRollUsageRatio = 1 / 4;
 
 export function findEvictionOrder(
   topics: readonly MeasuredTopic[],
@@ -96,14 +96,12 @@ function findTrimObstacle({ isTrimmable, hasOfflineRecords }: MeasuredTopic): Tr
 /**
  * Returns true if the log needs a new segment before it appends `bytes`, so that trimming will not have to
  * rewrite one. A topic with many partitions can fill the cluster before any segment reaches `segment.bytes`.
- * @param getExpectedBytes returns the average partition size when trimming starts, or 0 if it has started
+ * @param expectedBytes the average partition size when trimming starts, or 0 if it has started
  */
-export function shouldRollEarly(log: Log, bytes: number, getExpectedBytes: () => number): boolean {
+export function shouldRollEarly(log: Log, bytes: number, expectedBytes: number): boolean {
   const activeBytes = log.activeSegment?.sizeBytes ?? 0;
-  const grownBytes = activeBytes + bytes;
-  if (activeBytes === 0 || grownBytes <= Math.max(minSliceBytes, log.sizeBytes * rollRatio)) return false;
-  const expectedBytes = getExpectedBytes();
-  return expectedBytes === 0 || grownBytes > Math.max(minUntrimmedSegmentBytes, expectedBytes * rollRatio);
+  if (activeBytes === 0) return false;
+  return activeBytes + bytes > Math.max(minSliceBytes, log.sizeBytes * rollRatio, expectedBytes * rollRatio);
 }
 
 function* listSlices(log: Log): Generator<LogSlice> {

@@ -9,6 +9,7 @@ import type { TopicImage } from './controller/metadataImage.ts';
 import type { DiskBudget, DiskLimitCause } from './diskBudget.ts';
 import {
   type EvictionCandidate,
+  earlyRollUsageRatio,
   findEvictionOrder,
   listEvictionCandidates,
   shouldRollEarly,
@@ -331,15 +332,11 @@ export class MemoryLimit {
     const { topic, log } = leader;
     if (!log.configs.cleanupPolicy.includes('delete')) return;
     this.#arrivals.record(leader, bytes);
-    if (shouldRollEarly(log, bytes, () => this.#estimateMaxBytes(topic.id) / topic.partitions.length))
-      this.#options.topics.roll(leader);
-  }
-
-  /** Returns the highest size at which the trimming of a topic can start, or 0 if it has started. */
-  #estimateMaxBytes(topicId: string): number {
-    if (this.#trimmedTopicsById.has(topicId)) return 0;
     const roomBytes = this.#options.diskBudget?.estimateRoomBytes() ?? Number.POSITIVE_INFINITY;
-    return Math.min(this.#limitBytes, this.#usedBytes + roomBytes);
+    const maxBytes = Math.min(this.#limitBytes, this.#usedBytes + roomBytes);
+    if (this.#usedBytes < maxBytes * earlyRollUsageRatio) return;
+    const expectedBytes = this.#trimmedTopicsById.has(topic.id) ? 0 : maxBytes / topic.partitions.length;
+    if (shouldRollEarly(log, bytes, expectedBytes)) this.#options.topics.roll(leader);
   }
 
   #getGrowthBytes(topicId: string): number {

@@ -2,7 +2,6 @@
  * One replica of a partition: its log, its role and, on the leader, the state of its followers. It computes
  * the high watermark and the ISR, but sends no requests. Modeled on Kafka's Partition.
  */
-
 import { errorCodes } from '../../../formats/protocol/errors.ts';
 import type { PartitionRegistration, TopicImage } from '../controller/metadataImage.ts';
 import { type AppendResult, rejectedAppend } from '../log/appendResult.ts';

@@ -43,6 +43,23 @@ describe('memory limit', () => {
     assert.deepEqual(logStartOffsets(test, 'orders'), [0, 0, 0]);
   });
 
+  it('follows segment.bytes while the cluster is far below its limit', () => {
+    const test = TestCluster.started({ memoryLimitBytes: 8 * limitBytes });
+    const assignments = Array.from({ length: 24 }, () => [1]);
+    test.createTopic('orders', assignments, { 'segment.bytes': String(limitBytes) });
+    fill(test, 'orders', 30);
+    assert.equal(test.replica(1, 'orders').log.segments.length, 1);
+  });
+
+  it('follows segment.bytes again after a trimmed topic was emptied', () => {
+    const test = startCluster({ orders: {} });
+    fill(test, 'orders', 50);
+    test.advance(1_000);
+    for (const node of [1, 2, 3]) test.replica(node, 'orders').dropBefore(50);
+    fill(test, 'orders', 4);
+    assert.equal(test.replica(1, 'orders').log.segments.length, 1);
+  });
+
   it('evicts the oldest segments on every replica and keeps accepting records', () => {
     const test = startCluster({ orders: {} });
     assert.equal(fill(test, 'orders', 100)?.errorCode, 0);
@@ -62,13 +79,13 @@ describe('memory limit', () => {
     assert.equal(test.cluster.memoryLimit.usage.trimmedTopic, 'load');
   });
 
-  it('evicts only the older part of an active segment, and nothing from a smaller topic', () => {
+  it('evicts only the older part of a large segment, and nothing from a smaller topic', () => {
     const test = startCluster({ recent: {} });
     test.createTopic('large', [[2, 1, 3]], { 'segment.bytes': String(limitBytes) });
     for (let count = 0; count < 25; count++) test.produce(2, 'large', [largeValue]);
     assert.equal(test.replica(1, 'large').highWatermark, 24);
     fill(test, 'recent', 20);
-    assert.deepEqual(logStartOffsets(test, 'large'), [10, 10, 10]);
+    assert.deepEqual(logStartOffsets(test, 'large'), [8, 8, 8]);
     assert.deepEqual(logStartOffsets(test, 'recent'), [0, 0, 0]);
     assert.equal(test.produce(2, 'large', ['next'])?.baseOffset, 25);
   });
