@@ -1,7 +1,6 @@
 /** Decodes the keys or the values of one topic: with their format if they have one, or else with a schema. */
 
 import { isUtf8 } from 'node:buffer';
-import { gunzipSync } from 'node:zlib';
 import { errorCode, errorMessage } from '../../base/errors.ts';
 import type { Localizer } from '../../base/localizer.ts';
 import type { ValueOrProblem } from '../../formats/kafkaFile/syntax.ts';
@@ -34,6 +33,7 @@ import type { RecordSide } from '../../formats/schema/wire.ts';
 import type { SchemaDecoder } from '../schemas/schemaDecoder.ts';
 import { type DetectionOptions, FieldFormat, type NamedFormat } from './fieldFormat.ts';
 import { decodeInternalRecord } from './internalTopics.ts';
+import { maxUnpackedMb, unpackPayload } from './unpackPayload.ts';
 
 export interface PayloadDecoderOptions {
   readonly topic: string;
@@ -50,7 +50,6 @@ const internalFormats = new Map([
 ]);
 /** Larger payloads are not part of the sample. */
 const maxSampledBytes = 1024 * 1024;
-const maxUnpackedMb = 16;
 
 export class PayloadDecoder {
   readonly #options: PayloadDecoderOptions;
@@ -155,7 +154,7 @@ export class PayloadDecoder {
     const { side, l10n } = this.#options;
     let content: Buffer;
     try {
-      content = gunzipSync(bytes, { maxOutputLength: maxUnpackedMb * 1024 * 1024 });
+      content = unpackPayload(bytes);
     } catch (error) {
       if (errorCode(error) === 'ERR_BUFFER_TOO_LARGE')
         return { reason: l10n.t('The gzip data unpacks to more than {0} MB.', maxUnpackedMb) };

@@ -1,4 +1,4 @@
-/** The `read` command with formats, or with a schema file and no registry. */
+/** The command line with formats, or with a schema file and no registry. */
 
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -84,6 +84,22 @@ describe('decoding with the CLI', () => {
     await client.produce([{ topic, value }]);
     const { stdout } = await run(['read', topic, '--format', 'json', '--value-format', 'auto']);
     assert.deepEqual(JSON.parse(stdout).value, { base64: value.toString('base64') });
+  });
+
+  it('counts the content of a gzip value in a run, and warns about a damaged one', async () => {
+    const client = openClient(clean);
+    const topic = await createTestTopic(clean, client, 1);
+    const value = gzipSync('{"port":"Bergen"}');
+    await client.produce([
+      { topic, value },
+      { topic, value: value.subarray(0, -9) },
+    ]);
+    const path = join(folder, 'ports.kafka');
+    const expectation = '-- @expect: value.port == "Bergen"\n-- @expect-count: 1\n-- @within: 0s';
+    writeFileSync(path, `CONSUMER\ntopic: ${topic}\nfrom: earliest\n${expectation}\n`);
+    const { code, stdout, stderr } = await run(['run', path]);
+    assert.equal(code, 0, stdout);
+    assert.match(stderr, /warning: .*Compressed messages .* not counted: 1\./);
   });
 
   it('warns once about messages that differ from those of an application, and sends them anyway', async () => {

@@ -3,6 +3,7 @@
  * message fails, and the values of the fields in that condition.
  */
 
+import type { RecordSide } from '../../schema/wire.ts';
 import type { StoredRecord } from '../message.ts';
 import { compileExpression, compileSelector, parseExpression, readsContent } from './expression.ts';
 import { type CelNode, childNodes, rootVariable } from './expressionTree.ts';
@@ -13,8 +14,8 @@ export interface ExpressionCondition {
   readonly test: RecordTest;
   /** The message fields that the condition reads, as written, such as `value.status`. */
   readonly fields: readonly string[];
-  /** True if the result depends on the content of the value. */
-  readonly readsValue: boolean;
+  /** The sides on whose content the result depends. */
+  readonly sides: readonly RecordSide[];
 }
 
 /** Compiles each condition separately. The expression is true if and only if all conditions are true. */
@@ -30,8 +31,8 @@ export function compileConditions(
     if ('error' in compiledCondition) return compiledCondition;
     const root = parseExpression(text);
     const fields = [...new Set(collectFields(root, text))];
-    const readsValue = readsContent(root, 'value');
-    conditions.push({ text: text.trim(), test: compiledCondition.test, fields, readsValue });
+    const sides = (['key', 'value'] as const).filter((side) => readsContent(root, side));
+    conditions.push({ text: text.trim(), test: compiledCondition.test, fields, sides });
   }
   return { conditions };
 }

@@ -65,10 +65,10 @@ export async function checkExpectation(
     throw new RunError(l10n.t('The block does not select any partition. Check "partitions:".'));
   const expectation = readExpectation(block);
   const group = expectation.group && unwrap(substituteText(expectation.group.text, scope));
-  const matchCounter = new MatchCounter(
-    expectation.expressions.flatMap((expression) => unwrap(readConditions(expression, scope))),
-    expectation,
+  const conditions = expectation.expressions.flatMap((expression) =>
+    unwrap(readConditions(expression, scope)),
   );
+  const matchCounter = new MatchCounter(conditions, expectation);
   try {
     const starts = [
       ...(await resolveStartOffsets(plan, startOffsets, context)),
@@ -82,7 +82,7 @@ export async function checkExpectation(
       partitions,
       starts,
       matchCounter,
-      decode: createDecoder(plan, context),
+      decode: createDecoder(plan, conditions, context),
       signal,
       l10n,
     });

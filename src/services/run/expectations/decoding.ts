@@ -1,26 +1,47 @@
 /**
  * Decodes keys and values for conditions according to the block's formats: JSON for a schema, a number for
  * `long`, and text for a string encoding. Well-known binary headers are decoded too. No format is detected,
- * because the result of a test must not depend on a guess.
+ * because the result of a test must not depend on a guess. Compressed data is unpacked, which succeeds only
+ * if it really has that compression.
  */
 
+import { setImmediate as turn } from 'node:timers/promises';
 import type { Localizer } from '../../../base/localizer.ts';
 import { type DataFormat, decodeWithFormat } from '../../../formats/kafkaFile/formats.ts';
 import type { ConsumerPlan } from '../../../formats/kafkaFile/plan.ts';
+import type { ExpressionCondition } from '../../../formats/messages/filter/conditions.ts';
 import { decodeToJson } from '../../../formats/messages/formats/decodeToJson.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 import type { RecordSide } from '../../../formats/schema/wire.ts';
 import { createBlockDecoder } from '../consumerChoices.ts';
 import type { RunContext } from '../runContext.ts';
+import { listCompressedSides, unpackSides } from './compressedSides.ts';
 import type { TopicWatchOptions } from './topicWatch.ts';
 
-export function createDecoder(plan: ConsumerPlan, context: RunContext): TopicWatchOptions['decode'] {
-  const { l10n } = context;
+export function createDecoder(
+  plan: ConsumerPlan,
+  conditions: readonly ExpressionCondition[],
+  context: RunContext,
+): TopicWatchOptions['decode'] {
+  const { l10n, signal } = context;
   const decoder = createBlockDecoder(plan, context);
-  return async (records) =>
+  const decode = async (records: readonly StoredRecord[]): Promise<readonly StoredRecord[]> =>
     (await decoder.decode(records))
       .map((record) => applyFormat(record, 'key', plan.keyFormat, l10n))
       .map((record) => applyFormat(record, 'value', plan.valueFormat, l10n));
+  // Records are unpacked one at a time, because each can become a thousand times larger.
+  return async function* (records) {
+    for (const [index, decoded] of (await decode(records)).entries()) {
+      const sides = listCompressedSides(decoded, conditions);
+      if (sides.length === 0) {
+        yield decoded;
+        continue;
+      }
+      await turn();
+      if (signal.aborted) return;
+      yield* await decode([unpackSides(records[index] as StoredRecord, sides)]);
+    }
+  };
 }
 
 function applyFormat(

@@ -10,8 +10,8 @@ import { findOpaqueValue } from '../../../formats/messages/filter/findUnsearched
 import { ignoreTypes, type LazyWarnings } from '../../../formats/messages/filter/mismatch/ignoreTypes.ts';
 import { maxJsonBytes } from '../../../formats/messages/filter/recordFields.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
-import type { RecordSide } from '../../../formats/schema/wire.ts';
 import { maxReportedMessages, recordLines } from '../outcome.ts';
+import { listCompressedSides, type UnpackedRecord } from './compressedSides.ts';
 
 type ExpectedCount = Pick<Expectation, 'count' | 'withinMs'>;
 
@@ -30,6 +30,11 @@ export class MatchCounter {
    * not a failure, because a condition can be meant for the raw bytes, or for the topic's other messages.
    */
   #opaqueCount = 0;
+  /**
+   * The number of compressed messages that may or may not match. They only cause a warning, if the count is
+   * positive: its matches show that the conditions are meant for the topic's other messages.
+   */
+  #compressedCount = 0;
   #lastMatch: StoredRecord | undefined;
   #closestMismatch: { readonly record: StoredRecord; readonly score: number } | undefined;
   /**
@@ -56,7 +61,7 @@ export class MatchCounter {
     this.#warningCollector = new FilterWarningCollector(conditions.map(({ text }) => text));
   }
 
-  add(record: StoredRecord): void {
+  add(record: UnpackedRecord): void {
     this.#readCount += 1;
     this.#warningCollector.add(record);
     const results = this.#evaluate(record);
@@ -67,11 +72,10 @@ export class MatchCounter {
       return;
     }
     if (!results.includes(false)) {
-      this.#firstUndetermined ??= record;
-      this.#undeterminedCount += 1;
+      this.#addUndetermined(record, results);
     } else if (findOpaqueValue(record) !== undefined) {
       const mayMatch = this.#conditions.every(
-        ({ readsValue }, index) => readsValue || results[index] !== false,
+        ({ sides }, index) => sides.includes('value') || results[index] !== false,
       );
       if (mayMatch) this.#opaqueCount += 1;
     }
@@ -135,15 +139,14 @@ export class MatchCounter {
   }
 
   /**
-   * @param onAdvice If set, it receives the warnings about types and times, and the count of binary values.
-   * The result then omits them.
+   * @param onAdvice If set, it receives the warnings about types and times, and the counts of binary and
+   * compressed messages. The result then omits them.
    */
   describeWarnings(l10n: Localizer, onAdvice?: (text: string) => void): readonly string[] {
     const warnings = [...this.#warningCollector.warnings];
     for (const warning of this.#typeMismatch?.warnings ?? []) {
       if (!warnings.some(({ part }) => part === warning.part)) warnings.push(warning);
     }
-    const gzipSide = this.#findGzipSide();
     const texts = warnings.flatMap((warning) => {
       const problem = describeFilterWarning(warning, l10n);
       const isAdvice = ['typeMismatch', 'doubtfulTime', 'timeAsText'].includes(warning.kind);
@@ -153,34 +156,45 @@ export class MatchCounter {
       }
       if (warning.kind !== 'binary' || warning.side === undefined) return problem;
       const { side, format } = warning;
-      if (side === gzipSide) return [];
       const advice =
         format === undefined
           ? l10n.t('Add "{0}-format:" with the format of the data.', side)
           : l10n.t('Add "{0}-format: {1}".', side, format);
       return `${problem} ${advice}`;
     });
-    // A block's own format must also be writable, so it cannot be gzip.
-    if (gzipSide !== undefined)
-      texts.push(l10n.t('To unpack the {0}, set its format to "gzip" in .eddy/schemas.json.', gzipSide));
-    const hasBinaryWarning = warnings.some(({ kind, part }) => kind === 'binary' && part === 'value');
-    if (this.#opaqueCount === 0 || this.isDecided || hasBinaryWarning) return texts;
-    const problem = l10n.t('Binary values that may match after decoding: {0}.', this.#opaqueCount);
-    const note = `${problem} ${l10n.t('Add "{0}-format:" with the format of the data.', 'value')}`;
-    if (onAdvice === undefined) return [...texts, note];
-    onAdvice(note);
+    const notes = this.#describeUncounted(warnings, l10n);
+    if (onAdvice === undefined) return [...texts, ...notes];
+    for (const note of notes) onAdvice(note);
     return texts;
   }
 
-  /** Returns the side whose compression prevented an evaluation. */
-  #findGzipSide(): RecordSide | undefined {
-    if (this.#firstUndetermined === undefined) return undefined;
-    for (const { test } of this.#conditions) {
-      const result = test(this.#firstUndetermined);
-      if (typeof result === 'object' && result.undecoded?.compression === 'gzip')
-        return result.undecoded.side;
+  #describeUncounted(warnings: readonly FilterWarning[], l10n: Localizer): readonly string[] {
+    if (this.isDecided) return [];
+    const notes: string[] = [];
+    const hasBinaryWarning = warnings.some(({ kind, part }) => kind === 'binary' && part === 'value');
+    if (this.#opaqueCount > 0 && !hasBinaryWarning) {
+      const problem = l10n.t('Binary values that may match after decoding: {0}.', this.#opaqueCount);
+      notes.push(`${problem} ${l10n.t('Add "{0}-format:" with the format of the data.', 'value')}`);
     }
-    return undefined;
+    if (this.#compressedCount > 0) {
+      notes.push(
+        l10n.t(
+          'Compressed messages that could not be evaluated, and were not counted: {0}.',
+          this.#compressedCount,
+        ),
+      );
+    }
+    return notes;
+  }
+
+  #addUndetermined(record: UnpackedRecord, results: readonly (boolean | string)[]): void {
+    this.#undeterminedCount += 1;
+    const { count = 0 } = this.#expected;
+    const dependsOnCompressedData = this.#conditions.every(
+      (condition, index) => results[index] === true || listCompressedSides(record, [condition]).length > 0,
+    );
+    if (count > 0 && dependsOnCompressedData) this.#compressedCount += 1;
+    else this.#firstUndetermined ??= record;
   }
 
   /** Returns the exact result of each condition. A second pass is needed only if a type was ignored. */

@@ -31,7 +31,7 @@ export interface TopicWatchOptions {
   /** The start offsets. A partition that is not listed is new and is read from offset 0. */
   readonly starts: readonly PartitionOffset[];
   readonly matchCounter: Pick<MatchCounter, 'add' | 'isDecided'>;
-  decode(records: readonly StoredRecord[]): Promise<readonly StoredRecord[]>;
+  decode(records: readonly StoredRecord[]): Promise<readonly StoredRecord[]> | AsyncIterable<StoredRecord>;
   readonly signal: AbortSignal;
   readonly l10n: Localizer;
   readonly timeoutMs?: number;
@@ -176,7 +176,7 @@ export class TopicWatch {
 
   async #count(records: readonly StoredRecord[]): Promise<void> {
     const { matchCounter, decode } = this.#options;
-    for (const record of await decode(records)) {
+    for await (const record of await decode(records)) {
       if (matchCounter.isDecided) return;
       matchCounter.add(record);
       this.#nextOffsets.set(record.partition, record.offset + 1);

@@ -1,28 +1,126 @@
-/** Tests `@expect-none` with a gzip value that was not unpacked. */
+/** Tests expectations on keys and values that the application has compressed. */
 import assert from 'node:assert/strict';
-import { gzipSync } from 'node:zlib';
-import { englishLocalizer } from '../../../../src/base/localizer.ts';
-import { parseFilter } from '../../../../src/mcp/tools/messageSupport.ts';
-import { MatchCounter } from '../../../../src/services/run/expectations/matchCounter.ts';
+import { constants, deflateSync, gzipSync, zstdCompressSync } from 'node:zlib';
+import { englishLocalizer as l10n } from '../../../../src/base/localizer.ts';
+import type { ReadHandlers } from '../../../../src/client/clusterService.ts';
+import { noChoices } from '../../../../src/client/schemas/topicChoices.ts';
+import { compressLz4 } from '../../../../src/formats/compression/lz4.ts';
+import { compressSnappy } from '../../../../src/formats/compression/snappy.ts';
+import { parseKafkaFile } from '../../../../src/formats/kafkaFile/parse.ts';
+import type { ActionResult } from '../../../../src/services/run/outcome.ts';
+import type { RunContext } from '../../../../src/services/run/runContext.ts';
+import { runFile } from '../../../../src/services/run/runFile.ts';
+import { createRunVariables } from '../../../../src/services/run/variables.ts';
 import { record } from '../../views/dashboard/messages/recordFixtures.ts';
 
-function expectNone(condition: string): readonly unknown[] {
-  const counter = new MatchCounter(parseFilter(condition), { count: 0, withinMs: 0 });
-  counter.add(record(0, { key: 'a', value: gzipSync('{"error":null}') }));
-  return [counter.isMet, counter.undeterminedCount, ...counter.describeWarnings(englishLocalizer)];
+const lost = Buffer.from('{"parcel":31,"state":"lost"}');
+const isLost = 'has(value.state) && value.state == "lost"';
+const zip = Buffer.concat([Buffer.from('504b0304', 'hex'), Buffer.alloc(30)]);
+const warning = 'Warning: Compressed messages that could not be evaluated, and were not counted: 1.';
+
+async function check(
+  condition: string,
+  count: number,
+  values: readonly Buffer[],
+  { key = Buffer.from('a'), property = '' }: { readonly key?: Buffer; readonly property?: string } = {},
+): Promise<ActionResult> {
+  const partition = { topic: 'parcels', partition: 0 };
+  const deliver = async ({ onRecords, onEnd }: ReadHandlers): Promise<void> => {
+    await new Promise(setImmediate);
+    await onRecords(values.map((value, offset) => ({ ...record(offset, { key, value }), ...partition })));
+    onEnd?.(partition);
+  };
+  // The first request finds the start of the run, and the messages arrive after it.
+  const startOffsets = [0];
+  const service = {
+    profile: { id: 'x', name: 'x', bootstrapServers: [] },
+    metadata: async () => ({ topics: [{ name: 'parcels', partitions: [partition] }] }),
+    admin: {
+      offsetsForTimes: async () => ({
+        items: [{ ...partition, offset: startOffsets.pop() ?? values.length }],
+        failures: [],
+      }),
+    },
+    read: async (_: unknown, handlers: ReadHandlers) => ({ done: deliver(handlers), close: async () => {} }),
+  };
+  const { signal } = new AbortController();
+  const context = { service, signal, l10n, choices: noChoices, variables: createRunVariables() };
+  const expectation = `-- @expect: ${condition}\n-- @expect-count: ${count}\n-- @within: 1ms`;
+  const file = parseKafkaFile(`CONSUMER\ntopic: parcels\n${expectation}\n${property}\n`);
+  const [result] = await runFile(file, context as unknown as RunContext);
+  assert.ok(result);
+  return result;
 }
 
-describe('an expectation of no match among gzip values', () => {
-  for (const condition of ['value == null', '!(null != value)', 'key == "b"']) {
-    it(`is met for ${condition}, which does not depend on the content`, () => {
-      assert.deepEqual(expectNone(condition), [true, 0]);
+async function summarize(...args: Parameters<typeof check>): Promise<readonly string[]> {
+  const { state, warnings = [] } = await check(...args);
+  return [state, ...warnings];
+}
+
+describe('an expectation among compressed messages', function () {
+  this.timeout(30_000);
+
+  const padded = Buffer.concat([lost, Buffer.alloc(400_000, ' ')]);
+  const streamParameters = { [constants.ZSTD_c_checksumFlag]: 1, [constants.ZSTD_c_contentSizeFlag]: 0 };
+  for (const [name, value] of Object.entries({
+    gzip: gzipSync(lost),
+    zlib: deflateSync(lost),
+    zstd: zstdCompressSync(lost),
+    'zstd with several blocks': zstdCompressSync(padded),
+    'zstd with a checksum and no size': zstdCompressSync(lost, { params: streamParameters }),
+    lz4: compressLz4(lost),
+    snappy: compressSnappy(lost),
+  })) {
+    it(`evaluates the content of ${name}`, async () => {
+      assert.deepEqual(await summarize('value.parcel > 40', 0, [value]), ['passed']);
+      assert.deepEqual(await summarize(isLost, 2, [lost, value]), ['passed']);
+      assert.match((await check(isLost, 0, [value])).text, /none was expected.*"parcel":31/s);
+      assert.match((await check(isLost, 1, [lost, value])).text, /^More messages arrived/);
     });
   }
 
-  for (const condition of ['has(value.error)', 'value.error == null', 'value == null || value == "b"']) {
-    it(`fails for ${condition}, and names the setting that unpacks them`, () => {
-      const advice = 'To unpack the value, set its format to "gzip" in .eddy/schemas.json.';
-      assert.deepEqual(expectNone(condition), [false, 1, advice]);
+  for (const [name, createValue] of Object.entries({
+    ZIP: () => zip,
+    'truncated gzip': () => gzipSync(lost).subarray(0, -12),
+    'truncated zstd': () => zstdCompressSync(lost).subarray(0, -4),
+    'two zstd frames': () => Buffer.concat([zstdCompressSync(' '), zstdCompressSync(lost)]),
+    'too large content': () => deflateSync(Buffer.alloc(16 * 2 ** 20 + 1, 'a')),
+  })) {
+    it(`passes a count with a warning for ${name}, but fails if no match is expected`, async () => {
+      const values = [lost, createValue()];
+      assert.deepEqual(await summarize(isLost, 1, values), ['passed', warning]);
+      const { state, text } = await check('has(value.refund)', 0, values);
+      assert.equal(state, 'failed');
+      assert.match(text, /^The count is unknown.*value is compressed with/s);
     });
   }
+
+  it('needs no content for conditions that do not depend on it', async () => {
+    for (const condition of ['value == null', '!(null != value)', 'key == "b" && value == "c"'])
+      assert.deepEqual(await summarize(condition, 0, [zip]), ['passed'], condition);
+  });
+
+  it('still fails a count that is wrong, or unknown for another reason', async () => {
+    assert.deepEqual(await summarize(isLost, 2, [lost, zip]), ['failed', warning]);
+    assert.deepEqual(await summarize(isLost, 1, [zip, lost, lost]), ['failed']);
+    assert.equal((await check('value.parcel > 1', 1, [lost, zip, Buffer.from('note')])).state, 'failed');
+    assert.equal((await check(`${isLost} && 1 / offset == 1`, 1, [zip, lost])).state, 'failed');
+  });
+
+  it('passes a count with a warning if the condition does not apply to the content', async () => {
+    const values = [Buffer.from('OK 31'), gzipSync(lost)];
+    assert.deepEqual(await summarize('value.startsWith("OK")', 1, values), ['passed', warning]);
+  });
+
+  it("unpacks a key, and decodes the content with the block's format", async () => {
+    const options = { key: gzipSync('depot-4'), property: 'value-format: msgpack' };
+    const values = [gzipSync(Buffer.from('81a16101', 'hex'))];
+    assert.deepEqual(await summarize('key == "depot-4" && value.a == 1', 1, values, options), ['passed']);
+  });
+
+  it('compares the stored bytes if the block reads them as hex', async () => {
+    const options = { key: gzipSync('depot-4'), property: 'value-format: string(hex)' };
+    const condition = 'key == "depot-4" && value.startsWith("1f8b")';
+    assert.deepEqual(await summarize(condition, 1, [gzipSync(lost)], options), ['passed']);
+  });
 });

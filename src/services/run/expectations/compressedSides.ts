@@ -1,0 +1,44 @@
+/** Finds and unpacks the compressed keys and values that the conditions of an expectation read. */
+import { unpackPayload } from '../../../client/formats/unpackPayload.ts';
+import type { ExpressionCondition } from '../../../formats/messages/filter/conditions.ts';
+import { detectCompression } from '../../../formats/messages/formats/detectCompression.ts';
+import type { StoredRecord } from '../../../formats/messages/message.ts';
+import type { RecordSide } from '../../../formats/schema/wire.ts';
+
+export interface UnpackedRecord extends StoredRecord {
+  /** The sides whose stored bytes were replaced with their content. */
+  readonly unpackedSides?: readonly RecordSide[];
+}
+
+/** Returns the sides that the conditions read, and that are stored compressed without a format for that. */
+export function listCompressedSides(
+  record: UnpackedRecord,
+  conditions: readonly ExpressionCondition[],
+): readonly RecordSide[] {
+  return (['key', 'value'] as const).filter(
+    (side) => isCompressed(record, side) && conditions.some(({ sides }) => sides.includes(side)),
+  );
+}
+
+export function unpackSides(record: StoredRecord, sides: readonly RecordSide[]): UnpackedRecord {
+  let result = record;
+  const unpackedSides: RecordSide[] = [];
+  for (const side of sides) {
+    const bytes = record[side];
+    if (bytes === null) continue;
+    try {
+      result = { ...result, [side]: unpackPayload(bytes) };
+      unpackedSides.push(side);
+    } catch {
+      // The side keeps its bytes, so the conditions report it as compressed.
+    }
+  }
+  return { ...result, unpackedSides };
+}
+
+function isCompressed(record: UnpackedRecord, side: RecordSide): boolean {
+  if (record.unpackedSides?.includes(side)) return true;
+  const bytes = record[side];
+  if (bytes === null || record.decoded?.[side]?.json !== undefined) return false;
+  return detectCompression(bytes) !== undefined;
+}
