@@ -1,10 +1,11 @@
 /** Selects the tests for a list of changed files. */
 import type { RelatedTests } from '../mutate/relatedTests.ts';
+import { fallbackTests, outputTests } from './bundleTests.ts';
 import { findTests } from './findTests.ts';
 
 export interface TestSelection {
   readonly tests: readonly string[];
-  /** The changed files that no selected test imports or reads. */
+  /** The changed files that no selected test imports, reads or runs. */
   readonly untested: readonly string[];
 }
 
@@ -40,6 +41,15 @@ export function selectTests(changed: readonly string[], related: RelatedTests): 
 
 function findGuardingTests(path: string, related: RelatedTests): readonly string[] {
   if (allTests.has(path)) return [path];
+  const patterns = outputTests.filter(([paths]) => paths.test(path)).map(([, pattern]) => pattern);
+  const tests = [...findDirectTests(path, related), ...findTests(patterns)];
+  if (tests.length > 0) return tests;
+  const [, fallback] = fallbackTests.find(([paths]) => paths.test(path)) ?? [];
+  return fallback === undefined ? [] : findTests([fallback]);
+}
+
+/** Returns the tests that import or read the file. */
+function findDirectTests(path: string, related: RelatedTests): readonly string[] {
   if (!path.endsWith('.ts'))
     return readingTests.filter(([paths]) => paths.test(path)).map(([, test]) => test);
   const near = related.findNear(path);

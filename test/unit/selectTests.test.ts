@@ -1,16 +1,22 @@
 /** Tests the selection of `npm run test:changes` on the project's own files. */
 import assert from 'node:assert/strict';
+import { globSync } from 'node:fs';
 import { join } from 'node:path';
 import { RelatedTests } from '../mutate/relatedTests.ts';
+import { fallbackTests, outputTests } from '../runner/bundleTests.ts';
 import { findTests } from '../runner/findTests.ts';
 import { selectTests } from '../runner/selectTests.ts';
 import { selectFileJobs } from '../runner/suites.ts';
+
+const root = join(import.meta.dirname, '../..');
+const listFiles = (pattern: string): readonly string[] =>
+  globSync(pattern, { cwd: root }).map((path) => path.replaceAll('\\', '/'));
 
 describe('selectTests', () => {
   let related: RelatedTests;
 
   before(() => {
-    related = new RelatedTests(join(import.meta.dirname, '../..'));
+    related = new RelatedTests(root);
   });
 
   it("selects a source's own test and the code rules, but no test of another folder", () => {
@@ -24,6 +30,38 @@ describe('selectTests', () => {
     const { tests } = selectTests(['src/cli/wait/waitCommand.ts'], related);
     assert.ok(tests.includes('test/unit/cli/help/help.test.ts'));
     assert.ok(tests.includes('test/unit/manual.test.ts'));
+  });
+
+  for (const path of [
+    'src/cli/admin/groupCommand.ts',
+    'src/mcp/tools/readTool.ts',
+    'test/releases/uses/read.sh',
+  ])
+    it(`selects the replay of releases for ${path}`, () => {
+      assert.ok(selectTests([path], related).tests.includes('test/releases/replay.test.ts'));
+    });
+
+  it('selects a test for every file of the command line, the MCP server and the package', () => {
+    assert.deepEqual(selectTests(listFiles('src/{cli,mcp,package}/**/*.ts'), related).untested, []);
+  });
+
+  it('selects the browser test of a view that no test imports', () => {
+    const { tests } = selectTests(['webview/flow/flowView.ts'], related);
+    assert.deepEqual(
+      tests.filter((test) => test.startsWith('test/browser/')),
+      ['test/browser/flow.test.ts'],
+    );
+  });
+
+  it('maps only existing sources to existing tests', () => {
+    const sources = listFiles('{src,webview}/**/*.ts');
+    for (const [paths, pattern] of [...outputTests, ...fallbackTests]) {
+      assert.ok(
+        sources.some((source) => paths.test(source)),
+        `No source matches ${paths}.`,
+      );
+      assert.notDeepEqual(findTests([pattern]), [], `No test matches ${pattern}.`);
+    }
   });
 
   it('selects the test of a page, and reports a file without a test', () => {
