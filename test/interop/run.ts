@@ -5,8 +5,11 @@
  * installed.
  */
 import { spawn } from 'node:child_process';
-import { existsSync, globSync } from 'node:fs';
+import { existsSync, globSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { readReport } from '../runner/runJob.ts';
+import { formatCounts, summarize, type TestTotals } from '../runner/summarize.ts';
 import { isInstalled } from './clients/command.ts';
 import { resolveJars } from './mavenJars.ts';
 import { pythonWithClients, pythonWithFrameworks } from './pythonEnvironment.ts';
@@ -18,9 +21,7 @@ const reporter = join(import.meta.dirname, 'retryReporter.cjs');
 /** Most steps wait for timeouts of the protocol, so two steps would leave a core idle. */
 const maxConcurrentSteps = 3;
 
-interface StepResult {
-  readonly passed: number;
-  readonly failed: number;
+interface StepResult extends TestTotals {
   readonly output: string;
 }
 
@@ -40,8 +41,9 @@ for (const { output } of outcomes)
   for (const line of output.match(/^(retried|failed): .*/gm) ?? []) console.log(line);
 const passed = outcomes.reduce((sum, outcome) => sum + outcome.passed, 0);
 const failed = outcomes.reduce((sum, outcome) => sum + outcome.failed, 0);
-console.log(`\n${passed} passed, ${failed} failed`);
-process.exit(failed === 0 ? 0 : 1);
+const summary = summarize({ passed, failed, skipped: outcomes.flatMap((outcome) => outcome.skipped) });
+console.log(summary.text);
+process.exitCode = summary.hasPassed ? 0 : 1;
 
 /** Runs before the steps, because Maven's local repository is not safe for concurrent downloads. */
 async function installJars(): Promise<void> {
@@ -80,28 +82,31 @@ async function runAndPrint(title: string, run: () => Promise<StepResult>): Promi
   const startMs = Date.now();
   const result = await run();
   const seconds = Math.round((Date.now() - startMs) / 1000);
-  console.log(
-    `\n=== ${title}\n${result.output}=== ${result.passed} passed, ${result.failed} failed in ${seconds} s`,
-  );
+  const counts = formatCounts(result.passed, result.failed, result.skipped.length);
+  console.log(`\n=== ${title}\n${result.output}=== ${counts} in ${seconds} s`);
   return result;
 }
 
 async function checkProtocol(): Promise<StepResult> {
   const { code, output } = await runNode(['test/interop/checkProtocol.ts']);
-  return code === 0 ? { passed: 1, failed: 0, output } : { passed: 0, failed: 1, output };
+  if (code !== 0) return { passed: 0, failed: 1, skipped: [], output };
+  return { passed: 1, failed: 0, skipped: [], output };
 }
 
 /** A non-zero exit code counts as a failure even if the summary reports none. */
 async function runTests(step: InteropStep): Promise<StepResult> {
+  const folder = mkdtempSync(join(tmpdir(), 'eddy-interop-'));
+  const reportFile = join(folder, 'report.json');
   const options = [`--retries=${getMaxRetries(step)}`, `--reporter=${reporter}`];
   const { code, output } = await runNode([mocha, ...options, ...step.files], {
     EDDY_CLUSTER: step.cluster ?? eddyCluster(),
     EDDY_CLI: eddyCluster(),
     EDDY_BOOTSTRAP: '',
+    EDDY_TEST_REPORT: reportFile,
   });
-  const passed = Number(/^ {2}(\d+) passing/m.exec(output)?.[1] ?? 0);
-  const failed = Number(/^ {2}(\d+) failing/m.exec(output)?.[1] ?? 0);
-  return { passed, failed: code === 0 ? failed : Math.max(failed, 1), output };
+  const { passed, failed, skipped } = readReport(reportFile);
+  rmSync(folder, { recursive: true });
+  return { passed, failed: code === 0 ? failed.length : Math.max(failed.length, 1), skipped, output };
 }
 
 /** Selects the built bundle if it exists, and the sources otherwise. */

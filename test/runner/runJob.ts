@@ -6,12 +6,14 @@ import { join } from 'node:path';
 import { shellCommand } from '../../scripts/shellCommand.ts';
 import { registryVariable, serversVariable } from '../../src/services/project/clusterVariables.ts';
 import type { Job } from './suites.ts';
+import type { SkippedTest } from './summarize.ts';
 
-/** The content of the file that `test/reporter.cjs` writes. */
+/** The content of the file that `writeReport.cjs` writes. */
 export interface JobReport {
   readonly passed: number;
   /** The title and message of each failed test. */
   readonly failed: readonly string[];
+  readonly skipped: readonly SkippedTest[];
   readonly fileDurationsMs: Readonly<Record<string, number>>;
   /** False until mocha has run its last test. */
   readonly isComplete: boolean;
@@ -24,16 +26,22 @@ export interface JobResult extends JobReport {
 
 const root = join(import.meta.dirname, '..', '..');
 const workbenchTimeoutMs = 300_000;
-const emptyReport: JobReport = { passed: 0, failed: [], fileDurationsMs: {}, isComplete: false };
+const emptyReport: JobReport = { passed: 0, failed: [], skipped: [], fileDurationsMs: {}, isComplete: false };
 
-/** A job has also failed if it has run no test, has ended early, or has an exit code other than 0. */
+/** A job has also failed if it has no test, has ended early, or has an exit code other than 0. */
 export async function runJob(job: Job, reportFile: string): Promise<JobResult> {
   const startMs = performance.now();
   const { status, output } = await runProcess(job, reportFile);
-  const scriptReport = { ...emptyReport, passed: status === 0 ? 1 : 0, isComplete: true };
-  const report = job.script === undefined ? readReport(reportFile) : scriptReport;
+  const mochaReport = readReport(reportFile);
+  const scriptReport = {
+    ...emptyReport,
+    passed: status === 0 ? 1 : 0,
+    skipped: mochaReport.skipped,
+    isComplete: true,
+  };
+  const report = job.script === undefined ? mochaReport : scriptReport;
   const result = { ...report, output, durationMs: performance.now() - startMs };
-  const hasPassed = status === 0 && report.passed > 0 && report.isComplete;
+  const hasPassed = status === 0 && report.passed + report.skipped.length > 0 && report.isComplete;
   if (hasPassed || report.failed.length > 0) return result;
   return {
     ...result,

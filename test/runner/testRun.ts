@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type JobResult, readReport, runJob } from './runJob.ts';
 import type { Job } from './suites.ts';
+import { type SummaryOptions, summarize } from './summarize.ts';
 
 const { stdout } = process;
 /** A terminal rewrites the status line. A log gets a new line each time. */
@@ -21,6 +22,7 @@ export class TestRun {
   /** The failures of first attempts. */
   readonly #retried: string[] = [];
   #reportCount = 0;
+  #startedFileCount = 0;
 
   constructor(jobs: readonly Job[]) {
     this.#fileCount = jobs.flatMap(({ files }) => files).length;
@@ -32,6 +34,7 @@ export class TestRun {
     let hasPassed = true;
     const work = async (): Promise<void> => {
       for (const job of queue) {
+        this.#startedFileCount += job.files.length;
         let result = await this.#run(job);
         // An end-to-end file runs once more in a new workbench. No other suite has a retry.
         if (job.kind === 'workbench' && result.failed.length > 0) {
@@ -51,7 +54,7 @@ export class TestRun {
   }
 
   /** Prints the summary, and returns true if the run has passed. */
-  finish(): boolean {
+  finish(options?: SummaryOptions): boolean {
     clearInterval(this.#statusTimer);
     rmSync(this.#reportDirectory, { recursive: true, force: true });
     const slowest = this.#results
@@ -65,8 +68,14 @@ export class TestRun {
     const failed = this.#results.flatMap((result) => result.failed);
     for (const test of this.#retried) this.print(`\nretried: ${test}`);
     for (const test of failed) this.print(`\nfailed: ${test}`);
-    this.print(`\n${passed} passed, ${failed.length} failed`);
-    return failed.length === 0 && passed > 0;
+    const skipped = this.#results.flatMap((result) => result.skipped);
+    const omittedFileCount = this.#fileCount - this.#startedFileCount;
+    const { text, hasPassed } = summarize(
+      { passed, failed: failed.length, skipped, omittedFileCount },
+      options,
+    );
+    this.print(text);
+    return hasPassed;
   }
 
   async #run(job: Job): Promise<JobResult> {

@@ -1,14 +1,16 @@
 /**
  * `npm run test:wine [-- FILE…]`: tests the packed npm package with Node.js for Windows. On Linux, it
- * requires Wine. On Windows, it uses the running Node.js. Ends with "N passed, N failed".
+ * requires Wine. On Windows, it uses the running Node.js. Ends with the test counts.
  */
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { shellCommand } from '../../scripts/shellCommand.ts';
 import { getUserCacheFolder } from '../../src/base/userCacheFolder.ts';
+import { readReport } from '../runner/runJob.ts';
+import { summarize } from '../runner/summarize.ts';
 
 const root = join(import.meta.dirname, '../..');
 const windowsNodeVersion = '22.11.0';
@@ -21,7 +23,7 @@ if (usesWine && spawnSync('wineserver', ['--version']).status !== 0) {
 
 const temporary = mkdtempSync(join(tmpdir(), 'eddy-wine-'));
 const project = join(temporary, '주문 서비스');
-const report = join(temporary, 'report.json');
+const report = process.env.EDDY_TEST_REPORT ?? join(temporary, 'report.json');
 const wineEnvironment = {
   ...process.env,
   WINEPREFIX: join(temporary, 'prefix'),
@@ -93,8 +95,9 @@ async function runTests(env: NodeJS.ProcessEnv): Promise<boolean> {
     env: { ...env, EDDY_WINDOWS_PROJECT: project, EDDY_TEST_REPORT: report },
   });
   const [code] = await once(mocha, 'exit');
-  const { passed = 0, failed = [] } = existsSync(report) ? JSON.parse(readFileSync(report, 'utf8')) : {};
-  const hasPassed = code === 0 && passed > 0;
-  console.log(`${passed} passed, ${hasPassed ? 0 : Math.max(failed.length, 1)} failed`);
+  const { passed, failed, skipped } = readReport(report);
+  const failedCount = code === 0 && passed > 0 ? 0 : Math.max(failed.length, 1);
+  const { text, hasPassed } = summarize({ passed, failed: failedCount, skipped });
+  console.log(text);
   return hasPassed;
 }

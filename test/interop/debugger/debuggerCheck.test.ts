@@ -11,7 +11,9 @@ const agent = '-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127
 const args = ['-Xmx32m', '-m', 'jdk.jartool/sun.tools.jar.Main', 't'];
 
 describe('createProcDebuggerCheck', () => {
-  if (process.platform !== 'linux') return;
+  before(function () {
+    if (process.platform !== 'linux') this.skip();
+  });
 
   it('follows a late attach and a detach', async () => {
     const java = spawn('java', args, { env: { ...process.env, JAVA_TOOL_OPTIONS: agent } });

@@ -120,6 +120,7 @@ describe('diagnosis of healthy applications', () => {
   after(() => rm(paths.temporary, { recursive: true, force: true, maxRetries: 3 }));
 
   testHealthyPrograms(programs);
+  if (!hasGo) it.skip('reports nothing for franz-go and kafka-go');
   testProgramPairs([
     {
       rule: 'mixed-partitioners',

@@ -16,7 +16,8 @@ const builders = new Map<string, (folder: string) => Promise<Service>>([
   ['KafkaJS', (folder) => buildSorter('kafkajs', folder)],
   ['librdkafka', (folder) => buildSorter('librdkafka', folder)],
 ]);
-if (await isInstalled('go', 'version')) builders.set('Sarama', (folder) => buildSorter('sarama', folder));
+const hasGo = await isInstalled('go', 'version');
+if (hasGo) builders.set('Sarama', (folder) => buildSorter('sarama', folder));
 
 async function play(run: ServiceRun, watcher: AlarmWatcher): Promise<void> {
   await run.publish(20, 150);
@@ -80,6 +81,7 @@ describe('healthy services in restarts, scaling, a backlog and a broker restart'
   });
   after(() => rm(folder, { recursive: true, force: true, maxRetries: 3 }));
 
+  if (!hasGo) it.skip('has no warning for Sarama');
   for (const name of builders.keys()) {
     it(`has no warning, and marks no message that was handled once, for ${name}`, async () => {
       assert.deepEqual(await results.get(name), []);

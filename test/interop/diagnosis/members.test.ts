@@ -141,6 +141,7 @@ describe('diagnosis of the members of a group', () => {
     if (folder !== '') await rm(folder, { recursive: true, force: true, maxRetries: 3 });
   });
 
+  if (!hasGo) it.skip('empty-assignment: reports the faulty program with kafka-go');
   testProgramPairs([
     ...(hasGo ? [emptyAssignment] : []),
     ...['classic', 'streams'].map(missingSourceTopic),

@@ -15,7 +15,8 @@ const liveCells: Cell[] = [
   { client: 'kafkajs', situation: 'stopped' },
   { client: 'kafka-python', situation: 'caught-up' },
 ];
-if (await isInstalled('go', 'version')) liveCells.push({ client: 'sarama', situation: 'slow-1' });
+const hasGo = await isInstalled('go', 'version');
+if (hasGo) liveCells.push({ client: 'sarama', situation: 'slow-1' });
 
 describe('the diagnosis of running clients', function () {
   this.timeout(600_000);
@@ -30,6 +31,7 @@ describe('the diagnosis of running clients', function () {
   });
   after(() => rm(folder, { recursive: true, force: true, maxRetries: 3 }));
 
+  if (!hasGo) it.skip('is right for Sarama');
   for (const cell of liveCells) {
     it(`is right for ${formatCell(cell)}`, async () => {
       const judgement = judgeCell((await recordings.get(cell)) ?? assert.fail());

@@ -3,5 +3,9 @@ import { procSource } from '../../../../../src/cluster/server/processes/procSour
 import { itFindsProcesses } from './itFindsProcesses.ts';
 
 describe('procSource', () => {
-  if (process.platform === 'linux') itFindsProcesses(procSource);
+  before(function () {
+    if (process.platform !== 'linux') this.skip();
+  });
+
+  itFindsProcesses(procSource);
 });

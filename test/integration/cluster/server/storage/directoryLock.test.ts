@@ -44,11 +44,11 @@ describe('DirectoryLock', () => {
     await (await DirectoryLock.acquire(directory(), 10_000)).release();
   });
 
-  it('takes over a lock whose PID has been reused by another program', async () => {
+  it('takes over a lock whose PID has been reused by another program', async function () {
     const other = spawn('sleep', ['60']);
     try {
       // A lock identifies its process by more than the PID only on Linux.
-      if (process.platform !== 'linux') return;
+      if (process.platform !== 'linux') this.skip();
       await writeFile(join(directory(), '.lock'), `${other.pid} ${hostname()} another-boot/1`);
       await (await DirectoryLock.acquire(directory(), 0)).release();
     } finally {
@@ -56,12 +56,12 @@ describe('DirectoryLock', () => {
     }
   });
 
-  it('fails if the lock is from another machine, because its process may still be running', async () => {
+  it('fails if the lock is from another machine, because its process may still be running', async function () {
+    if (process.platform !== 'linux') this.skip();
     await writeFile(join(directory(), '.lock'), `${process.pid} build-7 a-boot/1`);
     const expectedError =
       /The data directory is in use by process \d+ on build-7\. If that process is not a Kafka cluster, delete /;
-    if (process.platform === 'linux')
-      await assert.rejects(DirectoryLock.acquire(directory(), 0), expectedError);
+    await assert.rejects(DirectoryLock.acquire(directory(), 0), expectedError);
   });
 
   it('fails immediately if a stale lock cannot be moved away', async () => {
