@@ -5,7 +5,7 @@ export type TestMapping = readonly [paths: RegExp, tests: string];
 
 /** These tests check the output that programs read, so they also run for a file that has unit tests. */
 export const outputTests: readonly TestMapping[] = [
-  [/^(src\/(cli|mcp|package|services\/lint)|test\/releases)\//, 'releases/*'],
+  [/^(src\/(cli|mcp|package|services\/lint)|test\/releases)\//, '{releases/*,unit/recordings}'],
   [/^src\/cli\/(admin|wait)\//, 'conformance/eddy/terminal{Admin,Progress}'],
   [/^src\/cli\/apply\//, 'conformance/eddy/applyCommand'],
   [/^src\/cli\/(broker|launch)\//, 'package/{brokerRegistry,clusterFile}'],
