@@ -7,6 +7,8 @@ export function maskOutput(output: string): string {
       // The current time. The fixed timestamps of the uses are in 2020.
       .replace(/\b(?:1[7-9]|2\d)\d{11}\b/g, '9999999999999')
       .replace(/\b20(?!20)\d\d-\d\d-\d\d[T ][\d:.]+/g, (time) => time.replace(/\d/g, '9'))
+      // The random part of a member ID.
+      .replace(/(?<=rdkafka-)[\w-]{22}/g, 'ID')
       .replace(/(?<="waitedMs":)[\d.]+/g, '0')
       .replace(/(?<="(?:notice|note|message|fix|untrustedText)":)"(?:[^"\\]|\\.)+"/g, '"…"')
       .replace(/(?<="notes":)\[(?:"(?:[^"\\]|\\.)*",?)*\]/g, '["…"]')

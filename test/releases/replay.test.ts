@@ -40,6 +40,7 @@ describe('a script of an earlier release:', () => {
   let results: ReadonlyMap<string, UseResult>;
 
   before(async function () {
+    if (process.platform !== 'linux') this.skip();
     // Each use has its own time limit.
     this.timeout(0);
     results = await runUses(selected, build);

@@ -28,6 +28,24 @@ start_filled() { start_empty "$@" && eddy publish loans loans.jsonl; }
 # Starts the cluster of project.json, which has a registry and a seed file.
 start_project() { cluster_file "$(< project.json)" && start "$@" > /dev/null; }
 
+# Starts a cluster with each kind of value, all in the topic "mixed" and each in its own topic, such as "only-gzip".
+# Both are needed, because Eddy detects some formats per topic and others per message.
+kinds='text json avro gzip binary null'
+start_values() {
+  cluster_file '{"port":9092,"schemaRegistry":true}'
+  start_empty --schema-registry 8081 --schema loan=loan.avsc && eddy publish mixed values.jsonl || return
+  for kind in $kinds; do grep "\"$kind\"" values.jsonl | eddy publish "only-$kind" || return; done
+}
+
+# mask_text PATTERN... replaces the matches of Perl patterns, for text that varies between runs or is written for people.
+mask_text() { local IFS='|'; pattern="$*" perl -pe 's/$ENV{pattern}/…/g'; }
+
+# mask_fields NAME... replaces the values of JSON fields, and keeps their types.
+mask_fields() {
+  local IFS='|'
+  names="$*" perl -pe 's/"(?:$ENV{names})":\K[\d.]+/0/g; s/"(?:$ENV{names})":\K"(?:[^"\\]|\\.)*"/"…"/g'
+}
+
 # bytes TOPIC [BROKERS] prints the messages with kcat, so that an error of "eddy read" cannot hide one of "eddy publish".
 # The numbers in parentheses are lengths, and -1 is null.
 bytes() {
@@ -41,6 +59,15 @@ on_terminal() { SHELL=$BASH script -qec "stty cols 200; ${*@Q}" /dev/null < /dev
 
 # Runs a consumer of the group "desk" in the background.
 consume() { kcat -q -b 127.0.0.1:9092 -X auto.offset.reset=earliest -X auto.commit.interval.ms=100 -G desk "$@" > /dev/null & }
+
+# Waits until the cluster knows the process of each connection. It looks them up in the background.
+wait_for_processes() {
+  for _ in {1..100}; do
+    eddy status --clients --format json | jq -se 'length > 0 and all(.pid)' > /dev/null && return
+    sleep 0.2
+  done
+  return 1
+}
 
 # Copies JSON Lines and rounds their numbers to doubles, as JavaScript and jq 1.6 do. Later versions of jq do not.
 round_numbers() { node -e 'readline.createInterface(process.stdin).on("line", (line) => console.log(JSON.stringify(JSON.parse(line))))'; }
@@ -58,6 +85,12 @@ mcp() {
 # Runs "eddy mcp", lets it start the cluster of project.json, and sets $brokers.
 mcp_project() {
   cluster_file "$(< project.json)" && mcp && brokers=$(tool cluster '{"action":"start"}' | jq -r '.bootstrapServers[0]')
+}
+
+# Runs "eddy mcp" on the cluster that is running on port 9092.
+mcp_join() {
+  [[ -e .eddy/cluster.json ]] || cluster_file '{"port":9092}'
+  mcp && tool cluster '{"action":"start"}' > /dev/null
 }
 
 # request METHOD PARAMETERS prints the response of the MCP server. It runs in a subshell, whose process ID is the request's ID.

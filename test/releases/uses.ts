@@ -4,7 +4,7 @@ import { join } from 'node:path';
 
 export interface ScriptUse {
   readonly title: string;
-  /** The first release that supports the use, from `(since VERSION)` after the title. */
+  /** The first release that records the use, from `(since VERSION)` after the title. */
   readonly since: string;
   readonly commands: readonly string[];
 }
