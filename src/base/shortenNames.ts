@@ -5,6 +5,8 @@ import { addTo } from './multimap.ts';
 const wordBoundary = /(?<=[._\-/ ])(?![._\-/ ])|(?<=[a-z])(?=[A-Z])/;
 /** The work can grow with the cube of a name's word count, and a group ID can have 32,767 characters. */
 const maxWords = 24;
+/** The type segment of a topic name. The domain precedes it. */
+const typeWord = /^(?:event|cmd|command|log)\.$/;
 
 interface SplitName {
   readonly name: string;
@@ -46,15 +48,30 @@ function splitWords(name: string): readonly string[] {
   return [words.slice(0, -maxWords).join(''), ...words.slice(-maxWords)];
 }
 
-function omitWords({ name, words, optional }: SplitName, maxLength: number): string {
+function omitWords(split: SplitName, maxLength: number): string {
+  const { name, words, optional } = split;
   const shown = [...words];
   let label = name;
   for (const index of optional) {
     if (label.length <= maxLength) break;
     shown[index] = '…';
-    label = shown.join('').replace(/[._\-/ ]?…+/g, '…');
+    label = toLabel(shown);
   }
-  return label;
+  return listLabelsWithDomain(split, shown).find(({ length }) => length <= maxLength) ?? label;
+}
+
+/** Restores an omitted domain, either in the space that a long word has left, or in place of the type. */
+function listLabelsWithDomain({ words, optional }: SplitName, shown: readonly string[]): readonly string[] {
+  const typeIndex = words.findLastIndex((word) => typeWord.test(word));
+  const domain = words[typeIndex - 1];
+  if (domain === undefined || shown[typeIndex - 1] === domain) return [];
+  const withDomain = shown.with(typeIndex - 1, domain);
+  if (!optional.includes(typeIndex)) return [toLabel(withDomain)];
+  return [toLabel(withDomain), toLabel(withDomain.with(typeIndex, '…'))];
+}
+
+function toLabel(shown: readonly string[]): string {
+  return shown.join('').replace(/[._\-/ ]?…+/g, '…');
 }
 
 /** Makes one more word of each name mandatory, so that repeated calls end with the full names. */

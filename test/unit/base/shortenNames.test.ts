@@ -27,6 +27,21 @@ describe('shortenNames', () => {
     ]);
   });
 
+  it('keeps the domain if there is room', () => {
+    const labels = {
+      'payment.event.authorization_approved.v1': 'payment…approved.v1',
+      'bank.loan.cmd.creditworthiness_check.v1': '…loan…check.v1',
+      'inventory.event.reserved.v1': 'inventory…reserved.v1',
+      'reconciliation.event.finished.v1': '…event.finished.v1',
+    };
+    for (const [name, label] of Object.entries(labels)) assert.deepEqual(shorten([name], 23), [label]);
+  });
+
+  it('keeps a domain that other names share', () => {
+    const names = ['loan.event.creditworthiness_checked.v1', 'loan.event.paid.v1', 'loan.cmd.pay.v1'];
+    assert.equal(shorten(names, 23)[0], 'loan…checked.v1');
+  });
+
   it('keeps a common word that is the only difference', () => {
     const names = ['paid', 'sent', 'lost'].flatMap((verb) => [
       `shop.order.${verb}.v1`,

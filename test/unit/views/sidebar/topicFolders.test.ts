@@ -66,7 +66,7 @@ describe('topic folders', () => {
 
   it('names a dead-letter topic that does not follow its topic', () => {
     const names = ['audit', 'orders', 'orders.dlq'];
-    assert.equal(outline(build(['audit', `${created}.dlq`])), 'audit …event.created.v1.dlq');
+    assert.equal(outline(build(['audit', `${created}.dlq`])), 'audit …order…created.v1.dlq');
     assert.equal(outline(build(names, { filter: 'dlq' })), 'orders.dlq');
     assert.equal(outline(build(names, { pinned: new Set(['orders.dlq']) })), 'orders.dlq audit orders');
     assert.equal(outline(build(names, { pinned: new Set(['orders']) })), 'orders ↳ .dlq audit');
@@ -105,7 +105,7 @@ describe('topic folders', () => {
     const pinned = 'mall.order.event.created.v1';
     assert.match(
       outline(build([created, shipped, pinned], { pinned: new Set([pinned]) })),
-      /^mall…event\.created\.v1 shop\(/,
+      /^mall\.order…created\.v1 shop\(/,
     );
   });
 
