@@ -85,6 +85,7 @@ function findInFile(
     if (kind === undefined || (kind === 'key' && !isExact)) continue;
     // A constant such as `ORDERS("orders")` is selected by its value.
     if (!isExact && hasNameAsValue(text, name, index)) continue;
+    if (hasRenamedValue(file, name, index, matches)) continue;
     const isListed = matches.some(({ edit }) => edit.file === file && edit.offset === index);
     if (!isListed) keys.set(name, { kind: 'key', root, path, line: new LineIndex(text).lineAt(index), name });
   }
@@ -94,6 +95,20 @@ function findInFile(
 function hasNameAsValue(text: string, name: string, offset: number): boolean {
   const { after } = readContext(text, offset, offset + name.length);
   return /^\s*[(=]\s*["']([^"']*)/.exec(after)?.[1]?.toUpperCase() === name;
+}
+
+/** Returns true for `ORDERS = 'ORDERS'` if the value is the topic, so that the key is only its label. */
+function hasRenamedValue(
+  file: RenameText,
+  name: string,
+  offset: number,
+  matches: readonly NameMatch[],
+): boolean {
+  const end = offset + name.length;
+  const assignment = /^\s*[(=:]\s*["'`]/.exec(readContext(file.text, offset, end).after)?.[0];
+  if (assignment === undefined) return false;
+  const value = matches.find(({ edit }) => edit.file === file && edit.offset === end + assignment.length);
+  return value?.kind === 'topic' && value.edit.oldName === name;
 }
 
 function classifyName(

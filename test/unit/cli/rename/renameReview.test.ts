@@ -108,6 +108,24 @@ describe('the report of eddy rename', () => {
     assert.deepEqual(Object.keys(files).map(read), Object.values(files));
   });
 
+  const constants = {
+    'an enum constant': "enum Topic { loans = 'loans' }",
+    'an object key': "const Topic = { loans: 'loans' };",
+  };
+  for (const [kind, declaration] of Object.entries(constants)) {
+    it(`omits ${kind} whose value is renamed`, async () => {
+      const source = `${producerSource()}${declaration}\nproducer.send({ topic: Topic.loans, messages: [] });`;
+      const { notes } = await rename({ ...bothEnds, 'topic.ts': source });
+      assert.deepEqual(notes, []);
+      assert.ok(read('topic.ts').includes(newName));
+    });
+  }
+
+  it('lists a key whose equal value is not a topic', async () => {
+    const { notes } = await rename({ ...bothEnds, 'tables.js': "const tables = { loans: 'loans' };" });
+    assert.match(notes.join(), /tables\.js:1: A key or constant/);
+  });
+
   it('omits variables, parameters and types with the name', async () => {
     const { notes } = await rename({
       ...bothEnds,
