@@ -274,7 +274,7 @@ describe('topic name linter in the workbench', function () {
     await eventually('the old name in every file', () => allContain('refundIssued'), 30_000);
   });
 
-  it('corrects a typo with the first of three quick fixes, without a prompt', async () => {
+  it('corrects a typo with the first of three quick fixes, after a confirmation', async () => {
     const listen = (topic: string) => `new Kafka({}).consumer().subscribe({ topic: '${topic}' });\n`;
     await createAndOpen(
       'depot.js',
@@ -295,6 +295,8 @@ describe('topic name linter in the workbench', function () {
       /^Use [^,]+,Edit the new [^,]+,Ignore depot\.palelts…/,
     );
     await page.keyboard.press('Enter');
+    await page.locator('.quick-input-message', { hasText: 'the two topics would become one' }).waitFor();
+    await page.locator('.quick-input-box input').press('Enter');
     await eventually('the corrected name', () => !read('depot.js').includes('palelts') || undefined, 30_000);
   });
 

@@ -80,6 +80,10 @@ export function renameEverywhereAction(
   return { ...commandAction(title, 'eddy.naming.renameEverywhere', [name, newName, true]), isPreferred };
 }
 
+export function describeMerge(name: string): string {
+  return vscode.l10n.t('{0} is already in use. With that name, the two topics would become one.', name);
+}
+
 export function commandAction(
   title: string,
   command: CommandId,
@@ -91,10 +95,12 @@ export function commandAction(
 /** If the new name has placeholders, it is inserted as a snippet. */
 function renameHereAction(
   { uri, range }: TopicOccurrence,
-  { newName, isPreferred }: NameFix,
+  { newName, isExisting, isPreferred }: NameFix,
 ): vscode.CodeAction {
   const edit = new vscode.WorkspaceEdit();
-  if (isCompleteSuggestion(newName)) {
+  if (isExisting) {
+    edit.replace(uri, range, newName, { needsConfirmation: true, label: describeMerge(newName) });
+  } else if (isCompleteSuggestion(newName)) {
     edit.replace(uri, range, newName);
   } else {
     edit.set(uri, [new vscode.SnippetTextEdit(range, toSnippet(newName))]);

@@ -4,6 +4,7 @@ import { getIntendedName } from '../../formats/naming/misspellings.ts';
 import { findPlaceholder } from '../../formats/naming/validity.ts';
 import { input, pick } from '../common/quickInputs.ts';
 import { confirmSuggestion } from './confirmSuggestion.ts';
+import { describeMerge } from './quickFixes.ts';
 import { type RenameSources, runRename } from './runRename.ts';
 import { scanWorkspace } from './scanWithProgress.ts';
 import { findingText } from './settings.ts';
@@ -13,8 +14,8 @@ import { type NameSources, occurrencesInSourceFile, type TopicOccurrence } from 
 /**
  * Without a valid `name` argument, uses the name at the cursor or prompts for one. Any extension can call the
  * command.
- * @param isAccepted true if the user has already selected the suggestion. Only its placeholders and uncertain
- * changes then need a prompt.
+ * @param isAccepted true if the user has already selected the suggestion. Only its placeholders, a merge of
+ * two topics and uncertain changes then need a prompt.
  */
 export async function renameEverywhere(
   sources: RenameSources,
@@ -31,13 +32,18 @@ export async function renameEverywhere(
     const text = vscode.l10n.t('No references to topic {0} can be renamed in this workspace.', oldName);
     return showNotFound(sources.names, text);
   }
-  const otherNames = new Set(occurrences.map((occurrence) => occurrence.name));
+  const otherNames = new Set([
+    ...occurrences.map((occurrence) => occurrence.name),
+    ...sources.topics.current,
+  ]);
   const selected = typeof suggestion === 'string' ? suggestion : undefined;
   const suggested = await confirmSuggestion(sources, match, selected, otherNames);
   if (suggested === undefined) return;
-  otherNames.delete(oldName);
   const intendedName = getIntendedName(match.findings);
-  const mayMergeTopics = otherNames.has(suggested) && suggested !== intendedName;
+  if (intendedName !== undefined) otherNames.add(intendedName);
+  otherNames.delete(oldName);
+  // Even a probable typo can be a real topic whose publisher is in another repository.
+  const mayMergeTopics = otherNames.has(suggested);
   const isFinal = isAccepted && findPlaceholder(suggested) === undefined && !mayMergeTopics;
   const newName = isFinal ? suggested : await promptForNewName(sources, match, suggested, otherNames);
   if (newName === undefined || newName === oldName) return;
@@ -83,8 +89,6 @@ async function promptForNewName(
   otherNames: ReadonlySet<string>,
 ): Promise<string | undefined> {
   const { start, end } = findPlaceholder(suggestion) ?? { start: 0, end: suggestion.length };
-  const describeMerge = (name: string): string =>
-    vscode.l10n.t('The workspace already uses {0}. With that name, the two topics would become one.', name);
   const scopeNote = vscode.l10n.t(
     'This changes the name in your files only. The topic in Kafka is not renamed, and its messages are not moved.',
   );

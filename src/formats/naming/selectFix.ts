@@ -7,7 +7,7 @@ export interface NameFix {
   readonly newName: string;
   /** True if the new name is already in use, so that the two topics become one. */
   readonly isExisting: boolean;
-  /** True if the fix needs no decision and no input from the user. */
+  /** True if the fix is complete and probably correct. A merge still needs a confirmation. */
   readonly isPreferred: boolean;
 }
 
