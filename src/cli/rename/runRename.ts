@@ -90,7 +90,9 @@ function selectRenames(
   const name = newName ?? suggested.renames.get(oldName);
   if (name !== undefined) return { renames: new Map([[oldName, name]]), unresolved: [], typos: [] };
   if (!topics.includes(oldName)) throw createNotFoundError(oldName, topics);
-  const typo = suggested.typos.find((candidate) => candidate.name === oldName);
+  const typo = suggested.typos.find(
+    (pair) => pair.name === oldName || (!pair.isProbable && pair.similarName === oldName),
+  );
   if (typo !== undefined) throw new UsageError(describeTypo(typo));
   throw new UsageError(describeMissingSuggestion(oldName, occurrences));
 }
@@ -100,7 +102,11 @@ function describeTypo({ name, similarName, isProbable }: SuspectedTypo): string 
   const alternative = 'If both are correct, rename each with "eddy rename OLD NEW".';
   if (isProbable)
     return `${name} is probably a typo of ${similarName}, so neither is renamed. ${alternative} To correct the typo: ${command}`;
-  return `${name} and ${similarName} are not renamed, because one may have a typo. ${alternative} If only ${similarName} is correct: ${command}`;
+  return [
+    `${name} and ${similarName} are not renamed, because one may have a typo. ${alternative}`,
+    `  If only ${similarName} is correct: ${command}`,
+    `  If only ${name} is correct: ${formatRenameCommand(similarName, name)}`,
+  ].join('\n');
 }
 
 function describeGuess(service: string | undefined, renames: Renames): readonly string[] {

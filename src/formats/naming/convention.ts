@@ -61,6 +61,8 @@ export interface ProjectWords {
   readonly domains: readonly string[];
   /** The words that other topic names use as their domain, such as `inquiry` in `inquiry-events`. */
   readonly topicDomains: readonly string[];
+  /** The verb of the name, if another topic has the same words with that verb in the past tense. */
+  readonly commandVerb?: string | undefined;
   /** True if code outside of tests publishes to the topic or reads it. */
   readonly isInMainCode: boolean;
   /** The domains of the modules that publish to the topic. */
@@ -83,6 +85,8 @@ export interface TopicOrigin {
   /** True if the workspace has both a publisher and a listener of the topic, outside of tests. */
   readonly hasBothSides?: boolean;
   readonly isPublished?: boolean;
+  /** True if Terraform declares the topic, or it has a publisher outside of tests and `.kafka` files. */
+  readonly isProvided?: boolean;
   /** The topic that a running client probably meant with this name, according to the cluster's traffic. */
   readonly similarTopic?: string | undefined;
   /**
@@ -157,8 +161,11 @@ export interface NamingFinding {
    * Another name in use that may be the same topic. It is not a suggestion, because using it merges the two.
    */
   readonly existingName?: string;
-  /** `probable` if the name was meant to be `existingName`, and `possible` if either may have the typo. */
-  readonly misspelling?: 'probable' | 'possible';
+  /**
+   * `probable` if the name was meant to be `existingName`, and `possible` if either may have the typo.
+   * `unlikely` if the name looks like a typo, but the workspace provides both topics.
+   */
+  readonly misspelling?: 'probable' | 'possible' | 'unlikely';
   /** The other side of a `mismatched-topics` finding. */
   readonly counterpart?: TopicCounterpart;
 }

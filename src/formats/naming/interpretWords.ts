@@ -16,7 +16,10 @@ import { countPrefixWords, listWords, toSingular } from './words.ts';
 type MessageType = 'event' | 'cmd' | 'log';
 
 interface Evidence
-  extends Pick<ProjectWords, 'domains' | 'topicDomains' | 'publishers' | 'readers' | 'isUsed'> {
+  extends Pick<
+    ProjectWords,
+    'domains' | 'topicDomains' | 'publishers' | 'readers' | 'isUsed' | 'commandVerb'
+  > {
   /** The parts of the name that end in a dot. */
   readonly namespaces: readonly string[];
 }
@@ -95,7 +98,7 @@ function toType(word: string): MessageType | undefined {
   return /^logs?$/.test(word) ? 'log' : undefined;
 }
 
-function findClause(words: readonly string[], { domains, namespaces }: Evidence): Clause {
+function findClause(words: readonly string[], { domains, namespaces, commandVerb }: Evidence): Clause {
   const [first = '', second] = words;
   const splitAt = (start: number, length: number): Clause => ({
     subject: words.slice(start, start + length),
@@ -106,7 +109,8 @@ function findClause(words: readonly string[], { domains, namespaces }: Evidence)
   if (domainLength > 0) return splitAt(0, domainLength);
   const objectLength = countPrefixWords(words.slice(1), domains);
   if (descriptionStart.test(first)) return splitAt(1, objectLength);
-  if (isAction(first, objectLength > 0) && !startsWithNoun(words)) {
+  const startsWithVerb = isAction(first, objectLength > 0) && !startsWithNoun(words);
+  if (startsWithVerb || first === commandVerb) {
     const hasObject = second !== undefined && isObject(second);
     return splitAt(1, Math.max(objectLength, hasObject ? 1 : 0));
   }
@@ -114,10 +118,14 @@ function findClause(words: readonly string[], { domains, namespaces }: Evidence)
   return splitAt(0, Math.max(1, countPrefixWords(words, nouns)));
 }
 
-/** A topic carries events, unless its words or its direction show a command. */
-function guessType({ subject, rest, isVerbFirst }: Clause, { publishers, readers }: Evidence): MessageType {
+/** A topic carries events, unless its words, its direction or another topic show a command. */
+function guessType(
+  { subject, rest, isVerbFirst }: Clause,
+  { publishers, readers, commandVerb }: Evidence,
+): MessageType {
   const last = rest.at(-1) ?? '';
   if (rest.some(isResult)) return 'event';
+  if (rest.some((word) => word === commandVerb)) return 'cmd';
   if (/^req(?:uests?)?$/.test(last)) return 'cmd';
   if (isLogNoun(last || subject.join())) return 'log';
   // A module does not send commands to itself.

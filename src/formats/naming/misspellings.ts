@@ -15,19 +15,38 @@ export function isMisspellingOf(name: string, other: string, { originOf }: NameC
   return originOf(other).hasBothSides === true || verbDifference > 0 || similarTopic === other;
 }
 
+/** Returns the likelihood that an apparent misspelling of `other` is a real one. */
+export function rateMisspelling(
+  name: string,
+  other: string,
+  context: NameContext,
+): NonNullable<NamingFinding['misspelling']> {
+  if (context.originOf?.(name).similarTopic === other || !differByTypo(name, other)) return 'probable';
+  if (!areBothProvided(name, other, context))
+    return mayBeSeparateTopic(name, other, context) ? 'possible' : 'probable';
+  // A second publisher can have a typo too. That needs two signs: a wrong verb, and a listener of the
+  // other name.
+  const hasTwoSigns =
+    countKnownVerbs(other, name) > countKnownVerbs(name, other) && context.originOf?.(other).hasBothSides;
+  return hasTwoSigns ? 'possible' : 'unlikely';
+}
+
 /**
  * Returns true if an apparent misspelling may be a topic of its own, such as `tax-filed` and `tax-failed`. If
  * both names or neither have a publisher here, their other ends can be in another repository.
  */
-export function mayBeSeparateTopic(name: string, other: string, { originOf }: NameContext): boolean {
-  const { isPublished, similarTopic } = originOf?.(name) ?? {};
-  if (similarTopic === other) return false;
-  return differByTypo(name, other) && isPublished === originOf?.(other).isPublished;
+function mayBeSeparateTopic(name: string, other: string, { originOf }: NameContext): boolean {
+  return originOf?.(name).isPublished === originOf?.(other).isPublished;
 }
 
-/** Returns false for two topics that both work, such as `contact-created` and `contract-created`. */
-export function mayBeTypoOf(name: string, other: string, { originOf }: NameContext): boolean {
-  return differByTypo(name, other) && ![name, other].every((topic) => originOf?.(topic).hasBothSides);
+function areBothProvided(name: string, other: string, { originOf }: NameContext): boolean {
+  return [name, other].every((topic) => originOf?.(topic).isProvided);
+}
+
+/** Returns false for two real topics, such as `contact-created` and `contract-created`. */
+export function mayBeTypoOf(name: string, other: string, context: NameContext): boolean {
+  if (!differByTypo(name, other) || areBothProvided(name, other, context)) return false;
+  return ![name, other].every((topic) => context.originOf?.(topic).hasBothSides);
 }
 
 /** Returns the correct spelling of a name, if its findings show that it is misspelled. */

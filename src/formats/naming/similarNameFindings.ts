@@ -1,6 +1,6 @@
 /** Reports the names in use that resemble a topic name: other spellings and other versions. */
 import type { NameContext, NamingFinding } from './convention.ts';
-import { isMisspellingOf, mayBeSeparateTopic, mayBeTypoOf } from './misspellings.ts';
+import { isMisspellingOf, mayBeTypoOf, rateMisspelling } from './misspellings.ts';
 import { type Sentence, sentence } from './sentence.ts';
 import { findNearDuplicates, findOtherVersion } from './similarNames.ts';
 import { differByTypo, normalizeSpelling } from './typos.ts';
@@ -28,7 +28,7 @@ function spellingFindings(name: string, suggestion: string, context: NameContext
     (other) => other !== undefined && isMisspellingOf(name, other, context),
   );
   if (intended !== undefined) {
-    const misspelling = mayBeSeparateTopic(name, intended, context) ? 'possible' : 'probable';
+    const misspelling = rateMisspelling(name, intended, context);
     return [{ ...duplicateFinding(name, intended), misspelling }];
   }
   const duplicate = duplicates.find((other) => !isMisspellingOf(other, name, context));

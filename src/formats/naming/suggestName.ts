@@ -56,7 +56,10 @@ function fillMissingService(slots: readonly SegmentSlot[], context: NameContext)
 function fillSlots(name: string, match: TemplateMatch, context: NameContext): readonly SegmentSlot[] {
   const project = context.origin?.project;
   const service = getService(context);
-  if (!needsInterpretation(match.slots, context)) return fillMissingService(match.slots, context);
+  if (!needsInterpretation(match.slots, context)) {
+    const slots = fillMissingService(match.slots, context);
+    return project?.commandVerb === undefined ? slots : slots.map(fillCommandType);
+  }
   const allWords = listMeaningfulWords(name, match);
   const prefixLength = countPrefixWords(allWords, [service ?? '', ...(project?.prefixes ?? [])]);
   const domains = match.slots.find(({ segment }) => segment === 'domain')?.rule.values ?? [];
@@ -64,6 +67,7 @@ function fillSlots(name: string, match: TemplateMatch, context: NameContext): re
     interpretWords(words, {
       domains: domains.length > 0 ? domains : (project?.domains ?? []),
       topicDomains: project?.topicDomains ?? [],
+      commandVerb: project?.commandVerb,
       publishers: project?.publishers ?? [],
       readers: project?.readers ?? [],
       isUsed: project?.isUsed === true,
@@ -84,6 +88,11 @@ function fillSlots(name: string, match: TemplateMatch, context: NameContext): re
     if (slot.source !== undefined && !isInPhrase) return slot;
     return { ...slot, text: slot.rule.repair(meaning.type) ?? slot.text };
   });
+}
+
+function fillCommandType(slot: SegmentSlot): SegmentSlot {
+  if (slot.rule.kind !== 'type' || slot.source !== undefined) return slot;
+  return { ...slot, text: slot.rule.repair('cmd') ?? slot.text };
 }
 
 /** Returns false if the name already has its structure, or if the template has segments of its own. */

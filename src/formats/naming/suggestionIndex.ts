@@ -8,6 +8,8 @@ import { getFailureSuffix, withoutFailureMarker } from './matchTemplate.ts';
 import { getNameTemplate } from './nameTemplate.ts';
 import { suggestName } from './suggestName.ts';
 import { toMetricName } from './validity.ts';
+import { isPastTense } from './verbs.ts';
+import { listWords } from './words.ts';
 
 /** The names that would get the same suggestion. */
 interface Rivals {
@@ -86,9 +88,13 @@ export class SuggestionIndex {
     return rivals.ranks.get(name) ?? rivals.names.size;
   }
 
-  /** Sorts alphabetically, but a value in a test must not take the suggestion of a real topic. */
+  /**
+   * Sorts alphabetically, with two exceptions. A value in a test must not take the suggestion of a real
+   * topic, and `order-fail` must not take that of `order-failed`.
+   */
   #sortRivals({ names }: Rivals): readonly string[] {
-    const sorted = [...names].sort();
+    const alphabetical = [...names].sort();
+    const sorted = [...alphabetical.filter((name) => listWords(name).some(isPastTense)), ...alphabetical];
     const realTopics = sorted.filter((name) => this.#getContext(name).origin?.project?.isInMainCode);
     return [...new Set([...realTopics, ...sorted])];
   }

@@ -180,6 +180,14 @@ export function toImperative(past: string): string | undefined {
   return undefined;
 }
 
+/** Returns the possible imperatives of a past form. For an unknown verb, only one of them is a word. */
+export function listBaseForms(past: string): readonly string[] {
+  const known = toImperative(past);
+  if (known !== undefined) return [known];
+  const stem = past.replace(/ed$/, '');
+  return [stem, `${stem}e`, stem.replace(/i$/, 'y'), stem.replace(/(.)\1$/, '$1')];
+}
+
 /** Verbs that double their last letter in the past form. Most topics use the spelling `cancelled`. */
 const doublingVerbs = new Set(['cancel', 'ship', 'stop', 'submit', 'transfer']);
 

@@ -66,7 +66,9 @@ function findTypos(occurrences: readonly CheckedName[]): readonly SuspectedTypo[
   const typos = new Map<string, SuspectedTypo>();
   for (const { name, findings } of occurrences) {
     const { existingName: similarName, misspelling } = findings.find((finding) => finding.misspelling) ?? {};
-    if (similarName === undefined) continue;
+    if (similarName === undefined || misspelling === 'unlikely') continue;
+    const isPairListed = typos.get(similarName)?.similarName === name;
+    if (isPairListed) continue;
     const hasViolation = violating.has(name) || violating.has(similarName);
     typos.set(name, { name, similarName, isProbable: misspelling === 'probable', hasViolation });
   }

@@ -4,6 +4,7 @@
  */
 
 import { isConfigPath, isTestPath } from '../../../base/projectPaths.ts';
+import { CommandVerbs } from '../../../formats/naming/commandVerbs.ts';
 import type { ProjectWords, TopicOrigin } from '../../../formats/naming/convention.ts';
 import { type ConnectorRule, explainDerivedName } from '../../../formats/naming/derivedNames.ts';
 import { isEnvironment } from '../../../formats/naming/environments.ts';
@@ -36,6 +37,7 @@ export interface ScannedFolder {
 interface TopicReference {
   readonly role: UsedTopic['role'];
   readonly isCode: boolean;
+  readonly isKafkaFile: boolean;
   /** The service of the file. */
   readonly service: string | undefined;
   /** The service name of the whole folder. */
@@ -75,6 +77,7 @@ export class TopicOrigins {
   /** The names of the modules below the scanned folders. */
   readonly #modules = new Set<string>();
   readonly #vocabulary: ProjectVocabulary;
+  readonly #commandVerbs: CommandVerbs;
   readonly #chosenService: string | undefined;
 
   /** @param chosenService the value of `--service` */
@@ -92,6 +95,7 @@ export class TopicOrigins {
     ]);
     const topics = [...this.#references.keys()].filter((name) => name !== '');
     this.#vocabulary = findProjectVocabulary(rootNames, [...this.#modules].sort(), topics);
+    this.#commandVerbs = new CommandVerbs(topics, this.#vocabulary.prefixes);
     this.#chosenService = chosenService;
   }
 
@@ -114,6 +118,9 @@ export class TopicOrigins {
     const references = name === '' ? [] : (this.#references.get(name) ?? []);
     const isPublished = references.some(({ role }) => role === 'writes');
     const isPublishedByCode = references.some(({ role, isCode }) => role === 'writes' && isCode);
+    const isPublishedByApplication = references.some(
+      ({ role, isKafkaFile }) => role === 'writes' && !isKafkaFile,
+    );
     const words = joinWords(name, '-')
       .split('-')
       .filter((word) => !isEnvironment(word));
@@ -127,6 +134,7 @@ export class TopicOrigins {
       isPrefix,
       isOwn: derivation === undefined && (isPublishedByCode || this.#declaredNames.has(name)),
       isPublished,
+      isProvided: isPublishedByApplication || this.#declaredNames.has(name),
       hasBothSides: isPublished && references.some(({ role }) => role === 'reads'),
       derivation,
       isConnectStorage: this.#connectStorageTopics.includes(name),
@@ -149,6 +157,7 @@ export class TopicOrigins {
       isInMainCode: references.length > 0,
       domains,
       topicDomains,
+      commandVerb: this.#commandVerbs.find(withoutFailureMarker(name)),
       publishers: listDomains('writes'),
       readers: listDomains('reads'),
     };
@@ -164,7 +173,13 @@ export class TopicOrigins {
       if (isTestPath(path)) continue;
       if (!serviceByPath.has(path)) serviceByPath.set(path, findService(parentPath(path), origins));
       const references = this.#references.get(name) ?? [];
-      references.push({ role, isCode: !isConfigPath(path), service: serviceByPath.get(path), project });
+      references.push({
+        role,
+        isCode: !isConfigPath(path),
+        isKafkaFile: path.endsWith('.kafka'),
+        service: serviceByPath.get(path),
+        project,
+      });
       this.#references.set(name, references);
     }
     const modules = Object.keys(origins.serviceNames).map((module) => findService(module, origins));

@@ -97,8 +97,10 @@ describe('a misspelled topic name', () => {
     const { code, stdout, notes } = await rename('--all');
     assert.deepEqual(
       [code, stdout, notes.filter((note) => note.includes('may have a typo')).length],
-      [1, '', 2],
+      [1, '', 1],
     );
+    assert.match(notes.join(), /rename pallet-loaded palet-loaded/);
+    assert.match(notes.join(), /rename palet-loaded pallet-loaded/);
     assert.match((await rename('pallet-loaded')).stdout, /pallet_loaded\.v1/);
   });
 
@@ -110,9 +112,35 @@ describe('a misspelled topic name', () => {
   });
 
   it('has a way to keep two topics apart', async () => {
-    writeProject('contact-added contract-added', 'contact-added');
+    writeProject('box-sent', 'contact-added contract-added');
     assert.match((await rename('--all')).notes.join(), /If both are correct, rename each/);
-    assert.match((await rename('contract-added')).stdout, /contract_added\.v1/);
+    assert.match((await rename('contract-added')).stdout, /contract\.event\.added\.v1/);
+  });
+
+  for (const read of ['box-sent', 'plant-added', 'planet-added']) {
+    it(`does not prevent --all if each name has a publisher, and ${read} is read`, async () => {
+      writeProject('plant-added planet-added tax-filed tax-failed', read);
+      const { code, stdout } = await rename('--all');
+      assert.equal(code, 0);
+      assert.equal(stdout.match(/(?:plane?t-added|tax-fa?iled) +→/g)?.length, 4);
+    });
+  }
+
+  it('does not prevent --all if Terraform declares the name without a publisher', async () => {
+    writeProject('plant-added', 'plant-added planet-added');
+    folder.write({ 'topics.tf': 'resource "kafka_topic" "a" {\n  name = "planet-added"\n}\n' });
+    assert.equal((await rename('--all')).stdout.match(/plane?t-added +→/g)?.length, 2);
+  });
+
+  it('is skipped by --all if a second publisher misspells the verb of a working topic', async () => {
+    writeProject('box-shipped box-shiped', 'box-shipped');
+    assert.match((await rename('--all')).notes.join(), /may have a typo/);
+  });
+
+  it('is skipped by --all if only a .kafka file publishes to it', async () => {
+    writeProject('pallet-loaded', 'palet-loaded');
+    folder.write({ 'try.kafka': 'PRODUCER a\ntopic: palet-loaded\nx\n' });
+    assert.match((await rename('--all')).notes.join(), /typo/);
   });
 
   it('does not prevent a rename if it is only in the documentation', async () => {
