@@ -54,6 +54,19 @@ class Load {
     return this.#test.cluster.memoryLimit.usage.heldBytes;
   }
 
+  get trimmedPartitionCount(): number {
+    return this.#listLogs().filter(({ logStartOffset }) => logStartOffset > 0).length;
+  }
+
+  makeUnreadable(index: number): void {
+    assert.ok(this.#disks.reads);
+    this.#disks.reads.unreadableDirectory = `load-${index}`;
+  }
+
+  writeOne(): void {
+    this.#produce(new Set([0]));
+  }
+
   restart(limit: Limit, maxBytes = limitBytes): void {
     for (const nodeId of this.#nodeIds) this.#test.cluster.killNode(nodeId);
     this.#finishWrites();
@@ -176,7 +189,7 @@ for (const limit of limits) {
       const load = new Load(limit, 24, false, 2 ** 40);
       load.write(1.5 * messagesAtLimit, 2 * messagesAtLimit);
       load.restart(limit);
-      load.write(messagesAtLimit / 4, messagesAtLimit / 4);
+      load.write(0.75 * messagesAtLimit, messagesAtLimit / 4);
       load.checkFiles();
     });
   });
@@ -184,6 +197,27 @@ for (const limit of limits) {
 
 describe(`trimming that rewrites many segments, seed ${seed}`, function () {
   this.timeout(120_000);
+
+  it('cuts few files for one write, but keeps up with a fast producer', () => {
+    const load = new Load('disk limit', 100, false, 2 ** 40);
+    load.write(messagesAtLimit, 2 * messagesAtLimit);
+    load.restart('disk limit');
+    load.writeOne();
+    assert.equal(load.trimmedPartitionCount, 3);
+    load.write(messagesAtLimit, messagesAtLimit / 4);
+    assert.ok(load.heldBytes <= 1.25 * limitBytes, `${load.heldBytes} bytes are stored`);
+  });
+
+  it('deletes an unreadable segment as a whole when its turn comes', () => {
+    const load = new Load('disk limit', 4, false, 2 ** 40);
+    load.write(messagesAtLimit, 2 * messagesAtLimit);
+    load.restart('disk limit');
+    load.makeUnreadable(0);
+    load.write(messagesAtLimit / 4, messagesAtLimit / 4);
+    assert.equal(load.trimmedPartitionCount, 3);
+    load.write(messagesAtLimit, messagesAtLimit / 4);
+    assert.equal(load.trimmedPartitionCount, 4);
+  });
 
   it('takes several steps, and rejects no write between them', () => {
     const load = new Load('disk limit', 24, false, 2 ** 40);

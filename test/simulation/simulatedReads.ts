@@ -2,6 +2,7 @@
  * Simulates the reads of brokers with a small cache. Writes reach the readable files late, so a broker that
  * releases a batch too early cannot read it back. Reads can be slow, fail, or return a flipped bit.
  */
+import { dirname } from 'node:path';
 import type { LogMemory } from '../../src/cluster/broker/log/logMemory.ts';
 import { SegmentCache } from '../../src/cluster/broker/log/segmentCache.ts';
 import type { NodeReader } from '../../src/cluster/broker/storage/partitionSource.ts';
@@ -29,6 +30,8 @@ export class SimulatedReads {
   writtenCount = 0;
   readCount = 0;
   repairCount = 0;
+  /** Every read in this partition directory fails, on all nodes. */
+  unreadableDirectory: string | undefined;
   readonly #options: SimulatedReadsOptions;
   readonly #cache: SegmentCache;
   readonly #logs = new StoredLogs();
@@ -54,6 +57,7 @@ export class SimulatedReads {
       cache: this.#cache,
       logs: this.#logs,
       read: (path, position, length, target) => {
+        if (dirname(path) === this.unreadableDirectory) throw new Error('EIO: simulated');
         const bytes = this.#disturb(read(path, position, length));
         return target?.subarray(0, bytes.copy(target)) ?? bytes;
       },

@@ -96,12 +96,18 @@ const coordinatorLimitRatio = 5 / 4;
 const searchPauseMs = 10;
 /** Eviction pauses after rewriting this much, because the copies stay in memory until they are written. */
 const maxRewrittenBytes = 32 * mebibyte;
+/** It also pauses after cutting this many files, because clients wait for the flushes of each cut. */
+const maxCutCount = 3;
+/** Despite `maxCutCount`, eviction frees this multiple of the new records, or the disk could fill up. */
+const catchUpRatio = 2;
 
 export class MemoryLimit {
   readonly #options: MemoryLimitOptions;
   readonly #arrivals = new ArrivalOrder();
   /** True if the last eviction could have freed more. A later write continues it, and none is rejected. */
   #isEvictionPaused = false;
+  /** The size of the writes that have needed room since the last eviction. */
+  #overdueBytes = 0;
   #droppedBytes = 0;
   #trimmedTopic: string | undefined;
   readonly #trimmedTopicsById = new Map<string, TrimmedTopic>();
@@ -193,7 +199,7 @@ export class MemoryLimit {
     const { diskBudget } = this.#options;
     diskBudget?.measureIfDue();
     // This check is first, so that a write which it rejects evicts nothing from another topic.
-    const reason = origin === 'client' ? this.#limitGrowth(leader, now) : undefined;
+    const reason = origin === 'client' ? this.#limitGrowth(leader, bytes, now) : undefined;
     if (reason !== undefined) return createFullRejection(origin, reason);
     if (this.#needsEviction(bytes)) this.#makeRoom(bytes, now);
     const maxBytes = origin === 'client' ? this.#limitBytes : this.#limitBytes * coordinatorLimitRatio;
@@ -258,6 +264,7 @@ export class MemoryLimit {
   }
 
   #makeRoom(bytes: number, now: number): void {
+    this.#overdueBytes += bytes;
     // A pause must not cause the first rejection.
     const isUrgent = this.#exceedsLimit(bytes) && !this.#wasLastWriteRejected && !this.#isEvictionPaused;
     if (now < this.#nextSearchMs && !isUrgent) return;
@@ -299,7 +306,7 @@ export class MemoryLimit {
   /**
    * On disk, it combines the slices of each partition, to avoid rewriting what it is about to delete.
    * In memory, the effect of a slice is only known afterwards, because it depends on shared buffers.
-   * @returns false if it has stopped early, after `maxRewrittenBytes`
+   * @returns false if it has stopped early, after `maxRewrittenBytes` or `maxCutCount`
    */
   #evictWhile(
     candidates: readonly EvictionCandidate[],
@@ -309,6 +316,8 @@ export class MemoryLimit {
     const isOnDisk = this.#options.diskBudget !== undefined;
     const cutter = new SegmentCutter();
     const plan = new Map<Partition, EvictionCandidate>();
+    const minDroppedBytes = this.#droppedBytes + this.#overdueBytes * catchUpRatio;
+    this.#overdueBytes = 0;
     let plannedBytes = 0;
     for (const [index, candidate] of candidates.entries()) {
       if (!isNeeded(candidate, plannedBytes)) break;
@@ -319,6 +328,7 @@ export class MemoryLimit {
       if (isOnDisk && next !== undefined && isNeeded(next, plannedBytes)) continue;
       for (const planned of plan.values()) {
         if (cutter.rewrittenBytes > maxRewrittenBytes) return false;
+        if (isOnDisk && cutter.cutCount >= maxCutCount && this.#droppedBytes >= minDroppedBytes) return false;
         this.#evict(planned, cause, cutter);
       }
       plan.clear();
@@ -344,12 +354,13 @@ export class MemoryLimit {
   }
 
   /** Stops the growth of a large topic on an almost full disk. Returns the reason for a rejection. */
-  #limitGrowth({ topic, log }: Partition, now: number): string | undefined {
+  #limitGrowth({ topic, log }: Partition, bytes: number, now: number): string | undefined {
     this.#growthRejections.delete(topic.id);
     const isUnlimited = hasUnlimitedRetention(log.configs);
     const allowedBytes = isUnlimited ? maxGrowthBytes : this.#maxUntrimmedGrowthBytes;
     if (this.#getGrowthBytes(topic.id) <= allowedBytes) return undefined;
     if (!isUnlimited) {
+      this.#overdueBytes += bytes;
       this.#evictGrowth(topic.id, now);
       if (this.#getGrowthBytes(topic.id) <= maxUnreplicatedGrowthBytes) return undefined;
     }

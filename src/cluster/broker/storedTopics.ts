@@ -1,10 +1,9 @@
 /** Measures and trims topics across all nodes of the process, including the stopped ones. */
-import { readBaseOffset } from '../../formats/protocol/recordBatch.ts';
 import type { TopicImage } from './controller/metadataImage.ts';
 import type { Disk } from './disk.ts';
 import { isInternalTopic } from './internalTopics.ts';
 import type { Log } from './log/log.ts';
-import type { SegmentCutter } from './log/segmentCutter.ts';
+import { findCutOffset, type SegmentCutter } from './log/segmentCutter.ts';
 import type { Partition } from './replica/partition.ts';
 import type { ReplicaManager } from './replica/replicaManager.ts';
 
@@ -95,7 +94,7 @@ export class StoredTopics {
   /** Deletes the committed batches that end before `offset` from all replicas, and returns their size. */
   trim(leader: Partition, offset: number, cutter: SegmentCutter): number {
     const { topic, index, log } = leader;
-    const endOffset = findBatchStart(log, offset);
+    const endOffset = findCutOffset(log.segments, offset);
     const sizeBefore = log.sizeBytes;
     leader.dropBefore(endOffset, cutter);
     for (const { broker } of this.#nodes()) {
@@ -162,11 +161,4 @@ export class StoredTopics {
     }
     return leader;
   }
-}
-
-/** Rounds an offset down to the start of its batch. The end of a segment needs no read. */
-function findBatchStart(log: Log, offset: number): number {
-  if (log.segments.some(({ nextOffset }) => nextOffset === offset)) return offset;
-  const [batch] = log.read(offset, 0, log.logEndOffset, true).records;
-  return batch === undefined ? offset : Math.min(offset, readBaseOffset(batch, 0));
 }

@@ -6,13 +6,14 @@ import { type LogSegment, Segment } from './segment.ts';
 export class SegmentCutter {
   /** The total size of the new segments. */
   rewrittenBytes = 0;
+  cutCount = 0;
   #lastCopy: Buffer | undefined;
 
-  /** Returns a segment that starts with the batch at `offset`, or undefined if there is nothing to cut. */
+  /** Returns a segment that starts with the batch at `offset`, or undefined if it cannot cut anything. */
   cut(segment: LogSegment, offset: number, memory: LogMemory): Segment | undefined {
     if (offset <= segment.baseOffset) return undefined;
-    const views: Buffer[] = [];
-    const { bytes } = segment.read(offset, Infinity, Infinity, true, views);
+    const views = tryReadBatches(segment, offset, Infinity);
+    const bytes = views.reduce((sum, { length }) => sum + length, 0);
     const [first, ...others] = views;
     if (first === undefined || bytes === segment.sizeBytes) return undefined;
     const baseOffset = Math.min(offset, readBaseOffset(first, 0));
@@ -23,6 +24,7 @@ export class SegmentCutter {
     rest.nextOffset = segment.nextOffset;
     rest.lastModifiedMs = segment.lastModifiedMs;
     this.rewrittenBytes += bytes;
+    this.cutCount += 1;
     return rest;
   }
 
@@ -33,5 +35,24 @@ export class SegmentCutter {
     if (shared?.equals(view)) return shared;
     this.#lastCopy = memory.allocate(view.length).fill(view);
     return this.#lastCopy;
+  }
+}
+
+/** Rounds an offset down to the start of its batch, or of its segment if that is unreadable. */
+export function findCutOffset(segments: readonly LogSegment[], offset: number): number {
+  const segment = segments.find(({ baseOffset, nextOffset }) => baseOffset < offset && offset < nextOffset);
+  if (segment === undefined) return offset;
+  const [batch] = tryReadBatches(segment, offset, 0);
+  return batch === undefined ? segment.baseOffset : Math.min(offset, readBaseOffset(batch, 0));
+}
+
+function tryReadBatches(segment: LogSegment, offset: number, maxBytes: number): readonly Buffer[] {
+  const views: Buffer[] = [];
+  try {
+    segment.read(offset, maxBytes, Infinity, true, views);
+    return views;
+  } catch {
+    // No client has requested these batches. Trimming later deletes the whole segment, which needs no read.
+    return [];
   }
 }

@@ -204,7 +204,7 @@ export class SegmentRecovery {
     nextBaseOffset: number | undefined,
   ): Generator<void, Segment, void> {
     let segment = new Segment(base, modified, this.#memory);
-    const nextSegmentStart = this.#findNextSegmentStart(base);
+    const nextSegmentStart = this.#findNextSegmentStart(base, bytes);
     const { end, epoch } = readSegment(segment, bytes, this.#lastEpoch, nextSegmentStart, this.#repair);
     this.#lastEpoch = epoch;
     if (nextBaseOffset === undefined) {
@@ -275,13 +275,19 @@ export class SegmentRecovery {
    * Returns the offset and epoch at which the next segment starts. For a compacted log, it returns the start
    * of the newest segment, because compaction may already have merged the segments in between into this one.
    */
-  #findNextSegmentStart(base: number): LogPosition {
+  #findNextSegmentStart(base: number, bytes: Buffer): LogPosition {
     const laterBaseOffsets = this.#nonEmptyBaseOffsets.filter((other) => other > base);
     const next = this.#isCompacted ? laterBaseOffsets.at(-1) : laterBaseOffsets[0];
     const end = { nextOffset: next ?? Number.POSITIVE_INFINITY, epoch: Number.POSITIVE_INFINITY };
     const file = next === undefined ? undefined : this.#files.get(`${segmentName(next)}.log`);
-    const header = file && readLogPosition(readRange(file, 0, batchHeaderSize), 0);
-    return { ...end, epoch: header?.epoch ?? end.epoch };
+    if (file === undefined) return end;
+    const header = readRange(file, 0, batchHeaderSize);
+    const start = readLogPosition(header, 0);
+    if (start === undefined) return end;
+    // After an interrupted cut, the next file repeats the end of this one, so it does not limit its offsets.
+    const isRepeated = bytes.subarray(-fileSize(file)).subarray(0, batchHeaderSize).equals(header);
+    if (isRepeated && fileSize(file) < bytes.length) return this.#findNextSegmentStart(end.nextOffset, bytes);
+    return { ...end, epoch: start.epoch };
   }
 
   #fileSize(base: number): number {
