@@ -106,6 +106,10 @@ export const allowedSkips: readonly AllowedSkip[] = [
     reason: 'A sandbox may forbid user namespaces.',
   },
   {
+    file: 'test/interop/lint/sarif.test.ts',
+    reason: 'The validator is a native program that does not run on every machine.',
+  },
+  {
     file: 'test/wine/launcher.test.ts',
     title: 'whose Korean path is not shared',
     reason: "Wine's cmd ignores chcp when it decodes a script.",
