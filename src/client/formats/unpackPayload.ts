@@ -1,5 +1,5 @@
 /** Unpacks a key or value that the application has compressed. */
-import { gunzipSync, inflateSync, zstdDecompressSync } from 'node:zlib';
+import { gunzipSync, type Inflate, inflateSync, zstdDecompressSync } from 'node:zlib';
 import { decompressLz4 } from '../../formats/compression/lz4.ts';
 import { decompressSnappy } from '../../formats/compression/snappy.ts';
 import { asBuffer } from '../../formats/messages/bytes.ts';
@@ -17,7 +17,7 @@ export function unpackPayload(payload: Uint8Array): Buffer {
     case 'gzip':
       return gunzipSync(bytes, { maxOutputLength });
     case 'zlib':
-      return inflateSync(bytes, { maxOutputLength });
+      return inflateOneStream(bytes, maxOutputLength);
     case 'zstd':
       // Without an error, Node returns a part of a truncated frame, and ignores all further frames.
       if (measureZstdFrame(bytes) !== bytes.length) throw new RangeError('Not exactly one zstd frame');
@@ -29,6 +29,14 @@ export function unpackPayload(payload: Uint8Array): Buffer {
     default:
       throw new RangeError('Unsupported compression');
   }
+}
+
+/** @throws if data follows the first stream, because Node ignores it */
+function inflateOneStream(bytes: Buffer, maxOutputLength: number): Buffer {
+  const result: unknown = inflateSync(bytes, { maxOutputLength, info: true });
+  const { buffer, engine } = result as { readonly buffer: Buffer; readonly engine: Inflate };
+  if (engine.bytesWritten !== bytes.length) throw new RangeError('Not exactly one zlib stream');
+  return buffer;
 }
 
 /**

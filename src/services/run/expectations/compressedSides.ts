@@ -1,5 +1,7 @@
 /** Finds and unpacks the compressed keys and values that the conditions of an expectation read. */
+import { isUtf8 } from 'node:buffer';
 import { unpackPayload } from '../../../client/formats/unpackPayload.ts';
+import { decodeUtf8, startsLikeBinary } from '../../../formats/messages/bytes.ts';
 import type { ExpressionCondition } from '../../../formats/messages/filter/conditions.ts';
 import { detectCompression } from '../../../formats/messages/formats/detectCompression.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
@@ -34,6 +36,24 @@ export function unpackSides(record: StoredRecord, sides: readonly RecordSide[]):
     }
   }
   return { ...result, unpackedSides };
+}
+
+/** Returns an unpacked side that contains one of the fields, but is neither text nor decoded. */
+export function findBinarySide(record: UnpackedRecord, fields: readonly string[]): RecordSide | undefined {
+  return record.unpackedSides?.find((side) => {
+    const bytes = record[side];
+    if (bytes === null || record.decoded?.[side]?.json !== undefined) return false;
+    if (!fields.some((field) => field.startsWith(`${side}.`))) return false;
+    return startsLikeBinary(bytes) || !isUtf8(bytes);
+  });
+}
+
+/** Returns a record whose unpacked value is not parsed as JSON, or undefined if it has no such text. */
+export function withValueAsText(record: UnpackedRecord): StoredRecord | undefined {
+  const { value, decoded, unpackedSides } = record;
+  if (value === null || !unpackedSides?.includes('value') || decoded?.value !== undefined) return undefined;
+  if (!isUtf8(value) || detectCompression(value) !== undefined) return undefined;
+  return { ...record, decoded: { ...decoded, value: { json: JSON.stringify(decodeUtf8(value)) } } };
 }
 
 function isCompressed(record: UnpackedRecord, side: RecordSide): boolean {

@@ -11,7 +11,12 @@ import { ignoreTypes, type LazyWarnings } from '../../../formats/messages/filter
 import { maxJsonBytes } from '../../../formats/messages/filter/recordFields.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 import { maxReportedMessages, recordLines } from '../outcome.ts';
-import { listCompressedSides, type UnpackedRecord } from './compressedSides.ts';
+import {
+  findBinarySide,
+  listCompressedSides,
+  type UnpackedRecord,
+  withValueAsText,
+} from './compressedSides.ts';
 
 type ExpectedCount = Pick<Expectation, 'count' | 'withinMs'>;
 
@@ -261,16 +266,24 @@ function isMatch(results: readonly (boolean | string)[]): boolean {
  * decoded counts as not evaluable. Otherwise `!has(value.error)` would be true for it, only because raw bytes
  * have no fields.
  */
-function evaluate({ test, fields }: ExpressionCondition, record: StoredRecord): boolean | string {
+function evaluate({ test, fields }: ExpressionCondition, record: UnpackedRecord): boolean | string {
   for (const side of ['key', 'value'] as const) {
     const reason = record.decoded?.[side]?.reason;
     if (reason !== undefined && fields.some((field) => field.startsWith(side))) return reason;
   }
+  const readsValueField = fields.some((field) => field.startsWith('value.'));
   const isUnparsed = record.decoded?.value === undefined && (record.value?.length ?? 0) > maxJsonBytes;
-  if (isUnparsed && fields.some((field) => field.startsWith('value.')))
-    return `value > ${maxJsonBytes / 1024 / 1024} MB`;
+  if (isUnparsed && readsValueField) return `value > ${maxJsonBytes / 1024 / 1024} MB`;
   const result = test(record);
-  return typeof result === 'boolean' ? result : result.reason;
+  if (result === true) return true;
+  if (result === false) {
+    const side = findBinarySide(record, fields);
+    return side === undefined ? false : `the unpacked ${side} is binary, and has no format or schema`;
+  }
+  // Scripts that were written for the stored bytes treat the value as text, as in `value.contains("x")`.
+  const textRecord = readsValueField ? undefined : withValueAsText(record);
+  const textResult = textRecord && test(textRecord);
+  return typeof textResult === 'boolean' ? textResult : result.reason;
 }
 
 function explainMismatch(

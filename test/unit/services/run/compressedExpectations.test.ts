@@ -84,6 +84,8 @@ describe('an expectation among compressed messages', function () {
     'truncated gzip': () => gzipSync(lost).subarray(0, -12),
     'truncated zstd': () => zstdCompressSync(lost).subarray(0, -4),
     'two zstd frames': () => Buffer.concat([zstdCompressSync(' '), zstdCompressSync(lost)]),
+    'two zlib streams': () => Buffer.concat([deflateSync(' '), deflateSync(lost)]),
+    'data that only starts like zlib': () => Buffer.concat([Buffer.from('789c', 'hex'), zip]),
     'too large content': () => deflateSync(Buffer.alloc(16 * 2 ** 20 + 1, 'a')),
   })) {
     it(`passes a count with a warning for ${name}, but fails if no match is expected`, async () => {
@@ -108,14 +110,35 @@ describe('an expectation among compressed messages', function () {
   });
 
   it('passes a count with a warning if the condition does not apply to the content', async () => {
-    const values = [Buffer.from('OK 31'), gzipSync(lost)];
-    assert.deepEqual(await summarize('value.startsWith("OK")', 1, values), ['passed', warning]);
+    const values = [lost, gzipSync('a note')];
+    assert.deepEqual(await summarize('value.parcel > 1', 1, values), ['passed', warning]);
+  });
+
+  it('applies a text function to the text of JSON content', async () => {
+    assert.deepEqual(await summarize('value.contains("lost")', 1, [compressLz4(lost)]), ['passed']);
+    assert.deepEqual(await summarize('value.contains("found")', 0, [gzipSync(lost)]), ['passed']);
+    assert.equal(
+      (await check('has(value.state) ? value.weight > 1 : false', 0, [gzipSync(lost)])).state,
+      'failed',
+    );
+    assert.equal((await check('!value.contains("lost")', 1, [gzipSync(lost)])).state, 'failed');
+  });
+
+  it('cannot rule out a field of binary content that has no format', async () => {
+    for (const hex of ['81a57374617465a46c6f7374', '0a046c6f7374']) {
+      const value = gzipSync(Buffer.from(hex, 'hex'));
+      assert.match((await check(isLost, 0, [value])).text, /^The count is unknown.*binary/s);
+      assert.equal((await check(isLost, 1, [lost, value])).state, 'passed');
+      assert.equal((await check('value == ""', 0, [value])).state, 'passed');
+    }
+    assert.equal((await check(isLost, 0, [gzipSync('a note')])).state, 'passed');
   });
 
   it("unpacks a key, and decodes the content with the block's format", async () => {
     const options = { key: gzipSync('depot-4'), property: 'value-format: msgpack' };
     const values = [gzipSync(Buffer.from('81a16101', 'hex'))];
     assert.deepEqual(await summarize('key == "depot-4" && value.a == 1', 1, values, options), ['passed']);
+    assert.deepEqual(await summarize('value.a == 2', 0, values, options), ['passed']);
   });
 
   it('compares the stored bytes if the block reads them as hex', async () => {
