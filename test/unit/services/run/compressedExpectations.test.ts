@@ -124,6 +124,13 @@ describe('an expectation among compressed messages', function () {
     assert.equal((await check('!value.contains("lost")', 1, [gzipSync(lost)])).state, 'failed');
   });
 
+  it('does not read uncompressed JSON or decoded content as text', async () => {
+    const condition = 'value.contains("7")';
+    const options = { property: 'value-format: msgpack' };
+    assert.equal((await check(condition, 0, [lost])).state, 'failed');
+    assert.equal((await check(condition, 0, [gzipSync(Buffer.of(7))], options)).state, 'failed');
+  });
+
   it('cannot rule out a field of binary content that has no format', async () => {
     for (const hex of ['81a57374617465a46c6f7374', '0a046c6f7374']) {
       const value = gzipSync(Buffer.from(hex, 'hex'));
