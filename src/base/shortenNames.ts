@@ -62,10 +62,14 @@ function omitWords(split: SplitName, maxLength: number): string {
 
 /** Restores an omitted domain, either in the space that a long word has left, or in place of the type. */
 function listLabelsWithDomain({ words, optional }: SplitName, shown: readonly string[]): readonly string[] {
-  const typeIndex = words.findLastIndex((word) => typeWord.test(word));
-  const domain = words[typeIndex - 1];
-  if (domain === undefined || shown[typeIndex - 1] === domain) return [];
-  const withDomain = shown.with(typeIndex - 1, domain);
+  const typeIndex = words.findLastIndex(
+    (word, index) => typeWord.test(word) && words[index - 1]?.endsWith('.'),
+  );
+  if (typeIndex === -1) return [];
+  const start = words.slice(0, typeIndex - 1).findLastIndex((word) => word.endsWith('.')) + 1;
+  if (!shown.slice(start, typeIndex).includes('…')) return [];
+  const domain = words.slice(start, typeIndex);
+  const withDomain = shown.toSpliced(start, domain.length, ...domain);
   if (!optional.includes(typeIndex)) return [toLabel(withDomain)];
   return [toLabel(withDomain), toLabel(withDomain.with(typeIndex, '…'))];
 }

@@ -32,6 +32,8 @@ describe('shortenNames', () => {
       'payment.event.authorization_approved.v1': 'payment…approved.v1',
       'bank.loan.cmd.creditworthiness_check.v1': '…loan…check.v1',
       'inventory.event.reserved.v1': 'inventory…reserved.v1',
+      'loan.event.creditworthiness_log.v1': 'loan…log.v1',
+      'gift_card.event.creditworthiness_sent.v1': 'gift_card…sent.v1',
       'reconciliation.event.finished.v1': '…event.finished.v1',
     };
     for (const [name, label] of Object.entries(labels)) assert.deepEqual(shorten([name], 23), [label]);
