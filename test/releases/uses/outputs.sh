@@ -43,7 +43,7 @@ eddy trace m-2 --key --deliveries --format json
 mcp_join
 tool wait_for '{"group":"desk","until":"lag0"}'
 tool describe '{"group":"desk"}'
-tool describe '{"topic":"loans"}' | jq -c '.code |= sort_by(.at)' | mask_fields source
+tool describe '{"topic":"loans"}' | jq -c '.code |= sort_by(.at) | .publishers[].reads |= .[:0]' | mask_fields source
 tool describe '{}' | jq -c '.clients |= map(select(.clientId == "rdkafka"))'
 tool read '{"topic":"loans","from":"earliest","limit":1,"deliveries":true}'
 tool trace '{"value":"m-2","deliveries":true}'
