@@ -2,6 +2,7 @@
  * Requests the compaction of topics that approach a limit, regardless of their dirty ratio. It closes their
  * active segments, because a topic whose writes are rejected would never roll them.
  */
+import { addTo } from '../../../base/multimap.ts';
 import { sumSizeBytes } from '../log/cleanableRange.ts';
 import type { Log } from '../log/log.ts';
 import type { MemoryLimit } from '../memoryLimit.ts';
@@ -50,10 +51,7 @@ export function requestEarlyCompaction(
 function groupByTopic(partitions: Iterable<Partition>): ReadonlyMap<string, readonly Partition[]> {
   const topics = new Map<string, Partition[]>();
   for (const partition of partitions) {
-    if (partition.log.sizeBytes === 0) continue;
-    const replicas = topics.get(partition.topic.id) ?? [];
-    replicas.push(partition);
-    topics.set(partition.topic.id, replicas);
+    if (partition.log.sizeBytes > 0) addTo(topics, partition.topic.id, partition);
   }
   return topics;
 }
