@@ -77,7 +77,7 @@ describe('the cluster of eddy ui', function () {
     defer(async () => void silent.close());
     const address = `127.0.0.1:${(silent.address() as AddressInfo).port}`;
     const { session, last } = (
-      await open({ id: 'terminal', name: '', bootstrapServers: [address] })
+      await open({ id: 'terminal', name: '', bootstrapServers: [address] }, { waitsForProbe: false })
     ).openTab();
     await session.receive({ type: 'ready', view: 'cluster' });
     assert.deepEqual([last('cluster')?.cluster.status, last('cluster')?.cluster.name], ['loading', address]);

@@ -14,9 +14,14 @@ import { startCluster } from '../../../../src/cluster/server/startCluster.ts';
 import { createDashboardSession } from '../../../../src/views/dashboard/createDashboardSession.ts';
 import type { DashboardUpdate } from '../../../../src/views/dashboard/dashboardProtocol.ts';
 import type { DashboardHost, PickEntry } from '../../../../src/views/dashboard/host/dashboardHost.ts';
-import { cleanUp } from '../../../conformance/support.ts';
+import { cleanUp, eventually } from '../../../conformance/support.ts';
 import { installedGrammars } from '../../../unit/analysis/workspace/analysis/installedGrammars.ts';
 import { TestFolder } from '../../../unit/analysis/workspace/testFolder.ts';
+
+interface OpenOptions extends Partial<FolderServicesOptions> {
+  /** Unlike a real tab, a test's session does not poll by itself, so it would miss a late connection. */
+  readonly waitsForProbe?: boolean;
+}
 
 /** Starts a cluster that reports another host name, like one behind a tunnel. */
 export async function onOtherMachine<Result>(start: () => Promise<Result>): Promise<Result> {
@@ -70,7 +75,7 @@ export function useFolderFixture() {
       defer(close);
       return { server, port, profile, client, close };
     },
-    async open(profile: ClusterProfile, options: Partial<FolderServicesOptions> = {}) {
+    async open(profile: ClusterProfile, { waitsForProbe = true, ...options }: OpenOptions = {}) {
       const warnings: string[] = [];
       const services = await openFolderServices({
         ...{ profile, allowsWrites: false, folder: folder.root, scanner: createScanner(folder.root) },
@@ -95,7 +100,10 @@ export function useFolderFixture() {
           );
         return { session, host, last, getOutput: () => JSON.stringify(output) };
       };
-      return { ...services.getInputs(createAgreeingHost([])), warnings, openTab };
+      const inputs = services.getInputs(createAgreeingHost([]));
+      if (waitsForProbe)
+        await eventually('the first probe', () => !inputs.cluster.access.isConnecting || undefined);
+      return { ...inputs, warnings, openTab };
     },
   };
 }

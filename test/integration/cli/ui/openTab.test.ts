@@ -16,7 +16,10 @@ describe('a tab of eddy ui', () => {
     const poll = mock.method(DashboardSession.prototype, 'poll', async () => {});
     const close = mock.method(DashboardSession.prototype, 'close');
     // Without an address, the cluster counts as stopped, so it never changes.
-    const opening = fixture.open({ id: 'terminal', name: '', bootstrapServers: [] });
+    const opening = fixture.open(
+      { id: 'terminal', name: '', bootstrapServers: [] },
+      { waitsForProbe: false },
+    );
     await clock.advance(1_000);
     const { cluster, project } = await opening;
     const services = { getInputs: () => ({ cluster, project }) };
