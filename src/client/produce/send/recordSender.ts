@@ -314,7 +314,8 @@ export class RecordSender {
       const error = this.#pool.error(result?.errorCode ?? -1, detail, permission);
       if (error !== undefined) {
         progress.reject(batch, error.code);
-        fail(batch, new SendError(error, rejectedRecordIndex(batch, result?.recordErrors[0]?.batchIndex)));
+        const record = rejectedRecordIndex(batch, error.code, result?.recordErrors[0]?.batchIndex);
+        fail(batch, new SendError(error, record));
         continue;
       }
       const writer = writers.get(batch);

@@ -3,6 +3,7 @@
  * too large.
  */
 import type { CompressionCodec } from '../../../formats/protocol/compression.ts';
+import { errorCodes } from '../../../formats/protocol/errors.ts';
 import { type CompressionChoice, codecByChoice } from './batchCompression.ts';
 import type { PackedMessages } from './packedMessages.ts';
 
@@ -24,9 +25,13 @@ export interface PartitionBatch {
  */
 export function rejectedRecordIndex(
   { indexes }: PartitionBatch,
-  batchIndex = indexes.length === 1 ? 0 : -1,
+  errorCode: number,
+  batchIndex: number | undefined,
 ): number | undefined {
-  return indexes[batchIndex];
+  if (batchIndex !== undefined) return indexes[batchIndex];
+  // A full cluster rejects any record, and a stream's batch can have a single record by chance.
+  if (errorCode === errorCodes.POLICY_VIOLATION) return undefined;
+  return indexes.length === 1 ? indexes[0] : undefined;
 }
 
 /** Returns the batches to send, in order, in place of one that is too large. Empty if it cannot shrink. */

@@ -15,6 +15,7 @@ const errorsBeforeAppend: ReadonlySet<number> = new Set([
   errorCodes.INVALID_TOPIC_EXCEPTION,
   errorCodes.MESSAGE_TOO_LARGE,
   errorCodes.NOT_ENOUGH_REPLICAS,
+  errorCodes.POLICY_VIOLATION,
   errorCodes.RECORD_LIST_TOO_LARGE,
   errorCodes.TOPIC_AUTHORIZATION_FAILED,
 ]);

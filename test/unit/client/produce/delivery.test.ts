@@ -278,6 +278,13 @@ describe('the delivery of records', () => {
     });
   });
 
+  it('reports a full cluster alike for every batch size, and without doubt', async () => {
+    for (const messages of [toPartitions(0), toPartitions(0, 0)]) {
+      pool.batchOutcomes = ['POLICY_VIOLATION'];
+      await assert.rejects(send(messages), { record: undefined, inDoubt: new Set() });
+    }
+  });
+
   it('stays in doubt about a lost request, except for the records that are acknowledged later', async () => {
     pool.batchOutcomes = ['NETWORK', 'MESSAGE_TOO_LARGE', 'NONE', 'INVALID_RECORD'];
     await assert.rejects(send(toPartitions(0, 0)), { inDoubt: new Set([1]) });
