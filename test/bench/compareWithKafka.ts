@@ -1,14 +1,15 @@
 /**
  * Compares Eddy with Apache Kafka 4.4 and with franz-go's kfake on the same machine. Each has three brokers,
- * and topics with three partitions and three replicas, but kfake does not replicate. Kafka's performance
- * tools are the client of all three, with acks=all. Kafka runs with the heap and garbage collector of its
- * start script, and keeps its logs in memory if the system supports that. Eddy runs twice: in memory, and
- * with a data directory on the disk of the temporary folder. Each result is a median.
+ * and topics with three partitions and three replicas, but kfake does not replicate. All three serve Kafka's
+ * Java clients, and the producer uses acks=all. Kafka runs with the heap and garbage collector of its start
+ * script, and keeps its logs in memory if the system supports that. Eddy runs twice: in memory, and with a
+ * data directory on the disk of the temporary folder. The rates and their CPU times are medians.
  */
+import { setTimeout as sleep } from 'node:timers/promises';
 import { buildKfake } from './buildKfake.ts';
 import { type Figures, measureInTurns } from './measureInTurns.ts';
 import { options } from './options.ts';
-import { PerformanceTools, payloads } from './performanceTools.ts';
+import { PerformanceTools, type ProduceMeasurement, payloads } from './performanceTools.ts';
 import {
   cpuSeconds,
   peakResidentBytes,
@@ -22,6 +23,7 @@ import {
   median,
   microseconds,
   milliseconds,
+  percent,
   perSecond,
   printHeading,
   printRow,
@@ -38,8 +40,13 @@ interface MeasuredCluster {
   end(): Promise<void>;
 }
 
+type Latency = ProduceMeasurement['latency'];
+
 const rounds = options.rounds ?? 5;
 const startCount = Math.min(rounds, 3);
+const idleSeconds = 15;
+/** The time for a cluster to delete the files of the last topic, and to create those of the next. */
+const settleMs = 5_000;
 /** Sets `linger.ms` to 0, because the default of 5 ms would hide the latency of the brokers. */
 const latencyOptions = {
   messagesPerSecond: 500,
@@ -60,6 +67,9 @@ for (let count = 0; count < startCount; count += 1) {
   starts.push(...clusters);
 }
 const medianOf = await measureInTurns(clusters, rounds, measure);
+const latencies: Latency[] = [];
+for (const cluster of clusters) latencies.push(await measureLatency(cluster));
+const idleShares = await Promise.all(clusters.map(measureIdleShare));
 print();
 for (const cluster of clusters) await cluster.end();
 tools.end();
@@ -89,20 +99,35 @@ async function measure({ servers, processIds }: MeasuredCluster): Promise<Figure
       const produced = cpuSeconds(processIds);
       figures[`produce ${label}`] = messagesPerSecond;
       figures[`cpu of produce ${label}`] = (produced - idle) / messages;
-      figures[`consume ${label}`] = await tools.consume(servers, topic, messages);
-      figures[`cpu of consume ${label}`] = (cpuSeconds(processIds) - produced) / messages;
+      const consumed = await tools.consume(servers, topic, messages);
+      figures[`consume ${label}`] = consumed.messagesPerSecond;
+      figures[`cpu of consume ${label}`] = (cpuSeconds(processIds) - produced) / consumed.messages;
     });
   }
+  return figures;
+}
+
+async function measureLatency({ servers }: MeasuredCluster): Promise<Latency> {
   const { latency } = await withTopic(servers, (topic) =>
     tools.produce(servers, { topic, ...latencyOptions }),
   );
-  return { ...figures, ...latency };
+  return latency;
+}
+
+/** Returns the share of a core that a cluster uses with one topic and no client. */
+function measureIdleShare({ servers, processIds }: MeasuredCluster): Promise<number> {
+  return withTopic(servers, async () => {
+    await sleep(settleMs);
+    const startSeconds = cpuSeconds(processIds);
+    await sleep(idleSeconds * 1_000);
+    return (cpuSeconds(processIds) - startSeconds) / idleSeconds;
+  });
 }
 
 function print(): void {
   const names = clusters.map(({ name }) => name);
   const advantages = names.slice(1).map((name) => `vs. ${name}`);
-  printHeading('Kafka’s performance tools, acks=all, 3 replicas', ...names, ...advantages);
+  printHeading('Kafka’s Java clients, acks=all, 3 replicas', ...names, ...advantages);
   const medians = (figure: string): number[] => clusters.map((cluster) => medianOf(cluster, figure));
   for (const kind of ['produce', 'consume'])
     for (const { label } of payloads)
@@ -115,8 +140,19 @@ function print(): void {
         microseconds,
         -1,
       );
-  printComparison('latency at 500 messages per second, average', medians('average'), milliseconds, -1);
-  printComparison('latency at 500 messages per second, 99th percentile', medians('p99'), milliseconds, -1);
+  printComparison(
+    'latency at 500 messages per second, average',
+    latencies.map(({ average }) => average),
+    milliseconds,
+    -1,
+  );
+  printComparison(
+    'latency at 500 messages per second, 99th percentile',
+    latencies.map(({ p99 }) => p99),
+    milliseconds,
+    -1,
+  );
+  printComparison('CPU time while idle, as a share of one core', idleShares, percent, -1);
   const peakBytes = clusters.map(({ processIds }) => peakResidentBytes(processIds));
   printComparison('peak memory', peakBytes, mebibytes, -1);
   const startupMs = names.map((name) =>

@@ -9,11 +9,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { installCheckout, listCheckouts } from './checkouts.ts';
 import { IdleEditor, type IdleLoad, stoppedGroupCount } from './idleEditor.ts';
 import { options } from './options.ts';
-import { printComparisonRow, printHeading } from './resultTable.ts';
+import { percent, printComparisonRow, printHeading } from './resultTable.ts';
 
 const { seconds = 30, profiles } = options;
 /** The time for the views to show a change, and for the compiler to finish. */
 const settleMs = 5_000;
+/** After a start, V8's background threads compile code and shrink the heap for about this long. */
+const warmUpMs = 40_000;
 const groupNames = {
   generated: () => `anonymous.${randomUUID()}`,
   ordinary: (index: number) => `reporting-${index}`,
@@ -32,6 +34,7 @@ for (let round = 0; round < (options.rounds ?? 1); round++) {
       editors.push(await IdleEditor.open());
     }
     await Promise.all(editors.map((editor) => editor.start()));
+    await sleep(warmUpMs);
     await measureScenes(editors);
   } finally {
     await Promise.all(editors.map((editor) => editor.close()));
@@ -70,16 +73,12 @@ async function measureScene(
       unit,
     );
   printHeading(`Idle: ${title}`, ...columns);
-  print('CPU of the extension host, all threads', 'total', formatShare);
-  print('  main thread', 'main', formatShare);
-  print("  brokers' thread", 'brokers', formatShare);
+  print('CPU of the extension host, all threads', 'total', percent);
+  print('  main thread', 'main', percent);
+  print("  brokers' thread", 'brokers', percent);
   print("Eddy's own Kafka requests", 'requests', formatRate);
   print("control messages to the brokers' thread", 'threadMessages', formatRate);
   return loads;
-}
-
-function formatShare(share: number): string {
-  return `${(100 * share).toFixed(2)} %`;
 }
 
 function formatRate(rate: number): string {

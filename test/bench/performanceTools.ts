@@ -1,6 +1,6 @@
 /**
- * Wraps Kafka's performance tools. `PerformanceTools.java` runs them all in one warmed-up JVM. Requires Java
- * 17 and Maven.
+ * Wraps Kafka's performance tool for producers, and its Java consumer. `PerformanceTools.java` runs both in
+ * one warmed-up JVM. Requires Java 17 and Maven.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { join } from 'node:path';
@@ -21,6 +21,12 @@ export interface ProduceMeasurement {
   readonly messagesPerSecond: number;
   /** The milliseconds from send to acknowledgement, after the warm-up. NaN if the run had no warm-up. */
   readonly latency: { readonly average: number; readonly p99: number };
+}
+
+export interface ConsumeMeasurement {
+  readonly messagesPerSecond: number;
+  /** The number of messages in all passes over the topic. */
+  readonly messages: number;
 }
 
 export interface ProduceOptions {
@@ -72,12 +78,13 @@ export class PerformanceTools {
     };
   }
 
-  /** Consumes from the earliest offset. Returns messages per second, excluding the time to join the group. */
-  async consume(servers: string, topic: string, messages: number): Promise<number> {
-    const printed = await this.#run(
-      `consume --topic ${topic} --num-records ${messages} --hide-header --bootstrap-server ${servers}`,
-    );
-    return Number(printed.at(-1)?.split(', ').at(-1));
+  /** Reads the whole topic repeatedly for some seconds. Fails unless each pass returns `expectedMessages`. */
+  async consume(servers: string, topic: string, expectedMessages: number): Promise<ConsumeMeasurement> {
+    const printed = await this.#run(`consume ${servers} ${topic} ${expectedMessages}`);
+    const summary = printed.join('\n');
+    const messages = extractNumber(summary, /(\d+) messages in/);
+    const seconds = extractNumber(summary, /in (\d+) ns/) / 1e9;
+    return { messages, messagesPerSecond: messages / seconds };
   }
 
   end(): void {

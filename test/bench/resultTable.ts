@@ -46,11 +46,15 @@ export function milliseconds(value: number): string {
 }
 
 export function microseconds(seconds: number): string {
-  return `${(seconds * 1e6).toFixed(1)} µs`;
+  return `${(seconds * 1e6).toFixed(seconds < 1e-6 ? 2 : 1)} µs`;
 }
 
 export function perSecond(value: number): string {
   return `${Math.round(value).toLocaleString('en')}/s`;
+}
+
+export function percent(share: number): string {
+  return `${(100 * share).toFixed(2)} %`;
 }
 
 export function mebibytes(bytes: number): string {

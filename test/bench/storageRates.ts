@@ -55,7 +55,7 @@ async function compareDiskWithKafka(): Promise<void> {
   const kafka = await startMeasuredKafka();
   const eddy = await startEddy(['--data-dir', directory]);
   const clusters = [eddy, { ready: kafka.bootstrapServers, processIds: kafka.processIds }];
-  printHeading('Kafka’s performance tools, 3 replicas', 'Eddy on disk', 'Kafka 4.4', 'ratio');
+  printHeading('Kafka’s Java consumer, 3 replicas', 'Eddy on disk', 'Kafka 4.4', 'ratio');
   for (const payload of payloads) {
     const { label, bytes } = payload;
     const messages = Math.min(payload.messages, (megabytes * 1e6) / bytes);
@@ -67,8 +67,9 @@ async function compareDiskWithKafka(): Promise<void> {
     }
     const medianOf = await measureInTurns(clusters, rounds, async ({ ready, processIds }) => {
       const startSeconds = cpuSeconds(processIds);
-      const rate = await tools.consume(ready, topic, messages);
-      return { rate, cpu: (cpuSeconds(processIds) - startSeconds) / messages };
+      const consumed = await tools.consume(ready, topic, messages);
+      const cpu = (cpuSeconds(processIds) - startSeconds) / consumed.messages;
+      return { rate: consumed.messagesPerSecond, cpu };
     });
     const medians = (figure: 'rate' | 'cpu'): number[] =>
       clusters.map((cluster) => medianOf(cluster, figure));
