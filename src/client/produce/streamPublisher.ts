@@ -237,7 +237,12 @@ export class StreamPublisher {
       this.sent += sent;
       this.sentTombstones += tombstoneIndexes.filter((index) => acknowledged[index]).length;
       const [first, last] = [lines[0] ?? 0, lines.at(-1) ?? 0];
-      this.failure = { error: toKafkaError(thrown), line: lines[record], first, last, sent, lines };
+      const error = toKafkaError(thrown);
+      // This error names no record. Later in a stream, a batch has a single message only by chance.
+      const isOnlyMessageRejected =
+        error.name === 'POLICY_VIOLATION' && this.sent === 0 && lines.length === 1;
+      const line = isOnlyMessageRejected ? first : lines[record];
+      this.failure = { error, line, first, last, sent, lines };
     }
   }
 }

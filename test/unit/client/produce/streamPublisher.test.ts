@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClusterService } from '../../../../src/client/clusterService.ts';
-import { localError } from '../../../../src/client/errors.ts';
+import { KafkaError, localError } from '../../../../src/client/errors.ts';
 import { SendError } from '../../../../src/client/produce/send/sendError.ts';
 import { StreamPublisher } from '../../../../src/client/produce/streamPublisher.ts';
 import { useFakeClock } from '../../fakeClock.ts';
@@ -117,6 +117,22 @@ describe('StreamPublisher', () => {
     publisher.hold([message(1, 2 ** 21), message(2)]);
     await publisher.end();
     assert.deepEqual([counts, publisher.sent, publisher.failure?.error.name], [[1], 1, 'CANCELLED']);
+  });
+
+  it('reports the line that a full cluster rejects only if it was the only message', async () => {
+    const reason = new KafkaError({ code: 44, name: 'POLICY_VIOLATION', retriable: false, message: 'Full.' });
+    const findRejectedLine = async (...batches: readonly number[][]): Promise<number | undefined> => {
+      const { publisher, counts } = createPublisher(() => {
+        if (counts.length === batches.length) throw new SendError(reason, undefined);
+      });
+      for (const lines of batches) await publisher.add(lines.map((line) => message(line)));
+      await publisher.end();
+      assert.ok(publisher.failure);
+      return publisher.failure.line;
+    };
+    assert.equal(await findRejectedLine([3]), 3);
+    assert.equal(await findRejectedLine([3, 4]), undefined);
+    assert.equal(await findRejectedLine([3], [4]), undefined);
   });
 
   it('stops at a rejected message and reports its line and the number of messages sent', async () => {
