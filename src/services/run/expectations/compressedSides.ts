@@ -10,7 +10,11 @@ import type { RecordSide } from '../../../formats/schema/wire.ts';
 export interface UnpackedRecord extends StoredRecord {
   /** The sides whose stored bytes were replaced with their content. */
   readonly unpackedSides?: readonly RecordSide[];
+  /** The record before it was unpacked. */
+  readonly packed?: StoredRecord;
 }
+
+const sizeOrTypeCall = /\b(?:size|type)\(\s*(?:key|value)\s*\)|\b(?:key|value)\.size\(/;
 
 /** Returns the sides that the conditions read, and that are stored compressed without a format for that. */
 export function listCompressedSides(
@@ -54,6 +58,18 @@ export function withValueAsText(record: UnpackedRecord): StoredRecord | undefine
   if (value === null || !unpackedSides?.includes('value') || decoded?.value !== undefined) return undefined;
   if (!isUtf8(value) || detectCompression(value) !== undefined) return undefined;
   return { ...record, decoded: { ...decoded, value: { json: JSON.stringify(decodeUtf8(value)) } } };
+}
+
+/**
+ * Returns true if the stored bytes have the size, type or text that the condition requires. The absence of a
+ * text or field does not count, because compression hides it.
+ */
+export function matchesStoredBytes({ text, test }: ExpressionCondition, record: UnpackedRecord): boolean {
+  const { packed, unpackedSides = [] } = record;
+  if (packed === undefined || test(packed) !== true) return false;
+  if (sizeOrTypeCall.test(text)) return true;
+  const emptySides = Object.fromEntries(unpackedSides.map((side) => [side, new Uint8Array()]));
+  return test({ ...packed, ...emptySides }) === false;
 }
 
 function isCompressed(record: UnpackedRecord, side: RecordSide): boolean {

@@ -15,7 +15,7 @@ import type { StoredRecord } from '../../../formats/messages/message.ts';
 import type { RecordSide } from '../../../formats/schema/wire.ts';
 import { createBlockDecoder } from '../consumerChoices.ts';
 import type { RunContext } from '../runContext.ts';
-import { listCompressedSides, unpackSides } from './compressedSides.ts';
+import { listCompressedSides, type UnpackedRecord, unpackSides } from './compressedSides.ts';
 import type { TopicWatchOptions } from './topicWatch.ts';
 
 export function createDecoder(
@@ -39,7 +39,8 @@ export function createDecoder(
       }
       await turn();
       if (signal.aborted) return;
-      yield* await decode([unpackSides(records[index] as StoredRecord, sides)]);
+      const unpacked = await decode([unpackSides(records[index] as StoredRecord, sides)]);
+      yield* unpacked.map((record): UnpackedRecord => ({ ...record, packed: decoded }));
     }
   };
 }

@@ -14,6 +14,7 @@ import { maxReportedMessages, recordLines } from '../outcome.ts';
 import {
   findBinarySide,
   listCompressedSides,
+  matchesStoredBytes,
   type UnpackedRecord,
   withValueAsText,
 } from './compressedSides.ts';
@@ -40,6 +41,8 @@ export class MatchCounter {
    * positive: its matches show that the conditions are meant for the topic's other messages.
    */
   #compressedCount = 0;
+  /** The number of compressed messages whose stored bytes match, although their content does not. */
+  #packedMatchCount = 0;
   #lastMatch: StoredRecord | undefined;
   #closestMismatch: { readonly record: StoredRecord; readonly score: number } | undefined;
   /**
@@ -76,6 +79,10 @@ export class MatchCounter {
       if (this.#matches.length < maxReportedMessages) this.#matches.push(record);
       return;
     }
+    const isPackedMatch = this.#conditions.every(
+      (condition, index) => results[index] === true || matchesStoredBytes(condition, record),
+    );
+    if (isPackedMatch) this.#packedMatchCount += 1;
     if (!results.includes(false)) {
       this.#addUndetermined(record, results);
     } else if (findOpaqueValue(record) !== undefined) {
@@ -91,7 +98,7 @@ export class MatchCounter {
 
   /** True if no further message can change the result. */
   get isDecided(): boolean {
-    return this.#matchCount > (this.#expected.count ?? 0) || this.#typeMismatch !== undefined;
+    return this.#acceptedCount > (this.#expected.count ?? 0) || this.#typeMismatch !== undefined;
   }
 
   /** The number of messages that may or may not match. */
@@ -103,8 +110,8 @@ export class MatchCounter {
     if (this.#typeMismatch !== undefined) return false;
     const { count } = this.#expected;
     return count === undefined
-      ? this.#matchCount > 0
-      : this.#matchCount === count && this.#firstUndetermined === undefined;
+      ? this.#acceptedCount > 0
+      : this.#acceptedCount === count && this.#firstUndetermined === undefined;
   }
 
   /**
@@ -124,7 +131,7 @@ export class MatchCounter {
       'Messages read from {0}: {1}, matching: {2}.',
       topic,
       this.#readCount,
-      this.#matchCount,
+      this.#acceptedCount,
     );
     if (this.isMet) return counts;
     const { sentence, title, record } = this.#describeFailure(l10n);
@@ -167,10 +174,24 @@ export class MatchCounter {
           : l10n.t('Add "{0}-format: {1}".', side, format);
       return `${problem} ${advice}`;
     });
-    const notes = this.#describeUncounted(warnings, l10n);
+    const notes = [...this.#describeUncounted(warnings, l10n)];
+    if (this.#acceptedCount > this.#matchCount) {
+      notes.push(
+        l10n.t(
+          'Compressed messages that match only before unpacking: {0}. To test their stored bytes, use the format string(hex).',
+          this.#packedMatchCount,
+        ),
+      );
+    }
     if (onAdvice === undefined) return [...texts, ...notes];
     for (const note of notes) onAdvice(note);
     return texts;
+  }
+
+  /** Includes the matches of stored bytes if they complete the count. Scripts for 0.8.0 depend on them. */
+  get #acceptedCount(): number {
+    const total = this.#matchCount + this.#packedMatchCount;
+    return total === (this.#expected.count ?? 1) ? total : this.#matchCount;
   }
 
   #describeUncounted(warnings: readonly FilterWarning[], l10n: Localizer): readonly string[] {

@@ -20,7 +20,7 @@ const warning = 'Warning: Compressed messages that could not be evaluated, and w
 
 async function check(
   condition: string,
-  count: number,
+  count: number | undefined,
   values: readonly Buffer[],
   { key = Buffer.from('a'), property = '' }: { readonly key?: Buffer; readonly property?: string } = {},
 ): Promise<ActionResult> {
@@ -45,7 +45,8 @@ async function check(
   };
   const { signal } = new AbortController();
   const context = { service, signal, l10n, choices: noChoices, variables: createRunVariables() };
-  const expectation = `-- @expect: ${condition}\n-- @expect-count: ${count}\n-- @within: 1ms`;
+  const countLine = count === undefined ? '' : `-- @expect-count: ${count}\n`;
+  const expectation = `-- @expect: ${condition}\n${countLine}-- @within: 1ms`;
   const file = parseKafkaFile(`CONSUMER\ntopic: parcels\n${expectation}\n${property}\n`);
   const [result] = await runFile(file, context as unknown as RunContext);
   assert.ok(result);
@@ -146,6 +147,34 @@ describe('an expectation among compressed messages', function () {
     const values = [gzipSync(Buffer.from('81a16101', 'hex'))];
     assert.deepEqual(await summarize('key == "depot-4" && value.a == 1', 1, values, options), ['passed']);
     assert.deepEqual(await summarize('value.a == 2', 0, values, options), ['passed']);
+  });
+
+  it('passes with a warning if a condition describes the stored bytes', async () => {
+    const values = [gzipSync('a'.repeat(500))];
+    for (const condition of ['value.startsWith("\\u001f")', 'key != "b" && size(value) < 100']) {
+      for (const count of [undefined, 1]) {
+        const summary = await summarize(condition, count, values);
+        assert.match(summary.join(), /^passed,.*only before unpacking: 1\./, condition);
+      }
+      assert.equal((await check(condition, 2, values)).state, 'failed');
+    }
+  });
+
+  it('ignores the stored bytes if the content meets the count', async () => {
+    const values = [gzipSync('[1]'), gzipSync('[1,2,3]')];
+    assert.deepEqual(await summarize('size(value) > 2', 1, values), ['passed']);
+    assert.deepEqual(await summarize('size(value) > 3', 0, values), ['passed']);
+  });
+
+  it('does not pass because compression hides the content', async () => {
+    for (const condition of [
+      '!has(value.state)',
+      'has(value.state) == false',
+      'value.?state.orValue("") == ""',
+    ])
+      assert.equal((await check(condition, undefined, [gzipSync(lost)])).state, 'failed', condition);
+    for (const condition of ['value != "lost"', 'value.contains("lost") == false'])
+      assert.equal((await check(condition, undefined, [gzipSync('lost')])).state, 'failed', condition);
   });
 
   it('compares the stored bytes if the block reads them as hex', async () => {
