@@ -158,25 +158,29 @@ describe('a cluster that rejects writes', function () {
     assertRecovers(table);
   });
 
-  it('compacts nothing after the start of an open transaction, and recovers when it is aborted', () => {
-    const table = new CompactedTable('low free space', 1);
-    const leader = table.test.replica(1, 'table');
-    table.put(1);
-    const records = [{ key: Buffer.from('1'), value: null, timestamp: table.test.now }];
-    const producer = { producerId: 7, producerEpoch: 0, baseSequence: 0, transactional: true };
-    assert.equal(leader.append(encodeBatch({ records, ...producer }), 'client').error, 0);
-    table.fill(() => 0);
-    table.test.advance(recoveryMs);
-    assert.equal(leader.log.firstDirtyOffset, 0);
-    const marker = encodeEndTransactionMarker(
-      { type: 'abort', coordinatorEpoch: 0 },
-      { id: 7, epoch: 0 },
-      table.test.now,
-    );
-    assert.equal(leader.append(marker, 'coordinator').error, 0);
-    assertRecovers(table);
-    table.checkValues();
-  });
+  for (const limit of ['low free space', 'the disk limit'] as const)
+    it(`names an open transaction at ${limit}, and compacts only after it is aborted`, () => {
+      const table = new CompactedTable(limit, 1);
+      const leader = table.test.replica(1, 'table');
+      table.put(1);
+      const records = [{ key: Buffer.from('1'), value: null, timestamp: table.test.now }];
+      const producer = { producerId: 7, producerEpoch: 0, baseSequence: 0, transactional: true };
+      assert.equal(leader.append(encodeBatch({ records, ...producer }), 'client').error, 0);
+      assert.match(
+        table.fill(() => 0),
+        /An open transaction in table-0 blocks compaction from offset 1\./,
+      );
+      table.test.advance(recoveryMs);
+      assert.equal(leader.log.firstDirtyOffset, 0);
+      const marker = encodeEndTransactionMarker(
+        { type: 'abort', coordinatorEpoch: 0 },
+        { id: 7, epoch: 0 },
+        table.test.now,
+      );
+      assert.equal(leader.append(marker, 'coordinator').error, 0);
+      assertRecovers(table);
+      table.checkValues();
+    });
 
   it('does not close a segment for each small write while compaction has to wait', () => {
     const table = new CompactedTable('the disk limit', 1, { 'min.compaction.lag.ms': '3600000' });

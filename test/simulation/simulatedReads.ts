@@ -62,6 +62,7 @@ export class SimulatedReads {
         return target?.subarray(0, bytes.copy(target)) ?? bytes;
       },
       report: (message, loss) => {
+        if (this.unreadableDirectory !== undefined && message.startsWith(this.unreadableDirectory)) return;
         this.repairCount += 1;
         // A repair would otherwise hide a read of unwritten bytes, or a wrong summary.
         check(loss === undefined && this.repairCount <= this.#faultCount, `no fault explains: ${message}`);

@@ -1,7 +1,9 @@
 /** The reasons for which the cluster's limits reject a write. Producers, the log and `doctor` show them. */
 import { minFreeDiskBytes } from './diskBudget.ts';
 import { isInternalTopic } from './internalTopics.ts';
+import { sumSizeBytes } from './log/cleanableRange.ts';
 import type { LogConfig } from './log/logConfig.ts';
+import type { Partition } from './replica/partition.ts';
 import type { MeasuredTopic } from './storedTopics.ts';
 
 export const fullTombstoneReserveReason =
@@ -29,6 +31,23 @@ export function describeFullDisk(topic: string, configs: LogConfig, hasUnlimited
   );
 }
 
+/** Names a transaction that blocks the compaction of most of a partition. */
+export function describeOpenTransaction(leaders: readonly Partition[]): readonly string[] {
+  for (const { topic, index, log, highWatermark } of leaders) {
+    const offset = log.lastStableOffset(highWatermark);
+    if (offset === highWatermark || !log.configs.cleanupPolicy.includes('compact')) continue;
+    // A recent transaction is not the cause, even if it is in a large segment.
+    if (highWatermark - offset < offset - log.firstDirtyOffset) continue;
+    const blockedBytes = sumSizeBytes(log.segments.filter(({ nextOffset }) => nextOffset > offset));
+    if (blockedBytes <= log.sizeBytes / 2) continue;
+    return [
+      `An open transaction in ${topic.name}-${index} blocks compaction from offset ${offset}.`,
+      'Commit or abort it.',
+    ];
+  }
+  return [];
+}
+
 /** Kafka rejects DeleteRecords for a topic that is only compacted. */
 function describeRemedies(configs: LogConfig | undefined, lastRemedy: string): string {
   const isOnlyCompacted =
@@ -51,7 +70,7 @@ function describeLargestTopic({
       `The largest topic, ${name}, is compacted.`,
       'Start the stopped brokers, because they retain its old records in memory.',
     ];
-  if (!isTrimmable) return [`The largest topic, ${name}, is compacted.`];
+  if (!isTrimmable) return [`The largest topic, ${name}, is compacted.`, ...describeOpenTransaction(leaders)];
   if (hasOfflineRecords) return [`The largest topic, ${name}, is offline until its brokers return.`];
   if (leaders.some(({ log, highWatermark }) => highWatermark < log.logEndOffset))
     return [`The largest topic, ${name}, has unreplicated records.`];

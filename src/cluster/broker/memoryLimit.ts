@@ -14,7 +14,12 @@ import {
   listEvictionCandidates,
   shouldRollEarly,
 } from './evictionOrder.ts';
-import { describeFullCluster, describeFullDisk, fullTombstoneReserveReason } from './limitReasons.ts';
+import {
+  describeFullCluster,
+  describeFullDisk,
+  describeOpenTransaction,
+  fullTombstoneReserveReason,
+} from './limitReasons.ts';
 import type { Log } from './log/log.ts';
 import type { LogConfig } from './log/logConfig.ts';
 import type { LogMemory } from './log/logMemory.ts';
@@ -354,7 +359,8 @@ export class MemoryLimit {
   }
 
   /** Stops the growth of a large topic on an almost full disk. Returns the reason for a rejection. */
-  #limitGrowth({ topic, log }: Partition, bytes: number, now: number): string | undefined {
+  #limitGrowth(leader: Partition, bytes: number, now: number): string | undefined {
+    const { topic, log } = leader;
     this.#growthRejections.delete(topic.id);
     const isUnlimited = hasUnlimitedRetention(log.configs);
     const allowedBytes = isUnlimited ? maxGrowthBytes : this.#maxUntrimmedGrowthBytes;
@@ -369,7 +375,7 @@ export class MemoryLimit {
     const reason = describe();
     const isCurrent = (): boolean => describe() === reason;
     this.#growthRejections.set(topic.id, { reason, isCurrent });
-    return reason;
+    return [reason, ...describeOpenTransaction([leader])].join(' ');
   }
 
   /** Evicts no more than the topic has grown, because another program may have filled the disk. */
