@@ -14,6 +14,7 @@ import {
   listEvictionCandidates,
   shouldRollEarly,
 } from './evictionOrder.ts';
+import { Evictor, type TrimmedTopic } from './evictor.ts';
 import {
   describeFullCluster,
   describeFullDisk,
@@ -23,7 +24,6 @@ import {
 import type { Log } from './log/log.ts';
 import type { LogConfig } from './log/logConfig.ts';
 import type { LogMemory } from './log/logMemory.ts';
-import { SegmentCutter } from './log/segmentCutter.ts';
 import type { AppendOrigin, AppendRejection } from './log/validateRecords.ts';
 import type { Partition } from './replica/partition.ts';
 import type { MeasuredTopic, StoredTopics } from './storedTopics.ts';
@@ -62,13 +62,6 @@ export interface MemoryUsage {
   readonly lowFreeBytes?: number | undefined;
 }
 
-export interface TrimmedTopic {
-  readonly name: string;
-  readonly droppedBytes: number;
-  /** The cause of the last eviction. */
-  readonly cause: DiskLimitCause | 'memoryLimit';
-}
-
 interface GrowthRejection {
   readonly reason: string;
   /** Returns false after a change of the topic's configs has outdated the reason. */
@@ -99,23 +92,13 @@ const coordinatorLimitRatio = 5 / 4;
  * there are many partitions.
  */
 const searchPauseMs = 10;
-/** Eviction pauses after rewriting this much, because the copies stay in memory until they are written. */
-const maxRewrittenBytes = 32 * mebibyte;
-/** It also pauses after cutting this many files, because clients wait for the flushes of each cut. */
-const maxCutCount = 3;
-/** Despite `maxCutCount`, eviction frees this multiple of the new records, or the disk could fill up. */
-const catchUpRatio = 2;
 
 export class MemoryLimit {
   readonly #options: MemoryLimitOptions;
+  readonly #evictor: Evictor;
   readonly #arrivals = new ArrivalOrder();
   /** True if the last eviction could have freed more. A later write continues it, and none is rejected. */
   #isEvictionPaused = false;
-  /** The size of the writes that have needed room since the last eviction. */
-  #overdueBytes = 0;
-  #droppedBytes = 0;
-  #trimmedTopic: string | undefined;
-  readonly #trimmedTopicsById = new Map<string, TrimmedTopic>();
   /** The largest topic of the last search for segments, if that search freed too little. */
   #largestTopic: MeasuredTopic | undefined;
   /** The reasons of the writes that an almost full disk has rejected, by topic ID. */
@@ -129,6 +112,7 @@ export class MemoryLimit {
 
   constructor(options: MemoryLimitOptions) {
     this.#options = options;
+    this.#evictor = new Evictor(options.topics, options.diskBudget);
   }
 
   get usage(): MemoryUsage {
@@ -138,11 +122,11 @@ export class MemoryLimit {
     return {
       limitBytes: this.#limitBytes,
       heldBytes: this.#usedBytes,
-      droppedBytes: this.#droppedBytes,
+      droppedBytes: this.#evictor.droppedBytes,
       refusing: rejectionReasons.length > 0,
       limitCause: diskBudget?.cause,
-      trimmedTopic: this.#trimmedTopic,
-      trimmedTopics: [...this.#trimmedTopicsById.values()],
+      trimmedTopic: this.#evictor.trimmedTopic,
+      trimmedTopics: [...this.#evictor.trimmedTopicsById.values()],
       rejectionReasons,
       lowFreeBytes: diskBudget?.lowFreeBytes,
     };
@@ -221,7 +205,7 @@ export class MemoryLimit {
     const { topics } = this.#options;
     topics.markDeleted(topic);
     this.#arrivals.removeTopic(topic.id);
-    this.#trimmedTopicsById.delete(topic.id);
+    this.#evictor.trimmedTopicsById.delete(topic.id);
     this.#growthRejections.delete(topic.id);
     if (this.#rejectedBytes !== undefined) topics.releaseStaleCopies([]);
   }
@@ -269,7 +253,7 @@ export class MemoryLimit {
   }
 
   #makeRoom(bytes: number, now: number): void {
-    this.#overdueBytes += bytes;
+    this.#evictor.overdueBytes += bytes;
     // A pause must not cause the first rejection.
     const isUrgent = this.#exceedsLimit(bytes) && !this.#wasLastWriteRejected && !this.#isEvictionPaused;
     if (now < this.#nextSearchMs && !isUrgent) return;
@@ -305,41 +289,7 @@ export class MemoryLimit {
       unprotected.push(candidate);
       evictableBytes -= candidate.sizeBytes;
     }
-    this.#isEvictionPaused = !this.#evictWhile(unprotected, isNeeded, `${this.#place}Limit`);
-  }
-
-  /**
-   * On disk, it combines the slices of each partition, to avoid rewriting what it is about to delete.
-   * In memory, the effect of a slice is only known afterwards, because it depends on shared buffers.
-   * @returns false if it has stopped early, after `maxRewrittenBytes` or `maxCutCount`
-   */
-  #evictWhile(
-    candidates: readonly EvictionCandidate[],
-    isNeeded: (candidate: EvictionCandidate, plannedBytes: number) => boolean,
-    cause: TrimmedTopic['cause'],
-  ): boolean {
-    const isOnDisk = this.#options.diskBudget !== undefined;
-    const cutter = new SegmentCutter();
-    const plan = new Map<Partition, EvictionCandidate>();
-    const minDroppedBytes = this.#droppedBytes + this.#overdueBytes * catchUpRatio;
-    this.#overdueBytes = 0;
-    let plannedBytes = 0;
-    for (const [index, candidate] of candidates.entries()) {
-      if (!isNeeded(candidate, plannedBytes)) break;
-      if (index === 0) this.#trimmedTopic = candidate.leader.topic.name;
-      plan.set(candidate.leader, candidate);
-      plannedBytes += candidate.sizeBytes;
-      const next = candidates[index + 1];
-      if (isOnDisk && next !== undefined && isNeeded(next, plannedBytes)) continue;
-      for (const planned of plan.values()) {
-        if (cutter.rewrittenBytes > maxRewrittenBytes) return false;
-        if (isOnDisk && cutter.cutCount >= maxCutCount && this.#droppedBytes >= minDroppedBytes) return false;
-        this.#evict(planned, cause, cutter);
-      }
-      plan.clear();
-      plannedBytes = 0;
-    }
-    return true;
+    this.#isEvictionPaused = !this.#evictor.evictWhile(unprotected, isNeeded, `${this.#place}Limit`);
   }
 
   /** Keeps the oldest messages of a topic easy to find and to delete. */
@@ -350,7 +300,9 @@ export class MemoryLimit {
     const roomBytes = this.#options.diskBudget?.estimateRoomBytes() ?? Number.POSITIVE_INFINITY;
     const maxBytes = Math.min(this.#limitBytes, this.#usedBytes + roomBytes);
     if (this.#usedBytes < maxBytes * earlyRollUsageRatio) return;
-    const expectedBytes = this.#trimmedTopicsById.has(topic.id) ? 0 : maxBytes / topic.partitions.length;
+    const expectedBytes = this.#evictor.trimmedTopicsById.has(topic.id)
+      ? 0
+      : maxBytes / topic.partitions.length;
     if (shouldRollEarly(log, bytes, expectedBytes)) this.#options.topics.roll(leader);
   }
 
@@ -366,7 +318,7 @@ export class MemoryLimit {
     const allowedBytes = isUnlimited ? maxGrowthBytes : this.#maxUntrimmedGrowthBytes;
     if (this.#getGrowthBytes(topic.id) <= allowedBytes) return undefined;
     if (!isUnlimited) {
-      this.#overdueBytes += bytes;
+      this.#evictor.overdueBytes += bytes;
       this.#evictGrowth(topic.id, now);
       if (this.#getGrowthBytes(topic.id) <= maxUnreplicatedGrowthBytes) return undefined;
     }
@@ -383,27 +335,13 @@ export class MemoryLimit {
     if (now < this.#nextGrowthSearchMs) return;
     const topic = this.#measure().find(({ id }) => id === topicId);
     if (topic === undefined) return;
-    this.#evictWhile(
+    this.#evictor.evictWhile(
       listEvictionCandidates(topic, this.#arrivals),
       ({ sizeBytes }, plannedBytes) => plannedBytes + sizeBytes <= this.#getGrowthBytes(topicId),
       'freeSpace',
     );
     if (this.#getGrowthBytes(topicId) > this.#maxUntrimmedGrowthBytes)
       this.#nextGrowthSearchMs = now + searchPauseMs;
-  }
-
-  #evict(
-    { leader, endOffset }: EvictionCandidate,
-    cause: TrimmedTopic['cause'],
-    cutter: SegmentCutter,
-  ): void {
-    const { id, name } = leader.topic;
-    const sizeBytes = this.#options.topics.trim(leader, endOffset, cutter);
-    if (sizeBytes === 0) return;
-    this.#droppedBytes += sizeBytes;
-    this.#options.diskBudget?.adjust(id, -sizeBytes);
-    const droppedBytes = (this.#trimmedTopicsById.get(id)?.droppedBytes ?? 0) + sizeBytes;
-    this.#trimmedTopicsById.set(id, { name, droppedBytes, cause });
   }
 
   *#listRejectionReasons(): Generator<string> {

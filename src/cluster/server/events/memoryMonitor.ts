@@ -2,7 +2,8 @@
  * Decides when to report the cluster's memory usage. It adds a log line for low disk space, for each trimmed
  * topic, and when writes start or stop being rejected. It does no I/O and reads no clock.
  */
-import type { MemoryUsage, TrimmedTopic } from '../../broker/memoryLimit.ts';
+import type { TrimmedTopic } from '../../broker/evictor.ts';
+import type { MemoryUsage } from '../../broker/memoryLimit.ts';
 
 const mebibyte = 1024 * 1024;
 /** The minimum time between two reports. Changes of less than 1 MiB are not reported. */
