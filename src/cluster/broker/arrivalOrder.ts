@@ -16,7 +16,7 @@ interface PartitionArrivals {
   /** The offsets of the messages that were already stored. Their order of arrival is unknown. */
   readonly storedStartOffset: number;
   readonly storedEndOffset: number;
-  ranges: ArrivalRange[];
+  readonly ranges: ArrivalRange[];
 }
 
 /** A range ends at this fraction of its log's size. */
@@ -39,7 +39,9 @@ export class ArrivalOrder {
       range = { baseOffset: log.logEndOffset, sizeBytes: 0, rank: 0 };
       const end = countRangesBefore(arrivals, log.logEndOffset);
       const start = Math.max(0, end - maxRanges, countRangesBefore(arrivals, log.logStartOffset) - 1);
-      arrivals.ranges = [...arrivals.ranges.slice(start, end), range];
+      arrivals.ranges.length = end;
+      arrivals.ranges.push(range);
+      if (start > 0) arrivals.ranges.splice(0, start);
     }
     this.#appendCount += 1;
     range.sizeBytes += sizeBytes;

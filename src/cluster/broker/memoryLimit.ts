@@ -297,6 +297,8 @@ export class MemoryLimit {
     const { topic, log } = leader;
     if (!log.configs.cleanupPolicy.includes('delete')) return;
     this.#arrivals.record(leader, bytes);
+    // Most appends fit into the smallest segment, so they need no estimate.
+    if (!shouldRollEarly(log, bytes, 0)) return;
     const roomBytes = this.#options.diskBudget?.estimateRoomBytes() ?? Number.POSITIVE_INFINITY;
     const maxBytes = Math.min(this.#limitBytes, this.#usedBytes + roomBytes);
     if (this.#usedBytes < maxBytes * earlyRollUsageRatio) return;
