@@ -61,6 +61,7 @@ const frameworkHeader = matchNames(
   ...originPrefixes.filter((prefix) => prefix !== 'x-original-').map((prefix) => `${prefix}.*`),
 );
 const plainReasonHeader = /^(?:x[._-])?reason$/i;
+const prefixedHeader = /^(?:x[._-]|dl[qt])/i;
 
 const causeMarker = '\nCaused by: ';
 const springWrapper = /^(?:Listener (?:failed|method '.*?' threw exception); )+/;
@@ -74,13 +75,15 @@ export function isFrameworkFailureHeader(name: string): boolean {
 
 /**
  * Lists the headers about the failure of a message that is known to have failed. A plain `reason` is the
- * message's own data if the failure is read from another header.
+ * message's own data if the failure is read from another header. So is a name without a prefix, such as
+ * `failure-reason`, if a framework has recorded the exception.
  */
 export function listFailureHeaders(headers: readonly RecordHeader[]): readonly RecordHeader[] {
   const hasException = (readRootCause(headers) ?? readException(headers)) !== undefined;
   const source = hasException ? undefined : headers.findLast(({ key }) => headerNames.custom.test(key));
   return headers.filter(({ key }) => {
     if (plainReasonHeader.test(key)) return key === source?.key;
+    if (hasException && !prefixedHeader.test(key)) return frameworkHeader.test(key);
     return [frameworkHeader, customOriginHeader, headerNames.custom].some((name) => name.test(key));
   });
 }

@@ -135,6 +135,11 @@ describe('the custom failure headers of a dead letter', () => {
     }
   });
 
+  it("do not include the message's own headers if a framework describes the failure", () => {
+    const own = ['failure-reason', 'errorMessage', 'original-timestamp'];
+    assert.deepEqual(listRetained([...own, 'kafka_dlt-exception-message', 'x-error', 'dlq-reason']), own);
+  });
+
   it('do not include a plain reason if another header describes the failure', () => {
     assert.deepEqual(listRetained(['reason', 'x-error']), ['reason']);
     assert.deepEqual(listRetained(['kafka_dlt-exception-message', 'reason']), ['reason']);
