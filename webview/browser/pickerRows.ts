@@ -22,6 +22,7 @@ export function filterRows(call: PickCall, text: string): { rows: ShownRow[]; mo
     .filter((row, at, all) => row.kind !== 'separator' || (all[at + 1]?.kind ?? 'separator') !== 'separator');
   const rows = matches.filter((row, at) => at < maxShownRows || row.alwaysShow);
   const more = matches.length - rows.length;
+  if (text.trim() !== '') rows.sort((a, b) => Number(a.isFallback === true) - Number(b.isFallback === true));
   rows.push(...call.typed.rows.map((row, index) => ({ ...row, index, isTyped: true })));
   return { rows, more };
 }

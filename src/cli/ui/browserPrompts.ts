@@ -115,5 +115,15 @@ function toRow<Value>(entry: PickEntry<Value>): PickRow {
   const { label, description = '', detail = '', icon = '', isSelected = false, alwaysShow = false } = entry;
   const buttons = (entry.buttons ?? []).map((button) => ({ icon: button.icon, tooltip: button.tooltip }));
   const kind = entry.value === undefined ? 'information' : 'item';
-  return { kind, label, description, detail, icon, isSelected, alwaysShow, buttons };
+  return {
+    kind,
+    label,
+    description,
+    detail,
+    icon,
+    isSelected,
+    alwaysShow,
+    isFallback: entry.isFallback,
+    buttons,
+  };
 }

@@ -63,6 +63,7 @@ async function pickLocation(topic: string, locations: readonly vscode.Location[]
     title: vscode.l10n.t('{0} in Code', topic),
     placeholder: vscode.l10n.t('References: {0}. Use the arrow keys to preview them.', locations.length),
     matchOnDescription: true,
+    returnsToEditor: true,
     preview: (location) => void openLocation(location, true),
   });
   if (selected !== undefined) await openLocation(selected, false);

@@ -16,6 +16,8 @@ import { joinLabels } from '../../views/sidebar/labels.ts';
 interface EditorPromptOptions extends PromptOptions {
   /** A click elsewhere closes the prompt. */
   readonly isMenu?: boolean;
+  /** Closes the prompt without a delay, because the user's next keys belong to a text editor. */
+  readonly returnsToEditor?: boolean;
 }
 
 interface EditorPickOptions<Value> extends PickOptions<Value>, EditorPromptOptions {
@@ -30,7 +32,7 @@ interface PickManyOptions extends PromptOptions {
   readonly isRequired?: boolean;
 }
 
-interface EditorInputOptions extends InputOptions {
+interface EditorInputOptions extends InputOptions, EditorPromptOptions {
   readonly password?: boolean;
   /** Receives the text after every change. */
   preview?(text: string): void;
@@ -60,6 +62,7 @@ export async function pick<Value>(
     const rank = (entry: PickEntry<Value>) => (text === '' ? entry : demoteFallback(entry, text));
     // A listed name that the user has typed in full is not a search term.
     const ranked = listed.map((entry) => ('label' in entry && entry.label === text ? entry : rank(entry)));
+    if (text !== '') ranked.sort((a, b) => Number(isFallback(a)) - Number(isFallback(b)));
     picker.items = [...ranked, ...typed.map(rank)].map(toItem);
   };
   picker.value = options.value ?? '';
@@ -75,7 +78,7 @@ export async function pick<Value>(
     listed = [...entries, ...more];
     showItems();
   });
-  if (options.itemsForText !== undefined || entries.some((entry) => 'isFallback' in entry)) {
+  if (options.itemsForText !== undefined || entries.some(isFallback)) {
     picker.onDidChangeValue((value) => {
       text = value.trim();
       showItems();
@@ -150,7 +153,7 @@ export function toInputError(message: string | undefined): InputMessage | undefi
 /** Resolves with the accepted value, or with undefined after Back or Escape. */
 function show<Value>(
   quickInput: vscode.InputBox | vscode.QuickPick<vscode.QuickPickItem>,
-  { title, placeholder, step, isMenu = false }: EditorPromptOptions,
+  { title, placeholder, step, isMenu = false, returnsToEditor = false }: EditorPromptOptions,
   listen: (accept: (value: Value | undefined) => void, reject: (error: unknown) => void) => void,
 ): Promise<Value | undefined> {
   quickInput.ignoreFocusOut = !isMenu;
@@ -170,9 +173,14 @@ function show<Value>(
     quickInput.onDidHide(() => resolve(undefined));
     quickInput.show();
   }).finally(() => {
+    if (returnsToEditor) return quickInput.dispose();
     quickInput.enabled = false;
     setTimeout(() => quickInput.dispose(), closeDelayMs);
   });
+}
+
+function isFallback(entry: PickEntry<unknown>): boolean {
+  return 'label' in entry && entry.isFallback === true;
 }
 
 /**

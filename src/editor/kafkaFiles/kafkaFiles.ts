@@ -112,6 +112,7 @@ async function promptForCount(): Promise<number | undefined> {
     title: vscode.l10n.t('Publish messages'),
     prompt: vscode.l10n.t('Number of messages. Template values are generated for each message.'),
     value: '100',
+    returnsToEditor: true,
     validate: (text) =>
       isValidCount(Number(text))
         ? undefined

@@ -39,6 +39,7 @@ async function showVariables(uri: vscode.Uri, environments: WorkspaceEnvironment
   const selected = await pick([...items, editItem], {
     title: vscode.l10n.t('Variables for {0}', environment.cluster.name),
     placeholder: vscode.l10n.t('Select a variable to change it'),
+    returnsToEditor: true,
   });
   if (selected === undefined) return;
   if (selected.origin === 'secret') await environments.promptForSecret(environment, selected.name);

@@ -51,6 +51,7 @@ export async function pickIgnoreOption(
   }));
   const picked = await pick(items, {
     placeholder: vscode.l10n.t('Select how to ignore {0}', name),
+    returnsToEditor: true,
   });
   if (picked !== undefined) await runCommand(picked.command, ...picked.args);
 }

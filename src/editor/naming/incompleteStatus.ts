@@ -73,6 +73,7 @@ export class IncompleteStatus implements vscode.Disposable {
     const picked = await pick(items, {
       title: vscode.l10n.t('Files that were not fully analyzed'),
       placeholder: vscode.l10n.t('Topic names in these files may be missing. Select a file to open it.'),
+      returnsToEditor: true,
     });
     if (picked !== undefined) await showTextDocument(picked);
   }

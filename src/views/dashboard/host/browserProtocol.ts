@@ -119,6 +119,7 @@ export interface PickRow {
   readonly icon: string;
   readonly isSelected: boolean;
   readonly alwaysShow: boolean;
+  readonly isFallback?: boolean | undefined;
   readonly buttons: readonly { readonly icon: string; readonly tooltip: string }[];
 }
 

@@ -162,10 +162,7 @@ export interface PickItem<Value> {
   readonly isSelected?: boolean;
   /** The typed text does not hide the item. */
   readonly alwaysShow?: boolean;
-  /**
-   * Keeps the item below the matches of the typed text. Set it if the item creates something, and list the
-   * item last.
-   */
+  /** Moves the item below the matches of the typed text. Set it if the item creates something. */
   readonly isFallback?: boolean;
   readonly buttons?: readonly { readonly icon: string; readonly tooltip: string; readonly value: Value }[];
 }

@@ -56,6 +56,14 @@ describe('quick inputs', () => {
     });
   }
 
+  it('closes a prompt immediately if the user continues in a text editor', async () => {
+    const picker = fakeQuickInput();
+    const result = pick([{ label: 'a', value: 1 }], { returnsToEditor: true });
+    void picker.accept('a');
+    assert.equal(await result, 1);
+    assert.equal(picker.isDisposed, true);
+  });
+
   it('numbers the steps only if there are several', async () => {
     const counters: string[] = [];
     for (const total of [1, 2]) {
@@ -110,6 +118,22 @@ describe('quick inputs', () => {
     assert.deepEqual(labels, ['old-orders,$(add)', 'old-orders,orders', 'old-orders,orders']);
     await picker.accept('orders');
     assert.equal(await result, 2);
+  });
+
+  it('moves a leading fallback to the end only while the user searches', async () => {
+    const picker = fakeQuickInput();
+    const result = pick(
+      [
+        { label: 'Save', isFallback: true, value: 1 },
+        { label: 'Savings', value: 2 },
+      ],
+      {},
+    );
+    assert.equal(picker.items[0]?.label, 'Save');
+    picker.type('sav');
+    assert.equal(picker.items[0]?.label, 'Savings');
+    picker.goBack();
+    await result;
   });
 
   it('shows a fallback if its hidden label contains the text', async () => {

@@ -20,6 +20,14 @@ function filter(rows: PickRow[], text: string, fields: Partial<PickCall> = {}) {
 }
 
 describe("the rows of the browser's picker", () => {
+  it('move a fallback below the matches of a typed text', () => {
+    const rows = [row('Save the filter', { isFallback: true }), row('Savings')];
+    assert.deepEqual(
+      ['', 'sav'].map((text) => filter(rows, text).rows[0]?.index),
+      [0, 1],
+    );
+  });
+
   it('match every word, keep their index, and drop the separators of empty sections', () => {
     const rows = [
       row('Recent', { kind: 'separator' }),

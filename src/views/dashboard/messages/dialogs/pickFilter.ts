@@ -72,6 +72,15 @@ function filterEntries(
   const entries: PickEntry<FilterSelection>[] = [];
   const deleteButton = (saved: SavedFilter) =>
     ({ icon: 'trash', tooltip: l10n.t('Delete'), value: { action: 'delete', saved } }) as const;
+  if (current.text.trim() !== '' && !named.some(({ filter }) => isSameFilter(filter, current))) {
+    entries.push({
+      icon: 'save',
+      label: l10n.t('Save the Current Filter…'),
+      description: current.text,
+      isFallback: true,
+      value: { action: 'save', saved: { name: null, filter: current } },
+    });
+  }
   if (named.length > 0) entries.push({ separator: l10n.t('Saved') });
   for (const saved of named) {
     entries.push({
@@ -93,15 +102,6 @@ function filterEntries(
         { icon: 'save', tooltip: l10n.t('Save…'), value: { action: 'save', saved } },
         deleteButton(saved),
       ],
-    });
-  }
-  if (current.text.trim() !== '' && !named.some(({ filter }) => isSameFilter(filter, current))) {
-    entries.push({
-      icon: 'save',
-      label: l10n.t('Save the Current Filter…'),
-      description: current.text,
-      isFallback: true,
-      value: { action: 'save', saved: { name: null, filter: current } },
     });
   }
   return entries;

@@ -89,6 +89,14 @@ describe('pickFilter', () => {
     assert.deepEqual(host.pickers.at(-1), ['-- Saved', 'Refunds']);
   });
 
+  it('offers to save the current filter above the saved ones', async () => {
+    const host = new ScriptedHost('Old');
+    const filters = new SavedFilters(host.state, 'orders');
+    await filters.save('Old', { ...current, text: 'paid' });
+    await pickFilter(host, 'orders', filters, current);
+    assert.deepEqual(host.pickers[0], ['Save the Current Filter…', '-- Saved', 'Old']);
+  });
+
   it('renames and deletes a filter with its buttons', async () => {
     const host = new ScriptedHost({ label: 'Old', button: 'Rename…' }, 'New', {
       label: 'New',
