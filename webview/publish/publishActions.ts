@@ -22,6 +22,7 @@ import {
 import { getCopyPlan } from './copyPlan.ts';
 import { isFailureTopic, trackDeadLetters } from './failureTopics.ts';
 import { followTestMessage } from './followTestMessage.ts';
+import { inspectWhileTyping } from './inspectWhileTyping.ts';
 import { showKeptIds } from './keepIds.ts';
 import { isLarge } from './largeValue.ts';
 import { findDifferences, type TrackedField, trackedFields } from './mergeSuggestion.ts';
@@ -47,7 +48,6 @@ import { restoreUndoSteps, savedUndoSteps } from './undoSteps.ts';
 import { handleCompletionMessage } from './valueCompletions.ts';
 import { withValueEditor } from './valueEditor.ts';
 
-const inspectDebounceMs = 120;
 /** The form's last value that was not large. */
 const smallValue = pageLifetime.variable('');
 
@@ -175,12 +175,14 @@ export function removeLargeValue(): void {
   changeDraft({ value: smallValue.value });
 }
 
-/** Publishes the form. Does nothing while another send is in progress. */
+/** Publishes the form. Sends nothing while another send is in progress. */
 export function publish(): void {
   const draft = state.draft.value;
-  if (state.sending.value !== null || !canPublish() || !checkTypedTime()) {
+  if (state.sending.value !== null) {
+    state.ignoredPress.value = 'sending';
     return;
   }
+  if (!canPublish() || !checkTypedTime()) return;
   const id = nanoid();
   state.sending.value = { id, sent: 0, total: draft.copies };
   prepareSend();
@@ -209,6 +211,7 @@ function prepareSend(): void {
   frame.selectedTopic.value = state.draft.value.topic;
   state.result.value = null;
   state.problems.value = [];
+  state.ignoredPress.value = undefined;
 }
 
 export function cancelPublish(): void {
@@ -222,7 +225,7 @@ export function cancelPublish(): void {
  */
 export function runPrimaryAction(): void {
   if (state.schedule.value !== null) post({ type: 'stopSchedule' });
-  else if (isFormLoading()) state.wasPressedEarly.value = true;
+  else if (isFormLoading()) state.ignoredPress.value = 'loading';
   else if (state.draft.value.every === '') publish();
   else if (canPublish() && checkTypedTime()) {
     prepareSend();
@@ -387,20 +390,4 @@ function handleMessage(message: DashboardUpdate): void {
       changeTopic(first.name);
     }
   }
-}
-
-/** Requests information about the topic and the key when the user pauses typing. */
-function inspectWhileTyping(): void {
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  let lastRequestKey = '';
-  effect(() => {
-    const { topic, key, keyFormat } = state.draft.value;
-    const requestKey = JSON.stringify([topic, key, keyFormat]);
-    if (requestKey === lastRequestKey) {
-      return;
-    }
-    lastRequestKey = requestKey;
-    clearTimeout(timer);
-    timer = setTimeout(() => post({ type: 'inspect', topic, key, keyFormat }), inspectDebounceMs);
-  });
 }

@@ -11,7 +11,7 @@ import { renderCountField } from './countField.ts';
 import { renderFieldProblems } from './draftProblems.ts';
 import { cancelPublish, canPublish, getSetUpStep, runPrimaryAction } from './publishActions.ts';
 import type { FormInput } from './publishForm.ts';
-import { keepConfirmation, wasPressedEarly } from './publishState.ts';
+import { ignoredPress, keepConfirmation } from './publishState.ts';
 import { renderRenewedIds } from './renewedIds.ts';
 
 const maxNameLength = 25;
@@ -93,8 +93,11 @@ function getDisabledReason(input: FormInput): string | undefined {
   return undefined;
 }
 
-function describeEarlyPress(): string | undefined {
-  if (!wasPressedEarly.value) return undefined;
+/** The progress of a running send has priority. */
+function describeIgnoredPress({ sending }: FormInput): string | undefined {
+  if (ignoredPress.value === undefined || sending !== null) return undefined;
+  if (ignoredPress.value === 'sending')
+    return l10n.t('Your last press was ignored, because a send was still running.');
   return l10n.t('Not sent, because the form was still loading. Try again.');
 }
 
@@ -103,7 +106,7 @@ function renderFooterStatus(input: FormInput): TemplateResult | typeof nothing {
   const confirmation = keepConfirmation.value;
   if (confirmation !== undefined)
     return html`<span class="fact" title=${confirmation}>${icon('pin')}<span>${confirmation}</span></span>`;
-  const reason = getDisabledReason(input) ?? describeEarlyPress();
+  const reason = getDisabledReason(input) ?? describeIgnoredPress(input);
   if (reason !== undefined)
     return html`<span class="fact" title=${reason}>${icon(isReadOnly ? 'lock' : 'warning')}<span>${reason}</span></span>`;
   if (sending === null) return nothing;

@@ -90,8 +90,8 @@ export const schedule = clusterLifetime.signal<ScheduleStatus | null>(null);
 const statusLifetime = createActionLifetime(topicLifetime, () => sending.value?.id ?? schedule.value?.id);
 /** The result of Keep as test message. It is shown next to the Publish button until the next edit. */
 export const keepConfirmation = statusLifetime.signal<string | undefined>(undefined);
-/** True after the shortcut was pressed while the form was loading. Unseen content is never sent later. */
-export const wasPressedEarly = statusLifetime.signal(false);
+/** The reason why the last press of the shortcut sent nothing. Unseen content is never sent later. */
+export const ignoredPress = topicLifetime.signal<'loading' | 'sending' | undefined>(undefined);
 /** If true, the history shows only the form's topic. */
 export const onlyThisTopic = pageLifetime.signal(false);
 /** The topic names that the user chose to keep although they violate the naming convention. */

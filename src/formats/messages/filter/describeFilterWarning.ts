@@ -44,10 +44,12 @@ export function describeEvaluationFailure(
 
 export function appendCorrection(
   text: string,
-  { suggestion, alternative }: FilterCorrection,
+  { suggestion, alternative, needsPlainText }: FilterCorrection,
   l10n: Localizer,
 ): string {
   const question = appendSuggestion(text, suggestion, l10n);
+  if (needsPlainText)
+    return l10n.t('{0} If the values are JSON, name a field instead of the whole value.', question);
   if (alternative === undefined) return question;
   return l10n.t('{0} For the message itself instead of a field, use {1}', question, alternative);
 }

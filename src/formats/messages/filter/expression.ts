@@ -237,14 +237,17 @@ function toFilterError(error: unknown, correction: FilterCorrection): { readonly
   return { error: { kind: 'expression', detail: reason, ...correction } };
 }
 
-/** @param valueFields the top-level fields of the values, if messages were read */
-export function correctCondition(text: string, valueFields = commonFieldNames): FilterCorrection {
+/** @param loadedFields the top-level fields of the values, if messages were read */
+export function correctCondition(text: string, loadedFields?: readonly string[]): FilterCorrection {
+  const valueFields = loadedFields ?? commonFieldNames;
   const mayMeanObject = valueFields.length > 0 && !valueFields.includes('value');
-  if (mayMeanObject && wholeValueSearch.test(text)) return {};
+  const needsPlainText = mayMeanObject && wholeValueSearch.test(text);
+  if (needsPlainText && loadedFields !== undefined) return {};
   // A user who writes both `value.size` and `size` distinguishes them.
   const qualified = new Set(text.match(/(?<=\bvalue\.)\w+/g));
   const bareFields = valueFields.filter((name) => !qualified.has(name));
   const withVariables = findCondition(text, []);
+  if (needsPlainText && withVariables !== undefined) return { suggestion: withVariables, needsPlainText };
   const suggestion = findCondition(text, bareFields) ?? withVariables;
   if (suggestion === undefined) return {};
   if (withVariables === undefined || withVariables === suggestion) return { suggestion };

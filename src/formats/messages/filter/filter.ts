@@ -36,6 +36,8 @@ export interface FilterCorrection {
   readonly suggestion?: string;
   /** Set if a name such as `size` is ambiguous. It is a field in `suggestion`, and a variable here. */
   readonly alternative?: string;
+  /** True if `suggestion` fails for JSON objects, and the values are unknown. */
+  readonly needsPlainText?: boolean;
 }
 
 export interface FilterError extends FilterCorrection {

@@ -33,6 +33,7 @@ import {
   draft,
   draftInfo,
   editedFields,
+  ignoredPress,
   initialDraft,
   keptNames,
   problems,
@@ -518,6 +519,17 @@ describe('dashboard actions', () => {
       publishing.runPrimaryAction();
       assert.equal(page.last('publish'), undefined);
       assert.deepEqual([...content(), draft.value.headers], ['', '', '{}', []]);
+    });
+
+    it('reports a press during a send, until the next send starts', () => {
+      publishing.changeDraft({ value: 'typed' });
+      publishing.runPrimaryAction();
+      publishing.runPrimaryAction();
+      assert.equal(page.posted.filter(({ type }) => type === 'publish').length, 1);
+      page.receive({ type: 'sends', sends: [], finished: sending.value?.id ?? '' });
+      assert.equal(ignoredPress.value, 'sending');
+      publishing.runPrimaryAction();
+      assert.equal(ignoredPress.value, undefined);
     });
 
     it('sends typed text before the host has described the topic', () => {

@@ -1,6 +1,8 @@
 /** Tests that the correction of an invalid expression keeps its meaning, and that unclear texts get none. */
 import assert from 'node:assert/strict';
+import { englishLocalizer } from '../../../../../../src/base/localizer.ts';
 import { parseKafkaFile } from '../../../../../../src/formats/kafkaFile/parse.ts';
+import { appendCorrection } from '../../../../../../src/formats/messages/filter/describeFilterWarning.ts';
 import {
   compileExpression,
   compileSelector,
@@ -80,7 +82,6 @@ describe('corrected expressions', () => {
 
   for (const text of [
     'Busan',
-    "value like '%cold%'",
     'not found',
     'kg = max',
     'max-kg > 1',
@@ -105,6 +106,15 @@ describe('corrected expressions', () => {
   ]) {
     it(`offers nothing for ${text}`, () => assert.equal(correct(text), undefined));
   }
+
+  it('corrects a search in unknown values, and notes that it needs plain text', () => {
+    const compiled = compileExpression("value like '%cold%'");
+    assert.ok('error' in compiled);
+    assert.equal(
+      appendCorrection('Invalid', compiled.error, englishLocalizer),
+      'Invalid. Did you mean value.contains("cold")? If the values are JSON, name a field instead of the whole value.',
+    );
+  });
 
   it('offers nothing if the correction would be too long', () => {
     assert.equal(correct(`tags${'.includes("a")'.repeat(40)}`), undefined);

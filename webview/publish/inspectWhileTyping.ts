@@ -1,0 +1,21 @@
+/** Requests information about the topic and the key when the user pauses typing. */
+import { effect } from '@preact/signals-core';
+import { post } from '../page/host.ts';
+import * as state from './publishState.ts';
+
+const inspectDebounceMs = 120;
+
+export function inspectWhileTyping(): void {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let lastRequestKey = '';
+  effect(() => {
+    const { topic, key, keyFormat } = state.draft.value;
+    const requestKey = JSON.stringify([topic, key, keyFormat]);
+    if (requestKey === lastRequestKey) {
+      return;
+    }
+    lastRequestKey = requestKey;
+    clearTimeout(timer);
+    timer = setTimeout(() => post({ type: 'inspect', topic, key, keyFormat }), inspectDebounceMs);
+  });
+}
