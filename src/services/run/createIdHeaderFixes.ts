@@ -8,13 +8,13 @@ import { createId, endsWithUuid } from '../../formats/messages/shape/createId.ts
 import { isMessageId } from '../../formats/messages/shape/freshExample.ts';
 import { scalarText } from '../../formats/messages/shape/keyField.ts';
 import { raiseCounter } from '../../formats/messages/shape/raiseCounter.ts';
-import { listValueFields, type TopicShape } from '../../formats/messages/shape/topicShape.ts';
+import { listShapes, listValueFields, type TopicShape } from '../../formats/messages/shape/topicShape.ts';
 
 /** Returns undefined if the header is no ID of the message, as with `tenant-id`, or if it is not text. */
 export type FindIdHeaderFix = (name: string, message: MessageToSend) => ShapeFix | undefined;
 
 export function createIdHeaderFixes(shape: TopicShape): FindIdHeaderFix {
-  const examples = [shape, ...(shape.types ?? []).map((type) => type.shape)].map(({ example }) => ({
+  const examples = listShapes(shape).map(({ example }) => ({
     headers: example.headers,
     fields: listValueFields({ value: Buffer.from(example.value) }),
   }));

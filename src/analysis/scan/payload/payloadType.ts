@@ -11,7 +11,9 @@ import type { SyntaxNode } from '../code/syntax/syntaxNode.ts';
 
 export type PayloadType =
   | { readonly kind: 'string'; readonly format?: StringFormat | undefined }
-  | { readonly kind: 'integer' | 'number' | 'boolean' | 'null' | 'any' }
+  /** Only a type of 8 or 16 bits has a `maximum`. */
+  | { readonly kind: 'integer'; readonly maximum?: number }
+  | { readonly kind: 'number' | 'boolean' | 'null' | 'any' }
   /** A time in a pattern of Java's `DateTimeFormatter`, such as `dd-MM-yyyy HH:mm`. */
   | { readonly kind: 'formattedTime'; readonly pattern: string }
   /** A string that the listener parses in a format that was not found. */

@@ -34,6 +34,8 @@ export class SchemaWriter {
         return {};
       case 'string':
         return type.format === undefined ? { type: 'string' } : { type: 'string', format: type.format };
+      case 'integer':
+        return type.maximum === undefined ? { type: 'integer' } : { type: 'integer', maximum: type.maximum };
       case 'formattedTime':
         return { type: 'string', 'x-time-pattern': type.pattern };
       case 'unknownText':

@@ -99,7 +99,8 @@ export interface DeclaredPayload {
   readonly value: PayloadSchema | undefined;
   /**
    * The requirements without the comparisons, casts and parsers in the code. Such uses shape `value`, `key`
-   * and `headers` for samples, but they do not prove that another message is invalid.
+   * and `headers` for samples, but they do not prove that another message is invalid. The exception is a
+   * UUID parser that every message must pass.
    */
   readonly declared?: {
     readonly value: PayloadSchema;

@@ -3,6 +3,8 @@ import { splitCounter } from './createId.ts';
 
 /** 10,000 values above it still fit into 16 bits, and 2,000,000,000 still fits into 32 bits. */
 const usualStart = 20_000n;
+/** The number of test messages that must fit above a start in the upper half of a range. */
+const minRoom = 999n;
 /** A value stays within the smallest of these types that holds it. */
 const typeLimits = [2n ** 31n - 1n, 2n ** 32n - 1n, 2n ** 53n - 1n, 10n ** 18n - 1n];
 
@@ -19,6 +21,7 @@ export function raiseCounter(id: string, usedIds: readonly string[], limits: rea
   const allLimits = [...limits, ...listWidthLimits(id), ...typeLimits.filter((limit) => limit >= value)];
   const max = allLimits.reduce((left, right) => (left < right ? left : right));
   const starts = listStarts(max);
+  if (starts.length === 0) return id;
   // The topic can contain the test messages of a colleague. Two forms must not raise each other's counters.
   const isNearStart = starts.some((start) => value > start && value <= start + start / 20n);
   const isRaised = usedIds
@@ -42,6 +45,7 @@ export function listWidthLimits(id: string): readonly bigint[] {
 function getLastStart(value: bigint, max: bigint): bigint {
   const roundStart = ((max + 1n) * 9n) / 10n;
   const middle = (value + max) / 2n;
+  if (max - roundStart < minRoom) return middle;
   return roundStart > middle ? roundStart : middle;
 }
 
@@ -52,6 +56,6 @@ export function getMaxValue(digitCount: number): bigint {
 /** Returns 20,000, 200,000 and so on. A narrow field gets one smaller start. */
 function listStarts(max: bigint): readonly bigint[] {
   const starts: bigint[] = [];
-  for (let start = 20n; start < max; start *= 10n) starts.push(start);
+  for (let start = 20n; 2n * start <= max || start + minRoom <= max; start *= 10n) starts.push(start);
   return starts.filter((start) => start >= usualStart || start === starts.at(-1));
 }

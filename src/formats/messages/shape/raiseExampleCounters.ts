@@ -16,26 +16,34 @@ interface CounterContext {
   readonly encoders: { readonly [side in RecordSide]?: Pick<Schema, 'encode'> | undefined };
 }
 
+type Example = Pick<TopicShape, 'example' | 'renewedIds'>;
+
+interface RaisedExample {
+  readonly example: ProducerText;
+  /** The new value of each raised ID. */
+  readonly replacements: ReadonlyMap<string, string>;
+}
+
 /** An encoder does not expose its limits, so these widths are tried in turn. */
 const digitCounts = [18, 9, 8, 7, 6, 5, 4, 3, 2];
 
-export function raiseExampleCounters(shape: TopicShape, context: CounterContext): ProducerText {
+export function raiseExampleCounters(shape: Example, context: CounterContext): RaisedExample {
   const isValid = (text: ProducerText, side: RecordSide): boolean =>
     context.encoders[side]?.encode(text[side]).problems === undefined;
   // A schema that also rejects the example is no evidence of a limit.
   const sides = (['key', 'value'] as const).filter((side) => isValid(shape.example, side));
   for (const digitCount of digitCounts) {
     const raised = raiseWithin(getMaxValue(digitCount), shape, context);
-    if (sides.every((side) => isValid(raised, side))) return raised;
+    if (sides.every((side) => isValid(raised.example, side))) return raised;
   }
-  return shape.example;
+  return { example: shape.example, replacements: new Map() };
 }
 
 function raiseWithin(
   max: bigint,
-  { example, renewedIds = [] }: TopicShape,
+  { example, renewedIds = [] }: Example,
   { listUsedIds, payloads }: CounterContext,
-): ProducerText {
+): RaisedExample {
   const key = removeQuotes(example.key);
   const fields = listValueFields({ value: Buffer.from(example.value) }).filter(({ path }) =>
     renewedIds.includes(path),
@@ -60,9 +68,9 @@ function raiseWithin(
       id: key,
       schemas: [...toSchemas(example.keyFormat), ...payloads.flatMap((payload) => payload.key?.schema ?? [])],
     });
-  // If the value cannot be parsed, a raised key would differ from its field.
-  if (places.length < renewedIds.length) return example;
   const replacements = new Map<string, string>();
+  // If the value cannot be parsed, a raised key would differ from its field.
+  if (places.length < renewedIds.length) return { example, replacements };
   for (const { id } of places) {
     const equalPlaces = places.filter((place) => place.id === id);
     const usedIds = equalPlaces.flatMap(({ name }) => listUsedIds(name));
@@ -76,9 +84,9 @@ function raiseWithin(
     const raised = raiseCounter(id, usedIds, [max, ...limits]);
     if (raised !== id) replacements.set(id, raised);
   }
-  if (replacements.size === 0) return example;
+  if (replacements.size === 0) return { example, replacements };
   const replace = (id: string): string => replacements.get(id) ?? id;
-  return {
+  const raisedText = {
     ...example,
     key: renewsKey ? example.key.replace(key, replace) : example.key,
     value: replaceFields(example.value, fields, replacements),
@@ -86,6 +94,7 @@ function raiseWithin(
       headers.includes(header) ? { ...header, value: replace(header.value) } : header,
     ),
   };
+  return { example: raisedText, replacements };
 }
 
 function toSchemas(format: string | undefined): readonly PayloadSchema[] {

@@ -180,3 +180,9 @@ function findCommonFieldTypes(records: readonly ReceivedRecord[]): ReadonlyMap<s
   }
   return new Map([...types].filter(([path]) => !varying.has(path)));
 }
+
+/** Returns the shape of the whole topic, and then that of each message type. */
+export function listShapes(topic: TopicShape | undefined): readonly TopicShape[] {
+  if (topic === undefined) return [];
+  return [topic, ...(topic.types ?? []).map(({ shape }) => shape)];
+}

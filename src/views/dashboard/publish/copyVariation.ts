@@ -5,6 +5,7 @@ import { renderSeededText } from '../../../formats/kafkaFile/render.ts';
 import type { TemplateFunctions } from '../../../formats/kafkaFile/template.ts';
 import type { MessageText } from '../../../formats/kafkaFile/variables/scope.ts';
 import { createId, endsWithUuid } from '../../../formats/messages/shape/createId.ts';
+import type { DeclaredPayload } from '../../../formats/messages/shape/declaredPayload.ts';
 import {
   findOwnIds,
   isEntityId,
@@ -17,11 +18,13 @@ import { removeQuotes } from '../../../formats/messages/shape/sampleKey.ts';
 import {
   type JsonField,
   type KeyField,
+  listShapes,
   listValueFields,
   type TopicShape,
 } from '../../../formats/messages/shape/topicShape.ts';
 import type { DashboardHost } from '../host/dashboardHost.ts';
-import { IdCounters, type IdPlace } from './idCounters.ts';
+import { createIdRaiser } from './createIdRaiser.ts';
+import { IdCounters, type IdPlace, type RaiseId } from './idCounters.ts';
 import { type Draft, draftLimits, type PlacedId } from './publishRequests.ts';
 import { type IdChange, isSameId } from './replaceIds.ts';
 import { includesPlace, listForeignIds, planRotation } from './rotateReferences.ts';
@@ -45,10 +48,14 @@ export interface Variation {
   apply(text: MessageText): MessageText;
 }
 
+export type GetPayloads = (topic: string) => readonly DeclaredPayload[];
+
 export class CopyVariation {
   readonly counters: IdCounters;
+  readonly #getPayloads: GetPayloads;
 
-  constructor(workspaceState: DashboardHost['state']) {
+  constructor(workspaceState: DashboardHost['state'], getPayloads: GetPayloads = () => []) {
+    this.#getPayloads = getPayloads;
     this.counters = new IdCounters(workspaceState);
   }
 
@@ -75,12 +82,13 @@ export class CopyVariation {
     const renewedIds = suggestedIds.filter((placed) =>
       toPlacedIds(renewed).some((other) => isSameId(placed, other)),
     );
+    const raise = createIdRaiser(original, toPlacedIds(renewed), this.#getPayloads(topic));
     return [...groupPlacesById(renewed, shape)].flatMap(([id, places]) => {
       const equalIds = renewedIds.filter((placed) => placed.id === id);
       const isUsed =
         equalIds.some(mayExistInTopic) || places.some(({ name }) => this.counters.isUsed(topic, name, id));
       if (scope === 'used' && !isUsed) return [];
-      const nextId = this.counters.createNext(topic, id, places);
+      const nextId = this.counters.createNext(topic, id, places, raise);
       return nextId === id ? [] : equalIds.map((placed) => ({ ...placed, nextId }));
     });
   }
@@ -99,13 +107,14 @@ export class CopyVariation {
     const renewed = withoutKeptIds(found, draft);
     const { key, fields, headers } = renewed;
     const placesById = groupPlacesById(renewed, shape);
+    const raise = createIdRaiser(original, toPlacedIds(renewed), this.#getPayloads(draft.topic));
     const paths = fields.map(({ path }) => path);
     const headerNames = headers.map((header) => header.key);
     const listVaried = (value: string | null): readonly JsonField[] =>
       paths.length === 0 ? [] : listFields(value).filter(({ path }) => paths.includes(path));
     const apply = (text: MessageText): MessageText => {
       const next = new Map(
-        [...placesById].map(([id, places]) => [id, this.#createId(draft.topic, id, places)]),
+        [...placesById].map(([id, places]) => [id, this.#createId(draft.topic, id, places, raise)]),
       );
       const renew = (id: string | null): string => next.get(id ?? '') ?? id ?? '';
       return {
@@ -126,9 +135,9 @@ export class CopyVariation {
     return { ids: [...ids, ...rotation.ids], apply: (text) => rotation.apply(apply(text)) };
   }
 
-  #createId(topic: string, id: string, places: readonly IdPlace[]): string {
+  #createId(topic: string, id: string, places: readonly IdPlace[], raise: RaiseId): string {
     // A key such as `anna` gets a counter.
-    return this.counters.takeNext(topic, isRenewable(id) ? id : `${id}-0`, places);
+    return this.counters.takeNext(topic, isRenewable(id) ? id : `${id}-0`, places, raise);
   }
 }
 
@@ -164,8 +173,7 @@ function withoutKeptIds({ key, fields, headers }: MessageIds, { suggestedIds = [
 
 /** Returns the IDs of a suggested message, within the limits of a draft. */
 export function listSuggestedIds(sample: Original, shape: TopicShape | undefined): readonly PlacedId[] {
-  const shapes = shape === undefined ? [] : [shape, ...(shape.types ?? []).map((type) => type.shape)];
-  const copiedTexts = new Set(shapes.flatMap(listCopiedTexts));
+  const copiedTexts = new Set(listShapes(shape).flatMap(listCopiedTexts));
   const ids = listAllIds(sample, shape);
   const foreignIds = listForeignIds(sample.draft).filter(
     (placed) => !includesPlace(ids, placed) && copiedTexts.has(`${placed.name} ${placed.id}`),
@@ -179,8 +187,7 @@ export function listSuggestedIds(sample: Original, shape: TopicShape | undefined
 /** Returns the constant IDs of any message, except those that the topic's messages use as references. */
 export function listOwnIds(original: Original, shape: TopicShape | undefined): readonly PlacedId[] {
   if (original.draft.tombstone) return [];
-  const shapes = shape === undefined ? [] : [shape, ...(shape.types ?? []).map((type) => type.shape)];
-  const copiedTexts = shapes.flatMap(listCopiedTexts);
+  const copiedTexts = listShapes(shape).flatMap(listCopiedTexts);
   const suggestedIds = listSuggestedIds(original, shape).map((placed) => ({
     ...placed,
     isCopied: copiedTexts.some((text) => text.startsWith(`${placed.name} `)),

@@ -19,7 +19,7 @@ import type {
   TopicPayloads,
 } from '../../../formats/messages/shape/declaredPayload.ts';
 import { raiseExampleCounters } from '../../../formats/messages/shape/raiseExampleCounters.ts';
-import type { TopicShape } from '../../../formats/messages/shape/topicShape.ts';
+import { listShapes, type TopicShape } from '../../../formats/messages/shape/topicShape.ts';
 import type { RecordSide } from '../../../formats/schema/wire.ts';
 import { withEncoders } from '../../../services/run/planEncoders.ts';
 import type { DashboardFrame, SessionConnection } from '../viewSession.ts';
@@ -93,6 +93,8 @@ export class DraftAdvisor {
       workspaceState: dependencies.workspaceState,
       post: (update) => frame.post(update),
       getShape: (topic) => this.#getShape(topic),
+      getPayloads: (topic) => this.#getPayloads(topic),
+      plan: (draft) => this.#plan(draft),
       planText: (draft) => this.#planText(draft),
     });
   }
@@ -224,12 +226,10 @@ export class DraftAdvisor {
   /** Returns the types and the messages that `suggest` has read, and the last published draft. */
   getKnownValues(topic: string): Pick<CompletionSources, 'types' | 'samples'> {
     const suggested = this.#suggested?.topic === topic ? this.#suggested : undefined;
-    const topicShape = this.#getShape(topic);
     const messages = [
       suggested?.fields,
       { value: this.#publishedValues.get(topic) },
-      topicShape?.example,
-      ...(topicShape?.types ?? []).map(({ shape }) => shape.example),
+      ...listShapes(this.#getShape(topic)).map(({ example }) => example),
       ...(suggested?.saved ?? []).map(({ text }) => text),
     ];
     return {
@@ -361,7 +361,7 @@ export class DraftAdvisor {
     }
     const notes = listCopyNotes(selected.notes, selected.shape);
     const copyNotes = notes.map(({ template, values }) => l10n.t(template, ...values));
-    const example = raiseExampleCounters(selected.shape, {
+    const { example } = raiseExampleCounters(selected.shape, {
       listUsedIds: (place) => this.ids.counters.listLastIds(topic, place),
       payloads: found?.payloads ?? [],
       encoders: { key, value },

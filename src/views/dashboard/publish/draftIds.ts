@@ -5,6 +5,7 @@ import type { DashboardHost } from '../host/dashboardHost.ts';
 import type { DashboardFrame } from '../viewSession.ts';
 import {
   CopyVariation,
+  type GetPayloads,
   listOwnIds,
   listSuggestedIds,
   type Original,
@@ -19,7 +20,10 @@ import { SentIds } from './sentIds.ts';
 
 interface Dependencies extends Pick<DashboardFrame, 'post'> {
   readonly workspaceState: DashboardHost['state'];
+  readonly getPayloads: GetPayloads;
   getShape(topic: string): TopicShape | undefined;
+  /** Also loads the schemas. Returns undefined if one is unavailable. */
+  plan(draft: Draft): Promise<Original | undefined>;
   planText(draft: Draft): Promise<Original | undefined>;
 }
 
@@ -31,7 +35,7 @@ export class DraftIds {
 
   constructor(dependencies: Dependencies) {
     this.#deps = dependencies;
-    this.#variation = new CopyVariation(dependencies.workspaceState);
+    this.#variation = new CopyVariation(dependencies.workspaceState, dependencies.getPayloads);
     this.counters = this.#variation.counters;
   }
 
@@ -40,7 +44,7 @@ export class DraftIds {
       const draft = this.#sentIds.copyInto(request.draft, request.ids);
       return this.#deps.post({ type: 'keptIds', id: request.id, draft });
     }
-    const planned = await this.#deps.planText(request.draft);
+    const planned = (await this.#deps.plan(request.draft)) ?? (await this.#deps.planText(request.draft));
     if (planned !== undefined) this.postNext(planned, 'all');
   }
 

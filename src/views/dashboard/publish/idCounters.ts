@@ -1,7 +1,6 @@
 /** Records the IDs that the form has sent, and creates unused ones. */
 import { randomHex } from '../../../client/formats/loadTopicShape.ts';
 import { createId, endsWithUuid, incrementCounter } from '../../../formats/messages/shape/createId.ts';
-import { raiseCounter } from '../../../formats/messages/shape/raiseCounter.ts';
 import type { DashboardHost } from '../host/dashboardHost.ts';
 
 /** The key, field or header that contains an ID. Each has its own counter, because their ranges differ. */
@@ -9,6 +8,9 @@ export interface IdPlace {
   readonly name: string;
   readonly recentId: string | undefined;
 }
+
+/** Moves `next`, which replaces the ID `model`, far above the application's counter. */
+export type RaiseId = (model: string, next: string, usedIds: readonly string[]) => string;
 
 const storageKey = 'publish.lastIds';
 const maxCounters = 500;
@@ -68,7 +70,7 @@ export class IdCounters {
   }
 
   /** The result stays unused until `markUsed` is called, so showing it skips no counter value. */
-  createNext(topic: string, model: string, places: readonly IdPlace[]): string {
+  createNext(topic: string, model: string, places: readonly IdPlace[], raise: RaiseId): string {
     const counters = places.map(({ name }) => getCounterName(topic, name, model));
     const recentIds = places.flatMap(({ recentId }) => recentId ?? []);
     const usedIds = counters
@@ -80,12 +82,12 @@ export class IdCounters {
     const followsApplication = recentIds.some(
       (id) => !ownIds.includes(id) && incrementCounter(id, []) === next,
     );
-    return followsApplication ? raiseCounter(next, usedIds) : next;
+    return followsApplication ? raise(model, next, usedIds) : next;
   }
 
   /** Creates the ID of a copy. All random IDs of one model share an entry, which limits the memory. */
-  takeNext(topic: string, model: string, places: readonly IdPlace[]): string {
-    const next = this.createNext(topic, model, places);
+  takeNext(topic: string, model: string, places: readonly IdPlace[], raise: RaiseId): string {
+    const next = this.createNext(topic, model, places, raise);
     for (const { name } of places) this.#unsavedIds.set(getCounterName(topic, name, model), next);
     return next;
   }

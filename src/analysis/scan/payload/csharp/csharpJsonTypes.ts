@@ -27,7 +27,11 @@ import { listBaseTypes, listTypeArguments, readCsharpSignature } from './readCsh
 
 const knownTypes: readonly (readonly [RegExp, PayloadType])[] = [
   [/^[sS]tring$/, stringType],
-  [/^(?:u?(?:int|long|short)|s?byte|U?Int(?:16|32|64))$/, { kind: 'integer' }],
+  [/^sbyte$/, { kind: 'integer', maximum: 127 }],
+  [/^byte$/, { kind: 'integer', maximum: 255 }],
+  [/^(?:short|Int16)$/, { kind: 'integer', maximum: 32_767 }],
+  [/^(?:ushort|UInt16)$/, { kind: 'integer', maximum: 65_535 }],
+  [/^(?:u?(?:int|long)|U?Int(?:32|64))$/, { kind: 'integer' }],
   [/^(?:float|[dD]ouble|[dD]ecimal|Single)$/, { kind: 'number' }],
   [/^(?:bool|Boolean)$/, { kind: 'boolean' }],
   [/^(?:[oO]bject|dynamic|Json(?:Element|Node|Document)|JToken)$/, anyType],

@@ -24,7 +24,7 @@ export function applyParsedTexts(
   listener: Listener,
   config: ServiceConfig,
 ): readonly PayloadSite[] {
-  const { texts, isTruncated } = findParsedTexts(listener, config);
+  const { texts, requiredTexts, isTruncated } = findParsedTexts(listener, config);
   const sites = isTruncated ? declared.map(markUntraced) : declared;
   if (texts.size === 0) return sites;
   const narrowPart = <Part extends PartType>(part: Part, name: string): Part => ({
@@ -32,8 +32,9 @@ export function applyParsedTexts(
     type: narrow(part.type, texts.get(name), texts),
   });
   const described = sites.length > 0 ? sites : describeText(texts.get('value'), listener, config.index);
-  return described.map((site) => ({
-    ...retainDeclared(site),
+  return described.map(retainDeclared).map((site) => ({
+    ...site,
+    declared: { ...site.declared, value: narrow(site.declared.value, undefined, requiredTexts) },
     value: narrow(site.value, undefined, texts),
     key: site.key && narrowPart(site.key, 'key'),
     headers: site.headers?.map((header) => narrowPart(header, `header ${header.name}`)),
@@ -45,23 +46,28 @@ function markUntraced(site: PayloadSite): PayloadSite {
   return { ...site, gaps: [{ field: '', typeName: site.typeName, reason: 'untraced' }, ...others] };
 }
 
-/** Finds the text that the first parser of each part accepts. */
+/** Finds the text that the first parser of each part accepts. Only `requiredTexts` can cause warnings. */
 function findParsedTexts(
   listener: Listener,
   config: ServiceConfig,
-): { texts: ParsedTexts; isTruncated: boolean } {
+): { texts: ParsedTexts; requiredTexts: ParsedTexts; isTruncated: boolean } {
   const texts = new Map<string, PayloadType>();
-  const tracer = new MessageTracer(config, (call, input, method) => {
+  const requiredTexts = new Map<string, PayloadType>();
+  const tracer = new MessageTracer(config, (call, input, method, mustSucceed) => {
     const part = getPartName(input);
     if (part === undefined) return false;
     const text = readTextParser(call, method, config.index);
     if (text === undefined) return false;
+    // A nested class can also be the type of a field that is not parsed.
+    const isTopLevel = input?.kind === 'field' && input.path.length === 1;
+    const isUuid = text.kind === 'string' && text.format === 'uuid';
+    if (mustSucceed && isTopLevel && isUuid) requiredTexts.set(part, text);
     const earlier = texts.get(part);
     if (earlier === undefined || earlier.kind === 'unknownText') texts.set(part, text);
     return true;
   });
   tracer.trace(listener.method, bindParameters(listener, config));
-  return { texts, isTruncated: tracer.isTruncated };
+  return { texts, requiredTexts, isTruncated: tracer.isTruncated };
 }
 
 function getPartName(value: TraceValue | undefined): string | undefined {

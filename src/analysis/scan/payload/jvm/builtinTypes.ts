@@ -10,10 +10,11 @@ const textLike = (example: string): PayloadType => ({
 
 const scalars: readonly (readonly [RegExp, PayloadType])[] = [
   [/^(?:String|CharSequence|StringBuilder)$/, text()],
-  [
-    /^(?:int|long|short|byte|U?(?:Int|Long|Short|Byte)|(?:Big|Atomic)?Integer|AtomicLong|Year)$/,
-    { kind: 'integer' },
-  ],
+  [/^[bB]yte$/, { kind: 'integer', maximum: 127 }],
+  [/^UByte$/, { kind: 'integer', maximum: 255 }],
+  [/^[sS]hort$/, { kind: 'integer', maximum: 32_767 }],
+  [/^UShort$/, { kind: 'integer', maximum: 65_535 }],
+  [/^(?:int|long|U?(?:Int|Long)|(?:Big|Atomic)?Integer|AtomicLong|Year)$/, { kind: 'integer' }],
   [/^(?:double|float|Double|Float|BigDecimal|Number)$/, { kind: 'number' }],
   [/^(?:boolean|Boolean|AtomicBoolean)$/, { kind: 'boolean' }],
   [/^(?:char|Char|Character)$/, textLike('A')],

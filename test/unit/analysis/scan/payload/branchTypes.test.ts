@@ -171,6 +171,17 @@ describe('guards that a sample may not pass', () => {
 });
 
 describe('declared types', () => {
+  it('have the maximum of a narrow integer', async () => {
+    for (const [files, expected] of [
+      [java('', 'byte a, Short b, int c'), [127, 32_767, undefined]],
+      [go(decode, 'type Order struct { A byte; B uint16; C int8 }'), [255, 65_535, 127]],
+    ] as const) {
+      const [payload] = await scanPayloads(files);
+      const limits = Object.values(payload?.value?.properties ?? {}).map(({ maximum }) => maximum);
+      assert.deepEqual(limits, expected);
+    }
+  });
+
   it('come from production code, even if a test has a nearer class with the same name', async () => {
     const files = {
       'app/src/main/java/shop/App.java': `package shop; import org.springframework.kafka.annotation.KafkaListener;
@@ -248,6 +259,33 @@ describe('warnings and inferred uses', () => {
       const payloads = await scanPayloads(files);
       assert.deepEqual(checkPayload({ value: Buffer.from(valid) }, payloads), []);
       assert.equal(checkPayload({ value: Buffer.from(invalid) }, payloads).length, 1);
+    });
+  }
+
+  const parse = 'save(UUID.fromString(o.id()));';
+  for (const [createFiles, body, warns] of [
+    [java, parse, true],
+    [java, `if (seen(o)) { log.info("duplicate"); return; } ${parse}`, true],
+    [java, `try { ${parse} } catch (Exception e) { log.error(e); throw e; }`, true],
+    [java, 'load(o.id()); } void load(String id) { UUID.fromString(id);', true],
+    [kotlin, 'save(UUID.fromString(o.id))', true],
+    [java, `if (isNew(o)) ${parse}`, false],
+    [java, `if (isOld(o)) { migrate(o); return; } ${parse}`, false],
+    [java, `if ("b".equals(o.type())) return; ${parse}`, false],
+    [java, 'f(isOld(o) || exists(UUID.fromString(o.id())));', false],
+    [java, 'save(UUID.fromString(o.id().substring(4)));', false],
+    [java, 'save(UUID.fromString(o.id().replace("order-", "")));', false],
+    [java, `try { load(o); } catch (Exception e) {} } void load(Order o) { ${parse}`, false],
+    [java, `load(o); save(o); } void load(Order o) { if (isOld(o)) return; ${parse}`, false],
+    [kotlin, 'runCatching { UUID.fromString(o.id) }', false],
+    [kotlin, 'try { UUID.fromString(o.id) } catch (e: Exception) { f() }', false],
+  ] as const) {
+    it(`${warns ? 'requires a' : 'requires no'} UUID for ${body}`, async () => {
+      const warnings = checkPayload({ value: Buffer.from(other) }, await scanPayloads(createFiles(body)));
+      assert.deepEqual(
+        warnings.map(({ values }) => values[0]),
+        warns ? ['id'] : [],
+      );
     });
   }
 

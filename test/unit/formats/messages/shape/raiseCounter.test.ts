@@ -49,7 +49,7 @@ describe('raiseExampleCounters', () => {
           },
         },
       },
-    );
+    ).example;
     assert.equal(value, `{"id":${key},"customerId":11}`);
     return key;
   }
@@ -57,12 +57,18 @@ describe('raiseExampleCounters', () => {
   it('stays within the limits in the code', () => {
     assert.equal(raise({ anyOf: [{ maximum: 5000 }, { type: 'null' }] }), '2001');
     assert.equal(raise({ maxLength: 3 }), '201');
-    assert.equal(raise({ pattern: '\\d{2}' }), '91');
+    assert.equal(raise({ pattern: '\\d{2}' }), '56');
     assert.equal(raise({ pattern: '\\d+' }), '20001');
   });
 
   it('stays within the limits of the encoder', () => {
     assert.equal(raise({}, 500), '201');
     assert.equal(raise({}, 12), '11');
+  });
+
+  it('leaves half of a narrow range for further test messages', () => {
+    assert.equal(raise({ maximum: 127 }), '70');
+    assert.equal(raise({ maximum: 255 }), '134');
+    assert.equal(raise({ maximum: 20 }), '11');
   });
 });

@@ -44,6 +44,18 @@ function vary(fields: Partial<Draft>, copies = createCopies(), shape?: TopicShap
 }
 
 describe('CopyVariation', () => {
+  it("raises the IDs of an application's message only as far as its schema allows", () => {
+    const original = toOriginal(suggest({ key: '7', value: '{"orderId":7}' }));
+    const encode = (json: string) =>
+      JSON.parse(json).orderId <= 5000 ? { bytes: Buffer.from(json) } : { problems: [] };
+    const limited = { ...original, plan: { ...original.plan, encoders: { value: { encode } } } };
+    const shape = summarizeShape([], original.draft);
+    const renewed = replaceIds(original.draft, createCopies().listChanges(limited, shape, 'all'));
+    const copy = createCopies().plan(limited, shape)?.apply(original.draft);
+    for (const text of [renewed, copy])
+      assert.partialDeepStrictEqual(text, { key: '2001', value: '{"orderId":2001}' });
+  });
+
   it('retains a typed key, field or header, and varies the remaining suggested IDs', () => {
     const value = '{"orderId":7,"sagaId":"s-1"}';
     const sample = suggest({ key: '7', value, headers: [{ key: 'event-id', value: 'e-1' }] });

@@ -116,6 +116,17 @@ describe('DraftAdvisor', () => {
     assert.deepEqual(await check(draft), []);
   });
 
+  it('keeps New IDs within the maximum that the code declares', async () => {
+    const payloads = [listener('Till.java', object('Payment', { id: { type: 'integer', maximum: 127 } }))];
+    const { advisor, posted, suggest, addPayments } = setup(undefined, { ...noPayloads, payloads });
+    await addPayments();
+    await suggest('payments');
+    const suggestedIds = [{ field: 'value', name: 'id', id: '2', isCopied: false }] as const;
+    const draft = { ...initialDraft, topic: 'payments', value: '{"id":2}', suggestedIds };
+    await advisor.ids.handle({ type: 'renewIds', draft });
+    assert.partialDeepStrictEqual(posted.at(-1), { changes: [{ nextId: '21' }] });
+  });
+
   it("notes an unknown type header in the sample, and warns about it in the user's message", async () => {
     const typeId = { values: [], isRequired: true, isIgnored: false };
     const payloads = [listener('Desk.java', object('Loan', { kind: { enum: ['new'] } }), { typeId })];

@@ -99,3 +99,12 @@ export function doesWork(statements: readonly SyntaxNode[]): boolean {
   );
   return calls.some(({ node }) => !skipped.has(node));
 }
+
+/** Returns true if the code inside the node may not run, or may fail without failing the listener. */
+export function isOptionalCode(node: SyntaxNode): boolean {
+  if (/^(?:if|ternary|switch|when|binary|lambda|for|enhanced_for|while)_/.test(node.type)) return true;
+  if (!node.type.startsWith('try_')) return false;
+  const rethrows = (handler: SyntaxNode): boolean =>
+    childAt(childAt(handler, -1), -1)?.type.startsWith('throw_') === true;
+  return !node.named.filter(({ type }) => type.startsWith('catch_')).every(rethrows);
+}

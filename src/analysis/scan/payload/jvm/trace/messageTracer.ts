@@ -17,6 +17,7 @@ import {
   isBookkeeping,
   isLookupTable,
   isNegation,
+  isOptionalCode,
   readChoice,
   skipsOtherValues,
 } from './branchSyntax.ts';
@@ -28,10 +29,9 @@ import {
   readLocalType,
   withDeclaredType,
 } from './partAccess.ts';
-import { readConstants } from './readConstants.ts';
+import { traceComparison } from './traceComparison.ts';
 import {
   combineWithOr,
-  compareWith,
   isTypeSubject,
   negate,
   type Outcomes,
@@ -42,8 +42,6 @@ import {
 import { type TraceFrame, type TraceResult, UseRecorder } from './useRecorder.ts';
 
 const maxCallDepth = 5;
-/** A deeper condition is business logic, unless it tests the message's type. */
-const maxGuardDepth = 2;
 const maxNesting = 300;
 const maxSteps = 20_000;
 /** The payload's classes must fit into the same limit of parsed files. */
@@ -51,8 +49,11 @@ const maxFiles = 12;
 const elementLambdaPattern =
   /^(?:forEach|onEach|map\w*|flatMap|concatMap|filter|(?:any|all|none)(?:Match)?|(?:associate|group|sorted|sum)\w*|doOnNext|peek|subscribe)$/;
 
-/** Receives each call with its first argument or its receiver. Returns true if the call parses that value. */
-type ParserCheck = (call: JvmCall, input: TraceResult, method: JvmMethod) => boolean;
+/**
+ * Receives each call with its first argument or its receiver. Returns true if the call parses that value.
+ * @param mustSucceed true if the listener cannot process any message without this call
+ */
+type ParserCheck = (call: JvmCall, input: TraceResult, method: JvmMethod, mustSucceed: boolean) => boolean;
 
 export class MessageTracer {
   readonly recorder: UseRecorder;
@@ -62,7 +63,10 @@ export class MessageTracer {
   readonly #files = new Set<string>();
   readonly #checkParser: ParserCheck | undefined;
   #steps = 0;
-  #nesting = 0;
+  /** The nodes that are being visited, including those of the callers. */
+  readonly #ancestors: SyntaxNode[] = [];
+  /** True after a branch that may process a message without the code that follows. */
+  #hasAlternative = false;
 
   /** @param checkParser also makes the trace follow single values into business logic */
   constructor(config: ServiceConfig, checkParser?: ParserCheck) {
@@ -77,13 +81,13 @@ export class MessageTracer {
 
   #visit(node: SyntaxNode | undefined, frame: TraceFrame): TraceResult {
     if (node === undefined || frame.tests === undefined) return undefined;
-    if (++this.#steps > maxSteps || this.#nesting > maxNesting) {
+    if (++this.#steps > maxSteps || this.#ancestors.length > maxNesting) {
       this.isTruncated = true;
       return undefined;
     }
-    this.#nesting++;
+    this.#ancestors.push(node);
     const result = this.#visitStatement(node, frame);
-    this.#nesting--;
+    this.#ancestors.pop();
     this.recorder.addResult(node, result);
     return isNegation(node) ? negate(toOutcomes(result)) : result;
   }
@@ -202,17 +206,7 @@ export class MessageTracer {
     values: readonly TraceResult[],
     frame: TraceFrame,
   ): Outcomes {
-    const side = values[0] === undefined ? 1 : 0;
-    const constant = nodes[1 - side];
-    const subject = values[side];
-    const isField = subject?.kind === 'field';
-    if (isField && !isTypeSubject(subject) && frame.depth > maxGuardDepth) return unknownOutcomes;
-    const passed = frame.texts.get(constant?.text ?? '');
-    if (passed !== undefined) return compareWith(subject, [passed]);
-    const constants = readConstants(constant, subject, frame.method, this.#config);
-    if (isField && isTypeSubject(subject) && constants.length === 0 && constant?.text !== 'null')
-      this.recorder.recordUnresolved(subject, frame);
-    return compareWith(subject, constants);
+    return traceComparison(nodes, values, frame, { recorder: this.recorder, config: this.#config });
   }
 
   #visitChoice(choiceNode: SyntaxNode, { subject, branches }: Choice, frame: TraceFrame): TraceResult {
@@ -237,6 +231,8 @@ export class MessageTracer {
       const exits = endsWithExit(body);
       if (isStatement && (doesWork(body) || !(exits || isDefault)))
         this.recorder.addBranch(node, inner, before);
+      const skipsMessage = exits && frame.depth === 0 && !doesWork(body);
+      if (!skipsMessage) this.#hasAlternative = true;
       allExit &&= exits || inner.tests === undefined;
       results.push(this.#visitAll(body, inner));
       rest.tests = outcomes.whenFalse && [...rest.tests, ...outcomes.whenFalse];
@@ -273,7 +269,7 @@ export class MessageTracer {
     if ((isBookkeeping(call) && !this.#checkParser) || (receiver === undefined && !values.some(Boolean)))
       return undefined;
     const input = name === 'split' || values.length === 0 ? receiver : values[0];
-    if (this.#checkParser?.(call, input, frame.method)) return undefined;
+    if (this.#checkParser?.(call, input, frame.method, this.#mustSucceed(frame))) return undefined;
     const mayBeOwn = this.#checkParser !== undefined && receiver === undefined && trailing.length === 0;
     if (!mayBeOwn && /^(?:map|mapNotNull|let|run|runCatching)$/.test(name) && values.length === 1)
       return values[0];
@@ -300,6 +296,10 @@ export class MessageTracer {
     );
   }
 
+  #mustSucceed({ tests }: TraceFrame): boolean {
+    return !this.#hasAlternative && tests?.length === 0 && !this.#ancestors.some(isOptionalCode);
+  }
+
   /** A lambda or a method reference receives the call's receiver, or its elements. */
   #visitArgument(argument: SyntaxNode, call: JvmCall, receiver: TraceResult, frame: TraceFrame): TraceResult {
     const isList = receiver?.kind === 'field' && listPattern.test(receiver.type?.name ?? '');
@@ -314,7 +314,7 @@ export class MessageTracer {
     const name = argument.children.at(-2)?.type === '::' ? textAt(argument, -1) : 'class';
     if (name === 'class') return this.#visit(argument, frame);
     const reference = { ...call, name, receiver: argument.named.at(-2), arguments: [argument] };
-    if (this.#checkParser?.(reference, input, frame.method)) return undefined;
+    if (this.#checkParser?.(reference, input, frame.method, false)) return undefined;
     return (
       this.recorder.readMember(input, name, undefined, frame) ??
       this.#delegate(reference, undefined, [input], frame)
