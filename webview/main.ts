@@ -25,7 +25,8 @@ import * as state from './state/state.ts';
 function start(root: HTMLElement): void {
   registerControls();
   const announcer = new Announcer();
-  if (root.dataset.host === 'browser') connectBrowser(root);
+  const isInBrowser = root.dataset.host === 'browser';
+  if (isInBrowser) connectBrowser(root);
   else connectVsCode(root);
   hostMonitor.start(() => post({ type: 'ping' }));
   watchTheme(() => {
@@ -33,10 +34,19 @@ function start(root: HTMLElement): void {
   });
   followDay();
   announceChanges(announcer);
+  let isReportPending = !isInBrowser;
   effect(() => {
     render(renderApp(announcer), root);
+    if (isReportPending && hasRenderedView(root)) {
+      isReportPending = false;
+      post({ type: 'rendered' });
+    }
   });
   document.addEventListener('keydown', (event) => onKey(event));
+}
+
+function hasRenderedView(root: HTMLElement): boolean {
+  return state.cluster.value.status !== 'loading' && root.querySelector('#view') !== null;
 }
 
 function connectVsCode(root: HTMLElement): void {

@@ -8,6 +8,7 @@ import { offlineSettings, quietSettings } from '../../scripts/workbenchSettings.
 /**
  * Creates an empty workspace and the bundle of `smoke.ts` in `root`. VS Code runs tests only for an extension
  * under development. An empty extension has that role, so that Eddy runs from its installed VSIX.
+ * VS Code's user data must be in `root/user-data`.
  */
 export async function prepareSmokeTest(root: string) {
   const extensionDevelopmentPath = join(root, 'smoke');

@@ -47,11 +47,11 @@ describe('smoke test of the packaged extension', function () {
     await captureTestEnd(workbench, this.currentTest);
   });
 
-  it('starts the cluster, publishes, reads and shows a naming diagnostic', async () => {
+  it('passes the checks of messages, the linter, the launcher, the disk, TLS and the dashboard', async () => {
     const result = await eventually(
       'the result',
       () => readFileSync(resultFile, 'utf8') || undefined,
-      240_000,
+      480_000,
     );
     assert.ok(result === 'passed', result);
   });

@@ -7,6 +7,7 @@ import type {
   DashboardRequest,
   DashboardUpdate,
   Ping,
+  RenderReport,
   UpdateBatch,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { hostMonitor } from './hostMonitor.ts';
@@ -14,16 +15,18 @@ import { pageLifetime } from './lifetime.ts';
 import { selectLatestState } from './saved.ts';
 import { readWindowState, writeWindowState } from './windowState.ts';
 
+type PageMessage = DashboardRequest | Ping | RenderReport;
+
 /** The transport and the storage of the page. VS Code provides them, or `browser/browserChannel.ts`. */
 export interface HostChannel {
-  postMessage(message: DashboardRequest | Ping): void;
+  postMessage(message: PageMessage): void;
   getState(): unknown;
   setState(state: unknown): void;
   listen(listener: (message: unknown) => void): void;
 }
 
 declare function acquireVsCodeApi(): Pick<HostChannel, 'getState' | 'setState'> & {
-  postMessage(message: DashboardRequest | Ping | BatchAcknowledgement): void;
+  postMessage(message: PageMessage | BatchAcknowledgement): void;
 };
 
 const channel = pageLifetime.variable<HostChannel | undefined>(undefined);
@@ -69,7 +72,7 @@ function isBatch(data: unknown): data is UpdateBatch {
   return type === 'batch' && Array.isArray(updates);
 }
 
-export function post(message: DashboardRequest | Ping): void {
+export function post(message: PageMessage): void {
   getChannel().postMessage(message);
 }
 

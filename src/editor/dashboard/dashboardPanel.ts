@@ -55,9 +55,10 @@ export function registerDashboard(
     return session;
   };
   const tab = new DashboardTab(context, clusters, getSession);
-  const show = async (argument: unknown): Promise<void> => {
+  /** Returns whether the page has already rendered. The smoke test has no other access to a webview. */
+  const show = async (argument: unknown): Promise<boolean> => {
     const options = await selectTopic(readOpenOptions(argument));
-    if (options === undefined) return;
+    if (options === undefined) return false;
     // A selected tree row keeps the focus.
     const preserveFocus = Object(argument).preserveFocus === true;
     let view = getRequestedView(options);
@@ -65,6 +66,7 @@ export function registerDashboard(
     if (view === undefined && !tab.isOpen && (await hasFlow(dependencies))) view = 'flow';
     await tab.reveal(preserveFocus);
     if (view !== undefined) tab.current?.show({ ...options, view });
+    return tab.current?.hasRendered === true;
   };
   const dispose = (): void => {
     void session?.close();
@@ -173,6 +175,7 @@ class DashboardTab implements vscode.WebviewPanelSerializer, vscode.Disposable {
 /** Wraps one webview panel for as long as it is open. */
 class DashboardPanel {
   readonly panel: vscode.WebviewPanel;
+  hasRendered = false;
   readonly #session: DashboardSession;
   readonly #updates = new UpdateBatcher((batch) => void this.panel.webview.postMessage(batch));
   #isReady = false;
@@ -231,6 +234,10 @@ class DashboardPanel {
     const { type } = Object(message);
     if (type === 'ping') {
       void this.panel.webview.postMessage({ type: 'pong' });
+      return;
+    }
+    if (type === 'rendered') {
+      this.hasRendered = true;
       return;
     }
     // A new page may never have received the last batch.

@@ -86,6 +86,11 @@ export interface BatchAcknowledgement {
   readonly type: 'batchApplied';
 }
 
+/** A page in VS Code sends this once, when it has rendered a view with the cluster's state. */
+export interface RenderReport {
+  readonly type: 'rendered';
+}
+
 /** The language's bundle, which maps English texts to translated texts. It is empty for English. */
 export type Translations = Readonly<Record<string, string>>;
 
