@@ -55,7 +55,7 @@ export const stuckConsumer: Rule<StuckEvidence> = {
       keepOnePerGroup(
         consumers.stalls
           .flatMap((stall) => toProblem(stall, findSymptom(stall, consumers, now)))
-          .sort((a, b) => Number(!a.evidence.outlier) - Number(!b.evidence.outlier)),
+          .sort((a, b) => compareEvidence(a.evidence, b.evidence)),
       ),
   }),
   explain({ subject, evidence }, l10n) {
@@ -105,6 +105,12 @@ export const stuckConsumer: Rule<StuckEvidence> = {
     return { label: l10n.t('stuck on a message'), message, fix };
   },
 };
+
+/** Sorts outliers first, and then the longest wait, because a retry can also fetch healthy messages. */
+function compareEvidence(a: StuckEvidence, b: StuckEvidence): number {
+  if (a.outlier || b.outlier) return Number(!a.outlier) - Number(!b.outlier);
+  return b.durationMs - a.durationMs;
+}
 
 /** Returns undefined if a correct consumer could cause the stall. */
 export function findSymptom(stall: Stall, consumers: Consumers, now: number): Symptom | undefined {

@@ -1,7 +1,9 @@
 /** Tests the evidence that `stuck-consumer` needs. The other rules about consumers must stay silent. */
 import assert from 'node:assert/strict';
-import { ConsumerScenario } from '../consumerScenario.ts';
+import { stuckConsumer } from '../../../../../src/cluster/diagnosis/rules/stuckConsumer.ts';
+import { ConsumerScenario, orders } from '../consumerScenario.ts';
 import { caughtUp, findOnly, repeat } from '../consumerSteps.ts';
+import { FakeCluster, fakeClient, fakeGroup, fakeMember } from '../fakeCluster.ts';
 
 describe('stuck-consumer', () => {
   it('compares the message with its neighbours, and disappears when the message is skipped', () => {
@@ -60,6 +62,29 @@ describe('stuck-consumer', () => {
     repeat(5, () => scenario.fetch(24).run(4));
     assert.match(findOnly(scenario, 'stuck-consumer').message, /received the message 5 times\.$/);
     assert.doesNotMatch(findOnly(scenario, 'stuck-consumer').fix, /skip/i);
+  });
+
+  it('names the message that has waited longest if each retry also fetches other partitions', () => {
+    const cluster = new FakeCluster(stuckConsumer);
+    const healthy = { ...orders, offset: 0 };
+    const failing = { ...healthy, partition: 1 };
+    const client = fakeClient('app', 'kafkajs', 1);
+    const member = { ...fakeMember('app', healthy, failing), family: client.family };
+    cluster.reportsFetches = true;
+    cluster.createTopic(orders.topic, 2);
+    cluster.groups = [fakeGroup('payment', [member], [healthy, failing])];
+    const retry = (...positions: readonly (typeof healthy)[]): void => {
+      cluster.observe({ type: 'memberActive', client, groupId: 'payment', memberId: member.memberId });
+      for (const position of positions) cluster.observe({ type: 'fetched', client, ...position });
+      const delivered = positions.map((position) => ({ ...position, until: 1 }));
+      cluster.observe({ type: 'fetchCompleted', client, delivered });
+      cluster.run(4);
+    };
+    cluster.append(failing, {});
+    repeat(3, () => retry(failing));
+    cluster.append(healthy, {});
+    repeat(8, () => retry(healthy, failing));
+    assert.equal(cluster.run()[0]?.subject.partition, failing.partition);
   });
 
   for (const [place, count] of [
