@@ -136,9 +136,13 @@ describe('the layout of the Groups view', () => {
     await page.goto(new URL(`#/groups?group=archive&topic=${name}`, page.url()).href);
     await page.locator('.prow .owner', { hasText: 'no consumer' }).first().waitFor();
     await assertLagInView(page);
-    const field = (await page.locator('.pick.topic').boundingBox()) ?? assert.fail();
-    const menu = (await button(page, 'More group actions').boundingBox()) ?? assert.fail();
-    assert.ok(menu.x >= field.x + field.width, 'the menu follows the topic');
+    // At some of these widths, the first row has room for both names, but not for the buttons.
+    for (let width = 680; width >= 500; width -= 30) {
+      await page.setViewportSize({ width, height: 420 });
+      const field = (await page.locator('.pick.topic').boundingBox()) ?? assert.fail();
+      const menu = (await button(page, 'More group actions').boundingBox()) ?? assert.fail();
+      assert.ok(menu.x >= field.x + field.width, `the menu follows the topic at ${width} px`);
+    }
   });
 
   it('shows a problem once, above the partitions', async () => {

@@ -71,4 +71,12 @@ describe('a group with several topics', () => {
     await page.locator('.topic-row button').nth(1).press('Enter');
     await page.locator('.pname').nth(5).waitFor();
   });
+
+  it("offers practice consumers for the first row's topic, and counts only its listener", async () => {
+    const { page } = cluster;
+    await button(page, 'More group actions').click();
+    await button(page, 'Practice consumers').click();
+    assert.equal(await page.locator('.practice-topic').textContent(), `Topic: ${used.shipments}`);
+    await page.getByRole('radio', { name: '2: one partition each' }).waitFor();
+  });
 });

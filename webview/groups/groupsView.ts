@@ -42,6 +42,7 @@ import { buildLinks, getRowHeight, splitConsumers } from './links.ts';
 import { getPartitionClass } from './partitionStyles.ts';
 import { renderPartitionTable } from './partitionTable.ts';
 import { isPracticeGroup } from './practiceVisibility.ts';
+import { placeTopics } from './topicOrder.ts';
 import { renderTopology } from './topology.ts';
 
 const maxLinks = 12;
@@ -184,10 +185,11 @@ function renderPractice(input: GroupsInput, snapshot: GroupTopicSnapshot): Templ
   );
 }
 
-function choosePracticeTopic({ group, topic, topics }: GroupTopicSnapshot, practice: PracticeStatus): string {
+function choosePracticeTopic(snapshot: GroupTopicSnapshot, practice: PracticeStatus): string {
+  const { group, topic } = snapshot;
   if (topic !== '') return topic;
   if (practice.group === group && practice.consumers.length > 0) return practice.topic;
-  return topics[0] ?? '';
+  return placeTopics(snapshot)[0]?.topic ?? '';
 }
 
 function buildPracticeInput(input: GroupsInput, snapshot: GroupTopicSnapshot): PracticeBarInput {
@@ -260,7 +262,7 @@ function renderToolbar(input: GroupsInput): TemplateResult {
     },
   )}</span>
     <span class="muted">${l10n.t('on')}</span>
-    <span class="pick topic" ${inlineStyle({ '--name-length': String(topicName.length) })}>${topicCombobox.template(
+    <span class="topic-controls"><span class="pick topic" ${inlineStyle({ '--name-length': String(topicName.length) })}>${topicCombobox.template(
       {
         label: l10n.t('Topic'),
         icon: 'list-flat',
@@ -275,7 +277,7 @@ function renderToolbar(input: GroupsInput): TemplateResult {
         onChoose: (topic) => watchGroup({ group: watch.group, topic: topic === allTopics ? '' : topic }),
       },
     )}</span>
-    ${snapshot === undefined ? nothing : renderGroupControls(snapshot, input)}`;
+    ${snapshot === undefined ? nothing : renderGroupControls(snapshot, input)}</span>`;
 }
 
 /** Returns the option that removes the filter, if there is a choice. No topic name contains its space. */

@@ -1,7 +1,17 @@
 /** Describes briefly how a number of consumers would share the partitions. */
 import * as l10n from '@vscode/l10n';
+import type { GroupTopicSnapshot } from '../../src/views/dashboard/dashboardProtocol.ts';
 
-/** `otherMembers` is the number of group members that are not practice consumers. */
+/** Counts the application's members, except those that have only partitions of other topics. */
+export function countOtherMembers({ consumers, partitions }: GroupTopicSnapshot, topic: string): number {
+  const owners = new Set(partitions.filter((row) => row.topic === topic).map(({ consumer }) => consumer));
+  return consumers.filter((consumer) => {
+    if (consumer.practice) return false;
+    return owners.has(consumer.name) || consumer.partitions.length + consumer.otherTopicPartitions === 0;
+  }).length;
+}
+
+/** `otherMembers` is the result of `countOtherMembers`. */
 export function describeConsumerCount(
   practiceMembers: number,
   otherMembers: number,

@@ -16,7 +16,7 @@ import { dropdown, radioGroup } from '../controls/controls.ts';
 import { icon } from '../controls/icons.ts';
 import type { NumberFormatter } from '../format/format.ts';
 import { isReadOnly } from '../state/state.ts';
-import { describeConsumerCount } from './describeConsumerCount.ts';
+import { countOtherMembers, describeConsumerCount } from './describeConsumerCount.ts';
 import { groupPracticeFailures } from './failures.ts';
 import { choosePracticeProtocol, setPracticeRate } from './practiceActions.ts';
 
@@ -77,7 +77,7 @@ export function renderPracticeBar(
   end: TemplateResult | typeof nothing = nothing,
 ): TemplateResult {
   const { snapshot } = input;
-  const otherMembers = snapshot?.consumers.filter((consumer) => !consumer.practice).length ?? 0;
+  const otherMembers = snapshot === undefined ? 0 : countOtherMembers(snapshot, input.target.topic);
   return html`<section class="practice" aria-label=${l10n.t('Practice consumers')} data-region tabindex="-1">
     <h2 title=${l10n.t('Real group members that show how lag builds up')}>${l10n.t('Practice consumers')}</h2>
     ${snapshot !== undefined && isUnsupportedGroupType(snapshot) ? nothing : renderControls(input, otherMembers)}

@@ -1,9 +1,39 @@
 import assert from 'node:assert/strict';
-import { describeConsumerCount } from '../../../../webview/practice/describeConsumerCount.ts';
+import {
+  countOtherMembers,
+  describeConsumerCount,
+} from '../../../../webview/practice/describeConsumerCount.ts';
+import { sampleGroupTopicSnapshot, topicName } from '../fixtures/sampleData.ts';
 
 function descriptions(partitions: number, applicationConsumers = 0): readonly string[] {
   return [0, 1, 2, 3, 4, 5].map((count) => describeConsumerCount(count, applicationConsumers, partitions));
 }
+
+describe('countOtherMembers', () => {
+  const sample = sampleGroupTopicSnapshot();
+  const consumer = { ...(sample.consumers[0] ?? assert.fail()), practice: false };
+  const partition = sample.partitions[0] ?? assert.fail();
+
+  it('omits practice consumers and the listeners of other topics', () => {
+    const consumers = [
+      { ...consumer, name: 'orders', partitions: [0] },
+      { ...consumer, name: 'refunds', partitions: [0] },
+      { ...consumer, name: 'filtered', partitions: [], otherTopicPartitions: 3 },
+      { ...consumer, name: 'practice-1', partitions: [1], practice: true },
+    ];
+    const partitions = [
+      { ...partition, consumer: 'orders' },
+      { ...partition, consumer: 'practice-1', partition: 1 },
+      { ...partition, consumer: 'refunds', topic: 'refunds' },
+    ];
+    assert.equal(countOtherMembers({ ...sample, consumers, partitions }, topicName), 1);
+  });
+
+  it('includes idle members', () => {
+    const consumers = [{ ...consumer, name: 'spare', partitions: [] }];
+    assert.equal(countOtherMembers({ ...sample, consumers }, topicName), 1);
+  });
+});
 
 describe('describeConsumerCount', () => {
   it('describes each count for three partitions', () => {
