@@ -15,6 +15,12 @@ export function describeConsumers(snapshot: GroupTopicSnapshot): string {
   return l10n.t('{0} of {1} consumers idle: more consumers than partitions', idle, total);
 }
 
+/** Several names would be cut to the last one, which then looks like the only consumer. */
+export function describeOwners(names: readonly string[]): string {
+  if (names.length > 1) return l10n.t('{0} consumers', names.length);
+  return names[0] ?? l10n.t('no consumer');
+}
+
 /** Returns true if no consumer has two partitions of a topic to which an idle consumer subscribes. */
 function hasConsumerPerPartition({ topic, topicRows, consumers, partitions }: GroupTopicSnapshot): boolean {
   const crowded = topicRows.filter(({ idleCount }) => idleCount > 0);

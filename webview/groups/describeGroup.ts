@@ -50,12 +50,43 @@ export function rankFindings(
 /** Returns what the view knows beyond the status and the note. */
 export function describeGroup(snapshot: GroupTopicSnapshot, numbers: NumberFormatter): string {
   const sentences = [...explainStatus(snapshot, numbers)];
-  const removed = snapshot.partitions.reduce((sum, row) => sum + row.removed, 0);
-  if (removed > 0)
-    sentences.push(l10n.t('Messages removed before they were read: {0}.', numbers.count(removed)));
-  if (removed > 0 || snapshot.partitions.some(({ committed, end }) => (committed ?? 0) > (end ?? Infinity)))
+  if (isExcludedFromTotal(snapshot))
+    sentences.push(l10n.t('The group no longer reads the selected topic, so the total excludes it.'));
+  const removal = describeRemovedMessages(snapshot, numbers);
+  if (removal) sentences.push(removal);
+  if (removal || snapshot.partitions.some(({ committed, end }) => (committed ?? 0) > (end ?? Infinity)))
     sentences.push(l10n.t('auto.offset.reset determines where its consumers continue.'));
   return sentences.join(' ');
+}
+
+/** Old offsets count only if the group has no current topic. */
+function isExcludedFromTotal({ topic, topicRows }: GroupTopicSnapshot): boolean {
+  if (topicRows.every(({ isOld }) => isOld)) return false;
+  return topicRows.some((row) => row.isOld && row.topic === topic);
+}
+
+/** With several topics, the preceding note can be about another one. */
+function describeRemovedMessages(
+  { topic, partitions }: GroupTopicSnapshot,
+  numbers: NumberFormatter,
+): string {
+  const rows = partitions.filter(({ removed }) => removed > 0);
+  const [first] = rows;
+  if (first === undefined) return '';
+  const count = numbers.count(rows.reduce((sum, { removed }) => sum + removed, 0));
+  if (topic !== '') return l10n.t('Messages removed before they were read: {0}.', count);
+  const topicCount = new Set(rows.map((row) => row.topic)).size;
+  const source = topicCount === 1 ? first.topic : l10n.t('{0} topics', topicCount);
+  return l10n.t('Messages removed from {0} before they were read: {1}.', source, count);
+}
+
+/** Names the message's topic unless the picker does. */
+export function describeMessageLink(
+  { topic, offset }: NonNullable<GroupTopicSnapshot['message']>,
+  shownTopic: string,
+): string {
+  if (topic === shownTopic) return l10n.t('Show the message at offset {0}', offset);
+  return l10n.t('Show the message at offset {0} of {1}', offset, topic);
 }
 
 export function describeLag(

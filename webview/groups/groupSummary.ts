@@ -12,6 +12,7 @@ import {
   describeCoverage,
   describeGroup,
   describeLag,
+  describeMessageLink,
   describeRates,
   explainLag,
   explainsStatus,
@@ -142,10 +143,10 @@ function renderSkipLink(findings: readonly FindingRow[]): TemplateResult | typeo
 }
 
 function renderMessageLinks(
-  { message, canSkipMessage }: GroupTopicSnapshot,
+  { topic, message, canSkipMessage }: GroupTopicSnapshot,
   findings: readonly FindingRow[],
 ): TemplateResult | typeof nothing {
   if (message === null) return nothing;
-  const label = l10n.t('Show the message at offset {0}', message.offset);
+  const label = describeMessageLink(message, topic);
   return html`<button type="button" class="link" @click=${() => openMessage(message.topic, message)}>${label}</button>${canSkipMessage ? renderSkipLink(findings) : nothing}`;
 }

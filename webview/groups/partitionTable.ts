@@ -16,6 +16,7 @@ import { icon } from '../controls/icons.ts';
 import { formatLagCount, type NumberFormatter } from '../format/format.ts';
 import { openMessage } from '../messages/openMessage.ts';
 import type { LiveGroup } from '../practice/watchedGroup.ts';
+import { describeOwners } from './describeConsumers.ts';
 import { explainLag } from './describeGroup.ts';
 import { getHighlightedPartition, trackPartitionRow } from './highlightedPartition.ts';
 import { renderPartitionMarker } from './partitionStyles.ts';
@@ -62,9 +63,9 @@ function renderTopic(
 ): TemplateResult {
   const { numbers } = input;
   const isExpanded = isTopicExpanded(row.topic);
-  const owners = [...new Set(partitions.flatMap(({ consumer }) => consumer ?? []))];
-  if (owners.length === 0) owners.push(l10n.t('no consumer'));
-  const texts = isExpanded ? [] : owners;
+  // A partition of a share group lists several consumers.
+  const owners = [...new Set(partitions.flatMap(({ consumer }) => consumer?.split(', ') ?? []))];
+  const texts = isExpanded ? [] : [describeOwners(owners)];
   if (row.idleCount > 0) texts.push(l10n.t('{0} idle', row.idleCount));
   const consumers = texts.join(', ');
   return html`<div class="prow topic-row" role="row">
@@ -72,7 +73,7 @@ function renderTopic(
         >${icon('chevron-down')}<span class="mono cut"><bdi>${row.topic}</bdi></span></button></span>
       <b class="num lag" role="cell" title=${explainLag(row, partitions, numbers) || nothing}>${formatLagCount(row, numbers)}</b>
       <span class="num time-lag" role="cell">${formatTimeLag(row, numbers)}</span>
-      <span class="reader" role="cell">${row.warning === null || isExpanded ? nothing : renderWarning(row.warning)}<span class="owner cut muted" title=${consumers}><bdi>${consumers}</bdi></span></span>
+      <span class="reader" role="cell">${row.warning === null || isExpanded ? nothing : renderWarning(row.warning)}<span class="owner cut muted" title=${owners.join(', ') || consumers}><bdi>${consumers}</bdi></span></span>
     </div>
     ${isExpanded ? renderPartitions(partitions, input) : nothing}`;
 }

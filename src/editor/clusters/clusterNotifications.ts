@@ -70,7 +70,7 @@ function describeExit(reason: string, { hasLostChanges, savedData }: DataStatus)
   const lastSave = savedData?.find(({ place }) => place === 'memory');
   if (lastSave?.summary !== undefined)
     return vscode.l10n.t(
-      'The Kafka cluster stopped unexpectedly: {0}. The changes since {1} are lost.',
+      'The Kafka cluster stopped unexpectedly: {0}. Any changes since {1} are lost.',
       reason,
       vsCodeDialogs.l10n.dateTime(lastSave.summary.savedAtMs),
     );

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { describeConsumers } from '../../../../webview/groups/describeConsumers.ts';
+import { describeConsumers, describeOwners } from '../../../../webview/groups/describeConsumers.ts';
 import { sampleGroupTopicSnapshot } from '../fixtures/sampleData.ts';
 
 function describeAssignment(assignment: readonly number[][], state = 'Stable'): string {
@@ -8,6 +8,13 @@ function describeAssignment(assignment: readonly number[][], state = 'Stable'): 
   const consumers = assignment.map((partitions) => ({ ...consumer, partitions }));
   return describeConsumers({ ...sample, state, consumers });
 }
+
+describe('describeOwners', () => {
+  it('names one consumer, and counts several', () => {
+    const texts = [[], ['billing'], ['billing #1', 'billing #2']].map(describeOwners);
+    assert.deepEqual(texts, ['no consumer', 'billing', '2 consumers']);
+  });
+});
 
 describe('describeConsumers', () => {
   it('counts the consumers if none is idle', () => {

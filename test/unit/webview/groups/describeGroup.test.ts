@@ -4,6 +4,7 @@ import { formatLagCount, NumberFormatter } from '../../../../webview/format/form
 import {
   describeCoverage,
   describeGroup,
+  describeMessageLink,
   describeRates,
   explainLag,
   showsCheckMark,
@@ -47,6 +48,31 @@ describe('describeGroup', () => {
     const rates = { ...sample, publishedPerSecond: 0.1428, processedPerSecond: 1_204.4, timeLagMs: null };
     assert.equal(describeRates(rates, numbers), '0.14/s published · 1,204/s processed');
     assert.equal(describeRates({ ...rates, processedPerSecond: null }, numbers), '0.14/s published');
+  });
+
+  it('names the source of removed messages if several topics are shown', () => {
+    const purged = { ...row, topic: 'refunds', removed: 6 };
+    assert.match(format({ topic: '', partitions: [row, purged, purged] }), /from refunds .*: 12\. auto/);
+    assert.match(
+      format({ topic: '', partitions: [{ ...row, removed: 1 }, purged] }),
+      /from 2 topics .*: 7\./,
+    );
+  });
+
+  it("explains why the group's total omits the lag of the selected topic", () => {
+    const current = sample.topicRows[0] ?? assert.fail();
+    const old = { ...current, topic: 'refunds', isOld: true };
+    const topicRows = [current, old];
+    assert.match(format({ topicRows, topic: old.topic }), /^The group no longer reads the selected topic/);
+    assert.equal(format({ topicRows, topic: current.topic }), '');
+    assert.equal(format({ topicRows: [old], topic: old.topic }), '');
+  });
+
+  it('names the topic of a linked message unless that topic is selected', () => {
+    const message = { topic: 'refunds', partition: 0, offset: 9 };
+    assert.equal(describeMessageLink(message, 'refunds'), 'Show the message at offset 9');
+    for (const shownTopic of ['', 'orders'])
+      assert.equal(describeMessageLink(message, shownTopic), 'Show the message at offset 9 of refunds');
   });
 
   it('explains removed messages and a commit beyond the end', () => {
