@@ -234,7 +234,7 @@ function renderRateLegend(): TemplateResult {
 /** Returns the length of the time axis: the selected one, or that of the data. */
 function getSpanMs({ snapshot, points }: LiveGroup, selectedSpan: ChartSpan): number {
   if (selectedSpan !== 'auto') return Number(selectedSpan) * 60_000;
-  return fitSpanMs(points, snapshot.at);
+  return fitSpanMs(points, snapshot.at, snapshot.events);
 }
 
 /** Labels the empty start of the time axis, which would otherwise look like a time without lag. */

@@ -2,13 +2,15 @@
  * Computes the axes of a live chart. The vertical axis grows immediately in round steps, but shrinks only
  * after 30 seconds, so that lines do not jump. This module also keeps labels from overlapping.
  */
-import type { LagPoint } from '../../src/views/dashboard/dashboardProtocol.ts';
+import type { GroupEvent, LagPoint } from '../../src/views/dashboard/dashboardProtocol.ts';
 
 const shrinkDelayMs = 30_000;
 const maxTicks = 4;
 /** One message in transit must not look like a backlog. */
 const minLagTop = 4;
 const minSpanMs = 20_000;
+/** A new group's lag is known only some seconds after its first member has joined. */
+const maxEventLeadMs = 10_000;
 const timeStepsMs = [10_000, 30_000, 60_000, 120_000, 300_000];
 /** The room for one and a half time labels, because a label at an end of the axis is not centred. */
 const minTimeTickDistancePx = 100;
@@ -45,10 +47,16 @@ export function listTicks(scale: Scale): readonly number[] {
   return Array.from({ length: count + 1 }, (_, index) => index * scale.step);
 }
 
-/** Returns the length of a time axis that starts at the first known lag. It grows without steps. */
-export function fitSpanMs(points: readonly Pick<LagPoint, 'at' | 'total' | 'lags'>[], now: number): number {
+/** Returns the length of a time axis that starts at the first known lag, or at an event just before it. */
+export function fitSpanMs(
+  points: readonly Pick<LagPoint, 'at' | 'total' | 'lags'>[],
+  now: number,
+  events: readonly Pick<GroupEvent, 'at'>[] = [],
+): number {
   const first = points.find(({ total, lags }) => total !== null || lags.some((lag) => lag !== null));
-  return Math.max(minSpanMs, now - (first?.at ?? points[0]?.at ?? now));
+  const dataStart = first?.at ?? points[0]?.at ?? now;
+  const eventTimes = events.map(({ at }) => at).filter((at) => at >= dataStart - maxEventLeadMs);
+  return Math.max(minSpanMs, now - Math.min(dataStart, ...eventTimes));
 }
 
 /** Returns the round times that have room for a label between the ends of the time axis. */

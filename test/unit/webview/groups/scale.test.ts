@@ -52,6 +52,12 @@ describe('time axis', () => {
     for (const now of [30_000, 66_000, 390_000]) assert.equal(now - fitSpanMs(points, now), 5_000);
   });
 
+  it('includes the join that precedes the first known lag, but no older event', () => {
+    const points = [point(60_000, 0)];
+    assert.equal(fitSpanMs(points, 100_000, [{ at: 1_000 }, { at: 57_000 }, { at: 59_000 }]), 43_000);
+    assert.equal(fitSpanMs(points, 100_000, [{ at: 1_000 }, { at: 70_000 }]), 40_000);
+  });
+
   it('covers the rates and events of a group whose lag is never known', () => {
     assert.equal(fitSpanMs([point(0, null)], 90_000), 90_000);
   });
