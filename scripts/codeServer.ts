@@ -20,6 +20,7 @@ import { createServer } from 'node:net';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { isOwnProcess } from '../src/base/processState.ts';
+import { installLogWriter } from './installLogWriter.ts';
 import { runQuietly } from './runQuietly.ts';
 import { shellCommand } from './shellCommand.ts';
 import { offlineSettings } from './workbenchSettings.ts';
@@ -131,7 +132,7 @@ export async function installShrinkwrap(folder: string, ...replacements: string[
   await runNpm(folder, 'install', '--omit=dev', '--no-audit', '--no-fund', ...replacements);
 }
 
-/** Skips install scripts. The native modules that they compile (a keychain and a log writer) are not used. */
+/** Skips install scripts, which need a compiler. The keychain is unused, and the log writer is replaced. */
 function runNpm(cwd: string, ...args: string[]): Promise<void> {
   const options = { cwd, env: npmEnvironment() };
   return runQuietly(...shellCommand('npm', [...args, '--ignore-scripts', '--loglevel=error'], options));
@@ -180,6 +181,7 @@ function prepareArguments(root: string, sessionKey?: string): string[] {
 export async function startCodeServer(options: CodeServerOptions): Promise<CodeServer> {
   const { root, builtinExtensions, trustWorkspace } = options;
   await installCodeServer();
+  await installLogWriter(getCodeServerFolder());
   const userData = join(root, 'user-data');
   mkdirSync(join(userData, 'User'), { recursive: true });
   let settings: Readonly<Record<string, unknown>> = {};

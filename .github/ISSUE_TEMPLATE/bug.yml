@@ -28,6 +28,6 @@ body:
     attributes:
       label: Eddy's log
       description: >-
-        Run **Eddy: Show Log** in VS Code, or copy the output of the `eddy` command.
+        Run **Eddy Kafka: Show Log** in VS Code, or copy the output of the `eddy` command.
         Remove passwords, tokens, private host names and private messages first.
       render: text

@@ -10,7 +10,7 @@ import { installExtension, startCodeServer } from '../../scripts/codeServer.ts';
 import { eventually } from '../conformance/support.ts';
 import { prepareSmokeTest } from '../desktop/prepareSmokeTest.ts';
 import { openBrowser } from './browser.ts';
-import { captureTestEnd, createFolders, openPage, type Workbench } from './workbench.ts';
+import { captureTestEnd, createFolders, openPage, runCommand, type Workbench } from './workbench.ts';
 
 describe('smoke test of the packaged extension', function () {
   this.timeout(600_000);
@@ -54,6 +54,12 @@ describe('smoke test of the packaged extension', function () {
       480_000,
     );
     assert.ok(result === 'passed', result);
+  });
+
+  it('shows the log that a bug report needs', async () => {
+    assert.ok(workbench);
+    await runCommand(workbench.page, 'Eddy Kafka: Show Log');
+    await workbench.page.locator('.output-view .view-line', { hasText: '[info]' }).first().waitFor();
   });
 });
 
