@@ -67,8 +67,7 @@ for (let count = 0; count < startCount; count += 1) {
   starts.push(...clusters);
 }
 const medianOf = await measureInTurns(clusters, rounds, measure);
-const latencies: Latency[] = [];
-for (const cluster of clusters) latencies.push(await measureLatency(cluster));
+const latencyOf = await measureInTurns(clusters, 1, measureLatency);
 const idleShares = await Promise.all(clusters.map(measureIdleShare));
 print();
 for (const cluster of clusters) await cluster.end();
@@ -128,6 +127,8 @@ function print(): void {
   const names = clusters.map(({ name }) => name);
   const advantages = names.slice(1).map((name) => `vs. ${name}`);
   printHeading('Kafka’s Java clients, acks=all, 3 replicas', ...names, ...advantages);
+  const latencies = (figure: keyof Latency): number[] =>
+    clusters.map((cluster) => latencyOf(cluster, figure));
   const medians = (figure: string): number[] => clusters.map((cluster) => medianOf(cluster, figure));
   for (const kind of ['produce', 'consume'])
     for (const { label } of payloads)
@@ -140,19 +141,9 @@ function print(): void {
         microseconds,
         -1,
       );
-  printComparison(
-    'latency at 500 messages per second, average',
-    latencies.map(({ average }) => average),
-    milliseconds,
-    -1,
-  );
-  printComparison(
-    'latency at 500 messages per second, 99th percentile',
-    latencies.map(({ p99 }) => p99),
-    milliseconds,
-    -1,
-  );
-  printComparison('CPU time while idle, as a share of one core', idleShares, percent, -1);
+  printComparison('latency at 500 messages per second, average', latencies('average'), milliseconds, -1);
+  printComparison('latency at 500 messages per second, 99th percentile', latencies('p99'), milliseconds, -1);
+  printRow('CPU time while idle, as a share of one core', ...idleShares.map(percent));
   const peakBytes = clusters.map(({ processIds }) => peakResidentBytes(processIds));
   printComparison('peak memory', peakBytes, mebibytes, -1);
   const startupMs = names.map((name) =>
