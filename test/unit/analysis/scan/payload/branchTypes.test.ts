@@ -277,6 +277,9 @@ describe('warnings and inferred uses', () => {
     [java, 'save(UUID.fromString(o.id().replace("order-", "")));', false],
     [java, `try { load(o); } catch (Exception e) {} } void load(Order o) { ${parse}`, false],
     [java, `load(o); save(o); } void load(Order o) { if (isOld(o)) return; ${parse}`, false],
+    [java, `try { load(Long.parseLong(o.id())); return; } catch (Exception e) {} ${parse}`, false],
+    [kotlin, 'findOld(o.id)?.let { migrate(it); return }; UUID.fromString(o.id)', false],
+    [kotlin, 'findOld(o.id) ?: load(UUID.fromString(o.id))', false],
     [kotlin, 'runCatching { UUID.fromString(o.id) }', false],
     [kotlin, 'try { UUID.fromString(o.id) } catch (e: Exception) { f() }', false],
   ] as const) {

@@ -108,3 +108,9 @@ export function isOptionalCode(node: SyntaxNode): boolean {
     childAt(childAt(handler, -1), -1)?.type.startsWith('throw_') === true;
   return !node.named.filter(({ type }) => type.startsWith('catch_')).every(rethrows);
 }
+
+/** Returns true if a `return` with these ancestors may not run, although it is not in a branch. */
+export function isOptionalReturn(ancestors: readonly SyntaxNode[]): boolean {
+  const nearest = ancestors.findLast(isOptionalCode);
+  return nearest !== undefined && readChoice(nearest) === undefined;
+}

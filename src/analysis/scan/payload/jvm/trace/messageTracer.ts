@@ -18,6 +18,7 @@ import {
   isLookupTable,
   isNegation,
   isOptionalCode,
+  isOptionalReturn,
   readChoice,
   skipsOtherValues,
 } from './branchSyntax.ts';
@@ -121,6 +122,7 @@ export class MessageTracer {
       case 'return_statement':
       case 'return_expression':
         frame.results.push(this.#visit(named.at(-1), frame));
+        this.#hasAlternative ||= isOptionalReturn(this.#ancestors);
         return undefined;
       // A valid message does not reach the error handling.
       case 'try_statement':
