@@ -81,7 +81,10 @@ export function isFrameworkFailureHeader(name: string): boolean {
 export function listFailureHeaders(headers: readonly RecordHeader[]): readonly RecordHeader[] {
   const hasException = (readRootCause(headers) ?? readException(headers)) !== undefined;
   const source = hasException ? undefined : headers.findLast(({ key }) => headerNames.custom.test(key));
+  const origin = findOriginHeader(headers);
+  const hasCustomOrigin = origin !== undefined && !originalTopicHeaders.has(origin.key);
   return headers.filter(({ key }) => {
+    if (hasCustomOrigin && customOriginHeader.test(key)) return true;
     if (plainReasonHeader.test(key)) return key === source?.key;
     if (hasException && !prefixedHeader.test(key)) return frameworkHeader.test(key);
     return [frameworkHeader, customOriginHeader, headerNames.custom].some((name) => name.test(key));

@@ -140,6 +140,12 @@ describe('the custom failure headers of a dead letter', () => {
     assert.deepEqual(listRetained([...own, 'kafka_dlt-exception-message', 'x-error', 'dlq-reason']), own);
   });
 
+  it('include the custom origin if no framework has recorded one', () => {
+    const origin = ['original-topic', 'original-offset'];
+    assert.deepEqual(listRetained([...origin, 'x-exception-message']), []);
+    assert.deepEqual(listRetained([...origin, 'x-exception-message', 'x-original-topic']), origin);
+  });
+
   it('do not include a plain reason if another header describes the failure', () => {
     assert.deepEqual(listRetained(['reason', 'x-error']), ['reason']);
     assert.deepEqual(listRetained(['kafka_dlt-exception-message', 'reason']), ['reason']);
