@@ -56,6 +56,12 @@ start_empty --topic packed:1
 echo '{"state":"DUE"}' | gzip | eddy publish packed --format whole
 eddy read packed --value-format gzip --search DUE --format json | jq -c .value
 
+## expect a field of a gzip value (since 0.9.0)
+start_empty --topic packed:1
+echo '{"state":"DUE"}' | gzip | eddy publish packed --format whole
+printf 'CONSUMER due\ntopic: packed\nfrom: earliest\n-- @expect: value.state == "DUE"\n-- @within: 60s\n' > packed.kafka
+eddy run packed.kafka --bootstrap-servers 127.0.0.1:9092 | mask_text '[\d.]+(?=s\)$)'
+
 ## read one key, objects and deliveries (since 0.4.0)
 start_filled
 eddy read loans --key m-1
