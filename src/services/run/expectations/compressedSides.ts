@@ -14,7 +14,7 @@ export interface UnpackedRecord extends StoredRecord {
   readonly packed?: StoredRecord;
 }
 
-const sizeOrTypeCall = /\b(?:size|type)\(\s*(?:key|value)\s*\)|\b(?:key|value)\.size\(/;
+const gzipSignatureTest = /^!?(?:key|value)\.startsWith\(["']\\(?:u00|x)1[fF][^"']*["']\)$/;
 
 /** Returns the sides that the conditions read, and that are stored compressed without a format for that. */
 export function listCompressedSides(
@@ -61,15 +61,11 @@ export function withValueAsText(record: UnpackedRecord): StoredRecord | undefine
 }
 
 /**
- * Returns true if the stored bytes have the size, type or text that the condition requires. The absence of a
- * text or field does not count, because compression hides it.
+ * Returns true if the condition can only refer to the stored bytes. A size, a type or another text can also
+ * refer to the content: `size(value) > 0` must fail for a compressed empty list.
  */
-export function matchesStoredBytes({ text, test }: ExpressionCondition, record: UnpackedRecord): boolean {
-  const { packed, unpackedSides = [] } = record;
-  if (packed === undefined || test(packed) !== true) return false;
-  if (sizeOrTypeCall.test(text)) return true;
-  const emptySides = Object.fromEntries(unpackedSides.map((side) => [side, new Uint8Array()]));
-  return test({ ...packed, ...emptySides }) === false;
+export function testsGzipSignature({ text }: ExpressionCondition): boolean {
+  return gzipSignatureTest.test(text);
 }
 
 function isCompressed(record: UnpackedRecord, side: RecordSide): boolean {

@@ -14,7 +14,7 @@ import { maxReportedMessages, recordLines } from '../outcome.ts';
 import {
   findBinarySide,
   listCompressedSides,
-  matchesStoredBytes,
+  testsGzipSignature,
   type UnpackedRecord,
   withValueAsText,
 } from './compressedSides.ts';
@@ -79,10 +79,8 @@ export class MatchCounter {
       if (this.#matches.length < maxReportedMessages) this.#matches.push(record);
       return;
     }
-    const isPackedMatch = this.#conditions.every(
-      (condition, index) => results[index] === true || matchesStoredBytes(condition, record),
-    );
-    if (isPackedMatch) this.#packedMatchCount += 1;
+    const { packed } = record;
+    if (packed && this.#conditions.every(({ test }) => test(packed) === true)) this.#packedMatchCount += 1;
     if (!results.includes(false)) {
       this.#addUndetermined(record, results);
     } else if (findOpaqueValue(record) !== undefined) {
@@ -98,7 +96,7 @@ export class MatchCounter {
 
   /** True if no further message can change the result. */
   get isDecided(): boolean {
-    return this.#acceptedCount > (this.#expected.count ?? 0) || this.#typeMismatch !== undefined;
+    return this.#matchCount > (this.#expected.count ?? 0) || this.#typeMismatch !== undefined;
   }
 
   /** The number of messages that may or may not match. */
@@ -110,8 +108,8 @@ export class MatchCounter {
     if (this.#typeMismatch !== undefined) return false;
     const { count } = this.#expected;
     return count === undefined
-      ? this.#acceptedCount > 0
-      : this.#acceptedCount === count && this.#firstUndetermined === undefined;
+      ? this.#matchCount > 0
+      : this.#matchCount === count && this.#firstUndetermined === undefined;
   }
 
   /**
@@ -131,7 +129,7 @@ export class MatchCounter {
       'Messages read from {0}: {1}, matching: {2}.',
       topic,
       this.#readCount,
-      this.#acceptedCount,
+      this.#matchCount,
     );
     if (this.isMet) return counts;
     const { sentence, title, record } = this.#describeFailure(l10n);
@@ -175,7 +173,8 @@ export class MatchCounter {
       return `${problem} ${advice}`;
     });
     const notes = [...this.#describeUncounted(warnings, l10n)];
-    if (this.#acceptedCount > this.#matchCount) {
+    const hasTooFewMatches = this.#matchCount < (this.#expected.count ?? 1);
+    if (hasTooFewMatches && this.#packedMatchCount > 0) {
       notes.push(
         l10n.t(
           'Compressed messages that match only before unpacking: {0}. To test their stored bytes, use the format string(hex).',
@@ -186,12 +185,6 @@ export class MatchCounter {
     if (onAdvice === undefined) return [...texts, ...notes];
     for (const note of notes) onAdvice(note);
     return texts;
-  }
-
-  /** Includes the matches of stored bytes if they complete the count. Scripts for 0.8.0 depend on them. */
-  get #acceptedCount(): number {
-    const total = this.#matchCount + this.#packedMatchCount;
-    return total === (this.#expected.count ?? 1) ? total : this.#matchCount;
   }
 
   #describeUncounted(warnings: readonly FilterWarning[], l10n: Localizer): readonly string[] {
@@ -287,7 +280,9 @@ function isMatch(results: readonly (boolean | string)[]): boolean {
  * decoded counts as not evaluable. Otherwise `!has(value.error)` would be true for it, only because raw bytes
  * have no fields.
  */
-function evaluate({ test, fields }: ExpressionCondition, record: UnpackedRecord): boolean | string {
+function evaluate(condition: ExpressionCondition, record: UnpackedRecord): boolean | string {
+  if (record.packed && testsGzipSignature(condition)) return evaluate(condition, record.packed);
+  const { test, fields } = condition;
   for (const side of ['key', 'value'] as const) {
     const reason = record.decoded?.[side]?.reason;
     if (reason !== undefined && fields.some((field) => field.startsWith(side))) return reason;

@@ -149,14 +149,27 @@ describe('an expectation among compressed messages', function () {
     assert.deepEqual(await summarize('value.a == 2', 0, values, options), ['passed']);
   });
 
-  it('passes with a warning if a condition describes the stored bytes', async () => {
-    const values = [gzipSync('a'.repeat(500))];
-    for (const condition of ['value.startsWith("\\u001f")', 'key != "b" && size(value) < 100']) {
+  it('finds the signature of gzip in the stored bytes', async () => {
+    const values = [gzipSync(lost)];
+    const condition = 'value.startsWith("\\u001f")';
+    assert.deepEqual(await summarize(condition, undefined, values), ['passed']);
+    assert.deepEqual(await summarize(`key != "b" && ${condition}`, 1, values), ['passed']);
+    assert.equal((await check(condition, 0, values)).state, 'failed');
+    assert.equal((await check(`!${condition}`, 1, values)).state, 'failed');
+  });
+
+  it('fails with advice if only the stored bytes match', async () => {
+    for (const [condition, content] of [
+      ['size(value) > 0', '[]'],
+      ['size(value) < 100', JSON.stringify(Array(200).fill(1))],
+      ['value != ""', ''],
+      ['type(value) == string', '{}'],
+      ['size(key) == 0 || !value.contains("lost")', 'lost'],
+    ] as const) {
       for (const count of [undefined, 1]) {
-        const summary = await summarize(condition, count, values);
-        assert.match(summary.join(), /^passed,.*only before unpacking: 1\./, condition);
+        const summary = await summarize(condition, count, [gzipSync(content)]);
+        assert.match(summary.join(), /^failed,.*only before unpacking: 1\./, condition);
       }
-      assert.equal((await check(condition, 2, values)).state, 'failed');
     }
   });
 
