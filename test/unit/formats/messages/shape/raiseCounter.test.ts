@@ -28,6 +28,10 @@ describe('raiseCounter', () => {
     assert.equal(raiseCounter('ORD-2002', ['ORD-2001']), 'ORD-2002');
   });
 
+  it('ignores a raised counter with another prefix', () => {
+    assert.equal(raiseCounter('order-6', ['refund-20001']), 'order-20001');
+  });
+
   it('raises a counter that version 0.8 stored, or that the application has passed', () => {
     assert.equal(raiseCounter('6', ['5']), '20001');
     assert.equal(raiseCounter('45000', ['20001']), '200001');
