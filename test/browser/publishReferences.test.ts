@@ -5,6 +5,7 @@ import { sampleTopic } from '../../src/client/formats/loadTopicShape.ts';
 import { eventually } from '../conformance/support.ts';
 import { button, openView, selectTopic } from './controls.ts';
 import { TestBed } from './testBed.ts';
+import { readValue } from './valueEditor.ts';
 
 const topic = 'order-paid';
 
@@ -38,5 +39,35 @@ describe('references in the Publish view', () => {
     await button(page, 'New each time: key, orderId · From recent messages: customerId').waitFor();
     await page.keyboard.press('Escape');
     assert.deepEqual(await publishCopies(8), ['20001', '20002', '20003']);
+  });
+
+  it('renews a reference of a single message on request, in all its places', async () => {
+    const payments = 'payment.requested';
+    const { page, client, brokers } = await bed.startCluster('--topic', `${payments}:1`);
+    const producer = new kafkajs.Kafka({ brokers, logLevel: kafkajs.logLevel.NOTHING }).producer();
+    await producer.connect();
+    const toOrder = (orderId: string) => ({ orderId, payload: JSON.stringify({ orderId }) });
+    const messages = [{ key: 'o-1', value: JSON.stringify({ eventId: 'e-1', ...toOrder('o-1') }) }];
+    await producer.send({ topic: payments, messages }).finally(() => producer.disconnect());
+    const waitForOrder = (id: string) => eventually(id, async () => (await readValue(page)).includes(id));
+    await openView(page, 'Publish');
+    await selectTopic(page, payments);
+    await button(page, 'New each time: eventId').waitFor();
+    await waitForOrder('o-1');
+    await button(page, 'Publish').click();
+    await button(page, 'Edit and resend').click();
+    await button(page, 'Same each time: key, orderId, eventId').waitFor();
+    await button(page, 'New IDs').click();
+    await button(page, 'New values for key, orderId').click();
+    await waitForOrder('o-20001');
+    await page.getByRole('textbox', { name: 'Count', exact: true }).fill('2');
+    await button(page, 'Publish 2').click();
+    await waitForOrder('o-20003');
+    const records = await sampleTopic(client, payments);
+    for (const [index, id] of ['o-20002', 'o-20001', 'o-1'].entries()) {
+      const { key, value } = records[index] ?? assert.fail();
+      assert.equal(Buffer.from(key ?? []).toString(), id);
+      assert.partialDeepStrictEqual(JSON.parse(Buffer.from(value ?? []).toString()), toOrder(id));
+    }
   });
 });

@@ -1,11 +1,12 @@
 /** Writes new IDs into the form. The host never changes the IDs of a single message while it sends. */
 import type { DashboardUpdate, Draft } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { replaceIds } from '../../src/views/dashboard/publish/replaceIds.ts';
+import { isSameId, replaceIds } from '../../src/views/dashboard/publish/replaceIds.ts';
 import { post } from '../page/host.ts';
 import { getIdCheck } from './adviceState.ts';
 import { getCopyPlan } from './copyPlan.ts';
+import { updateIds } from './keepIds.ts';
 import * as state from './publishState.ts';
-import { type SuggestedIds, withSuggestedIds } from './suggestedIds.ts';
+import { isSamePlace, type SuggestedIds, withSuggestedIds } from './suggestedIds.ts';
 
 /** New IDs do not count as input, so an untouched form still follows the suggestion. */
 export function showNextIds(message: DashboardUpdate): void {
@@ -32,13 +33,38 @@ export function withResentIds(draft: Draft): Draft {
 
 /** Returns the draft's `suggestedIds` after New IDs. An empty list hides that action. */
 export function listRenewableIds(): SuggestedIds {
-  const { topic, suggestedIds = [] } = state.draft.value;
+  const { suggestedIds = [] } = state.draft.value;
   const { ids } = getCopyPlan();
   if (ids.some(({ isResent }) => isResent))
     return suggestedIds.map(({ isResent, ...placed }) => (isResent ? { ...placed, isKept: false } : placed));
-  const isCopy = state.copiedDraft.value?.topic === topic && state.sampleTopic.value === '';
-  if (!isCopy || ids.length > 0) return [];
+  if (!isCopy() || ids.length > 0) return [];
   return getIdCheck()?.ownIds ?? [];
+}
+
+function isCopy(): boolean {
+  return state.copiedDraft.value?.topic === state.draft.value.topic && state.sampleTopic.value === '';
+}
+
+/** Returns the references that every send repeats. Omits an ID that the user has typed in any place. */
+export function listFixedReferences(): SuggestedIds {
+  const { suggestedIds = [] } = state.draft.value;
+  const { ids } = getCopyPlan();
+  const references = (getIdCheck()?.referenceIds ?? []).filter(
+    (placed) => !ids.some((other) => isSamePlace(placed, other)),
+  );
+  if (isCopy()) return references;
+  const typed = references.filter((placed) => !suggestedIds.some((other) => isSameId(placed, other)));
+  return references.filter(({ id }) => !typed.some((other) => other.id === id));
+}
+
+/** Turns references into IDs that are new in each message. A copied message also gets its other new IDs. */
+export function renewReferences(references: SuggestedIds): void {
+  const renewable = listRenewableIds();
+  const ids = renewable.length > 0 ? renewable : (state.draft.value.suggestedIds ?? []);
+  const others = ids.filter((placed) => !references.some((other) => isSamePlace(placed, other)));
+  state.draft.value = withSuggestedIds(state.draft.value, [...references, ...others]);
+  updateIds(references, { isCopied: false });
+  post({ type: 'renewIds', draft: state.draft.value });
 }
 
 export function requestNewIds(): void {

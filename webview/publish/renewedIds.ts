@@ -2,30 +2,38 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { checkbox } from '../controls/controls.ts';
-import { moreMenu } from '../controls/moreMenu.ts';
+import { menuItem, moreMenu } from '../controls/moreMenu.ts';
 import { getSuggestion } from './adviceState.ts';
 import { getCopyPlan, isRotated } from './copyPlan.ts';
 import { keepIds, updateIds } from './keepIds.ts';
-import { listRenewableIds, requestNewIds } from './nextIds.ts';
+import { listFixedReferences, listRenewableIds, renewReferences, requestNewIds } from './nextIds.ts';
 import { focusValue } from './publishActions.ts';
 import type { SuggestedIds } from './suggestedIds.ts';
 
+const menuId = 'renewed-ids';
+
 export function renderRenewedIds(): TemplateResult {
   const { ids, isPending } = getCopyPlan();
-  return html`<span class="renewed-ids" aria-busy=${isPending}>${ids.length === 0 ? nothing : renderMenu(ids)}${renderNewIdsLink()}</span>`;
+  return html`<span class="renewed-ids" aria-busy=${isPending}>${renderMenu(ids)}${renderNewIdsLink()}</span>`;
 }
 
 function renderNewIdsLink(): TemplateResult | typeof nothing {
   if (listRenewableIds().length === 0) return nothing;
   const renew = (): void => {
+    const menu = listFixedReferences().length > 0 ? document.getElementById(menuId) : null;
     requestNewIds();
-    focusValue();
+    // A consumer may also detect duplicates by a reference, which only the menu renews.
+    menu?.focus();
+    menu?.click();
+    if (menu === null) focusValue();
   };
   return html`<button type="button" class="link" title=${l10n.t('Replaces the IDs, for a consumer that skips duplicates')} @click=${renew}>${l10n.t('New IDs')}</button>`;
 }
 
-function renderMenu(ids: SuggestedIds): TemplateResult {
-  const text = describeIds(ids);
+function renderMenu(ids: SuggestedIds): TemplateResult | typeof nothing {
+  const references = listFixedReferences();
+  if (ids.length === 0 && references.length === 0) return nothing;
+  const text = describeIds(ids, references);
   const choices = groupKeyWithField(ids).map((group) =>
     checkbox({
       label: l10n.t('Keep {0}', joinNames(group)),
@@ -34,16 +42,24 @@ function renderMenu(ids: SuggestedIds): TemplateResult {
     }),
   );
   return moreMenu({
-    id: 'renewed-ids',
+    id: menuId,
     label: text,
     text,
-    content: html`${choices}${renderNewValuesChoice(ids)}`,
+    content: html`${choices}${renderNewValuesChoice(ids)}${renderRenewAction(references)}`,
   });
 }
 
-function describeIds(ids: SuggestedIds): string {
+function renderRenewAction(references: SuggestedIds): TemplateResult | typeof nothing {
+  if (references.length === 0) return nothing;
+  return menuItem({
+    label: l10n.t('New values for {0}', joinNames(references)),
+    onPress: () => renewReferences(references),
+  });
+}
+
+function describeIds(ids: SuggestedIds, references: SuggestedIds): string {
   const varied = ids.filter(({ isKept }) => !isKept);
-  if (varied.length === 0) return l10n.t('Same each time: {0}', joinNames(ids));
+  if (varied.length === 0) return l10n.t('Same each time: {0}', joinNames([...references, ...ids]));
   const rotated = varied.filter(isRotated);
   const renewed = varied.filter((placed) => !rotated.includes(placed));
   const parts: string[] = [];

@@ -11,7 +11,6 @@ import {
   isEntityId,
   isMessageId,
   isProcessId,
-  replaceFields,
 } from '../../../formats/messages/shape/freshExample.ts';
 import { hasIdName, listEqualFields, readKey, scalarText } from '../../../formats/messages/shape/keyField.ts';
 import { removeQuotes } from '../../../formats/messages/shape/sampleKey.ts';
@@ -26,7 +25,7 @@ import type { DashboardHost } from '../host/dashboardHost.ts';
 import { createIdRaiser } from './createIdRaiser.ts';
 import { IdCounters, type IdPlace, type RaiseId } from './idCounters.ts';
 import { type Draft, draftLimits, type PlacedId } from './publishRequests.ts';
-import { type IdChange, isSameId } from './replaceIds.ts';
+import { type IdChange, isSameId, replaceValueIds } from './replaceIds.ts';
 import { includesPlace, listForeignIds, planRotation } from './rotateReferences.ts';
 
 export interface Original {
@@ -79,22 +78,25 @@ export class CopyVariation {
     if (found === undefined) return [];
     this.counters.refresh();
     const renewed = withoutKeptIds(found, draft);
-    const renewedIds = suggestedIds.filter((placed) =>
-      toPlacedIds(renewed).some((other) => isSameId(placed, other)),
-    );
+    const renewedIds = selectSuggested(draft, renewed);
     const raise = createIdRaiser(original, toPlacedIds(renewed), this.#getPayloads(topic));
     return [...groupPlacesById(renewed, shape)].flatMap(([id, places]) => {
       const equalIds = renewedIds.filter((placed) => placed.id === id);
-      const isUsed =
-        equalIds.some(mayExistInTopic) || places.some(({ name }) => this.counters.isUsed(topic, name, id));
-      if (scope === 'used' && !isUsed) return [];
+      if (scope === 'used' && !this.#isUsed(topic, id, places, renewedIds)) return [];
       const nextId = this.counters.createNext(topic, id, places, raise);
       return nextId === id ? [] : equalIds.map((placed) => ({ ...placed, nextId }));
     });
   }
 
-  /** Plans the copies. Returns undefined for a tombstone, because new keys would delete other messages. */
-  plan(original: Original, shape: TopicShape | undefined): Variation | undefined {
+  /**
+   * Plans the copies. Returns undefined for a tombstone, because new keys would delete other messages.
+   * @param start With `shown`, the first copy has the form's IDs, unless they are used.
+   */
+  plan(
+    original: Original,
+    shape: TopicShape | undefined,
+    start: 'shown' | 'next' = 'next',
+  ): Variation | undefined {
     const { draft } = original;
     if (draft.tombstone) return undefined;
     const references =
@@ -105,21 +107,26 @@ export class CopyVariation {
     if (found === undefined) return undefined;
     this.counters.refresh();
     const renewed = withoutKeptIds(found, draft);
-    const { key, fields, headers } = renewed;
+    const { key, headers } = renewed;
     const placesById = groupPlacesById(renewed, shape);
     const raise = createIdRaiser(original, toPlacedIds(renewed), this.#getPayloads(draft.topic));
-    const paths = fields.map(({ path }) => path);
     const headerNames = headers.map((header) => header.key);
-    const listVaried = (value: string | null): readonly JsonField[] =>
-      paths.length === 0 ? [] : listFields(value).filter(({ path }) => paths.includes(path));
+    const renewedIds = selectSuggested(draft, renewed);
+    let usesShown = start === 'shown';
+    const takeId = (id: string, places: readonly IdPlace[]): string => {
+      if (!usesShown || this.#isUsed(draft.topic, id, places, renewedIds))
+        return this.#createId(draft.topic, id, places, raise);
+      this.counters.markUsed(draft.topic, id, places);
+      return id;
+    };
     const apply = (text: MessageText): MessageText => {
-      const next = new Map(
-        [...placesById].map(([id, places]) => [id, this.#createId(draft.topic, id, places, raise)]),
-      );
+      const next = new Map([...placesById].map(([id, places]) => [id, takeId(id, places)]));
+      usesShown = false;
       const renew = (id: string | null): string => next.get(id ?? '') ?? id ?? '';
+      const changes = toPlacedIds(renewed).map((placed) => ({ ...placed, nextId: renew(placed.id) }));
       return {
         key: key === undefined ? text.key : (text.key ?? '').replace(key, () => renew(key)),
-        value: text.value && replaceFields(text.value, listVaried(text.value), next),
+        value: text.value && replaceValueIds(text.value, changes),
         headers: text.headers.map((header) =>
           headerNames.includes(header.key)
             ? { ...header, value: renew(header.value) || header.value }
@@ -135,10 +142,19 @@ export class CopyVariation {
     return { ids: [...ids, ...rotation.ids], apply: (text) => rotation.apply(apply(text)) };
   }
 
+  #isUsed(topic: string, id: string, places: readonly IdPlace[], renewedIds: readonly PlacedId[]): boolean {
+    if (renewedIds.some((placed) => placed.id === id && mayExistInTopic(placed))) return true;
+    return places.some(({ name }) => this.counters.isUsed(topic, name, id));
+  }
+
   #createId(topic: string, id: string, places: readonly IdPlace[], raise: RaiseId): string {
     // A key such as `anna` gets a counter.
     return this.counters.takeNext(topic, isRenewable(id) ? id : `${id}-0`, places, raise);
   }
+}
+
+function selectSuggested({ suggestedIds = [] }: Draft, ids: MessageIds): readonly PlacedId[] {
+  return suggestedIds.filter((placed) => toPlacedIds(ids).some((other) => isSameId(placed, other)));
 }
 
 /** Version 0.7 recorded neither the origin of an ID nor the random IDs that it had published. */
@@ -195,6 +211,18 @@ export function listOwnIds(original: Original, shape: TopicShape | undefined): r
   const found = findIds(original, shape, new Set(), listReferences({ ...original.draft, suggestedIds }));
   const ownIds = found === undefined ? [] : toPlacedIds(found);
   return suggestedIds.filter((placed) => ownIds.some((other) => isSameId(placed, other)));
+}
+
+/** Returns the references that can get new values, if the user requests them. */
+export function listReferenceIds(
+  original: Original,
+  shape: TopicShape | undefined,
+  ownIds: readonly PlacedId[],
+): readonly PlacedId[] {
+  if (original.draft.tombstone) return [];
+  return listSuggestedIds(original, shape).filter(
+    (placed) => !placed.isForeign && isRenewable(placed.id) && !includesPlace(ownIds, placed),
+  );
 }
 
 /** Returns `NAME TEXT` for the key and for each field and header that the example has not renewed. */

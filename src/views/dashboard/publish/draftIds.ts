@@ -7,6 +7,7 @@ import {
   CopyVariation,
   type GetPayloads,
   listOwnIds,
+  listReferenceIds,
   listSuggestedIds,
   type Original,
   type Variation,
@@ -50,9 +51,11 @@ export class DraftIds {
 
   check(planned: Original): IdCheck {
     const shape = this.#getShape(planned);
+    const ownIds = listOwnIds(planned, shape);
     return {
       variedIds: this.#variation.plan(planned, shape)?.ids ?? [],
-      ownIds: listOwnIds(planned, shape),
+      ownIds,
+      referenceIds: listReferenceIds(planned, shape, ownIds),
       idChanges: this.#variation.listChanges(planned, shape, 'used'),
     };
   }
@@ -65,7 +68,8 @@ export class DraftIds {
   ): Variation['apply'] {
     const { topic, key, copies } = planned.draft;
     const renewsIds = varies && (copies > 1 || isRepeat);
-    const variation = renewsIds ? this.#variation.plan(planned, this.#getShape(planned)) : undefined;
+    const start = isRepeat ? 'next' : 'shown';
+    const variation = renewsIds ? this.#variation.plan(planned, this.#getShape(planned), start) : undefined;
     const templateField = isTemplate(key) ? keyField : undefined;
     return (text) =>
       this.#sentIds.record(topic, withKeyFromField(variation?.apply(text) ?? text, templateField));

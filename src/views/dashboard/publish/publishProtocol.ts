@@ -64,6 +64,8 @@ export interface IdCheck {
   readonly idChanges: readonly IdChange[];
   /** The IDs that New IDs replaces in a copied message. */
   readonly ownIds: readonly PlacedId[];
+  /** The IDs that stay, unless the user selects new values for them. */
+  readonly referenceIds: readonly PlacedId[];
   /** The IDs that get new values, or recent ones if they have `isCopied`, unless the user keeps them. */
   readonly variedIds: readonly PlacedId[];
 }

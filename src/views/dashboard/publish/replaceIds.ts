@@ -15,6 +15,9 @@ interface IdRange<Id> {
 /** Matches a string with an optional colon, a number, or a bracket. An unclosed string ends with its line. */
 const tokens = /"([^"\\\n]*(?:\\.[^"\\\n]*)*)"?(\s*:)?|-?\d[\w.+-]*|[{}[\]]/g;
 
+/** Matches a field of the JSON inside a string. The groups are its name and its unquoted value. */
+const embeddedFields = /\\"([^"\\]+)\\" ?: ?(?:\\")?([^"\\,}]+)/g;
+
 /** Unlike a JSON parser, it accepts templates and unfinished edits. It skips the content of arrays. */
 export function findIdRanges<Id extends PlacedId>(value: string, ids: readonly Id[]): readonly IdRange<Id>[] {
   const valueIds = ids.filter(({ field }) => field === 'value');
@@ -32,9 +35,26 @@ export function findIdRanges<Id extends PlacedId>(value: string, ids: readonly I
       const placed = valueIds.find(({ name, id }) => id === scalar && name === path.join('.'));
       const from = content === undefined ? match.index : match.index + 1;
       if (placed !== undefined) ranges.push({ from, to: from + text.length, placed });
+      else if (text.startsWith('{')) ranges.push(...findEmbeddedRanges(text, from, valueIds));
     }
   }
   return ranges;
+}
+
+/** An envelope can repeat its IDs in a payload that is a JSON string. */
+function findEmbeddedRanges<Id extends PlacedId>(
+  text: string,
+  offset: number,
+  ids: readonly Id[],
+): readonly IdRange<Id>[] {
+  return [...text.matchAll(embeddedFields)].flatMap((match) => {
+    const [token, name, id] = match;
+    const placed = ids.find((other) => other.name === name && other.id === id);
+    // The payload's own `id` can equal the envelope's by chance.
+    if (placed === undefined || name === 'id') return [];
+    const to = offset + match.index + token.length;
+    return { from: to - placed.id.length, to, placed };
+  });
 }
 
 export function listIdEdits(

@@ -1,7 +1,7 @@
 /** Gives the references of many copies the values of recent messages, because a consumer may look them up. */
 import { isDeepStrictEqual } from 'node:util';
 import type { MessageText } from '../../../formats/kafkaFile/variables/scope.ts';
-import { isEntityId, isMessageId, replaceFields } from '../../../formats/messages/shape/freshExample.ts';
+import { isEntityId, isMessageId } from '../../../formats/messages/shape/freshExample.ts';
 import { isIncidentalHeader } from '../../../formats/messages/shape/headerKinds.ts';
 import { scalarText } from '../../../formats/messages/shape/keyField.ts';
 import { removeQuotes } from '../../../formats/messages/shape/sampleKey.ts';
@@ -14,6 +14,7 @@ import {
 } from '../../../formats/messages/shape/topicShape.ts';
 import { idNamePattern } from './listCopyNotes.ts';
 import type { Draft, PlacedId } from './publishRequests.ts';
+import { replaceValueIds } from './replaceIds.ts';
 
 interface Rotation {
   /** The references that the user has not changed, including the kept ones. */
@@ -114,11 +115,8 @@ function writeIds(text: MessageText, ids: readonly PlacedId[]): MessageText {
   const keyId = findId('key key');
   // A key with a schema is quoted.
   if (keyId !== undefined) key = key?.startsWith('"') ? JSON.stringify(keyId) : keyId;
-  for (const field of listFields(value).toReversed()) {
-    const id = findId(`value ${field.path}`);
-    if (id !== undefined)
-      value = replaceFields(value ?? '', [field], new Map([[scalarText(field) ?? '', id]]));
-  }
+  const changes = ids.map((placed) => ({ ...placed, id: readId(text, placed) ?? '', nextId: placed.id }));
+  value &&= replaceValueIds(value, changes);
   const headers = text.headers.map((header) => ({
     ...header,
     value: findId(`headers ${header.key}`) ?? header.value,

@@ -1,10 +1,10 @@
 /** Remembers the form's last message of each topic, so that the user can repeat its IDs. */
 import type { MessageText } from '../../../formats/kafkaFile/variables/scope.ts';
-import { replaceFields } from '../../../formats/messages/shape/freshExample.ts';
 import { scalarText } from '../../../formats/messages/shape/keyField.ts';
 import { removeQuotes } from '../../../formats/messages/shape/sampleKey.ts';
 import { type JsonField, listValueFields } from '../../../formats/messages/shape/topicShape.ts';
 import { type Draft, draftLimits, type PlacedId } from './publishRequests.ts';
+import { replaceValueIds } from './replaceIds.ts';
 
 const maxTopics = 20;
 
@@ -59,7 +59,7 @@ function copyId(
   if (source === undefined || target?.node.type !== source.node.type) return undefined;
   if (scalarText(target) !== shownId) return undefined;
   const id = scalarText(source) ?? '';
-  return { id, change: { value: replaceFields(draft.value, [target], new Map([[shownId, id]])) } };
+  return { id, change: { value: replaceValueIds(draft.value, [{ field, name, id: shownId, nextId: id }]) } };
 }
 
 function findField(value: string | null, path: string): JsonField | undefined {

@@ -238,6 +238,25 @@ describe('CopyVariation', () => {
     assert.deepEqual(vary({ topic: 'replies', key: '3', value })?.names, ['key', 'eventId']);
   });
 
+  it('starts the copies with the shown ID, unless it was sent', () => {
+    const copies = createCopies();
+    const original = toOriginal(suggest({ key: 'o-20003' }));
+    const send = () => {
+      const variation = copies.plan(original, undefined, 'shown');
+      return [1, 2].map(() => variation?.apply(original.draft).key);
+    };
+    assert.deepEqual([...send(), ...send()], ['o-20003', 'o-20004', 'o-20005', 'o-20006']);
+  });
+
+  it('renews a field that a JSON string repeats', () => {
+    const print = (orderId: number) =>
+      JSON.stringify({ orderId, payload: JSON.stringify({ orderId, amount: 7 }) });
+    const original = toOriginal(suggest({ value: print(7) }));
+    const changes = createCopies().listChanges(original, undefined, 'all');
+    assert.equal(replaceIds(original.draft, changes).value, print(8));
+    assert.equal(vary(original.draft)?.value, print(8));
+  });
+
   it('continues a counter in the next send', () => {
     const copies = createCopies();
     assert.deepEqual(
