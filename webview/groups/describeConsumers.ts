@@ -15,6 +15,12 @@ export function describeConsumers(snapshot: GroupTopicSnapshot): string {
   return l10n.t('{0} of {1} consumers idle: more consumers than partitions', idle, total);
 }
 
+/** Splits "Billing #2". Returns undefined for an ID with digits, because such IDs differ at their end. */
+export function splitProgramName(owner: string): readonly [name: string, suffix: string] | undefined {
+  const [, name, suffix = ''] = /^(\D+)( #\d+)?$/.exec(owner) ?? [];
+  return name === undefined ? undefined : [name, suffix];
+}
+
 /** Several names would be cut to the last one, which then looks like the only consumer. */
 export function describeOwners(names: readonly string[]): string {
   if (names.length > 1) return l10n.t('{0} consumers', names.length);

@@ -15,8 +15,9 @@ import type {
 import { icon } from '../controls/icons.ts';
 import { formatLagCount, type NumberFormatter } from '../format/format.ts';
 import { openMessage } from '../messages/openMessage.ts';
+import { listOwners } from '../practice/describeConsumerCount.ts';
 import type { LiveGroup } from '../practice/watchedGroup.ts';
-import { describeOwners } from './describeConsumers.ts';
+import { describeOwners, splitProgramName } from './describeConsumers.ts';
 import { explainLag } from './describeGroup.ts';
 import { getHighlightedPartition, trackPartitionRow } from './highlightedPartition.ts';
 import { renderPartitionMarker } from './partitionStyles.ts';
@@ -63,8 +64,7 @@ function renderTopic(
 ): TemplateResult {
   const { numbers } = input;
   const isExpanded = isTopicExpanded(row.topic);
-  // A partition of a share group lists several consumers.
-  const owners = [...new Set(partitions.flatMap(({ consumer }) => consumer?.split(', ') ?? []))];
+  const owners = listOwners(partitions);
   const texts = isExpanded ? [] : [describeOwners(owners)];
   if (row.idleCount > 0) texts.push(l10n.t('{0} idle', row.idleCount));
   const consumers = texts.join(', ');
@@ -73,7 +73,7 @@ function renderTopic(
         >${icon('chevron-down')}<span class="mono cut"><bdi>${row.topic}</bdi></span></button></span>
       <b class="num lag" role="cell" title=${explainLag(row, partitions, numbers) || nothing}>${formatLagCount(row, numbers)}</b>
       <span class="num time-lag" role="cell">${formatTimeLag(row, numbers)}</span>
-      <span class="reader" role="cell">${row.warning === null || isExpanded ? nothing : renderWarning(row.warning)}<span class="owner cut muted" title=${owners.join(', ') || consumers}><bdi>${consumers}</bdi></span></span>
+      <span class="reader" role="cell">${row.warning === null || isExpanded ? nothing : renderWarning(row.warning)}<span class="owner cut muted" title=${owners.join(', ') || consumers}>${renderOwner(consumers)}</span></span>
     </div>
     ${isExpanded ? renderPartitions(partitions, input) : nothing}`;
 }
@@ -110,8 +110,16 @@ function renderPartitionRow(row: PartitionRow, { group, numbers }: PartitionTabl
     <span class="num offset mono ${committed === null ? 'muted' : ''}" role="cell">${renderOffsetLink(row, committed, formatCommitted(row))}</span>
     <span class="num lag ${row.trend.kind === 'rising' ? 'hot' : ''}" role="cell" title=${explainLag(row, [row], numbers) || nothing}>${formatLagCount(row, numbers)}</span>
     <span class="num time-lag" role="cell">${formatTimeLag(row, numbers)}</span>
-    <span class="reader" role="cell">${row.progress?.isWarning ? renderWarning(row.progress.label) : nothing}<span class="owner cut ${row.consumer === null ? 'muted' : ''}" title=${owner}><bdi>${owner}</bdi></span></span>
+    <span class="reader" role="cell">${row.progress?.isWarning ? renderWarning(row.progress.label) : nothing}<span class="owner cut ${row.consumer === null ? 'muted' : ''}" title=${owner}>${renderOwner(owner)}</span></span>
   </div>`;
+}
+
+/** A long program name loses its end, but keeps its number. Other texts lose their start. */
+function renderOwner(owner: string): TemplateResult {
+  const parts = splitProgramName(owner);
+  if (parts === undefined) return html`<bdi>${owner}</bdi>`;
+  const [name, suffix] = parts;
+  return html`<bdi class="program-name"><span class="cut">${name}</span>${suffix}</bdi>`;
 }
 
 /** Renders an offset as a link to its message. An offset at the end of the log links to the last message. */

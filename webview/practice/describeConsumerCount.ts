@@ -2,9 +2,14 @@
 import * as l10n from '@vscode/l10n';
 import type { GroupTopicSnapshot } from '../../src/views/dashboard/dashboardProtocol.ts';
 
+/** Lists each consumer once. A partition of a share group has several. */
+export function listOwners(partitions: GroupTopicSnapshot['partitions']): readonly string[] {
+  return [...new Set(partitions.flatMap(({ consumer }) => consumer?.split(', ') ?? []))];
+}
+
 /** Counts the application's members, except those that have only partitions of other topics. */
 export function countOtherMembers({ consumers, partitions }: GroupTopicSnapshot, topic: string): number {
-  const owners = new Set(partitions.filter((row) => row.topic === topic).map(({ consumer }) => consumer));
+  const owners = new Set(listOwners(partitions.filter((row) => row.topic === topic)));
   return consumers.filter((consumer) => {
     if (consumer.practice) return false;
     return owners.has(consumer.name) || consumer.partitions.length + consumer.otherTopicPartitions === 0;

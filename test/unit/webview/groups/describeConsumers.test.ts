@@ -1,5 +1,9 @@
 import assert from 'node:assert/strict';
-import { describeConsumers, describeOwners } from '../../../../webview/groups/describeConsumers.ts';
+import {
+  describeConsumers,
+  describeOwners,
+  splitProgramName,
+} from '../../../../webview/groups/describeConsumers.ts';
 import { sampleGroupTopicSnapshot } from '../fixtures/sampleData.ts';
 
 function describeAssignment(assignment: readonly number[][], state = 'Stable'): string {
@@ -8,6 +12,14 @@ function describeAssignment(assignment: readonly number[][], state = 'Stable'): 
   const consumers = assignment.map((partitions) => ({ ...consumer, partitions }));
   return describeConsumers({ ...sample, state, consumers });
 }
+
+describe('splitProgramName', () => {
+  it('separates the number of a program, and does not split a client ID', () => {
+    assert.deepEqual(splitProgramName('BillingApplication #12'), ['BillingApplication', ' #12']);
+    assert.deepEqual(splitProgramName('BillingApplication'), ['BillingApplication', '']);
+    for (const id of ['consumer-billing-2', 'billing-7f9c']) assert.equal(splitProgramName(id), undefined);
+  });
+});
 
 describe('describeOwners', () => {
   it('names one consumer, and counts several', () => {

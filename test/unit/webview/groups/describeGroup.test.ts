@@ -52,6 +52,7 @@ describe('describeGroup', () => {
 
   it('names the source of removed messages if several topics are shown', () => {
     const purged = { ...row, topic: 'refunds', removed: 6 };
+    assert.match(format({ topic: purged.topic, partitions: [purged] }), /^Messages removed before/);
     assert.match(format({ topic: '', partitions: [row, purged, purged] }), /from refunds .*: 12\. auto/);
     assert.match(
       format({ topic: '', partitions: [{ ...row, removed: 1 }, purged] }),

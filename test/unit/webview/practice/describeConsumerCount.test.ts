@@ -17,7 +17,7 @@ describe('countOtherMembers', () => {
   it('omits practice consumers and the listeners of other topics', () => {
     const consumers = [
       { ...consumer, name: 'orders', partitions: [0] },
-      { ...consumer, name: 'refunds', partitions: [0] },
+      { ...consumer, name: 'refunds', partitions: [0], otherTopicPartitions: 1 },
       { ...consumer, name: 'filtered', partitions: [], otherTopicPartitions: 3 },
       { ...consumer, name: 'practice-1', partitions: [1], practice: true },
     ];
@@ -27,6 +27,12 @@ describe('countOtherMembers', () => {
       { ...partition, consumer: 'refunds', topic: 'refunds' },
     ];
     assert.equal(countOtherMembers({ ...sample, consumers, partitions }, topicName), 1);
+  });
+
+  it('includes the members of a share group that read the same partition', () => {
+    const consumers = ['mail', 'sms'].map((name) => ({ ...consumer, name, partitions: [0] }));
+    const partitions = [{ ...partition, consumer: 'mail, sms' }];
+    assert.equal(countOtherMembers({ ...sample, consumers, partitions }, topicName), 2);
   });
 
   it('includes idle members', () => {
