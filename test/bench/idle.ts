@@ -14,8 +14,6 @@ import { percent, printComparisonRow, printHeading } from './resultTable.ts';
 const { seconds = 30, profiles } = options;
 /** The time for the views to show a change, and for the compiler to finish. */
 const settleMs = 5_000;
-/** After a start, V8's background threads compile code and shrink the heap for about this long. */
-const warmUpMs = 40_000;
 const groupNames = {
   generated: () => `anonymous.${randomUUID()}`,
   ordinary: (index: number) => `reporting-${index}`,
@@ -34,7 +32,6 @@ for (let round = 0; round < (options.rounds ?? 1); round++) {
       editors.push(await IdleEditor.open());
     }
     await Promise.all(editors.map((editor) => editor.start()));
-    await sleep(warmUpMs);
     await measureScenes(editors);
   } finally {
     await Promise.all(editors.map((editor) => editor.close()));
