@@ -5,7 +5,11 @@ import { loadTopicShape } from '../../../../../src/client/formats/loadTopicShape
 import { noChoices } from '../../../../../src/client/schemas/topicChoices.ts';
 import { planProducerText } from '../../../../../src/formats/kafkaFile/producerText.ts';
 import type { TopicShape } from '../../../../../src/formats/messages/shape/topicShape.ts';
-import { CopyVariation, listSuggestedIds } from '../../../../../src/views/dashboard/publish/copyVariation.ts';
+import {
+  CopyVariation,
+  listReferenceIds,
+  listSuggestedIds,
+} from '../../../../../src/views/dashboard/publish/copyVariation.ts';
 import type { Draft, PlacedId } from '../../../../../src/views/dashboard/publish/publishRequests.ts';
 import { listForeignIds, planRotation } from '../../../../../src/views/dashboard/publish/rotateReferences.ts';
 import { toDraft } from '../../../../../src/views/dashboard/publish/suggestDraft.ts';
@@ -19,12 +23,7 @@ function planDraft(draft: Draft) {
   return { draft, plan: planned.plan, functions: undefined };
 }
 
-/** Returns `KEY ORDER CUSTOMER` of four copies, after the application has sent the orders 1 to 3. */
-async function sendCopies(
-  topic: string,
-  choices: Record<string, Partial<PlacedId>> = {},
-  typed: Partial<Draft> = {},
-): Promise<readonly string[]> {
+async function loadOrderShape(topic: string): Promise<TopicShape> {
   const cluster = new FakeCluster();
   cluster.topics.set(topic, [0]);
   await cluster.add(
@@ -38,7 +37,16 @@ async function sendCopies(
     detects: true,
     l10n,
   });
-  const shape = (await loadTopicShape(cluster.connection.service, topic, decoder)) ?? assert.fail();
+  return (await loadTopicShape(cluster.connection.service, topic, decoder)) ?? assert.fail();
+}
+
+/** Returns `KEY ORDER CUSTOMER` of four copies, after the application has sent the orders 1 to 3. */
+async function sendCopies(
+  topic: string,
+  choices: Record<string, Partial<PlacedId>> = {},
+  typed: Partial<Draft> = {},
+): Promise<readonly string[]> {
+  const shape = await loadOrderShape(topic);
   const sample = toDraft(topic, shape.example);
   const ids = listSuggestedIds(planDraft(sample), shape).map((id) => ({ ...id, ...choices[id.name] }));
   const draft = { ...sample, copies: 4, suggestedIds: parseSuggestedIds(ids), ...typed };
@@ -86,5 +94,16 @@ describe('references in copies', () => {
     assert.deepEqual([...new Set(kept)], ['4 4 ann']);
     const typed = await sendCopies('order-paid', {}, { key: '9', value: '{"orderId":9,"customerId":"ann"}' });
     assert.deepEqual([...new Set(typed)], ['9 9 ann']);
+  });
+});
+
+describe('listReferenceIds', () => {
+  it('offers new values for the order, but not for its customer or a tombstone', async () => {
+    const shape = await loadOrderShape('order-paid');
+    const sample = toDraft('order-paid', shape.example);
+    const listNames = (draft: Draft): readonly string[] =>
+      listReferenceIds(planDraft(draft), shape, []).map(({ name }) => name);
+    assert.deepEqual(listNames(sample), ['key', 'orderId']);
+    assert.deepEqual(listNames({ ...sample, tombstone: true }), []);
   });
 });
