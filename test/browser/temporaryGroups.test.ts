@@ -45,7 +45,10 @@ describe('stopped temporary groups', () => {
   it('take one row in Flow, unless the filter finds them', async () => {
     await open('#/flow');
     await assertInView(button(page, label));
-    await assertInView(page.locator('.flow-canvas').getByText('billing', { exact: true }));
+    // Flow scrolls to the worst problem, so the visible groups change when it has counted the dead letters.
+    const canvas = page.locator('.flow-canvas');
+    await canvas.getByRole('button', { name: '4 dead letters. Open' }).waitFor();
+    await assertInView(canvas.getByText(/^(billing|mailer|fulfilment|notifications)$/));
     await capture(page, 'temporary-flow');
     assert.deepEqual(await names(page).allTextContents(), []);
     await button(page, 'Tables').click();
