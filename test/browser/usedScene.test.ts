@@ -66,11 +66,11 @@ describe('the used scene', () => {
     assert.deepEqual(await Promise.all(topics.map((topic) => readLag(groupId, topic))), [0, 12, 937]);
   });
 
-  it('has 60 stopped temporary groups with a lag', async () => {
+  it('has 70 stopped groups with a lag, of which 60 are temporary', async () => {
     const { groups } = await admin.listGroups();
     const temporaryGroups = groups.filter(({ groupId }) => groupId.startsWith(used.temporaryGroupPrefix));
     assert.equal(temporaryGroups.length, 60);
-    for (const { groupId } of temporaryGroups) {
+    for (const groupId of [...temporaryGroups.map((group) => group.groupId), ...used.handNamedGroups]) {
       assert.deepEqual(await readMembers(groupId), []);
       assert.equal(await readLag(groupId, shop.orders), 5);
     }

@@ -14,4 +14,17 @@ export const used = {
   /** The stopped group whose commit is below the start of `purgedTopic`. */
   purgedGroup: 'indexer',
   temporaryGroupPrefix: 'anonymous.',
+  /** The stopped groups of the orders that earlier experiments left. No code names them. */
+  handNamedGroups: [
+    'try1',
+    'try2',
+    'try-again',
+    'test',
+    'my-group',
+    'debug-orders',
+    'old-reader',
+    'mina-local',
+    'replay',
+    'scratch',
+  ],
 } as const;

@@ -23,7 +23,7 @@ export class UsedScene {
     const admin = this.#clients.createAdmin('storefront');
     const producer = await this.#clients.startProducer('storefront');
     await this.#purgePastCommit(admin, producer);
-    await this.#addTemporaryGroups(admin, producer, temporaryGroupCount);
+    await this.#addStoppedGroups(admin, producer, temporaryGroupCount);
     await this.#startGroupsWithBacklog(admin, producer);
   }
 
@@ -41,11 +41,15 @@ export class UsedScene {
     await producer.send({ topic, messages: createMessages(3, 1) });
   }
 
-  async #addTemporaryGroups(admin: Admin, producer: Producer, count: number): Promise<void> {
-    const addGroup = (): Promise<void> =>
-      this.#clients.consumeAndLeave(admin, used.temporaryGroupPrefix + randomUUID(), shop.orders, orderCount);
-    for (let remaining = count; remaining > 0; remaining -= maxParallelGroups)
-      await Promise.all(Array.from({ length: Math.min(remaining, maxParallelGroups) }, addGroup));
+  async #addStoppedGroups(admin: Admin, producer: Producer, temporaryCount: number): Promise<void> {
+    const temporaryGroups = Array.from(
+      { length: temporaryCount },
+      () => used.temporaryGroupPrefix + randomUUID(),
+    );
+    const remaining = [...used.handNamedGroups, ...temporaryGroups];
+    const addGroup = (groupId: string): Promise<void> =>
+      this.#clients.consumeAndLeave(admin, groupId, shop.orders, orderCount);
+    while (remaining.length > 0) await Promise.all(remaining.splice(0, maxParallelGroups).map(addGroup));
     // None of these orders becomes a dead letter.
     const messages = [1, 2, 3, 4, 5].map((index) => createOrder(orderCount + index));
     await producer.send({ topic: shop.orders, messages });
