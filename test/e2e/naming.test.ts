@@ -187,6 +187,7 @@ describe('topic name linter in the workbench', function () {
   it('selects the placeholder in a suggested name so that typing replaces it', async () => {
     await runCommand(page, 'Eddy: Create Topic');
     const input = page.locator('.quick-input-widget input[type="text"]');
+    await page.locator('.quick-input-title', { hasText: 'Create Topic' }).waitFor();
     await input.fill('orders');
     await page.locator('.quick-input-list .monaco-list-row', { hasText: 'angle brackets' }).click();
     await page.locator('.quick-input-message', { hasText: 'Replace the text in angle brackets.' }).waitFor();

@@ -65,7 +65,6 @@ describe('schemas in the workbench', function () {
       .filter({ hasText: `127.0.0.1:${registryPort}` })
       .waitFor();
     await runCommand(page, 'Eddy: Create Topic');
-    await page.locator('.quick-input-title', { hasText: 'Create Topic' }).waitFor();
     await createTopic(page, topic);
     await repeatUntil(
       page,

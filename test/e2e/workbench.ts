@@ -193,6 +193,7 @@ export function startEmptyButton(page: Page): Locator {
 /** Completes the Create Topic wizard, which must already be open. The name must follow the convention. */
 export async function createTopic(page: Page, topic: string): Promise<void> {
   const input = page.locator('.quick-input-widget input[type="text"]');
+  await page.locator('.quick-input-title', { hasText: 'Create Topic' }).waitFor();
   await input.fill(topic);
   // The wizard ignores Enter until it has validated the name.
   await page.locator('.quick-input-list', { hasText: 'follows the naming convention' }).waitFor();

@@ -155,6 +155,10 @@ export class BrowserHost implements DashboardHost {
     return value;
   }
 
+  loadForPrompt<Data>(load: Promise<Data>): Promise<Data> {
+    return load;
+  }
+
   pickMany<Value>(
     entries: readonly PickEntry<Value>[],
     options: PromptOptions,

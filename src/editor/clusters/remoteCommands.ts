@@ -11,7 +11,7 @@ import { createProbe, testCluster } from '../../services/savedClusters/testClust
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { findSavedCluster } from '../commands/targets.ts';
-import { pick } from '../common/quickInputs.ts';
+import { loadForPrompt, pick } from '../common/quickInputs.ts';
 import { showNotice } from '../common/showNotice.ts';
 import {
   promptForCluster,
@@ -125,8 +125,9 @@ async function edit(
   runTest: RunConnectionTest,
   wizard: typeof promptForCluster,
 ): Promise<void> {
-  const initialDraft = { saved, secrets: {}, stored: await remotes.storedSecrets(saved.id) };
-  const draft = await promptAndTest(initialDraft, false, runTest, wizard);
+  const stored = await loadForPrompt(remotes.storedSecrets(saved.id));
+  if (stored === undefined) return;
+  const draft = await promptAndTest({ saved, secrets: {}, stored }, false, runTest, wizard);
   if (draft === undefined) return;
   await remotes.save(draft.saved, draft.secrets);
   await clusters.reconnect(draft.saved.id);

@@ -18,7 +18,7 @@ import type { Target } from '../../views/sidebar/tree.ts';
 import { createNameFilter } from '../../views/sidebar/viewOptions.ts';
 import { toBlockReference } from '../common/blocks.ts';
 import { blockAtCursor } from '../common/openBlock.ts';
-import { pick } from '../common/quickInputs.ts';
+import { loadForPrompt, pick } from '../common/quickInputs.ts';
 import { showNotice } from '../common/showNotice.ts';
 
 export type TargetOf<Type extends TargetType> = NonNullable<Awaited<ReturnType<Resolvers[Type]>>>;
@@ -129,7 +129,8 @@ function requireBlockAtCursor(): ReturnType<typeof blockAtCursor> {
 }
 
 export async function pickTopic(service: ClusterService): Promise<string | undefined> {
-  const cluster = await service.metadata();
+  const cluster = await loadForPrompt(service.metadata());
+  if (cluster === undefined) return undefined;
   const names = cluster.topics.filter(isUserTopic).map(({ name }) => name);
   const gap = explainIncompleteList('topics', cluster.completeness, vscode.l10n);
   const hint =
@@ -140,15 +141,18 @@ export async function pickTopic(service: ClusterService): Promise<string | undef
 }
 
 async function pickGroup(service: ClusterService, live: Connection['live']): Promise<string | undefined> {
-  const names = (await service.groups()).map(({ groupId }) => groupId);
-  const cluster = await service.metadata([]);
+  const loaded = await loadForPrompt(Promise.all([service.groups(), service.metadata([])]));
+  if (loaded === undefined) return undefined;
+  const [groups, cluster] = loaded;
+  const names = groups.map(({ groupId }) => groupId);
   const gap = explainIncompleteList('groups', assessLists(cluster, service).groups, vscode.l10n);
   const hint =
     gap === undefined
       ? vscode.l10n.t('Eddy found no consumer groups in this cluster. Start a consumer first.')
       : `${vscode.l10n.t('No visible consumer groups.')} ${gap}`;
   const title = vscode.l10n.t('Select a consumer group');
-  const foldedGroups = live === undefined ? [] : await readFoldedGroups(live, names);
+  const foldedGroups = live === undefined ? [] : await loadForPrompt(readFoldedGroups(live, names));
+  if (foldedGroups === undefined) return undefined;
   const folded = foldedGroups.map(({ groupId }) => groupId);
   if (folded.length === 0) return await pickName(names, title, hint);
   const foldedRow = { label: describeTemporaryGroups(folded.length, vscode.l10n), value: folded };
@@ -164,9 +168,9 @@ async function pickGroup(service: ClusterService, live: Connection['live']): Pro
 }
 
 async function pickSubject(registry: RegistryAdmin): Promise<string | undefined> {
-  const subjects = (await registry.subjects()).toSorted();
+  const subjects = await loadForPrompt(registry.subjects());
   const hint = vscode.l10n.t('The schema registry returned no subjects. Register a schema first.');
-  return await pickName(subjects, vscode.l10n.t('Select a subject'), hint);
+  return subjects && (await pickName(subjects.toSorted(), vscode.l10n.t('Select a subject'), hint));
 }
 
 async function pickName(

@@ -49,13 +49,47 @@ interface Item<Value> extends vscode.QuickPickItem {
  */
 const closeDelayMs = 200;
 
+/** The picker of a load that has just ended. It contains the text that the user has typed meanwhile. */
+let loadedPicker: vscode.QuickPick<vscode.QuickPickItem> | undefined;
+
+/**
+ * Shows a busy picker during the load, so that the user's keys do not reach a text editor. It ignores Enter.
+ * A prompt that follows without further I/O continues with its text. Returns undefined after Escape.
+ */
+export function loadForPrompt<Data>(load: PromiseLike<Data>): Promise<Data | undefined> {
+  const picker = takePicker();
+  picker.busy = true;
+  picker.ignoreFocusOut = true;
+  picker.placeholder = vscode.l10n.t('Loading…');
+  return new Promise<Data | undefined>((resolve, reject) => {
+    load.then(resolve, reject);
+    picker.onDidHide(() => resolve(undefined));
+    picker.show();
+  }).finally(() => {
+    loadedPicker?.dispose();
+    loadedPicker = picker;
+    setImmediate(() => {
+      if (loadedPicker === picker) closeAfterDelay(takePicker());
+    });
+  });
+}
+
+/** Reuses the picker of a load. A new picker would lose the keys that VS Code has not reported yet. */
+function takePicker<Value>(): vscode.QuickPick<Item<Value>> {
+  const picker = loadedPicker ?? vscode.window.createQuickPick();
+  loadedPicker = undefined;
+  return picker as vscode.QuickPick<Item<Value>>;
+}
+
 export async function pick<Value>(
   entries: readonly PickEntry<Value>[],
   options: EditorPickOptions<Value>,
 ): Promise<Value | undefined> {
-  const picker = vscode.window.createQuickPick<Item<Value>>();
+  const initialText = options.value || (loadedPicker?.value ?? '');
+  // VS Code selects a preset text only in a new picker.
+  const picker = options.value ? vscode.window.createQuickPick<Item<Value>>() : takePicker<Value>();
   let listed = entries;
-  let text = options.value?.trim() ?? '';
+  let text = initialText.trim();
   let typed: readonly PickItem<Value>[] = [];
   const showItems = (): void => {
     typed = (text === '' ? options.itemsWithoutText : options.itemsForText?.(text)) ?? [];
@@ -65,12 +99,13 @@ export async function pick<Value>(
     if (text !== '') ranked.sort((a, b) => Number(isFallback(a)) - Number(isFallback(b)));
     picker.items = [...ranked, ...typed.map(rank)].map(toItem);
   };
-  picker.value = options.value ?? '';
-  showItems();
-  const active = picker.items.filter(({ picked }) => picked);
-  if (active.length > 0) picker.activeItems = active;
+  if (options.value) picker.value = options.value;
   picker.matchOnDescription = options.matchOnDescription ?? false;
   picker.matchOnDetail = options.matchOnDetail ?? false;
+  showItems();
+  const active = picker.items.filter(({ picked }) => picked);
+  const hasTyped = !options.value && text !== '';
+  if (active.length > 0 && !hasTyped) picker.activeItems = active;
   picker.busy = options.moreEntries !== undefined;
   void options.moreEntries?.then((more) => {
     picker.busy = false;
@@ -99,6 +134,7 @@ export async function pick<Value>(
   });
 }
 
+/** Never reuses the picker of a load, where an early Enter could accept the preselected entries. */
 export function pickMany<Value>(
   entries: readonly PickEntry<Value>[],
   options: PickManyOptions,
@@ -122,6 +158,12 @@ export function input(options: EditorInputOptions): Promise<string | undefined> 
   box.password = options.password ?? false;
   box.value = options.value ?? '';
   if (options.selection !== undefined) box.valueSelection = [options.selection.start, options.selection.end];
+  if (loadedPicker?.value) {
+    const { start, end } = options.selection ?? { start: 0, end: box.value.length };
+    const cursor = start + loadedPicker.value.length;
+    box.value = box.value.slice(0, start) + loadedPicker.value + box.value.slice(end);
+    box.valueSelection = [cursor, cursor];
+  }
   /** Returns true if the text can be accepted. A result for text that has changed since is discarded. */
   const validate = async (text: string): Promise<boolean> => {
     const result = await options.validate?.(text);
@@ -172,11 +214,12 @@ function show<Value>(
     });
     quickInput.onDidHide(() => resolve(undefined));
     quickInput.show();
-  }).finally(() => {
-    if (returnsToEditor) return quickInput.dispose();
-    quickInput.enabled = false;
-    setTimeout(() => quickInput.dispose(), closeDelayMs);
-  });
+  }).finally(() => (returnsToEditor ? quickInput.dispose() : closeAfterDelay(quickInput)));
+}
+
+function closeAfterDelay(quickInput: vscode.QuickInput): void {
+  quickInput.enabled = false;
+  setTimeout(() => quickInput.dispose(), closeDelayMs);
 }
 
 function isFallback(entry: PickEntry<unknown>): boolean {

@@ -4,7 +4,7 @@ import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { HostDialogs } from '../../views/dashboard/host/dashboardHost.ts';
 import { openFile, saveFile } from './fileDialogs.ts';
 import { withProgress } from './progress.ts';
-import { input, pick, pickMany } from './quickInputs.ts';
+import { input, loadForPrompt, pick, pickMany } from './quickInputs.ts';
 import { showMessage, showNotice } from './showNotice.ts';
 import { timeZoneOptions } from './timeZone.ts';
 
@@ -19,6 +19,7 @@ export const vsCodeDialogs: HostDialogs = {
     ),
   notify: showNotice,
   withProgress,
+  loadForPrompt,
   pick,
   pickMany,
   input,

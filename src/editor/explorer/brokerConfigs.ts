@@ -8,7 +8,7 @@ import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { BrokerInfo } from '../../client/model.ts';
 import { brokerConfigOwner, type ConfigOwner, clusterConfigOwner } from '../../views/sidebar/configOwner.ts';
 import type { TargetOf } from '../commands/targets.ts';
-import { pick } from '../common/quickInputs.ts';
+import { loadForPrompt, pick } from '../common/quickInputs.ts';
 import { editConfigs } from './editConfigs.ts';
 
 type BrokerItem = vscode.QuickPickItem & { readonly owner: ConfigOwner };
@@ -16,7 +16,7 @@ type BrokerItem = vscode.QuickPickItem & { readonly owner: ConfigOwner };
 export async function editBrokerConfigs({ service, broker, l10n }: TargetOf<'cluster'>): Promise<void> {
   const selected =
     broker === undefined
-      ? await pickBroker((await service.metadata()).brokers, l10n)
+      ? await pickBroker((await loadForPrompt(service.metadata()))?.brokers ?? [], l10n)
       : brokerItem(broker, l10n);
   if (selected === undefined) return;
   await editConfigs(service, selected.owner, l10n.t('Configs of {0}', selected.label), l10n);

@@ -7,12 +7,13 @@ import { executeMoveCancellation } from '../../services/admin/moveCancellation.t
 import { commaList } from '../../views/sidebar/labels.ts';
 import { readOnlyReason } from '../commands/checkWritable.ts';
 import type { TargetOf } from '../commands/targets.ts';
-import { pick, pickMany } from '../common/quickInputs.ts';
+import { loadForPrompt, pick, pickMany } from '../common/quickInputs.ts';
 import { showNotice } from '../common/showNotice.ts';
 
 export async function cancelMoves(target: TargetOf<'cluster'>): Promise<void> {
   const { admin } = target.service;
-  const selected = await pickMoves(await admin.listReassignments(), target);
+  const moves = await loadForPrompt(admin.listReassignments());
+  const selected = moves === undefined ? [] : await pickMoves(moves, target);
   if (selected.length === 0) return;
   const result = await executeMoveCancellation(admin, selected);
   void showNotice(...describeClusterResult(result, target.service.profile, target.l10n));

@@ -18,6 +18,7 @@ import {
 import type { NameRules } from '../../views/sidebar/nameChoices.ts';
 import { type BorrowedService, type ClusterAccess, embeddedId } from '../clusters/clusterAccess.ts';
 import { withProgress } from '../common/progress.ts';
+import { loadForPrompt } from '../common/quickInputs.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { promptChoice, promptText, type StepHeader, type StepResult } from '../common/wizard.ts';
 
@@ -104,9 +105,14 @@ async function promptForName(
   { service, topic, rules, l10n }: CloneSource,
   position: StepHeader,
 ): Promise<StepResult<string>> {
-  const existingTopics = new Set((await target.metadata()).topics.map(({ name }) => name));
-  const ranges = await service.offsets([topic], { isolation: 'read_committed' });
-  const counts = await new ProgressReader(service).countMessages(ranges).catch(() => []);
+  const offsets = service.offsets([topic], { isolation: 'read_committed' });
+  const counting = offsets
+    .then((ranges) => new ProgressReader(service).countMessages(ranges))
+    .catch(() => []);
+  const loaded = await loadForPrompt(Promise.all([target.metadata(), offsets, counting]));
+  if (loaded === undefined) return { kind: 'cancel' };
+  const [{ topics }, ranges, counts] = loaded;
+  const existingTopics = new Set(topics.map(({ name }) => name));
   const messageCount = sumMessages(addMessageCounts(ranges, counts));
   return await promptText(
     {

@@ -15,7 +15,7 @@ import {
 } from '../../services/admin/configChange.ts';
 import type { PickEntry, PickItem } from '../../views/dashboard/host/dashboardHost.ts';
 import type { ConfigOwner } from '../../views/sidebar/configOwner.ts';
-import { pick } from '../common/quickInputs.ts';
+import { loadForPrompt, pick } from '../common/quickInputs.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { promptChoice, promptText } from '../common/wizard.ts';
 
@@ -28,7 +28,8 @@ export async function editConfigs(
 ): Promise<void> {
   const fullTitle = appendRemoteName(title, profile, l10n);
   for (let lastName: string | undefined; ; ) {
-    const entries = await owner.read(admin, { documentation: true });
+    const entries = await loadForPrompt(owner.read(admin, { documentation: true }));
+    if (entries === undefined) return;
     const selected = await pickConfig(entries, owner, { title: fullTitle, last: lastName }, l10n);
     if (selected === undefined) return;
     lastName = selected.name;

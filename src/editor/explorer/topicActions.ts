@@ -25,6 +25,7 @@ import type { Handlers } from '../commands/register.ts';
 import type { TargetOf } from '../commands/targets.ts';
 import { showTextDocument } from '../common/openEditor.ts';
 import { withViewProgress } from '../common/progress.ts';
+import { loadForPrompt } from '../common/quickInputs.ts';
 import { copyWithStatus, showNotice } from '../common/showNotice.ts';
 import { promptText } from '../common/wizard.ts';
 import type { TopicNaming } from '../naming/topicNaming.ts';
@@ -83,7 +84,9 @@ async function electLeaders({ service, topic, l10n }: TargetOf<'cluster'>): Prom
 }
 
 async function addPartitions({ service, topic, l10n }: TopicTarget): Promise<void> {
-  const planned = identifyTopic(await service.metadata([topic]), topic);
+  const cluster = await loadForPrompt(service.metadata([topic]));
+  if (cluster === undefined) return;
+  const planned = identifyTopic(cluster, topic);
   const count = planned.partitions.length;
   const input = await promptText(
     {

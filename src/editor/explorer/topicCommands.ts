@@ -15,7 +15,7 @@ import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { pickTopic, type TargetOf } from '../commands/targets.ts';
 import { withViewProgress } from '../common/progress.ts';
-import { input } from '../common/quickInputs.ts';
+import { input, loadForPrompt } from '../common/quickInputs.ts';
 import { copyWithStatus, showNotice } from '../common/showNotice.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import { promptText } from '../common/wizard.ts';
@@ -110,7 +110,10 @@ async function deleteTopics(
   const connection = clusters.current;
   const [first, ...others] = names;
   if (connection === undefined || first === undefined) return;
-  const plan = await withViewProgress(() => planTopicDeletion(connection.service, names));
+  const isEmbedded = clusters.choices.selected === 'embedded';
+  const planning = withViewProgress(() => planTopicDeletion(connection.service, names));
+  const plan = await (isEmbedded ? planning : loadForPrompt(planning));
+  if (plan === undefined) return;
   const action = l10n.t('Delete');
   const question =
     others.length === 0 ? l10n.t('Delete topic {0}?', first) : l10n.t('Delete {0} topics?', names.length);
@@ -118,14 +121,13 @@ async function deleteTopics(
     ...(others.length === 0 ? [] : [names.join('\n')]),
     l10n.t('All messages are deleted as well. This cannot be undone.'),
   ].join('\n\n');
-  const isConfirmed =
-    clusters.choices.selected === 'embedded'
-      ? (await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) === action
-      : await confirmByTyping(
-          prefixRemoteName(question, connection.service.profile),
-          others.length === 0 ? first : String(names.length),
-          l10n,
-        );
+  const isConfirmed = isEmbedded
+    ? (await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) === action
+    : await confirmByTyping(
+        prefixRemoteName(question, connection.service.profile),
+        others.length === 0 ? first : String(names.length),
+        l10n,
+      );
   if (!isConfirmed) return;
   recreationNotice.trackDeletion(names);
   const result = await withViewProgress(() => executeTopicDeletion(connection.service, plan));

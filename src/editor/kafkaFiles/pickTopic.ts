@@ -7,7 +7,7 @@ import { isUserTopic } from '../../formats/naming/derivedTopics.ts';
 import { findPlaceholder } from '../../formats/naming/validity.ts';
 import type { PickItem } from '../../views/dashboard/host/dashboardHost.ts';
 import { completeName } from '../../views/dashboard/topics/completeName.ts';
-import { pick } from '../common/quickInputs.ts';
+import { loadForPrompt, pick } from '../common/quickInputs.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { Conventions } from '../naming/conventions.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
@@ -42,7 +42,7 @@ async function showPicker(
   title: string,
   lastTopic: string | undefined,
 ): Promise<PickedTopic | undefined> {
-  await topics.refresh(true);
+  if (!(await loadForPrompt(topics.refresh(true).then(() => true)))) return undefined;
   const existing = existingItems(topics).toSorted(
     (a, b) => Number(b.label === lastTopic) - Number(a.label === lastTopic),
   );

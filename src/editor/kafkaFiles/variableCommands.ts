@@ -10,7 +10,7 @@ import type { Handlers } from '../commands/register.ts';
 import { parseDocument } from '../common/blocks.ts';
 import { spanToRange } from '../common/openBlock.ts';
 import { showTextDocument } from '../common/openEditor.ts';
-import { pick } from '../common/quickInputs.ts';
+import { loadForPrompt, pick } from '../common/quickInputs.ts';
 import { getBaseFolder } from '../schemas/encoders.ts';
 import type { WorkspaceEnvironments } from './environments.ts';
 import { fileVariables, type VariableListItem } from './fileVariables.ts';
@@ -24,7 +24,8 @@ export function variableCommands(environments: WorkspaceEnvironments) {
 
 async function showVariables(uri: vscode.Uri, environments: WorkspaceEnvironments): Promise<void> {
   const document = await vscode.workspace.openTextDocument(uri);
-  const environment = await environments.load(uri);
+  const environment = await loadForPrompt(environments.load(uri));
+  if (environment === undefined) return;
   const items = fileVariables(parseDocument(document), environment).map(({ name, value, origin }) => ({
     label: name,
     description: value,

@@ -8,7 +8,7 @@ import { getVerdict } from '../../formats/naming/check.ts';
 import { getIntendedName } from '../../formats/naming/misspellings.ts';
 import { addToIgnoreList, readTeamConfig, teamConfigPath } from '../../formats/naming/teamConfig.ts';
 import { showTextDocument } from '../common/openEditor.ts';
-import { pick } from '../common/quickInputs.ts';
+import { loadForPrompt, pick } from '../common/quickInputs.ts';
 import { showNotice, showStatus } from '../common/showNotice.ts';
 import { offerRenameAll } from './offerRenameAll.ts';
 import { pickConvention } from './pickConvention.ts';
@@ -31,7 +31,7 @@ export async function adoptConvention(sources: RenameSources, resource: unknown)
   const { names, conventions } = sources;
   const folder =
     resource instanceof vscode.Uri ? vscode.workspace.getWorkspaceFolder(resource) : await pickFolder();
-  if (folder === undefined || !(await scanWithProgress(names, folder))) return;
+  if (folder === undefined || !(await loadForPrompt(scanWithProgress(names, folder)))) return;
   const configRoot = findConfigRoot(folder);
   const file = vscode.Uri.joinPath(configRoot, teamConfigPath);
   const listOccurrences = () =>

@@ -2,7 +2,7 @@
 import * as vscode from 'vscode';
 import { getIntendedName } from '../../formats/naming/misspellings.ts';
 import { findPlaceholder } from '../../formats/naming/validity.ts';
-import { input, pick } from '../common/quickInputs.ts';
+import { input, loadForPrompt, pick } from '../common/quickInputs.ts';
 import { confirmSuggestion } from './confirmSuggestion.ts';
 import { describeMerge } from './quickFixes.ts';
 import { type RenameSources, runRename } from './runRename.ts';
@@ -23,7 +23,8 @@ export async function renameEverywhere(
   suggestion: unknown,
   isAccepted: boolean,
 ): Promise<void> {
-  const occurrences = await findOccurrences(sources);
+  const search = findOccurrences(sources);
+  const occurrences = await (isAccepted ? search : loadForPrompt(search));
   if (occurrences === undefined) return;
   const oldName = typeof name === 'string' ? name : await pickTopicName(sources, occurrences);
   if (oldName === undefined) return;

@@ -6,7 +6,7 @@ import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { withViewProgress } from '../common/progress.ts';
-import { input, toInputError } from '../common/quickInputs.ts';
+import { input, loadForPrompt, toInputError } from '../common/quickInputs.ts';
 import { showNotice, showStatus } from '../common/showNotice.ts';
 import { pickSnapshot } from './pickSnapshot.ts';
 
@@ -50,7 +50,8 @@ async function reset({ local }: WindowClusters): Promise<void> {
 }
 
 async function saveSnapshot({ local }: WindowClusters, store: SnapshotStore): Promise<void> {
-  const snapshots = await store.list();
+  const snapshots = await loadForPrompt(store.list());
+  if (snapshots === undefined) return;
   const name = await input({
     title: vscode.l10n.t('Save Snapshot'),
     prompt: vscode.l10n.t('Snapshot name'),
@@ -73,7 +74,9 @@ async function saveSnapshot({ local }: WindowClusters, store: SnapshotStore): Pr
 }
 
 async function restoreSnapshot({ local }: WindowClusters, store: SnapshotStore): Promise<void> {
-  if ((await store.list()).length === 0) return void offerFirstSnapshot();
+  const snapshots = await loadForPrompt(store.list());
+  if (snapshots === undefined) return;
+  if (snapshots.length === 0) return void offerFirstSnapshot();
   const snapshot = await pickSnapshot(store);
   if (snapshot === undefined) return;
   const question = vscode.l10n.t('Restore snapshot "{0}"?', snapshot.name);

@@ -5,7 +5,7 @@ import type { ImportReport } from '../../services/project/compose/describeImport
 import { runCommand } from '../commands/runCommand.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { withViewProgress } from '../common/progress.ts';
-import { pick } from '../common/quickInputs.ts';
+import { loadForPrompt, pick } from '../common/quickInputs.ts';
 import { copyWithStatus, showNotice } from '../common/showNotice.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
 import { pickCodeTopics } from './pickCodeTopics.ts';
@@ -57,7 +57,8 @@ function toComposeFile(resource: unknown): ComposeFile | undefined {
 }
 
 async function pickComposeFile(): Promise<ComposeFile | undefined> {
-  const files = await withViewProgress(listComposeFiles);
+  const files = await loadForPrompt(withViewProgress(listComposeFiles));
+  if (files === undefined) return undefined;
   if (files.length === 0) await notifyNoComposeFile();
   if (files.length <= 1) return files[0];
   const isMultiRoot = listProjectFolders().length > 1;

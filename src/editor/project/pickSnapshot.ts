@@ -4,7 +4,7 @@ import { formatSize } from '../../base/formatSize.ts';
 import type { SnapshotStore, StoredSnapshot } from '../../services/clusters/embedded/snapshotStore.ts';
 import type { PickItem } from '../../views/dashboard/host/dashboardHost.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
-import { pick } from '../common/quickInputs.ts';
+import { loadForPrompt, pick } from '../common/quickInputs.ts';
 import { timeZoneOptions } from '../common/timeZone.ts';
 
 interface SnapshotChoice {
@@ -14,7 +14,7 @@ interface SnapshotChoice {
 
 /** Returns undefined if the user cancels, or deletes the last snapshot. */
 export async function pickSnapshot(store: SnapshotStore): Promise<StoredSnapshot | undefined> {
-  const snapshots = await store.list();
+  const snapshots = (await loadForPrompt(store.list())) ?? [];
   const choice = snapshots.length === 0 ? undefined : await showSnapshots(snapshots);
   if (choice?.action !== 'delete') return choice?.snapshot;
   const question = vscode.l10n.t('Delete snapshot "{0}"?', choice.snapshot.name);

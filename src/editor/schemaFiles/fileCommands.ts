@@ -11,6 +11,7 @@ import { registerSchemaFile } from '../../views/dashboard/publish/registerSchema
 import type { WindowClusters } from '../clusters/windowClusters.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { showTextDocument } from '../common/openEditor.ts';
+import { loadForPrompt } from '../common/quickInputs.ts';
 import { readWorkspaceSchemaChoices } from '../common/schemaChoices.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
@@ -128,7 +129,9 @@ async function promptForSubject(
   registry: RegistryAdmin,
   document: vscode.TextDocument,
 ): Promise<string | undefined> {
-  const [registered] = await Promise.all([registry.subjects(), topics.refresh(), files.check(document)]);
+  const load = Promise.all([registry.subjects(), topics.refresh(), files.check(document)]);
+  const [registered] = (await loadForPrompt(load)) ?? [];
+  if (registered === undefined) return undefined;
   const fileSubjects = files.getState(document)?.subjects ?? [];
   return await pickSubject(
     document.uri,

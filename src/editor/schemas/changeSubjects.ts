@@ -9,24 +9,22 @@ import {
   type SchemaDeletion,
 } from '../../services/admin/schemaDeletion.ts';
 import type { TargetOf } from '../commands/targets.ts';
-import { pick } from '../common/quickInputs.ts';
+import { loadForPrompt, pick } from '../common/quickInputs.ts';
 import { showNotice, showStatus } from '../common/showNotice.ts';
 import { formatSubjectVersion } from './findSchema.ts';
 
 /** Sets the level of a subject, or the registry's default if no subject is given. */
 export async function setLevel({ service, registry, selector }: TargetOf<'registry'>): Promise<void> {
   const { subject } = selector;
-  const currentLevel = await registry.level(subject);
+  const levels = await loadForPrompt(
+    Promise.all([registry.level(subject), registry.level().catch(() => '')]),
+  );
+  if (levels === undefined) return;
+  const [currentLevel, defaultLevel = ''] = levels;
   const defaultLevelItems =
     subject === undefined
       ? []
-      : [
-          {
-            label: vscode.l10n.t('Default of the registry'),
-            detail: (await registry.level().catch(() => '')) ?? '',
-            level: undefined,
-          },
-        ];
+      : [{ label: vscode.l10n.t('Default of the registry'), detail: defaultLevel, level: undefined }];
   const items = [
     ...defaultLevelItems,
     ...Object.entries(levelDetails()).map(([level, detail]) => ({ label: level, detail, level })),

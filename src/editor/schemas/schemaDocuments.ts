@@ -7,7 +7,7 @@ import type { RegisteredSchema, RegistryAdmin } from '../../client/schemas/regis
 import { schemaFileName } from '../../client/schemas/schemaNames.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { showDiff, showTextDocument } from '../common/openEditor.ts';
-import { pick } from '../common/quickInputs.ts';
+import { loadForPrompt, pick } from '../common/quickInputs.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { findSchema, type SchemaSelector, type SubjectSelector, toSchemaSelector } from './findSchema.ts';
 
@@ -52,7 +52,9 @@ export class SchemaDocuments implements vscode.TextDocumentContentProvider, vsco
     compareWith: 'previous' | 'selected',
   ): Promise<void> {
     const { subject } = selector;
-    const versions = (await registry.versions(subject)).toSorted((a, b) => b - a);
+    const load = registry.versions(subject).then((all) => all.toSorted((a, b) => b - a));
+    const versions = await (compareWith === 'selected' ? loadForPrompt(load) : load);
+    if (versions === undefined) return;
     const version = selector.version ?? versions[0] ?? 0;
     const otherVersions = versions.filter((candidate) =>
       compareWith === 'previous' ? candidate < version : candidate !== version,

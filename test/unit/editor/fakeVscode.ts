@@ -94,11 +94,14 @@ export const window = withStubs({
     const picker = withStubs({
       items: [] as readonly PickItem[],
       selectedItems: [] as readonly PickItem[],
+      value: '',
+      busy: false,
       isOpen: false,
       onDidAccept: accepted.event,
       onDidHide: hidden.event,
       show(): void {
         picker.isOpen = true;
+        if (picker.busy && picker.items.length === 0) return;
         user.quickPicks.push(picker.items);
         picker.selectedItems = picker.items.filter(({ label }) => label === user.selects);
         (picker.selectedItems.length === 0 ? hidden : accepted).fire();

@@ -17,7 +17,7 @@ import type { MissingPlaceholder } from '../../../services/savedClusters/import/
 import { YamlSyntaxError } from '../../../services/savedClusters/import/yamlFile.ts';
 import type { SavedCluster } from '../../../services/savedClusters/savedCluster.ts';
 import { findOwnFiles } from '../../common/findOwnFiles.ts';
-import { input, pick } from '../../common/quickInputs.ts';
+import { input, loadForPrompt, pick } from '../../common/quickInputs.ts';
 import { showNotice } from '../../common/showNotice.ts';
 import { type OpenedConfig, openConfig, statKind, uriWithPath } from './openConfig.ts';
 import { showFileMessage } from './showFileMessage.ts';
@@ -42,7 +42,7 @@ export async function importFromFile(
   const file = basename(uri.fsPath);
   const roots = (vscode.workspace.workspaceFolders ?? []).map((folder) => folder.uri.fsPath);
   const searchPaths = { directory: dirname(uri.fsPath), roots };
-  const config = await openOrNotify(uri, file, searchPaths);
+  const config = await loadForPrompt(openOrNotify(uri, file, searchPaths));
   if (config === undefined) return undefined;
   const candidate = await pickCandidate(config.candidates, file);
   if (candidate === undefined) return undefined;
@@ -91,7 +91,8 @@ async function openOrNotify(
 }
 
 async function pickFile(): Promise<vscode.Uri | undefined> {
-  const files = await findOwnFiles(configFileGlob, excludedFoldersGlob, maxFiles);
+  const files = await loadForPrompt(findOwnFiles(configFileGlob, excludedFoldersGlob, maxFiles));
+  if (files === undefined) return undefined;
   if (files.length === 0) return await browse();
   const items = files
     .map((uri) => ({ label: vscode.workspace.asRelativePath(uri), value: uri }))

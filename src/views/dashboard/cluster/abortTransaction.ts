@@ -16,7 +16,7 @@ export async function abortTransaction(
 ): Promise<void> {
   const selected =
     requestedId === undefined
-      ? await pickTransaction(host, await service.admin.describeOpenTransactions(0))
+      ? await pickTransaction(host, service)
       : await service.admin.findOpenTransaction(requestedId);
   if (selected === undefined) {
     if (requestedId !== undefined) notifyAlreadyEnded(host, requestedId);
@@ -44,8 +44,10 @@ function notifyAlreadyEnded(host: HostDialogs, transactionalId: string): void {
 
 async function pickTransaction(
   host: HostDialogs,
-  openTransactions: readonly OpenTransaction[],
+  { admin }: ClusterService,
 ): Promise<OpenTransaction | undefined> {
+  const openTransactions = await host.loadForPrompt(admin.describeOpenTransactions(0));
+  if (openTransactions === undefined) return undefined;
   if (openTransactions.length === 0) {
     const message = host.l10n.t(
       'No open transaction was found. Eddy sees a transaction only if its coordinator responds and you have the Describe permission on its ID.',

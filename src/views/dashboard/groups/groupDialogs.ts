@@ -30,7 +30,8 @@ export async function deleteOffsets(
   { service, group, topic: requestedTopic }: GroupTarget,
 ): Promise<void> {
   const { l10n } = host;
-  const detail = await service.describeGroup(group);
+  const detail = await host.loadForPrompt(service.describeGroup(group));
+  if (detail === undefined) return;
   const isShareGroup = detail.type === 'share';
   const committedPartitions = detail.partitions.filter((partition) => currentOffset(partition) !== undefined);
   const title = l10n.t('Delete Offsets of {0}', group);
@@ -67,7 +68,8 @@ export async function removeMember(
   programs?: ProgramNames,
 ): Promise<void> {
   const { l10n } = host;
-  const described = await service.describeGroup(group);
+  const described = await host.loadForPrompt(service.describeGroup(group));
+  if (described === undefined) return;
   const detail = programs?.addPrograms(described) ?? described;
   const members = detail.members.filter((candidate) => isRemovable(detail, candidate));
   if (detail.members.length === 0) return void host.notify('info', l10n.t('{0} has no members.', group));

@@ -15,7 +15,8 @@ export async function resetOffsets(
   { service, group, topic: requestedTopic }: GroupTarget,
 ): Promise<void> {
   const { l10n } = host;
-  const detail = await service.describeGroup(group);
+  const detail = await host.loadForPrompt(service.describeGroup(group));
+  if (detail === undefined) return;
   const topic =
     requestedTopic ?? (await pickGroupTopic(host, service, detail, l10n.t('Reset Offsets of {0}', group)));
   if (topic === undefined) return;
@@ -38,12 +39,17 @@ async function previewAndReset(
   prompt: PromptOptions,
 ): Promise<ActionResult['status'] | undefined> {
   const { l10n } = host;
-  const info = findTopicInfo(await service.metadata([topic]), topic);
+  const cluster = await host.loadForPrompt(service.metadata([topic]));
+  if (cluster === undefined) return undefined;
+  const info = findTopicInfo(cluster, topic);
   if (info === undefined) {
     const denial = await explainDeniedTopics(service, [topic], l10n);
     throw new Error(denial ?? l10n.t('Topic "{0}" does not exist.', topic));
   }
-  const plan = await planOffsetReset(service, await service.describeGroup(group), { topic: info, target });
+  const plan = await host.loadForPrompt(
+    service.describeGroup(group).then((detail) => planOffsetReset(service, detail, { topic: info, target })),
+  );
+  if (plan === undefined) return undefined;
   const omissions = describeOmissions(host, plan);
   if (plan.rows.length === 0) {
     void host.notify('warning', [l10n.t('No offsets were reset.'), ...omissions].join(' '));

@@ -26,6 +26,8 @@ export interface HostDialogs {
     title: string,
     work: (signal: AbortSignal, progress: Progress) => Promise<Result>,
   ): Promise<Result>;
+  /** Awaits the data of the next prompt, which the host may already show. Returns undefined after Escape. */
+  loadForPrompt<Data>(load: Promise<Data>): Promise<Data | undefined>;
   /** Returns the value of the selected item, or of the item's button. */
   pick<Value>(entries: readonly PickEntry<Value>[], options: PickOptions<Value>): Promise<Value | undefined>;
   pickMany<Value>(

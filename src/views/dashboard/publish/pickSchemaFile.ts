@@ -15,10 +15,9 @@ export async function pickSchemaFile(
   project: SchemaFileSource,
 ): Promise<string | undefined> {
   const { l10n } = host;
-  const files = new Set([
-    ...(project.listVisibleSchemaFiles?.() ?? []),
-    ...(await project.findSchemaFiles()),
-  ]);
+  const found = await host.loadForPrompt(project.findSchemaFiles());
+  if (found === undefined) return undefined;
+  const files = new Set([...(project.listVisibleSchemaFiles?.() ?? []), ...found]);
   const items: PickItem<{ readonly file?: string }>[] = Array.from(files, (file) => ({
     label: basename(file),
     description: toDisplayPath(project.folders(), file),

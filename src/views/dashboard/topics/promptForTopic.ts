@@ -50,7 +50,8 @@ export async function promptForTopic(
   host: HostDialogs,
   { service, rules, defaults, code, name }: CreateTopicOptions,
 ): Promise<NewTopic | undefined> {
-  const cluster = await service.metadata();
+  const cluster = await host.loadForPrompt(service.metadata());
+  if (cluster === undefined) return undefined;
   const { brokers, topics } = cluster;
   const missing = name === '' ? listMissingTopics(code, cluster, host.l10n) : new Map();
   const { partitions } = defaults;

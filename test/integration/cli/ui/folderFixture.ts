@@ -140,6 +140,7 @@ function createAgreeingHost(output: unknown[]): DashboardHost {
     notify: async (_severity, message) => void output.push(message),
     withProgress: (_title, work) => work(new AbortController().signal, { report: () => {} }),
     pick: async (entries) => listValues(entries)[0],
+    loadForPrompt: (load) => load,
     pickMany: async (entries) => listValues(entries),
     input: async ({ value }) => value ?? '1',
     openFile: async () => ({

@@ -17,6 +17,15 @@ describe('the prompt for the target of a command', () => {
     resetUser();
   });
 
+  it('opens before the cluster responds, so that no key reaches the text editor', async () => {
+    const create = mock.method(window, 'createQuickPick');
+    user.selects = 'loans';
+    const topic = prompts.topic();
+    const picker = create.mock.calls[0]?.result;
+    assert.deepEqual([picker?.isOpen, picker?.busy], [true, true]);
+    assert.deepEqual([await topic, picker?.busy, create.mock.callCount()], ['loans', false, 1]);
+  });
+
   for (const [kind, prompt] of Object.entries(prompts)) {
     it(`is still open when the command receives the ${kind}`, async () => {
       const create = mock.method(window, 'createQuickPick');

@@ -4,11 +4,12 @@ import { setImmediate as settle } from 'node:timers/promises';
 import { createDeferred } from '../../deferred.ts';
 import { EventEmitter, type PickItem, window, withStubs } from '../fakeVscode.ts';
 
-const { input, pick, pickMany } = await import('../../../../src/editor/common/quickInputs.ts');
+const { input, loadForPrompt, pick, pickMany } = await import('../../../../src/editor/common/quickInputs.ts');
 
 /** Replaces the next quick pick or input box with one that the test controls. */
 function fakeQuickInput() {
   const [accepted, back] = [new EventEmitter<void>(), new EventEmitter<void>()];
+  const hidden = new EventEmitter<void>();
   const changed = new EventEmitter<string>();
   const fake = withStubs({
     value: '',
@@ -21,6 +22,8 @@ function fakeQuickInput() {
     onDidAccept: accepted.event,
     onDidChangeValue: changed.event,
     onDidTriggerButton: back.event,
+    onDidHide: hidden.event,
+    escape: () => hidden.fire(),
     goBack: () => back.fire(),
     dispose(): void {
       fake.isDisposed = true;
@@ -62,6 +65,45 @@ describe('quick inputs', () => {
     void picker.accept('a');
     assert.equal(await result, 1);
     assert.equal(picker.isDisposed, true);
+  });
+
+  it('keeps the text that is typed during a load, and ignores an early Enter', async () => {
+    const picker = fakeQuickInput();
+    const load = createDeferred();
+    const itemsForText = (text: string) => [{ label: text, value: text }];
+    const result = loadForPrompt(load.promise).then(() =>
+      pick([{ label: 'loans', value: 'loans' }], { itemsForText }),
+    );
+    picker.type('lo');
+    await picker.accept();
+    load.resolve();
+    await settle();
+    assert.deepEqual([picker.value, picker.items.map(({ label }) => label)], ['lo', ['loans', 'lo']]);
+    await picker.accept('loans');
+    assert.equal(await result, 'loans');
+  });
+
+  it('replaces the selection of an input with the text that is typed during a load', async () => {
+    fakeQuickInput().type('paid');
+    await loadForPrompt(settle());
+    const box = fakeQuickInput();
+    const result = input({ value: 'a.<b>.v1', selection: { start: 2, end: 5 } });
+    await box.accept();
+    assert.equal(await result, 'a.paid.v1');
+  });
+
+  it('closes the picker of a load that fails', async () => {
+    const picker = fakeQuickInput();
+    await assert.rejects(loadForPrompt(Promise.reject(new Error('Offline'))), /Offline/);
+    await picker.disposed.promise;
+  });
+
+  it('stops waiting for a load after Escape', async () => {
+    const picker = fakeQuickInput();
+    const result = loadForPrompt(createDeferred().promise);
+    picker.escape();
+    assert.equal(await result, undefined);
+    await picker.disposed.promise;
   });
 
   it('numbers the steps only if there are several', async () => {

@@ -38,15 +38,19 @@ async function listNamePrompts({
   const prompts: string[] = [];
   let openCount = 0;
   const createQuickPick = () => {
-    const pick = remainingPicks.shift();
-    assert.ok(pick !== undefined, 'The wizard shows an unexpected list.');
+    let pick: string | undefined;
     return withStubs({
+      value: '',
       items: [] as { label: string }[],
       activeItems: [] as unknown[],
       get selectedItems() {
         return pick === 'Enter' ? this.activeItems : this.items.filter(({ label }) => label === pick);
       },
-      onDidAccept: queueMicrotask,
+      onDidAccept(listener: () => void): void {
+        pick = remainingPicks.shift();
+        assert.ok(pick !== undefined, 'The wizard shows an unexpected list.');
+        queueMicrotask(listener);
+      },
     });
   };
   mock.method(window, 'createQuickPick', createQuickPick);

@@ -19,10 +19,14 @@ async function edit(entry: object, source: string, value: string): Promise<numbe
   const selections = [{ value: entry }];
   const createQuickPick = () =>
     withStubs({
+      value: '',
+      busy: false,
       items: [],
       selectedItems: selections.splice(0),
       onDidAccept: queueMicrotask,
-      onDidHide: queueMicrotask,
+      onDidHide(listener: () => void): void {
+        if (!this.busy) queueMicrotask(listener);
+      },
     });
   // A second mock of the method would later restore the first one.
   mock.reset();

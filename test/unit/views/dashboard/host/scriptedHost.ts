@@ -38,6 +38,10 @@ export class ScriptedHost implements Host.DashboardHost {
   copyText = async () => undefined;
   openFile: Host.DashboardHost['openFile'] = async () => undefined;
 
+  loadForPrompt<Data>(load: Promise<Data>): Promise<Data> {
+    return load;
+  }
+
   /** `OK` accepts the initial selection. The rows are recorded with their descriptions. */
   async pickMany<Value>(entries: readonly Host.PickEntry<Value>[]): Promise<readonly Value[] | undefined> {
     const items = entries.filter((entry) => 'label' in entry);
