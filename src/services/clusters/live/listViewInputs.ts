@@ -36,6 +36,7 @@ function toComparedGroup(group: PolledGroup): PolledGroup {
   if (cached !== undefined) return cached;
   const compared = {
     ...group,
+    timeLagAt: 0,
     progress: { ...limitAge(progress), partitions: progress.partitions.map(limitAge) },
   };
   comparedGroups.set(group, compared);

@@ -31,7 +31,10 @@ describe('listViewInputs', () => {
 
   it('ignores the growth of a time lag only if it is long and the group is stopped', () => {
     const lagging = (status: 'stopped' | 'reading', minutes: number) => ({
-      groups: createGroups({ status, oldestAgeMs: minutes * 60_000 }),
+      groups: createGroups({ status, oldestAgeMs: minutes * 60_000 }).map((group) => ({
+        ...group,
+        timeLagAt: minutes * 60_000,
+      })),
     });
     assert.equal(isChange(lagging('stopped', 20), lagging('stopped', 21)), false);
     assert.equal(isChange(lagging('stopped', 1), lagging('stopped', 2)), true);
