@@ -209,7 +209,7 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
     }),
     ...registerSubjectCommands(context, clusters, explorer.registry),
     ...topicCommands({ clusters, explorer, live, recreationNotice, index: names.index, naming }),
-    ...topicActions(clusters, publishHistory, payloads, naming),
+    ...topicActions(clusters, publishHistory, payloads, naming, live),
     ...groupActions(liveFlow.programs, live, services.treePanes),
     ...exampleCommands(example, clusters),
     ...practiceCommands(practice),

@@ -104,6 +104,8 @@ describe('stopped temporary groups', () => {
   it('are not deleted if one of them commits during the preview', async () => {
     await open('#/flow');
     await button(page.locator('.flow-view'), 'Delete…').click();
+    await names(dialog(page)).nth(59).waitFor();
+    await button(dialog(page), 'OK').click();
     await dialog(page).getByText(`Delete ${label}?`).waitFor();
     await capture(page, 'temporary-preview');
     const [groupId = ''] = await listTemporaryGroups();
@@ -118,6 +120,7 @@ describe('stopped temporary groups', () => {
     await page.reload();
     await button(page, label).waitFor();
     await button(page, 'Delete…').click();
+    await button(dialog(page), 'OK').click();
     await button(dialog(page), 'Delete').click();
     await page.locator('.temporary-groups').waitFor({ state: 'detached' });
     assert.deepEqual(await listTemporaryGroups(), []);

@@ -63,6 +63,8 @@ describe('a used cluster in the editor', function () {
     const row = page.getByRole('treeitem', { name: /stopped temporary group/ });
     await row.hover();
     await row.getByRole('button', { name: 'Delete Temporary Groups…' }).click();
+    const list = page.locator('.quick-input-widget', { hasText: '60 Selected' });
+    await list.getByRole('button', { name: 'OK' }).click();
     await page.getByRole('dialog').getByText(`Delete ${label}?`).waitFor();
     await page.getByRole('dialog').getByRole('button', { name: 'Delete', exact: true }).click();
     await row.waitFor({ state: 'detached' });

@@ -4,7 +4,7 @@ import type { LocatedUse } from '../../analysis/workspace/control.ts';
 import type { TopicReference, WorkspaceModel } from '../../analysis/workspace/model/workspaceModel.ts';
 import { addTo } from '../../base/multimap.ts';
 import type { LiveFlow } from '../../views/dashboard/flow/liveFlow.ts';
-import type { TopicSummary } from '../../views/sidebar/topicSummary.ts';
+import { listLatestGroupIds, type TopicSummary } from '../../views/sidebar/topicSummary.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
 
 interface ListenerState {
@@ -31,7 +31,9 @@ export class ListenerStates {
     const all = this.#listListeners(use.name);
     // A listener in a library has one reference for each service.
     const own = all.filter(({ file, line }) => file === uri.fsPath && line === use.line);
-    const groupIds = summary?.groups.map(({ group }) => group.groupId) ?? [];
+    const { groups = [], folded = [] } = summary ?? {};
+    // If the code names the group, a folded one belongs to another consumer of the service, such as a test.
+    const groupIds = listLatestGroupIds(use.groupId?.kind === 'known' ? groups : [...groups, ...folded]);
     const { owners } = this.#flow;
     const [ownGroupId] = own.flatMap((listener) => owners.findListenerGroup(listener, groupIds, all) ?? []);
     if (ownGroupId !== undefined) return { ownGroupId };

@@ -79,7 +79,7 @@ export class TopicHover implements vscode.HoverProvider {
       ];
       return `- ${lines.map(escapeMarkdown).join('  \n  ')}`;
     });
-    if (summary.foldedCount) items.push(`- ${describeTemporaryGroups(summary.foldedCount, this.#l10n)}`);
+    if (summary.folded?.length) items.push(`- ${describeTemporaryGroups(summary.folded.length, this.#l10n)}`);
     if (items.length > 0) blocks.push(items.join('\n'));
     else blocks.push(escapeMarkdown(describeNoReaders(summary.groupCompleteness, this.#l10n)));
     if (items.length > 0 && summary.groupCompleteness !== 'complete')

@@ -12,6 +12,7 @@ import {
   type PurgePlan,
   planPurge,
 } from '../../services/admin/purge.ts';
+import { type FoldedGroupSource, readFoldedGroups } from '../../services/clusters/live/readFoldedGroups.ts';
 import { offsetRangeText } from '../../views/sidebar/labels.ts';
 import { messagesText, upperBound } from '../../views/sidebar/messageCounts.ts';
 import type { TargetOf } from '../commands/targets.ts';
@@ -21,12 +22,14 @@ import { promptChoice, promptText } from '../common/wizard.ts';
 
 type TopicTarget = TargetOf<'topic'>;
 
-export async function deleteMessages(target: TopicTarget): Promise<void> {
+export async function deleteMessages(target: TopicTarget, live: FoldedGroupSource): Promise<void> {
   const { service, topic, l10n } = target;
   const wholeTopic = await planPurge(service, topic);
   const obstacle = findPurgeObstacle(wholeTopic, l10n);
   if (obstacle !== undefined) return void showNotice('warning', obstacle);
-  const plan = await promptForPlan(wholeTopic, target);
+  const groupIds = wholeTopic.commits.map(({ groupId }) => groupId);
+  const foldedGroupIds = new Set((await readFoldedGroups(live, groupIds)).map(({ groupId }) => groupId));
+  const plan = await promptForPlan({ ...wholeTopic, foldedGroupIds }, target);
   if (plan === undefined) return;
   const result = await withViewProgress(() => executePurge(service, plan));
   void showNotice(...describeClusterResult(result, service.profile, l10n));

@@ -16,6 +16,7 @@ import type { ClusterService } from '../../client/clusterService.ts';
 import { appendRemoteName, describeClusterResult, prefixRemoteName } from '../../client/remoteName.ts';
 import { identifyTopic } from '../../services/admin/plannedTopics.ts';
 import { executeTopicChange } from '../../services/admin/topicChange.ts';
+import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
 import { publishFile } from '../../views/dashboard/publish/publishFile.ts';
 import type { PublishHistory } from '../../views/dashboard/publish/publishHistory.ts';
 import { topicConfigOwner } from '../../views/sidebar/configOwner.ts';
@@ -44,12 +45,13 @@ export function topicActions(
   publishHistory: PublishHistory,
   payloads: WorkspacePayloads,
   naming: Pick<TopicNaming, 'rules'>,
+  live: LiveCluster,
 ) {
   return {
     'eddy.topic.editConfigs': ({ service, topic, l10n }) =>
       editConfigs(service, topicConfigOwner(topic), l10n.t('Configs of {0}', topic), l10n),
     'eddy.topic.addPartitions': addPartitions,
-    'eddy.topic.deleteRecords': deleteMessages,
+    'eddy.topic.deleteRecords': (target) => deleteMessages(target, live),
     'eddy.topic.publishFile': (target) =>
       publishFile({
         ...target,

@@ -12,6 +12,7 @@ import type { ClusterService } from '../../client/clusterService.ts';
 import type { PartitionOffsets } from '../../client/model.ts';
 import { formatPartition } from '../../cluster/diagnosis/clusterState.ts';
 import { isGeneratedGroupId } from '../../cluster/diagnosis/isGeneratedGroupId.ts';
+import { describeTemporaryGroups } from '../../cluster/diagnosis/progress/describeProgress.ts';
 import { isStreamsTopic, isUserTopic } from '../../formats/naming/derivedTopics.ts';
 import { checkPlannedTopics, identifyTopic, type PlannedTopic } from './plannedTopics.ts';
 
@@ -33,6 +34,8 @@ export interface PurgePlan {
   readonly commits: readonly GroupCommit[];
   /** True if `commits` can omit groups. */
   readonly hasUnknownGroups: boolean;
+  /** The groups that the views fold. The preview only counts them. */
+  readonly foldedGroupIds?: ReadonlySet<string>;
 }
 
 /** Plans to delete all messages. */
@@ -105,9 +108,13 @@ export function listPurgeWarnings(plan: PurgePlan, resetHint: string, l10n: Loca
   }
   const groupIds = listOutOfRangeGroups(plan);
   if (groupIds.length > 0) {
+    const named = groupIds.filter((groupId) => !plan.foldedGroupIds?.has(groupId));
+    const parts = named.length === 0 ? [] : [formatNameList(named, l10n, isGeneratedGroupId)];
+    const foldedCount = groupIds.length - named.length;
+    if (foldedCount > 0) parts.push(describeTemporaryGroups(foldedCount, l10n));
     const risk = l10n.t(
       'The committed offsets of these groups will be out of range: {0}. With auto.offset.reset=latest, they also skip the messages that arrive before they continue.',
-      formatNameList(groupIds, l10n, isGeneratedGroupId),
+      parts.join(', '),
     );
     const advice = l10n.t(
       'To prevent that, reset them afterwards to the earliest offset in the affected partitions.',

@@ -27,8 +27,8 @@ export interface TopicSummary {
   readonly messages: MessageCount | undefined;
   /** The groups that consume the topic, sorted by ID, without the folded ones. */
   readonly groups: readonly GroupOfTopic[];
-  /** The number of stopped temporary groups that have consumed the topic. */
-  readonly foldedCount?: number;
+  /** The stopped temporary groups that have consumed the topic. */
+  readonly folded?: readonly GroupOfTopic[];
   /** Unless it is `complete`, other groups may consume the topic too. */
   readonly groupCompleteness: Completeness;
   /** All groups that the cluster lists, including those of other topics. */
@@ -57,7 +57,7 @@ export function summarizeTopics(snapshot: ClusterSnapshot): ReadonlyMap<string, 
         partitions: partitions.length,
         messages: messages.get(name),
         groups: topicGroups.get(name)?.filter(({ group }) => !group.isFolded) ?? [],
-        foldedCount: topicGroups.get(name)?.filter(({ group }) => group.isFolded).length ?? 0,
+        folded: topicGroups.get(name)?.filter(({ group }) => group.isFolded) ?? [],
         groupCompleteness,
         listedGroups: groups,
       },
@@ -93,13 +93,23 @@ export function findStaleTime(
   return times.filter((at) => isStale(snapshot, at)).sort((a, b) => a - b)[0];
 }
 
-/**
- * Puts the group of a listener first, and then those that need attention. A lens lists only a few groups.
- */
+/** Returns the running groups first, and then the most recently stopped ones. */
+export function listLatestGroupIds(groups: readonly GroupOfTopic[]): readonly string[] {
+  const getStopTime = ({ group: { progress } }: GroupOfTopic): number => {
+    if (progress?.status !== 'stopped') return Number.MAX_SAFE_INTEGER;
+    return progress.fact !== undefined && 'at' in progress.fact ? (progress.fact.at ?? 0) : 0;
+  };
+  return groups.toSorted((a, b) => getStopTime(b) - getStopTime(a)).map(({ group }) => group.groupId);
+}
+
+/** Puts the group of a listener first, even if it is folded, and then those that need attention. */
 export function orderGroups(summary: TopicSummary, ownGroupId: string | undefined): TopicSummary {
   const rank = ({ group, progress }: GroupOfTopic): number =>
     (group.groupId === ownGroupId ? 0 : 2) + (needsAttention(progress) ? 0 : 1);
-  return { ...summary, groups: summary.groups.toSorted((a, b) => rank(a) - rank(b)) };
+  const { folded = [] } = summary;
+  const own = folded.filter(({ group }) => group.groupId === ownGroupId);
+  const groups = [...own, ...summary.groups].sort((a, b) => rank(a) - rank(b));
+  return { ...summary, groups, folded: folded.filter((topicGroup) => !own.includes(topicGroup)) };
 }
 
 /**
@@ -198,11 +208,11 @@ function groupStatusText({ group, progress }: GroupOfTopic, l10n: FormattingLoca
 }
 
 function listGroups(
-  { groups, groupCompleteness, foldedCount = 0 }: TopicSummary,
+  { groups, groupCompleteness, folded = [] }: TopicSummary,
   l10n: FormattingLocalizer,
   formatGroup: (topicGroup: GroupOfTopic) => string,
 ): string {
-  const foldedText = foldedCount > 0 ? describeTemporaryGroups(foldedCount, l10n) : undefined;
+  const foldedText = folded.length > 0 ? describeTemporaryGroups(folded.length, l10n) : undefined;
   if (groups.length === 0) return foldedText ?? noGroupText(groupCompleteness, l10n);
   const omittedCount = groups.length - maxListedGroups;
   return joinLabels([

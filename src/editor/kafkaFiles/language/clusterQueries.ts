@@ -78,7 +78,7 @@ export async function describePolledUsage(
   const summary = snapshot && summarizeTopics(snapshot).get(topic);
   if (snapshot === undefined || summary === undefined || failure !== undefined) return [];
   const lines = [...formatUsage(summary, l10n)];
-  if (summary.foldedCount) lines.push(describeTemporaryGroups(summary.foldedCount, l10n));
+  if (summary.folded?.length) lines.push(describeTemporaryGroups(summary.folded.length, l10n));
   const staleAt = findStaleTime(snapshot, topic, summary);
   if (staleAt !== undefined) lines.push(asOfText(staleAt, l10n));
   return [...lines, ...noteOtherGroups(summary.groupCompleteness, l10n)];

@@ -1,8 +1,9 @@
 /** Decides which groups all views fold into the row of stopped temporary groups. */
+import { addTo } from '../../../base/multimap.ts';
 import { needsAttention } from '../../../cluster/diagnosis/progress/needsAttention.ts';
 import { removeFailureSuffix } from '../../../formats/naming/derivedTopics.ts';
 import type { PolledGroup } from './clusterSnapshot.ts';
-import { isTemporaryGroupId } from './isTemporaryGroupId.ts';
+import { getFixedPart, isTemporaryGroupId } from './isTemporaryGroupId.ts';
 
 /** Unchanged lists and groups keep their identity, because the views detect changes by it. */
 export class GroupFolding {
@@ -23,7 +24,7 @@ export class GroupFolding {
   }
 
   #markList(groups: readonly PolledGroup[]): readonly PolledGroup[] {
-    const candidates = groups.filter((group) => isStopped(group) && isTemporaryGroupId(group.groupId));
+    const candidates = listRepeatedRuns(groups).filter(isStopped);
     if (candidates.length === 0) return groups;
     const named = new Set(this.#listCodeGroups());
     const unnamed = candidates.filter(
@@ -39,6 +40,14 @@ export class GroupFolding {
     this.#groups.set(group, marked);
     return marked;
   }
+}
+
+/** A generated ID without a similar one can belong to a lasting group, such as that of a tenant. */
+function listRepeatedRuns(groups: readonly PolledGroup[]): readonly PolledGroup[] {
+  const byFixedPart = new Map<string, PolledGroup[]>();
+  for (const group of groups)
+    if (isTemporaryGroupId(group.groupId)) addTo(byFixedPart, getFixedPart(group.groupId), group);
+  return [...byFixedPart.values()].filter((runs) => runs.length > 1).flat();
 }
 
 /** An empty group is not enough, because a consumer that assigns its own partitions is not a member. */

@@ -18,3 +18,10 @@ export function isTemporaryGroupId(groupId: string): boolean {
   if (persistentId.test(groupId)) return false;
   return [uuid, epochTime, hexSuffix, randomFraction].some((pattern) => pattern.test(groupId));
 }
+
+/** Returns a temporary ID with `*` for the parts that can differ between runs, such as a process ID. */
+export function getFixedPart(groupId: string): string {
+  const masked = groupId.split(uuid).join('*').split(epochTime).join('*');
+  // A short word with a digit is a name, such as `v2` or `k8s`.
+  return masked.replace(/[a-z\d]{5,}|(?<![a-z\d])\d+/gi, (word) => (/\d/.test(word) ? '*' : word));
+}

@@ -139,7 +139,7 @@ export async function deleteTemporaryGroups(
         'Nothing was deleted. Eddy is still checking whether your code uses these groups. Try again in a moment.',
       ),
     );
-  const groups = service.profile.isRemote ? await pickOwnGroups(host, folded) : folded;
+  const groups = await pickOwnGroups(host, service, folded);
   const [first] = groups;
   if (first === undefined) return;
   const names = formatNameList(
@@ -160,13 +160,20 @@ export async function deleteTemporaryGroups(
   );
 }
 
-/** Other people use a remote cluster too, and a preview names only the first groups. */
+/** A preview names only the first groups. Other people use a remote cluster too, so it has no selection. */
 async function pickOwnGroups(
   host: HostDialogs,
+  { profile }: GroupTarget['service'],
   groups: readonly GroupDetail[],
 ): Promise<readonly GroupDetail[]> {
-  const items = groups.map((group) => ({ label: group.groupId, value: group }));
-  const title = host.l10n.t('Select the groups to delete. Some may belong to other teams.');
+  const items = groups.map((group) => ({
+    label: group.groupId,
+    value: group,
+    isSelected: !profile.isRemote,
+  }));
+  const title = profile.isRemote
+    ? host.l10n.t('Select the groups to delete. Some may belong to other teams.')
+    : host.l10n.t('Select the groups to delete');
   return (await host.pickMany(items, { title })) ?? [];
 }
 

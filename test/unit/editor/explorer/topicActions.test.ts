@@ -38,7 +38,7 @@ async function deleteMessages(
     partition: clicked,
     l10n: createFormattingLocalizer(englishLocalizer, 'en'),
   };
-  await topicActions(stub, stub, stub, stub)['eddy.topic.deleteRecords'](target as never);
+  await topicActions(stub, stub, stub, stub, stub)['eddy.topic.deleteRecords'](target as never);
   return deleted;
 }
 

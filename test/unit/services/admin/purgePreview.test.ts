@@ -48,6 +48,24 @@ describe('the preview of a purge', () => {
     assert.match(listPurgeWarnings(plan, '', l10n).join(), /out of range: mail, .* and 51 more/);
   });
 
+  it('counts the folded groups that the purge affects', () => {
+    const commits = ['a', 'b', 'mail', 'c'].map((groupId, committed) => ({
+      groupId,
+      partition: 0,
+      committed,
+    }));
+    const plan = createPlan({
+      ranges: [{ partition: 0, low: 0, high: 3 }],
+      commits,
+      foldedGroupIds: new Set(['a', 'b', 'c']),
+    });
+    assert.match(listPurgeWarnings(plan, '', l10n).join(), /range: mail, 2 stopped temporary groups\./);
+    assert.match(
+      listPurgeWarnings(limitPurge(plan, 0, 1), '', l10n).join(),
+      /range: 1 stopped temporary group\./,
+    );
+  });
+
   it('advises restoring the policy, and never changing that of an internal topic', () => {
     const explain = (name: string): string =>
       findPurgeObstacle(createPlan({ topic: { name }, isOnlyCompacted: true }), l10n) ?? '';

@@ -11,18 +11,19 @@ const { group: running, profile } = new FakeGroupService();
 const first = { ...running, groupId: 'console-consumer-1', members: [], isFolded: true };
 const second = { ...first, groupId: 'console-consumer-2' };
 
-/** Confirms the preview of both groups, and returns the deleted IDs. In a list, it selects the last group. */
+/** Confirms the preview of both groups, and returns the deleted IDs. In the list, it toggles one group. */
 async function confirm(
   afterPreview: readonly PolledGroup[],
-  { isReadingCode = false, isRemote = false } = {},
+  { isReadingCode = false, isRemote = false, toggled = '' } = {},
 ): Promise<string[]> {
   const deleted: string[] = [];
   const host = new ScriptedHost();
   host.confirm = async ({ actions }) => actions[0];
   host.pickMany = async (entries) =>
-    entries
-      .slice(-1)
-      .flatMap((entry) => ('value' in entry && entry.value !== undefined ? [entry.value] : []));
+    entries.flatMap((entry) => {
+      if (!('value' in entry) || entry.value === undefined) return [];
+      return Boolean(entry.isSelected) === (entry.label === toggled) ? [] : [entry.value];
+    });
   const deleteGroups = async (groupIds: readonly string[]) => {
     deleted.push(...groupIds);
     return new Map();
@@ -57,7 +58,13 @@ describe('deleteTemporaryGroups', () => {
   });
 
   it('deletes only the selected groups on a remote cluster', async () => {
-    assert.deepEqual(await confirm([first, second], { isRemote: true }), [second.groupId]);
+    assert.deepEqual(await confirm([first, second], { isRemote: true, toggled: second.groupId }), [
+      second.groupId,
+    ]);
+  });
+
+  it('keeps a group that the user clears in the list', async () => {
+    assert.deepEqual(await confirm([first, second], { toggled: second.groupId }), [first.groupId]);
   });
 
   it('fails if the state of a group is unknown', async () => {
