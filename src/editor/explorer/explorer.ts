@@ -42,7 +42,7 @@ import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { TopicNaming } from '../naming/topicNaming.ts';
 import { listPolledInputs } from './listPolledInputs.ts';
 import { RowDetails } from './rowDetails.ts';
-import type { TreePane, TreePanes } from './treePane.ts';
+import type { RowHandle, TreePane, TreePanes } from './treePane.ts';
 
 const viewId = 'eddy.explorer';
 const groupsViewId = 'eddy.groups';
@@ -95,7 +95,7 @@ export class Explorer implements vscode.Disposable {
     activities: Activities,
     globalState: vscode.Memento,
   ) {
-    this.#clusterPane = treePanes.create(viewId);
+    this.#clusterPane = treePanes.create(viewId, (row) => this.#loadChildren(row));
     this.#groupPane = treePanes.create(groupsViewId);
     this.#live = live;
     this.#programs = programs;
@@ -140,10 +140,7 @@ export class Explorer implements vscode.Disposable {
       naming.onDidChange(() => this.#render()),
       remotes.onDidChange(() => this.#render()),
       activities.onDidChange(() => this.#render()),
-      this.#clusterPane.view.onDidExpandElement(({ element }) => void this.#details.readConfigs(element)),
-      this.#clusterPane.onDidRequestChildren(({ id, subject }) => {
-        if (id === schemasNodeId || id === `subject ${subject}`) void this.registry.expand(subject);
-      }),
+      this.#clusterPane.view.onDidExpandElement(({ element }) => void this.#details.reloadConfigs(element)),
     );
     void vscode.commands.executeCommand('setContext', showInternalKey, this.#showInternal);
     void vscode.commands.executeCommand('setContext', sortKey, this.#viewOptions.sort);
@@ -265,6 +262,12 @@ export class Explorer implements vscode.Disposable {
     this.#viewOptions = { ...this.#viewOptions, ...change };
     this.#render();
     await this.#live.updateDemand();
+  }
+
+  #loadChildren(row: RowHandle): Promise<void> {
+    const { id, subject } = row;
+    if (id === schemasNodeId || id === `subject ${subject}`) return this.registry.expand(subject);
+    return this.#details.loadConfigs(row);
   }
 
   async #readAcls(): Promise<void> {

@@ -28,8 +28,16 @@ export class RowDetails {
     return this.#configs.get(configsNodeId(owner));
   }
 
+  async loadConfigs(row: RowHandle): Promise<void> {
+    if (!this.#configs.has(row.id)) await this.#readConfigs(row);
+  }
+
+  async reloadConfigs(row: RowHandle): Promise<void> {
+    if (this.#configs.has(row.id)) await this.#readConfigs(row);
+  }
+
   /** Does nothing unless the row is a Configs row. */
-  async readConfigs({ id, topic, broker }: RowHandle): Promise<void> {
+  async #readConfigs({ id, topic, broker }: RowHandle): Promise<void> {
     const { current } = this.#clusters;
     const owner = topic === undefined ? brokerConfigOwner(broker ?? -1) : topicConfigOwner(topic);
     if (current === undefined || id !== configsNodeId(owner)) return;
@@ -55,7 +63,7 @@ export class RowDetails {
   /** Reads the loaded configs of these rows again, and marks the ACLs as outdated. */
   async reload(rows: readonly RowHandle[]): Promise<void> {
     this.#acls = { ...this.#acls, connection: undefined };
-    await Promise.all(rows.filter(({ id }) => this.#configs.has(id)).map((row) => this.readConfigs(row)));
+    await Promise.all(rows.map((row) => this.reloadConfigs(row)));
   }
 
   clear(): void {

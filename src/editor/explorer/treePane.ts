@@ -3,6 +3,7 @@
  * It reads children and tooltips only on request, and builds nothing while it is hidden.
  */
 
+import { setImmediate } from 'node:timers/promises';
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
 import { PendingRefreshes } from '../../views/sidebar/pendingRefreshes.ts';
@@ -18,12 +19,15 @@ export interface RowHandle extends Target {
   readonly id: string;
 }
 
+/** Loads the missing data of an expanded row, and shows it before it resolves. */
+type ChildLoader = (row: RowHandle) => Promise<void>;
+
 /** Creates the tree views, and lists their rows for a command that has lost its own. */
 export class TreePanes {
   readonly #panes: TreePane[] = [];
 
-  create(viewId: string): TreePane {
-    const pane = new TreePane(viewId);
+  create(viewId: string, loadChildren?: ChildLoader): TreePane {
+    const pane = new TreePane(viewId, loadChildren);
     this.#panes.push(pane);
     return pane;
   }
@@ -37,7 +41,9 @@ export class TreePane implements vscode.TreeDataProvider<RowHandle>, vscode.Disp
   readonly view: vscode.TreeView<RowHandle>;
   readonly #changed = new vscode.EventEmitter<RowHandle[] | undefined>();
   readonly #pending = new PendingRefreshes();
-  readonly #childrenRequested = new vscode.EventEmitter<RowHandle>();
+  readonly #loadChildren: ChildLoader | undefined;
+  /** For each waiting request of children, the IDs of its row and that row's ancestors. */
+  readonly #waitingPaths = new Set<readonly string[]>();
   readonly #handles = new Map<string, RowHandle>();
   readonly #commands: RowCommands;
   readonly #disposables = new DisposableStore();
@@ -55,13 +61,9 @@ export class TreePane implements vscode.TreeDataProvider<RowHandle>, vscode.Disp
   readonly #parents = new Map<string, string>();
 
   readonly onDidChangeTreeData = this.#changed.event;
-  /**
-   * Fires when VS Code requests a row's children, which means that the row is expanded. `onDidExpandElement`
-   * can miss a row that expands during a refresh.
-   */
-  readonly onDidRequestChildren = this.#childrenRequested.event;
 
-  constructor(viewId: string) {
+  constructor(viewId: string, loadChildren?: ChildLoader) {
+    this.#loadChildren = loadChildren;
     this.#commands = new RowCommands(viewId);
     this.view = vscode.window.createTreeView(viewId, {
       treeDataProvider: this,
@@ -72,7 +74,6 @@ export class TreePane implements vscode.TreeDataProvider<RowHandle>, vscode.Disp
       this.view,
       this.#commands,
       this.#changed,
-      this.#childrenRequested,
       this.view.onDidChangeVisibility(() => this.#update()),
       this.view.onDidCollapseElement(({ element }) => this.#collapsedIds.add(element.id)),
       this.view.onDidExpandElement(({ element }) => this.#collapsedIds.delete(element.id)),
@@ -81,6 +82,7 @@ export class TreePane implements vscode.TreeDataProvider<RowHandle>, vscode.Disp
 
   getTreeItem(handle: RowHandle): vscode.TreeItem {
     this.#pending.markRead(handle);
+    for (const path of this.#waitingPaths) if (path.includes(handle.id)) this.#waitingPaths.delete(path);
     if (this.#collapsedIds.delete(handle.id)) this.#openIds.delete(handle.id);
     const node = this.#nodes.get(handle.id);
     return node === undefined ? new vscode.TreeItem('') : toTreeItem(node, this.#commands.get(node));
@@ -94,16 +96,16 @@ export class TreePane implements vscode.TreeDataProvider<RowHandle>, vscode.Disp
     return item;
   }
 
-  getChildren(handle?: RowHandle): RowHandle[] {
+  getChildren(handle?: RowHandle): RowHandle[] | Promise<RowHandle[]> {
     // The request can arrive before the event that the view is visible.
     this.#update();
     if (handle === undefined) return this.#roots.map((node) => this.#getHandle(node));
-    this.#childrenRequested.fire(handle);
+    // `onDidExpandElement` cannot start the loading, because it misses a row that expands during a refresh.
+    const loading = this.#loadChildren?.(handle);
     this.#collapsedIds.delete(handle.id);
-    const parent = this.#nodes.get(handle.id);
-    if (parent === undefined) return [];
-    this.#open(parent);
-    return parent.children.map((node) => this.#getHandle(node));
+    const children = this.#listChildren(handle);
+    const isMissing = children.length === 0 && this.#nodes.get(handle.id)?.view.collapsible === 'collapsed';
+    return isMissing && loading !== undefined ? this.#awaitChildren(handle, loading) : children;
   }
 
   getParent(handle: RowHandle): RowHandle | undefined {
@@ -155,6 +157,27 @@ export class TreePane implements vscode.TreeDataProvider<RowHandle>, vscode.Disp
 
   dispose(): void {
     this.#disposables.dispose();
+  }
+
+  #listChildren({ id }: RowHandle): RowHandle[] {
+    const parent = this.#nodes.get(id);
+    if (parent === undefined) return [];
+    this.#open(parent);
+    return parent.children.map((node) => this.#getHandle(node));
+  }
+
+  /**
+   * Returns no rows if VS Code has refreshed the row or an ancestor in the meantime. It then repeats its
+   * request, and would register these rows under a parent that it has discarded.
+   */
+  async #awaitChildren(handle: RowHandle, loading: Promise<void>): Promise<RowHandle[]> {
+    const path: string[] = [];
+    for (let row: RowHandle | undefined = handle; row; row = this.getParent(row)) path.push(row.id);
+    this.#waitingPaths.add(path);
+    await loading;
+    // The loaded data can itself start a refresh.
+    await setImmediate();
+    return this.#waitingPaths.delete(path) ? this.#listChildren(handle) : [];
   }
 
   #update(): void {

@@ -50,7 +50,7 @@ export function configsNode(
     },
     children:
       sorted?.map((entry) => configNode(owner, entry, l10n)) ??
-      (failure === undefined ? [loadingNode(owner, l10n)] : [failureNode(owner, failure, l10n)]),
+      (failure === undefined ? [] : [failureNode(owner, failure, l10n)]),
   };
 }
 
@@ -86,16 +86,6 @@ function failureNode(owner: ConfigOwner, { name, message }: KafkaError, l10n: Fo
     id: `${configsNodeId(owner)} failure`,
     target: {},
     view: { label, icon: 'warning', context: 'notice', collapsible: 'none', accessibilityLabel: label },
-    children: [],
-  };
-}
-
-function loadingNode(owner: ConfigOwner, l10n: FormattingLocalizer): TreeNode {
-  const label = l10n.t('Loading configs…');
-  return {
-    id: `${configsNodeId(owner)} reading`,
-    target: {},
-    view: { label, icon: 'loading~spin', context: 'notice', collapsible: 'none', accessibilityLabel: label },
     children: [],
   };
 }

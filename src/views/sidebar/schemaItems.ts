@@ -10,12 +10,13 @@ import type { RegistrySnapshot, VersionSnapshot } from '../../services/clusters/
 import { joinLabels } from './labels.ts';
 import { dimNode, noticeNode } from './notices.ts';
 import { shortenRows } from './shortenRows.ts';
-import type { ItemView, Target, TreeNode } from './tree.ts';
+import { type ItemView, type Target, type TreeNode, withView } from './tree.ts';
 import { createNameFilter, type TreeViewOptions } from './viewOptions.ts';
 
 export const schemasNodeId = 'schemas';
 
 const openOnSelect = { command: 'eddy.schemas.open', passesTarget: true } as const;
+const loadOnExpand = { collapsible: 'collapsed' } as const;
 const warningIcon = { icon: 'warning', color: 'list.warningForeground' } as const;
 
 export function schemasNode(
@@ -59,7 +60,7 @@ export function schemasNode(
       children,
     );
   }
-  if (list === undefined) return createNode(schemasNodeId, {}, view, [loadingNode(schemasNodeId, l10n)]);
+  if (list === undefined) return withView(createNode(schemasNodeId, {}, view), loadOnExpand);
   return createNode(schemasNodeId, {}, view, [
     ...(subjects.length === 0 ? emptyRegistryNodes(l10n) : []),
     ...rows,
@@ -117,7 +118,7 @@ function subjectNode(
   const id = `subject ${subject}`;
   const view = { label: subject, icon: 'json', context: 'subject' };
   const detail = details.get(subject);
-  if (detail === undefined) return createNode(id, { subject }, view, [loadingNode(id, l10n)]);
+  if (detail === undefined) return withView(createNode(id, { subject }, view), loadOnExpand);
   if (detail instanceof Error)
     return createNode(id, { subject }, { ...view, ...warningIcon }, [failureNode(id, detail, l10n)]);
   const activeVersions = detail.versions.filter(({ isDeleted }) => !isDeleted);
@@ -208,10 +209,6 @@ function showMoreNode(omittedCount: number, l10n: FormattingLocalizer): TreeNode
     icon: 'ellipsis',
     command: 'eddy.explorer.showMore',
   });
-}
-
-function loadingNode(parent: string, l10n: FormattingLocalizer): TreeNode {
-  return noticeNode(parent, { label: l10n.t('Loading…'), icon: 'loading~spin' });
 }
 
 function failureNode(parent: string, { message }: Error, l10n: FormattingLocalizer): TreeNode {

@@ -40,12 +40,12 @@ describe('TreePane', () => {
     return dimNode(withView(row, { collapsible: 'collapsed' }, buildTooltip));
   }
 
-  beforeEach(() => {
+  beforeEach(async () => {
     view.visible = true;
     mock.method(window, 'createTreeView', () => view);
     pane = new TreePane('test');
     show('first');
-    parent = pane.getChildren()[0] ?? assert.fail('no row');
+    parent = (await pane.getChildren())[0] ?? assert.fail('no row');
     pane.onDidChangeTreeData((rows) => refreshed.push(...(rows?.map(({ id }) => id) ?? ['root'])));
   });
 
@@ -60,8 +60,8 @@ describe('TreePane', () => {
     assert.deepEqual([built, refreshed], [['row'], []]);
   });
 
-  it('updates children for as long as VS Code retains them', () => {
-    pane.getChildren(parent);
+  it('updates children for as long as VS Code retains them', async () => {
+    await pane.getChildren(parent);
     collapsed.fire({ element: parent });
     show('second');
     assert.deepEqual(refreshed, ['notice child']);
@@ -69,7 +69,7 @@ describe('TreePane', () => {
     show('third');
     assert.deepEqual(built, ['row']);
     assert.deepEqual(
-      pane.getChildren(parent).map((row) => pane.getTreeItem(row).label),
+      (await pane.getChildren(parent)).map((row) => pane.getTreeItem(row).label),
       ['third'],
     );
   });
@@ -83,14 +83,33 @@ describe('TreePane', () => {
     assert.equal(pane.resolveTreeItem({}, parent).tooltip, 'second');
   });
 
-  it('builds the rows of a hidden view when it appears', () => {
-    pane.getChildren(parent);
+  it('builds the rows of a hidden view when it appears', async () => {
+    await pane.getChildren(parent);
     view.visible = false;
     show('second');
     assert.deepEqual(built, []);
     view.visible = true;
     visibilityChanged.fire();
     assert.deepEqual(refreshed, ['notice child']);
+  });
+
+  describe('with children that load on request', () => {
+    beforeEach(() => {
+      pane.dispose();
+      pane = new TreePane('test', () => Promise.resolve('loaded').then(show));
+      pane.show(() => [{ ...createRow(''), children: [] }]);
+    });
+
+    it('awaits them without an expansion event', async () => {
+      assert.deepEqual(await pane.getChildren(parent), [{ id: 'notice child' }]);
+    });
+
+    it('returns them only to the request that follows a refresh', async () => {
+      const outdated = pane.getChildren(parent);
+      pane.getTreeItem(parent);
+      assert.deepEqual(await outdated, []);
+      assert.deepEqual(pane.getChildren(parent), [{ id: 'notice child' }]);
+    });
   });
 
   it('reveals a row below a collapsed one', async () => {
