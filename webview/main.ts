@@ -16,6 +16,7 @@ import { Announcer } from './frame/announcer.ts';
 import { renderApp } from './frame/app.ts';
 import { connect } from './frame/connect.ts';
 import { showConnectionStatus } from './frame/connectionBanner.ts';
+import { followFocus } from './frame/followFocus.ts';
 import { views } from './frame/views.ts';
 import { post, useChannel } from './page/host.ts';
 import { hostMonitor } from './page/hostMonitor.ts';
@@ -51,7 +52,7 @@ function hasRenderedView(root: HTMLElement): boolean {
 
 function connectVsCode(root: HTMLElement): void {
   showConnectionStatus(root);
-  connect(views);
+  connect(views, followFocus(root, views));
 }
 
 function connectBrowser(root: HTMLElement): void {

@@ -84,3 +84,14 @@ export async function killBroker(page: Page, id: number): Promise<void> {
     .getByText('killed')
     .waitFor();
 }
+
+/** Presses Tab until the control has the focus. */
+export async function tabTo(page: Page, control: Locator): Promise<void> {
+  const maxPresses = 30;
+  await control.waitFor();
+  for (let press = 0; press < maxPresses; press++) {
+    await page.keyboard.press('Tab');
+    if (await control.evaluate((element) => element.matches(':focus-within'))) return;
+  }
+  throw new Error(`${maxPresses} presses of Tab did not reach ${control}`);
+}

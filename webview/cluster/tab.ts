@@ -11,6 +11,7 @@ import { button, checkbox, iconButton, radioGroup } from '../controls/controls.t
 import { renderLoading } from '../controls/emptyState.ts';
 import { icon } from '../controls/icons.ts';
 import { sectionToggle } from '../controls/sectionToggle.ts';
+import { selectField } from '../controls/selectField.ts';
 import { formatClock } from '../format/format.ts';
 import * as frame from '../state/state.ts';
 import type { View } from '../state/view.ts';
@@ -36,6 +37,7 @@ export const clusterTab: View = {
             <section class="story" aria-label=${state.section.value === 'clients' ? l10n.t('Clients') : l10n.t('Timeline')} data-region>${view.isControllable ? renderLowerSection(view) : html`<p class="muted nothing">${describeSection(view)}</p>`}</section>
           </div>`;
   },
+  mainControl: () => '.cards button, .cards [tabindex="0"]',
   status: renderStatus,
   onKey(event) {
     if (state.section.value === 'zookeeper') return false;
@@ -44,7 +46,7 @@ export const clusterTab: View = {
       return true;
     }
     if (event.key === '/') {
-      document.getElementById('cluster-filter')?.focus();
+      selectField('cluster-filter');
       return true;
     }
     return false;

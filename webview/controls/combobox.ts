@@ -10,6 +10,7 @@ import { shortenNames } from '../../src/base/shortenNames.ts';
 import { isPattern } from '../../src/base/wildcard.ts';
 import { type FilteredOptions, filterListOptions, filterOptions, splitLastEntry } from './filterOptions.ts';
 import { type IconName, icon } from './icons.ts';
+import { selectField } from './selectField.ts';
 
 export interface OptionFold {
   readonly label: string;
@@ -155,15 +156,9 @@ export class Combobox {
   #onMouseDown(event: MouseEvent, options: ComboboxOptions): void {
     if (this.#openState.value === undefined && event.button === 0) {
       event.preventDefault();
-      this.#selectText();
+      selectField(this.#id);
       this.#show(options);
     }
-  }
-
-  #selectText(): void {
-    const field = document.getElementById(this.#id) as HTMLInputElement | null;
-    field?.focus();
-    field?.select();
   }
 
   #show({ value }: ComboboxOptions): void {
@@ -173,7 +168,7 @@ export class Combobox {
   #toggle(event: MouseEvent, options: ComboboxOptions): void {
     event.preventDefault(); // Keep the focus in the field.
     if (this.#openState.value === undefined) {
-      this.#selectText();
+      selectField(this.#id);
       this.#show(options);
     } else {
       this.#openState.value = undefined;
@@ -182,13 +177,15 @@ export class Combobox {
 
   #onInput(text: string, options: ComboboxOptions): void {
     const { shown } = findMatches(options, text);
-    const entry = options.listHint === undefined ? text : splitLastEntry(text).entry;
+    const entry = options.listHint === undefined ? text.trim() : splitLastEntry(text).entry;
     const highlightsMatch =
       options.selectsFirstMatch === true && entry !== '' && !isPattern(entry) && shown.length > 0;
+    // An exact name wins, even if the list is truncated before it.
+    const matchIndex = options.options.includes(entry) ? shown.indexOf(entry) : 0;
     this.#openState.value = {
       initialValue: this.#openState.value?.initialValue ?? options.value,
       typedText: text,
-      activeIndex: highlightsMatch ? Math.max(0, shown.indexOf(entry)) : -1,
+      activeIndex: highlightsMatch ? matchIndex : -1,
     };
     options.onInput?.(text);
   }
@@ -208,7 +205,7 @@ export class Combobox {
     this.#openState.value = undefined;
     options.onChoose(value);
     requestAnimationFrame(() => {
-      if (document.activeElement?.id === this.#id) this.#selectText();
+      if (document.activeElement?.id === this.#id) selectField(this.#id);
     });
   }
 

@@ -161,7 +161,7 @@ export function dropdown(options: DropdownOptions): TemplateResult {
 export function keyedDropdown(key: unknown, options: DropdownOptions): TemplateResult {
   const selector = `vscode-dropdown[aria-label="${CSS.escape(options.label)}"]`;
   const focused = document.activeElement?.closest(selector);
-  if (focused)
+  if (focused && document.hasFocus())
     queueMicrotask(() => {
       if (!focused.isConnected) document.querySelector<HTMLElement>(selector)?.focus();
     });

@@ -6,6 +6,7 @@ import { live } from 'lit-html/directives/live.js';
 import { button, iconButton, linkButton } from '../controls/controls.ts';
 import { icon } from '../controls/icons.ts';
 import { type MenuItemOptions, menuItem, moreMenu } from '../controls/moreMenu.ts';
+import { selectField } from '../controls/selectField.ts';
 import { isNarrowWindow } from '../rendering/windowSize.ts';
 import { getRetryAction, getStartAction } from '../state/actions.ts';
 import * as frame from '../state/state.ts';
@@ -39,7 +40,7 @@ export function renderFlowToolbar(snapshot: state.FlowSnapshot): TemplateResult 
 }
 
 export function focusFilter(): void {
-  document.getElementById(filterId)?.focus();
+  selectField(filterId);
 }
 
 /** The action is in the toolbar of a wide window, and in the status line of a narrow one. */

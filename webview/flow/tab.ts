@@ -19,6 +19,8 @@ export const flowTab: View = {
   label: () => l10n.t('Flow'),
   template: renderFlowView,
   rendersOffline: true,
+  // A focused node would dim the rest of the picture.
+  mainControl: () => '.flow-canvas, .flow-lower [tabindex="0"], #view vscode-button',
   status: renderStatus,
   stoppedStatus: renderStoppedStatus,
   onKey: onFlowKey,

@@ -39,6 +39,7 @@ export const groupsTab: View = {
       firstTopic: firstTopic?.name ?? '',
     });
   },
+  mainControl: () => '#group',
   status: renderStatus,
   onKey(event) {
     if (event.key === ' ') {

@@ -4,6 +4,7 @@ import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import { iconButton } from '../controls/controls.ts';
+import { selectField } from '../controls/selectField.ts';
 import { post } from '../page/host.ts';
 import { clusterLifetime, createActionLifetime } from '../page/lifetime.ts';
 import { numbers } from '../state/state.ts';
@@ -36,9 +37,7 @@ export function watchFind(): void {
 
 export function openFind(): void {
   findText.value ??= '';
-  const input = document.querySelector<HTMLInputElement>('#record-find');
-  input?.focus();
-  input?.select();
+  selectField('record-find');
 }
 
 /** Returns false if there is no match. */

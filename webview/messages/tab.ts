@@ -4,6 +4,7 @@ import { computed } from '@preact/signals-core';
 import * as l10n from '@vscode/l10n';
 import { html } from 'lit-html';
 import { isContextMenuKey } from '../controls/contextMenu.ts';
+import { selectField } from '../controls/selectField.ts';
 import { requestedCopy } from '../progress/progressState.ts';
 import * as frame from '../state/state.ts';
 import type { View } from '../state/view.ts';
@@ -38,7 +39,8 @@ export const messagesTab: View = {
   },
   receive(message) {
     messagesModel.receive(message);
-    if (message.type === 'recordsSentBack' && resumeList()) document.getElementById('records')?.focus();
+    if (message.type === 'recordsSentBack' && resumeList() && document.hasFocus())
+      document.getElementById('records')?.focus();
     if (message.type !== 'show' || message.view !== 'messages') return;
     const { topic, start } = message;
     if (topic !== undefined && start !== undefined && 'offset' in start)
@@ -74,6 +76,12 @@ export const messagesTab: View = {
       ? renderStatusLine(input)
       : html`${renderTraceStatus(trace, input)}${renderResult(input)}`;
   },
+  mainControl() {
+    if (state.trace.value !== null) return '#trace-steps';
+    if (state.query.value.topic === '') return '#records-topic';
+    const isLoading = ['idle', 'loading'].includes(state.records.value?.phase ?? 'idle');
+    return isLoading || state.total.value > 0 ? '#records' : '#records-filter';
+  },
   onKey,
   onShortcut,
 };
@@ -93,14 +101,14 @@ function resumeList(): boolean {
 function onShortcut({ key, target, shiftKey, altKey }: KeyboardEvent): boolean {
   if (key.toLowerCase() !== 'f' || shiftKey || altKey) return false;
   if (target instanceof Element && target.closest('#record-detail') !== null) openFind();
-  else document.getElementById('records-filter')?.focus();
+  else selectField('records-filter');
   return true;
 }
 
 function onKey(event: KeyboardEvent): boolean {
   const isPlain = !event.ctrlKey && !event.metaKey && !event.altKey;
   if (event.key === '/' && isPlain) {
-    document.getElementById('records-filter')?.focus();
+    selectField('records-filter');
     return true;
   }
   const inCode = event.target instanceof Element && event.target.closest('.code') !== null;

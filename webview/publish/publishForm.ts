@@ -112,12 +112,18 @@ function renderTopicNotes(input: FormInput): TemplateResult {
 function renderTopicField(input: FormInput): TemplateResult {
   const { cluster, draft } = input;
   const currentInfo = getTopicInfo(input);
+  const names = cluster.topics.map((topic) => topic.name);
+  // The last option accepts a new name that is a part of an existing one.
+  if (draft.topic !== '' && !names.includes(draft.topic)) names.push(draft.topic);
+  const isNew = currentInfo?.exists === false && currentInfo.access === undefined;
   return html`<div class="line">
     ${topicCombobox.template({
       label: l10n.t('Topic'),
       icon: 'list-flat',
       value: draft.topic,
-      options: cluster.topics.map((topic) => topic.name),
+      options: names,
+      details: new Map(isNew ? [[draft.topic, l10n.t('new topic')]] : []),
+      selectsFirstMatch: true,
       placeholder: l10n.t('Select or enter a topic'),
       noMatch: l10n.t('No matches'),
       incompleteReason: explainIncompleteList('topics', cluster.completeness.topics, l10n),

@@ -31,7 +31,7 @@ export function renderPublishHistory({
   numbers,
 }: HistoryInput): TemplateResult {
   const sends = onlyThisTopic ? all.filter(({ topic }) => topic === draft.topic) : all;
-  return html`<section class="recent" aria-label=${l10n.t('Publish history')} data-region tabindex="-1">
+  return html`<section class="recent" aria-label=${l10n.t('Publish history')} data-region tabindex="0">
     <div class="sh"><h2 class="cut grow" title=${l10n.t('last 100 in this session')}>${l10n.t('Publish history')}</h2>
       ${checkbox({
         label: l10n.t('This topic only'),

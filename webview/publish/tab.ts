@@ -35,6 +35,10 @@ export const publishTab: View = {
       isPracticeTopic: isPracticeTopic(state.draft.value.topic),
       publishKey,
     }),
+  mainControl() {
+    if (state.draft.value.topic === '') return '#topic';
+    return state.draft.value.tombstone ? '#key' : '#value';
+  },
   status: () => html``,
   onShortcut(event) {
     if (frame.cluster.value.status === 'loading') return false;

@@ -42,6 +42,8 @@ export interface View extends ViewModel {
    * why it is disabled.
    */
   readonly rendersOffline?: boolean;
+  /** Returns the selector of the control that gets the focus when a command opens the view. */
+  mainControl(): string;
   /** Renders the status line. */
   status(): TemplateResult;
   /** The status line for a stopped cluster. Returns undefined for the default text. */

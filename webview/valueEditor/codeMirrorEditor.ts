@@ -35,6 +35,7 @@ export class CodeMirrorEditor implements ValueEditor {
     this.#getPhrases = getPhrases;
     this.#phrases = getPhrases();
     this.#options = options;
+    this.element.focus = () => this.focus();
     // In a shadow root, CodeMirror uses a constructed style sheet. Elsewhere, it adds a <style> element,
     // which the content security policy blocks.
     const root = this.element.attachShadow({ mode: 'open' });
