@@ -86,7 +86,9 @@ describe('the layout of the Flow view', () => {
     const { page, client } = cluster;
     await page.setViewportSize({ width: 500, height: 660 });
     for (let index = 0; index < 32; index += 1) {
-      const topic = index % 2 === 0 ? shop.payments : shop.coupons;
+      // Three stopped groups of one topic would share a box.
+      const topic = `reports-${Math.floor(index / 2)}`;
+      if (index % 2 === 0) await client.createTopic({ name: topic, partitions: 1, replicationFactor: 1 });
       await client.admin.alterGroupOffsets(`report-${index}`, [{ topic, partition: 0, offset: 0 }]);
     }
     await page.mouse.move(0, 0);

@@ -42,15 +42,32 @@ describe('stopped temporary groups', () => {
     await page.reload();
   });
 
+  it('share a box and one problem with the other stopped groups of their topic', async () => {
+    await open('#/flow');
+    const box = page.locator('.flow-face', { hasText: /7\d stopped\s*groups/ });
+    await box.waitFor();
+    await page.locator('#flow-problems').click();
+    const problems = page.locator('#flow-problems-popover');
+    await problems.getByText(/7\d stopped groups/).waitFor();
+    assert.doesNotMatch(await problems.innerText(), /try1/);
+    await page.keyboard.press('Escape');
+    await box.press('Enter');
+    await page.keyboard.press('ArrowDown');
+    await assertInView(page.locator('.more-item:focus', { hasText: 'debug-orders' }));
+    await capture(page, 'stopped-box');
+    await assertAccessible(page, 'Flow with an expanded box');
+    await page.keyboard.press('Enter');
+    await page.waitForURL(({ hash }) => hash.includes('debug-orders'));
+  });
+
   it('take one row in Flow, unless the filter finds them', async () => {
     await open('#/flow');
-    await assertInView(button(page, label));
     // Flow scrolls to the worst problem, so the visible groups change when it has counted the dead letters.
     const canvas = page.locator('.flow-canvas');
     await canvas.getByRole('button', { name: '4 dead letters. Open' }).waitFor();
     await assertInView(canvas.getByText(/^(billing|mailer|fulfilment|notifications)$/));
     await capture(page, 'temporary-flow');
-    assert.deepEqual(await names(page).allTextContents(), []);
+    assert.deepEqual(await names(page).filter({ visible: true }).allTextContents(), []);
     await button(page, 'Tables').click();
     await assertInView(page.getByRole('rowheader', { name: /billing|mailer|fulfilment|notifications/ }));
     await capture(page, 'temporary-table');
@@ -101,7 +118,18 @@ describe('stopped temporary groups', () => {
     await assertExpands(newestSend(page));
   });
 
+  it('leave the first screen of Flow to the marked path', async () => {
+    await open('#/flow');
+    await button(page, 'Picture').click();
+    const marked = page.locator('.flow-node.flow-marked');
+    await marked.nth(2).waitFor();
+    await capture(page, 'stopped-path');
+    await assertInView(marked, 2);
+  });
+
   it('are not deleted if one of them commits during the preview', async () => {
+    // A wide window always shows the tables, which have the row of these groups.
+    await page.setViewportSize({ width: 1010, height: 670 });
     await open('#/flow');
     await button(page.locator('.flow-view'), 'Delete…').click();
     await names(dialog(page)).nth(59).waitFor();

@@ -29,8 +29,14 @@ const windowMarginPx = 8;
 export function moreMenu({ id, label, text, content }: MoreMenuOptions): TemplateResult {
   const face =
     text === undefined ? icon('ellipsis') : html`<span class="cut">${text}</span>${icon('chevron-down')}`;
+  const button = html`<button type="button" class="more-button" id=${id} popovertarget="${id}-popover" aria-label=${label} title=${label}>${face}</button>`;
+  return withPopover(id, button, content);
+}
+
+/** The button must have this ID, and the `popovertarget` "ID-popover". */
+export function withPopover(id: string, button: TemplateResult, content: TemplateResult): TemplateResult {
   return html`<span class="more-menu" @keydown=${onKeyDown} @focusout=${onFocusOut}>
-    <button type="button" class="more-button" id=${id} popovertarget="${id}-popover" aria-label=${label} title=${label}>${face}</button>
+    ${button}
     <div class="more-popover" id="${id}-popover" popover role="group" aria-labelledby=${id} @beforetoggle=${placePopover}>${content}</div>
   </span>`;
 }

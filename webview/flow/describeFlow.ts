@@ -9,6 +9,7 @@ import type { NumberFormatter } from '../format/format.ts';
 import { describeReading, isStopped } from './describeState.ts';
 import { isWorking, listServices, listTopics } from './flowRows.ts';
 import { type ListedProblem, listProblems } from './listProblems.ts';
+import type { StoppedBox } from './stoppedBoxes.ts';
 
 export interface Headline extends Summary {
   readonly isWarning: boolean;
@@ -31,7 +32,12 @@ export interface FlowCluster extends Pick<ClusterSummary, 'status' | 'staleGroup
 
 const maxListedNames = 3;
 
-export function describeFlow(graph: FlowGraph, cluster: FlowCluster, numbers: NumberFormatter): Headline {
+export function describeFlow(
+  graph: FlowGraph,
+  cluster: FlowCluster,
+  numbers: NumberFormatter,
+  boxes: readonly StoppedBox[] = [],
+): Headline {
   if (cluster.status !== 'running') {
     const isRemembered = graph.edges.some(({ lastSeenAt }) => lastSeenAt !== undefined);
     const details = [
@@ -47,7 +53,7 @@ export function describeFlow(graph: FlowGraph, cluster: FlowCluster, numbers: Nu
       return { isWarning: true, lead: l10n.t('The login failed.'), details, problems: [] };
     return { isWarning: true, lead: l10n.t('The cluster is not responding.'), details, problems: [] };
   }
-  const problems = listProblems(graph, cluster.staleGroups, numbers);
+  const problems = listProblems(graph, cluster.staleGroups, numbers, boxes);
   const [worst] = problems;
   const notes = listNotes(graph, numbers);
   if (worst === undefined) {

@@ -165,7 +165,7 @@ function listNodeRows<Node extends ServiceNode | TopicNode>(
   filter: string,
   focused: FlowGraph,
 ): readonly NodeRow<Node>[] {
-  const inside = new Set(focused.nodes);
+  const inside = new Set(focused.nodes.map(({ id }) => id));
   const names = new Map(graph.nodes.map(({ id, name }) => [id, name]));
   const neighboursById = new Map(nodes.map(({ id }): [string, Neighbour[]] => [id, []]));
   for (const flowEdge of graph.edges) {
@@ -181,7 +181,7 @@ function listNodeRows<Node extends ServiceNode | TopicNode>(
   return nodes
     .map((node) => ({
       key: node.id,
-      rank: inside.has(node) ? rankNode(node) : outsideRank,
+      rank: inside.has(node.id) ? rankNode(node) : outsideRank,
       node,
       neighbours: neighboursById.get(node.id) ?? [],
     }))

@@ -7,6 +7,7 @@ import { describeFlow } from './describeFlow.ts';
 import { foldGroups, listFoldedGroups } from './foldGroups.ts';
 import { narrowToFocus } from './narrowToFocus.ts';
 import { omitInferredEdges } from './omitInferredEdges.ts';
+import { applyStoppedBoxes, listStoppedBoxes } from './stoppedBoxes.ts';
 import { chooseVisibleNodes, type RecentProblems, trackProblems } from './visibleNodes.ts';
 
 export type FlowSnapshot = Extract<FlowUpdate, { readonly type: 'flow' }>;
@@ -37,6 +38,15 @@ export const temporaryGroups = computed((): readonly string[] => {
   const { graph, focus } = snapshot;
   const inFocus = groupIds.filter((groupId) => !focus?.isNarrowed || focus.groups.includes(groupId));
   return listFoldedGroups(graph, inFocus, flowFilter.value, flowPath.value?.nodeIds ?? []);
+});
+export const stoppedBoxes = computed(() => {
+  if (received.value === undefined) return [];
+  const { graph, codeGroups = [] } = received.value;
+  return listStoppedBoxes(graph, {
+    codeGroups,
+    temporaryGroups: temporaryGroups.value,
+    filter: flowFilter.value,
+  });
 });
 /** The graph that the picture, the tables and the headline show. */
 export const flow = computed((): FlowSnapshot | undefined => {
@@ -83,6 +93,10 @@ export const reportedJson = pageLifetime.signal('');
 
 export const focusedGraph = computed(() => flow.value && narrowToFocus(flow.value.graph, flow.value.focus));
 
+export const boxedGraph = computed(
+  () => focusedGraph.value && applyStoppedBoxes(focusedGraph.value, stoppedBoxes.value),
+);
+
 export const headline = computed(() => {
   const cluster = {
     ...frame.cluster.value,
@@ -90,14 +104,17 @@ export const headline = computed(() => {
     hasLoginFailed: frame.error.value?.isLoginFailure,
     isNarrowed: flow.value?.focus?.isNarrowed,
   };
-  return focusedGraph.value && describeFlow(focusedGraph.value, cluster, frame.numbers.value);
+  return (
+    focusedGraph.value && describeFlow(focusedGraph.value, cluster, frame.numbers.value, stoppedBoxes.value)
+  );
 });
 
 /** A filter or a marked path can lead outside the focus. */
 const picturedGraph = computed(() => {
   const ids = new Set(focusedGraph.value?.nodes.map(({ id }) => id));
   const leavesFocus = flowFilter.value.trim() !== '' || flowPath.value?.nodeIds.some((id) => !ids.has(id));
-  return leavesFocus ? flow.value?.graph : focusedGraph.value;
+  if (!leavesFocus || flow.value === undefined) return boxedGraph.value;
+  return applyStoppedBoxes(flow.value.graph, stoppedBoxes.value);
 });
 
 export const visibleNodes = computed(() =>
@@ -116,6 +133,6 @@ export function receive(message: DashboardUpdate): void {
   if (message.type !== 'flow') return;
   batch(() => {
     received.value = message;
-    problems.value = trackProblems(problems.value, focusedGraph.value ?? message.graph, message.at);
+    problems.value = trackProblems(problems.value, boxedGraph.value ?? message.graph, message.at);
   });
 }

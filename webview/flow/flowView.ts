@@ -29,9 +29,7 @@ const isFoldExpanded = {
   },
   set value(expands: boolean) {
     state.showsTemporaryGroups.value = expands;
-    if (!expands) return;
-    selectTable('groups');
-    if (isNarrowWindow.value) state.prefersTables.value = true;
+    if (expands) selectTable('groups');
   },
 };
 
@@ -46,7 +44,7 @@ export function renderFlowView(): TemplateResult {
   return html`<div class="above" @keydown=${onControlKey}>${renderFlowToolbar(snapshot)}</div>
     <div class="main flow-view" id="view" role="tabpanel" aria-labelledby="tab-flow" @keydown=${onControlKey}>
       ${showsPicture ? renderPicture(state.visibleNodes.value) : nothing}${showsTables ? island(renderTables) : nothing}
-      ${renderTemporaryGroups(state.temporaryGroups.value, isFoldExpanded)}
+      ${showsTables ? renderTemporaryGroups(state.temporaryGroups.value, isFoldExpanded) : nothing}
     </div>`;
 }
 
@@ -143,7 +141,8 @@ function chooseDefaultTable({ readings, nodes }: FlowGraph): state.FlowTableId {
 }
 
 function renderTable(table: state.FlowTableId, graph: FlowGraph, filter: string): TemplateResult {
-  const focused = state.focusedGraph.value ?? graph;
+  // The rows of a shared box come last, like those outside the focus.
+  const focused = state.boxedGraph.value ?? graph;
   switch (table) {
     case 'groups':
       return groupTable.render(listGroupRows(graph, filter, focused));

@@ -1,4 +1,4 @@
-/** Removes the stopped temporary groups from the graph. One row below the view represents them. */
+/** Removes stopped groups from the graph. A shared box or a row below the tables represents them. */
 import type { FlowGraph, FlowNode, FlowReading } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { matchesAny } from './flowFilter.ts';
 

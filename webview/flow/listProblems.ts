@@ -9,6 +9,7 @@ import type {
 import type { NumberFormatter } from '../format/format.ts';
 import { describeReading, describeReason } from './describeState.ts';
 import { listDeadLetters, listServices, listTopics } from './flowRows.ts';
+import type { StoppedBox } from './stoppedBoxes.ts';
 
 export interface ListedProblem {
   /** A clause without a full stop. */
@@ -23,18 +24,22 @@ export interface ListedProblem {
   readonly topic?: string | undefined;
 }
 
-/** Outages come first, because they can cause every other problem. A group's progress counts once. */
+/** Outages come first, because they can cause every other problem. A group or a box counts once. */
 export function listProblems(
   graph: FlowGraph,
   staleGroups: readonly string[],
   numbers: NumberFormatter,
+  boxes: readonly StoppedBox[],
 ): ListedProblem[] {
-  const worstReadings = new Map<string, FlowReading>();
+  const boxByGroup = new Map(boxes.flatMap((box) => box.node.groups.map(({ id }) => [id, box])));
+  const worst = new Map<StoppedBox | string, ListedProblem>();
   for (const reading of graph.readings) {
     const isProblem = reading.needsAttention || hasStoppedWithLag(reading);
-    if (isProblem && !worstReadings.has(reading.groupId)) worstReadings.set(reading.groupId, reading);
+    const box = boxByGroup.get(reading.groupId);
+    const key = box ?? reading.groupId;
+    if (isProblem && !worst.has(key)) worst.set(key, toGroupProblem(reading, box));
   }
-  const groups = [...worstReadings.values()].map(toGroupProblem);
+  const groups = [...worst.values()];
   const groupRank = graph.readings[0]?.problem?.rank ?? Infinity;
   const toProblem = (finding: FlowProblem): ListedProblem => toOtherProblem(finding, graph);
   return [
@@ -84,8 +89,11 @@ function hasStoppedWithLag({ status, isUnmeasured, waiting = 0 }: FlowReading): 
   return status === 'stopped' && !isUnmeasured && waiting > 0;
 }
 
-function toGroupProblem(reading: FlowReading): ListedProblem {
+function toGroupProblem(reading: FlowReading, box: StoppedBox | undefined): ListedProblem {
   const { groupId, topic, service, problem, needsAttention } = reading;
+  // The problem has no node, so that the picture does not open on the box.
+  if (box)
+    return { text: `${box.topic}: ${box.node.name}`, isNote: !box.node.needsAttention, groupId, topic };
   const text = describeReading(reading);
   return { text, explanation: problem?.message, isNote: !needsAttention, nodeId: service, groupId, topic };
 }

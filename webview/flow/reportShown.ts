@@ -30,7 +30,10 @@ function listShown(): Record<'topics' | 'groups' | 'detailedTopics', string[]> {
   const listed = nodes.filter(({ id }) => keys.has(id));
   const listedFolded = listFoldedTopics({ nodes, workerTopics }).filter(({ name }) => keys.has(name));
   const hasPicture = (document.querySelector('.flow-upper')?.clientHeight ?? 0) > 0;
-  const shown = hasPicture ? [...listed, ...state.visibleNodes.value.nodes] : listed;
+  // A shared box can have hundreds of groups, which would delay the running ones.
+  const boxIds = new Set(state.stoppedBoxes.value.map(({ node }) => node.id));
+  const drawn = state.visibleNodes.value.nodes.filter(({ id }) => !boxIds.has(id));
+  const shown = hasPicture ? [...listed, ...drawn] : listed;
   const topics = shown.flatMap((node) => (node.type === 'topic' ? [node, ...node.foldedTopics] : []));
   const detailed = [...listed.filter(({ type }) => type === 'topic'), ...listedFolded];
   const groups = [

@@ -12,7 +12,7 @@ import { inlineStyle } from '../../rendering/inlineStyle.ts';
 import { island } from '../../rendering/island.ts';
 import { isNarrowWindow } from '../../rendering/windowSize.ts';
 import { numbers } from '../../state/state.ts';
-import { flow, flowPath, headline } from '../flowState.ts';
+import { flow, flowPath, headline, stoppedBoxes } from '../flowState.ts';
 import type { FlowLayout, Size } from './flowLayout.ts';
 import { LayoutQueue } from './layoutQueue.ts';
 import { edgeKey, findNeighbourhood, listFocusStops, nodeKey } from './navigation.ts';
@@ -50,9 +50,12 @@ function renderPicture(): TemplateResult {
 }
 
 function renderLayout(layout: FlowLayout): TemplateResult {
-  const problem = headline.value?.problems.find(({ nodeId = '' }) => layout.nodes.has(nodeId));
+  const problem = headline.value?.problems.find(
+    ({ nodeId = '', isNote }) => !isNote && layout.nodes.has(nodeId),
+  );
   const problemKey = problem?.nodeId === undefined ? undefined : nodeKey(problem.nodeId);
-  followWorstProblem({ layout, problemKey, isOverview: isOverview.value });
+  const path = flowPath.value?.nodeIds.join() ?? '';
+  followWorstProblem({ layout, problemKey, path, isOverview: isOverview.value });
   // A picture takes space from the table only if its whole height then fits.
   const canFit = layout.height <= window.innerHeight - reservedHeight;
   const preferredHeight = canFit ? layout.height + scrollBarHeight : 0;
@@ -107,7 +110,7 @@ function renderDrawing(graph: PictureGraph, layout: FlowLayout, scale: number): 
     role="toolbar"
     aria-orientation=${layout.isVertical ? 'vertical' : 'horizontal'}
     aria-label=${l10n.t('Services and topics. The arrow keys move along the flow.')}
-    ${inlineStyle({ width: `${layout.width}px`, height: `${layout.height}px`, zoom: String(scale) })}
+    ${inlineStyle({ width: `${layout.width}px`, height: `${layout.height}px`, zoom: String(scale), '--scale': String(scale) })}
     ${ref(revealStart)}
     @pointerover=${focus.onPointerOver}
     @pointerleave=${focus.onPointerLeave}
@@ -132,6 +135,7 @@ function createContext(graph: PictureGraph, tabStop: string | undefined): Pictur
     marked: new Set([...nodeIds.map(nodeKey), ...edgeIds.map(edgeKey)]),
     publishedTopics: givenGraph.value.publishedTopics,
     canCreateTopics: flow.value?.canCreateTopics ?? false,
+    stoppedBoxes: stoppedBoxes.value,
     nodesById: new Map(graph.nodes.map((node) => [node.id, node])),
   };
 }

@@ -5,6 +5,7 @@ import { html, nothing, svg, type TemplateResult } from 'lit-html';
 import { classMap } from 'lit-html/directives/class-map.js';
 import type { FlowEdge, FlowNode, ServiceNode } from '../../../src/views/dashboard/dashboardProtocol.ts';
 import { icon } from '../../controls/icons.ts';
+import { menuItem, withPopover } from '../../controls/moreMenu.ts';
 import { inlineStyle } from '../../rendering/inlineStyle.ts';
 import { isReadOnly, numbers } from '../../state/state.ts';
 import { describeReadOnly } from '../../texts/describeReadOnly.ts';
@@ -24,6 +25,7 @@ import {
   openUnresolved,
 } from '../flowActions.ts';
 import { describeDeadLetterCount } from '../listProblems.ts';
+import type { StoppedBox } from '../stoppedBoxes.ts';
 import {
   describeEdge,
   describeNode,
@@ -46,6 +48,7 @@ export interface PictureContext {
   readonly publishedTopics: ReadonlySet<string>;
   readonly canCreateTopics: boolean;
   readonly nodesById: ReadonlyMap<string, FlowNode>;
+  readonly stoppedBoxes: readonly StoppedBox[];
 }
 
 interface NodeAction {
@@ -56,8 +59,11 @@ interface NodeAction {
 
 /** Names of topics often share a long prefix, so a long name is cut before its last characters. */
 const nameTailLength = 10;
+const maxListedGroups = 100;
 
 export function renderNode(node: FlowNode, box: NodeBox, context: PictureContext): TemplateResult {
+  const stopped = context.stoppedBoxes.find((item) => item.node.id === node.id);
+  if (stopped !== undefined) return renderStoppedBox(stopped, box, context);
   const key = nodeKey(node.id);
   const isMarked = context.marked.has(key);
   const action = findAction(node, context);
@@ -107,6 +113,34 @@ export function renderNode(node: FlowNode, box: NodeBox, context: PictureContext
     </button>
     ${canPublish ? renderPublishButton(node.name) : nothing}${renderDenyBadge(node)}${renderTags(node, context)}
   </div>`;
+}
+
+/** The box expands to a list, because a box for each group would push the services out of view. */
+function renderStoppedBox(
+  { node, topic, edges }: StoppedBox,
+  box: NodeBox,
+  context: PictureContext,
+): TemplateResult {
+  const key = nodeKey(node.id);
+  const classes = {
+    'flow-problem': node.needsAttention,
+    'flow-marked': edges.some(
+      ({ service }) => context.marked.has(nodeKey(service)) && !context.nodesById.has(service),
+    ),
+    'flow-near': context.highlighted.has(key),
+  };
+  const items = node.groups
+    .slice(0, maxListedGroups)
+    .map(({ id }) =>
+      menuItem({ label: id, tooltip: l10n.t('Show in Groups'), onPress: () => openGroup(id, topic) }),
+    );
+  const omittedCount = node.groups.length - items.length;
+  if (omittedCount > 0) items.push(html`<p class="muted">${l10n.t('and {0} more', omittedCount)}</p>`);
+  const button = html`<button type="button" class="flow-face" id=${node.id} popovertarget="${node.id}-popover" data-stop=${key} tabindex=${context.tabStop === key ? 0 : -1}>
+    <b>${splitName(node.name).map(renderNameLine)}</b>
+    <span class="flow-summary">${icon('chevron-down')}${l10n.t('Show all')}</span>
+  </button>`;
+  return html`<div class="flow-node flow-unseen ${classMap(classes)}" data-item=${key} ${place(box)}>${withPopover(node.id, button, html`${items}`)}</div>`;
 }
 
 function findAction(node: FlowNode, { canCreateTopics }: PictureContext): NodeAction | undefined {

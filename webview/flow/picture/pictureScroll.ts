@@ -9,6 +9,8 @@ interface PictureState {
   readonly isOverview: boolean;
   /** The key of the drawn node with the worst problem. */
   readonly problemKey: string | undefined;
+  /** The joined node IDs of the marked path. */
+  readonly path: string;
 }
 
 const tagRoomPx = 16;
@@ -29,7 +31,7 @@ export function followWorstProblem(state: PictureState): void {
   if (shouldReveal(previous, state, drawing.parentElement)) revealStart(drawing);
 }
 
-/** Shows the worst problem, or else the last used item, or else the start of the picture. */
+/** Shows as much as possible of the marked path, or else of the running services. */
 export function revealStart(drawing: Element | undefined): void {
   requestAnimationFrame(() => {
     const picture = drawing?.parentElement;
@@ -37,15 +39,17 @@ export function revealStart(drawing: Element | undefined): void {
     if (!picture || state === undefined) return;
     picture.scrollTo(0, 0);
     const view = picture.getBoundingClientRect();
-    const boxes = [...picture.querySelectorAll(getStartSelector(state))].map((item) =>
-      item.getBoundingClientRect(),
+    const { boxes, required } = findStart(picture, state);
+    const centre = findDensestArea(
+      boxes,
+      { width: picture.clientWidth, height: picture.clientHeight - 2 * tagRoomPx },
+      required,
     );
-    const centre = findDensestArea(boxes, view);
     if (centre === undefined) return;
     const fitsWidth = boxes.every(({ right }) => right <= view.left + picture.clientWidth);
     const fitsHeight = boxes.every(({ bottom }) => bottom + tagRoomPx <= view.top + picture.clientHeight);
-    if (!fitsWidth) picture.scrollLeft = centre.x - view.x - view.width / 2;
-    if (!fitsHeight) picture.scrollTop = centre.y - view.y - view.height / 2;
+    if (!fitsWidth) picture.scrollLeft = centre.x - view.x - picture.clientWidth / 2;
+    if (!fitsHeight) picture.scrollTop = centre.y - view.y - picture.clientHeight / 2;
     revealedPosition.value = getPosition(picture);
     revealedKeys.value = [...new Set([...revealedKeys.value, state.problemKey])];
   });
@@ -56,16 +60,27 @@ function shouldReveal(previous: PictureState, state: PictureState, picture: Elem
   if (previous.layout.isVertical !== state.layout.isVertical) return true;
   if (getActiveItem() !== undefined) return false;
   const hasScrolled = getPosition(picture) !== revealedPosition.value;
+  if (state.path !== '' && state.path !== previous.path) return !hasScrolled || previous.path === '';
   if (state.problemKey === undefined) return !hasScrolled && previous.layout !== state.layout;
   // A picture whose only problem is out of view would look healthy.
   if (previous.problemKey === undefined) return true;
   return !hasScrolled && !revealedKeys.value.includes(state.problemKey);
 }
 
-/** The first column of a wide picture can be almost empty, so it starts where it has the most nodes. */
-function getStartSelector({ problemKey, layout }: PictureState): string {
-  if (problemKey !== undefined) return `[data-item="${CSS.escape(problemKey)}"]`;
-  return hasLastStop() || layout.isVertical ? '[tabindex="0"]' : '.flow-node';
+/** Without a path, the view must include the worst problem, or else the last used item. */
+function findStart(
+  picture: Element,
+  { problemKey }: PictureState,
+): { boxes: DOMRect[]; required?: DOMRect | undefined } {
+  const measure = (selector: string): DOMRect[] =>
+    [...picture.querySelectorAll(selector)].map((item) => item.getBoundingClientRect());
+  const marked = measure('.flow-node.flow-marked');
+  if (marked.length > 0) return { boxes: marked };
+  const running = measure('.flow-node:not(.flow-topic, .flow-unseen)');
+  const boxes = running.length > 0 ? running : measure('.flow-node');
+  let [required] = measure(`[data-item="${CSS.escape(problemKey ?? '')}"]`);
+  if (hasLastStop()) required ??= measure('[tabindex="0"]')[0];
+  return { boxes: required ? [required, ...boxes] : boxes, required };
 }
 
 function getPosition({ scrollLeft, scrollTop }: Element): string {

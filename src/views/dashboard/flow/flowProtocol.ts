@@ -15,6 +15,8 @@ export type FlowUpdate =
       readonly isStale?: boolean;
       /** The groups to fold. The cluster summary has them too, but it arrives separately. */
       readonly temporaryGroups?: readonly string[];
+      /** The group IDs that the code names. */
+      readonly codeGroups?: readonly string[];
       /** `reading` during the first scan. `unavailable` without a folder, or if it cannot be scanned. */
       readonly code: 'read' | 'reading' | 'unavailable';
       /** False while the cluster is stopped or read-only. */

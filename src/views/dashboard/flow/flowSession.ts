@@ -222,6 +222,7 @@ export class FlowSession implements ViewSession {
       canCreateTopics,
       isStale,
       temporaryGroups: groups.filter(({ isFolded }) => isFolded).map(({ groupId }) => groupId),
+      codeGroups: code.serviceIds.flatMap(({ groupIds }) => groupIds),
       assignmentProblems,
       denialCount: code.denials?.length ?? 0,
       connectGap: connectGap && describeConnectGap(connectGap, l10n),

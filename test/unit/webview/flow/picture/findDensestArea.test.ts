@@ -11,6 +11,11 @@ describe('findDensestArea', () => {
     assert.deepEqual(findDensestArea(boxes, view), { x: 750, y: 75 });
   });
 
+  it('includes the required node', () => {
+    const boxes = [box(0, 0), box(100, 0), box(200, 0), box(0, 900), box(200, 900)];
+    assert.deepEqual(findDensestArea(boxes, view, boxes[3]), { x: 150, y: 925 });
+  });
+
   it('falls back to the first node if none fits', () => {
     assert.deepEqual(findDensestArea([box(0, 900)], { width: 10, height: 10 }), { x: 50, y: 925 });
     assert.equal(findDensestArea([], view), undefined);

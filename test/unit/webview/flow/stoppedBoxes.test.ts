@@ -1,0 +1,74 @@
+/** Tests which stopped groups share a box in Flow. */
+import assert from 'node:assert/strict';
+import type { FlowGraph, FlowReading } from '../../../../src/services/flow/flowGraph.ts';
+import {
+  applyStoppedBoxes,
+  type BoxOptions,
+  listStoppedBoxes,
+} from '../../../../webview/flow/stoppedBoxes.ts';
+import { graphOf, groupReading, serviceNode } from '../fixtures/flowGraphs.ts';
+
+function stopped(groupId: string, change: Partial<FlowReading> = {}): FlowReading {
+  return groupReading(groupId, 'orders', { status: 'stopped', waiting: 5, ...change });
+}
+
+function createGraph(readings: readonly FlowReading[]): FlowGraph {
+  const nodes = readings.map(({ groupId: id }) =>
+    serviceNode(id, { origin: 'group', state: 'notRunning', groups: [{ id, match: undefined }] }),
+  );
+  return graphOf(readings, nodes);
+}
+
+function listArrows(graph: FlowGraph, options: Partial<BoxOptions> = {}): string[] {
+  const boxes = listStoppedBoxes(graph, { codeGroups: [], temporaryGroups: [], filter: '', ...options });
+  return applyStoppedBoxes(graph, boxes).edges.map(
+    ({ service, readings }) => `${service} ${readings.map(({ groupId }) => groupId)}`,
+  );
+}
+
+describe('the box of stopped groups', () => {
+  const three = ['a', 'b', 'c'].map((id) => stopped(id));
+  const closed = { type: 'departed', cause: 'disconnected', at: 0 };
+  const departed = (offset?: number) => ({
+    needsAttention: true,
+    fact: { ...closed, offset } as FlowReading['fact'],
+  });
+
+  it('needs three groups of one topic', () => {
+    assert.deepEqual(listArrows(createGraph(three)), ['stopped:orders a,b,c']);
+    assert.equal(listArrows(createGraph(three.with(0, stopped('a', { topic: 'refunds' })))).length, 3);
+  });
+
+  it('has the arrows of all topics of its groups', () => {
+    const graph = createGraph([...three, stopped('a', { topic: 'refunds' })]);
+    assert.deepEqual(listArrows(graph), ['stopped:orders a,b,c', 'stopped:orders a']);
+  });
+
+  it('includes a group that was ended while it was idle', () => {
+    assert.deepEqual(listArrows(createGraph([...three, stopped('d', departed())])), [
+      'stopped:orders d,a,b,c',
+    ]);
+  });
+
+  it("takes the earlier groups from a service's arrow", () => {
+    const readings = [...three, groupReading('d', 'orders')];
+    const groups = readings.map(({ groupId }) => ({ id: groupId, match: 'process' as const }));
+    const graph = graphOf(readings.slice(3), [serviceNode('d', { groups })]);
+    const edges = graph.edges.map((edge) => ({ ...edge, readings }));
+    assert.deepEqual(listArrows({ ...graph, edges, readings }), ['service:d d', 'stopped:orders a,b,c']);
+  });
+
+  const separate: Record<string, [Partial<FlowReading>, Partial<BoxOptions>?]> = {
+    'failed on a message': [departed(7)],
+    'has an unknown state': [{ isUnmeasured: true }],
+    'is reading': [{ status: 'reading' }],
+    'the code names': [{}, { codeGroups: ['d'] }],
+    'the filter matches': [{}, { filter: 'D' }],
+  };
+  for (const [title, [change, options]] of Object.entries(separate)) {
+    it(`omits a group that ${title}`, () => {
+      const graph = createGraph([...three, stopped('d', change)]);
+      assert.deepEqual(listArrows(graph, options), ['service:d d', 'stopped:orders a,b,c']);
+    });
+  }
+});
