@@ -7,9 +7,10 @@ import {
   type SchemaChoice,
   type TopicChoices,
 } from '../schemas/topicChoices.ts';
-import { type DecoderOptions, RecordDecoder } from './recordDecoder.ts';
+import type { DetectionOptions } from './fieldFormat.ts';
+import { RecordDecoder } from './recordDecoder.ts';
 
-export interface TopicDecoderOptions extends Pick<DecoderOptions, 'detectsConnectJson'> {
+export interface TopicDecoderOptions extends DetectionOptions {
   readonly registry: RegistryService | undefined;
   readonly teamChoices: TopicChoices;
   readonly l10n: Localizer;
@@ -44,7 +45,7 @@ export function createTopicDecoder(topic: string, options: TopicDecoderOptions):
     skipsLarge,
     decodesKnownHeaders,
     detectsConnectJson: options.detectsConnectJson,
-    keepsGzip: !detects,
+    compressions: detects ? options.compressions : [],
     choices: { key: choose('key'), value: choose('value') },
     headerFormats: (name) => choose(`header:${name}`)?.format,
     protoFolders: teamChoices,

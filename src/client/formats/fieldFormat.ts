@@ -2,13 +2,16 @@
 
 import { asBuffer, isReadableText } from '../../formats/messages/bytes.ts';
 import { namesLogicalType, startsLikeConnectJson } from '../../formats/messages/formats/connectJson.ts';
-import { detectCompression } from '../../formats/messages/formats/detectCompression.ts';
+import {
+  detectCompression,
+  type PayloadCompression,
+} from '../../formats/messages/formats/detectCompression.ts';
 import { guessFormat, type PayloadTraits } from '../../formats/messages/formats/detection.ts';
 import { parseReadFormat, type ReadFormat } from '../../formats/messages/formats/readFormats.ts';
 
 export interface NamedFormat {
   readonly format: ReadFormat;
-  /** The format as the user would type it. */
+  /** The format as the user would type it, or the detected compression. */
   readonly name: string;
   readonly isDetected: boolean;
 }
@@ -17,12 +20,13 @@ export interface NamedFormat {
 export interface DetectionOptions {
   /** If true, `auto` includes `connect-json`. Set it only for display. Scripts expect the stored JSON. */
   readonly detectsConnectJson?: boolean | undefined;
-  /** If true, `auto` excludes `gzip`. Scripts that unpack values themselves expect the stored bytes. */
-  readonly keepsGzip?: boolean | undefined;
+  /** The compressions that `auto` unpacks. Scripts that unpack values themselves expect the stored bytes. */
+  readonly compressions?: readonly PayloadCompression[] | undefined;
 }
 
 const detectedConnectJson = toNamedFormat('connect-json', true);
-const detectedGzip = toNamedFormat('gzip', true);
+/** Users can select only gzip, so all compressions share its format. */
+const unpackingFormat: ReadFormat = { name: 'gzip' };
 const sampleSize = 100;
 /** A full sample is renewed slowly, so that detection costs little and still follows a change of format. */
 const renewalsPerBatch = 5;
@@ -32,7 +36,7 @@ export class FieldFormat {
   readonly detects: boolean;
   /** True if `auto` includes `connect-json`. Each message contains its schema, so no sample is needed. */
   readonly detectsConnectJson: boolean;
-  readonly #detectsGzip: boolean;
+  readonly #compressions: readonly PayloadCompression[];
   #current: NamedFormat | undefined;
   #appliesToText = true;
   #sample: readonly PayloadTraits[] = [];
@@ -45,7 +49,7 @@ export class FieldFormat {
     const isAuto = name === 'auto';
     this.detects = isAuto && knownName === undefined;
     this.detectsConnectJson = this.detects && options.detectsConnectJson === true;
-    this.#detectsGzip = this.detects && !options.keepsGzip;
+    this.#compressions = this.detects ? (options.compressions ?? ['gzip']) : [];
     this.#current = toNamedFormat(isAuto ? knownName : name, isAuto);
   }
 
@@ -56,8 +60,10 @@ export class FieldFormat {
 
   /** Returns undefined if no format applies to these bytes. */
   formatOf(bytes: Uint8Array): NamedFormat | undefined {
+    const compression = detectCompression(bytes);
     // The sample does not decide this, because many applications compress only their large values.
-    if (this.#detectsGzip && detectCompression(bytes) === 'gzip') return detectedGzip;
+    if (compression !== undefined && this.#compressions.includes(compression))
+      return { format: unpackingFormat, name: compression, isDetected: true };
     const isEnvelope = this.detectsConnectJson && startsLikeConnectJson(bytes, 0, bytes.length);
     if (isEnvelope && namesLogicalType(asBuffer(bytes))) return detectedConnectJson;
     return this.#appliesToText || !isReadableText(bytes) ? this.#current : undefined;

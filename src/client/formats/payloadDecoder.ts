@@ -12,7 +12,10 @@ import {
   decodeToJson,
   isPlainFormat,
 } from '../../formats/messages/formats/decodeToJson.ts';
-import { detectCompression } from '../../formats/messages/formats/detectCompression.ts';
+import {
+  detectCompression,
+  type PayloadCompression,
+} from '../../formats/messages/formats/detectCompression.ts';
 import {
   findWindow,
   isLikelyMessagePack,
@@ -68,6 +71,7 @@ export class PayloadDecoder {
     for (const record of this.field.pickSample(records)) {
       const bytes = record[this.#options.side];
       if (!bytes?.length || bytes.length > maxSampledBytes || detectCompression(bytes) === 'gzip') continue;
+      if (this.findCompression(record) !== undefined) continue;
       traits.push(
         toPayloadTraits(bytes, isReadableText(bytes) ? [] : await this.#listFormats(record, bytes)),
       );
@@ -81,11 +85,14 @@ export class PayloadDecoder {
     return bytes !== null && (this.field.formatOf(bytes) !== undefined || this.#hasSchema(record));
   }
 
-  /** Returns true if `decode` unpacks the payload, which can make it a thousand times larger. */
-  unpacks(record: ReceivedRecord): boolean {
+  /** Returns the compression that `decode` unpacks, which can make the payload a thousand times larger. */
+  findCompression(record: ReceivedRecord): PayloadCompression | undefined {
     const bytes = record[this.#options.side];
-    if (bytes === null || detectCompression(bytes) !== 'gzip') return false;
-    return this.field.formatOf(bytes)?.format.name === 'gzip';
+    const compression = bytes && detectCompression(bytes);
+    if (!compression) return undefined;
+    const named = this.field.formatOf(bytes);
+    if (named?.format.name !== 'gzip') return undefined;
+    return named.isDetected || compression === 'gzip' ? compression : undefined;
   }
 
   /** Returns undefined if neither a format nor a schema applies. */
@@ -96,8 +103,10 @@ export class PayloadDecoder {
     if (bytes === null || named === undefined || named.format.name === 'schema')
       return await this.#decodeWithSchema(record);
     if (named.format.name === 'gzip') {
-      if (detectCompression(bytes) !== 'gzip') return await this.#decodeWithSchema(record);
-      return { ...(await this.#decodeGzip(record, bytes)), format: 'gzip', isDetected: named.isDetected };
+      const format = this.findCompression(record);
+      const content = format && (await this.#decodeCompressed(record, bytes, format));
+      if (content === undefined) return await this.#decodeWithSchema(record);
+      return { ...content, format, isDetected: named.isDetected };
     }
     const isJson = isJsonFormat(named.format.name);
     // A schema also produces JSON, so `json` works for a topic of either kind.
@@ -150,14 +159,20 @@ export class PayloadDecoder {
   }
 
   /** The result names no schema, because encoding the JSON with it would not produce these bytes. */
-  async #decodeGzip(record: ReceivedRecord, bytes: Uint8Array): Promise<DecodedPayload> {
+  async #decodeCompressed(
+    record: ReceivedRecord,
+    bytes: Uint8Array,
+    compression: string,
+  ): Promise<DecodedPayload | undefined> {
     const { side, l10n } = this.#options;
     let content: Buffer;
     try {
       content = unpackPayload(bytes);
     } catch (error) {
       if (errorCode(error) === 'ERR_BUFFER_TOO_LARGE')
-        return { reason: l10n.t('The gzip data unpacks to more than {0} MB.', maxUnpackedMb) };
+        return { reason: l10n.t('The {0} data unpacks to more than {1} MB.', compression, maxUnpackedMb) };
+      // Other data may be intact: a hash that starts like zlib, or a variant that Eddy cannot unpack.
+      if (compression !== 'gzip') return undefined;
       return { reason: l10n.t('The gzip data is damaged: {0}.', errorMessage(error)) };
     }
     const withSchema = await this.#decodeWithSchema({ ...record, [side]: content });
@@ -166,7 +181,10 @@ export class PayloadDecoder {
       return this.#toDecoded(decodeToJson(content, { name: 'string', encoding: 'utf8' }));
     if (isLikelyMessagePack(content)) return this.#toDecoded(decodeToJson(content, { name: 'msgpack' }));
     return {
-      reason: l10n.t('The gzip data contains neither UTF-8 text nor MessagePack, and has no schema.'),
+      reason: l10n.t(
+        'The {0} data contains neither UTF-8 text nor MessagePack, and has no schema.',
+        compression,
+      ),
     };
   }
 

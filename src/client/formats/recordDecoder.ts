@@ -135,10 +135,11 @@ export class RecordDecoder {
     const { skipsLarge, l10n } = this.#options;
     const decoder = this.#getDecoder(record, side);
     if (!decoder.applies(record)) return undefined;
-    const unpacks = decoder.unpacks(record);
-    if (unpacks && budget.remainingBytes <= 0) {
+    const compression = decoder.findCompression(record);
+    if (compression && budget.remainingBytes <= 0) {
       const reason = l10n.t(
-        'The gzip data of this batch unpacks to more than {0} MB. Read fewer messages at a time.',
+        'The {0} data of this batch unpacks to more than {1} MB. Read fewer messages at a time.',
+        compression,
         maxUnpackedBatchMb,
       );
       return { reason };
@@ -146,7 +147,7 @@ export class RecordDecoder {
     const size = record[side]?.length ?? 0;
     if (!skipsLarge || size <= maxListPayloadBytes) {
       const decoded = await decoder.decode(record);
-      if (unpacks) budget.remainingBytes -= decoded?.json?.length ?? 0;
+      if (compression) budget.remainingBytes -= decoded?.json?.length ?? 0;
       // The size of the JSON is limited too, because a few bytes can decode to an array of a million items.
       if (!skipsLarge || (decoded?.json?.length ?? 0) <= 16_384 + 100 * size) return decoded;
     }

@@ -16,6 +16,14 @@ const signatures = [
 
 export type PayloadCompression = (typeof signatures)[number][0];
 
+export const unpackableCompressions: readonly PayloadCompression[] = [
+  'gzip',
+  'zlib',
+  'zstd',
+  'lz4',
+  'snappy',
+];
+
 /** A number or a UUID can start like a signature by chance. */
 const maxScalarBytes = 16;
 

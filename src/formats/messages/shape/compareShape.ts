@@ -10,7 +10,7 @@ import type { JsonNode } from '../../schema/exactJson.ts';
 import { type RecordSide, readFrame } from '../../schema/wire.ts';
 import { isReadableText } from '../bytes.ts';
 import { decodeToJson, isPlainFormat } from '../formats/decodeToJson.ts';
-import { detectCompression } from '../formats/detectCompression.ts';
+import { detectCompression, unpackableCompressions } from '../formats/detectCompression.ts';
 import { parseReadFormat } from '../formats/readFormats.ts';
 import { splitWindowedKey } from '../formats/windowedKey.ts';
 import type { MessageToSend } from '../message.ts';
@@ -168,7 +168,8 @@ function hasEncoding(message: MessageToSend, side: RecordSide, encoding: Payload
   // A short Avro or Protobuf value can be readable by chance, but it is never JSON.
   if (encoding === 'unframed') return !isJsonText(bytes);
   if (encoding === 'binary') return !isReadableText(bytes);
-  if (encoding === 'format:gzip') return detectCompression(bytes) === 'gzip';
+  const compression = unpackableCompressions.find((name) => encoding === `format:${name}`);
+  if (compression !== undefined) return detectCompression(bytes) === compression;
   const parsed = parseReadFormat(encoding.slice('format:'.length));
   const format = 'value' in parsed ? parsed.value : undefined;
   if (format !== undefined && 'inner' in format) return splitWindowedKey(bytes, format.name) !== undefined;

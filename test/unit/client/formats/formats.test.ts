@@ -226,14 +226,14 @@ describe('the gzip format', () => {
 
   it('is not detected if another format is selected, or if the output is for a script', async () => {
     const value = gzipSync('{"id":1}');
-    for (const [format, keepsGzip] of [
-      ['bytes', false],
-      ['auto', true],
+    for (const [format, compressions] of [
+      ['bytes', ['gzip']],
+      ['auto', []],
     ] as const) {
       const options = {
         registry: undefined,
         choices: { value: { format } },
-        keepsGzip,
+        compressions,
         l10n: englishLocalizer,
       };
       const [result] = await new RecordDecoder(options).decode([record(0, { value })]);

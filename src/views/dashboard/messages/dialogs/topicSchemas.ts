@@ -13,6 +13,7 @@ import {
   type SchemaChoice,
   type TopicChoices,
 } from '../../../../client/schemas/topicChoices.ts';
+import { unpackableCompressions } from '../../../../formats/messages/formats/detectCompression.ts';
 import type { DashboardInputs } from '../../dashboardInputs.ts';
 import { openSchema } from '../../host/openSchema.ts';
 import { anyObject } from '../../requestSchema.ts';
@@ -48,6 +49,7 @@ export function createTopicSchemas({ host, cluster, project }: DashboardInputs):
         override,
         detects: true,
         detectsConnectJson: true,
+        compressions: unpackableCompressions,
         skipsLarge: true,
         l10n: host.l10n,
       });
