@@ -1,5 +1,7 @@
 /** Tests that Messages shows what a search has found, at the size at which the dashboard opens. */
 import assert from 'node:assert/strict';
+import { randomUUID } from 'node:crypto';
+import { deflateSync } from 'node:zlib';
 import type { Locator, Page } from 'playwright-core';
 import { assertAccessible } from '../e2e/accessibility.ts';
 import { button, capture, dialog, messageRows, selectTopic } from './controls.ts';
@@ -96,5 +98,41 @@ describe('the matches of a search in Messages', () => {
     await button(page, 'Send back').click();
     await button(dialog(page), 'Send Back').click();
     await button(page, 'Pause').waitFor();
+  });
+
+  it('starts a value that does not fit at the relevant field, also if it is compressed', async () => {
+    const { page, client } = cluster;
+    const payload = { orderId: 'ord-1', amount: 49.9, customer: { id: 'c-42' }, status: 'PAID' };
+    const value = Buffer.from(JSON.stringify({ eventId: randomUUID(), payload }));
+    await client.createTopic({ name: 'invoices', partitions: 1, replicationFactor: 1 });
+    const message = { topic: 'invoices', key: Buffer.from('ord-1') };
+    await client.produce([
+      { ...message, value },
+      { ...message, value: deflateSync(value) },
+    ]);
+    const waitForStart = (start: string) =>
+      page.waitForFunction((expected) => {
+        const rows = [...document.querySelectorAll('.before-match')].map((box) => {
+          const { length } = box.textContent;
+          const shownShare = box.clientWidth / (box.firstElementChild as HTMLElement).offsetWidth;
+          const hidden = Math.round(length * (1 - shownShare));
+          const text = box.parentElement?.textContent ?? '';
+          return hidden === 0 ? text : `…${text.slice(hidden + 1)}`;
+        });
+        return rows.length === 2 && rows.every((row) => row.startsWith(expected));
+      }, start);
+    await selectTopic(page, 'invoices');
+    await filterBox(page).fill('');
+    await waitForStart('…"amount":49.9');
+    await capture(page, 'row-start');
+    await filterBox(page).fill('PAID');
+    await waitForStart('…"status":"PAID"');
+    await capture(page, 'row-start-text');
+    await page.getByRole('button', { name: /^Expression/ }).click();
+    await filterBox(page).fill('value.payload.customer.id == "c-42"');
+    await waitForStart('…"id":"c-42"');
+    await capture(page, 'row-start-expression');
+    await page.setViewportSize({ width: 1600, height: 660 });
+    await waitForStart('{"eventId"');
   });
 });

@@ -1,5 +1,5 @@
 /** Renders texts with the matches that the host has located in them. */
-import { html, type TemplateResult } from 'lit-html';
+import { html, nothing, type TemplateResult } from 'lit-html';
 import type { DetailMatch, Excerpt } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { inlineStyle } from '../rendering/inlineStyle.ts';
 import { currentMatch, matches } from './messagesState.ts';
@@ -8,10 +8,18 @@ import { countColumns } from './wrapLines.ts';
 export type MarkedText = readonly (TemplateResult | string)[];
 
 /** The stylesheet cuts the start of the text, so that the match is visible in a cell of any width. */
-export function renderExcerpt({ before, match, after }: Excerpt): TemplateResult {
-  const reserved = [...match, ...after.slice(0, 2)];
-  const columns = reserved.reduce((sum, character) => sum + countColumns(character), 0);
-  return html`<span class="before-match" ${inlineStyle({ '--reserved': `${columns}ch` })}><span dir="ltr">${before}</span></span><mark class="match">${match}</mark>${after}`;
+export function renderExcerpt({ before, match, after, fieldStart }: Excerpt): TemplateResult {
+  const widths = {
+    '--whole': measure(before + match + after),
+    '--reserved': measure(match + after.slice(0, 2)),
+    '--field': fieldStart === undefined ? '100%' : measure(`…${fieldStart}`),
+  };
+  const mark = match === '' ? nothing : html`<mark class="match">${match}</mark>`;
+  return html`<span class="before-match" ${inlineStyle(widths)}><span dir="ltr">${before}</span></span>${mark}${after}`;
+}
+
+function measure(text: string): string {
+  return `${[...text].reduce((sum, character) => sum + (character === '…' ? 1 : countColumns(character)), 0)}ch`;
 }
 
 export function listMatches(part: DetailMatch['part']): readonly DetailMatch[] {

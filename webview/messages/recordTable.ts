@@ -214,7 +214,7 @@ function renderFailureReason({ failureReason, matches }: RecordRow): TemplateRes
 function renderContent(row: RecordRow): TemplateResult {
   const { value, header } = row.matches ?? {};
   if (value !== undefined)
-    return html`${renderOperationTag(row.operation)}<span class="mono excerpt">${renderExcerpt(value)}</span>`;
+    return html`${renderOperationTag(row.operation)}<span class="mono ${value.match === '' ? '' : 'excerpt'}">${renderExcerpt(value)}</span>`;
   if (header !== undefined)
     return html`<span class="tag">${l10n.t('header')}</span> <span class="mono excerpt">${renderExcerpt(header)}</span>`;
   switch (row.kind) {

@@ -33,8 +33,8 @@ const maxStartLength = 64;
 /** More than any row can show. */
 const maxRowLength = 4096;
 
-export function summarizeSide(record: StoredRecord, side: RecordSide): SideSummary {
-  const bytes = readSide(record, side);
+export function summarizeSide(record: StoredRecord, side: RecordSide, maxLength = maxRowLength): SideSummary {
+  const bytes = readSide(record, side, maxLength);
   if (bytes === null) return { bytes };
   const json = scanWrapper(asBuffer(bytes));
   if (json === undefined) return { bytes };
@@ -47,20 +47,20 @@ export function summarizeSide(record: StoredRecord, side: RecordSide): SideSumma
 
 /** Returns undefined unless the key or value is an envelope with a payload. */
 export function findEnvelopePayload(record: StoredRecord, side: RecordSide): Buffer | undefined {
-  const bytes = readSide(record, side);
+  const bytes = readSide(record, side, maxRowLength);
   if (bytes === null) return undefined;
   const json = scanWrapper(asBuffer(bytes));
   return json && readPayload(json);
 }
 
-function readSide(record: StoredRecord, side: RecordSide): Uint8Array | null {
+function readSide(record: StoredRecord, side: RecordSide, maxLength: number): Uint8Array | null {
   const text = decodedSummary(record.decoded?.[side]);
-  return text === undefined ? record[side] : encodeDecodedText(text);
+  return text === undefined ? record[side] : encodeDecodedText(text, maxLength);
 }
 
-function encodeDecodedText(text: string): Buffer {
+function encodeDecodedText(text: string, maxLength: number): Buffer {
   const needsScan = text.length <= maxScannedBytes && wrapperStart.test(text);
-  return Buffer.from(needsScan ? text : text.slice(0, maxRowLength));
+  return Buffer.from(needsScan ? text : text.slice(0, maxLength));
 }
 
 function scanWrapper(bytes: Buffer): RawJson | undefined {

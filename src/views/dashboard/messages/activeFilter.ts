@@ -4,6 +4,7 @@
  */
 
 import type { EvaluationFailure, FilterWarning } from '../../../formats/messages/filter/evaluationFailure.ts';
+import { findFieldReferences } from '../../../formats/messages/filter/fieldReferences.ts';
 import { compileFilter, type RecordTest } from '../../../formats/messages/filter/filter.ts';
 import { FilterWarningCollector } from '../../../formats/messages/filter/filterWarnings.ts';
 import { createMatchFinder, type MatchFinder } from '../../../formats/messages/filter/matchFinder.ts';
@@ -18,9 +19,9 @@ export class ActiveFilter {
   error: FilterError | null = null;
   /** True while the filter is being applied to the records that were already read. */
   isFiltering = false;
-  /** Undefined unless the filter is a text or a regular expression, like `excerpts`. */
+  /** Undefined unless the filter is a text or a regular expression. */
   finder: MatchFinder | undefined;
-  excerpts: RowExcerpts | undefined;
+  excerpts = new RowExcerpts();
   #test: RecordTest | undefined;
   /** The text of the filter, if it is an expression. */
   #expressions: readonly string[] = [];
@@ -85,8 +86,9 @@ export class ActiveFilter {
     if ('error' in compiled) return false;
     this.#test = compiled.test;
     this.finder = createMatchFinder(filter);
-    this.excerpts = this.finder && new RowExcerpts(this.finder);
     this.#expressions = filter.mode === 'expression' && compiled.test !== undefined ? [filter.text] : [];
+    const references = this.#expressions.flatMap((text) => findFieldReferences(text).named);
+    this.excerpts = new RowExcerpts(this.finder, references);
     this.#text = filter.mode === 'text' ? filter.text : '';
     this.#cachedSuggestion = undefined;
     this.#reset(false);

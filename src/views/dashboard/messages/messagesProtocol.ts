@@ -217,8 +217,11 @@ export type RowMatches = { readonly [part in RecordSide | 'header']?: Excerpt | 
 /** A match and the text around it, on one line. */
 export interface Excerpt {
   readonly before: string;
+  /** Empty if the excerpt only selects the start of a row. */
   readonly match: string;
   readonly after: string;
+  /** The end of `before` that belongs to the same JSON field. A row that does not fit starts there. */
+  readonly fieldStart?: string;
 }
 
 export interface DetailMatch extends MatchRange {

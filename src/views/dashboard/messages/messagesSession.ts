@@ -385,12 +385,12 @@ export class MessagesSession implements ViewSession {
     const { first, count } = this.#window;
     const isSent = this.#deadLetters.createSentCheck();
     const records = list.rows(first, count);
-    const matches = this.#filter.excerpts?.list(records);
-    if (matches?.includes(undefined)) this.#schedulePost();
+    const matches = this.#filter.excerpts.list(records);
+    if (matches.includes(undefined)) this.#schedulePost();
     const items = records.map((record, index) => ({
       ...toRecordRow(record, visibleStore.isNew(record), this.#columns.cells(record), isSent(record)),
       typeName: this.#typeColumn.getName(record),
-      matches: matches?.[index],
+      matches: matches[index],
     }));
     const hasNewRows = items.some(({ isNew }) => isNew);
     this.#rowsDueAt = hasNewRows ? this.#monotonicNow() + streamIntervalMs : Number.POSITIVE_INFINITY;

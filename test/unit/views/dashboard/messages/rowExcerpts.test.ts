@@ -46,7 +46,7 @@ describe('the excerpts of rows', () => {
       [2, 1, 0].map((id) => ({ before: `…${'x'.repeat(120)}`, match: 'Tea', after: ` ${id}` })),
     );
     await filterBy('');
-    assert.ok(page.rows.every(({ matches }) => matches === undefined));
+    assert.ok(page.rows.every(({ matches }) => matches?.value === undefined));
     await page.session.close();
   });
 });
