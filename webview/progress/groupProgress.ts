@@ -19,16 +19,18 @@ import { post } from '../page/host.ts';
 import { clusterLifetime } from '../page/lifetime.ts';
 import { cluster } from '../state/state.ts';
 import { disableIfReadOnly } from '../texts/disableIfReadOnly.ts';
-import { renderTemporaryGroups } from '../texts/temporaryGroups.ts';
+import { sectionToggle } from '../controls/sectionToggle.ts';
+import type { StoppedGroup } from '../../src/views/dashboard/progress/progressProtocol.ts';
 import { describeCommitTime, describeProgress, describeSkip } from './describeProgress.ts';
 import { findSendProgress, progress, requestedCopy } from './progressState.ts';
 
 /** The groups that share one line. The first one represents them. */
 type Row = [MessageProgress, ...MessageProgress[]];
 
-/** The send whose temporary groups are listed. */
+/** The send whose stopped groups are listed. */
 const unfoldedSendId = clusterLifetime.signal<string | undefined>(undefined);
 
+const maxNamedGroups = 5;
 const pendingIcons: Readonly<Partial<Record<MessageProgress['state'], IconName>>> = {
   skipped: 'debug-step-over',
   waiting: 'history',
@@ -42,12 +44,12 @@ export function renderGroupProgress(
 ): TemplateResult | typeof nothing {
   const followed = findSendProgress(send.id);
   if (followed === undefined) return nothing;
-  const { groups, omittedGroups, isFollowed, temporaryGroups = [] } = followed;
-  const isPending = groups.some(({ state }) =>
+  const { groups, omittedGroups, isFollowed, stoppedGroups = [] } = followed;
+  const isPending = stoppedGroups.length > 0 || groups.some(({ state }) =>
     ['waiting', 'retrying', 'stopped', 'interrupted', 'stuck', 'stuckEarlier'].includes(state),
   );
   const completeness = cluster.value.completeness.groups;
-  const hasReaders = groups.length + temporaryGroups.length > 0;
+  const hasReaders = groups.length + stoppedGroups.length > 0;
   const notes = [
     ...(!hasReaders && isFollowed ? [describeNoReaders(completeness, l10n)] : []),
     ...(hasReaders && completeness === 'filtered' ? [l10n.t('Other groups may also read this topic.')] : []),
@@ -65,11 +67,12 @@ export function renderGroupProgress(
       (row) => renderRow(send, row, row === caveatRow, numbers),
     )}
     ${notes.map((note) => html`<p class="muted">${note}</p>`)}
-    ${renderFolded(send.id, temporaryGroups)}
+    ${renderStoppedGroups(send.id, stoppedGroups)}
   </div>`;
 }
 
-function renderFolded(sendId: string, groupIds: readonly string[]): TemplateResult {
+function renderStoppedGroups(sendId: string, groups: readonly StoppedGroup[]): TemplateResult {
+  if (groups.length < 2) return html`${groups.map(renderStoppedGroup)}`;
   const isExpanded = {
     get value(): boolean {
       return unfoldedSendId.value === sendId;
@@ -78,9 +81,18 @@ function renderFolded(sendId: string, groupIds: readonly string[]): TemplateResu
       unfoldedSendId.value = expands ? sendId : undefined;
     },
   };
-  const listed = isExpanded.value ? groupIds : [];
-  return html`${renderTemporaryGroups(groupIds, isExpanded)}
-    ${listed.map((groupId) => html`<div class="group-row">${icon('circle-slash', 'muted')}<div>${groupId}</div></div>`)}`;
+  const names = groups.slice(0, maxNamedGroups).map(({ groupId }) => groupId);
+  if (groups.length > names.length) names.push('…');
+  const label = l10n.t('{0} stopped groups: {1}', groups.length, names.join(', '));
+  return html`${sectionToggle(html`<span class="cut">${label}</span>`, isExpanded)}
+    ${isExpanded.value ? groups.map(renderStoppedGroup) : nothing}`;
+}
+
+function renderStoppedGroup({ groupId, note }: StoppedGroup): TemplateResult {
+  return html`<div class="group-row">
+    ${icon('circle-slash', 'muted')}
+    <div><b>${groupId}</b> ${l10n.t('has no running consumers')}${note && html`<p class="muted">${note}</p>`}</div>
+  </div>`;
 }
 
 /** A dead letter has the reason of a failure, so it precedes the other warnings. */

@@ -81,7 +81,7 @@ export class ClusterFocus {
 
   /** Marks the stopped temporary groups that the code does not name. */
   markFolded(groups: readonly PolledGroup[]): readonly PolledGroup[] {
-    this.#folding ??= new GroupFolding(() => this.#listCodeGroups());
+    this.#folding ??= new GroupFolding(() => this.listCodeGroups());
     return this.#folding.mark(groups);
   }
 
@@ -110,6 +110,15 @@ export class ClusterFocus {
     await this.#update({ pinned: isPinned ? [...others, ...topics] : others });
   }
 
+  /** Returns the group IDs that are known so far. The first call starts a scan. */
+  listCodeGroups(): readonly string[] {
+    if (!this.#needsCodeGroups) {
+      this.#needsCodeGroups = true;
+      this.#sources.startScan();
+    }
+    return this.#getWorkspace().groups;
+  }
+
   dispose(): void {
     this.#subscription.dispose();
     this.#changed.dispose();
@@ -117,14 +126,6 @@ export class ClusterFocus {
 
   get #key(): string {
     return `eddy.focus.${this.#sources.getProfileId()}`;
-  }
-
-  #listCodeGroups(): readonly string[] {
-    if (!this.#needsCodeGroups) {
-      this.#needsCodeGroups = true;
-      this.#sources.startScan();
-    }
-    return this.#getWorkspace().groups;
   }
 
   #getWorkspace(): WorkspaceFocus {

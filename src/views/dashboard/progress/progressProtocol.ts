@@ -9,8 +9,8 @@ import { type Infer, request, resourceName } from '../requestSchema.ts';
 export interface SendProgress {
   readonly id: string;
   readonly groups: readonly MessageProgress[];
-  /** The stopped temporary groups that had no problem with the messages. They are not in `groups`. */
-  readonly temporaryGroups?: readonly string[];
+  /** The groups that share one line, with those in the code first. They are not in `groups`. */
+  readonly stoppedGroups?: readonly StoppedGroup[];
   /** The number of further groups that read the topic and are not followed. */
   readonly omittedGroups: number;
   /** Describes a dead letter or a retry copy that belongs to none of `groups`. */
@@ -19,6 +19,10 @@ export interface SendProgress {
   readonly deadLetter?: PartitionOffset | undefined;
   /** False after the time limit. The groups then show their last observed state. */
   readonly isFollowed: boolean;
+}
+
+export interface StoppedGroup extends Pick<MessageProgress, 'groupId' | 'note'> {
+  readonly isInCode: boolean;
 }
 
 /** The progress of one group with the messages of one send. */

@@ -17,6 +17,7 @@ import type { DashboardFrame, ViewSession } from '../viewSession.ts';
 import type { MessageProgress } from './progressProtocol.ts';
 import { type ProgressRequest, progressRequest, type SkipStatus } from './progressProtocol.ts';
 import type { SendFollower } from './sendFollower.ts';
+import { listPolledGroups } from './sendTracker.ts';
 import { summarizeSend } from './summarizeSend.ts';
 
 export interface ProgressDependencies {
@@ -79,7 +80,7 @@ export class ProgressSession implements ViewSession {
   getDemand(): Demand {
     if (this.#frame.view !== 'publish') return {};
     const followed = this.#deps.sendFollower.progress.filter(({ isFollowed }) => isFollowed);
-    return { groups: followed.flatMap(({ groups }) => groups.map(({ groupId }) => groupId)) };
+    return { groups: followed.flatMap(listPolledGroups) };
   }
 
   async close(): Promise<void> {

@@ -15,7 +15,7 @@ import type { PublishResult } from '../publish/publishProtocol.ts';
 import type { SessionConnection } from '../viewSession.ts';
 import { isFinal } from './followMessages.ts';
 import type { SendProgress } from './progressProtocol.ts';
-import { SendTracker } from './sendTracker.ts';
+import { listPolledGroups, SendTracker } from './sendTracker.ts';
 
 interface FollowerDependencies {
   readonly publishHistory: PublishHistory;
@@ -26,7 +26,7 @@ interface FollowerDependencies {
   readonly live: Pick<
     LiveCluster,
     'snapshot' | 'pollCount' | 'failure' | 'describeGroup' | 'watch' | 'updateDemand' | 'onDidChange'
-  >;
+  > & { readonly focus: Pick<LiveCluster['focus'], 'listCodeGroups'> };
   readonly flowCode?: ListenerSource;
   readonly l10n: FormattingLocalizer;
 }
@@ -152,6 +152,7 @@ export class SendFollower implements Disposable {
       history: new HistoryReader(service),
       l10n,
       describeGroup: (groupId) => live.describeGroup(groupId),
+      listCodeGroups: () => live.focus.listCodeGroups(),
       now: () => Date.now(),
     });
   }
@@ -201,16 +202,13 @@ export class SendFollower implements Disposable {
   }
 
   #getDemand(): Demand {
-    return { groups: this.#lastProgress.flatMap(({ groups }) => groups.map(({ groupId }) => groupId)) };
+    return { groups: this.#lastProgress.flatMap(listPolledGroups) };
   }
 
   #needsPolling(): boolean {
     if (this.#lastSend === undefined || !this.has(this.#lastSend.id)) return false;
     if (Date.now() - this.#lastSend.at < minWatchMs) return true;
-    return this.#lastProgress
-      .filter(({ isFollowed }) => isFollowed)
-      .flatMap(({ groups }) => groups)
-      .some((group) => !isFinal(group) || group.state === 'retrying');
+    return this.#lastProgress.some((send) => send.isFollowed && awaitsOutcome(send));
   }
 
   #remove(id: string): void {
@@ -229,4 +227,10 @@ export class SendFollower implements Disposable {
     }
     this.#changed.fire();
   }
+}
+
+/** A stopped group is expected to start if the code names it, or if no other group reads the topic. */
+function awaitsOutcome({ groups, stoppedGroups = [] }: SendProgress): boolean {
+  if (stoppedGroups.some(({ isInCode }) => isInCode || groups.length === 0)) return true;
+  return groups.some((group) => !isFinal(group) || group.state === 'retrying');
 }

@@ -17,7 +17,7 @@ import {
   type PublishedMessages,
   type SampledMessage,
 } from './followMessages.ts';
-import type { MessageProgress, SendProgress } from './progressProtocol.ts';
+import type { MessageProgress, SendProgress, StoppedGroup } from './progressProtocol.ts';
 import { type HistorySource, sampleSends } from './sampleSends.ts';
 
 interface TrackerHost {
@@ -26,13 +26,17 @@ interface TrackerHost {
   readonly l10n: FormattingLocalizer;
   /** Describes a group with its progress. */
   describeGroup(groupId: string): Promise<GroupDetail>;
+  listCodeGroups(): readonly string[];
   now(): number;
 }
 
 interface TrackedSend {
   readonly messages: PublishedMessages;
   readonly groups: Map<string, MessageProgress>;
-  readonly temporaryGroups: Set<string>;
+  /** The groups that share one line. They are judged again only if their description changes. */
+  readonly stoppedGroups: Map<string, { readonly group: GroupDetail; readonly progress: MessageProgress }>;
+  /** The groups that existed at the time of the send. */
+  initialGroups: ReadonlySet<string>;
   samples: readonly SampledMessage[];
   omittedGroups: number;
   /** False until all groups have been read. An empty list would mean that no group reads the topic. */
@@ -57,7 +61,7 @@ export class SendTracker {
       .map(([id, send]) => ({
         id,
         groups: [...send.groups.values()],
-        temporaryGroups: [...send.temporaryGroups],
+        stoppedGroups: this.#listStopped(send),
         omittedGroups: send.omittedGroups,
         ...describeUnattributedCopy(send.samples, [...send.groups.keys()], this.#host.l10n),
         isFollowed: this.#isFollowed(send),
@@ -69,7 +73,8 @@ export class SendTracker {
     this.#sends.set(id, {
       messages,
       groups: new Map(),
-      temporaryGroups: new Set(),
+      stoppedGroups: new Map(),
+initialGroups: new Set(),
       samples: [],
       omittedGroups: 0,
       isKnown: false,
@@ -83,7 +88,7 @@ export class SendTracker {
       this.#sends.set(id, {
         ...send,
         groups: new Map(send.groups),
-        temporaryGroups: new Set(send.temporaryGroups),
+        stoppedGroups: new Map(send.stoppedGroups),
       });
   }
 
@@ -120,15 +125,15 @@ export class SendTracker {
     await this.#readHistory();
     const existing = new Set(allGroups.map(({ groupId }) => groupId));
     const groups = allGroups.filter(({ failure }) => failure === undefined);
-    const folded = new Set(groups.filter(({ isFolded }) => isFolded).map(({ groupId }) => groupId));
-    for (const { temporaryGroups } of this.#sends.values()) {
-      for (const groupId of temporaryGroups) if (!folded.has(groupId)) temporaryGroups.delete(groupId);
+    for (const { stoppedGroups } of this.#sends.values()) {
+      for (const groupId of stoppedGroups.keys()) if (!existing.has(groupId)) stoppedGroups.delete(groupId);
     }
     for (const send of this.#followedSends) {
       for (const progress of send.groups.values()) {
         if (!isFinal(progress) && !existing.has(progress.groupId)) send.groups.delete(progress.groupId);
       }
       send.omittedGroups = 0;
+      if (!send.isKnown) send.initialGroups = existing;
       send.isKnown ||= !allGroups.some(({ isPending }) => isPending);
     }
     // Active groups come first, so that abandoned groups do not use up the limit.
@@ -178,39 +183,65 @@ export class SendTracker {
     for (const [index, send] of sends.entries()) send.samples = samples[index] ?? send.samples;
   }
 
-  #follow(group: GroupDetail, { messages, groups, samples }: TrackedSend): MessageProgress {
+  #follow(group: GroupDetail, { messages, groups, stoppedGroups, samples }: TrackedSend): MessageProgress {
     const { code, l10n } = this.#host;
-    const previous = groups.get(group.groupId);
+    const previous = groups.get(group.groupId) ?? stoppedGroups.get(group.groupId)?.progress;
     const progress = followMessages(group, messages, { now: this.#host.now(), l10n, previous, samples });
     if (isFinal(progress)) return progress;
     const hint = findAckHint(group.progress, messages.topic, code, l10n);
     return hint === undefined ? progress : { ...progress, note: `${progress.note} ${hint}`.trimStart() };
   }
 
-  /** Returns false for a group that keeps its row, such as one that has stopped on one of the messages. */
-  #fold(group: GroupDetail, send: TrackedSend): boolean {
-    if (!group.isFolded) return false;
-    if (send.temporaryGroups.has(group.groupId)) return true;
-    const { state } = this.#follow(group, send);
+  #listStopped({ stoppedGroups }: TrackedSend): readonly StoppedGroup[] {
+    if (stoppedGroups.size === 0) return [];
+    const codeGroups = new Set(this.#host.listCodeGroups());
+    return [...stoppedGroups]
+      .map(([groupId, { progress }]) => ({ groupId, note: progress.note, isInCode: codeGroups.has(groupId) }))
+      .sort(compareStopped);
+  }
+
+  /** Returns true if the group had stopped before the send, or is a later test run that has ended. */
+  #sharesLine(group: GroupDetail, { groupId, state, blocking, copy }: MessageProgress, send: TrackedSend): boolean {
+    if (blocking !== undefined || copy !== undefined) return false;
+    if (state === 'stopped') {
+      // The first description can be older than the send, so the time of a departure is better evidence.
+      const fact = group.progress?.fact;
+      return fact?.type === 'departed' ? fact.at < send.messages.at : !send.groups.has(groupId);
+    }
+    if (group.progress?.status !== 'stopped') return false;
+    if (state === 'missed') return true;
     // Each test run can read the messages again. One commit remains, so that the send keeps its outcome.
-    const isFurtherCommit = state === 'committed' && hasOtherCommit(send, group.groupId);
-    if (state !== 'stopped' && state !== 'missed' && !isFurtherCommit) return false;
-    send.groups.delete(group.groupId);
-    send.temporaryGroups.add(group.groupId);
-    return true;
+    if (state !== 'committed' || send.initialGroups.has(groupId)) return false;
+    return hasOtherCommit(send, groupId) && !this.#host.listCodeGroups().includes(groupId);
   }
 
   #apply(groups: readonly GroupDetail[]): void {
-    for (const send of this.#followedSends) {
-      for (const group of groups) {
-        const previous = send.groups.get(group.groupId);
-        if (previous === undefined && !readsTopic(group, send.messages.topic)) continue;
-        if (this.#fold(group, send)) continue;
-        if (previous === undefined && send.groups.size >= maxGroupsPerSend) send.omittedGroups++;
-        else send.groups.set(group.groupId, this.#follow(group, send));
-      }
-    }
+    for (const send of this.#followedSends) for (const group of groups) this.#place(group, send);
   }
+
+  #place(group: GroupDetail, send: TrackedSend): void {
+    const { groupId } = group;
+    if (send.stoppedGroups.get(groupId)?.group === group) return;
+    const hasLine = send.groups.has(groupId);
+    const progress = hasLine || readsTopic(group, send.messages.topic) ? this.#follow(group, send) : undefined;
+    send.stoppedGroups.delete(groupId);
+    if (progress === undefined) return;
+    if (this.#sharesLine(group, progress, send)) {
+      send.groups.delete(groupId);
+      send.stoppedGroups.set(groupId, { group, progress });
+    } else if (hasLine || send.groups.size < maxGroupsPerSend) send.groups.set(groupId, progress);
+    else send.omittedGroups++;
+  }
+}
+
+/** Short names precede long ones, because one generated ID would fill the line. */
+function compareStopped(a: StoppedGroup, b: StoppedGroup): number {
+  return Number(b.isInCode) - Number(a.isInCode) || a.groupId.length - b.groupId.length || a.groupId.localeCompare(b.groupId);
+}
+
+/** Returns the groups that a remote cluster must poll for a send. A stopped group can start again. */
+export function listPolledGroups({ groups, stoppedGroups = [] }: SendProgress): readonly string[] {
+  return [...groups, ...stoppedGroups].slice(0, maxGroupsPerSend).map(({ groupId }) => groupId);
 }
 
 function hasOtherCommit({ groups }: TrackedSend, groupId: string): boolean {

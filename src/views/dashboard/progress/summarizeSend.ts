@@ -13,17 +13,18 @@ import type { SendProgress } from './progressProtocol.ts';
  * the same outcome for every send. Returns undefined if no known group reads the topic.
  */
 export function summarizeSend(
-  { groups, deadLetterNote, temporaryGroups = [] }: SendProgress,
+  { groups, deadLetterNote, stoppedGroups = [] }: SendProgress,
   isSingleMessage: boolean,
   l10n: Localizer,
 ): { readonly severity: OutcomeSeverity; readonly text: string } | undefined {
-  const stopped = groups.find(({ state }) => state === 'stopped');
+  const inCode = stoppedGroups.find(({ isInCode }) => isInCode);
+  const stopped = groups.find(({ state }) => state === 'stopped') ?? (inCode && { ...inCode, state: 'stopped' as const });
   const others = groups.filter(({ state }) => state !== 'stopped');
   const worst = others.toSorted(compareOutcomes)[0] ?? stopped;
   if (deadLetterNote !== undefined && worst?.state !== 'forwarded')
     return { severity: 'warning', text: deadLetterNote };
   if (worst === undefined) {
-    if (temporaryGroups.length === 0) return undefined;
+    if (stoppedGroups.length === 0) return undefined;
     return { severity: 'pending', text: l10n.t('No known group of this topic has running consumers.') };
   }
   const named = worst.state === 'committed' ? others : [worst];

@@ -45,6 +45,7 @@ describe('ProgressSession', () => {
     const live = {
       failure: undefined,
       pollCount: 0,
+      focus: { listCodeGroups: () => [] },
       onDidChange: polled.event,
       updateDemand: async () => polled.fire(),
       watch() {

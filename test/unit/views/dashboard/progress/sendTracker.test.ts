@@ -68,6 +68,7 @@ function createTracker(): void {
     code: { read: () => ({ locations }) },
     l10n: englishFormatter,
     describeGroup: () => service.describeGroup(),
+    listCodeGroups: () => ['warehouse'],
     now: () => now,
   });
   tracker.add('send', messages);
@@ -138,6 +139,7 @@ describe('SendTracker', () => {
   });
 
   it('reports a group without members as stopped, and a skip as skipped', async () => {
+    await progressAt(1);
     service.clientId = undefined;
     assert.deepEqual(await progressAt(60_000, { status: 'stopped' }), ['stopped', 60_000, undefined, '']);
     service.committed = 3;
@@ -339,38 +341,55 @@ describe('SendTracker with a group that stops', () => {
 
 describe('A send to a topic with stopped groups', () => {
   const summarize = () => summarizeSend(tracker.progress[0] ?? assert.fail(), true, englishFormatter)?.text;
-  const createStopped = (groupId: string, isFolded: boolean) =>
-    withProgress({ ...service.group, groupId, members: [], isFolded }, { status: 'stopped', isFine: false });
+  const listStopped = () => tracker.progress[0]?.stoppedGroups?.map(({ groupId }) => groupId);
+  const createStopped = (groupId: string, fact?: PartitionProgress['fact']) =>
+    withProgress({ ...service.group, groupId, members: [] }, { status: 'stopped', fact, isFine: false });
   beforeEach(createTracker);
 
-  it('reports the running group first, and no temporary one', async () => {
+  it('reports the running group first, and then the stopped one that the code names', async () => {
     recordDelivery(committed);
-    await tracker.update([createStopped('audit', false), createStopped('test', true), service.group]);
-    assert.equal(summarize(), 'stock committed it · audit has no running consumers');
-    assert.deepEqual(tracker.progress[0]?.temporaryGroups, ['test']);
+    await tracker.update([createStopped('try1'), createStopped('warehouse'), service.group]);
+    assert.equal(summarize(), 'stock committed it · warehouse has no running consumers');
+    assert.deepEqual(listStopped(), ['warehouse', 'try1']);
+    await tracker.update([createStopped('try1'), service.group]);
+    assert.equal(summarize(), 'stock committed it');
+  });
+
+  it('folds a group that left just before the send, although it was last seen running', async () => {
+    await progressAt(1);
+    await tracker.update([createStopped('stock', { type: 'departed', cause: 'left', at: -1 })]);
+    assert.deepEqual([tracker.progress[0]?.groups, listStopped()], [[], ['stock']]);
+  });
+
+  it('retains the commits of applications that stop later', async () => {
+    service.committed = 3;
+    await tracker.update([service.group, { ...service.group, groupId: 'audit' }]);
+    await tracker.update(['stock', 'audit', 'warehouse'].map((groupId) => createStopped(groupId)));
+    assert.equal(summarize(), 'stock, audit, warehouse committed it');
   });
 
   it('does not fold a group that stopped on the message', async () => {
     recordDelivery({ ...committed, state: 'received' });
-    await tracker.update([createStopped('stock', true)]);
+    await tracker.update([createStopped('stock')]);
     assert.equal(tracker.progress[0]?.groups[0]?.state, 'interrupted');
   });
 
   it('folds the test runs that have committed the message, and leaves room for the application', async () => {
     service.committed = 3;
-    const runs = Array.from({ length: 12 }, (_, index) => createStopped(`test-${index}`, true));
+    const runs = Array.from({ length: 12 }, (_, index) => createStopped(`test-${index}`));
+    await tracker.update([]);
     await tracker.update(runs);
     await tracker.update(runs);
     assert.equal(summarize(), 'test-0 committed it');
     await tracker.update([...runs, service.group]);
     assert.equal(summarize(), 'stock committed it');
-    assert.equal(tracker.progress[0]?.temporaryGroups?.length, 12);
+    assert.equal(listStopped()?.length, 12);
   });
 
-  it('follows a temporary group that starts again', async () => {
-    await tracker.update([createStopped('stock', true)]);
+  it('follows a stopped group that starts again', async () => {
+    await tracker.update([createStopped('stock')]);
     assert.equal(summarize(), 'No known group of this topic has running consumers.');
     assert.equal((await progressAt(1))[0], 'waiting');
-    assert.deepEqual(tracker.progress[0]?.temporaryGroups, []);
+    assert.deepEqual(listStopped(), []);
   });
 });
