@@ -3,13 +3,15 @@ import assert from 'node:assert/strict';
 import { assertAccessible } from '../e2e/accessibility.ts';
 import { button, capture } from './controls.ts';
 import { assertInView, checkLayouts } from './layout.ts';
+import { SceneClients, waitForCommits } from './sceneClients.ts';
 import { type RunningCluster, TestBed } from './testBed.ts';
 import { used } from './usedScene/names.ts';
 import { UsedScene } from './usedScene/usedScene.ts';
 
 describe('a group with several topics', () => {
   const scene = new UsedScene();
-  after(() => scene.stop());
+  let clients: SceneClients;
+  after(() => Promise.all([scene.stop(), clients?.disconnect()]));
   const bed = new TestBed();
   const address = '#/groups?group=notifications';
   let cluster: RunningCluster;
@@ -20,10 +22,11 @@ describe('a group with several topics', () => {
 
   before('start the cluster', async () => {
     cluster = await bed.startCluster();
+    clients = new SceneClients(cluster.brokers);
     await scene.start(cluster.brokers, { temporaryGroupCount: 0 });
   });
 
-  it('shows the total, its chart and the partitions of the worst topic', async () => {
+  it('shows the total, its chart and all topics, and expands the worst one if it fits', async () => {
     await checkLayouts(bed, cluster, {
       name: 'groups-topics',
       address,
@@ -31,8 +34,12 @@ describe('a group with several topics', () => {
       async check(page, { size }) {
         assert.deepEqual(await page.locator('.topic-row .lag').allTextContents(), ['937', '12', '0']);
         await assertInView(page.locator('.plots'));
-        await assertInView(page.locator('.topic-row'), size === 'tall' || size === 'full' ? 3 : 1);
-        await assertInView(page.locator('.pname'), 2);
+        const hasRoom = size === 'tall' || size === 'full';
+        await page
+          .locator('.pname')
+          .nth(2)
+          .waitFor({ state: hasRoom ? 'visible' : 'detached' });
+        await assertInView(page.locator('.topic-row'), 3);
       },
     });
   });
@@ -79,4 +86,41 @@ describe('a group with several topics', () => {
     assert.equal(await page.locator('.practice-topic').textContent(), `Topic: ${used.shipments}`);
     await page.getByRole('radio', { name: '2: one partition each' }).waitFor();
   });
+
+  for (const [partitionCount, isExpanded] of [
+    [2, true],
+    [24, false],
+  ] as const) {
+    it(`names the one of ${partitionCount} partitions that fails later, and keeps all topics visible`, async () => {
+      const { page } = cluster;
+      const groupId = `search-${partitionCount}`;
+      const topic = `${groupId}.views`;
+      const emptyTopics = [`${groupId}.clicks`, `${groupId}.likes`];
+      const partition = partitionCount - 1;
+      const admin = clients.createAdmin('site');
+      await admin.createTopics({
+        topics: [
+          { topic, numPartitions: partitionCount },
+          ...emptyTopics.map((name) => ({ topic: name, numPartitions: 1 })),
+        ],
+      });
+      const producer = await clients.startProducer('site');
+      await producer.send({ topic, messages: [{ partition, value: '{}' }] });
+      await clients.startConsumer({ groupId }, [topic, ...emptyTopics], async ({ message }) =>
+        JSON.parse(String(message.value)),
+      );
+      await waitForCommits(admin, groupId, 1);
+      await page.setViewportSize({ width: 500, height: 660 });
+      await page.goto(new URL(`#/groups?group=${groupId}`, page.url()).href);
+      await waitForLag('0');
+      await producer.send({ topic, messages: [{ partition, value: 'not JSON' }] });
+      await page.locator('.findings').getByText(`partition ${partition}`).first().waitFor();
+      const row = page.locator('.topic-row', { hasText: topic });
+      await assertInView(row.getByText(`partition ${partition}:`));
+      await capture(page, `groups-topics-${partitionCount}`);
+      await row.getByRole('button', { expanded: isExpanded }).waitFor();
+      assert.equal(await page.locator('.pname').count(), isExpanded ? partitionCount : 0);
+      await assertInView(page.locator('.topic-row'), 3);
+    });
+  }
 });

@@ -2,7 +2,10 @@
 import { html, type TemplateResult } from 'lit-html';
 import { icon } from './icons.ts';
 
-export function sectionToggle(label: string | TemplateResult, isExpanded: { value: boolean }): TemplateResult {
+export function sectionToggle(
+  label: string | TemplateResult,
+  isExpanded: { value: boolean },
+): TemplateResult {
   const toggle = (): void => {
     isExpanded.value = !isExpanded.value;
   };

@@ -22,7 +22,7 @@ import { explainLag } from './describeGroup.ts';
 import { getHighlightedPartition, trackPartitionRow } from './highlightedPartition.ts';
 import { renderPartitionMarker } from './partitionStyles.ts';
 import { renderConsumerName } from './renderConsumerName.ts';
-import { isTopicExpanded, placeTopics, toggleTopic } from './topicOrder.ts';
+import { listExpandedTopics, measureRoom, placeTopics, toggleTopic } from './topicOrder.ts';
 
 /** The maximum number of topics, and of partitions per topic. A note counts the omitted ones. */
 const maxRows = 200;
@@ -74,29 +74,35 @@ function renderTopics(input: PartitionTableInput): TemplateResult {
   const rows = placeTopics(snapshot);
   const partitions = new Map<string, PartitionRow[]>();
   for (const row of snapshot.partitions) addTo(partitions, row.topic, row);
-  return html`${rows.slice(0, maxRows).map((row) => renderTopic(row, partitions.get(row.topic) ?? [], input))}
+  const expanded = listExpandedTopics(partitions);
+  queueMicrotask(measureRoom);
+  return html`${rows.slice(0, maxRows).map((row) => renderTopic(row, partitions.get(row.topic) ?? [], expanded, input))}
     ${rows.length > maxRows ? renderNote(l10n.t('Topics not shown: {0}', rows.length - maxRows)) : nothing}`;
 }
 
 function renderTopic(
   row: TopicLagRow,
   partitions: readonly PartitionRow[],
+  expanded: readonly string[],
   input: PartitionTableInput,
 ): TemplateResult {
   const { numbers } = input;
-  const isExpanded = isTopicExpanded(row.topic);
+  const isExpanded = expanded.includes(row.topic);
   const owners = listOwners(partitions);
-  // A warning leaves no room for the number of consumers.
-  const hidesOwners = isExpanded || (row.warning !== null && owners.length > 1);
+  let { warning } = row;
+  if (warning !== null && row.problemPartition !== undefined)
+    warning = l10n.t('partition {0}: {1}', row.problemPartition, warning);
+  // A warning leaves no room for the consumers.
+  const hidesOwners = isExpanded || warning !== null;
   const texts = hidesOwners ? [] : [describeOwners(owners)];
   if (row.idleCount > 0) texts.push(l10n.t('{0} idle', row.idleCount));
   const consumers = texts.join(', ');
   return html`<div class="prow topic-row" role="row">
-      <span class="topic-name" role="rowheader"><button type="button" class="link section-toggle" aria-expanded=${isExpanded} title=${row.topic} @click=${() => toggleTopic(row.topic)}
+      <span class="topic-name" role="rowheader"><button type="button" class="link section-toggle" aria-expanded=${isExpanded} title=${row.topic} @click=${() => toggleTopic(row.topic, expanded)}
         >${icon('chevron-down')}<span class="mono cut"><bdi>${row.topic}</bdi></span></button></span>
       <b class="num lag" role="cell" title=${explainLag(row, partitions, numbers) || nothing}>${formatLagCount(row, numbers)}</b>
       <span class="num time-lag" role="cell">${formatTimeLag(row, numbers)}</span>
-      <span class="reader" role="cell">${row.warning === null || isExpanded ? nothing : renderWarning(row.warning)}<span class="owner cut muted" title=${owners.join(', ') || consumers}>${renderOwner(consumers)}</span></span>
+      <span class="reader" role="cell">${warning === null ? nothing : renderWarning(warning)}${consumers && html`<span class="owner cut muted" title=${owners.join(', ') || consumers}>${renderOwner(consumers)}</span>`}</span>
     </div>
     ${isExpanded ? renderPartitions(partitions, input) : nothing}`;
 }

@@ -12,15 +12,15 @@ import type {
   SendProgress,
   SkipStatus,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
+import type { StoppedGroup } from '../../src/views/dashboard/progress/progressProtocol.ts';
 import { linkButton } from '../controls/controls.ts';
 import { type IconName, icon } from '../controls/icons.ts';
+import { sectionToggle } from '../controls/sectionToggle.ts';
 import type { NumberFormatter } from '../format/format.ts';
 import { post } from '../page/host.ts';
 import { clusterLifetime } from '../page/lifetime.ts';
 import { cluster } from '../state/state.ts';
 import { disableIfReadOnly } from '../texts/disableIfReadOnly.ts';
-import { sectionToggle } from '../controls/sectionToggle.ts';
-import type { StoppedGroup } from '../../src/views/dashboard/progress/progressProtocol.ts';
 import { describeCommitTime, describeProgress, describeSkip } from './describeProgress.ts';
 import { findSendProgress, progress, requestedCopy } from './progressState.ts';
 
@@ -45,9 +45,11 @@ export function renderGroupProgress(
   const followed = findSendProgress(send.id);
   if (followed === undefined) return nothing;
   const { groups, omittedGroups, isFollowed, stoppedGroups = [] } = followed;
-  const isPending = stoppedGroups.length > 0 || groups.some(({ state }) =>
-    ['waiting', 'retrying', 'stopped', 'interrupted', 'stuck', 'stuckEarlier'].includes(state),
-  );
+  const isPending =
+    stoppedGroups.length > 0 ||
+    groups.some(({ state }) =>
+      ['waiting', 'retrying', 'stopped', 'interrupted', 'stuck', 'stuckEarlier'].includes(state),
+    );
   const completeness = cluster.value.completeness.groups;
   const hasReaders = groups.length + stoppedGroups.length > 0;
   const notes = [

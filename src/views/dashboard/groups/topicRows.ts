@@ -23,11 +23,15 @@ export function buildTopicRows(
   const rows = topics.map((topic): TopicLagRow => {
     const partitions = narrow(topic).progress?.partitions ?? [];
     const progress = partitions.length === 0 ? undefined : summarizeProgress(partitions);
+    const hasProblem = progress !== undefined && needsAttention(progress);
+    const affected = partitions.filter(needsAttention);
+    const subject = affected.length === 1 && partitions.length > 1 ? affected[0] : progress?.subject;
     return {
       topic,
       ...toLagFields(progress),
       isOld: oldTopics.has(topic),
-      warning: progress !== undefined && needsAttention(progress) ? describeStatus(progress, l10n) : null,
+      warning: hasProblem ? describeStatus(progress, l10n) : null,
+      problemPartition: hasProblem ? subject?.partition : undefined,
       idleCount: idleMembers.filter(({ subscribedTopics }) => subscribedTopics?.includes(topic)).length,
     };
   });

@@ -74,7 +74,7 @@ export class SendTracker {
       messages,
       groups: new Map(),
       stoppedGroups: new Map(),
-initialGroups: new Set(),
+      initialGroups: new Set(),
       samples: [],
       omittedGroups: 0,
       isKnown: false,
@@ -201,7 +201,11 @@ initialGroups: new Set(),
   }
 
   /** Returns true if the group had stopped before the send, or is a later test run that has ended. */
-  #sharesLine(group: GroupDetail, { groupId, state, blocking, copy }: MessageProgress, send: TrackedSend): boolean {
+  #sharesLine(
+    group: GroupDetail,
+    { groupId, state, blocking, copy }: MessageProgress,
+    send: TrackedSend,
+  ): boolean {
     if (blocking !== undefined || copy !== undefined) return false;
     if (state === 'stopped') {
       // The first description can be older than the send, so the time of a departure is better evidence.
@@ -223,7 +227,8 @@ initialGroups: new Set(),
     const { groupId } = group;
     if (send.stoppedGroups.get(groupId)?.group === group) return;
     const hasLine = send.groups.has(groupId);
-    const progress = hasLine || readsTopic(group, send.messages.topic) ? this.#follow(group, send) : undefined;
+    const progress =
+      hasLine || readsTopic(group, send.messages.topic) ? this.#follow(group, send) : undefined;
     send.stoppedGroups.delete(groupId);
     if (progress === undefined) return;
     if (this.#sharesLine(group, progress, send)) {
@@ -236,7 +241,11 @@ initialGroups: new Set(),
 
 /** Short names precede long ones, because one generated ID would fill the line. */
 function compareStopped(a: StoppedGroup, b: StoppedGroup): number {
-  return Number(b.isInCode) - Number(a.isInCode) || a.groupId.length - b.groupId.length || a.groupId.localeCompare(b.groupId);
+  return (
+    Number(b.isInCode) - Number(a.isInCode) ||
+    a.groupId.length - b.groupId.length ||
+    a.groupId.localeCompare(b.groupId)
+  );
 }
 
 /** Returns the groups that a remote cluster must poll for a send. A stopped group can start again. */

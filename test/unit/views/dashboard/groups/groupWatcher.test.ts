@@ -124,6 +124,10 @@ describe('GroupWatcher', () => {
       topicRows.map(({ topic }) => topic),
       ['refunds', 'orders', 'coupons'],
     );
+    assert.deepEqual(
+      topicRows.map((row) => row.problemPartition),
+      [0, undefined, undefined],
+    );
   });
 
   it('retains the total while a topic is selected', async () => {
