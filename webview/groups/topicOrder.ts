@@ -44,7 +44,7 @@ function rankProblem(row: TopicLagRow | undefined): number {
   return row.problemPartition === undefined ? 1 : 2;
 }
 
-/** Returns the user's choice, or else the worst topic if its partitions and all topics are visible together. */
+/** Returns the user's choice, or else the worst topic if its partitions and all topics fit together. */
 export function listExpandedTopics(partitions: ReadonlyMap<string, readonly unknown[]>): readonly string[] {
   const topic = worstTopic.value ?? '';
   const rowCount = partitions.size + (partitions.get(topic)?.length ?? 0);

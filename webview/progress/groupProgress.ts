@@ -11,8 +11,8 @@ import type {
   RecordPosition,
   SendProgress,
   SkipStatus,
+  StoppedGroup,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import type { StoppedGroup } from '../../src/views/dashboard/progress/progressProtocol.ts';
 import { linkButton } from '../controls/controls.ts';
 import { type IconName, icon } from '../controls/icons.ts';
 import { sectionToggle } from '../controls/sectionToggle.ts';
