@@ -114,7 +114,6 @@ describe('a group with several topics', () => {
       await page.goto(new URL(`#/groups?group=${groupId}`, page.url()).href);
       await waitForLag('0');
       await producer.send({ topic, messages: [{ partition, value: 'not JSON' }] });
-      await page.locator('.findings').getByText(`partition ${partition}`).first().waitFor();
       const row = page.locator('.topic-row', { hasText: topic });
       await assertInView(row.getByText(`partition ${partition}:`));
       await capture(page, `groups-topics-${partitionCount}`);

@@ -112,14 +112,14 @@ describe('stopped temporary groups', () => {
     await page.locator('.editor .cm-line').first().waitFor();
     await fillValue(page, '{"orderId":"o-900","amount":5}');
     await button(page, 'Publish').click();
-    const line = newestSend(page).getByRole('button', { name: /^70 stopped groups: test, try1, try2/ });
+    const line = newestSend(page).getByRole('button', { name: /^71 stopped groups: test, try1, try2/ });
     await assertInView(line);
     await assertInView(newestSend(page).getByText(/^(billing|mailer)$/), 2);
     await capture(page, 'temporary-publish');
     const rows = newestSend(page).getByText('has no running consumers');
     assert.equal(await rows.count(), 0);
     await line.press('Enter');
-    await rows.nth(69).waitFor();
+    await rows.nth(70).waitFor();
   });
 
   it('leave the first screen of Flow to the marked path', async () => {
