@@ -106,9 +106,9 @@ describe('a group with several topics', () => {
       });
       const producer = await clients.startProducer('site');
       await producer.send({ topic, messages: [{ partition, value: '{}' }] });
-      await clients.startConsumer({ groupId }, [topic, ...emptyTopics], async ({ message }) =>
-        JSON.parse(String(message.value)),
-      );
+      await clients.startConsumer({ groupId }, [topic, ...emptyTopics], async ({ message }) => {
+        if (String(message.value) !== '{}') throw new Error('Cannot parse the message.');
+      });
       await waitForCommits(admin, groupId, 1);
       await page.setViewportSize({ width: 500, height: 660 });
       await page.goto(new URL(`#/groups?group=${groupId}`, page.url()).href);
