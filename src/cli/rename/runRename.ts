@@ -44,7 +44,7 @@ export async function runRename(
   noteGap(unanalyzed);
   const occurrences = names.map(({ location, verdict, findings }) => ({ ...location, verdict, findings }));
   const topics = [...new Set(occurrences.filter(({ mention }) => !mention).map(({ name }) => name))];
-  const { renames, unresolved, typos } = selectRenames(request, occurrences, topics);
+  const { renames, unresolved, typos, renamedTypos } = selectRenames(request, occurrences, topics);
   for (const name of unresolved) note(describeMissingSuggestion(name, occurrences));
   for (const typo of typos) note(describeTypo(typo));
   const skippedCount = unresolved.length + typos.filter(({ hasViolation }) => hasViolation).length;
@@ -72,8 +72,11 @@ export async function runRename(
     ({ length }) => length > 0,
   );
   await write(sections.map((lines) => `${lines.join('\n')}\n`).join('\n'));
-  const guessNotes = request.newName === undefined ? describeGuess(guessedService, renames) : [];
-  for (const text of [...guessNotes, ...formatNotes(plan, renames, isTerminal)]) note(text);
+  if (request.newName === undefined) {
+    for (const [name, { message }] of renamedTypos) if (renames.has(name)) note(message);
+    for (const text of describeGuess(guessedService, renames)) note(text);
+  }
+  for (const text of formatNotes(plan, renames, isTerminal)) note(text);
   return places.length + skippedCount === 0 ? 0 : 1;
 }
 
@@ -88,7 +91,8 @@ function selectRenames(
   const suggested = suggestRenames(occurrences, oldName);
   if (oldName === undefined) return suggested;
   const name = newName ?? suggested.renames.get(oldName);
-  if (name !== undefined) return { renames: new Map([[oldName, name]]), unresolved: [], typos: [] };
+  if (name !== undefined)
+    return { ...suggested, renames: new Map([[oldName, name]]), unresolved: [], typos: [] };
   if (!topics.includes(oldName)) throw createNotFoundError(oldName, topics);
   const typo = suggested.typos.find(
     (pair) => pair.name === oldName || (!pair.isProbable && pair.similarName === oldName),

@@ -1,4 +1,5 @@
 /** The step of Adopt Naming Convention that renames every name that violates the convention. */
+
 import * as vscode from 'vscode';
 import { NameLinter, type UsedName } from '../../formats/naming/nameLinter.ts';
 import { conventionFor, type TeamConfig } from '../../formats/naming/teamConfig.ts';
@@ -8,6 +9,7 @@ import { showNotice } from '../common/showNotice.ts';
 import { promptForService } from './promptForService.ts';
 import { type RenameSources, runRename } from './runRename.ts';
 import { scanWorkspace } from './scanWithProgress.ts';
+import { findingText } from './settings.ts';
 import type { NameSources } from './topicOccurrences.ts';
 import { relativePath } from './workspaceFiles.ts';
 
@@ -29,7 +31,7 @@ export async function offerRenameAll(
   if (!(await scanWorkspace(sources.names))) return false;
   const hasService = config.convention.template.includes('{service}');
   if (hasService && !(await promptForService(sources.conventions, folder.uri))) return false;
-  const { renames, unresolved, typos } = suggestInFolder(sources, folder, config);
+  const { renames, unresolved, typos, renamedTypos } = suggestInFolder(sources, folder, config);
   if (typos.length > 0) {
     const text = vscode.l10n.t(
       'These similar names are not renamed, because one may have a typo: {0}. Use Rename Topic in Workspace to change them.',
@@ -37,6 +39,8 @@ export async function offerRenameAll(
     );
     void showNotice('warning', text);
   }
+  if (renamedTypos.size > 0)
+    void showNotice('warning', [...renamedTypos.values()].map(findingText).join(' '));
   if (unresolved.length > 0) {
     const text = vscode.l10n.t(
       'Eddy cannot suggest a complete name for {0}. Use Rename Topic in Workspace to enter one.',

@@ -28,6 +28,8 @@ interface SuggestedRenames {
   readonly unresolved: readonly string[];
   /** Neither name of a pair is renamed, because that would keep the typo and hide its finding. */
   readonly typos: readonly SuspectedTypo[];
+  /** The finding of each name that is renamed although it looks like a typo. */
+  readonly renamedTypos: ReadonlyMap<string, NamingFinding>;
 }
 
 /** @param selectedName a name that the user has selected. A similar name does not prevent its rename. */
@@ -36,6 +38,7 @@ export function suggestRenames(occurrences: readonly CheckedName[], selectedName
   const usedNames = new Set(inCode.map(({ name }) => name));
   const derived = findDerivedTopics(usedNames, new Set());
   const renames = new Map<string, string>();
+  const renamedTypos = new Map<string, NamingFinding>();
   const violating = new Set<string>();
   const typos = findTypos(inCode.filter(({ name }) => !derived.has(name)))
     // A typo in the documentation loses no messages.
@@ -51,11 +54,14 @@ export function suggestRenames(occurrences: readonly CheckedName[], selectedName
     if (newName === undefined || !isCompleteSuggestion(newName) || usedNames.has(newName)) continue;
     renames.set(name, newName);
     usedNames.add(newName);
+    const typo = findings.find(({ misspelling }) => misspelling !== undefined);
+    if (typo !== undefined) renamedTypos.set(name, typo);
   }
   return {
     renames,
     unresolved: [...violating].filter((name) => !renames.has(name)),
     typos,
+    renamedTypos,
   };
 }
 

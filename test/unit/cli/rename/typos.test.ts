@@ -126,6 +126,22 @@ describe('a misspelled topic name', () => {
     });
   }
 
+  for (const argument of ['--all', 'palelt-loaded']) {
+    it(`is reported once by "rename ${argument}", although it has a publisher and is renamed`, async () => {
+      writeProject('pallet-loaded palelt-loaded palelt-loaded box-sent', 'pallet-loaded');
+      const { code, stdout, notes } = await rename(argument);
+      assert.equal(code, 0);
+      assert.match(stdout, /palelt-loaded +→/);
+      assert.equal(notes.filter((note) => /^"palelt-loaded" .* Check for a typo/.test(note)).length, 1);
+    });
+  }
+
+  it('is not reported by its correction, or by the rename of another topic', async () => {
+    writeProject('pallet-loaded palelt-loaded box-sent', 'pallet-loaded');
+    assert.doesNotMatch((await rename('box-sent')).notes.join(), /typo/);
+    assert.doesNotMatch((await rename('palelt-loaded', 'pallet-loaded')).notes.join(), /typo/);
+  });
+
   it('does not prevent --all if Terraform declares the name without a publisher', async () => {
     writeProject('plant-added', 'plant-added planet-added');
     folder.write({ 'topics.tf': 'resource "kafka_topic" "a" {\n  name = "planet-added"\n}\n' });
