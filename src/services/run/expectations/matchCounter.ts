@@ -174,7 +174,12 @@ export class MatchCounter {
     });
     const notes = [...this.#describeUncounted(warnings, l10n)];
     const hasTooFewMatches = this.#matchCount < (this.#expected.count ?? 1);
-    if (hasTooFewMatches && this.#packedMatchCount > 0) {
+    // Stored bytes have no fields, so they would match every guard such as `!has(value.id)`.
+    const readsField = this.#conditions.some(({ fields }) =>
+      fields.some((field) => /^(?:key|value)\W/.test(field)),
+    );
+    const mayMissMatches = this.#expected.count === 0 && this.isMet && !readsField;
+    if ((hasTooFewMatches || mayMissMatches) && this.#packedMatchCount > 0) {
       notes.push(
         l10n.t(
           'Compressed messages that match only before unpacking: {0}. To test their stored bytes, use the format string(hex).',

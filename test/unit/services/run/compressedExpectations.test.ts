@@ -176,7 +176,24 @@ describe('an expectation among compressed messages', function () {
   it('ignores the stored bytes if the content meets the count', async () => {
     const values = [gzipSync('[1]'), gzipSync('[1,2,3]')];
     assert.deepEqual(await summarize('size(value) > 2', 1, values), ['passed']);
-    assert.deepEqual(await summarize('size(value) > 3', 0, values), ['passed']);
+  });
+
+  it('passes with advice if no match is expected, but the stored bytes match', async () => {
+    for (const condition of ['size(value) > 10', 'key == "a" && value.size() > 10']) {
+      const summary = await summarize(condition, 0, [gzipSync(lost)]);
+      assert.match(summary.join(), /^passed,.*only before unpacking: 1\./, condition);
+    }
+    assert.deepEqual(await summarize('size(value) > 1000', 0, [gzipSync(lost)]), ['passed']);
+  });
+
+  it('gives no advice if the stored bytes match only because they have no fields', async () => {
+    for (const condition of [
+      '!has(value.state)',
+      'value.state != "lost"',
+      'value["state"] != "lost"',
+      'value.?state.orValue("") == ""',
+    ])
+      assert.deepEqual(await summarize(condition, 0, [gzipSync(lost)]), ['passed'], condition);
   });
 
   it('does not pass because compression hides the content', async () => {
