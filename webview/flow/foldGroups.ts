@@ -14,13 +14,14 @@ export function listFoldedGroups(
     if (filter.trim() !== '' && matchesAny([groupId], filter)) return true;
     return fact?.type === 'departed' && fact.offset !== undefined && pathIds.includes(service);
   };
-  const listIds = ({ groupId, foldedGroups = [] }: FlowReading): readonly string[] => [
-    groupId,
-    ...foldedGroups,
-  ];
-  const foldable = new Set(readings.flatMap(listIds));
-  for (const groupId of readings.filter(remains).flatMap(listIds)) foldable.delete(groupId);
+  const foldable = new Set(readings.flatMap(listReadingGroups));
+  for (const groupId of readings.filter(remains).flatMap(listReadingGroups)) foldable.delete(groupId);
   return temporaryGroups.filter((groupId) => foldable.has(groupId));
+}
+
+/** Returns the ID of the group, and those of its retry and dead-letter groups. */
+export function listReadingGroups({ groupId, foldedGroups = [] }: FlowReading): readonly string[] {
+  return [groupId, ...foldedGroups];
 }
 
 /** A service of the workspace keeps its node and its arrows, and loses only these groups. */

@@ -10,7 +10,7 @@ import type {
 import { isStopped } from './describeState.ts';
 import { matchesAny } from './flowFilter.ts';
 import { listServices } from './flowRows.ts';
-import { foldGroups } from './foldGroups.ts';
+import { foldGroups, listReadingGroups } from './foldGroups.ts';
 
 export interface StoppedBox {
   readonly node: ServiceNode;
@@ -51,12 +51,14 @@ function listSeparateGroups(graph: FlowGraph, { codeGroups, filter }: BoxOptions
     const isSearched = filter.trim() !== '' && matchesAny([reading.groupId], filter);
     if (isSearched || !isStopped(reading) || hasFailed(reading)) groupIds.push(reading.groupId);
   }
+  const services = listServices(graph);
+  const codeIds = new Set(services.filter(({ origin }) => origin === 'code').map(({ id }) => id));
   // An arrow of a service retains its only group, because the code may compute that ID.
-  const sharing = new Set(
-    graph.edges.filter(({ readings }) => readings.length > 1).map(({ service }) => service),
-  );
-  for (const { id, origin, state, groups, deadLetters = [] } of listServices(graph)) {
-    const canShare = origin === 'code' ? sharing.has(id) : origin === 'group' && state !== 'running';
+  for (const { service, readings } of graph.edges)
+    if (codeIds.has(service) && readings.length === 1) groupIds.push(...readings.flatMap(listReadingGroups));
+  for (const { origin, state, groups, deadLetters = [] } of services) {
+    const canShare =
+      origin === 'code' || (origin === 'group' && state !== 'running' && deadLetters.length === 0);
     const own = groups.filter(({ match }) => !canShare || match === 'assigned' || match === 'declaredId');
     groupIds.push(...own.map((group) => group.id), ...deadLetters.map(({ group }) => group));
   }
@@ -103,10 +105,8 @@ function createBox(
 
 /** Replaces the groups with their boxes. A box is omitted if the graph has none of its topics. */
 export function applyStoppedBoxes(graph: FlowGraph, boxes: readonly StoppedBox[]): FlowGraph {
-  const rest = foldGroups(
-    graph,
-    boxes.flatMap(({ node }) => node.groups.map(({ id }) => id)),
-  );
+  const boxed = boxes.flatMap((box) => box.edges).flatMap(({ readings }) => readings);
+  const rest = foldGroups(graph, boxed.flatMap(listReadingGroups));
   const nodes = new Map(rest.nodes.map((node) => [node.id, node]));
   const edges = new Map(rest.edges.map((edge) => [edge.id, edge]));
   for (const box of boxes) {

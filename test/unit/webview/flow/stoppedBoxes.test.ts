@@ -13,9 +13,10 @@ function stopped(groupId: string, change: Partial<FlowReading> = {}): FlowReadin
 }
 
 function createGraph(readings: readonly FlowReading[]): FlowGraph {
-  const nodes = readings.map(({ groupId: id }) =>
-    serviceNode(id, { origin: 'group', state: 'notRunning', groups: [{ id, match: undefined }] }),
-  );
+  const nodes = readings.map(({ groupId, foldedGroups = [] }) => {
+    const groups = [groupId, ...foldedGroups].map((id) => ({ id, match: undefined }));
+    return serviceNode(groupId, { origin: 'group', state: 'notRunning', groups });
+  });
   return graphOf(readings, nodes);
 }
 
@@ -56,6 +57,28 @@ describe('the box of stopped groups', () => {
     const graph = graphOf(readings.slice(3), [serviceNode('d', { groups })]);
     const edges = graph.edges.map((edge) => ({ ...edge, readings }));
     assert.deepEqual(listArrows({ ...graph, edges, readings }), ['service:d d', 'stopped:orders a,b,c']);
+  });
+
+  it('includes the retry groups of its groups, unless they have dead letters', () => {
+    const graph = createGraph([...three, stopped('d', { foldedGroups: ['d-retry'] })]);
+    assert.deepEqual(listArrows(graph), ['stopped:orders a,b,c,d']);
+    const deadLetters = [{ group: 'd-retry', topic: 'dlt', count: 1, messageCount: 1, isPartial: false }];
+    const nodes = graph.nodes.map((node) => (node.name === 'd' ? { ...node, deadLetters } : node));
+    assert.deepEqual(listArrows({ ...graph, nodes }), ['service:d d', 'stopped:orders a,b,c']);
+  });
+
+  it("omits the only group of a service's arrow, even if another arrow has several", () => {
+    const refunds = ['x', 'y'].map((id) => stopped(id, { topic: 'refunds', service: 'service:d' }));
+    const groups = ['d', 'x', 'y'].map((id) => ({ id, match: 'process' as const }));
+    const graph = createGraph([...three, stopped('d'), stopped('d', { topic: 'refunds' })]);
+    const nodes = graph.nodes.map((node) => (node.name === 'd' ? serviceNode('d', { groups }) : node));
+    const edges = graph.edges.with(-1, { ...(graph.edges.at(-1) ?? assert.fail()), readings: refunds });
+    const readings = edges.flatMap((edge) => edge.readings);
+    assert.deepEqual(listArrows({ ...graph, nodes, edges, readings }), [
+      'service:d d',
+      'service:d x,y',
+      'stopped:orders a,b,c',
+    ]);
   });
 
   const separate: Record<string, [Partial<FlowReading>, Partial<BoxOptions>?]> = {
