@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { repeat } from 'lit-html/directives/repeat.js';
 import { describeNoReaders } from '../../src/base/completeness.ts';
 import { describeInference } from '../../src/cluster/diagnosis/history/describeDelivery.ts';
+import { describeOutcome } from '../../src/cluster/diagnosis/history/describeOutcome.ts';
 import { getSeverity } from '../../src/cluster/diagnosis/history/judgeOutcome.ts';
 import type {
   MessageProgress,
@@ -45,11 +46,9 @@ export function renderGroupProgress(
   const followed = findSendProgress(send.id);
   if (followed === undefined) return nothing;
   const { groups, omittedGroups, isFollowed, stoppedGroups = [] } = followed;
-  const isPending =
-    stoppedGroups.length > 0 ||
-    groups.some(({ state }) =>
-      ['waiting', 'retrying', 'stopped', 'interrupted', 'stuck', 'stuckEarlier'].includes(state),
-    );
+  const isPending = [...groups, ...stoppedGroups].some(({ state }) =>
+    ['waiting', 'retrying', 'stopped', 'interrupted', 'stuck', 'stuckEarlier'].includes(state),
+  );
   const completeness = cluster.value.completeness.groups;
   const hasReaders = groups.length + stoppedGroups.length > 0;
   const notes = [
@@ -69,31 +68,35 @@ export function renderGroupProgress(
       (row) => renderRow(send, row, row === caveatRow, numbers),
     )}
     ${notes.map((note) => html`<p class="muted">${note}</p>`)}
-    ${renderStoppedGroups(send.id, stoppedGroups)}
+    ${renderStoppedGroups(send, stoppedGroups)}
   </div>`;
 }
 
-function renderStoppedGroups(sendId: string, groups: readonly StoppedGroup[]): TemplateResult {
-  if (groups.length < 2) return html`${groups.map(renderStoppedGroup)}`;
+function renderStoppedGroups({ id, copies }: PublishResult, groups: readonly StoppedGroup[]): TemplateResult {
+  const renderRows = () => groups.map((group) => renderStoppedGroup(group, copies === 1));
+  if (groups.length < 2) return html`${renderRows()}`;
   const isExpanded = {
     get value(): boolean {
-      return unfoldedSendId.value === sendId;
+      return unfoldedSendId.value === id;
     },
     set value(expands: boolean) {
-      unfoldedSendId.value = expands ? sendId : undefined;
+      unfoldedSendId.value = expands ? id : undefined;
     },
   };
   const names = groups.slice(0, maxNamedGroups).map(({ groupId }) => groupId);
   if (groups.length > names.length) names.push('…');
   const label = l10n.t('{0} stopped groups: {1}', groups.length, names.join(', '));
   return html`${sectionToggle(html`<span class="cut">${label}</span>`, isExpanded)}
-    ${isExpanded.value ? groups.map(renderStoppedGroup) : nothing}`;
+    ${isExpanded.value ? renderRows() : nothing}`;
 }
 
-function renderStoppedGroup({ groupId, note }: StoppedGroup): TemplateResult {
+function renderStoppedGroup(
+  { groupId, state, note }: StoppedGroup,
+  isSingleMessage: boolean,
+): TemplateResult {
   return html`<div class="group-row">
     ${icon('circle-slash', 'muted')}
-    <div><b>${groupId}</b> ${l10n.t('has no running consumers')}${note && html`<p class="muted">${note}</p>`}</div>
+    <div><b>${groupId}</b> ${describeOutcome({ state }, l10n, isSingleMessage)}${note && html`<p class="muted">${note}</p>`}</div>
   </div>`;
 }
 

@@ -21,7 +21,7 @@ export interface SendProgress {
   readonly isFollowed: boolean;
 }
 
-export interface StoppedGroup extends Pick<MessageProgress, 'groupId' | 'note'> {
+export interface StoppedGroup extends Pick<MessageProgress, 'groupId' | 'state' | 'note'> {
   readonly isInCode: boolean;
 }
 

@@ -90,8 +90,9 @@ export class ProgressSession implements ViewSession {
 
   #reportWarning(): void {
     const { sendFollower, l10n } = this.#deps;
+    const followed = sendFollower.progress;
     for (const send of sendFollower.newestSends) {
-      const progress = sendFollower.progress.find(({ id }) => id === send.id);
+      const progress = followed.find(({ id }) => id === send.id);
       const summary = progress && summarizeSend(progress, send.copies === 1, l10n);
       if (summary?.severity !== 'warning') continue;
       const warning = `${send.id} ${summary.text}`;

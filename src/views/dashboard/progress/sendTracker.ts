@@ -195,8 +195,9 @@ export class SendTracker {
   #listStopped({ stoppedGroups }: TrackedSend): readonly StoppedGroup[] {
     if (stoppedGroups.size === 0) return [];
     const codeGroups = new Set(this.#host.listCodeGroups());
-    return [...stoppedGroups]
-      .map(([groupId, { progress }]) => ({ groupId, note: progress.note, isInCode: codeGroups.has(groupId) }))
+    return [...stoppedGroups.values()]
+      .map(({ progress }) => progress)
+      .map(({ groupId, state, note }) => ({ groupId, state, note, isInCode: codeGroups.has(groupId) }))
       .sort(compareStopped);
   }
 
@@ -207,13 +208,13 @@ export class SendTracker {
     send: TrackedSend,
   ): boolean {
     if (blocking !== undefined || copy !== undefined) return false;
+    if (group.isFolded && (state === 'stopped' || state === 'missed')) return true;
     if (state === 'stopped') {
       // The first description can be older than the send, so the time of a departure is better evidence.
       const fact = group.progress?.fact;
       return fact?.type === 'departed' ? fact.at < send.messages.at : !send.groups.has(groupId);
     }
     if (group.progress?.status !== 'stopped') return false;
-    if (state === 'missed') return true;
     // Each test run can read the messages again. One commit remains, so that the send keeps its outcome.
     if (state !== 'committed' || send.initialGroups.has(groupId)) return false;
     return hasOtherCommit(send, groupId) && !this.#host.listCodeGroups().includes(groupId);

@@ -17,9 +17,8 @@ export function summarizeSend(
   isSingleMessage: boolean,
   l10n: Localizer,
 ): { readonly severity: OutcomeSeverity; readonly text: string } | undefined {
-  const inCode = stoppedGroups.find(({ isInCode }) => isInCode);
-  const stopped =
-    groups.find(({ state }) => state === 'stopped') ?? (inCode && { ...inCode, state: 'stopped' as const });
+  const inCode = stoppedGroups.filter(({ isInCode }) => isInCode);
+  const stopped = [...groups, ...inCode].find(({ state }) => state === 'stopped');
   const others = groups.filter(({ state }) => state !== 'stopped');
   const worst = others.toSorted(compareOutcomes)[0] ?? stopped;
   if (deadLetterNote !== undefined && worst?.state !== 'forwarded')

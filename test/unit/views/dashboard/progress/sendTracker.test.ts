@@ -386,6 +386,30 @@ describe('A send to a topic with stopped groups', () => {
     assert.equal(listStopped()?.length, 12);
   });
 
+  it('retains the warning of an application that missed the message and then stopped', async () => {
+    recordDelivery({ ...committed, state: 'skipped', count: 0 });
+    await progressAt(1);
+    await tracker.update([createStopped('stock')]);
+    assert.equal(tracker.progress[0]?.groups[0]?.state, 'missed');
+  });
+
+  it('leaves room for the application after temporary groups have ended without the message', async () => {
+    const runs = Array.from({ length: 12 }, (_, index) => ({
+      ...createStopped(`console-consumer-${index}`, { type: 'departed', cause: 'left', at: 5 }),
+      isFolded: true,
+    }));
+    await tracker.update(runs);
+    await tracker.update([...runs, service.group]);
+    assert.deepEqual([tracker.progress[0]?.groups[0]?.groupId, listStopped()?.length], ['stock', 12]);
+  });
+
+  it('retains the outcome of a folded run', async () => {
+    service.committed = 3;
+    await tracker.update([]);
+    await tracker.update([service.group, createStopped('try1')]);
+    assert.equal(tracker.progress[0]?.stoppedGroups?.[0]?.state, 'committed');
+  });
+
   it('follows a stopped group that starts again', async () => {
     await tracker.update([createStopped('stock')]);
     assert.equal(summarize(), 'No known group of this topic has running consumers.');
