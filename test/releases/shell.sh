@@ -25,6 +25,9 @@ start_empty() { start --no-file --brokers 1 --topic loans:1 --set num.partitions
 # The same with the messages of loans.jsonl.
 start_filled() { start_empty "$@" && eddy publish loans loans.jsonl; }
 
+# The same with 4,500 generated messages.
+start_large() { start_empty && seq 4500 | jq -c '{key: "m-\(.)", value: {id: .}, timestamp: 1600000000000}' | eddy publish loans; }
+
 # Starts the cluster of project.json, which has a registry and a seed file.
 start_project() { cluster_file "$(< project.json)" && start "$@" > /dev/null; }
 
