@@ -5,6 +5,7 @@ import { ClusterClient } from '../../src/client/clusterClient.ts';
 import { eventually } from '../conformance/support.ts';
 import { publishOrderFlow } from '../e2e/publishOrderFlow.ts';
 import { button, capture, killBroker, messageRows, openView, pickItem, selectTopic } from './controls.ts';
+import { waitForEqual } from './reach.ts';
 import { type RunningCluster, TestBed } from './testBed.ts';
 
 describe('the Cluster view', () => {
@@ -93,6 +94,6 @@ describe('the Cluster view', () => {
     await page.locator('.strip').getByText('No broker is available').waitFor();
     for (const id of [1, 2, 3]) await startBroker(page, id);
     await page.getByText('3 brokers', { exact: true }).waitFor();
-    assert.ok(await button(page, 'Clear all faults').isDisabled());
+    await waitForEqual(() => button(page, 'Clear all faults').isDisabled(), true);
   });
 });

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
 import { messageRows, openView, selectOption, selectTopic, topicBox } from './controls.ts';
+import { waitForEqual } from './reach.ts';
 import { type SwitchableDashboard, startSwitchableDashboard } from './switchableDashboard.ts';
 import { TestBed } from './testBed.ts';
 
@@ -55,7 +56,10 @@ describe('a cluster switch in the dashboard', () => {
     await key.fill('typed');
     await switchWhileUnloaded('payments');
     await page.getByText('1 broker', { exact: true }).waitFor();
-    assert.deepEqual([await topicBox(page).inputValue(), await key.inputValue()], ['payments', 'typed']);
+    await waitForEqual(
+      async () => [await topicBox(page).inputValue(), await key.inputValue()],
+      ['payments', 'typed'],
+    );
   });
 
   for (const pageState of ['open', 'unloaded']) {

@@ -5,6 +5,7 @@ import { eventually } from '../conformance/support.ts';
 import { button, capture, openView, topicBox } from './controls.ts';
 import type { EddyProcess } from './eddyProcess.ts';
 import { assertInView } from './layout.ts';
+import { reach, waitForEqual } from './reach.ts';
 import { TestBed } from './testBed.ts';
 
 const topic = 'ecommerce.order.event.created.v1';
@@ -28,12 +29,13 @@ describe('dashboard views with the example', function () {
   it('changes the topic on typing, and keeps it when the picker is left without a selection', async () => {
     const box = topicBox(page);
     await typeTopic(box, 'order');
-    assert.equal(await box.inputValue(), topic);
+    await waitForEqual(() => box.inputValue(), topic);
     await box.click();
     await page.getByRole('option', { name: emptyTopic }).waitFor();
     await page.keyboard.press('Delete');
     await page.keyboard.press('Tab');
-    assert.equal(await box.inputValue(), topic);
+    await page.getByRole('option', { name: emptyTopic }).waitFor({ state: 'hidden' });
+    await waitForEqual(() => box.inputValue(), topic);
   });
 
   it('shows the time range as a filter and clears it when the topic changes', async () => {
@@ -57,7 +59,7 @@ describe('dashboard views with the example', function () {
   it('opens Publish on the selected topic with a suggestion, and warns about a missing key', async () => {
     await openView(page, 'Publish');
     await page.getByText(/^Suggested from the last \d+ messages$/).waitFor();
-    assert.equal(await topicBox(page).inputValue(), topic);
+    await waitForEqual(() => topicBox(page).inputValue(), topic);
     const key = page.getByRole('textbox', { name: 'Key', exact: true });
     await key.fill('');
     const warning = page.getByRole('form').getByText('The message has no key');
@@ -102,8 +104,10 @@ describe('dashboard views with the example', function () {
     await page.setViewportSize({ width: 500, height: 420 });
     await button(page, 'Try next').waitFor();
     await capture(page, 'layout-example');
-    const strip = await page.locator('.example').boundingBox();
-    assert.ok(strip !== null && strip.height < 30, 'the strip takes one line');
+    await reach('the narrow strip', async () => {
+      const strip = await page.locator('.example').boundingBox();
+      assert.ok(strip !== null && strip.height < 30, 'the strip takes one line');
+    });
     await assertInView(page.locator('.plots'));
     await button(page, 'Try next').click();
     await button(page, 'Kill a broker').click();

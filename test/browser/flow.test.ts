@@ -5,6 +5,7 @@ import type { Locator, Page } from 'playwright-core';
 import { assertAccessible } from '../e2e/accessibility.ts';
 import { type MailingTraffic, startMailingTraffic } from '../e2e/startMailingTraffic.ts';
 import { capture, openView } from './controls.ts';
+import { waitForEqual } from './reach.ts';
 import { TestBed } from './testBed.ts';
 
 describe('the Flow view', function () {
@@ -60,7 +61,7 @@ describe('the Flow view', function () {
     await page.getByText('Nothing matches the filter.').first().waitFor();
     await page.keyboard.press('Escape');
     await row(/mailing/).waitFor();
-    assert.equal(await filter.inputValue(), '');
+    await waitForEqual(() => filter.inputValue(), '');
     await page.getByRole('radio', { name: 'Groups' }).focus();
     for (const key of ['Tab', 'ArrowRight', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
     await page.getByLabel('Message at partition 0, offset 1').waitFor();
@@ -99,6 +100,9 @@ describe('the Flow view', function () {
     await capture(page, 'flow-narrow-topics');
     await showTable('Groups');
     await assertAccessible(page, 'narrow Flow');
-    assert.ok(await page.locator('.flow-rows').evaluate((rows) => rows.scrollWidth <= rows.clientWidth));
+    await waitForEqual(
+      () => page.locator('.flow-rows').evaluate((rows) => rows.scrollWidth <= rows.clientWidth),
+      true,
+    );
   });
 });

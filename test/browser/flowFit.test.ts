@@ -4,6 +4,7 @@ import { type Consumer, Kafka, logLevel, Partitioners } from 'kafkajs';
 import type { Page } from 'playwright-core';
 import { assertAccessible } from '../e2e/accessibility.ts';
 import { button, openView } from './controls.ts';
+import { reach } from './reach.ts';
 import { TestBed } from './testBed.ts';
 
 const services = ['checkout', 'payment', 'warehouse', 'notification'];
@@ -71,13 +72,15 @@ describe('the Flow view of a chain of services', () => {
   it('breaks the topic names of the table only at their dots', async () => {
     await page.setViewportSize({ width: 900, height: 800 });
     const link = page.getByRole('table').getByRole('button', { name: topicOf('warehouse'), exact: true });
-    const brokenTexts = await link.evaluate(({ childNodes }) =>
-      [...childNodes].flatMap((node) => {
-        const range = document.createRange();
-        range.selectNodeContents(node);
-        return range.getClientRects().length > 1 ? [node.textContent] : [];
-      }),
-    );
-    assert.deepEqual(brokenTexts, []);
+    await reach('the resized table', async () => {
+      const brokenTexts = await link.evaluate(({ childNodes }) =>
+        [...childNodes].flatMap((node) => {
+          const range = document.createRange();
+          range.selectNodeContents(node);
+          return range.getClientRects().length > 1 ? [node.textContent] : [];
+        }),
+      );
+      assert.deepEqual(brokenTexts, []);
+    });
   });
 });

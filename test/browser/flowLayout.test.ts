@@ -1,10 +1,10 @@
 /** Tests that Flow is readable beside an editor, and opens on the worst problem. */
 import assert from 'node:assert/strict';
 import type { Locator, Page } from 'playwright-core';
-import { eventually } from '../conformance/support.ts';
 import { assertAccessible } from '../e2e/accessibility.ts';
 import { button, capture, openView } from './controls.ts';
 import { assertInView, checkLayouts } from './layout.ts';
+import { reach, waitForMatch } from './reach.ts';
 import { ShopScene, shop } from './shopScene.ts';
 import { type RunningCluster, TestBed } from './testBed.ts';
 
@@ -40,12 +40,17 @@ describe('the layout of the Flow view', () => {
         await page
           .locator(`.flow-drawing[aria-orientation="${isWide ? 'horizontal' : 'vertical'}"]`)
           .waitFor();
-        assert.match((await page.locator('.flow-headline').innerText()).trim(), headlines[language]);
-        await waitUntilInView(node(page, 'billing'));
-        await assertOneDirection(page, isWide ? 'x' : 'y');
-        assert.ok((await measureSmallestText(page)) >= 11);
-        assert.deepEqual(await listCoveredNames(page), []);
-        await waitUntilInView(isWide ? page.locator('.flow-row:not(.head)') : node(page, 'stock'));
+        await waitForMatch(
+          async () => (await page.locator('.flow-headline').innerText()).trim(),
+          headlines[language],
+        );
+        await assertInView(node(page, 'billing'));
+        await reach('a readable picture', async () => {
+          await assertOneDirection(page, isWide ? 'x' : 'y');
+          assert.ok((await measureSmallestText(page)) >= 11);
+          assert.deepEqual(await listCoveredNames(page), []);
+        });
+        await assertInView(isWide ? page.locator('.flow-row:not(.head)') : node(page, 'stock'));
       },
     });
   });
@@ -55,9 +60,9 @@ describe('the layout of the Flow view', () => {
     await openView(page, 'Flow');
     await button(page, 'billing has 4 dead letters').waitFor();
     const rows = page.getByRole('row').filter({ hasText: 'dead letters' });
-    assert.match(await rows.innerText(), /billing/);
+    await waitForMatch(() => rows.innerText(), /billing/);
     await page.getByRole('radio', { name: 'Services' }).click();
-    assert.match(await rows.innerText(), /billing.*4 dead letters/s);
+    await waitForMatch(() => rows.innerText(), /billing.*4 dead letters/s);
   });
 
   it('reaches the filter, the next node and each problem in a narrow window', async () => {
@@ -95,26 +100,16 @@ describe('the layout of the Flow view', () => {
     await openView(page, 'Flow');
     await page.locator('.flow-node:not(.flow-topic)').nth(39).waitFor();
     await capture(page, 'flow-40-services');
-    await waitUntilInView(node(page, 'billing'));
+    await assertInView(node(page, 'billing'));
     await button(page, 'Zoom to fit').click();
-    await waitUntilInView(page.locator('.flow-node:not(.flow-topic)'), 40);
+    await assertInView(page.locator('.flow-node:not(.flow-topic)'), 40);
     await button(page, 'Zoom to a readable size').click();
-    await waitUntilInView(node(page, 'billing'));
+    await assertInView(node(page, 'billing'));
   });
 });
 
 function node(page: Page, name: string): Locator {
   return page.locator('.flow-node', { hasText: name });
-}
-
-/** The picture scrolls in the frame after it is drawn. */
-function waitUntilInView(elements: Locator, count = 1): Promise<unknown> {
-  return eventually(`${elements} in view`, () =>
-    assertInView(elements, count).then(
-      () => true,
-      () => false,
-    ),
-  );
 }
 
 async function assertOneDirection(page: Page, axis: 'x' | 'y'): Promise<void> {

@@ -6,6 +6,7 @@ import { assertAccessible } from '../e2e/accessibility.ts';
 import { startConsumerAtEnd } from '../e2e/startConsumerAtEnd.ts';
 import { button, capture } from './controls.ts';
 import { assertInView, checkLayouts } from './layout.ts';
+import { reach, waitForEqual } from './reach.ts';
 import { ShopScene, shop } from './shopScene.ts';
 import { type RunningCluster, TestBed } from './testBed.ts';
 
@@ -47,7 +48,8 @@ describe('the layout of the Groups view', () => {
         await assertInView(page.locator('.group-status'));
         await assertInView(page.locator('.group-rates'));
         await assertInView(page.locator('.plots'));
-        if (language === 'en') assert.equal(await page.getByText(/(no|0) (consumers|members)/i).count(), 1);
+        if (language === 'en')
+          await waitForEqual(() => page.getByText(/(no|0) (consumers|members)/i).count(), 1);
       },
     });
   });
@@ -75,7 +77,7 @@ describe('the layout of the Groups view', () => {
       prepare: (page) => page.locator('.crow.idle').nth(1).waitFor(),
       async check(page, { size }) {
         await assertLagInView(page);
-        assert.equal(await page.locator('.plot.rates').isVisible(), size === 'full');
+        await waitForEqual(() => page.locator('.plot.rates').isVisible(), size === 'full');
         await assertInView(page.locator('.lb.area'));
         await assertInView(page.locator('.plots'));
         await assertInView(page.locator('.status').getByText(/2 of 5|5개 중 2개/));
@@ -139,9 +141,11 @@ describe('the layout of the Groups view', () => {
     // At some of these widths, the first row has room for both names, but not for the buttons.
     for (let width = 680; width >= 500; width -= 30) {
       await page.setViewportSize({ width, height: 420 });
-      const field = (await page.locator('.pick.topic').boundingBox()) ?? assert.fail();
-      const menu = (await button(page, 'More group actions').boundingBox()) ?? assert.fail();
-      assert.ok(menu.x >= field.x + field.width, `the menu follows the topic at ${width} px`);
+      await reach('the resized toolbar', async () => {
+        const field = (await page.locator('.pick.topic').boundingBox()) ?? assert.fail();
+        const menu = (await button(page, 'More group actions').boundingBox()) ?? assert.fail();
+        assert.ok(menu.x >= field.x + field.width, `the menu follows the topic at ${width} px`);
+      });
     }
   });
 

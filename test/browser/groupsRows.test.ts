@@ -4,6 +4,7 @@ import { cleanUp } from '../conformance/support.ts';
 import { assertAccessible } from '../e2e/accessibility.ts';
 import { startConsumerAtEnd } from '../e2e/startConsumerAtEnd.ts';
 import { button, capture } from './controls.ts';
+import { waitForMatch } from './reach.ts';
 import { TestBed } from './testBed.ts';
 
 describe('the rows of a group', () => {
@@ -47,6 +48,6 @@ describe('the rows of a group', () => {
     await page.locator('.strip').waitFor();
     await page.goto(new URL('#/groups?group=billing', page.url()).href);
     const summary = page.locator('.reading', { hasText: finding.message });
-    assert.match(await summary.innerText(), /Last backlog: 100 messages/);
+    await waitForMatch(() => summary.innerText(), /Last backlog: 100 messages/);
   });
 });

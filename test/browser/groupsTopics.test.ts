@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { assertAccessible } from '../e2e/accessibility.ts';
 import { button, capture } from './controls.ts';
 import { assertInView, checkLayouts } from './layout.ts';
+import { waitForEqual } from './reach.ts';
 import { SceneClients, waitForCommits } from './sceneClients.ts';
 import { type RunningCluster, TestBed } from './testBed.ts';
 import { used } from './usedScene/names.ts';
@@ -32,7 +33,7 @@ describe('a group with several topics', () => {
       address,
       prepare: (page) => page.locator('.group-lag', { hasText: '949' }).waitFor(),
       async check(page, { size }) {
-        assert.deepEqual(await page.locator('.topic-row .lag').allTextContents(), ['937', '12', '0']);
+        await waitForEqual(() => page.locator('.topic-row .lag').allTextContents(), ['937', '12', '0']);
         await assertInView(page.locator('.plots'));
         const hasRoom = size === 'tall' || size === 'full';
         await page
@@ -55,8 +56,8 @@ describe('a group with several topics', () => {
     await page.locator('[aria-label="fulfilment"][aria-description="lag 937"]').waitFor();
     await page.keyboard.press('Escape');
     await page.locator('#group-topic').click();
-    assert.deepEqual(
-      [await readDetail('All 3 topics'), await readDetail(used.refunds)],
+    await waitForEqual(
+      async () => [await readDetail('All 3 topics'), await readDetail(used.refunds)],
       ['lag 949', 'lag 12'],
     );
     await capture(page, 'groups-topics-picker');
@@ -83,7 +84,7 @@ describe('a group with several topics', () => {
     const { page } = cluster;
     await button(page, 'More group actions').click();
     await button(page, 'Practice consumers').click();
-    assert.equal(await page.locator('.practice-topic').textContent(), `Topic: ${used.shipments}`);
+    await waitForEqual(() => page.locator('.practice-topic').textContent(), `Topic: ${used.shipments}`);
     await page.getByRole('radio', { name: '2: one partition each' }).waitFor();
   });
 

@@ -1,7 +1,7 @@
 /** Tests the topic field, the history and the filter by keyboard, at the width beside an editor. */
-import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
 import { button, newestSend, openView, selectTopic, tabTo, topicBox, waitForPublish } from './controls.ts';
+import { waitForEqual } from './reach.ts';
 import { TestBed } from './testBed.ts';
 
 const topic = 'hall.ticket.sold';
@@ -10,11 +10,13 @@ describe('the keyboard in the dashboard', () => {
   const bed = new TestBed();
   let page: Page;
 
-  async function enterTopic(text: string, ...keys: readonly string[]): Promise<string> {
+  async function enterTopic(text: string, ...keys: readonly string[]): Promise<void> {
     await topicBox(page).fill(text);
     for (const key of keys) await page.keyboard.press(key);
-    return await topicBox(page).inputValue();
+    await topicBox(page).and(page.locator('[aria-expanded="false"]')).waitFor();
   }
+
+  const waitForTopic = (name: string) => waitForEqual(() => topicBox(page).inputValue(), name);
 
   before('start the cluster', async () => {
     const cluster = await bed.startCluster();
@@ -27,13 +29,17 @@ describe('the keyboard in the dashboard', () => {
   });
 
   it('completes a fragment of a topic in Publish, and prefers an exact name', async () => {
-    assert.equal(await enterTopic('door', 'Enter'), 'hall.door.opened');
-    assert.equal(await enterTopic(`${topic} `, 'Enter'), topic);
+    await enterTopic('door', 'Enter');
+    await waitForTopic('hall.door.opened');
+    await enterTopic(`${topic} `, 'Enter');
+    await waitForTopic(topic);
   });
 
   it('accepts a new name, even if it is a part of an existing one', async () => {
-    assert.equal(await enterTopic('cloakroom', 'Enter'), 'cloakroom');
-    assert.equal(await enterTopic('hall.door', 'ArrowUp', 'Enter'), 'hall.door');
+    await enterTopic('cloakroom', 'Enter');
+    await waitForTopic('cloakroom');
+    await enterTopic('hall.door', 'ArrowUp', 'Enter');
+    await waitForTopic('hall.door');
     await page.getByRole('button', { name: /^Create topic/ }).press('Enter');
     await page.getByText('This topic does not exist yet.').waitFor({ state: 'detached' });
   });
@@ -53,7 +59,7 @@ describe('the keyboard in the dashboard', () => {
       await filter.fill('stalls');
       await page.keyboard.press('Control+f');
       await page.keyboard.type('balcony');
-      assert.equal(await filter.inputValue(), 'balcony');
+      await waitForEqual(() => filter.inputValue(), 'balcony');
     });
   }
 });

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { assertAccessible } from '../e2e/accessibility.ts';
 import { button, capture, killBroker, messageRows, openView, selectTopic } from './controls.ts';
+import { reach } from './reach.ts';
 import { type RunningCluster, TestBed } from './testBed.ts';
 
 const topic = 'pottery.workshop.event.glazing-completed.v1';
@@ -44,8 +45,10 @@ describe('a dashboard that is 930 px wide', () => {
     await page.locator('#step-1', { hasText: 'no group' }).click();
     await page.locator('.detail').waitFor();
     await capture(page, 'laptop-trace');
-    const { width = 0 } = (await page.locator('#step-1 > :last-child').boundingBox()) ?? {};
-    assert.ok(width > 300, `the value has ${width} px`);
+    await reach('a wide value', async () => {
+      const { width = 0 } = (await page.locator('#step-1 > :last-child').boundingBox()) ?? {};
+      assert.ok(width > 300, `the value has ${width} px`);
+    });
     await assertAccessible(page, 'Trace with two lines per step');
   });
 
@@ -66,11 +69,13 @@ describe('a dashboard that is 930 px wide', () => {
   it("separates the state from the controller's star in the narrowest card", async () => {
     const { page } = cluster;
     await page.setViewportSize({ width: 838, height: 640 });
-    const gap = await page.locator('.broker header .fact + .fact').evaluate((controller) => {
-      const state = document.createRange();
-      state.selectNodeContents(controller.previousElementSibling ?? controller);
-      return controller.getBoundingClientRect().left - state.getBoundingClientRect().right;
+    await reach('the resized card', async () => {
+      const gap = await page.locator('.broker header .fact + .fact').evaluate((controller) => {
+        const state = document.createRange();
+        state.selectNodeContents(controller.previousElementSibling ?? controller);
+        return controller.getBoundingClientRect().left - state.getBoundingClientRect().right;
+      });
+      assert.ok(gap >= 6, `the gap is ${gap} px`);
     });
-    assert.ok(gap >= 6, `the gap is ${gap} px`);
   });
 });

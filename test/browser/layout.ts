@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import type { Locator, Page } from 'playwright-core';
 import { capture } from './controls.ts';
 import { measureTexts, type TextBox } from './measureTexts.ts';
+import { reach } from './reach.ts';
 import type { RunningCluster, TestBed } from './testBed.ts';
 
 const viewports = {
@@ -62,10 +63,21 @@ export async function checkLayouts(
   }
 }
 
-/** Asserts that at least `count` of the matching elements are completely visible without scrolling. */
+/** Waits until at least `count` of the matching elements are completely visible without scrolling. */
 export async function assertInView(elements: Locator, count = 1): Promise<void> {
   await elements.nth(count - 1).waitFor({ state: 'attached' });
-  const visible = await elements.evaluateAll(async (targets) => {
+  // A view scrolls in the frame after it is drawn.
+  await reach(`${elements} in view`, async () => {
+    const visible = await countInView(elements);
+    assert.ok(
+      visible >= count,
+      `${visible} of ${count} ${elements} are in view at ${describeSize(elements.page())}`,
+    );
+  });
+}
+
+function countInView(elements: Locator): Promise<number> {
+  return elements.evaluateAll(async (targets) => {
     if (targets.length === 0) return 0;
     const entries = await new Promise<IntersectionObserverEntry[]>((resolve) => {
       const observer = new IntersectionObserver((observed) => {
@@ -79,10 +91,6 @@ export async function assertInView(elements: Locator, count = 1): Promise<void> 
         shown.height > 0 && whole.height - shown.height <= 1 && whole.width - shown.width <= 1,
     ).length;
   });
-  assert.ok(
-    visible >= count,
-    `${visible} of ${count} ${elements} are in view at ${describeSize(elements.page())}`,
-  );
 }
 
 /** Asserts that no texts overlap and that no number is clipped. Popovers and dialogs must be closed. */

@@ -1,11 +1,11 @@
 /** Tests that Messages shows what a search has found, at the size at which the dashboard opens. */
-import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { deflateSync } from 'node:zlib';
 import type { Locator, Page } from 'playwright-core';
 import { assertAccessible } from '../e2e/accessibility.ts';
 import { button, capture, dialog, messageRows, selectTopic } from './controls.ts';
 import { assertInView, checkLayouts } from './layout.ts';
+import { waitForEqual } from './reach.ts';
 import { ShopScene, shop } from './shopScene.ts';
 import { type RunningCluster, TestBed } from './testBed.ts';
 
@@ -36,7 +36,7 @@ describe('the matches of a search in Messages', () => {
       },
       check: async (page) => {
         const topic = page.locator('#records-topic');
-        assert.equal(await topic.evaluate((input) => input.scrollWidth - input.clientWidth), 0);
+        await waitForEqual(() => topic.evaluate((input) => input.scrollWidth - input.clientWidth), 0);
         await assertInView(messageRows(page).locator('mark'), 4);
         await assertInView(page.locator('.message-failure').getByText(shop.regionReason).first());
         await assertInView(currentMatch(page));
@@ -64,7 +64,7 @@ describe('the matches of a search in Messages', () => {
     for (const [index, part] of ['.code', '.metadata', '.headers', '.code'].entries()) {
       await page.getByText(`Match ${(index % 3) + 1} of 3`).waitFor();
       await assertInView(currentMatch(page.locator(part)));
-      assert.equal((await currentMatch(page).allTextContents()).join(''), text);
+      await waitForEqual(async () => (await currentMatch(page).allTextContents()).join(''), text);
       await page.keyboard.press('F3');
     }
   });

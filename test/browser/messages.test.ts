@@ -15,6 +15,7 @@ import {
   selectTopic,
   topicBox,
 } from './controls.ts';
+import { reach, waitForEqual } from './reach.ts';
 import { TestBed } from './testBed.ts';
 
 describe('the Messages view', function () {
@@ -99,8 +100,8 @@ describe('the Messages view', function () {
     await button(page, 'Use expression').click();
     await messageRows(page).filter({ hasText: 'Lima' }).waitFor({ state: 'detached' });
     await messageRows(page).filter({ hasText: 'Rome' }).waitFor();
-    assert.equal(
-      await filter.inputValue(),
+    await waitForEqual(
+      () => filter.inputValue(),
       'timestamp(value.at) > timestamp("2026-03-04 10:00") && value.to != null',
     );
     await filter.fill('');
@@ -125,14 +126,14 @@ describe('the Messages view', function () {
     await filter.fill('size = 58');
     await button(page, 'Compare the message itself').click();
     await page.getByText('No messages match the filter.').waitFor();
-    assert.equal(await filter.inputValue(), 'size == 58');
+    await waitForEqual(() => filter.inputValue(), 'size == 58');
     await filter.fill('');
     await messageRows(page).filter({ hasText: 'red cap' }).waitFor();
     await page.getByRole('button', { name: /^Expression/ }).click();
     await filter.fill('size = 58');
     await button(page, 'Compare the field').click();
     await button(page, 'Compare the field').waitFor({ state: 'detached' });
-    assert.equal(await filter.inputValue(), 'value.size == 58');
+    await waitForEqual(() => filter.inputValue(), 'value.size == 58');
     await messageRows(page).filter({ hasText: 'red cap' }).waitFor();
     await filter.fill('');
     await page.getByRole('button', { name: /^Expression/ }).click();
@@ -276,13 +277,15 @@ describe('the Messages view', function () {
     await topicBox(page).fill('depot');
     const options = page.getByRole('option', { name: /^depot\./ });
     await options.nth(2).waitFor();
-    const uncut = await options.evaluateAll((items) =>
-      items.filter((item) => item.scrollWidth <= item.clientWidth).map((item) => item.textContent),
-    );
-    assert.match(
-      uncut.join(' '),
-      /^…\S+confirmed\.v1 …\S+confirmed\.v1\.dlq depot\.order\.event\.created\.v1$/,
-    );
+    await reach('the shortened names', async () => {
+      const uncut = await options.evaluateAll((items) =>
+        items.filter((item) => item.scrollWidth <= item.clientWidth).map((item) => item.textContent),
+      );
+      assert.match(
+        uncut.join(' '),
+        /^…\S+confirmed\.v1 …\S+confirmed\.v1\.dlq depot\.order\.event\.created\.v1$/,
+      );
+    });
   });
 
   it('keeps a rejected start time in its field', async () => {

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { assertAccessible } from '../e2e/accessibility.ts';
 import { button, capture, messageRows, pickItem, selectTopic } from './controls.ts';
 import { assertInView, assertReadable, checkLayouts } from './layout.ts';
+import { reach, waitForEqual } from './reach.ts';
 import { type RunningCluster, TestBed } from './testBed.ts';
 
 const address = '#/messages?topic=orders';
@@ -60,9 +61,11 @@ describe('the layout of the Messages view', function () {
         const isTall = size === 'tall' || size === 'full';
         await page.locator('.histo').waitFor({ state: isTall ? 'visible' : 'hidden' });
         if (!isTall) return;
-        const bars = await page.locator('.histo .plot').boundingBox();
-        const time = await page.locator('.histo .lb.first').boundingBox();
-        assert.ok(bars && time && time.y >= bars.y + bars.height - 1, 'the time axis is below the bars');
+        await reach('the resized histogram', async () => {
+          const bars = await page.locator('.histo .plot').boundingBox();
+          const time = await page.locator('.histo .lb.first').boundingBox();
+          assert.ok(bars && time && time.y >= bars.y + bars.height - 1, 'the time axis is below the bars');
+        });
       },
     });
   });
@@ -121,7 +124,7 @@ describe('the layout of the Messages view', function () {
       await assertInView(button(page, 'Go to latest'));
       await assertInView(button(page, 'Show them'));
       const warning = page.locator('.filter-warning').last();
-      assert.equal(await warning.evaluate((text) => text.scrollWidth - text.clientWidth), 0);
+      await waitForEqual(() => warning.evaluate((text) => text.scrollWidth - text.clientWidth), 0);
       await assertReadable(page);
     }
     await capture(page, 'layout-messages-warning');
@@ -182,7 +185,10 @@ describe('the layout of the Messages view', function () {
     await button(page, 'Message actions').press('Enter');
     await page.getByRole('radio', { name: 'pretty' }).press('ArrowRight');
     await page.locator('.ln-row .hex').first().waitFor();
-    assert.equal(await page.locator('.code').evaluate((code) => code.scrollWidth - code.clientWidth), 0);
+    await waitForEqual(
+      () => page.locator('.code').evaluate((code) => code.scrollWidth - code.clientWidth),
+      0,
+    );
     await capture(page, 'layout-messages-actions');
   });
 
@@ -234,7 +240,7 @@ describe('the layout of the Messages view', function () {
     await messageRows(page).filter({ hasText: 'failed-3' }).click();
     await button(page, 'orders, partition 0, offset 3').click();
     await page.locator('.records .sel', { hasText: '"o-3"', hasNotText: 'failed' }).waitFor();
-    assert.equal(await filter.inputValue(), '');
+    await waitForEqual(() => filter.inputValue(), '');
   });
 
   it('selects several messages with Shift and Ctrl', async () => {

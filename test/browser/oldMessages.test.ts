@@ -5,6 +5,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { capture, openView } from './controls.ts';
+import { waitForEqual } from './reach.ts';
 import { type RunningCluster, TestBed } from './testBed.ts';
 
 const explanation = /removed, because they exceeded retention\.ms\..*"eddy apply --seed"/;
@@ -61,8 +62,11 @@ describe('old seed messages', function () {
     await page.clock.fastForward(longestDayMs);
     // On the last day of a year, the cell gets the year instead of the time.
     const cell = page.getByRole('gridcell', { name: /^(\d\d-\d\d \d\d:\d\d:\d\d|\d{4}-\d\d-\d\d)$/ });
-    assert.ok(await cell.evaluate(({ scrollWidth, clientWidth }) => scrollWidth <= clientWidth));
-    assert.equal(await page.locator('.histo .lb.x:visible').count(), 2);
+    await waitForEqual(
+      () => cell.evaluate(({ scrollWidth, clientWidth }) => scrollWidth <= clientWidth),
+      true,
+    );
+    await waitForEqual(() => page.locator('.histo .lb.x:visible').count(), 2);
     await capture(page, 'messages-dated');
   });
 });

@@ -5,6 +5,7 @@ import type { ClusterClient } from '../../src/client/clusterClient.ts';
 import { assertAccessible } from '../e2e/accessibility.ts';
 import { button, capture, dialog, messageRows, openView, selectTopic, viewNames } from './controls.ts';
 import type { EddyProcess } from './eddyProcess.ts';
+import { waitForEqual } from './reach.ts';
 import { TestBed } from './testBed.ts';
 import { fillValue, readValue, valueEditor } from './valueEditor.ts';
 
@@ -103,7 +104,7 @@ describe('the page of eddy ui', function () {
     }
     await notice.waitFor({ state: 'hidden' });
     await openView(page, 'Publish');
-    assert.equal(await readValue(page), 'typed without a server');
+    await waitForEqual(() => readValue(page), 'typed without a server');
   });
 
   it('shows no data without the token, and explains why', async () => {

@@ -22,6 +22,7 @@ import {
   waitForPublish,
 } from './controls.ts';
 import type { EddyProcess } from './eddyProcess.ts';
+import { waitForEqual } from './reach.ts';
 import { TestBed } from './testBed.ts';
 import { fillValue, readValue, valueEditor } from './valueEditor.ts';
 
@@ -183,8 +184,8 @@ describe('the Publish view', function () {
     await waitForIdAbove(id);
     await compose('한');
     await session.send('Input.insertText', { text: '한' });
-    assert.deepEqual(await readLoan(), { id: id + 1, note: '한' });
-    assert.equal(await valueEditor(page).locator('.next-id').innerText(), String(id + 1));
+    await waitForEqual(readLoan, { id: id + 1, note: '한' });
+    await waitForEqual(() => valueEditor(page).locator('.next-id').innerText(), String(id + 1));
     await page.keyboard.press('ControlOrMeta+z');
     assert.deepEqual(await readLoan(), { id: id + 1, note: '' });
     await page.keyboard.press('ControlOrMeta+z');
@@ -303,6 +304,7 @@ describe('the Publish view', function () {
     const waitForValue = (text: string) =>
       eventually(text, async () => (await readValue(page)).includes(text) || undefined);
     await button(page, 'Reset to suggestion').click();
+    await button(page, 'Reset to suggestion').waitFor({ state: 'hidden' });
     assert.equal(await page.getByRole('combobox', { name: 'Message type' }).count(), 0);
     await selectTopic(page, 'returns');
     await page.getByText('Suggested from returns.kafka').waitFor();
@@ -410,10 +412,10 @@ describe('the Publish view', function () {
     await picker.getByText('Copied message').waitFor();
     await selectOption(page, 'Message type', 'heavy · saved');
     await button(page, 'Reset to saved message').waitFor({ state: 'hidden' });
-    assert.equal(await readValue(page), '{"weight": 901}');
+    await waitForEqual(() => readValue(page), '{"weight": 901}');
     await runAction('Remove test message…');
     await page.locator('dialog', { hasText: '"heavy"' }).getByRole('button', { name: 'Remove' }).click();
     await picker.getByText('heavy').waitFor({ state: 'hidden' });
-    assert.equal(await readValue(page), '{"weight": 302}');
+    await waitForEqual(() => readValue(page), '{"weight": 302}');
   });
 });

@@ -14,6 +14,7 @@ import {
   waitForPublish,
 } from './controls.ts';
 import { assertInView, assertReadable, checkLayouts } from './layout.ts';
+import { reach, waitForEqual } from './reach.ts';
 import { ShopScene, shop } from './shopScene.ts';
 import { type RunningCluster, TestBed } from './testBed.ts';
 import { fillValue } from './valueEditor.ts';
@@ -73,7 +74,10 @@ describe('the layout of the Publish view', () => {
       },
       async check(page, { size }) {
         await assertInView(page.locator('#topic, #key, .foot > vscode-button'), 3);
-        assert.ok(await page.locator('#topic').evaluate((field) => field.scrollWidth <= field.clientWidth));
+        await waitForEqual(
+          () => page.locator('#topic').evaluate((field) => field.scrollWidth <= field.clientWidth),
+          true,
+        );
         await assertInView(reason(page));
         const isTall = size === 'tall' || size === 'full';
         await assertInView(lines(page), isTall ? 15 : 6);
@@ -161,9 +165,11 @@ describe('the layout of the Publish view', () => {
     await selectTopic(page, 'inventory.events');
     await page.locator('.type-picker .selected-value', { hasText: 'new' }).waitFor();
     await capture(page, 'layout-publish-short-name');
-    const topic = (await page.locator('#topic').boundingBox()) ?? assert.fail();
-    const type = (await page.locator('.type-picker').boundingBox()) ?? assert.fail();
-    assert.ok(type.x >= topic.x + topic.width);
-    assert.ok(await page.locator('#topic').evaluate((field) => field.scrollWidth <= field.clientWidth));
+    await reach('the type beside the whole topic name', async () => {
+      const topic = (await page.locator('#topic').boundingBox()) ?? assert.fail();
+      const type = (await page.locator('.type-picker').boundingBox()) ?? assert.fail();
+      assert.ok(type.x >= topic.x + topic.width);
+      assert.ok(await page.locator('#topic').evaluate((field) => field.scrollWidth <= field.clientWidth));
+    });
   });
 });

@@ -5,6 +5,7 @@ import { once } from 'node:events';
 import { eventually } from '../conformance/support.ts';
 import { capture } from './controls.ts';
 import { assertInView, checkLayouts } from './layout.ts';
+import { waitForMatch } from './reach.ts';
 import { type RunningCluster, TestBed } from './testBed.ts';
 
 const topic = 'ecommerce.order.event.created.v1';
@@ -113,8 +114,8 @@ describe('the restart of an application', function () {
     await page.getByRole('tab', { name: 'Cluster' }).click();
     const rows = page.locator('.event', { hasText: 'invoices' });
     await waitForRestarts(2, async () => (await rows.allTextContents()).toReversed());
-    assert.match(await rows.first().innerText(), /stopped without leaving the group/);
-    assert.match(await rows.nth(1).innerText(), /left the group at|the rebalance took/);
+    await waitForMatch(() => rows.first().innerText(), /stopped without leaving the group/);
+    await waitForMatch(() => rows.nth(1).innerText(), /left the group at|the rebalance took/);
     await capture(page, 'cluster-restarts');
   });
 });

@@ -5,6 +5,7 @@ import { sampleTopic } from '../../src/client/formats/loadTopicShape.ts';
 import { assertAccessible } from '../e2e/accessibility.ts';
 import { parcelFiles, parcelLabel, parcelTopic } from '../e2e/parcelListener.ts';
 import { button, capture, openView, selectTopic, waitForPublish } from './controls.ts';
+import { reach, waitForEqual } from './reach.ts';
 import { type RunningCluster, TestBed } from './testBed.ts';
 import { fillValue, readValue, valueEditor } from './valueEditor.ts';
 
@@ -85,9 +86,10 @@ describe('the value editor', () => {
     await fillValue(page, 'plain');
     await page.getByText('cannot be read as Parcel').waitFor();
     await fillValue(page, '{"st"}');
-    assert.deepEqual(await lines.allInnerTexts(), [
-      'Invalid JSON at line 1, column 6. You can still publish it.',
-    ]);
+    await waitForEqual(
+      () => lines.allInnerTexts(),
+      ['Invalid JSON at line 1, column 6. You can still publish it.'],
+    );
   });
 
   it('keeps the Undo history across tabs and reloads, but not across topics', async () => {
@@ -97,11 +99,12 @@ describe('the value editor', () => {
     await openView(page, 'Cluster');
     await openView(page, 'Publish');
     await pressKeys('ControlOrMeta+z');
-    assert.equal(await readValue(page), 'second');
+    await waitForEqual(() => readValue(page), 'second');
     await page.reload();
     await valueEditor(page).press('ControlOrMeta+z');
-    assert.equal(await readValue(page), 'first');
+    await waitForEqual(() => readValue(page), 'first');
     await selectTopic(page, 'notes');
+    await waitForEqual(() => readValue(page), '{}');
     for (const key of ['ControlOrMeta+z', 'ControlOrMeta+Shift+z']) {
       await valueEditor(page).press(key);
       assert.equal(await readValue(page), '{}');
@@ -128,19 +131,21 @@ describe('the value editor', () => {
     await fillValue(page, lines);
     await pressKeys('1');
     await page.reload();
-    assert.ok((await readValue(page)) === `${lines}1`);
+    await reach('the restored value', async () => {
+      assert.ok((await readValue(page)) === `${lines}1`);
+    });
   });
 
   it('undoes a large paste and the edits before it, and can restore the large value', async () => {
     for (const value of ['tiny', 'small', 'line\n'.repeat(100_000)]) await fillValue(page, value);
     for (const value of ['small', 'tiny']) {
       await pressKeys('ControlOrMeta+z');
-      assert.equal(await readValue(page), value);
+      await waitForEqual(() => readValue(page), value);
     }
     await button(page, 'Restore earlier text').click();
     await page.getByText('500,000 characters').waitFor();
     await button(page, 'Remove value').click();
-    assert.equal(await readValue(page), 'tiny');
+    await waitForEqual(() => readValue(page), 'tiny');
   });
 
   it('completes the fields of the first message that the form has published to a topic', async () => {

@@ -6,6 +6,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
+import { waitForEqual } from '../browser/reach.ts';
 import { fillValue, readValue, valueEditor } from '../browser/valueEditor.ts';
 import { cleanUp, eventually } from '../conformance/support.ts';
 import { startConsumerAtEnd } from './startConsumerAtEnd.ts';
@@ -86,10 +87,13 @@ describe('closing the dashboard', function () {
     await eventually('two more scheduled messages', () => countScheduledMessages() >= sent + 2 || undefined);
     await reopenPublish();
     await dashboard.getByRole('button', { name: /^Stop \(([4-9]|\d{2,}) sent\)$/ }).waitFor();
-    assert.equal(await readValue(dashboard), 'kept');
+    await waitForEqual(() => readValue(dashboard), 'kept');
     await dashboard.getByRole('radio', { name: /^1:/, checked: true }).waitFor();
     await dashboard.getByRole('tab', { name: 'Messages' }).click();
-    assert.equal(await dashboard.getByRole('textbox', { name: 'Filter by key' }).inputValue(), 'order-1');
+    await waitForEqual(
+      () => dashboard.getByRole('textbox', { name: 'Filter by key' }).inputValue(),
+      'order-1',
+    );
   });
 
   it('accepts a 5 MB JSON paste without laying it out, and restores it on reopening', async () => {
@@ -112,9 +116,9 @@ describe('closing the dashboard', function () {
     assert.ok((await dashboard.locator('body').innerText()).length < 50_000);
     await runCommand(page, 'View: Close All Editors');
     await reopenPublish();
-    assert.equal(await characters.innerText(), before);
+    await waitForEqual(() => characters.innerText(), before);
     await dashboard.getByRole('button', { name: 'Remove value' }).click();
-    assert.equal(await readValue(dashboard), 'kept');
+    await waitForEqual(() => readValue(dashboard), 'kept');
   });
 
   it('allows stopping activities from the tree and the status bar', async () => {

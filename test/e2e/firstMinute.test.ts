@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { findFreePortRange, waitForFreePort } from '../../scripts/codeServer.ts';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
+import { waitForEqual } from '../browser/reach.ts';
 import { eventually } from '../conformance/support.ts';
 import { assertAccessible } from './accessibility.ts';
 import {
@@ -116,8 +117,8 @@ describe('first-run experience', function () {
     const sideBar = await page.locator('.part.sidebar').boundingBox();
     assert.ok(sideBar !== null && sideBar.width <= 300);
     const rows = page.getByRole('treeitem', { name: /^(ecommerce\.|Partition 0)/ });
-    assert.deepEqual(
-      (await readUncutRows(rows)).map((text) => text.replace(/leader \d/, 'leader N')),
+    await waitForEqual(
+      async () => (await readUncutRows(rows)).map((text) => text.replace(/leader \d/, 'leader N')),
       [
         'ecommerce',
         'coupon.event.issued.v1 12',

@@ -6,6 +6,7 @@ import type { FrameLocator, Locator, Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { lockFileName, readLockHolder } from '../../src/base/lockHolder.ts';
 import { readSaveSummary } from '../../src/base/saveSummary.ts';
+import { waitForEqual } from '../browser/reach.ts';
 import { fillValue, readValue } from '../browser/valueEditor.ts';
 import { eventually } from '../conformance/support.ts';
 import { RawClient } from '../storedData/rawClient.ts';
@@ -70,8 +71,8 @@ describe('a restart of the extension host', function () {
   }
 
   async function assertOneDashboardWithDraft(): Promise<void> {
-    assert.equal(await readValue(dashboard), draft);
-    assert.equal(await tab('Eddy: Kafka').count(), 1);
+    await waitForEqual(() => readValue(dashboard), draft);
+    await waitForEqual(() => tab('Eddy: Kafka').count(), 1);
   }
 
   before('start a cluster, and open the dashboard beside a file', async () => {
@@ -118,7 +119,7 @@ describe('a restart of the extension host', function () {
     }
     await waitUntilClosed(panelId);
     await assertOneDashboardWithDraft();
-    assert.deepEqual(await readLayout(), layout);
+    await waitForEqual(readLayout, layout);
     await page.locator('.editor-group-container.active .monaco-editor.focused').waitFor();
   });
 

@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import { Kafka, logLevel } from 'kafkajs';
 import type { Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
+import { waitForEqual } from '../browser/reach.ts';
 import { errorNames, eventually } from '../conformance/support.ts';
 import { producerSource } from '../unit/analysis/workspace/testFolder.ts';
 import {
@@ -180,7 +181,7 @@ describe('topic name linter in the workbench', function () {
     const offer = page.locator('.notification-toast', { hasText: `messages stay in the topic ${renamed}` });
     await offer.getByRole('button', { name: 'Create Topic' }).click();
     await title.getByText('Create Topic').waitFor();
-    assert.equal(await input.inputValue(), newName);
+    await waitForEqual(() => input.inputValue(), newName);
     await input.press('Escape');
   });
 
@@ -192,7 +193,7 @@ describe('topic name linter in the workbench', function () {
     await page.locator('.quick-input-list .monaco-list-row', { hasText: 'angle brackets' }).click();
     await page.locator('.quick-input-message', { hasText: 'Replace the text in angle brackets.' }).waitFor();
     await page.keyboard.type('returned');
-    assert.equal(await input.inputValue(), 'ecommerce.order.event.returned.v1');
+    await waitForEqual(() => input.inputValue(), 'ecommerce.order.event.returned.v1');
     await page.screenshot({ path: join(screenshotDir, 'suggested-name.png') });
     await input.press('Enter');
     await page.locator('.quick-input-widget', { hasText: '2/2' }).waitFor();

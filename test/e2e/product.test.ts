@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import type { FrameLocator, Locator, Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { waitForPublish } from '../browser/controls.ts';
+import { waitForEqual } from '../browser/reach.ts';
 import { eventually } from '../conformance/support.ts';
 import { assertAccessible } from './accessibility.ts';
 import { publishOrderFlow } from './publishOrderFlow.ts';
@@ -67,7 +68,7 @@ describe('packaged extension', function () {
     await startEmptyButton(page).click({ timeout: 60_000 });
     await expand(page, /^Brokers · 3 · controller/);
     for (const id of [1, 2, 3]) await page.getByRole('treeitem', { name: `Broker ${id} ·` }).waitFor();
-    assert.equal(await page.getByRole('treeitem', { name: /Broker \d.*controller/ }).count(), 1);
+    await waitForEqual(() => page.getByRole('treeitem', { name: /Broker \d.*controller/ }).count(), 1);
   });
 
   it('creates a topic in the wizard and suggests a name that follows the convention', async () => {
@@ -93,7 +94,7 @@ describe('packaged extension', function () {
     const dashboard = dashboardFrame(page);
     const rows = dashboard.locator('.records .rows .tr');
     await dashboard.getByText('1 of 1 messages shown').waitFor();
-    assert.equal(await rows.count(), 1);
+    await waitForEqual(() => rows.count(), 1);
     await page.locator('.tab', { hasText: 'orders.kafka' }).click();
     await clickLens(page, firstBlock, 'Publish 10 messages');
     await page.locator('.tab', { hasText: 'Eddy' }).click();

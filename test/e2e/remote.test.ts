@@ -11,6 +11,7 @@ import { createInterface } from 'node:readline';
 import type { Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { waitForPublish } from '../browser/controls.ts';
+import { waitForEqual } from '../browser/reach.ts';
 import { eventually } from '../conformance/support.ts';
 import { fixture } from '../unit/services/savedClusters/keyStore/support.ts';
 import {
@@ -249,7 +250,7 @@ describe('remote cluster', function () {
     await page.getByRole('treeitem', { name: /^Attached cluster/ }).waitFor();
     await page.getByRole('treeitem', { name: topic }).waitFor();
     await dashboardFrame(page).getByRole('button', { name: 'Publish', exact: true }).waitFor();
-    assert.equal(await dashboardFrame(page).getByRole('list', { name: 'Publish history' }).count(), 0);
+    await waitForEqual(() => dashboardFrame(page).getByRole('list', { name: 'Publish history' }).count(), 0);
     owner?.kill('SIGKILL');
     const stoppedRow = page.getByRole('treeitem', { name: /The attached cluster stopped/ });
     await stoppedRow.waitFor();

@@ -6,6 +6,7 @@ import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
 import { sampleTopic } from '../../src/client/formats/loadTopicShape.ts';
 import { waitForPublish } from '../browser/controls.ts';
+import { waitForEqual } from '../browser/reach.ts';
 import { fillValue, readValue, valueEditor } from '../browser/valueEditor.ts';
 import { assertAccessible } from './accessibility.ts';
 import { parcelFiles, parcelLabel, parcelTopic } from './parcelListener.ts';
@@ -94,10 +95,10 @@ describe('test message for a listener', function () {
     for (const key of ['a', 'c', 'End', 'v', 'v', 'z', 'f'])
       await page.keyboard.press(`ControlOrMeta+${key}`);
     await dashboard.getByRole('textbox', { name: 'Find' }).press('Escape');
-    assert.equal(await readValue(dashboard), 'abab');
+    await waitForEqual(() => readValue(dashboard), 'abab');
     // The Edit menu makes this call.
     await editor.evaluate(() => document.execCommand('undo'));
-    assert.equal(await readValue(dashboard), 'ab');
+    await waitForEqual(() => readValue(dashboard), 'ab');
     await page.keyboard.type(' {{string.uu');
     await dashboard.getByRole('option', { name: 'string.uuid' }).waitFor();
   });
@@ -110,7 +111,7 @@ describe('test message for a listener', function () {
     await page.getByRole('tab', { name: 'Eddy: Kafka' }).click();
     await valueEditor(dashboard).getByText('second').waitFor();
     await page.keyboard.press('ControlOrMeta+z');
-    assert.equal(await readValue(dashboard), '{"st"}');
+    await waitForEqual(() => readValue(dashboard), '{"st"}');
   });
 
   it('opens the class from the label, which still names it after an edit', async () => {

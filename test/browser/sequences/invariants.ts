@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
-import { eventually } from '../../conformance/support.ts';
+import { reach } from '../reach.ts';
 import { compact, type DashboardPage, type ShownForm } from './dashboardPage.ts';
 import { type Message, type Model, topics } from './model.ts';
 import type { SequenceCluster } from './sequenceCluster.ts';
@@ -44,11 +44,6 @@ export async function checkPublished(
   for (const message of received)
     assert.deepEqual({ published: message }, { published: { ...message, ...model.current.form.typed } });
   return received;
-}
-
-/** Waits until the assertions of `check` pass. */
-export async function reach(description: string, check: () => Promise<void>): Promise<void> {
-  await eventually(description, () => check().then(() => true));
 }
 
 async function checkList(model: Model, { dashboard }: System): Promise<void> {

@@ -1,8 +1,9 @@
 /** The user's steps as fast-check commands. Each step acts on the dashboard and updates the model. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
+import { reach } from '../reach.ts';
 import { compact } from './dashboardPage.ts';
-import { checkInvariants, checkPublished, reach, type System } from './invariants.ts';
+import { checkInvariants, checkPublished, type System } from './invariants.ts';
 import { customers, type Message, type Model, uneditedForm, type ViewName } from './model.ts';
 
 interface Step {
