@@ -99,15 +99,14 @@ export class PayloadDecoder {
   async decode(record: ReceivedRecord): Promise<DecodedPayload | undefined> {
     const { side } = this.#options;
     const bytes = record[side];
-    const named = bytes === null ? undefined : this.field.formatOf(bytes);
-    if (bytes === null || named === undefined || named.format.name === 'schema')
+    if (bytes === null) return await this.#decodeWithSchema(record);
+    const compression = this.findCompression(record);
+    const content = compression && (await this.#decodeCompressed(record, bytes, compression));
+    if (content) return { ...content, format: compression, isDetected: this.field.detects };
+    // Data that only starts like a compression has the format of the other messages.
+    const named = compression ? this.field.current : this.field.formatOf(bytes);
+    if (named === undefined || named.format.name === 'schema' || named.format.name === 'gzip')
       return await this.#decodeWithSchema(record);
-    if (named.format.name === 'gzip') {
-      const format = this.findCompression(record);
-      const content = format && (await this.#decodeCompressed(record, bytes, format));
-      if (content === undefined) return await this.#decodeWithSchema(record);
-      return { ...content, format, isDetected: named.isDetected };
-    }
     const isJson = isJsonFormat(named.format.name);
     // A schema also produces JSON, so `json` works for a topic of either kind.
     if (isJson && this.#hasSchema(record)) return await this.#decodeWithSchema(record);

@@ -17,6 +17,7 @@ import { record } from '../../views/dashboard/messages/recordFixtures.ts';
 async function decode(
   stored: StoredRecord,
   detection: DetectionOptions = { compressions: unpackableCompressions },
+  others: readonly StoredRecord[] = [],
 ): Promise<StoredRecord> {
   const teamChoices = await readTopicChoices([]);
   const options = {
@@ -26,7 +27,10 @@ async function decode(
     detects: true,
     skipsLarge: true,
   };
-  const [decoded] = await createTopicDecoder('orders', { ...options, ...detection }).decode([stored]);
+  const [decoded] = await createTopicDecoder('orders', { ...options, ...detection }).decode([
+    stored,
+    ...others,
+  ]);
   assert.ok(decoded);
   return decoded;
 }
@@ -61,6 +65,14 @@ describe('compressed values in the dashboard', () => {
       assert.match(findUnsearchedPart(shown, ['value'])?.reason ?? '', reason);
       assert.deepEqual(await listOutputs(shown), await listOutputs(record(0, { value })));
     }
+  });
+
+  it('do not include a windowed key that starts like zlib', async () => {
+    const withKey = (start: string) =>
+      record(0, { key: Buffer.from(`${start}1c0e8a4b4c1d9e2f3a6b7c8d9e0f000001941f297c00`, 'hex') });
+    const others = ['119c', '229c', '339c', '449c', '559c'].map(withKey);
+    const { decoded } = await decode(withKey('789c'), undefined, others);
+    assert.match(decoded?.key?.json ?? '', /789c1c0e-8a4b/);
   });
 
   it('do not include a hash that starts like zlib', async () => {
