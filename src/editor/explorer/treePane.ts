@@ -42,8 +42,8 @@ export class TreePane implements vscode.TreeDataProvider<RowHandle>, vscode.Disp
   readonly #changed = new vscode.EventEmitter<RowHandle[] | undefined>();
   readonly #pending = new PendingRefreshes();
   readonly #loadChildren: ChildLoader | undefined;
-  /** For each waiting request of children, the IDs of its row and that row's ancestors. */
-  readonly #waitingPaths = new Set<readonly string[]>();
+  /** Ends each waiting request of children. The key has the IDs of its row and that row's ancestors. */
+  readonly #waiting = new Map<readonly string[], () => void>();
   readonly #handles = new Map<string, RowHandle>();
   readonly #commands: RowCommands;
   readonly #disposables = new DisposableStore();
@@ -82,7 +82,7 @@ export class TreePane implements vscode.TreeDataProvider<RowHandle>, vscode.Disp
 
   getTreeItem(handle: RowHandle): vscode.TreeItem {
     this.#pending.markRead(handle);
-    for (const path of this.#waitingPaths) if (path.includes(handle.id)) this.#waitingPaths.delete(path);
+    for (const [path, cancel] of this.#waiting) if (path.includes(handle.id)) cancel();
     if (this.#collapsedIds.delete(handle.id)) this.#openIds.delete(handle.id);
     const node = this.#nodes.get(handle.id);
     return node === undefined ? new vscode.TreeItem('') : toTreeItem(node, this.#commands.get(node));
@@ -167,17 +167,17 @@ export class TreePane implements vscode.TreeDataProvider<RowHandle>, vscode.Disp
   }
 
   /**
-   * Returns no rows if VS Code has refreshed the row or an ancestor in the meantime. It then repeats its
-   * request, and would register these rows under a parent that it has discarded.
+   * Returns no rows as soon as the row or an ancestor is refreshed, because all refreshes would wait for this
+   * request. VS Code then repeats it, and would register these rows under a parent that it has discarded.
    */
   async #awaitChildren(handle: RowHandle, loading: Promise<void>): Promise<RowHandle[]> {
     const path: string[] = [];
     for (let row: RowHandle | undefined = handle; row; row = this.getParent(row)) path.push(row.id);
-    this.#waitingPaths.add(path);
-    await loading;
+    const cancelled = new Promise<boolean>((resolve) => this.#waiting.set(path, () => resolve(false)));
     // The loaded data can itself start a refresh.
-    await setImmediate();
-    return this.#waitingPaths.delete(path) ? this.#listChildren(handle) : [];
+    const loaded = loading.then(() => setImmediate(true));
+    const isCurrent = await Promise.race([cancelled, loaded]).finally(() => this.#waiting.delete(path));
+    return isCurrent ? this.#listChildren(handle) : [];
   }
 
   #update(): void {
@@ -188,7 +188,10 @@ export class TreePane implements vscode.TreeDataProvider<RowHandle>, vscode.Disp
     this.#roots = build();
     this.#indexRows();
     const { root, ids } = diffTrees(previousRoots, this.#roots, ({ id }) => this.#openIds.has(id));
-    if (root) this.#changed.fire(undefined);
+    if (root) {
+      for (const cancel of this.#waiting.values()) cancel();
+      this.#changed.fire(undefined);
+    }
     const changedIds = new Set([...ids, ...this.#removeOutdatedTooltips()]);
     const changed = [...changedIds].flatMap((id) => this.#handles.get(id) ?? []);
     const due = this.#pending.request(changed, performance.now());

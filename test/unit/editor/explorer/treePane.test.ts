@@ -112,6 +112,29 @@ describe('TreePane', () => {
     });
   });
 
+  describe('with a load that does not end', () => {
+    const emptyRow = () => ({ ...createRow(''), children: [] });
+
+    beforeEach(() => {
+      pane.dispose();
+      pane = new TreePane('test', () => new Promise(() => undefined));
+      pane.show(() => [emptyRow()]);
+    });
+
+    it('does not block a refresh of the row', async () => {
+      const request = pane.getChildren(parent);
+      show('partly loaded');
+      pane.getTreeItem(parent);
+      assert.deepEqual(await request, []);
+    });
+
+    it('does not block a refresh of the whole tree', async () => {
+      const request = pane.getChildren(parent);
+      pane.show(() => [emptyRow(), { ...emptyRow(), id: 'other' }]);
+      assert.deepEqual(await request, []);
+    });
+  });
+
   it('reveals a row below a collapsed one', async () => {
     assert.deepEqual([pane.has('notice child'), pane.has('other')], [true, false]);
     assert.equal(await pane.reveal('notice child'), true);
