@@ -12,7 +12,6 @@ import {
   dashboardFrame,
   openEddy,
   openWorkbench,
-  repeatUntil,
   runCommand,
   type Workbench,
 } from './workbench.ts';
@@ -41,6 +40,7 @@ describe('the keyboard in the workbench', function () {
     };
     workbench = await openWorkbench({ 'eddy.cluster.port': port }, 'refund.kafka', { files });
     ({ page } = workbench);
+    await page.evaluate(recordFocusReports);
   });
 
   after('close the workbench', () => workbench?.close());
@@ -58,7 +58,7 @@ describe('the keyboard in the workbench', function () {
     await page.keyboard.press('Shift+End');
     await page.keyboard.type('row');
     await focusEditor();
-    await focusDashboard('#value', () => page.keyboard.press('Control+2'));
+    await returnToDashboard('#value');
     await page.keyboard.type(' 7');
     await publish('row 7');
     assert.deepEqual(await client.read(topic), ['0:row 7']);
@@ -86,12 +86,9 @@ describe('the keyboard in the workbench', function () {
     await focusEditor();
     await page.locator('.squiggly-warning').first().waitFor();
     await page.keyboard.press('Control+End');
-    const fix = page.locator('.action-widget .monaco-list-row.focused', { hasText: 'issued.v1' });
-    await repeatUntil(
-      page,
-      () => page.keyboard.press('Control+.'),
-      () => fix.waitFor({ timeout: 5_000 }),
-    );
+    await page.locator('.editor-instance [class*="codicon-"][class*="bulb"]:visible').first().waitFor();
+    await page.keyboard.press('Control+.');
+    await page.locator('.action-widget .monaco-list-row.focused', { hasText: 'issued.v1' }).waitFor();
     await page.keyboard.press('Enter');
     await page.locator('.quick-input-widget:focus-within', { hasText: '2 Selected' }).waitFor();
     await page.keyboard.press('Enter');
@@ -108,16 +105,18 @@ describe('the keyboard in the workbench', function () {
     // The page would move the focus in its next frame.
     await find('#records').evaluate(() => new Promise(requestAnimationFrame));
     assert.equal(await page.locator('.sidebar .monaco-list:focus').count(), 1);
-    await focusDashboard('#records', () => page.keyboard.press('Control+2'));
+    await returnToDashboard('#records');
   });
 
   async function openView(command: string, control: string, name?: string): Promise<void> {
-    await focusDashboard(control, async () => {
-      await runCommand(page, `Eddy: ${command}`);
-      if (name === undefined) return;
+    await focusEditor();
+    await waitForBlur();
+    await runCommand(page, `Eddy: ${command}`);
+    if (name !== undefined) {
       await page.locator('.quick-input-list .monaco-list-row.focused', { hasText: name }).waitFor();
       await page.keyboard.press('Enter');
-    });
+    }
+    await waitForFocus(control);
   }
 
   async function focusEditor(): Promise<void> {
@@ -125,9 +124,19 @@ describe('the keyboard in the workbench', function () {
     await page.locator('.editor-instance .monaco-editor.focused').waitFor();
   }
 
-  /** VS Code polls the focus of a webview, and drops a request that crosses its late report of a blur. */
-  async function focusDashboard(control: string, act: () => Promise<void>): Promise<void> {
-    await repeatUntil(page, act, () => find(`${control}:focus`).waitFor({ timeout: 10_000 }));
+  async function returnToDashboard(control: string): Promise<void> {
+    await waitForBlur();
+    await page.keyboard.press('Control+2');
+    await waitForFocus(control);
+  }
+
+  async function waitForBlur(): Promise<void> {
+    await page.locator('body[data-focus-report="did-focus"]').waitFor({ state: 'detached' });
+  }
+
+  async function waitForFocus(control: string): Promise<void> {
+    await find(`${control}:focus`).waitFor();
+    await page.locator('body[data-focus-report="did-focus"]').waitFor({ state: 'attached' });
   }
 
   async function publish(value: string): Promise<void> {
@@ -139,3 +148,19 @@ describe('the keyboard in the workbench', function () {
     await waitForPublish(dashboardFrame(page));
   }
 });
+
+/**
+ * Runs in the page. VS Code polls the focus of a webview, and drops a request for the focus that crosses the
+ * late report of a blur.
+ */
+function recordFocusReports(): void {
+  window.addEventListener('message', ({ data, source, ports: [port] }) => {
+    const dashboard = document.querySelector<HTMLIFrameElement>('iframe.webview:not([src*="webviewView"])');
+    if (source !== dashboard?.contentWindow || data.channel !== 'webview-ready') return;
+    // The dashboard opens with the focus, and reports only changes.
+    document.body.dataset.focusReport = 'did-focus';
+    port?.addEventListener('message', ({ data: { channel } }) => {
+      if (channel === 'did-focus' || channel === 'did-blur') document.body.dataset.focusReport = channel;
+    });
+  });
+}
