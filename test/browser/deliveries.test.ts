@@ -6,6 +6,7 @@ import { withDeadline } from '../conformance/deadline.ts';
 import { assertAccessible } from '../e2e/accessibility.ts';
 import { button, capture, messageRows, selectOption } from './controls.ts';
 import { assertInView, assertReadable } from './layout.ts';
+import { waitForEqual } from './reach.ts';
 import { TestBed } from './testBed.ts';
 
 describe('the deliveries of messages', function () {
@@ -16,6 +17,8 @@ describe('the deliveries of messages', function () {
   const bed = new TestBed();
   const position = (offset: number) => ({ topic: 'orders', partition: 0, offset: String(offset) });
   const row = (id: number) => messageRows(page).filter({ hasText: `order-${id}` });
+  // The first uncommitted message also gets a mark when its commit is overdue, which depends on the time.
+  const stableRows = () => messageRows(page).filter({ hasNotText: 'order-4' });
   const details = () => page.getByRole('group', { name: 'Deliveries' });
 
   before('receive offset 2 three times, and commit 4 of 6 messages', async () => {
@@ -52,7 +55,7 @@ describe('the deliveries of messages', function () {
 
   it('marks the retried message, but not those behind it', async () => {
     await row(2).getByText('3 deliveries').click();
-    assert.equal(await page.locator('.tag.exceptional').count(), 1);
+    assert.equal(await stableRows().locator('.tag.exceptional').count(), 1);
     await details().getByText('committed after 3 deliveries').waitFor();
     await details().getByText('after a seek').waitFor();
     await page.getByRole('group', { name: 'Details' }).getByText('shop').waitFor();
@@ -79,7 +82,7 @@ describe('the deliveries of messages', function () {
 
   it('lists only the exceptional messages', async () => {
     await selectOption(page, 'Start position', 'Delivery problems');
-    await page.getByText('1 of 1 messages shown').waitFor();
+    await waitForEqual(() => stableRows().count(), 1);
     await row(2).getByText('3 deliveries').waitFor();
   });
 
@@ -87,6 +90,7 @@ describe('the deliveries of messages', function () {
     await page.emulateMedia({ colorScheme: 'light' });
     await selectOption(page, 'Start position', 'Not committed by…');
     await selectOption(page, 'Consumer group', 'billing');
+    await row(5).waitFor();
     await page.getByText('2 of 2 messages shown').waitFor();
     await row(5).click();
     await button(page, 'Deliveries billing: received').click();
