@@ -12,7 +12,9 @@ import { options } from './options.ts';
 import { percent, printComparisonRow, printHeading } from './resultTable.ts';
 
 const { seconds = 30, profiles } = options;
-/** The time for the views to show a change, and for the compiler to finish. */
+/** The first minutes cost more, while the compiler optimizes the code. */
+const warmUpMs = 120_000;
+/** The time for the views to show a change. */
 const settleMs = 5_000;
 const groupNames = {
   generated: () => `anonymous.${randomUUID()}`,
@@ -32,6 +34,7 @@ for (let round = 0; round < (options.rounds ?? 1); round++) {
       editors.push(await IdleEditor.open());
     }
     await Promise.all(editors.map((editor) => editor.start()));
+    await sleep(warmUpMs);
     await measureScenes(editors);
   } finally {
     await Promise.all(editors.map((editor) => editor.close()));
