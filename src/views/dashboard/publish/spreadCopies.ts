@@ -2,6 +2,7 @@
  * Spreads the copies of a message whose key is a reference over the recent keys. Each copy takes all unedited
  * data from one recent message, so that a product retains its name and its price.
  */
+import { escapeTemplate } from '../../../formats/kafkaFile/literal.ts';
 import type { MessageText } from '../../../formats/kafkaFile/variables/scope.ts';
 import {
   applyPlaceEdits,
@@ -45,17 +46,18 @@ export function* spreadCopies(draft: Draft, recent: readonly MessageText[]): Gen
     }));
     if (headerChanges.some(({ nextId }) => nextId === '')) continue;
     keys.add(other.key);
-    yield (shown) => ({
-      key: other.key,
-      value: copyFields(shown.value ?? '', other.value ?? '', targets),
-      headers: writePlaces(shown, headerChanges).headers.map((header, index) => {
-        const [original, own] = [source, other].map(({ headers }) =>
-          headers.filter(({ key }) => key === header.key),
+    yield (shown) => {
+      const value = copyFields(shown.value ?? '', other.value ?? '', targets);
+      if (value === undefined) return shown;
+      const headers = writePlaces(shown, headerChanges).headers.map((header, index) => {
+        const [original, own] = [source, other].map((message) =>
+          message.headers.filter(({ key }) => key === header.key),
         );
         const isUnedited = original?.length === 1 && original[0]?.value === shown.headers[index]?.value;
         return { ...header, value: (isUnedited && own?.[0]?.value) || header.value };
-      }),
-    });
+      });
+      return { key: other.key, value, headers };
+    };
   }
 }
 
@@ -64,7 +66,8 @@ function listChangedFields(value: string, source: string): readonly string[] | u
   const [places, originals] = [scanPlaces(value), scanPlaces(source)];
   if (printStructure(value, places) !== printStructure(source, originals)) return undefined;
   const changed = places.filter(
-    ({ id, quoteDepth }, index) => id !== originals[index]?.id || quoteDepth !== originals[index]?.quoteDepth,
+    ({ id, quoteDepth }, index) =>
+      id !== escapeTemplate(originals[index]?.id ?? '') || quoteDepth !== originals[index]?.quoteDepth,
   );
   return [...new Set(changed.map(({ name }) => name))];
 }
@@ -75,15 +78,17 @@ function printStructure(value: string, places: readonly ScannedPlace[]): string 
 }
 
 /** Takes the fields from the rendered value, because an edit can be a template. */
-function copyFields(rendered: string, other: string, targets: readonly ScannedPlace[]): string {
+function copyFields(rendered: string, other: string, targets: readonly ScannedPlace[]): string | undefined {
   if (targets.length === 0) return other;
   const jsonByName = new Map(
     scanPlaces(rendered).map(({ name, start, end }) => [name, rendered.slice(start, end)]),
   );
+  // A template that renders an array or an object changes the structure.
+  if (targets.some(({ name }) => !jsonByName.has(name))) return undefined;
   const edits = targets.map(({ name, start, end }) => ({
     from: start,
     to: end,
-    insert: jsonByName.get(name) ?? other.slice(start, end),
+    insert: jsonByName.get(name) ?? '',
   }));
   return applyPlaceEdits(other, edits);
 }

@@ -1,6 +1,7 @@
 /** Tests which IDs of the form change after a send, in copies, and after a choice. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
+import { escapeTemplate } from '../../../../../../src/formats/kafkaFile/literal.ts';
 import type { MessageText } from '../../../../../../src/formats/kafkaFile/variables/scope.ts';
 import type { Draft } from '../../../../../../src/views/dashboard/publish/publishRequests.ts';
 import { replaceIds } from '../../../../../../src/views/dashboard/publish/replaceIds.ts';
@@ -380,6 +381,7 @@ describe('DraftIds with a restored draft', () => {
 });
 
 describe('DraftIds with ambiguous traffic', () => {
+  const toSagaStep: IdRow['message'] = (n) => [`${n}`, { sagaId: uuid('s', n), orderId: n }];
   const cases: readonly (readonly [string, IdRow['message'], readonly string[]])[] = [
     ['orders', (n) => [`user-${n}`, { orderId: n, userId: `user-${n}` }], ['orderId']],
     ['orders', (n) => [null, { orderId: n, eventNo: 3, processId: 9, versionNo: 1.5 }], ['orderId']],
@@ -387,11 +389,20 @@ describe('DraftIds with ambiguous traffic', () => {
     ['orders', (n) => [null, { id: n, orderNo: 700 * n }], ['id', 'orderNo']],
     ['order-events', (n) => [`${n}`, { id: uuid('e', n), orderId: n }], ['key', 'id', 'orderId']],
     ['refund-requested', (n) => [null, { refundId: n }], ['refundId']],
-    ['stock-commands', (n) => [`${n}`, { sagaId: uuid('s', n), orderId: n }], ['sagaId']],
+    ['stock-commands', toSagaStep, ['sagaId']],
     ['cancel-order', (n) => [`${n}`, { commandId: uuid('c', n), orderId: n }], ['commandId']],
+    ['reserve-stock', toSagaStep, ['sagaId']],
+    ['payment-requested', toSagaStep, ['sagaId']],
+    ['saga-started', toSagaStep, ['sagaId']],
+    ['stock-reserved', toSagaStep, []],
+    ['saga-replies', toSagaStep, []],
+    ['payment-response', toSagaStep, []],
+    ['file-uploaded-to-storage', (n) => [null, { fileId: n }], ['fileId']],
+    ['order-added-to-batch', (n) => [null, { orderId: n, batchId: 700 * n }], []],
+    ['cart-to-order', (n) => [null, { orderId: n }], ['orderId']],
   ];
   for (const [topic, message, expected] of cases)
-    it(`renews only ${expected} in ${JSON.stringify(message(1))}`, async () => {
+    it(`renews [${expected}] in ${JSON.stringify(message(1))} of ${topic}`, async () => {
       assert.deepEqual((await open(topic, message)).listNewNames().toSorted(), expected.toSorted());
     });
 
@@ -422,6 +433,24 @@ describe('DraftIds with ambiguous traffic', () => {
       { [n === 2 ? 'note' : 'orderId']: `${n}` },
     ]);
     assert.deepEqual(form.send(2).map(print), ['3 3 3', '1 1 1']);
+  });
+
+  it('retains a template that gives an array in every copy', async () => {
+    const form = await open('order-paid', (n) => [`${n}`, { orderId: n, tags: null }]);
+    const planned = planOrder({ ...form.draft, copies: 2 });
+    const draft = { ...planned.draft, value: '{"orderId":3,"tags":{{tags}} }' };
+    const request = { type: 'publish', id: '1', draft } as const;
+    const adjust = form.host.advisor.ids.createAdjuster({ ...planned, draft }, request, false);
+    const shown = { key: '3', value: '{"orderId":3,"tags":["gift"]}', headers: [] };
+    assert.deepEqual([adjust(shown), adjust(shown)].map(print), ['3 3 gift', '3 3 gift']);
+  });
+
+  it('does not take escaped braces for an edit', async () => {
+    const form = await open('order-paid', (n) => [
+      `${n}`,
+      { orderId: n, text: escapeTemplate(`{{name}}-${n}`) },
+    ]);
+    assert.equal(form.send(2).map(print)[1], '2 2 {{name}}-2');
   });
 
   it('spreads a reference in a header that also has a new ID', async () => {
