@@ -5,7 +5,7 @@
 
 import type { MessageText } from '../../kafkaFile/variables/scope.ts';
 import { endsWithUuid } from './createId.ts';
-import { hasLaterAction, isReplyTitle, type NamedPlace, namePlaces, placeKinds } from './idNames.ts';
+import { hasLaterAction, type NamedPlace, namePlaces, placeKinds } from './idNames.ts';
 import { listPlaces, type Place, type PlaceChange, toPlaceKey } from './places.ts';
 
 export interface MessageId {
@@ -77,9 +77,8 @@ export function findIds(candidates: readonly Place[], evidence: IdEvidence): rea
   const found = [...new Set(places.flatMap((place) => leaderByPlace.get(place) ?? []))];
   const renewed = found.filter((leader) => isNewByDefault(leader, listMembers(leader), evidence, titles));
   // A new order starts a new saga. A reply that only gets a new event ID belongs to the existing one.
-  // Without any other new ID, only the saga distinguishes a command from a duplicate.
-  const startsProcess =
-    (renewed.length === 0 && !isReplyTitle(titles)) || renewed.some(({ kind }) => kind !== 'message');
+  // Without any other new ID, only the saga distinguishes the message from a duplicate.
+  const startsProcess = renewed.length === 0 || renewed.some(({ kind }) => kind !== 'message');
   return found.map((leader) => ({
     places: listMembers(leader).map(({ field, name, id }) => ({ field, name, id })),
     isNew:

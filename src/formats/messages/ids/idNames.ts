@@ -23,7 +23,6 @@ const messageSubjects =
   /^(?:event|message|msg|command|request|correlation|trace|transaction|idempotency|outbox|meta|metadata|headers?)$/;
 const processSubjects = /^(?:saga|workflow|process|orchestration|execution|conversation)(?:instance|run)?$/;
 const aliasSubjects = /^(?:aggregate|entity|partition|data|payload|body|after)$/;
-const replyWords = /^(?:reply|replies|responses?|results?)$/;
 const pastTense = /(?:ed|paid)$/;
 /** The actions that need an existing entity. Any other action, such as `joined`, may create it. */
 const laterActions =
@@ -67,22 +66,11 @@ export function namePlaces(places: readonly Place[], titles: string): readonly N
 
 /** The entity's own name is no action, as in `refund-requested`. */
 export function hasLaterAction(titles: string, subject: string | undefined): boolean {
-  const words = splitTitles(titles);
+  const words = toSnakeCase(titles).split(/[^a-z]+/);
   // The target of an action exists already, such as the batch in `order-added-to-batch`.
   const [, verb = '', target] = /(\w+) to (\w+)/.exec(words.join(' ')) ?? [];
   if (target === subject && pastTense.test(verb)) return true;
   return words.some((word) => word !== subject && laterActions.test(word));
-}
-
-/** Returns true for `payment-response` and `stock-reserved`, but not for the command `reserve-stock`. */
-export function isReplyTitle(titles: string): boolean {
-  return splitTitles(titles).some(
-    (word) => replyWords.test(word) || (pastTense.test(word) && laterActions.test(word)),
-  );
-}
-
-function splitTitles(titles: string): readonly string[] {
-  return toSnakeCase(titles).split(/[^a-z]+/);
 }
 
 function getKind({ field, name, id }: Place, subject: string | undefined): NamedPlace['kind'] {
