@@ -1,6 +1,6 @@
 /** Plays steps on a stored cluster, and reads its raw offsets. Every request comes from KafkaJS. */
 import assert from 'node:assert/strict';
-import kafkajs, { type Admin, type Kafka } from 'kafkajs';
+import kafkajs, { type Admin, type Kafka, type Producer } from 'kafkajs';
 import type { KafkaServer } from '../../../../src/cluster/server/server.ts';
 import { startCluster } from '../../../../src/cluster/server/startCluster.ts';
 import { eventually } from '../../../conformance/support.ts';
@@ -15,6 +15,8 @@ export class HistoryPlayer {
   readonly #port: number;
   readonly #directory: string;
   readonly #admin: Admin;
+  /** Stays connected, because a closed connection clears the cluster's cache of stopped groups. */
+  readonly #producer: Producer;
   /** Every member that has joined, including those that have left. */
   readonly #joined: SteppedMember[] = [];
   #members: readonly SteppedMember[] = [];
@@ -25,6 +27,9 @@ export class HistoryPlayer {
     this.#port = port;
     this.#directory = directory;
     this.#admin = this.#createClient('admin').admin();
+    this.#producer = this.#createClient('shop').producer({
+      createPartitioner: kafkajs.Partitioners.DefaultPartitioner,
+    });
   }
 
   async start(): Promise<void> {
@@ -33,7 +38,7 @@ export class HistoryPlayer {
   }
 
   async close(): Promise<void> {
-    await Promise.all([this.#admin, ...this.#members].map((client) => client.disconnect()));
+    await Promise.all([this.#admin, this.#producer, ...this.#members].map((client) => client.disconnect()));
     await this.#server?.close();
   }
 
@@ -102,17 +107,14 @@ export class HistoryPlayer {
       { onFailure: assert.ifError, log: () => {}, memoryChanged: () => {} },
     );
     await this.#admin.connect();
+    await this.#producer.connect();
   }
 
   async #publish(topic: string, counts: readonly number[]): Promise<void> {
     const messages = (await this.#readRanges(topic)).flatMap(({ partition }) =>
       Array.from({ length: counts[partition] ?? 0 }, () => ({ partition, value: 'message' })),
     );
-    const producer = this.#createClient('shop').producer({
-      createPartitioner: kafkajs.Partitioners.DefaultPartitioner,
-    });
-    await producer.connect();
-    await producer.send({ topic, messages }).finally(() => producer.disconnect());
+    await this.#producer.send({ topic, messages });
   }
 
   /** The owners commit in a running group, and a tool resets the offsets of a stopped one. */
@@ -221,8 +223,10 @@ export class HistoryPlayer {
   async #waitForPartitions(topic: string, count: number): Promise<void> {
     await eventually(`${count} partitions of ${topic}`, async () => {
       // KafkaJS discards its cached metadata when it disconnects.
-      await this.#admin.disconnect();
-      await this.#admin.connect();
+      for (const client of [this.#admin, this.#producer]) {
+        await client.disconnect();
+        await client.connect();
+      }
       return (await this.#readRanges(topic)).length === count;
     });
   }

@@ -12,7 +12,7 @@ import { findViolations } from './findViolations.ts';
 import { HistoryPlayer } from './historyPlayer.ts';
 import { McpView } from './mcpView.ts';
 import { readCommandLine } from './readCommandLine.ts';
-import { generateSteps, openingSteps, type Step } from './steps.ts';
+import { generateSteps, openingSteps, type Step, topics } from './steps.ts';
 
 const firstSeed = Number(process.env.EDDY_SEED ?? 1);
 const seedCount = Number(process.env.EDDY_SEQUENCES ?? 1);
@@ -48,13 +48,15 @@ for (const isRemote of [false, true]) {
       const played: string[] = [];
       for (const step of steps) {
         played.push(JSON.stringify(step));
+        // Fills the cache of stopped groups. The commands and `readPartitions` clear it, so they run last.
+        await editor.read();
         await player.play(step);
-        const partitions = await player.readPartitions();
         const readings = [
           ...(await editor.read()),
           ...(await mcp.read()),
           ...(await readCommandLine(player.address)),
         ];
+        const partitions = await player.readPartitions();
         const violations = findViolations(readings, partitions, isRemote);
         assert.ok(violations.length === 0, [...violations, 'after these steps:', ...played].join('\n'));
       }
@@ -76,6 +78,9 @@ for (const isRemote of [false, true]) {
         { type: 'leave', group: 'billing', pick: 0 },
         { type: 'publish', topic: 'orders', counts: [1, 3] },
       ]));
+
+    it('counts new messages in each topic of a stopped group', () =>
+      checkHistory(topics.map((topic) => ({ type: 'publish', topic, counts: [1, 2] }))));
 
     for (let seed = firstSeed; seed < firstSeed + seedCount; seed++)
       it(`matches the raw offsets in the history of seed ${seed}`, () => checkHistory(generateSteps(seed)));

@@ -57,13 +57,16 @@ class Sequence {
     // Most users never change the place, and a move pins the save.
     const moveProbability = this.#pick([0, 0.4]);
     for (let step = 0; step < stepCount; step++) {
-      if (window.isRunning) await this.#checkAndPublish();
+      if (window.isRunning) await this.#check();
+      // A cluster that has not changed since its start must retain its messages too.
+      if (window.isRunning && this.#random() < 0.7) await this.#publish();
       this.#changeSettings(moveProbability);
       await this.#runStep();
     }
     await window.run('start');
     assert.ok(window.isRunning, 'the cluster starts when the faults have ended');
-    await this.#checkAndPublish();
+    await this.#check();
+    await this.#publish();
   }
 
   #changeSettings(moveProbability: number): void {
@@ -112,16 +115,22 @@ class Sequence {
     return await this.#window.open();
   }
 
-  async #checkAndPublish(): Promise<void> {
+  async #check(): Promise<void> {
     const { client, lifecycle } = this.#window;
-    if ((await client.topics()).length === 0) await client.createTopic('orders', {});
-    const found = await client.read('orders');
+    const found = (await client.topics()).length === 0 ? [] : await client.read('orders');
     const expectedCount = this.#hasCrashed ? Math.max(this.#savedCount, found.length) : this.#messages.length;
     assert.deepEqual(found, this.#messages.slice(0, expectedCount));
+    this.#messages = found;
+    this.#hasCrashed = false;
+    if (lifecycle.state === 'onDisk') this.#savedCount = found.length;
+  }
+
+  async #publish(): Promise<void> {
+    const { client, lifecycle } = this.#window;
+    if ((await client.topics()).length === 0) await client.createTopic('orders', {});
     const value = `step-${this.history.length}`;
     await client.produce('orders', [value]);
-    this.#messages = [...found, `${found.length}:${value}`];
-    this.#hasCrashed = false;
+    this.#messages = [...this.#messages, `${this.#messages.length}:${value}`];
     if (lifecycle.state === 'onDisk') this.#savedCount = this.#messages.length;
   }
 
