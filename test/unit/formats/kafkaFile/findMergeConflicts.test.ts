@@ -19,6 +19,7 @@ describe('a merged .kafka file', () => {
     ['in a value', block(conflict('a', 'b')), 'a.kafka:3'],
     ['with CRLF', block(conflict('a', 'b')).replaceAll('\n', '\r\n'), 'a.kafka:3'],
     ['around whole blocks', conflict(block('a'), block('b')), 'a.kafka:1'],
+    ['after a byte order mark', `\uFEFF${conflict(block('a'), block('b'))}`, 'a.kafka:1'],
     ['with only its first marker', block('<<<<<<< HEAD\na'), 'a.kafka:3'],
     ['with only its last marker', block('a\n>>>>>>> other'), 'a.kafka:4'],
   ] as const) {

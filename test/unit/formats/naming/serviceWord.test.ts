@@ -9,6 +9,7 @@ const examples = [
   ['shop', 'seat.reservation.failed', ['seat.reserved'], 'mall.seat'],
   ['shop', 'seat.reservation.failed', ['seat-reserved'], 'mall.seat'],
   ['shop', 'seat.reservation.failed', ['seat-events'], 'mall.seat'],
+  ['shop', 'seat.reservation.failed', ['seat-reserved-topic'], 'mall.seat'],
   ['shop', 'seat.reservation.failed', ['seats.reserved.v1'], 'mall.seat'],
   ['shop', 'seat.reservation.failed', ['mall.seat.event.reserved.v1'], 'mall.seat'],
   ['shop', 'seat.reservation.failed', ['shop.seat.reserved'], 'mall.seat'],

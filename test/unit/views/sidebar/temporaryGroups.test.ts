@@ -66,6 +66,7 @@ describe('the folding of groups', () => {
     ['console-consumer-7', 'console-consumer-41234', true],
     ['test1798761600000', 'test1798761688123', true],
     ['test_3fa9c1d2', 'test_b07e44ac', true],
+    ['test_3FA9C1D2', 'test_B07E44AC', true],
     ['test-0.8127364519283746', 'test-0.17273645192837', true],
     ['test-1798761600000-k3j9xq', 'test-1798761688123-8fgat7', true],
     [`test-412-${uuid}`, `test-9077-${otherUuid}`, true],

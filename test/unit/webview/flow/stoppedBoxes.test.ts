@@ -83,6 +83,9 @@ describe('the box of stopped groups', () => {
 
   const separate: Record<string, [Partial<FlowReading>, Partial<BoxOptions>?]> = {
     'failed on a message': [departed(7)],
+    'timed out': [
+      { needsAttention: true, fact: { ...closed, cause: 'session-timeout' } as FlowReading['fact'] },
+    ],
     'has an unknown state': [{ isUnmeasured: true }],
     'is reading': [{ status: 'reading' }],
     'the code names': [{}, { codeGroups: ['d'] }],

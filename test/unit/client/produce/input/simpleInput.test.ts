@@ -272,17 +272,19 @@ describe('CSV without a value column', () => {
   it('converts cells to inferred types, but accepts other words', async () => {
     const rowType = toCodeRowType({
       typeName: 'Loan',
-      value: { properties: { n: { type: 'integer' }, status: { enum: ['URGENT'] } } },
+      value: {
+        properties: { n: { type: 'integer' }, status: { enum: ['URGENT'] }, due: { type: 'boolean' } },
+      },
       declared: {
         value: { properties: { status: { type: 'string' } } },
         requiresKey: false,
         requiredHeaders: [],
       },
     });
-    const { values, notes } = await readRows('n,status\n1,LOW\nnone,LOW', {
+    const { values, notes } = await readRows('n,status,due\n1,LOW,true\nnone,LOW,Q2', {
       findRowTypes: async () => [rowType],
     });
-    assert.deepEqual(values, ['{"n":1,"status":"LOW"}', '{"n":"none","status":"LOW"}']);
+    assert.deepEqual(values, ['{"n":1,"status":"LOW","due":true}', '{"n":"none","status":"LOW","due":"Q2"}']);
     assert.match(notes, /types of Loan\.$/);
   });
 

@@ -264,6 +264,7 @@ describe('A backlog', () => {
     ['two keys in one partition', [300, 0, 0], 2, { a: [0], b: [1], c: [2] }, /too few keys/],
     ['two keys and one consumer', [300, 0, 300, 0], 1, { a: [0, 1, 2, 3] }, /would help, up to 2,/],
     ['two keys at one of two consumers', [300, 300, 0, 0], 1, { a: [0, 1], b: [2, 3] }, /up to 4,/],
+    ['two keys in every partition', [300, 300], 2, { a: [0], b: [1] }, /add partitions/],
     ['many keys', [300, 300], 50, { a: [0], b: [1] }, /add partitions/],
     ['unassigned new partitions', [300, 0], 50, { a: [0] }, /next metadata refresh/],
     ['assigned new partitions', [300, 0], 50, { a: [0], b: [1] }, /has empty partitions/],

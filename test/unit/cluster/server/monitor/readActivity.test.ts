@@ -8,12 +8,13 @@ import { fetchApi } from '../../../../../src/formats/protocol/messages/fetch.ts'
 import { createBatch } from '../../broker/log/batches.ts';
 
 describe('readResponse', () => {
-  for (const [family, error, isDiscarded] of [
-    ['kafkajs', 'OFFSET_OUT_OF_RANGE', true],
-    ['kafkajs', 'NONE', false],
-    ['java', 'OFFSET_OUT_OF_RANGE', false],
+  for (const [family, place, error, isDiscarded] of [
+    ['kafkajs', 'partition', 'OFFSET_OUT_OF_RANGE', true],
+    ['kafkajs', 'topic', 'OFFSET_OUT_OF_RANGE', true],
+    ['kafkajs', 'partition', 'NONE', false],
+    ['java', 'partition', 'OFFSET_OUT_OF_RANGE', false],
   ] as const)
-    it(`reports whether ${family} discards messages if another partition has the error ${error}`, () => {
+    it(`reports whether ${family} discards messages if another ${place} has the error ${error}`, () => {
       const delivered: DeliveredRange[] = [];
       const sink: ActivitySink = {
         getTopicName: () => 'orders',
@@ -26,9 +27,11 @@ describe('readResponse', () => {
         { partitionIndex: 0, errorCode: errorCodes.NONE, records: createBatch('order') },
         { partitionIndex: 1, errorCode: errorCodes[error] },
       ];
+      const responses =
+        place === 'topic' ? partitions.map((item) => ({ partitions: [item] })) : [{ partitions }];
       const request = { at: 0, api: fetchApi, version: 11, body: {} } as unknown as ClientRequest;
       const client = { connectionId: 1, clientId: 'app', family };
-      readResponse(request, { responses: [{ partitions }] }, client, sink);
+      readResponse(request, { responses }, client, sink);
       assert.deepEqual(delivered, [{ topic: 'orders', partition: 0, until: 1, isDiscarded }]);
     });
 });

@@ -39,6 +39,7 @@ describe('the start of a row', () => {
       ['is the list of a loop', { a: 1, l: [{ n: 2 }] }, 'value.l.exists(i, i.n == 2)', '"l":[{"n":2}]}'],
       ['is the first field that exists', { a: 1, n: 2 }, 'has(value.x) || value.n == 2', '"n":2}'],
       ['is inside a change event', { schema: null, payload: change }, 'value.payload.after.n == 2', '"n":2}'],
+      ['is inside a deleted row', { ...change, after: null, op: 'd' }, 'value.before.n == 1', '"n":1}'],
       ['is not another field with the searched name', change, 'value.before.n == 1'],
     ];
   for (const [title, value, filter, start] of cases)
