@@ -129,6 +129,7 @@ describe('stopped temporary groups', () => {
     await marked.nth(2).waitFor();
     await capture(page, 'stopped-path');
     await assertInView(marked, 2);
+    await assertInView(marked.filter({ hasText: 'billing' }));
   });
 
   it('are not deleted if one of them commits during the preview', async () => {

@@ -67,7 +67,7 @@ function shouldReveal(previous: PictureState, state: PictureState, picture: Elem
   return !hasScrolled && !revealedKeys.value.includes(state.problemKey);
 }
 
-/** Without a path, the view must include the worst problem, or else the last used item. */
+/** The view must include the worst problem unless it is off the marked path, or else the last used item. */
 function findStart(
   picture: Element,
   { problemKey }: PictureState,
@@ -75,10 +75,13 @@ function findStart(
   const measure = (selector: string): DOMRect[] =>
     [...picture.querySelectorAll(selector)].map((item) => item.getBoundingClientRect());
   const marked = measure('.flow-node.flow-marked');
+  const problemSelector = `[data-item="${CSS.escape(problemKey ?? '')}"]`;
+  const [markedProblem] = measure(`.flow-marked${problemSelector}`);
+  if (markedProblem) return { boxes: [markedProblem, ...marked], required: markedProblem };
   if (marked.length > 0) return { boxes: marked };
   const running = measure('.flow-node:not(.flow-topic, .flow-unseen)');
   const boxes = running.length > 0 ? running : measure('.flow-node');
-  let [required] = measure(`[data-item="${CSS.escape(problemKey ?? '')}"]`);
+  let [required] = measure(problemSelector);
   if (hasLastStop()) required ??= measure('[tabindex="0"]')[0];
   return { boxes: required ? [required, ...boxes] : boxes, required };
 }
