@@ -116,7 +116,9 @@ describe('a group with several topics', () => {
       await waitForLag('0');
       await producer.send({ topic, messages: [{ partition, value: 'not JSON' }] });
       const row = page.locator('.topic-row', { hasText: topic });
-      await assertInView(row.getByText(`partition ${partition}:`));
+      await assertInView(
+        isExpanded ? page.locator('.pname').nth(partition) : row.getByText(`partition ${partition}:`),
+      );
       await capture(page, `groups-topics-${partitionCount}`);
       await row.getByRole('button', { expanded: isExpanded }).waitFor();
       assert.equal(await page.locator('.pname').count(), isExpanded ? partitionCount : 0);

@@ -90,7 +90,7 @@ function renderTopic(
   const isExpanded = expanded.includes(row.topic);
   const owners = listOwners(partitions);
   let { warning } = row;
-  if (warning !== null && row.problemPartition !== undefined)
+  if (!isExpanded && warning !== null && row.problemPartition !== undefined)
     warning = l10n.t('partition {0}: {1}', row.problemPartition, warning);
   // A warning leaves no room for the consumers.
   const hidesOwners = isExpanded || warning !== null;

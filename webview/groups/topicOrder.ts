@@ -7,7 +7,8 @@ import { findings } from './groupsState.ts';
 
 const lifetime = createActionLifetime(clusterLifetime, () => JSON.stringify([watch.value.group, view.value]));
 const order = lifetime.variable<readonly string[]>([]);
-const worstTopic = lifetime.variable<string | undefined>(undefined);
+/** The row at the time when it became the worst, so that a warning that comes and goes moves no rows. */
+const worstRow = lifetime.variable<TopicLagRow | undefined>(undefined);
 /** Undefined until the user expands or collapses a topic. */
 const chosenTopics = lifetime.signal<readonly string[] | undefined>(undefined);
 /** The number of rows that are visible without scrolling. */
@@ -22,9 +23,9 @@ export function placeTopics({ topicRows, partitions }: GroupTopicSnapshot): read
   // The worst topic is unknown until the group has been measured.
   if (isOpening && topicRows.every(({ lag }) => lag === null)) return ranked;
   const rows = new Map(ranked.map((row) => [row.topic, row]));
-  // Lags change all the time, so only a problem expands another topic later.
-  const isWorse = rankProblem(worst) > rankProblem(rows.get(worstTopic.value ?? ''));
-  if (isWorse || (isOpening && worst?.lag)) worstTopic.value = worst?.topic;
+  // Lags change all the time, so only a worse problem expands another topic later.
+  const isWorse = rankProblem(worst) > rankProblem(worstRow.value);
+  if (isWorse || (isOpening && worst?.lag)) worstRow.value = worst;
   order.value = [...new Set([...order.value, ...rows.keys()])];
   return order.value.flatMap((topic) => rows.get(topic) ?? []);
 }
@@ -46,7 +47,7 @@ function rankProblem(row: TopicLagRow | undefined): number {
 
 /** Returns the user's choice, or else the worst topic if its partitions and all topics fit together. */
 export function listExpandedTopics(partitions: ReadonlyMap<string, readonly unknown[]>): readonly string[] {
-  const topic = worstTopic.value ?? '';
+  const topic = worstRow.value?.topic ?? '';
   const rowCount = partitions.size + (partitions.get(topic)?.length ?? 0);
   return chosenTopics.value ?? (rowCount <= room.value.rowCount ? [topic] : []);
 }

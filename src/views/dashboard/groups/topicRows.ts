@@ -26,12 +26,14 @@ export function buildTopicRows(
     const hasProblem = progress !== undefined && needsAttention(progress);
     const affected = partitions.filter(needsAttention);
     const subject = affected.length === 1 && partitions.length > 1 ? affected[0] : progress?.subject;
+    // A slow consumer falls behind in whichever partition it is not processing.
+    const blamesPartition = hasProblem && progress.fact?.type !== 'lagGrowing';
     return {
       topic,
       ...toLagFields(progress),
       isOld: oldTopics.has(topic),
       warning: hasProblem ? describeStatus(progress, l10n) : null,
-      problemPartition: hasProblem ? subject?.partition : undefined,
+      problemPartition: blamesPartition ? subject?.partition : undefined,
       idleCount: idleMembers.filter(({ subscribedTopics }) => subscribedTopics?.includes(topic)).length,
     };
   });

@@ -130,6 +130,15 @@ describe('GroupWatcher', () => {
     );
   });
 
+  it('blames no partition for a consumer that falls behind', async () => {
+    const behind = { status: 'reading', isFine: false, fact: { type: 'lagGrowing', at: 0 } } as const;
+    const { topicRows } = await poll(mergeTopics(createGroup({ first: 0, second: 1 }, { second: behind })));
+    assert.deepEqual(
+      topicRows.map(({ warning, problemPartition }) => [warning, problemPartition]),
+      [['falling behind', undefined]],
+    );
+  });
+
   it('retains the total while a topic is selected', async () => {
     const { lag, total, isFiltered, points } = await poll(createGroup({ coupons: 2, orders: 9 }), 'coupons');
     assert.deepEqual([lag, points[0]?.total, total.lag, isFiltered], [2, 2, 11, true]);
