@@ -68,6 +68,11 @@ export function testsGzipSignature({ text }: ExpressionCondition): boolean {
   return gzipSignatureTest.test(text);
 }
 
+/** Returns true if the condition measures a whole key or value. */
+export function testsSize({ text }: ExpressionCondition): boolean {
+  return /\bsize\(\s*(?:key|value)\s*\)|\b(?:key|value)\.size\(/.test(text);
+}
+
 function isCompressed(record: UnpackedRecord, side: RecordSide): boolean {
   if (record.unpackedSides?.includes(side)) return true;
   const bytes = record[side];

@@ -15,6 +15,7 @@ import {
   findBinarySide,
   listCompressedSides,
   testsGzipSignature,
+  testsSize,
   type UnpackedRecord,
   withValueAsText,
 } from './compressedSides.ts';
@@ -174,11 +175,8 @@ export class MatchCounter {
     });
     const notes = [...this.#describeUncounted(warnings, l10n)];
     const hasTooFewMatches = this.#matchCount < (this.#expected.count ?? 1);
-    // Stored bytes have no fields, so they would match every guard such as `!has(value.id)`.
-    const readsField = this.#conditions.some(({ fields }) =>
-      fields.some((field) => /^(?:key|value)\W/.test(field)),
-    );
-    const mayMissMatches = this.#expected.count === 0 && this.isMet && !readsField;
+    // Only a size is ambiguous. Stored bytes would also match every guard such as `!has(value.id)`.
+    const mayMissMatches = this.#expected.count === 0 && this.isMet && this.#conditions.some(testsSize);
     if ((hasTooFewMatches || mayMissMatches) && this.#packedMatchCount > 0) {
       notes.push(
         l10n.t(

@@ -179,18 +179,18 @@ describe('an expectation among compressed messages', function () {
   });
 
   it('passes with advice if no match is expected, but the stored bytes match', async () => {
-    for (const condition of ['size(value) > 10', 'key == "a" && value.size() > 10']) {
-      const summary = await summarize(condition, 0, [gzipSync(lost)]);
+    for (const condition of ['size(value) > 10', 'key.id == 1 && value.size() > 10']) {
+      const summary = await summarize(condition, 0, [gzipSync(lost)], { key: Buffer.from('{"id":1}') });
       assert.match(summary.join(), /^passed,.*only before unpacking: 1\./, condition);
     }
     assert.deepEqual(await summarize('size(value) > 1000', 0, [gzipSync(lost)]), ['passed']);
   });
 
-  it('gives no advice if the stored bytes match only because they have no fields', async () => {
+  it('gives no advice if the stored bytes match only because they hide the content', async () => {
     for (const condition of [
       '!has(value.state)',
       'value.state != "lost"',
-      'value["state"] != "lost"',
+      '!value.contains("lost")',
       'value.?state.orValue("") == ""',
     ])
       assert.deepEqual(await summarize(condition, 0, [gzipSync(lost)]), ['passed'], condition);
