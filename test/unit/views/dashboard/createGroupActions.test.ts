@@ -14,7 +14,8 @@ describe('createGroupActions', () => {
     const service = { profile: {}, describeGroup: () => Promise.reject(new Error('reset started')) };
     const findings = [{ id: 'missing', subject: { groupId: 'billing' } }];
     const cluster = { findings: { state: { findings } }, access: { current: { service } } };
-    const { findingAction } = createGroupActions({ host: {}, cluster } as never);
+    const host = { loadForPrompt: (load: Promise<unknown>) => load };
+    const { findingAction } = createGroupActions({ host, cluster } as never);
     await assert.doesNotReject(findingAction('createTopics', 'missing'));
     await assert.rejects(findingAction('resetOffsets', 'missing'), /reset started/);
   });
