@@ -12,11 +12,11 @@ import { shareTopic } from './sharedTopic.ts';
 const saveDebounceMs = 120;
 
 /** Restores the saved state, subscribes to the host's messages, and sends `ready`. */
-export function connect(views: readonly ViewModel[], onShow?: () => void): void {
+export function connect(views: readonly ViewModel[], onShow?: (view: ViewModel['id']) => void): void {
   const saved = readState();
   restore(views, saved);
   listen((message) => {
-    if (message.type === 'show') onShow?.();
+    if (message.type === 'show') onShow?.(message.view);
     state.receive(message);
     example.receive(message);
     progress.receive(message);

@@ -6,7 +6,7 @@ import * as state from '../state/state.ts';
 import type { View } from '../state/view.ts';
 
 /** Returns the function to call when a command opens a view. */
-export function followFocus(root: HTMLElement, views: readonly View[]): () => void {
+export function followFocus(root: HTMLElement, views: readonly View[]): (view: View['id']) => void {
   let lastControl: HTMLElement | undefined;
   // It stays true until the user acts, because a loading view can still replace its main control.
   let isPending = true;
@@ -32,7 +32,9 @@ export function followFocus(root: HTMLElement, views: readonly View[]): () => vo
   window.addEventListener('pointerdown', onInput, { capture: true });
   window.addEventListener('keydown', onInput, { capture: true });
   new MutationObserver(schedule).observe(root, { childList: true, subtree: true });
-  return () => {
+  return (view) => {
+    // The command's message can arrive after the user has started to work in that view.
+    if (!isPending && view === state.view.value) return;
     (document.activeElement as HTMLElement | null)?.blur();
     lastControl = undefined;
     isPending = true;
