@@ -159,6 +159,7 @@ describe('closing the dashboard', function () {
     await progress('payment')
       .getByText(/ committed it$/)
       .waitFor();
+    await dashboard.getByRole('button', { name: '2 stopped groups: audit' }).click();
     await progress('audit').getByText('has no running consumers').waitFor();
     await progress('stock').getByText('may be stuck').first().waitFor();
     assert.equal(await progress('audit').getByRole('button').count(), 0);

@@ -424,6 +424,8 @@ export async function readStoredState(page: Page): Promise<string> {
 export async function joinEditorGroups(page: Page): Promise<void> {
   const secondGroup = page.locator('.editor-group-container').nth(1);
   await secondGroup.locator('.tab.active').waitFor();
+  // A loading dashboard receives the focus, which would close the palette.
+  await dashboardFrame(page).getByRole('tab').first().waitFor();
   await runCommand(page, 'View: Join All Editor Groups');
   await secondGroup.waitFor({ state: 'detached' });
   await page.locator('.tab', { hasText: 'Eddy: Kafka' }).click();
