@@ -3,7 +3,7 @@ import type { BrokerAction } from '../../src/views/dashboard/dashboardProtocol.t
 import * as comparison from '../comparison/comparisonState.ts';
 import { changeQuery } from '../messages/messagesActions.ts';
 import { post } from '../page/host.ts';
-import { watchGroup } from '../practice/watchedGroup.ts';
+import { watchLinkedGroup } from '../practice/watchedGroup.ts';
 import { openView } from '../state/actions.ts';
 import type { ViewModel } from '../state/view.ts';
 import * as state from './clusterState.ts';
@@ -46,7 +46,7 @@ export function openEventTarget(target: EventLinkTarget): void {
   if (target.view !== 'groups') changeQuery({ topic: target.topic });
   openView(target.view);
   // Groups follows the selected topic when it opens, so the link's target is set afterwards.
-  if (target.view === 'groups') watchGroup({ group: target.group, topic: '' });
+  if (target.view === 'groups') watchLinkedGroup({ group: target.group, topic: '' });
 }
 
 /**

@@ -5,7 +5,7 @@ import type { FlowNode, ServiceNode } from '../../src/views/dashboard/dashboardP
 import { changeQuery } from '../messages/messagesActions.ts';
 import { post } from '../page/host.ts';
 import { asFields, stringOr } from '../page/saved.ts';
-import { watchGroup } from '../practice/watchedGroup.ts';
+import { watchLinkedGroup } from '../practice/watchedGroup.ts';
 import { changeTopic } from '../publish/publishActions.ts';
 import { openView } from '../state/actions.ts';
 import * as frame from '../state/state.ts';
@@ -53,7 +53,7 @@ export function openGroup(group: string, topic: string | undefined): void {
   if (topic !== undefined) frame.selectedTopic.value = topic;
   // The view follows the selected topic when it opens, so the link's target is set afterwards.
   openView('groups');
-  watchGroup({ group, topic: topic ?? '' });
+  watchLinkedGroup({ group, topic: topic ?? '' });
 }
 
 /** Returns true if the service is in the code, and the host can open it. */

@@ -67,7 +67,7 @@ function handleMessage(message: DashboardUpdate): void {
     const { group, topic } = message;
     if (group !== undefined || topic !== undefined) {
       state.followedTopic.value = frame.selectedTopic.value;
-      watched.watchGroup({ group: group ?? watched.watch.value.group, topic: topic ?? '' });
+      watched.watchLinkedGroup({ group: group ?? watched.watch.value.group, topic: topic ?? '' });
     }
   }
   if (message.type === 'treeSelection') followTree(message.row);
@@ -123,10 +123,11 @@ function followGroup({ group, topic }: Partial<WatchTarget>): void {
 
 /** If the user has not selected a group, selects the running practice group, or else the default group. */
 function selectDefaultGroup(): void {
+  const { groups, defaultGroup } = frame.cluster.value;
+  if (groups.includes(watched.awaitedGroup.value)) watched.awaitedGroup.value = '';
   if (isStale(watched.watch.value)) {
     watched.watchGroup({ group: '', topic: '' });
   }
-  const { defaultGroup } = frame.cluster.value;
   const running = practice.value;
   if (watched.watch.value.group === '' && running.consumers.length > 0) {
     watched.watchGroup({ group: running.group, topic: running.topic });
@@ -145,6 +146,7 @@ function isStale({ group, topic }: WatchTarget): boolean {
   return (
     status === 'running' &&
     group !== '' &&
+    group !== watched.awaitedGroup.value &&
     !groups.includes(group) &&
     !topics.some((candidate) => candidate.name === watchedTopic)
   );

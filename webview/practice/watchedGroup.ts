@@ -8,6 +8,7 @@ import type {
 } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { post } from '../page/host.ts';
 import { clusterLifetime, createActionLifetime, pageLifetime } from '../page/lifetime.ts';
+import { cluster } from '../state/state.ts';
 
 export interface LiveGroup {
   readonly snapshot: GroupTopicSnapshot;
@@ -17,6 +18,8 @@ export interface LiveGroup {
 export const watch = pageLifetime.signal<WatchTarget>({ group: '', topic: '' });
 /** The default group that was selected while another view was open. The user has not seen it yet. */
 export const unseenDefault = pageLifetime.signal<WatchTarget | undefined>(undefined);
+/** The group of a link, until the cluster lists it. The page's list can be older than the group. */
+export const awaitedGroup = clusterLifetime.variable('');
 const groupLifetime = createActionLifetime(clusterLifetime, () => watch.value.group);
 const watchLifetime = createActionLifetime(groupLifetime, () => watch.value);
 /**
@@ -33,4 +36,10 @@ export const pausedGroup = watchLifetime.signal<LiveGroup | null>(null);
 export function watchGroup(target: WatchTarget): void {
   watch.value = target;
   post({ type: 'watch', watch: target });
+}
+
+/** Watches the group that a link or a command names. No default replaces it before the cluster lists it. */
+export function watchLinkedGroup(target: WatchTarget): void {
+  if (!cluster.value.groups.includes(target.group)) awaitedGroup.value = target.group;
+  watchGroup(target);
 }

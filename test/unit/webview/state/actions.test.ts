@@ -408,6 +408,18 @@ describe('dashboard actions', () => {
     assert.deepEqual(watch.value, { group: 'shipping', topic: '' });
   });
 
+  it('keeps the group of a link until it has been listed and deleted', () => {
+    const listGroups = (...names: string[]) =>
+      page.receive({ type: 'cluster', cluster: { ...cluster.value, groups: names, defaultGroup: names[0] } });
+    page.receive({ type: 'practice', practice: { ...practice, protocol: 'classic', consumers: [] } });
+    page.receive({ type: 'show', view: 'groups', group: 'new' });
+    listGroups('shipping');
+    assert.equal(watch.value.group, 'new');
+    listGroups('shipping', 'new');
+    listGroups('shipping');
+    assert.equal(watch.value.group, 'shipping');
+  });
+
   it('chooses the default group when Groups opens, and then keeps it', () => {
     const setDefault = (defaultGroup: string) =>
       page.receive({
