@@ -48,6 +48,8 @@ interface CloseContext {
 
 /** A running member sends a heartbeat at least every five seconds by default. */
 export const minMemberSilenceMs = 6_000;
+/** The time in which a running client replaces a connection, even on a busy machine. */
+export const maxReconnectMs = 5_000;
 /** The default `max.poll.interval.ms`. The wait needs a limit, because processes can share a client ID. */
 const maxSuspendedMs = 300_000;
 /** The connections of a process that exits close within this time, in any order. */

@@ -6,10 +6,10 @@
  * The host can hold all clients (`set`), one process (`createProcess`) or one consumer (`setConsumer`).
  */
 
+import { maxReconnectMs } from '../../../base/closureIndex.ts';
 import type { ClientConnection } from '../clusterObserver.ts';
 import type { Timers } from '../timers.ts';
 import { ClientPresence, type PresentClient } from './clientPresence.ts';
-import { maxReconnectMs } from './closedConnections.ts';
 import { ProcessHold } from './processHold.ts';
 
 /** How often a postponed deadline is checked again, for example to detect a closed connection. */

@@ -4,12 +4,10 @@
  * it has opened a new one. `explainClosure` distinguishes it from a killed process.
  */
 import { BoundedMap } from '../../../base/boundedMap.ts';
-import { type Closure, ClosureIndex, explainClosure } from '../../../base/closureIndex.ts';
+import { type Closure, ClosureIndex, explainClosure, maxReconnectMs } from '../../../base/closureIndex.ts';
 import type { ClientConnection } from '../clusterObserver.ts';
 import type { Timers } from '../timers.ts';
 
-/** The time in which a running client replaces a connection, even on a busy machine. */
-export const maxReconnectMs = 5_000;
 const maxEntries = 1_000;
 
 interface ClosedMember {

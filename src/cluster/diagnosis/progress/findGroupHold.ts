@@ -30,7 +30,7 @@ export function findGroupHold(
       memberIds.push(memberId);
   }
   if (facts.some(isSessionTimeout)) memberIds.push(...index.listTimedOut(groupId, now - lossNoteMs, now));
-  const clientIds = new Set(memberIds.flatMap((memberId) => index.findUnheldClientId(memberId) ?? []));
+  const clientIds = new Set(memberIds.flatMap((memberId) => index.findUnheldClientId(memberId, now) ?? []));
   const held = index.holds.listClientIds(groupId);
   if (clientIds.size === 0 && held.length === 0) return undefined;
   return { candidates: [...clientIds].slice(0, maxHoldCandidates), held };

@@ -47,7 +47,7 @@ function findPause(
   const isInKnownPause = status === 'reading' && index.pauses.includes(now);
   // Another IDE does not report its pauses. The only sign of one is that the fetches have stopped too.
   const isBlocked = status === 'not-committing' && !isFetching && !isPracticeClientId(owner.clientId);
-  const mayBeInUnknownPause = isBlocked && index.mayHaveUnreportedPause(owner.memberId, wait.since);
+  const mayBeInUnknownPause = isBlocked && index.mayHaveUnreportedPause(owner.memberId, wait.since, now);
   if (!isInKnownPause && !mayBeInUnknownPause) return undefined;
   return { type: 'possiblyPaused', at: wait.since, settings: listPollLimits(owner) };
 }
@@ -58,7 +58,7 @@ function findSilentPause({ group, index, now }: Membership, member: MemberState)
   const settings = listPollLimits(member);
   if (member.family === 'librdkafka' && group.kind === 'classic')
     settings.unshift(getSettingName('sessionTimeout', member));
-  const holdReason = index.findHoldReason(member.memberId);
+  const holdReason = index.findHoldReason(member.memberId, now);
   // A slow handler cannot stop the heartbeats of a background thread.
   const isSuspended = holdReason === 'process' && backgroundHeartbeatFamilies.includes(member.family);
   if (holdReason === undefined || isSuspended || index.pauses.includes(now))

@@ -190,9 +190,9 @@ export class MemberIndex {
       .filter(({ at, periodMs }) => now - at <= 3 * periodMs + maxHeartbeatAgeMs);
   }
 
-  findHeldProcess({ connectionId }: ObservedClient): ClientProcess | undefined {
+  findHeldProcess({ connectionId }: ObservedClient, now: number): ClientProcess | undefined {
     const process = this.#connections?.findProcess(connectionId);
-    return process !== undefined && this.holds.hasProcess(process) ? process : undefined;
+    return process !== undefined && this.holds.hasProcess(process, now) ? process : undefined;
   }
 
   countEvictions({ connectionId }: ObservedClient): number {
@@ -200,12 +200,12 @@ export class MemberIndex {
   }
 
   /** A held member is not necessarily paused. */
-  findHoldReason(memberId: string): HoldReason | undefined {
+  findHoldReason(memberId: string, now: number): HoldReason | undefined {
     if (this.pauses.mode === 'always') return 'always';
     const consumer = this.#byMemberId.get(memberId);
     if (consumer === undefined) return undefined;
     const process = this.#connections?.findMemberProcess(memberId);
-    if (process !== undefined && this.holds.holdsProcess(process, consumer.activeAt)) return 'process';
+    if (process !== undefined && this.holds.holdsProcess(process, consumer.activeAt, now)) return 'process';
     return this.holds.holdsConsumer(consumer.groupId, consumer.client.clientId) ? 'user' : undefined;
   }
 
@@ -213,8 +213,8 @@ export class MemberIndex {
    * Returns true if another IDE may have stopped a member that still sends heartbeats. An attached debugger
    * alone is no evidence. The member must also have been silent after `since`, outside the editor's pauses.
    */
-  mayHaveUnreportedPause(memberId: string, since: number): boolean {
-    const reason = this.findHoldReason(memberId);
+  mayHaveUnreportedPause(memberId: string, since: number, now: number): boolean {
+    const reason = this.findHoldReason(memberId, now);
     const consumer = this.#byMemberId.get(memberId);
     if (reason !== 'process' || consumer === undefined) return reason !== undefined;
     const { groupId, client, pause } = consumer;
@@ -223,10 +223,10 @@ export class MemberIndex {
   }
 
   /** Returns the member's client ID, unless the brokers already hold the member or never would. */
-  findUnheldClientId(memberId: string): string | undefined {
+  findUnheldClientId(memberId: string, now: number): string | undefined {
     const clientId = this.#byMemberId.get(memberId)?.client.clientId;
     if (clientId === undefined || isPracticeClientId(clientId)) return undefined;
-    return this.findHoldReason(memberId) === undefined ? clientId : undefined;
+    return this.findHoldReason(memberId, now) === undefined ? clientId : undefined;
   }
 
   /** Returns the members whose sessions have expired after `since`, or that are still connected. */
@@ -242,7 +242,7 @@ export class MemberIndex {
 
   /** Returns the time of the member's last request if it is silent, and the brokers wait for it. */
   findPauseStart(memberId: string, now: number): number | undefined {
-    const isHeld = this.findHoldReason(memberId) !== undefined;
+    const isHeld = this.findHoldReason(memberId, now) !== undefined;
     if (!isHeld && !this.pauses.includes(now)) return undefined;
     const consumer = this.#findHoldable(memberId, now);
     if (consumer === undefined || isRemoved(consumer) || !this.isSilent(memberId, now)) return undefined;
@@ -302,7 +302,7 @@ export class MemberIndex {
     if (consumer === undefined) return;
     const wasPaused = this.#resume(consumer, removal.at) || this.pauses.includes(removal.at);
     consumer.removedAt = removal.at;
-    const process = this.findHeldProcess(consumer.client);
+    const process = this.findHeldProcess(consumer.client, removal.at);
     if (process !== undefined && removal.cause === 'left' && !wasPaused) this.holds.clearHeartbeats(process);
     this.#addDeparture(consumer, removal);
     // The brokers wait for a connected member, so librdkafka has timed out its own session.

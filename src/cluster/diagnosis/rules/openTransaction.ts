@@ -76,7 +76,7 @@ function evaluate(
 ): readonly Problem<Evidence>[] {
   function findHeldProcess(transactionalId: string): ClientProcess | undefined {
     const producer = producers.get(transactionalId);
-    return producer && members.findHeldProcess(producer);
+    return producer && members.findHeldProcess(producer, state.now);
   }
   const seen = new Set<string>();
   return state.openTransactions

@@ -184,7 +184,7 @@ describe('A consumer in a process with a debugger', () => {
     return scenario;
   }
 
-  it('is paused through a step, until the debugger detaches', () => {
+  it('is paused through a step, until it has had time to resume after the debugger detaches', () => {
     const scenario = attach('java');
     assert.match(showAfter(scenario, 65, 'silent'), /^paused in debugger/);
     assert.match(showAfter(scenario.closeCoordinatorConnection(), 20, 'silent'), /^paused in debugger/);
@@ -192,7 +192,8 @@ describe('A consumer in a process with a debugger', () => {
     assert.deepEqual([...scenario.reported], []);
     assert.equal(readGroups(scenario.cluster)[0]?.hold, undefined);
     scenario.cluster.observe({ type: 'processHoldChanged', process, isHeld: false });
-    assert.match(show(scenario), /^! /);
+    assert.match(showAfter(scenario, 4, 'silent'), /^paused in debugger/);
+    assert.match(showAfter(scenario, 1, 'silent'), /^! /);
   });
 
   it('is paused after a step has closed all its connections, until its process exits', () => {

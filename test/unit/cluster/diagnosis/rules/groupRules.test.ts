@@ -270,7 +270,17 @@ describe('open-transaction', () => {
     const { cluster, process } = openInHeldProcess();
     assert.match(cluster.run(21)[0]?.fix ?? '', /^A debugger may be attached.* Commit or abort/);
     cluster.observe({ type: 'processHoldChanged', process, isHeld: false });
-    assert.match(cluster.run()[0]?.fix ?? '', /^Commit or abort/);
+    assert.match(cluster.run(5)[0]?.fix ?? '', /^Commit or abort/);
+  });
+
+  it('gives a paused process time to commit after its debugger detaches, but not after its exit', () => {
+    const { cluster, heartbeat, process } = openInHeldProcess();
+    cluster.observe(heartbeat);
+    cluster.run(30);
+    cluster.observe({ type: 'processHoldChanged', process, isHeld: false });
+    assert.deepEqual(cluster.run(), []);
+    cluster.observe({ type: 'processExited', process });
+    assert.equal(cluster.run().length, 1);
   });
 
   it('reports a held process whose only consumer has closed', () => {
