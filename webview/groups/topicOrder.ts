@@ -7,7 +7,7 @@ import { findings } from './groupsState.ts';
 
 const lifetime = createActionLifetime(clusterLifetime, () => JSON.stringify([watch.value.group, view.value]));
 const order = lifetime.variable<readonly string[]>([]);
-/** The row at the time when it became the worst, so that a warning that comes and goes moves no rows. */
+/** The row at the time when it became the worst. */
 const worstRow = lifetime.variable<TopicLagRow | undefined>(undefined);
 /** Undefined until the user expands or collapses a topic. */
 const chosenTopics = lifetime.signal<readonly string[] | undefined>(undefined);
@@ -24,7 +24,7 @@ export function placeTopics({ topicRows, partitions }: GroupTopicSnapshot): read
   if (isOpening && topicRows.every(({ lag }) => lag === null)) return ranked;
   const rows = new Map(ranked.map((row) => [row.topic, row]));
   // Lags change all the time, so only a worse problem expands another topic later.
-  const isWorse = rankProblem(worst) > rankProblem(worstRow.value);
+  const isWorse = rankProblem(worst) > rankRetainedTopic(rows);
   if (isWorse || (isOpening && worst?.lag)) worstRow.value = worst;
   order.value = [...new Set([...order.value, ...rows.keys()])];
   return order.value.flatMap((topic) => rows.get(topic) ?? []);
@@ -45,9 +45,20 @@ function rankProblem(row: TopicLagRow | undefined): number {
   return row.problemPartition === undefined ? 1 : 2;
 }
 
+/** A slow consumer's warning moves between its topics, so the first topic with one retains that rank. */
+function rankRetainedTopic(rows: ReadonlyMap<string, TopicLagRow>): number {
+  const current = rows.get(getWorstTopic() ?? '');
+  if (current === undefined) return 0;
+  return Math.max(rankProblem(current), worstRow.value?.warning ? 1 : 0);
+}
+
+export function getWorstTopic(): string | undefined {
+  return worstRow.value?.topic;
+}
+
 /** Returns the user's choice, or else the worst topic if its partitions and all topics fit together. */
 export function listExpandedTopics(partitions: ReadonlyMap<string, readonly unknown[]>): readonly string[] {
-  const topic = worstRow.value?.topic ?? '';
+  const topic = getWorstTopic() ?? '';
   const rowCount = partitions.size + (partitions.get(topic)?.length ?? 0);
   return chosenTopics.value ?? (rowCount <= room.value.rowCount ? [topic] : []);
 }
