@@ -215,9 +215,9 @@ export class SendTracker {
       return fact?.type === 'departed' ? fact.at < send.messages.at : !send.groups.has(groupId);
     }
     if (group.progress?.status !== 'stopped') return false;
-    // Each test run can read the messages again. One commit remains, so that the send keeps its outcome.
-    if (state !== 'committed' || send.initialGroups.has(groupId)) return false;
-    return hasOtherCommit(send, groupId) && !this.#host.listCodeGroups().includes(groupId);
+    // Each test run can read or miss the messages. One line remains for each of these outcomes.
+    if ((state !== 'committed' && state !== 'missed') || send.initialGroups.has(groupId)) return false;
+    return hasOtherLine(send, groupId, state) && !this.#host.listCodeGroups().includes(groupId);
   }
 
   #apply(groups: readonly GroupDetail[]): void {
@@ -254,6 +254,6 @@ export function listPolledGroups({ groups, stoppedGroups = [] }: SendProgress): 
   return [...groups, ...stoppedGroups].slice(0, maxGroupsPerSend).map(({ groupId }) => groupId);
 }
 
-function hasOtherCommit({ groups }: TrackedSend, groupId: string): boolean {
-  return [...groups.values()].some((other) => other.groupId !== groupId && other.state === 'committed');
+function hasOtherLine({ groups }: TrackedSend, groupId: string, state: MessageProgress['state']): boolean {
+  return [...groups.values()].some((other) => other.groupId !== groupId && other.state === state);
 }

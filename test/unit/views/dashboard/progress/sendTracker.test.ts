@@ -403,6 +403,19 @@ describe('A send to a topic with stopped groups', () => {
     assert.deepEqual([tracker.progress[0]?.groups[0]?.groupId, listStopped()?.length], ['stock', 12]);
   });
 
+  it('gives only one line to later runs that missed the message, whatever their names', async () => {
+    const runs = Array.from({ length: 12 }, (_, index) => createStopped(`try${index}`));
+    const deliveries = runs.map(
+      ({ groupId }) => ({ ...committed, group: groupId, state: 'skipped', count: 0 }) as const,
+    );
+    recorded = new Map([[2, { deliveries }]]);
+    await tracker.update([]);
+    await tracker.update(runs);
+    await tracker.update([...runs, service.group]);
+    const lines = tracker.progress[0]?.groups.map(({ groupId, state }) => `${groupId} ${state}`);
+    assert.deepEqual([lines, listStopped()?.length], [['try0 missed', 'stock waiting'], 11]);
+  });
+
   it('retains the outcome of a folded run', async () => {
     service.committed = 3;
     await tracker.update([]);
