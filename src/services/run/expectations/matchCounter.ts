@@ -80,8 +80,7 @@ export class MatchCounter {
       if (this.#matches.length < maxReportedMessages) this.#matches.push(record);
       return;
     }
-    const { packed } = record;
-    if (packed && this.#conditions.every(({ test }) => test(packed) === true)) this.#packedMatchCount += 1;
+    if (this.#mayMeanStoredBytes(record, results)) this.#packedMatchCount += 1;
     if (!results.includes(false)) {
       this.#addUndetermined(record, results);
     } else if (findOpaqueValue(record) !== undefined) {
@@ -175,8 +174,7 @@ export class MatchCounter {
     });
     const notes = [...this.#describeUncounted(warnings, l10n)];
     const hasTooFewMatches = this.#matchCount < (this.#expected.count ?? 1);
-    // Only a size is ambiguous. Stored bytes would also match every guard such as `!has(value.id)`.
-    const mayMissMatches = this.#expected.count === 0 && this.isMet && this.#conditions.some(testsSize);
+    const mayMissMatches = this.#expected.count === 0 && this.isMet;
     if ((hasTooFewMatches || mayMissMatches) && this.#packedMatchCount > 0) {
       notes.push(
         l10n.t(
@@ -207,6 +205,14 @@ export class MatchCounter {
       );
     }
     return notes;
+  }
+
+  /** Returns true if the stored bytes meet the conditions, and the user may have meant these bytes. */
+  #mayMeanStoredBytes({ packed }: UnpackedRecord, results: readonly (boolean | string)[]): boolean {
+    if (!packed || !this.#conditions.every(({ test }) => test(packed) === true)) return false;
+    if (this.#expected.count !== 0) return true;
+    // Only a size is ambiguous. Stored bytes would also match every guard such as `!has(value.id)`.
+    return this.#conditions.every((condition, index) => results[index] === true || testsSize(condition));
   }
 
   #addUndetermined(record: UnpackedRecord, results: readonly (boolean | string)[]): void {

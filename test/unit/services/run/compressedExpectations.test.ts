@@ -191,6 +191,7 @@ describe('an expectation among compressed messages', function () {
       '!has(value.state)',
       'value.state != "lost"',
       '!value.contains("lost")',
+      'size(value) > 0 && !has(value.state)',
       'value.?state.orValue("") == ""',
     ])
       assert.deepEqual(await summarize(condition, 0, [gzipSync(lost)]), ['passed'], condition);
