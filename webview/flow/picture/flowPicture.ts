@@ -19,7 +19,7 @@ import { edgeKey, findNeighbourhood, listFocusStops, nodeKey } from './navigatio
 import * as focus from './pictureFocus.ts';
 import { limitGraph, omitOwnPublisher, type PictureGraph, toLayoutRequest } from './pictureGraph.ts';
 import { type PictureContext, renderArrow, renderLabel, renderNode } from './pictureItems.ts';
-import { followWorstProblem, revealStart } from './pictureScroll.ts';
+import { findRevealedNodeId, followWorstProblem, revealStart } from './pictureScroll.ts';
 import { runLayoutWorker } from './runLayoutWorker.ts';
 
 /** The height that the toolbars and the smallest table take. */
@@ -50,11 +50,10 @@ function renderPicture(): TemplateResult {
 }
 
 function renderLayout(layout: FlowLayout): TemplateResult {
-  const problem = headline.value?.problems.find(
-    ({ nodeId = '', isNote }) => !isNote && layout.nodes.has(nodeId),
-  );
-  const problemKey = problem?.nodeId === undefined ? undefined : nodeKey(problem.nodeId);
-  const path = flowPath.value?.nodeIds.join() ?? '';
+  const markedIds = flowPath.value?.nodeIds ?? [];
+  const problemId = findRevealedNodeId(headline.value?.problems ?? [], layout.nodes, markedIds);
+  const problemKey = problemId === undefined ? undefined : nodeKey(problemId);
+  const path = markedIds.join();
   followWorstProblem({ layout, problemKey, path, isOverview: isOverview.value });
   // A picture takes space from the table only if its whole height then fits.
   const canFit = layout.height <= window.innerHeight - reservedHeight;

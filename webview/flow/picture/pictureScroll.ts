@@ -1,5 +1,6 @@
 /** Scrolls a picture that is larger than its view to the part that matters most. */
 import { clusterLifetime } from '../../page/lifetime.ts';
+import type { ListedProblem } from '../listProblems.ts';
 import { findDensestArea } from './findDensestArea.ts';
 import type { FlowLayout } from './flowLayout.ts';
 import { getActiveItem, hasLastStop } from './pictureFocus.ts';
@@ -7,7 +8,7 @@ import { getActiveItem, hasLastStop } from './pictureFocus.ts';
 interface PictureState {
   readonly layout: FlowLayout;
   readonly isOverview: boolean;
-  /** The key of the drawn node with the worst problem. */
+  /** The key of the node that `findRevealedNodeId` returns. */
   readonly problemKey: string | undefined;
   /** The joined node IDs of the marked path. */
   readonly path: string;
@@ -20,6 +21,19 @@ const lastState = clusterLifetime.variable<PictureState | undefined>(undefined);
 const revealedPosition = clusterLifetime.variable('');
 /** Two problems can take turns as the worst one, so each moves the picture only once per layout. */
 const revealedKeys = clusterLifetime.variable<readonly (string | undefined)[]>([]);
+
+/** Returns the drawn node with the worst problem on the marked path, or else in the whole picture. */
+export function findRevealedNodeId(
+  problems: readonly ListedProblem[],
+  drawnIds: Pick<ReadonlySet<string>, 'has'>,
+  markedIds: readonly string[],
+): string | undefined {
+  const nodeIds = problems
+    .filter(({ isNote }) => !isNote)
+    .flatMap(({ nodeId }) => nodeId ?? [])
+    .filter((nodeId) => drawnIds.has(nodeId));
+  return nodeIds.find((nodeId) => markedIds.includes(nodeId)) ?? nodeIds[0];
+}
 
 /** Call this before each rendering. */
 export function followWorstProblem(state: PictureState): void {
