@@ -275,9 +275,12 @@ export function isUnsubscribed(progress: Pick<Progress, 'fact'> | undefined): bo
   return progress?.fact?.type === 'unsubscribed';
 }
 
-/** Returns true if the views show a check mark. Without a message, nothing shows that a consumer works. */
-export function hasCheckMark(progress: Pick<Progress, 'isFine' | 'hasNoMessages'> | undefined): boolean {
-  return progress?.isFine === true && !progress.hasNoMessages;
+/** Returns true if the views show a check mark. */
+export function hasCheckMark(progress: Progress | undefined): boolean {
+  // Without a message, nothing shows that a consumer works.
+  if (!progress?.isFine || progress.hasNoMessages) return false;
+  // A backlog that does not shrink becomes a warning only after it has grown for some time.
+  return progress.pace === undefined || progress.pace.catchUpMs !== undefined;
 }
 
 /** Returns false for the late start of a new group, which is often intended. */

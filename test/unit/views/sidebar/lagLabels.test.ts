@@ -5,7 +5,12 @@ import type { GroupPartition } from '../../../../src/client/model.ts';
 import type { PartitionProgress } from '../../../../src/cluster/diagnosis/progress/groupProgress.ts';
 import { needsAttention } from '../../../../src/cluster/diagnosis/progress/needsAttention.ts';
 import { toStatusText } from '../../../../src/views/dashboard/groups/statusText.ts';
-import { noteText, progressRowTexts, progressTooltipLines } from '../../../../src/views/sidebar/lagLabels.ts';
+import {
+  noteText,
+  progressIcon,
+  progressRowTexts,
+  progressTooltipLines,
+} from '../../../../src/views/sidebar/lagLabels.ts';
 import { createProgress, l10n, orders, retrying } from './support.ts';
 
 function offsets(change: Partial<GroupPartition>): readonly GroupPartition[] {
@@ -57,6 +62,23 @@ describe('lag labels', () => {
     const group = createProgress({ status: 'caught-up', waiting: 0, fact });
     assert.match(noteText(group, l10n) ?? '', /^Partition 1: Started at offset 2/);
     assert.match(describeGroupFacts([group], l10n).join(), /reading, lag 2\. .*Started at offset 2/);
+  });
+
+  it('shows a check mark for a backlog only if the group catches up', () => {
+    const marks = [60_000, undefined].map((catchUpMs) => {
+      const pace = {
+        processedPerSecond: 10,
+        arrivingPerSecond: catchUpMs ? 5 : 12,
+        catchUpMs,
+        advice: undefined,
+      };
+      const group = createProgress({ pace });
+      return [progressIcon(group).icon, toStatusText(group, l10n).isFine];
+    });
+    assert.deepEqual(marks, [
+      ['pass', true],
+      ['circle-large-outline', false],
+    ]);
   });
 
   it('warns about a group that has committed past a retried message', () => {
