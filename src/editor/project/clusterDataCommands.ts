@@ -77,7 +77,7 @@ async function restoreSnapshot({ local }: WindowClusters, store: SnapshotStore):
   const snapshots = await loadForPrompt(store.list());
   if (snapshots === undefined) return;
   if (snapshots.length === 0) return void offerFirstSnapshot();
-  const snapshot = await pickSnapshot(store);
+  const snapshot = await pickSnapshot(store, snapshots);
   if (snapshot === undefined) return;
   const question = vscode.l10n.t('Restore snapshot "{0}"?', snapshot.name);
   const detail = vscode.l10n.t(

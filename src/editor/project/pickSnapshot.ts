@@ -13,14 +13,16 @@ interface SnapshotChoice {
 }
 
 /** Returns undefined if the user cancels, or deletes the last snapshot. */
-export async function pickSnapshot(store: SnapshotStore): Promise<StoredSnapshot | undefined> {
-  const snapshots = (await loadForPrompt(store.list())) ?? [];
+export async function pickSnapshot(
+  store: SnapshotStore,
+  snapshots: readonly StoredSnapshot[],
+): Promise<StoredSnapshot | undefined> {
   const choice = snapshots.length === 0 ? undefined : await showSnapshots(snapshots);
   if (choice?.action !== 'delete') return choice?.snapshot;
   const question = vscode.l10n.t('Delete snapshot "{0}"?', choice.snapshot.name);
   const detail = vscode.l10n.t('The snapshot is deleted permanently. The cluster does not change.');
   if (await confirmDeletion(question, detail, vscode.l10n.t('Delete'))) await store.delete(choice.snapshot);
-  return await pickSnapshot(store);
+  return await pickSnapshot(store, (await loadForPrompt(store.list())) ?? []);
 }
 
 function showSnapshots(snapshots: readonly StoredSnapshot[]): Promise<SnapshotChoice | undefined> {
