@@ -38,6 +38,7 @@ describe('the keyboard in the dashboard', () => {
   it('accepts a new name, even if it is a part of an existing one', async () => {
     await enterTopic('cloakroom', 'Enter');
     await waitForTopic('cloakroom');
+    await page.getByText('This topic does not exist yet.').waitFor();
     await enterTopic('hall.door', 'ArrowUp', 'Enter');
     await waitForTopic('hall.door');
     await page.getByRole('button', { name: /^Create topic/ }).press('Enter');
