@@ -178,6 +178,10 @@ describe('an expectation among compressed messages', function () {
     assert.deepEqual(await summarize('size(value) > 2', 1, values), ['passed']);
   });
 
+  it('fails without advice if the stored bytes meet only some conditions', async () => {
+    assert.deepEqual(await summarize('key == "b" && size(value) > 0', 1, [gzipSync('[]')]), ['failed']);
+  });
+
   it('passes with advice if no match is expected, but the stored bytes match', async () => {
     for (const condition of ['size(value) > 10', 'key.id == 1 && value.size() > 10']) {
       const summary = await summarize(condition, 0, [gzipSync(lost)], { key: Buffer.from('{"id":1}') });

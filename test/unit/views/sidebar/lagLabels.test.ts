@@ -72,7 +72,7 @@ describe('lag labels', () => {
         catchUpMs,
         advice: undefined,
       };
-      const group = createProgress({ pace });
+      const group = { ...createProgress(), pace };
       return [progressIcon(group).icon, toStatusText(group, l10n).isFine];
     });
     assert.deepEqual(marks, [
