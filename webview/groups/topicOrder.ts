@@ -7,8 +7,9 @@ import { findings } from './groupsState.ts';
 
 const lifetime = createActionLifetime(clusterLifetime, () => JSON.stringify([watch.value.group, view.value]));
 const order = lifetime.variable<readonly string[]>([]);
-/** The row at the time when it became the worst. */
-const worstRow = lifetime.variable<TopicLagRow | undefined>(undefined);
+const worstTopic = lifetime.variable<string | undefined>(undefined);
+/** True if a topic has had a warning. */
+const hadWarning = lifetime.variable(false);
 /** Undefined until the user expands or collapses a topic. */
 const chosenTopics = lifetime.signal<readonly string[] | undefined>(undefined);
 /** The number of rows that are visible without scrolling. */
@@ -24,8 +25,9 @@ export function placeTopics({ topicRows, partitions }: GroupTopicSnapshot): read
   if (isOpening && topicRows.every(({ lag }) => lag === null)) return ranked;
   const rows = new Map(ranked.map((row) => [row.topic, row]));
   // Lags change all the time, so only a worse problem expands another topic later.
-  const isWorse = rankProblem(worst) > rankRetainedTopic(rows);
-  if (isWorse || (isOpening && worst?.lag)) worstRow.value = worst;
+  const isWorse = rankProblem(worst) > rankRetainedRow(rows.get(worstTopic.value ?? ''));
+  if (isWorse || (isOpening && worst?.lag)) worstTopic.value = worst?.topic;
+  if (worst?.warning) hadWarning.value = true;
   order.value = [...new Set([...order.value, ...rows.keys()])];
   return order.value.flatMap((topic) => rows.get(topic) ?? []);
 }
@@ -45,15 +47,14 @@ function rankProblem(row: TopicLagRow | undefined): number {
   return row.problemPartition === undefined ? 1 : 2;
 }
 
-/** A slow consumer's warning moves between its topics, so the first topic with one retains that rank. */
-function rankRetainedTopic(rows: ReadonlyMap<string, TopicLagRow>): number {
-  const current = rows.get(getWorstTopic() ?? '');
-  if (current === undefined) return 0;
-  return Math.max(rankProblem(current), worstRow.value?.warning ? 1 : 0);
+/** A slow consumer's warning moves between its topics, so only the first warning changes the worst topic. */
+function rankRetainedRow(row: TopicLagRow | undefined): number {
+  if (row === undefined) return 0;
+  return Math.max(rankProblem(row), hadWarning.value ? 1 : 0);
 }
 
 export function getWorstTopic(): string | undefined {
-  return worstRow.value?.topic;
+  return worstTopic.value;
 }
 
 /** Returns the user's choice, or else the worst topic if its partitions and all topics fit together. */

@@ -12,9 +12,9 @@ const problems = {
 };
 
 /** Shows a snapshot with the given problem in each topic, and returns the worst topic. */
-function show(problemByTopic: Readonly<Record<string, keyof typeof problems>>): string | undefined {
+function show(problemByTopic: Readonly<Record<string, keyof typeof problems>>, lag = 0): string | undefined {
   const sample = sampleGroupTopicSnapshot();
-  const fields = { lag: 0, isApproximate: false, timeLagMs: 0, isOld: false, idleCount: 0 };
+  const fields = { lag, isApproximate: false, timeLagMs: 0, isOld: false, idleCount: 0 };
   const topicRows = Object.entries(problemByTopic).map(
     ([topic, problem]): TopicLagRow => ({ topic, ...fields, ...problems[problem] }),
   );
@@ -32,6 +32,12 @@ describe('the worst topic of a group', () => {
     assert.equal(show({ orders: 'none', payments: 'behind' }), 'orders');
     assert.equal(show({ orders: 'behind', payments: 'stuck' }), 'payments');
     assert.equal(show({ orders: 'stuck', payments: 'stuck' }), 'payments');
+  });
+
+  it('stays the topic that opened because of its lag, if it has the first warning', () => {
+    assert.equal(show({ orders: 'none', payments: 'none' }, 5), 'orders');
+    assert.equal(show({ orders: 'behind', payments: 'none' }, 5), 'orders');
+    assert.equal(show({ orders: 'none', payments: 'behind' }, 5), 'orders');
   });
 
   it('changes to the next stuck topic after the first one has recovered', () => {
