@@ -65,10 +65,9 @@ function handleMessage(message: DashboardUpdate): void {
   state.receive(message);
   if (message.type === 'show' && message.view === 'groups') {
     const { group, topic } = message;
-    if (group !== undefined || topic !== undefined) {
-      state.followedTopic.value = frame.selectedTopic.value;
-      watched.watchLinkedGroup({ group: group ?? watched.watch.value.group, topic: topic ?? '' });
-    }
+    if (group !== undefined || topic !== undefined) state.followedTopic.value = frame.selectedTopic.value;
+    if (group !== undefined) watched.watchLinkedGroup({ group, topic: topic ?? '' });
+    else if (topic !== undefined) watched.watchGroup({ group: watched.watch.value.group, topic });
   }
   if (message.type === 'treeSelection') followTree(message.row);
   if (message.type === 'cluster' || message.type === 'practice') {

@@ -420,6 +420,14 @@ describe('dashboard actions', () => {
     assert.equal(watch.value.group, 'shipping');
   });
 
+  it('replaces a deleted group although a link has named a topic', () => {
+    page.receive({ type: 'practice', practice: { ...practice, protocol: 'classic', consumers: [] } });
+    watchGroup({ group: 'deleted', topic: '' });
+    page.receive({ type: 'show', view: 'groups', topic: 'deleted.too' });
+    page.receive({ type: 'cluster', cluster: { ...cluster.value, defaultGroup: 'billing' } });
+    assert.equal(watch.value.group, 'billing');
+  });
+
   it('chooses the default group when Groups opens, and then keeps it', () => {
     const setDefault = (defaultGroup: string) =>
       page.receive({
