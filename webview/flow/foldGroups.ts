@@ -1,5 +1,10 @@
 /** Removes stopped groups from the graph. A shared box or a row below the tables represents them. */
-import type { FlowGraph, FlowNode, FlowReading } from '../../src/views/dashboard/dashboardProtocol.ts';
+import type {
+  FlowGraph,
+  FlowNode,
+  FlowReading,
+  ServiceNode,
+} from '../../src/views/dashboard/dashboardProtocol.ts';
 import { matchesAny } from './flowFilter.ts';
 
 /** A group remains if the filter matches its ID, if it has a finding, or if it stopped on the marked path. */
@@ -24,6 +29,11 @@ export function listReadingGroups({ groupId, foldedGroups = [] }: FlowReading): 
   return [groupId, ...foldedGroups];
 }
 
+/** A silent process is no activity, because one test run or notebook can start and stop many groups. */
+export function isInactiveGroupNode({ origin, state, processState }: ServiceNode): boolean {
+  return origin === 'group' && (state !== 'running' || processState === 'silent');
+}
+
 /** A service of the workspace keeps its node and its arrows, and loses only these groups. */
 export function foldGroups(graph: FlowGraph, groupIds: readonly string[]): FlowGraph {
   if (groupIds.length === 0) return graph;
@@ -46,7 +56,7 @@ function foldNode(
   if (node.type !== 'service') return node;
   const groups = node.groups.filter(({ id }) => !folded.has(id));
   if (groups.length === node.groups.length) return node;
-  if (node.origin === 'group' && node.state !== 'running' && groups.length === 0) return undefined;
+  if (isInactiveGroupNode(node) && groups.length === 0) return undefined;
   const hasOwnProblem = node.problem !== undefined || node.deadLetters !== undefined;
   const hasWarning = readings.some(({ service, needsAttention }) => needsAttention && service === node.id);
   return { ...node, groups, needsAttention: node.needsAttention && (hasOwnProblem || hasWarning) };

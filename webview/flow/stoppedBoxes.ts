@@ -10,7 +10,7 @@ import type {
 import { isStopped } from './describeState.ts';
 import { matchesAny } from './flowFilter.ts';
 import { listServices } from './flowRows.ts';
-import { foldGroups, listReadingGroups } from './foldGroups.ts';
+import { foldGroups, isInactiveGroupNode, listReadingGroups } from './foldGroups.ts';
 
 export interface StoppedBox {
   readonly node: ServiceNode;
@@ -56,9 +56,9 @@ function listSeparateGroups(graph: FlowGraph, { codeGroups, filter }: BoxOptions
   // An arrow of a service retains its only group, because the code may compute that ID.
   for (const { service, readings } of graph.edges)
     if (codeIds.has(service) && readings.length === 1) groupIds.push(...readings.flatMap(listReadingGroups));
-  for (const { origin, state, groups, deadLetters = [] } of services) {
-    const canShare =
-      origin === 'code' || (origin === 'group' && state !== 'running' && deadLetters.length === 0);
+  for (const service of services) {
+    const { origin, groups, deadLetters = [] } = service;
+    const canShare = origin === 'code' || (isInactiveGroupNode(service) && deadLetters.length === 0);
     const own = groups.filter(({ match }) => !canShare || match === 'assigned' || match === 'declaredId');
     groupIds.push(...own.map((group) => group.id), ...deadLetters.map(({ group }) => group));
   }

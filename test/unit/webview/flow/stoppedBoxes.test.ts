@@ -51,6 +51,17 @@ describe('the box of stopped groups', () => {
     ]);
   });
 
+  it('includes a group whose process still runs, unless that is active', () => {
+    const graph = createGraph([...three, stopped('d'), stopped('e')]);
+    const states = { d: { processState: 'silent' }, e: { publishRate: 1 } } as const;
+    const nodes = graph.nodes.map((node) =>
+      node.type === 'service' && (node.name === 'd' || node.name === 'e')
+        ? { ...node, state: 'running' as const, ...states[node.name] }
+        : node,
+    );
+    assert.deepEqual(listArrows({ ...graph, nodes }), ['service:e e', 'stopped:orders a,b,c,d']);
+  });
+
   it("takes the earlier groups from a service's arrow", () => {
     const readings = [...three, groupReading('d', 'orders')];
     const groups = readings.map(({ groupId }) => ({ id: groupId, match: 'process' as const }));
