@@ -7,21 +7,34 @@ import type {
 } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { matchesAny } from './flowFilter.ts';
 
-/** A group remains if the filter matches its ID, if it has a finding, or if it stopped on the marked path. */
+/**
+ * A group remains if the filter matches its ID, if it has a finding, if it stopped on the marked path, or if
+ * it has failed in a process that still runs.
+ */
 export function listFoldedGroups(
-  { readings }: FlowGraph,
+  { nodes, readings }: FlowGraph,
   temporaryGroups: readonly string[],
   filter: string,
   pathIds: readonly string[],
 ): readonly string[] {
-  const remains = ({ groupId, problem, fact, service }: FlowReading): boolean => {
+  const silentNodes = nodes.filter((node) => node.type === 'service' && node.processState === 'silent');
+  const silentIds = new Set(silentNodes.map(({ id }) => id));
+  const remains = (reading: FlowReading): boolean => {
+    const { groupId, problem, fact, service } = reading;
     if (problem !== undefined) return true;
+    if (silentIds.has(service) && hasFailed(reading)) return true;
     if (filter.trim() !== '' && matchesAny([groupId], filter)) return true;
     return fact?.type === 'departed' && fact.offset !== undefined && pathIds.includes(service);
   };
   const foldable = new Set(readings.flatMap(listReadingGroups));
   for (const groupId of readings.filter(remains).flatMap(listReadingGroups)) foldable.delete(groupId);
   return temporaryGroups.filter((groupId) => foldable.has(groupId));
+}
+
+/** Ctrl+C also closes a connection without leaving, so that is a failure only if it happened on a message. */
+export function hasFailed({ problem, fact, needsAttention }: FlowReading): boolean {
+  const wasClosed = fact?.type === 'departed' && fact.cause === 'disconnected' && fact.offset === undefined;
+  return problem !== undefined || (needsAttention && !wasClosed);
 }
 
 /** Returns the ID of the group, and those of its retry and dead-letter groups. */

@@ -1,16 +1,11 @@
 /** Gives the stopped groups of a topic one shared box, if no code names them. */
 import * as l10n from '@vscode/l10n';
 import { addTo } from '../../src/base/multimap.ts';
-import type {
-  FlowEdge,
-  FlowGraph,
-  FlowReading,
-  ServiceNode,
-} from '../../src/views/dashboard/dashboardProtocol.ts';
+import type { FlowEdge, FlowGraph, ServiceNode } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { isStopped } from './describeState.ts';
 import { matchesAny } from './flowFilter.ts';
 import { listServices } from './flowRows.ts';
-import { foldGroups, isInactiveGroupNode, listReadingGroups } from './foldGroups.ts';
+import { foldGroups, hasFailed, isInactiveGroupNode, listReadingGroups } from './foldGroups.ts';
 
 export interface StoppedBox {
   readonly node: ServiceNode;
@@ -63,12 +58,6 @@ function listSeparateGroups(graph: FlowGraph, { codeGroups, filter }: BoxOptions
     groupIds.push(...own.map((group) => group.id), ...deadLetters.map(({ group }) => group));
   }
   return groupIds;
-}
-
-/** Ctrl+C also closes a connection without leaving, so that is a failure only if it happened on a message. */
-function hasFailed({ problem, fact, needsAttention }: FlowReading): boolean {
-  const wasClosed = fact?.type === 'departed' && fact.cause === 'disconnected' && fact.offset === undefined;
-  return problem !== undefined || (needsAttention && !wasClosed);
 }
 
 function createBox(
