@@ -51,6 +51,13 @@ export class ClusterRecorder {
       changeNode: async (request) => void (await handleClusterRequest(server, request, this.#batcher)),
       refreshNodes: async () => server.requests,
       listClients: async () => server.monitor.listClients(),
+      readReplicas: async (topic, partitions) => {
+        try {
+          return server.inspector.readReplicas(topic, partitions);
+        } catch {
+          return undefined;
+        }
+      },
       findPublishers: async (positions) =>
         positions.map((position) => server.monitor.findPublisher(position)),
       traceRequests: async (on, viewer) => {

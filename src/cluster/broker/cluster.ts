@@ -7,9 +7,10 @@
 import type { Api, Decoded } from '../../formats/protocol/schema.ts';
 import { assert } from './assert.ts';
 import { Broker } from './broker.ts';
-import type { ClusterNode } from './clusterNode.ts';
+import { type ClusterNode, createStoppedNode } from './clusterNode.ts';
 import type { ClusterOptions } from './clusterOptions.ts';
 import { type ConnectedClient, Connection, type ConnectionHost } from './connection.ts';
+import type { MetadataImage } from './controller/metadataImage.ts';
 import { Disk } from './disk.ts';
 import { DiskBudget } from './diskBudget.ts';
 import { clientHandlers } from './handlers/table.ts';
@@ -59,6 +60,7 @@ export class Cluster {
    */
   readonly #timers: Timers;
   #now: number;
+  #imageAtLastTakeDown: MetadataImage | undefined;
   /** Callbacks of connections that are ready to process their next request. */
   #deferred: (() => void)[] = [];
   /** Called when a controlled shutdown has finished. */
@@ -82,13 +84,7 @@ export class Cluster {
       options.endpoints.map((endpoint, index) => {
         const id = index + 1;
         const disk = new Disk({ compression: options.compression, memory, random: options.random });
-        const initialState = {
-          connections: new Set<Connection>(),
-          pendingPeerRequests: new Set<() => void>(),
-          faults: new RequestFaults(options.random),
-          requestCount: 0,
-        };
-        return [id, { id, endpoint, disk, state: 'stopped', broker: undefined, ...initialState }];
+        return [id, createStoppedNode({ id, endpoint, disk, faults: new RequestFaults(options.random) })];
       }),
     );
   }
@@ -99,6 +95,13 @@ export class Cluster {
 
   get runningBrokers(): readonly Broker[] {
     return [...this.#nodes.values()].flatMap(({ broker }) => broker ?? []);
+  }
+
+  /** The newest committed metadata that any node has applied, even if that node is now down. */
+  get newestImage(): MetadataImage | undefined {
+    let newest = this.#imageAtLastTakeDown;
+    for (const { image } of this.runningBrokers) if (image.offset >= (newest?.offset ?? -1)) newest = image;
+    return newest;
   }
 
   nodeState(id: number): NodeState {
@@ -161,7 +164,7 @@ export class Cluster {
       authenticator: createAuthenticator(this.#options, node.broker.image, client),
       processingClockMs: this.#options.processingClockMs,
       requestArrived: (request, isBackground) => {
-        node.requestCount += 1;
+        if (request.api !== 'EddyControl') node.requestCount += 1;
         return isBackground ? undefined : node.faults.take(request);
       },
       write: (parts, lease) => link.write(parts, lease),
@@ -377,6 +380,7 @@ export class Cluster {
   }
 
   #takeDown(node: ClusterNode, state: NodeState): void {
+    this.#imageAtLastTakeDown = this.newestImage;
     node.broker?.kill();
     node.broker = undefined;
     node.state = state;

@@ -16,6 +16,9 @@ import type { GroupSnapshot } from './group/groupSnapshot.ts';
 import { isInternalTopic } from './internalTopics.ts';
 import type { Log } from './log/log.ts';
 import type { Partition } from './replica/partition.ts';
+import type { PartitionReplicas } from './replica/partitionReplicas.ts';
+
+const maxReplicaPartitions = 100;
 
 interface OpenTransaction {
   readonly transactionalId: string;
@@ -90,6 +93,28 @@ export class ClusterInspector {
       if (replica?.role === 'leader') return replica;
     }
     return undefined;
+  }
+
+  /**
+   * Reads the offsets from the nodes' disks, so it needs no running broker and no quorum.
+   * @throws RangeError if there are too many partitions
+   */
+  readReplicas(topicName: string, partitions: readonly number[]): readonly PartitionReplicas[] {
+    if (partitions.length > maxReplicaPartitions)
+      throw new RangeError(`readReplicas accepts at most ${maxReplicaPartitions} partitions.`);
+    const topic = this.#cluster.newestImage?.topicsByName.get(topicName);
+    if (topic === undefined) return [];
+    return partitions.flatMap((partition) => {
+      const registration = topic.partitions[partition];
+      if (registration === undefined) return [];
+      // Use the topic ID, because a broker with old metadata can still have a deleted topic of this name.
+      const replicas = registration.replicas.map((nodeId) => ({
+        nodeId,
+        endOffset: this.#cluster.disk(nodeId).log(topic.id, partition)?.logEndOffset ?? null,
+        isLeading: this.#cluster.broker(nodeId)?.replicas.find(topic.id, partition)?.role === 'leader',
+      }));
+      return { partition, leader: registration.leader, isr: registration.isr, replicas };
+    });
   }
 
   /** Returns a number that changes when these topics' leaders or readable messages change. */

@@ -19,6 +19,19 @@ export interface ClusterNode {
    */
   readonly pendingPeerRequests: Set<() => void>;
   readonly faults: RequestFaults;
-  /** The number of client requests since the cluster was created. */
+  /** The number of client requests since the cluster was created, without control requests. */
   requestCount: number;
+}
+
+export function createStoppedNode(
+  parts: Pick<ClusterNode, 'id' | 'endpoint' | 'disk' | 'faults'>,
+): ClusterNode {
+  return {
+    ...parts,
+    state: 'stopped',
+    broker: undefined,
+    connections: new Set(),
+    pendingPeerRequests: new Set(),
+    requestCount: 0,
+  };
 }

@@ -13,6 +13,7 @@ import type { NetworkFault } from '../broker/faultInjectingNetwork.ts';
 import type { GroupEvent } from '../broker/group/groupEvents.ts';
 import type { ClientHeldEvent, ConsumerHold } from '../broker/hold/clientHold.ts';
 import type { MemoryUsage } from '../broker/memoryLimit.ts';
+import type { PartitionReplicas } from '../broker/replica/partitionReplicas.ts';
 import type { ClientList, PublisherList } from '../diagnosis/clientList.ts';
 import type { PartitionMessageCount } from '../diagnosis/clusterState.ts';
 import type {
@@ -26,11 +27,13 @@ import type { DiagnosisReport } from '../diagnosis/report.ts';
 import type { ClusterChanges, ClusterRevision } from './clusterChanges.ts';
 import type { AdditionalListener, ContainerListenerOptions } from './network/listenerOptions.ts';
 import type { ListenerSecurity } from './security/listenerSecurity.ts';
+import type { StorageLoss, StorageOptions } from './storage/storageOptions.ts';
 
 export type { Fault, FaultableApi, FaultEffect } from '../../formats/faults/fault.ts';
 export type { ErrorName } from '../../formats/protocol/errors.ts';
 export type { RequestTrace } from '../broker/clusterObserver.ts';
 export type { GroupEvent, RebalanceReason } from '../broker/group/groupEvents.ts';
+export type { PartitionReplicas, ReplicaOffset } from '../broker/replica/partitionReplicas.ts';
 export type {
   AdditionalListener,
   ContainerListenerOptions,
@@ -42,33 +45,9 @@ export type {
   SaslMechanismName,
   TokenSettings,
 } from './security/listenerSecurity.ts';
+export type { FlushPolicy, StorageLoss, StorageOptions } from './storage/storageOptions.ts';
 
 import type { CrashRecovery } from './crashRecovery.ts';
-
-/**
- * When files are flushed to disk. `os` leaves it to the operating system, as Kafka does; data survives a
- * process crash but not a power failure. `always` flushes before any response that depends on the data.
- */
-export type FlushPolicy = 'os' | 'always';
-
-/**
- * What happened to stored data that could not be used: either the data was lost, or its directory was moved
- * aside.
- */
-export type StorageLoss = 'lost' | 'movedAside';
-
-export interface StorageOptions {
-  /** The parent of the brokers' directories. It is created if needed. */
-  readonly directory: string;
-  readonly flush: FlushPolicy;
-  /** The disk limit for the messages, counting replicas once. If omitted, the memory limit applies. */
-  readonly limitMebibytes?: number;
-  /**
-   * If true, restores the stray directories that earlier starts moved aside. A stray is a partition directory
-   * that the cluster metadata does not list.
-   */
-  readonly restoresStrays?: boolean;
-}
 
 /** The options for starting a cluster. */
 export interface ServerOptions {
@@ -288,6 +267,8 @@ export type ClusterRequest =
   | { readonly type: 'readProgress'; readonly groupId?: string | undefined; readonly since?: ClusterRevision }
   /** Reads the lag of the last `spanMs`, up to 15 minutes. A share group has no recorded lag. */
   | { readonly type: 'readLag'; readonly groupId: string; readonly topic: string; readonly spanMs: number }
+  /** Reads at most 100 partitions. */
+  | { readonly type: 'readReplicas'; readonly topic: string; readonly partitions: readonly number[] }
   /** Without `topics`, it counts all topics except Kafka's internal ones. */
   | { readonly type: 'countMessages'; readonly topics?: readonly string[] | undefined }
   /** Lists the newest offsets of the topic that Eddy's own clients have published. */
@@ -309,6 +290,8 @@ export type ClusterResponse =
   | { readonly type: 'changes'; readonly changes: ClusterChanges | undefined }
   | { readonly type: 'stoppedMembers'; readonly memberIds: readonly string[] }
   | { readonly type: 'lag'; readonly periods: readonly LagPeriod[] }
+  /** Omits the partitions that do not exist. */
+  | { readonly type: 'replicas'; readonly partitions: readonly PartitionReplicas[] }
   | { readonly type: 'messageCounts'; readonly counts: readonly PartitionMessageCount[] }
   | { readonly type: 'ownRanges'; readonly ranges: readonly PublishedRange[] }
   /** One history for each offset, in request order. A large response ends early, after one or more. */

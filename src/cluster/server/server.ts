@@ -58,6 +58,7 @@ import { toClusterOptions, toMonitorOptions } from './toClusterOptions.ts';
 
 export class KafkaServer {
   readonly monitor: ClusterMonitor;
+  readonly inspector: ClusterInspector;
   readonly ownMessages: OwnMessages;
   readonly holds: HoldSelector;
   readonly #host: ServerHost;
@@ -117,8 +118,9 @@ export class KafkaServer {
       now: () => this.#clock.now(),
       emit: (activity) => this.monitor.onHoldChanged(activity),
     });
+    this.inspector = new ClusterInspector(this.#cluster);
     this.monitor = new ClusterMonitor({
-      inspector: new ClusterInspector(this.#cluster),
+      inspector: this.inspector,
       ...toMonitorOptions(serverHost),
       now: () => this.#clock.now(),
       findPorts: (connection) => (serverHost.processLookup ? this.#sockets.findPorts(connection) : undefined),

@@ -31,6 +31,11 @@ export async function handleClusterRequest(
         periods: recorder.read(request.groupId, request.topic, request.spanMs, Date.now()),
       };
     }
+    case 'readReplicas':
+      return {
+        type: 'replicas',
+        partitions: server.inspector.readReplicas(request.topic, request.partitions),
+      };
     case 'countMessages':
       return {
         type: 'messageCounts',

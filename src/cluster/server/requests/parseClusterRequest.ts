@@ -47,6 +47,10 @@ const fieldsByType: Readonly<Record<ClusterRequest['type'], Readonly<Record<stri
     topic: (value) => typeof value === 'string',
     spanMs: Number.isFinite,
   },
+  readReplicas: {
+    topic: (value) => typeof value === 'string',
+    partitions: (value) => Array.isArray(value) && value.every(Number.isInteger),
+  },
   countMessages: { topics: (value) => value === undefined || topics(value) },
   readHistory: { partitions: (value) => Array.isArray(value) && value.every(partitionSpans) },
   listExceptions: { topics },

@@ -17,6 +17,7 @@ const queryTypes: ReadonlySet<string> = new Set([
   'readProgress',
   'listStoppedMembers',
   'readLag',
+  'readReplicas',
   'countMessages',
   'listClients',
   'listPublishers',

@@ -11,11 +11,13 @@ import type { ClusterService } from '../../../client/clusterService.ts';
 import { inBackground } from '../../../client/connection/inBackground.ts';
 import type { EddyControl } from '../../../client/eddyControl.ts';
 import { localError } from '../../../client/errors.ts';
+import { queryEddy } from '../../../client/queryEddy.ts';
 import type { ClientList } from '../../../cluster/diagnosis/clientList.ts';
 import type {
   MessagePosition,
   NodeRequest,
   NodeStatus,
+  PartitionReplicas,
   RegistryStatus,
 } from '../../../cluster/server/control.ts';
 import { findClusterOwner } from '../../project/findClusterOwner.ts';
@@ -29,6 +31,8 @@ interface ControlListener {
 
 /** Keeps a request below the server's limit of 4,096 bytes, even with the longest topic names. */
 const maxPositionsPerRequest = 12;
+/** The pause after a rejected query. A permission can be granted later, and Eddy can be updated. */
+const rejectionBackoffMs = 300_000;
 
 export class AttachedControl implements ClusterControl {
   readonly #service: Pick<ClusterService, 'eddy'>;
@@ -36,6 +40,7 @@ export class AttachedControl implements ClusterControl {
   readonly #poller = new Poller(() => inBackground(() => this.#poll()));
   #status: ServiceStatus = { nodes: [], schemaRegistry: undefined, project: undefined };
   #requestCounts: readonly number[] | undefined;
+  #nextReplicaQueryMs = 0;
   #isFailing = false;
   #isDisposed = false;
 
@@ -90,6 +95,22 @@ export class AttachedControl implements ClusterControl {
       return clientIds;
     } catch {
       return all.map(() => undefined);
+    }
+  }
+
+  async readReplicas(
+    topic: string,
+    partitions: readonly number[],
+  ): Promise<readonly PartitionReplicas[] | undefined> {
+    if (Date.now() < this.#nextReplicaQueryMs) return undefined;
+    try {
+      const request = { type: 'readReplicas', topic, partitions } as const;
+      const response = await inBackground(() => queryEddy(this.#service, request, 'replicas'));
+      if (response === undefined) this.#nextReplicaQueryMs = Date.now() + rejectionBackoffMs;
+      return response?.partitions;
+    } catch {
+      // The status poll reports that the cluster does not respond.
+      return undefined;
     }
   }
 

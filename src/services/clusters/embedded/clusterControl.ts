@@ -4,6 +4,7 @@ import type {
   MessagePosition,
   NodeRequest,
   NodeStatus,
+  PartitionReplicas,
   RegistryStatus,
 } from '../../../cluster/server/control.ts';
 
@@ -31,4 +32,9 @@ export interface NodeControl extends ServiceStatus {
 
 export interface ClusterControl extends NodeControl {
   listClients(): Promise<ClientList>;
+  /** Never rejects. Undefined after a failure, without the Describe permission, or in an older Eddy. */
+  readReplicas(
+    topic: string,
+    partitions: readonly number[],
+  ): Promise<readonly PartitionReplicas[] | undefined>;
 }

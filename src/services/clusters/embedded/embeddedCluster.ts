@@ -96,6 +96,10 @@ export class EmbeddedCluster {
       },
       findPublishers: (positions) => this.findPublishers(positions),
       refreshNodes: () => this.refreshNodes(),
+      readReplicas: async (topic, partitions) => {
+        const response = this.#channel?.request({ type: 'readReplicas', topic, partitions }, 'replicas');
+        return (await response?.catch(() => undefined))?.partitions;
+      },
       listClients: async () =>
         (await this.#channel?.request({ type: 'listClients' }, 'clients'))?.list ?? noClients,
     };

@@ -183,7 +183,10 @@ describe('DashboardSession', () => {
         return isAllowed;
       },
       embedded: () => (isEmbedded ? embedded : undefined),
-      control: () => (isEmbedded ? { ...embedded, listClients: async () => noClients } : undefined),
+      control: () =>
+        isEmbedded
+          ? { ...embedded, listClients: async () => noClients, readReplicas: async () => undefined }
+          : undefined,
       shown: new DashboardViewState(),
       chooseFault: async () => undefined,
       abortTransaction: async () => undefined,

@@ -55,6 +55,10 @@ export class RecordedInspector implements Pick<ClusterInspector, keyof ClusterIn
     return { log, highWatermark: log.logEndOffset, lastStableOffset: log.logEndOffset } as Partition;
   }
 
+  readReplicas(): never {
+    throw new Error('A recording has no replicas.');
+  }
+
   hashLogPositions(): number {
     return this.#changeCount;
   }

@@ -67,7 +67,11 @@ describe('ClusterSession', () => {
         refreshTopics: async () => undefined,
       },
       embedded: () => (isAttached ? undefined : embedded),
-      control: () => ({ ...embedded, listClients: async () => clientList }),
+      control: () => ({
+        ...embedded,
+        listClients: async () => clientList,
+        readReplicas: async () => undefined,
+      }),
       promptForTopic: async () => undefined,
       chooseFault: async (broker) => void calls.push(['fault', broker]),
       abortTransaction: async (transactionalId) => void calls.push(['abort', transactionalId]),
