@@ -1,25 +1,59 @@
 /** The user's actions in the Cluster view. Each function updates the state and notifies the host. */
-import type { BrokerAction } from '../../src/views/dashboard/dashboardProtocol.ts';
+import { computed } from '@preact/signals-core';
+import type { BrokerAction, WatchTarget } from '../../src/views/dashboard/dashboardProtocol.ts';
 import * as comparison from '../comparison/comparisonState.ts';
 import { changeQuery } from '../messages/messagesActions.ts';
 import { post } from '../page/host.ts';
+import { asFields, stringOr } from '../page/saved.ts';
 import { watchLinkedGroup } from '../practice/watchedGroup.ts';
 import { openView } from '../state/actions.ts';
 import type { ViewModel } from '../state/view.ts';
 import * as state from './clusterState.ts';
 import type { EventLinkTarget } from './eventTarget.ts';
+import { chooseTopic, followedTopic, followSelection, followTopic, target } from './pictureTarget.ts';
 
 export const clusterModel: ViewModel = {
   id: 'cluster',
   receive(message) {
     state.receive(message);
     comparison.receive(message);
+    followSelection(message);
+    // A link to a topic needs the picture.
+    if (message.type === 'show' && message.view === 'cluster' && message.topic !== undefined) {
+      showSection('timeline');
+      state.getDisplay().value = 'picture';
+    }
   },
-  saved: state.filter,
+  start: () => post({ type: 'selectPicture', target: target.value }),
+  topic: { get: () => '', open: followTopic },
+  saved: computed(() => ({
+    ...target.value,
+    followedTopic: followedTopic.value,
+    filter: state.filter.value,
+    isFolded: state.timelineDisplay.value === 'folded',
+  })),
   restore(saved) {
-    state.filter.value = typeof saved === 'string' ? saved : '';
+    const fields = asFields(saved);
+    // Releases up to 0.10.0 saved only the filter.
+    state.filter.value = stringOr(fields.filter ?? saved, '');
+    state.timelineDisplay.value = fields.isFolded === true ? 'folded' : 'picture';
+    followedTopic.value = stringOr(fields.followedTopic, '');
+    const partition = Number.isInteger(fields.partition) ? Number(fields.partition) : 0;
+    target.value = { topic: stringOr(fields.topic, ''), group: stringOr(fields.group, ''), partition };
   },
 };
+
+export function openPartition(topic: string, partition: number): void {
+  changeQuery({ topic, partitions: [partition], from: { kind: 'tail' } });
+  chooseTopic(topic);
+  openView('messages');
+}
+
+export function openGroup(watch: WatchTarget): void {
+  openView('groups');
+  // Groups follows the selected topic when it opens, so the link's target is set afterwards.
+  watchLinkedGroup(watch);
+}
 
 export function runBrokerAction(request: BrokerAction): void {
   state.openMenuBroker.value = null;
@@ -42,15 +76,17 @@ export function exportEvents(what: 'timeline' | 'requests'): void {
 }
 
 /** Opens the topic or group that an event refers to. */
-export function openEventTarget(target: EventLinkTarget): void {
-  if (target.view !== 'groups') changeQuery({ topic: target.topic });
-  openView(target.view);
-  // Groups follows the selected topic when it opens, so the link's target is set afterwards.
-  if (target.view === 'groups') watchLinkedGroup({ group: target.group, topic: '' });
+export function openEventTarget(link: EventLinkTarget): void {
+  if (link.view === 'groups') {
+    openGroup({ group: link.group, topic: '' });
+    return;
+  }
+  changeQuery({ topic: link.topic });
+  openView(link.view);
 }
 
 /**
- * Switches the section below the broker cards. The host traces requests, lists clients, or updates the
+ * Switches the section below the picture. The host traces requests, lists clients, or updates the
  * ZooKeeper comparison only while the corresponding section is visible.
  */
 export function showSection(section: typeof state.section.value): void {

@@ -7,14 +7,17 @@ import type {
   DashboardUpdate,
   RequestTrace,
   TimelineRestart,
+  TopicPicture,
   TransactionList,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { clusterLifetime, createActionLifetime, pageLifetime } from '../page/lifetime.ts';
+import { clusterLifetime, createActionLifetime, pageLifetime, type Variable } from '../page/lifetime.ts';
 
 const maxEvents = 2_000;
 const maxRequests = 5_000;
 
 export const view = clusterLifetime.signal<ClusterView | null>(null);
+/** null without a topic, and undefined until the host has responded. */
+export const picture = clusterLifetime.signal<TopicPicture | null | undefined>(undefined);
 export const transactions = clusterLifetime.signal<TransactionList>({ rows: [], unavailableReason: null });
 /** Sorted oldest first. */
 export const events = clusterLifetime.signal<readonly ClusterEvent[]>([]);
@@ -25,7 +28,7 @@ export const showsEddyClients = pageLifetime.signal(false);
 export const selectedSection = pageLifetime.signal<'timeline' | 'clients' | 'requests' | 'zookeeper'>(
   'timeline',
 );
-/** The section below the broker cards. An attached Eddy has only its clients. */
+/** The section below the picture. An attached Eddy has only its clients. */
 export const section = computed(() => (view.value?.embedded === false ? 'clients' : selectedSection.value));
 export const filter = pageLifetime.signal('');
 export const hidesRoutine = pageLifetime.signal(true);
@@ -38,8 +41,15 @@ export const pausedLists = sectionLifetime.signal<{
 } | null>(null);
 /** The ID of the broker whose menu is open. */
 export const openMenuBroker = clusterLifetime.signal<number | null>(null);
-/** If false, a narrow view shows one line per broker. */
-export const showsDetails = pageLifetime.signal(false);
+type BrokerDisplay = 'picture' | 'folded' | 'details';
+export const timelineDisplay = pageLifetime.signal<BrokerDisplay>('picture');
+/** The other sections need the room, so each of them starts with one line per broker. */
+const sectionDisplay = sectionLifetime.signal<BrokerDisplay>('folded');
+
+/** Returns the way in which the brokers are shown above the current section. */
+export function getDisplay(): Variable<BrokerDisplay> {
+  return view.value?.embedded && selectedSection.value !== 'timeline' ? sectionDisplay : timelineDisplay;
+}
 
 export const shownEvents = computed(() => pausedLists.value?.events ?? events.value);
 export const shownRestarts = computed(() => pausedLists.value?.restarts ?? restarts.value);
@@ -50,6 +60,9 @@ export function receive(message: DashboardUpdate): void {
   switch (message.type) {
     case 'clusterView':
       view.value = message.view;
+      break;
+    case 'topicPicture':
+      picture.value = message.picture;
       break;
     case 'transactions':
       transactions.value = message.transactions;

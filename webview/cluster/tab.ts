@@ -1,25 +1,26 @@
-/**
- * The Cluster tab: its quorum toolbar, broker cards, timeline, clients, requests, status line and keyboard
- * shortcuts.
- */
+/** The Cluster tab: its layout, the sections below the picture, its status line and its shortcuts. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import type { ClusterView } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { renderComparison, renderFaultPicker } from '../comparison/comparisonView.ts';
-import { button, checkbox, iconButton, radioGroup } from '../controls/controls.ts';
+import { checkbox, iconButton, radioGroup } from '../controls/controls.ts';
 import { renderLoading } from '../controls/emptyState.ts';
 import { icon } from '../controls/icons.ts';
-import { sectionToggle } from '../controls/sectionToggle.ts';
 import { selectField } from '../controls/selectField.ts';
 import { formatClock } from '../format/format.ts';
 import * as frame from '../state/state.ts';
 import type { View } from '../state/view.ts';
-import { hasFault, renderBrokerCard, renderChip } from './brokerCard.ts';
+import { renderBroker } from './brokerBox.ts';
+import { renderBrokerDetails } from './brokerDetails.ts';
 import { renderClientTable } from './clientTable.ts';
 import { clusterModel, exportEvents, runBrokerAction, showSection, togglePause } from './clusterActions.ts';
 import * as state from './clusterState.ts';
+import { formatPartitionCounts, hasPartitions } from './describeCluster.ts';
 import { describeLostMajority } from './describeLostMajority.ts';
+import { renderHeadline } from './headline.ts';
+import { renderPicture } from './picture.ts';
+import { renderPictureToolbar } from './pictureToolbar.ts';
 import { renderRequestTable, renderTimeline } from './timeline.ts';
 import { renderTransactions } from './transactions.ts';
 
@@ -30,14 +31,14 @@ export const clusterTab: View = {
     const view = state.view.value;
     return view === null
       ? html`<div class="main" id="view" role="tabpanel" aria-labelledby="tab-cluster">${renderLoading()}</div>`
-      : html`<div class="bar quorum ${state.showsDetails.value ? '' : 'brief'}" role="toolbar" aria-label=${l10n.t('Quorum')} data-region>${renderToolbar(view)}</div>
+      : html`${renderPictureToolbar(view)}
           <div class="main cluster-view" id="view" role="tabpanel" aria-labelledby="tab-cluster">
             ${renderTransactions()}
-            <section class="cards ${view.isControllable ? '' : 'alone'}" aria-label=${l10n.t('Brokers')} data-region>${view.brokers.map((card) => renderBrokerCard(card, view))}</section>
+            <section class="cluster-brokers" aria-label=${l10n.t('Brokers')} data-region>${renderHeadline(view)}${renderBrokers(view)}</section>
             <section class="story" aria-label=${state.section.value === 'clients' ? l10n.t('Clients') : l10n.t('Timeline')} data-region>${view.isControllable ? renderLowerSection(view) : html`<p class="muted nothing">${describeSection(view)}</p>`}</section>
           </div>`;
   },
-  mainControl: () => '.cards button, .cards [tabindex="0"]',
+  mainControl: () => '#cluster-topic',
   status: renderStatus,
   onKey(event) {
     if (state.section.value === 'zookeeper') return false;
@@ -53,44 +54,12 @@ export const clusterTab: View = {
   },
 };
 
-function renderToolbar(view: ClusterView): TemplateResult {
-  const hasFaults = view.brokers.some(hasFault) || view.isRegistryUnavailable === true;
-  return html`<span class="fact"><span class="muted">${l10n.t('controller')}:</span> ${formatQuorumLeader(view)}</span>
-    ${view.epoch < 0 ? nothing : html`<span class="fact extra"><span class="muted">${l10n.t('epoch')}</span> ${view.epoch}</span>`}
-    ${view.voters.length === 0 ? nothing : html`<span class="fact extra"><span class="muted">${l10n.t('voters')}</span> ${view.voters.join(', ')}</span>${renderMajority(view)}`}
-    <span class="legend spare">${(['leads', 'follows', 'out', 'off'] as const).map((role, index) => {
-      const labels = [l10n.t('leader'), l10n.t('follower'), l10n.t('out of sync'), l10n.t('offline')];
-      return html`<span class="fact">${renderChip(index, role)}<span class="muted">${labels[index]}</span></span>`;
-    })}</span>
-    ${sectionToggle(l10n.t('Details'), state.showsDetails)}
-    ${
-      view.isControllable
-        ? html`<span class="end">${button({
-            label: l10n.t('Clear all faults'),
-            icon: 'sync',
-            disabled: !hasFaults,
-            onPress: () => runBrokerAction({ type: 'healAll' }),
-          })}</span>`
-        : nothing
-    }`;
-}
-
-/** Formats the quorum leader as "broker 1", or as "node 1" if it is a dedicated controller. */
-function formatQuorumLeader({ leader, isLeaderForbidden, brokers }: ClusterView): string {
-  if (isLeaderForbidden) return l10n.t('unknown: needs Describe on the cluster');
-  if (leader < 0) return '–';
-  return brokers.some(({ id }) => id === leader) ? l10n.t('broker {0}', leader) : l10n.t('node {0}', leader);
-}
-
-function renderMajority({ voters, unresponsiveVoters }: ClusterView): TemplateResult {
-  const responsiveCount = voters.length - unresponsiveVoters.length;
-  const majoritySize = Math.floor(voters.length / 2) + 1;
-  if (responsiveCount < majoritySize) {
-    return html`<span class="fact bad">${icon('error')}${l10n.t('No majority: {0} of {1} voters running', responsiveCount, voters.length)}</span>`;
-  }
-  return responsiveCount === majoritySize && voters.length > 1
-    ? html`<span class="fact warn">${icon('warning')}${l10n.t('{0} of {1} voters running, quorum at risk', responsiveCount, voters.length)}</span>`
-    : html`<span class="fact ok">${icon('pass')}${l10n.t('{0} of {1} voters running, can lose {2}', responsiveCount, voters.length, responsiveCount - majoritySize)}</span>`;
+function renderBrokers(view: ClusterView): TemplateResult {
+  const display = state.getDisplay().value;
+  const picture = state.picture.value;
+  if (display === 'details') return renderBrokerDetails(view);
+  if (display === 'picture' && picture) return renderPicture(view, picture);
+  return html`<div class="broker-list folded">${view.brokers.map((broker) => renderBroker(broker, view))}</div>`;
 }
 
 function renderLowerSection(view: ClusterView): TemplateResult {
@@ -184,9 +153,9 @@ function renderStatus(): TemplateResult {
   if (view === null) return html``;
   const { shared } = frame.cluster.value;
   return html`${renderHealth(view)}
-    ${shared === undefined ? nothing : html`<span>${icon('history')}${l10n.t('as of {0}', formatClock(shared.topicsAt))}</span>`}
-    ${view.withoutLeader === 0 ? nothing : html`<span class="bad">${icon('error')}${l10n.t('partitions without a leader: {0}', view.withoutLeader)}</span>`}
-    ${view.underReplicated === 0 ? nothing : html`<span class="warn">${icon('warning')}${l10n.t('under-replicated partitions: {0}', view.underReplicated)}</span>`}
+    ${shared === undefined ? nothing : html`<span>${icon('history')}${l10n.t('as of {0}', formatClock(Math.min(shared.topicsAt, state.picture.value?.asOf ?? shared.topicsAt)))}</span>`}
+    ${!hasPartitions(view.withoutLeader) ? nothing : html`<span class="bad">${icon('error')}${l10n.t('partitions without a leader: {0}', formatPartitionCounts(view.withoutLeader))}</span>`}
+    ${!hasPartitions(view.underReplicated) ? nothing : html`<span class="warn">${icon('warning')}${l10n.t('under-replicated partitions: {0}', formatPartitionCounts(view.underReplicated))}</span>`}
     ${view.moving === 0 ? nothing : html`<span>${icon('sync')}${l10n.t('partitions being moved: {0}', view.moving)}</span>`}`;
 }
 
@@ -217,7 +186,7 @@ function renderHealth(view: ClusterView): TemplateResult | typeof nothing {
     return html`${majorityWarning}<span>${icon('history')}${l10n.t('as of {0}', formatClock(error.since))}</span>`;
   }
   if (majorityWarning !== nothing) return majorityWarning;
-  const isHealthy = view.underReplicated + view.withoutLeader + view.moving === 0;
+  const isHealthy = ![view.underReplicated, view.withoutLeader].some(hasPartitions) && view.moving === 0;
   return isHealthy
     ? html`<span>${icon('pass')}${l10n.t('every partition has a leader and all replicas in sync')}</span>`
     : nothing;

@@ -6,6 +6,7 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { ConsumerRow, GroupTopicSnapshot } from '../../src/views/dashboard/dashboardProtocol.ts';
+import { isIdle } from '../../src/views/dashboard/groups/isIdle.ts';
 import { button, iconButton } from '../controls/controls.ts';
 import { icon } from '../controls/icons.ts';
 import { groupPracticeFailures } from '../practice/failures.ts';
@@ -13,7 +14,7 @@ import { killPractice } from '../practice/practiceActions.ts';
 import { type PracticeInput, renderRateDropdown } from '../practice/practiceBar.ts';
 import { disableIfReadOnly } from '../texts/disableIfReadOnly.ts';
 import { formatRate } from './describeGroup.ts';
-import { isIdle, splitConsumers } from './links.ts';
+import { splitConsumers } from './links.ts';
 import { renderPartitionMarker } from './partitionStyles.ts';
 import { renderConsumerName } from './renderConsumerName.ts';
 

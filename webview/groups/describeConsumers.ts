@@ -1,7 +1,7 @@
 /** Describes how many consumers of a group are idle, and why. */
 import * as l10n from '@vscode/l10n';
 import type { GroupTopicSnapshot } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { isIdle } from './links.ts';
+import { isIdle } from '../../src/views/dashboard/groups/isIdle.ts';
 
 export function describeConsumers(snapshot: GroupTopicSnapshot): string {
   const { state, consumers } = snapshot;

@@ -5,6 +5,7 @@ import type {
   DeadLetterNote,
   FindingRow,
   GroupTopicSnapshot,
+  LagTrend,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { linkButton } from '../controls/controls.ts';
 import { icon } from '../controls/icons.ts';
@@ -53,7 +54,7 @@ export function renderSummary(snapshot: GroupTopicSnapshot, input: SummaryInput)
   return html`<div class="reading">
     <div class="group-headline">
       <h2 class="group-lag" title=${explainLag(snapshot, snapshot.partitions, numbers) || nothing}>${l10n.t('Lag')} <b>${formatLagCount(snapshot, numbers)}</b></h2>
-      ${renderCoverage(snapshot)}${renderTrend(snapshot)}${renderGroupTotal(snapshot, numbers)}
+      ${renderCoverage(snapshot)}${renderTrend(snapshot.trend.kind)}${renderGroupTotal(snapshot, numbers)}
       ${isExplained ? nothing : renderStatus(snapshot, isStale)}
       ${hasAdvice ? renderAdviceToggle(snapshot.group, showsAdvice, ranked.length) : nothing}
     </div>
@@ -85,11 +86,9 @@ function renderAdviceToggle(group: string, isOpen: boolean, findingCount: number
 }
 
 /** A steady total is not worth a word, and it can hide a partition that is stuck. */
-function renderTrend({ trend }: GroupTopicSnapshot): TemplateResult | typeof nothing {
-  if (trend.kind === 'rising')
-    return html`<span class="dir warn">${icon('triangle-up')}${l10n.t('rising')}</span>`;
-  if (trend.kind === 'falling')
-    return html`<span class="dir">${icon('triangle-down')}${l10n.t('falling')}</span>`;
+export function renderTrend(kind: LagTrend['kind']): TemplateResult | typeof nothing {
+  if (kind === 'rising') return html`<span class="dir warn">${icon('triangle-up')}${l10n.t('rising')}</span>`;
+  if (kind === 'falling') return html`<span class="dir">${icon('triangle-down')}${l10n.t('falling')}</span>`;
   return nothing;
 }
 

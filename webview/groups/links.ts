@@ -3,6 +3,7 @@
  * to be measured. The lines are decorative, because the rows contain the same information.
  */
 import type { ConsumerRow } from '../../src/views/dashboard/dashboardProtocol.ts';
+import { isIdle } from '../../src/views/dashboard/groups/isIdle.ts';
 
 /** The width of the SVG view box. It is stretched to fill the space between the tables. */
 const width = 100;
@@ -18,12 +19,6 @@ export function splitConsumers(consumers: readonly ConsumerRow[]): {
   readonly idle: readonly ConsumerRow[];
 } {
   return { active: consumers.filter((consumer) => !isIdle(consumer)), idle: consumers.filter(isIdle) };
-}
-
-/** Returns true if the consumer has no partitions and no standby or warm-up tasks. */
-export function isIdle({ partitions, otherTopicPartitions, tasks }: ConsumerRow): boolean {
-  const passiveTasks = tasks === null ? 0 : tasks.standby.length + tasks.warmup.length;
-  return partitions.length + otherTopicPartitions + passiveTasks === 0;
 }
 
 /**

@@ -26,6 +26,7 @@ import type { ListenerLocation, PublishRequest } from './publish/publishRequests
 
 export type * from './cluster/clusterProtocol.ts';
 export type * from './cluster/clusterRequests.ts';
+export type * from './cluster/pictureProtocol.ts';
 export type * from './comparison/comparisonProtocol.ts';
 export type * from './example/exampleProtocol.ts';
 export type * from './flow/flowProtocol.ts';

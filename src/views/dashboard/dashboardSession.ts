@@ -40,7 +40,7 @@ export interface SessionDependencies
     FiltersDependencies,
     Omit<GroupsDependencies, 'flowCode'>,
     Pick<ProgressDependencies, 'confirmSkip' | 'sendFollower' | 'showSendWarning'>,
-    ClusterDependencies,
+    Omit<ClusterDependencies, 'practice'>,
     ComparisonDependencies,
     ExampleSessionDependencies {
   readonly translations: Translations;

@@ -8,6 +8,7 @@ import type { DashboardUpdate, UpdateBatch } from './dashboardProtocol.ts';
 const replaceableTypes: ReadonlySet<DashboardUpdate['type']> = new Set([
   'cluster',
   'clusterView',
+  'topicPicture',
   'clients',
   'transactions',
   'flow',

@@ -55,6 +55,15 @@ export function isStale(snapshot: Pick<ClusterSnapshot, 'at'>, at: number | unde
   return at !== undefined && snapshot.at - at > maxFreshAgeMs;
 }
 
+/** Omits old offsets, which would distort the rates. */
+export function listFreshOffsets(
+  snapshot: ClusterSnapshot,
+  topics: readonly string[],
+): readonly PartitionOffsets[] {
+  const fresh = topics.filter((topic) => !isStale(snapshot, snapshot.offsetsAt?.get(topic)));
+  return snapshot.offsets.filter(({ topic }) => fresh.includes(topic));
+}
+
 /**
  * A group that is missing from the group list is described with a separate request. This is the maximum
  * number of such requests per snapshot. The other missing groups keep their last known state.

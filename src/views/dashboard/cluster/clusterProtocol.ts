@@ -2,6 +2,7 @@
 import type { ClientList } from '../../../cluster/diagnosis/clientList.ts';
 import type { ClusterEvent, RequestTrace } from '../../../cluster/server/control.ts';
 import type { GroupRestart } from '../groups/groupsProtocol.ts';
+import type { TopicPicture } from './pictureProtocol.ts';
 
 export type { ClientList, ClientSummary } from '../../../cluster/diagnosis/clientList.ts';
 export type { ClusterEvent, RequestTrace } from '../../../cluster/server/control.ts';
@@ -13,6 +14,7 @@ export interface TimelineRestart extends GroupRestart {
 /** A message from the host to the Cluster view. */
 export type ClusterUpdate =
   | { readonly type: 'clusterView'; readonly view: ClusterView }
+  | { readonly type: 'topicPicture'; readonly picture: TopicPicture | null }
   | { readonly type: 'transactions'; readonly transactions: TransactionList }
   | { readonly type: 'clients'; readonly list: ClientList }
   /** Events are sorted oldest first. If `reset` is true, they replace the events that the webview has. */
@@ -41,15 +43,20 @@ export interface ClusterView {
   /** The voters that are down or have not fetched from the leader recently. */
   readonly unresponsiveVoters: readonly number[];
   /** Sorted by ID. Brokers that are down stay in the list. */
-  readonly brokers: readonly BrokerCard[];
+  readonly brokers: readonly BrokerSummary[];
   /** The number of partitions that are being reassigned. */
   readonly moving: number;
   /**
    * The number of partitions with an out-of-sync replica. The target replicas of a reassignment do not count.
    */
-  readonly underReplicated: number;
+  readonly underReplicated: PartitionCounts;
   /** The number of partitions that have no leader, or whose leader is down. */
-  readonly withoutLeader: number;
+  readonly withoutLeader: PartitionCounts;
+}
+
+export interface PartitionCounts {
+  readonly user: number;
+  readonly internal: number;
 }
 
 /** Long-running transactions. Most transactions end too quickly to appear here. */
@@ -73,7 +80,7 @@ export interface TransactionRow {
   readonly topics: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
 }
 
-export interface BrokerCard {
+export interface BrokerSummary {
   readonly id: number;
   readonly address: string;
   readonly state: 'running' | 'stopped' | 'killed' | 'unreachable';
@@ -98,10 +105,10 @@ export interface BrokerCard {
   readonly replicas: number;
   readonly leads: number;
   readonly inSync: number;
-  readonly topics: readonly TopicChips[];
+  readonly topics: readonly BrokerTopic[];
 }
 
-export interface TopicChips {
+export interface BrokerTopic {
   readonly name: string;
   /**
    * The partitions that have a replica on this broker. The list is empty if the topic is internal, or if

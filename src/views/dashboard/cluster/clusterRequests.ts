@@ -1,6 +1,6 @@
 /** The requests that the Cluster view sends to the host. */
 import * as z from 'zod/mini';
-import { type Infer, integer, request, requestUnion } from '../requestSchema.ts';
+import { type Infer, integer, request, requestUnion, resourceName } from '../requestSchema.ts';
 
 const nodeId = integer(1, 1_000);
 
@@ -11,8 +11,13 @@ const brokerAction = z.discriminatedUnion('type', [
   request('healAll', {}),
 ]);
 
+/** The user's selection. An empty name selects the default, and `partition` selects its page. */
+export type PictureTarget = Infer<typeof target>;
+const target = z.object({ topic: resourceName, group: resourceName, partition: integer(0) });
+
 export type ClusterRequest = Infer<typeof clusterRequest>;
 export const clusterRequest = requestUnion(() => [
+  request('selectPicture', { target }),
   // Has an effect only on the embedded cluster or an attached Eddy.
   request('brokerAction', { request: brokerAction }),
   // Prompts for a fault on requests to this broker, and injects it.

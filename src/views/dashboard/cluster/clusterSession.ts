@@ -8,26 +8,24 @@ import { toMonotonic } from '../../../base/clock.ts';
 import type { AdminService, QuorumInfo } from '../../../client/adminService.ts';
 import type { Fault } from '../../../cluster/server/control.ts';
 import { ClientWatcher } from '../../../services/clusters/embedded/clientWatcher.ts';
-import type { ClusterControl } from '../../../services/clusters/embedded/clusterControl.ts';
 import type { ClusterEvents } from '../../../services/clusters/embedded/clusterEvents.ts';
 import type { EmbeddedClusterControl } from '../../../services/clusters/embedded/embeddedClusterControl.ts';
+import type { Demand } from '../../../services/clusters/live/demand.ts';
 import type { LiveCluster } from '../../../services/clusters/live/liveCluster.ts';
 import type { OpenTransactions } from '../../../services/clusters/live/openTransactions.ts';
-import type { ProgramNames } from '../../../services/flow/programNames.ts';
 import type { DashboardViewId } from '../dashboardProtocol.ts';
 import { listGroupRestarts } from '../groups/listGroupRestarts.ts';
 import type { DashboardFrame, ViewSession } from '../viewSession.ts';
-import type { TransactionList } from './clusterProtocol.ts';
+import type { BrokerSummary, TransactionList } from './clusterProtocol.ts';
 import type { ClusterRequest } from './clusterRequests.ts';
 import { clusterRequest } from './clusterRequests.ts';
 import { buildClusterView } from './clusterView.ts';
+import { type PictureDependencies, PictureSession } from './pictureSession.ts';
 import { RequestRates } from './requestRates.ts';
 
-export interface ClusterDependencies {
-  readonly live: Pick<LiveCluster, 'snapshot' | 'refreshTopics'>;
-  readonly programs?: ProgramNames;
+export interface ClusterDependencies extends PictureDependencies {
+  readonly live: Pick<LiveCluster, 'snapshot' | 'pollCount' | 'refreshTopics'>;
   embedded(): EmbeddedClusterControl | undefined;
-  control(): ClusterControl | undefined;
   /** Runs the Create Topic wizard, and creates the topic. */
   promptForTopic(): Promise<void>;
   /** Prompts for a fault and injects it. */
@@ -52,6 +50,9 @@ export class ClusterSession implements ViewSession {
   readonly #deps: ClusterDependencies;
   readonly #rates = new RequestRates();
   readonly #clients = new ClientWatcher();
+  readonly #picture: PictureSession;
+  #isReadingPicture = false;
+  #isActive = false;
   #watchesClients = false;
   /** The last DescribeQuorum result. */
   #quorum: QuorumInfo | undefined;
@@ -67,6 +68,7 @@ export class ClusterSession implements ViewSession {
   constructor(frame: DashboardFrame, dependencies: ClusterDependencies) {
     this.#frame = frame;
     this.#deps = dependencies;
+    this.#picture = new PictureSession(frame, dependencies);
   }
 
   receive(message: unknown): Promise<void> | undefined {
@@ -80,7 +82,13 @@ export class ClusterSession implements ViewSession {
 
   /** Refreshes the view when it becomes active, because its data may be stale. */
   setActiveView(view: DashboardViewId | null): void {
-    if (view === 'cluster') void this.pollLocal();
+    this.#isActive = view === 'cluster';
+    if (this.#isActive) void this.pollLocal();
+    else this.#picture.hide();
+  }
+
+  getDemand(): Demand {
+    return this.#picture.getDemand();
   }
 
   reconnect(): void {
@@ -88,6 +96,7 @@ export class ClusterSession implements ViewSession {
     this.#tracing = false;
     this.#rates.clear();
     this.#clients.clear();
+    this.#picture.reconnect();
     this.#quorum = undefined;
     this.#quorumRequest = undefined;
   }
@@ -119,22 +128,46 @@ export class ClusterSession implements ViewSession {
       requestsPerSecond: (index: number) => this.#rates.getRate(index),
       formatFault: this.#deps.formatFault,
     };
-    this.#frame.postIfChanged({
-      type: 'clusterView',
-      view: buildClusterView(cluster, this.#quorum, embeddedInfo, this.#deps.live.snapshot?.reassignments),
-    });
+    const clusterView = buildClusterView(
+      cluster,
+      this.#quorum,
+      embeddedInfo,
+      this.#deps.live.snapshot?.reassignments,
+    );
+    this.#frame.postIfChanged({ type: 'clusterView', view: clusterView });
     this.#frame.postIfChanged({
       type: 'transactions',
       transactions: toTransactionList(this.#deps.live.snapshot?.transactions, this.#frame.now()),
     });
     this.#postEvents(embedded?.events);
+    await this.#postPicture(clusterView.brokers);
     // An attached cluster has no timeline, so its clients are always visible.
-    if (this.#watchesClients || embedded === undefined) await this.#clients.refresh(control);
-    this.#frame.postIfChanged({ type: 'clients', list: this.#clients.list });
+    if (this.#watchesClients || embedded === undefined)
+      this.#frame.postIfChanged({ type: 'clients', list: this.#clients.list });
   }
 
   async close(): Promise<void> {
     if (this.#tracing) await this.#setTracing(false);
+  }
+
+  /** Readings never overlap, so that their offsets stay in order. */
+  async #postPicture(brokers: readonly BrokerSummary[]): Promise<void> {
+    if (this.#isReadingPicture) return;
+    this.#isReadingPicture = true;
+    const { connection } = this.#frame;
+    const isCurrent = (): boolean => this.#isActive && connection === this.#frame.connection;
+    try {
+      await this.#clients.refresh(this.#deps.control());
+      // A reading is repeated if the user has changed the selection in the meantime.
+      while (isCurrent()) {
+        const { target } = this.#picture;
+        const picture = await this.#picture.read(brokers, this.#clients.list);
+        if (isCurrent() && target === this.#picture.target)
+          return this.#frame.postIfChanged({ type: 'topicPicture', picture });
+      }
+    } finally {
+      this.#isReadingPicture = false;
+    }
   }
 
   /**
@@ -159,6 +192,9 @@ export class ClusterSession implements ViewSession {
 
   async #handle(request: ClusterRequest): Promise<void> {
     switch (request.type) {
+      case 'selectPicture':
+        this.#picture.target = request.target;
+        return await this.pollLocal();
       case 'traceRequests':
         return await this.#setTracing(request.on);
       case 'watchClients':

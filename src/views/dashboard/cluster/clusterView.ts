@@ -1,7 +1,4 @@
-/**
- * Builds the data of the Cluster view. Every broker card has the same rows, even if the broker is down, so
- * that cards are easy to compare.
- */
+/** Builds the state of the quorum and the brokers for the Cluster view. */
 
 import { partitionKey } from '../../../base/topicPartition.ts';
 import type { PartitionReassignmentInfo, QuorumInfo, QuorumReplica } from '../../../client/adminService.ts';
@@ -9,13 +6,16 @@ import type { ClusterInfo, PartitionInfo } from '../../../client/model.ts';
 import type { Fault, NodeStatus } from '../../../cluster/server/control.ts';
 import { isIsolatedFromQuorum } from '../../../services/clusters/embedded/majority.ts';
 import { listBrokerIds } from '../../../services/clusters/live/listBrokerIds.ts';
-import type { BrokerCard, ClusterView, ReplicaRole, TopicChips } from './clusterProtocol.ts';
+import type {
+  BrokerSummary,
+  BrokerTopic,
+  ClusterView,
+  PartitionCounts,
+  ReplicaRole,
+} from './clusterProtocol.ts';
 
-/**
- * A broker card draws each replica as a small badge, called a chip. If a topic has more than this many
- * replicas on the broker, the card shows counts instead of chips.
- */
-const maxChips = 12;
+/** If a topic has more replicas on a broker, the details show only their number. */
+const maxListedPartitions = 12;
 const maxTopics = 200;
 /** A voter is unresponsive if it has not fetched for this long. */
 const voterTimeoutMs = 5_000;
@@ -43,7 +43,6 @@ export function buildClusterView(
 ): ClusterView {
   const nodes = embedded?.nodes;
   const leader = quorum?.leader ?? cluster.controllerId;
-  const partitions = cluster.topics.flatMap((topic) => topic.partitions);
   const targetReplicas = new Map(
     reassignments.map(({ topic, partition, to }) => [partitionKey(topic, partition), to]),
   );
@@ -52,7 +51,7 @@ export function buildClusterView(
       (id) => !isr.includes(id) && targetReplicas.get(partitionKey(topic, partition))?.includes(id) !== true,
     );
   const brokers = listBrokerIds(cluster, nodes ?? []).map((id) =>
-    buildBrokerCard(id, cluster, quorum, embedded),
+    buildBrokerSummary(id, cluster, quorum, embedded),
   );
   const runningBrokerIds = new Set(brokers.filter(({ state }) => state === 'running').map(({ id }) => id));
   return {
@@ -60,17 +59,27 @@ export function buildClusterView(
     isControllable: embedded !== undefined,
     ...(embedded?.isRegistryUnavailable && { isRegistryUnavailable: true }),
     hasQuorum: cluster.hasQuorum !== false,
-    leader: brokers.some((card) => card.id === leader && !isConnected(card, brokers)) ? -1 : leader,
+    leader: brokers.some((broker) => broker.id === leader && !isConnected(broker, brokers)) ? -1 : leader,
     isLeaderForbidden: quorum === undefined && cluster.isControllerAccessDenied === true,
     epoch: quorum?.epoch ?? -1,
     ...describeVoters(quorum, brokers, nodes),
     brokers,
-    underReplicated: cluster.topics.flatMap(({ name, partitions: all }) =>
-      all.filter((partition) => isUnderReplicated(name, partition)),
-    ).length,
+    underReplicated: countPartitions(cluster, isUnderReplicated),
     moving: reassignments.length,
-    withoutLeader: partitions.filter(({ leader }) => !runningBrokerIds.has(leader)).length,
+    withoutLeader: countPartitions(cluster, (_topic, { leader }) => !runningBrokerIds.has(leader)),
   };
+}
+
+function countPartitions(
+  { topics }: ClusterInfo,
+  matches: (topic: string, partition: PartitionInfo) => boolean,
+): PartitionCounts {
+  const counts = { user: 0, internal: 0 };
+  for (const { name, internal, partitions } of topics)
+    counts[internal ? 'internal' : 'user'] += partitions.filter((partition) =>
+      matches(name, partition),
+    ).length;
+  return counts;
 }
 
 /**
@@ -79,7 +88,7 @@ export function buildClusterView(
  */
 function describeVoters(
   quorum: QuorumInfo | undefined,
-  brokers: readonly BrokerCard[],
+  brokers: readonly BrokerSummary[],
   nodes: readonly NodeStatus[] | undefined,
 ): Pick<ClusterView, 'voters' | 'unresponsiveVoters'> {
   if (quorum !== undefined) {
@@ -88,39 +97,39 @@ function describeVoters(
       unresponsiveVoters: findUnresponsiveVoters(quorum, brokers),
     };
   }
-  const unresponsive = brokers.filter((card) => !isConnected(card, brokers)).map(({ id }) => id);
+  const unresponsive = brokers.filter((broker) => !isConnected(broker, brokers)).map(({ id }) => id);
   return nodes === undefined
     ? { voters: [], unresponsiveVoters: [] }
     : { voters: nodes.map(({ nodeId }) => nodeId), unresponsiveVoters: unresponsive };
 }
 
-function isConnected({ state, networkFault }: BrokerCard, brokers: readonly BrokerCard[]): boolean {
+function isConnected({ state, networkFault }: BrokerSummary, brokers: readonly BrokerSummary[]): boolean {
   return state === 'running' && !isIsolatedFromQuorum(networkFault, brokers.length);
 }
 
 /**
- * Returns the IDs of unresponsive voters. A dedicated controller has no broker card with a state, so the
+ * Returns the IDs of unresponsive voters. A dedicated controller is not a broker with a state, so the
  * function checks the time of its last fetch from the leader instead. Voters normally fetch every 500 ms.
  */
 function findUnresponsiveVoters(
   { leader, voters }: QuorumInfo,
-  brokers: readonly BrokerCard[],
+  brokers: readonly BrokerSummary[],
 ): readonly number[] {
   const now = voters.find(({ id }) => id === leader)?.lastFetchTimestamp;
   const isUnresponsive = ({ id, lastFetchTimestamp }: QuorumReplica): boolean => {
-    const broker = brokers.find((card) => card.id === id);
+    const broker = brokers.find((candidate) => candidate.id === id);
     if (broker !== undefined) return !isConnected(broker, brokers);
     return now !== undefined && lastFetchTimestamp !== undefined && now - lastFetchTimestamp > voterTimeoutMs;
   };
   return voters.filter(isUnresponsive).map(({ id }) => id);
 }
 
-function buildBrokerCard(
+function buildBrokerSummary(
   id: number,
   cluster: ClusterInfo,
   quorum: QuorumInfo | undefined,
   embedded: EmbeddedClusterInfo | undefined,
-): BrokerCard {
+): BrokerSummary {
   const broker = cluster.brokers.find((candidate) => candidate.id === id);
   const index = embedded?.nodes.findIndex(({ nodeId }) => nodeId === id) ?? -1;
   const node = embedded?.nodes[index];
@@ -129,12 +138,12 @@ function buildBrokerCard(
   // Internal topics come last, because users rarely look for them.
   const topics = cluster.topics
     .toSorted((a, b) => Number(a.internal) - Number(b.internal))
-    .map((topic) => buildTopicChips(topic.name, topic.internal, topic.partitions, id, state === 'running'))
-    .filter((chips) => chips !== undefined);
+    .map((topic) => buildBrokerTopic(topic.name, topic.internal, topic.partitions, id, state === 'running'))
+    .filter((topic) => topic !== undefined);
   const internalNames = new Set(cluster.topics.filter(({ internal }) => internal).map(({ name }) => name));
   const userTopics = topics.filter(({ name }) => !internalNames.has(name));
-  const sum = (count: (chips: TopicChips) => number): number =>
-    userTopics.reduce((total, chips) => total + count(chips), 0);
+  const sum = (count: (topic: BrokerTopic) => number): number =>
+    userTopics.reduce((total, topic) => total + count(topic), 0);
   const leads = sum(({ counts }) => counts.leads);
   const follows = sum(({ counts }) => counts.follows);
   return {
@@ -160,13 +169,13 @@ function formatAddress(node: NodeStatus | undefined): string {
   return node === undefined ? '' : `127.0.0.1:${node.port}`;
 }
 
-function buildTopicChips(
+function buildBrokerTopic(
   name: string,
   internal: boolean,
   partitions: readonly PartitionInfo[],
   id: number,
   isRunning: boolean,
-): TopicChips | undefined {
+): BrokerTopic | undefined {
   const localReplicas = partitions
     .filter(({ replicas }) => replicas.includes(id))
     .map((info) => ({ partition: info.partition, role: getReplicaRole(info, id, isRunning) }));
@@ -175,7 +184,7 @@ function buildTopicChips(
     localReplicas.filter(({ role }) => roles.includes(role)).length;
   return {
     name,
-    partitions: internal || localReplicas.length > maxChips ? [] : localReplicas,
+    partitions: internal || localReplicas.length > maxListedPartitions ? [] : localReplicas,
     counts: { leads: count('leads'), follows: count('follows'), out: count('out', 'off') },
   };
 }

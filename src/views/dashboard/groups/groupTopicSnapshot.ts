@@ -277,6 +277,8 @@ function buildConsumerRows(
   const topicNames = new Set(shownTopics.map(({ name }) => name));
   const rows = detail.members.map((member): ConsumerRow => {
     const owned = shown.filter(({ memberIds }) => memberIds.includes(member.memberId));
+    // The list is empty during a rebalance, and for a regular expression.
+    const { subscribedTopics = [] } = member;
     const partitions = owned.map(({ partition }) => partition);
     const consumed = isShare ? null : (measureRates(owned).consumedPerSecond ?? null);
     return {
@@ -289,6 +291,7 @@ function buildConsumerRows(
       perSecond: partitions.length === 0 ? 0 : consumed,
       otherTopicPartitions:
         member.assignment.reduce((sum, entry) => sum + entry.partitions.length, 0) - partitions.length,
+      isSubscribed: subscribedTopics.length === 0 || subscribedTopics.some((topic) => topicNames.has(topic)),
       messagesPerSecond: practice.get(member.clientId)?.messagesPerSecond ?? null,
       killed: practice.get(member.clientId)?.killed ?? false,
     };

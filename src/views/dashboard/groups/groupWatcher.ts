@@ -41,9 +41,13 @@ export const missingSourceTopicsError = 'MISSING_SOURCE_TOPICS';
 const maxHistories = 8;
 const maxEvents = 50;
 
-export interface GroupSource extends Pick<ClusterService, 'offsets' | 'admin' | 'eddy'> {
+export interface GroupSource extends Pick<ClusterService, 'offsets' | 'eddy'> {
+  /** Without it, no configs are requested. */
+  readonly admin?: ClusterService['admin'];
   /** True if the descriptions are several seconds apart. The same one can be returned more than once. */
   readonly isScheduled?: boolean;
+  /** The time of a description that was read before the poll. */
+  readonly describedAt?: number;
   describeGroup(groupId: string): Promise<PolledGroup>;
 }
 
@@ -103,7 +107,7 @@ export class GroupWatcher {
     now: () => number,
   ): Promise<GroupTopicSnapshot | null> {
     const description = await service.describeGroup(watch.group);
-    const at = service.isScheduled ? (description.at ?? now()) : now();
+    const at = (service.isScheduled ? description.at : service.describedAt) ?? now();
     const recording = this.#getRecording(watch.group);
     const detail = withLastAssignment(this.#programs.addPrograms(description), recording.members ?? []);
     const currentTopics = listCurrentTopics(detail);
@@ -116,7 +120,7 @@ export class GroupWatcher {
       return null;
     }
     const ends = await fetchMissingEnds(service, description, shownTopics);
-    if (description.members.length === 0)
+    if (description.members.length === 0 && service.admin !== undefined)
       this.#retentionMinutes ??= fetchOffsetsRetention(service.admin, description.coordinator);
     const isJoined = shownTopics.length > 1;
     const key = JSON.stringify([watch.group, isJoined ? '' : shownTopics[0]?.name]);
@@ -142,7 +146,8 @@ export class GroupWatcher {
       ? (timeline?.rebalancingSince ?? firstSeenAt)
       : null;
     const practiceConsumers = practice(watch.group);
-    if (detail.type === 'consumer' && [...practiceConsumers.values()].some(({ killed }) => killed)) {
+    const hasKilled = [...practiceConsumers.values()].some(({ killed }) => killed);
+    if (detail.type === 'consumer' && hasKilled && service.admin !== undefined) {
       recording.sessionTimeoutMs ??= fetchSessionTimeout(service.admin, watch.group);
     }
     const since = key === this.#sentKey ? this.#sentUntil : Number.NEGATIVE_INFINITY;

@@ -224,6 +224,8 @@ export interface ConsumerRow {
   readonly endpoint: string | null;
   /** The number of assigned partitions of other topics. A consumer without any partition is idle. */
   readonly otherTopicPartitions: number;
+  /** False if the consumer subscribes only to topics that are not shown. */
+  readonly isSubscribed?: boolean;
   /** The rate limit of a practice consumer that runs in this window. null for other consumers. */
   readonly messagesPerSecond: number | null;
   /** True if the consumer was killed. It remains a group member until its session times out. */

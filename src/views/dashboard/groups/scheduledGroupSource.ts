@@ -1,7 +1,7 @@
 /** Supplies the watched group of a shared cluster from the scheduler's snapshot. */
 import { hasElapsed } from '../../../base/clock.ts';
 import type { PartitionOffsets } from '../../../client/model.ts';
-import { isStale, type PolledGroup } from '../../../services/clusters/live/clusterSnapshot.ts';
+import { listFreshOffsets, type PolledGroup } from '../../../services/clusters/live/clusterSnapshot.ts';
 import type { LiveCluster } from '../../../services/clusters/live/liveCluster.ts';
 
 type Live = Pick<LiveCluster, 'snapshot' | 'describeGroup'>;
@@ -39,12 +39,9 @@ export class ScheduledGroupSource {
     return await this.#lookup.result;
   }
 
-  /** Omits old offsets, which would distort the rates. */
   getOffsets(topics: readonly string[]): readonly PartitionOffsets[] {
     const { snapshot } = this.#live;
-    if (snapshot === undefined) return [];
-    const fresh = topics.filter((topic) => !isStale(snapshot, snapshot.offsetsAt?.get(topic)));
-    return snapshot.offsets.filter(({ topic }) => fresh.includes(topic));
+    return snapshot === undefined ? [] : listFreshOffsets(snapshot, topics);
   }
 
   clear(): void {

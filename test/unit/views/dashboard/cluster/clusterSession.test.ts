@@ -3,6 +3,7 @@
  * handles.
  */
 import assert from 'node:assert/strict';
+import { englishFormatter } from '../../../../../src/base/formattingLocalizer.ts';
 import type { NodeRequest, NodeStatus } from '../../../../../src/cluster/server/control.ts';
 import { ClusterEvents } from '../../../../../src/services/clusters/embedded/clusterEvents.ts';
 import type { ClusterSnapshot } from '../../../../../src/services/clusters/live/clusterSnapshot.ts';
@@ -60,10 +61,13 @@ describe('ClusterSession', () => {
       now: () => clock,
     } as unknown as DashboardFrame;
     session = new ClusterSession(frame, {
+      l10n: englishFormatter,
+      practice: { getConsumerInfo: () => new Map() },
       live: {
         get snapshot() {
           return snapshot;
         },
+        pollCount: 0,
         refreshTopics: async () => undefined,
       },
       embedded: () => (isAttached ? undefined : embedded),

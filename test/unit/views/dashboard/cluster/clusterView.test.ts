@@ -1,4 +1,4 @@
-/** Tests the model of the Cluster view: broker cards, the quorum and request rates. */
+/** Tests the model of the Cluster view: the brokers of the Cluster view, the quorum and request rates. */
 import assert from 'node:assert/strict';
 import type { NodeStatus } from '../../../../../src/cluster/server/control.ts';
 import { buildClusterView } from '../../../../../src/views/dashboard/cluster/clusterView.ts';
@@ -12,7 +12,7 @@ const nodes: readonly NodeStatus[] = [1, 2, 3].map((nodeId) => ({
 }));
 const embedded = { nodes, requestsPerSecond: () => undefined, formatFault: () => '' };
 
-describe('broker cards', () => {
+describe('the brokers of the Cluster view', () => {
   it('keeps the card of a broker that is down and marks its partitions as off', () => {
     const { cluster } = createSnapshot();
     const alive = { ...cluster, brokers: cluster.brokers.filter(({ id }) => id !== 2) };
@@ -38,7 +38,11 @@ describe('broker cards', () => {
     const brokers = cluster.brokers.map((broker) => ({ ...broker, unreachable: broker.id === 2 }));
     const withUnreachable = buildClusterView({ ...cluster, brokers }, undefined, undefined);
     assert.deepEqual(
-      [withUnreachable.brokers[1]?.state, withUnreachable.withoutLeader, withUnreachable.underReplicated],
+      [
+        withUnreachable.brokers[1]?.state,
+        withUnreachable.withoutLeader.user,
+        withUnreachable.underReplicated.user,
+      ],
       ['unreachable', 1, 0],
     );
     const partitions = [partition(0, { isr: [1, 3] }), partition(1, { leader: 3, isr: [1, 3] })];
@@ -48,7 +52,7 @@ describe('broker cards', () => {
       undefined,
       undefined,
     );
-    assert.deepEqual([withBrokerDown.withoutLeader, withBrokerDown.underReplicated], [0, 2]);
+    assert.deepEqual([withBrokerDown.withoutLeader.user, withBrokerDown.underReplicated.user], [0, 2]);
     const moves = [{ topic: orders, partition: 0, from: [], to: [2] }];
     const moved = buildClusterView(
       { ...cluster, topics: [topic(orders, partitions)] },
@@ -56,7 +60,7 @@ describe('broker cards', () => {
       undefined,
       moves,
     );
-    assert.deepEqual([moved.moving, moved.underReplicated], [1, 1]);
+    assert.deepEqual([moved.moving, moved.underReplicated.user], [1, 1]);
   });
 
   it('includes faults and request rates only for the embedded cluster', () => {

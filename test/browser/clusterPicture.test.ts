@@ -1,0 +1,202 @@
+/** Tests the picture of the Cluster view with real clients, through rebalances and faults. */
+import assert from 'node:assert/strict';
+import type { Consumer, Producer } from 'kafkajs';
+import type { Locator, Page } from 'playwright-core';
+import { assertAccessible } from '../e2e/accessibility.ts';
+import { button, capture, killBroker, messageRows, openView, selectTopic, topicBox } from './controls.ts';
+import { assertInView, assertReadable, checkLayouts } from './layout.ts';
+import { reach } from './reach.ts';
+import { SceneClients, waitForCommits } from './sceneClients.ts';
+import { type RunningCluster, TestBed } from './testBed.ts';
+
+const topic = 'ecommerce.order.event.created.v1';
+const partitions = [0, 1, 2];
+
+describe('the picture of the Cluster view', () => {
+  const bed = new TestBed();
+  let cluster: RunningCluster;
+  let page: Page;
+  let clients: SceneClients;
+  let producer: Producer;
+  let firstConsumer: Consumer;
+
+  before('start a publisher and a consumer', async () => {
+    cluster = await bed.startCluster('--topic', 'clicks:50', '--topic', `${topic}:3`);
+    page = cluster.page;
+    clients = new SceneClients(cluster.brokers);
+    producer = await clients.startProducer('storefront');
+    firstConsumer = await startConsumer(1);
+    await publish(200);
+    await waitForCommits(clients.createAdmin('admin'), 'billing', 600);
+    await page.setViewportSize({ width: 500, height: 620 });
+    await openView(page, 'Cluster');
+  });
+
+  function startConsumer(number: number): Promise<Consumer> {
+    return clients.startConsumer(
+      { groupId: 'billing', clientId: `billing-${number}`, heartbeatInterval: 300 },
+      [topic],
+    );
+  }
+
+  async function publish(countPerPartition: number): Promise<void> {
+    const messages = partitions.flatMap((partition) =>
+      Array(countPerPartition).fill({ partition, value: '{}' }),
+    );
+    await producer.send({ topic, messages });
+  }
+
+  function broker(id: number): Locator {
+    return page.getByRole('article', { name: `Broker ${id}` });
+  }
+
+  async function readLeaders(): Promise<readonly number[]> {
+    const { topics } = await cluster.client.metadata([topic]);
+    return partitions.map(
+      (id) => topics[0]?.partitions.find(({ partition }) => partition === id)?.leader ?? -1,
+    );
+  }
+
+  /** Each attempt publishes, because the publisher's arrows last only a few seconds. */
+  async function assertArrowsOnLeaders(): Promise<void> {
+    await reach('arrows that touch the leaders', async () => {
+      await publish(1);
+      const expected = (await readLeaders()).flatMap((leader, partition) => [
+        `Publishers > Broker ${leader} P${partition} leader`,
+        `Broker ${leader} P${partition} leader > owner`,
+      ]);
+      assert.deepEqual((await page.evaluate(readArrows)).sort(), expected.sort());
+    });
+  }
+
+  it('opens on the topic with traffic, and colours the lag of its group', async () => {
+    await page.getByText('One consumer reads all 3 partitions').waitFor();
+    assert.equal(await topicBox(page).inputValue(), topic);
+    await firstConsumer.stop();
+    await publish(150);
+    await button(page, 'lag 450').waitFor();
+    await page.getByText('No member of the group reads this topic').waitFor();
+    await page.getByText('bar: last 200 offsets').waitFor();
+    const leader = button(page, 'P0 leader, end offset 350, committed 200, lag 150');
+    const bar = await leader.locator('.replica-bar').boundingBox();
+    const lag = await leader.locator('.replica-lag').boundingBox();
+    assert.equal(((lag?.width ?? 0) / (bar?.width ?? 0)).toFixed(2), '0.75');
+    assert.equal(await page.locator('.reads path').count(), 0);
+    await page.locator('.publishers').getByText('storefront').waitFor();
+    await capture(page, 'cluster-stopped-group');
+  });
+
+  it('shows two of five consumers as idle, and connects the others to the leaders', async () => {
+    await Promise.all([1, 2, 3, 4, 5].map(startConsumer));
+    await page.getByText('2 of 5 consumers idle: more consumers than partitions').waitFor();
+    assert.equal(await page.getByRole('button', { name: /^billing-\d, idle$/ }).count(), 2);
+    const { coordinator } = await cluster.client.describeGroup('billing');
+    await broker(coordinator).getByText('coordinator').waitFor();
+    await assertArrowsOnLeaders();
+    await assertAccessible(page, 'the picture');
+    await capture(page, 'cluster-five-consumers');
+  });
+
+  it('fits beside an editor in both languages', async () => {
+    await checkLayouts(bed, cluster, {
+      name: 'cluster',
+      address: `#/cluster?topic=${topic}`,
+      prepare: (opened) => opened.locator('.consumer.idle').nth(1).waitFor(),
+      check: async (opened, { size }) => {
+        await assertInView(opened.locator('.broker header'), 3);
+        await assertInView(opened.locator('.broker .controller'));
+        if (size === 'zoomed') return;
+        await assertInView(opened.locator('.replica'), 9);
+        await assertInView(opened.locator('.consumer'), 5);
+      },
+    });
+  });
+
+  it('opens a partition in Messages and a consumer in Groups, by keyboard', async () => {
+    await page.getByRole('button', { name: /^P2 leader/ }).press('Enter');
+    await messageRows(page).locator('.mark.p2').first().waitFor();
+    assert.equal(await messageRows(page).locator('.mark:not(.p2)').count(), 0);
+    await openView(page, 'Cluster');
+    await page.getByRole('button', { name: /^billing-1/ }).press('Enter');
+    await page.getByRole('rowheader', { name: /billing-5/ }).waitFor();
+    await openView(page, 'Cluster');
+  });
+
+  it('folds by hand and for the clients, and lists the topics of a broker', async () => {
+    const picture = page.locator('.topic-picture');
+    await button(page, 'Fold picture').click();
+    await broker(1)
+      .getByText(/leader of \d+ partitions/)
+      .waitFor();
+    await button(page, 'Show picture').click();
+    await page.getByRole('radio', { name: 'Clients' }).click();
+    await picture.waitFor({ state: 'detached' });
+    await page.getByRole('radio', { name: 'Timeline' }).click();
+    await picture.waitFor();
+    await button(page, 'More cluster actions').click();
+    await button(page, 'Show quorum and broker details').click();
+    await page.getByText('3 of 3 voters running, can lose 1').waitFor();
+    await broker(1)
+      .getByText(/^leader P\d · follower P\d, P\d$/)
+      .waitFor();
+    await capture(page, 'cluster-details');
+    await button(page, 'Show picture').click();
+  });
+
+  it('shows six of 50 partitions, and retains the page after a reload', async () => {
+    await selectTopic(page, 'clicks');
+    await page.getByText('No known group reads this topic.').waitFor();
+    assert.equal(await page.locator('.replica').count(), 18);
+    await capture(page, 'cluster-pages');
+    await button(page, 'Previous partitions').click();
+    await button(page, 'P49 leader, end offset 0').waitFor();
+    await page.reload();
+    await button(page, 'P49 leader, end offset 0').waitFor();
+    assert.equal(await page.getByRole('combobox', { name: 'Partition' }).inputValue(), 'P48–P49 of 50');
+    await selectTopic(page, topic);
+  });
+
+  it('moves the arrows after a kill, and retains the last offsets of that broker', async () => {
+    await page.setViewportSize({ width: 1010, height: 620 });
+    const { coordinator } = await cluster.client.describeGroup('billing');
+    const victim = (coordinator % 3) + 1;
+    const high = (await cluster.client.offsets([topic]))[0]?.high;
+    await killBroker(page, victim);
+    await page.getByText('2 of 3 voters running, quorum at risk').waitFor();
+    await page.getByText('under-replicated partitions: 53, and 50 internal').waitFor();
+    await assertArrowsOnLeaders();
+    const name = new RegExp(`^P0 offline, end offset ${high}, \\d+ behind$`);
+    await broker(victim).getByRole('button', { name }).waitFor();
+    await capture(page, 'cluster-after-kill');
+  });
+
+  it('stays readable without a majority, and marks the group as last known', async () => {
+    await page.setViewportSize({ width: 500, height: 420 });
+    await clients.disconnect();
+    await killBroker(page, (await cluster.client.describeGroup('billing')).coordinator);
+    await page.getByText('No majority: 1 of 3 voters running').waitFor();
+    await page.getByText('last known', { exact: true }).waitFor();
+    assert.equal(await page.locator('.broker .coordinator').count(), 0);
+    await capture(page, 'layout-cluster-failure');
+    await assertInView(page.locator('.broker header'), 3);
+    await assertReadable(page);
+    await assertAccessible(page, 'a narrow Cluster view');
+  });
+
+  after('disconnect the clients', () => clients?.disconnect());
+});
+
+/** Runs in the page. Names the elements that are on the screen at both ends of each arrow. */
+function readArrows(): string[] {
+  return [...document.querySelectorAll<SVGPathElement>('.picture-arrows path')].map((path) => {
+    const nameElementAt = (length: number, distancePx: number): string => {
+      const { x, y } = path.getPointAtLength(length).matrixTransform(path.getScreenCTM() ?? undefined);
+      const element = document.elementFromPoint(x + distancePx, y)?.closest('.replica, .party');
+      const facts = element?.ariaLabel?.split(/, |\n/) ?? [];
+      if (facts.includes(`P${path.parentElement?.dataset.partition}`) && element?.matches('.consumer'))
+        return 'owner';
+      return `${element?.closest('.broker')?.ariaLabel ?? ''} ${facts[0]}`.trim();
+    };
+    return `${nameElementAt(0, -4)} > ${nameElementAt(path.getTotalLength(), 10)}`;
+  });
+}

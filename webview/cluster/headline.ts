@@ -1,0 +1,45 @@
+/** Renders the sentence above the picture, with the buttons that clear faults and fold the picture. */
+import * as l10n from '@vscode/l10n';
+import { html, nothing, type TemplateResult } from 'lit-html';
+import type { ClusterView } from '../../src/views/dashboard/dashboardProtocol.ts';
+import { type ButtonOptions, button, iconButton } from '../controls/controls.ts';
+import { icon } from '../controls/icons.ts';
+import { hasFault } from './brokerMenu.ts';
+import { runBrokerAction } from './clusterActions.ts';
+import * as state from './clusterState.ts';
+import { describeClusterProblem, describeMajority, describeReaders } from './describeCluster.ts';
+
+const severityIcons = { warn: 'warning', bad: 'error' } as const;
+
+export function renderHeadline(view: ClusterView): TemplateResult {
+  const picture = state.picture.value;
+  const sentence =
+    describeClusterProblem(view) ?? (picture ? describeReaders(picture) : describeMajority(view));
+  const clearFaults = getClearFaultsAction(view);
+  return html`<div class="cluster-headline">
+    ${sentence?.severity === undefined ? nothing : icon(severityIcons[sentence.severity], sentence.severity)}
+    <p class="grow">${sentence?.text}</p>
+    ${clearFaults.disabled ? nothing : button(clearFaults)}${picture ? renderFoldButton() : nothing}
+  </div>`;
+}
+
+export function getClearFaultsAction({ brokers, isRegistryUnavailable }: ClusterView): ButtonOptions {
+  return {
+    label: l10n.t('Clear all faults'),
+    icon: 'sync',
+    disabled: !brokers.some(hasFault) && isRegistryUnavailable !== true,
+    onPress: () => runBrokerAction({ type: 'healAll' }),
+  };
+}
+
+function renderFoldButton(): TemplateResult {
+  const display = state.getDisplay();
+  const isShown = display.value === 'picture';
+  return iconButton({
+    icon: isShown ? 'chevron-up' : 'chevron-down',
+    label: isShown ? l10n.t('Fold picture') : l10n.t('Show picture'),
+    onPress() {
+      display.value = isShown ? 'folded' : 'picture';
+    },
+  });
+}
