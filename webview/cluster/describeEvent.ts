@@ -5,7 +5,7 @@ import type { IconName } from '../controls/icons.ts';
 import { describeFaultRequest } from '../texts/describeFault.ts';
 import { describeHold } from '../texts/describeHold.ts';
 import { describeRebalanceReason } from '../texts/describeRebalanceReason.ts';
-import { selectMainPartition } from './eventTarget.ts';
+import { isInternalPartition, selectMainPartition } from './eventTarget.ts';
 
 export interface EventDescription {
   readonly icon: IconName;
@@ -128,8 +128,12 @@ function describeFenceReason(why: FenceReason, broker: number): string {
 
 function formatPartitionNames(partitions: readonly string[]): string {
   const name = selectMainPartition(partitions);
-  const otherCount = partitions.length - 1;
-  return otherCount > 0 ? l10n.t('{0} and {1} more', name, otherCount) : name;
+  if (partitions.length <= 1) return name;
+  const internalCount = partitions.filter(isInternalPartition).length;
+  if (internalCount === partitions.length) return l10n.t('{0} internal partitions', internalCount);
+  const otherCount = partitions.length - internalCount - 1;
+  const names = otherCount > 0 ? l10n.t('{0} and {1} more', name, otherCount) : name;
+  return internalCount > 0 ? l10n.t('{0} (+{1} internal)', names, internalCount) : names;
 }
 
 type GroupEvent = Extract<ClusterEvent, { readonly type: 'group' }>['event'];

@@ -7,7 +7,7 @@ export type EventLinkTarget =
 
 /**
  * Returns undefined if the event needs no link: its topic or group was deleted, or it concerns a broker,
- * whose card is already visible.
+ * which is already visible.
  */
 export function findEventTarget(event: ClusterEvent): EventLinkTarget | undefined {
   switch (event.type) {
@@ -19,16 +19,26 @@ export function findEventTarget(event: ClusterEvent): EventLinkTarget | undefine
       return event.change === 'deleted' ? undefined : toMessagesTarget(event.topic);
     case 'leader':
     case 'isr':
-      // `orders-2` is partition 2 of orders.
-      return toMessagesTarget(selectMainPartition(event.partitions).replace(/-\d+$/, ''));
+      return toMessagesTarget(toTopicName(selectMainPartition(event.partitions)));
     default:
       return undefined;
   }
 }
 
-/** Returns the partition that represents an event. It belongs to an internal topic only if all of them do. */
+/** Returns the partition that represents an event. The user's topics precede others, such as `_schemas`. */
 export function selectMainPartition(partitions: readonly string[]): string {
-  return partitions.find((name) => !name.startsWith('__')) ?? partitions[0] ?? '';
+  const candidates = partitions.filter((name) => !isInternalPartition(name));
+  return candidates.find((name) => !name.startsWith('_')) ?? candidates[0] ?? partitions[0] ?? '';
+}
+
+/** Matches the topics that Kafka's metadata marks as internal, so that all views count the same partitions. */
+export function isInternalPartition(name: string): boolean {
+  return /^__(consumer_offsets|transaction_state|share_group_state)-\d+$/.test(name);
+}
+
+/** `orders-2` is partition 2 of orders. */
+export function toTopicName(partition: string): string {
+  return partition.replace(/-\d+$/, '');
 }
 
 /** Returns undefined for internal topics, which the Messages view does not list. */

@@ -33,8 +33,8 @@ export function renderTimeline(): TemplateResult {
 function renderEventRow({ event, sinceCauseMs, detail, ...description }: TimelineRow): TemplateResult {
   const time =
     sinceCauseMs === undefined ? renderTime(event.at) : `+${frame.numbers.value.elapsed(sinceCauseMs)}`;
-  return html`<div class="event ${sinceCauseMs === undefined ? '' : 'after'}" role="listitem">
-    <span class="mono num">${time}</span>${icon(description.icon)}<span>${description.kind}</span>
+  return html`<div class="event ${sinceCauseMs === undefined ? '' : 'after'}" data-type=${event.type} role="listitem">
+    <span class="mono num muted">${time}</span>${icon(description.icon)}<span>${description.kind}</span>
     <span class="cut" title=${[description.what, description.why, detail].filter(Boolean).join('\n')}>${renderSubject(event, description.what)} ${
       description.why === '' ? nothing : html`<span class="muted">${description.why}</span>`
     }${detail ? html`<span class="muted event-detail"> · ${detail}</span>` : nothing}</span>
@@ -51,7 +51,7 @@ function renderTime(at: number): TemplateResult | string {
 function renderSubject(event: ClusterEvent, what: string): TemplateResult {
   const target = findEventTarget(event);
   return target === undefined
-    ? html`<b>${what}</b>`
+    ? html`<span>${what}</span>`
     : html`<button type="button" class="subject" @click=${() => openEventTarget(target)}>${what}</button>`;
 }
 

@@ -5,13 +5,14 @@ import type { NumberFormatter } from '../format/format.ts';
 import { describeRestart, explainRestart } from '../texts/describeRestart.ts';
 import { describeEvent, type EventDescription } from './describeEvent.ts';
 import type { EventBlock } from './eventBlocks.ts';
+import { isInternalPartition, toTopicName } from './eventTarget.ts';
 
 export interface TimelineRow extends EventDescription {
   readonly event: ClusterEvent;
-  /** The result of a rebalance. A narrow window shows it only in the tooltip. */
+  /** The result of a rebalance, or the internal topics. A narrow window shows it only in the tooltip. */
   readonly detail?: string;
   /** Undefined in the row of a cause. */
-  readonly sinceCauseMs?: number;
+  readonly sinceCauseMs?: number | undefined;
 }
 
 export function toTimelineRows(
@@ -21,10 +22,23 @@ export function toTimelineRows(
   const causeRow = { event: cause, ...describeEvent(cause) };
   if (restart !== undefined) return [addRestart(causeRow, restart)];
   if (cause.type === 'group') return [addRebalanceResult(causeRow, consequences, numbers)];
-  return [
-    causeRow,
-    ...consequences.map((event) => ({ event, ...describeEvent(event), sinceCauseMs: event.at - cause.at })),
-  ];
+  // Among simultaneous events, the user's topics come first. A recovery still follows all changes.
+  const rank = (event: ClusterEvent): number =>
+    Number(event.type === 'healthy' || nameInternalTopics(event) !== '');
+  return [cause, ...consequences]
+    .sort((a, b) => a.at - b.at || rank(a) - rank(b))
+    .map((event, index) => ({
+      event,
+      ...describeEvent(event),
+      detail: nameInternalTopics(event),
+      sinceCauseMs: index === 0 ? undefined : event.at - cause.at,
+    }));
+}
+
+/** Returns an empty string unless the event changes only internal partitions. */
+function nameInternalTopics(event: ClusterEvent): string {
+  if (!('partitions' in event) || !event.partitions.every(isInternalPartition)) return '';
+  return [...new Set(event.partitions.map(toTopicName))].join(', ');
 }
 
 function addRestart(row: TimelineRow, restart: TimelineRestart): TimelineRow {

@@ -16,15 +16,15 @@ export interface PartitionStyle {
 
 /**
  * The second style is orange. It prefers the theme's colour for class icons, because `charts.orange` is
- * translucent in VS Code's default themes.
+ * translucent in VS Code's default themes. Red and yellow are reserved for errors and warnings.
  */
 const styles: readonly PartitionStyle[] = [
   { hue: ['--vscode-charts-blue'], dash: [], width: 1.5 },
   { hue: ['--vscode-symbolIcon-classForeground', '--vscode-charts-orange'], dash: [6, 3], width: 1.5 },
   { hue: ['--vscode-charts-purple'], dash: [1.5, 3], width: 2 },
   { hue: ['--vscode-charts-green'], dash: [10, 3, 2, 3], width: 1.5 },
-  { hue: ['--vscode-charts-yellow'], dash: [12, 4], width: 1.5 },
-  { hue: ['--vscode-charts-red'], dash: [2, 2, 6, 2], width: 1.5 },
+  { hue: ['--vscode-terminal-ansiCyan'], dash: [12, 4], width: 1.5 },
+  { hue: ['--vscode-terminal-ansiBrightMagenta'], dash: [2, 2, 6, 2], width: 1.5 },
 ];
 
 const shapes: readonly SVGTemplateResult[] = [
@@ -33,7 +33,7 @@ const shapes: readonly SVGTemplateResult[] = [
   svg`<path d="M5 .8L9.5 9h-9z"></path>`,
   svg`<path d="M5 .2L9.8 5L5 9.8L.2 5z"></path>`,
   svg`<path d="M5 9.2L.5 1h9z"></path>`,
-  svg`<path d="M3.4 .6h3.2v2.8h2.8v3.2h-2.8v2.8h-3.2v-2.8h-2.8v-3.2h2.8z"></path>`,
+  svg`<path d="M.2 7.5a4.8 5.5 0 0 1 9.6 0z"></path>`,
 ];
 
 export function getPartitionStyle(partition: number): PartitionStyle {

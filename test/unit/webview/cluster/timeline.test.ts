@@ -153,9 +153,28 @@ describe('timeline', () => {
   });
 
   it('names and links a topic of the user instead of an internal topic', () => {
-    const event = { ...leader, partitions: ['__consumer_offsets-3', 'orders-1'] };
-    assert.match(describeEvent(event).what, /^orders-1 and 1 more/);
+    const event = { ...leader, partitions: ['__consumer_offsets-3', '_schemas-0', 'orders-1'] };
+    assert.match(describeEvent(event).what, /^orders-1 and 1 more /);
     assert.deepEqual(findEventTarget(event), { view: 'messages', topic: 'orders' });
+  });
+
+  it('counts internal partitions separately', () => {
+    const internal = ['__consumer_offsets-3', '__transaction_state-0', '__share_group_state-10'];
+    for (const [partitions, expected] of [
+      [[...internal, 'a-0', 'b-0'], 'a-0 and 1 more (+3 internal)'],
+      [[...internal, '__heartbeat-0'], '__heartbeat-0 (+3 internal)'],
+      [internal, '3 internal partitions'],
+      [['__consumer_offsets-3'], '__consumer_offsets-3'],
+    ] as const) {
+      assert.equal(describeEvent({ ...leader, partitions }).what, `${expected}: broker 2 is now the leader`);
+    }
+  });
+
+  it('lists simultaneous changes with the topics of the user first, and the recovery last', () => {
+    const internal = { ...leader, partitions: ['__consumer_offsets-3', '__consumer_offsets-4'] };
+    const healthy = { type: 'healthy', at: leader.at } as const;
+    assert.match(formatRows(internal, leader, healthy), /^a-0.*\n2 internal.*; __consumer_offsets\nAll/);
+    assert.match(formatRows(internal, { ...leader, at: leader.at + 1 }), /^2 internal.*\na-0/);
   });
 
   it('describes each event and its reason', () => {
