@@ -22,7 +22,7 @@ describe('the timeline', () => {
           .evaluateAll((times) => times.map((time) => time.getBoundingClientRect().right));
         assert.equal(new Set(rightEdges).size, 1);
         const [cause, ...others] = await page
-          .locator('.event:is(:first-child, .after, :has(.subject)) > .cut > :first-child')
+          .locator('.event:is([data-type="nodeAction"], .after, :has(.subject)) > .cut > :first-child')
           .evaluateAll((texts) => texts.map((text) => getComputedStyle(text).fontWeight));
         assert.deepEqual([cause, ...new Set(others)], ['700', '400']);
       },

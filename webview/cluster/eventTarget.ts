@@ -31,7 +31,7 @@ export function selectMainPartition(partitions: readonly string[]): string {
   return candidates.find((name) => !name.startsWith('_')) ?? candidates[0] ?? partitions[0] ?? '';
 }
 
-/** Matches the topics that Kafka's metadata marks as internal, so that all views count the same partitions. */
+/** Matches the topics that Kafka marks as internal, so that the counts of all views agree. */
 export function isInternalPartition(name: string): boolean {
   return /^__(consumer_offsets|transaction_state|share_group_state)-\d+$/.test(name);
 }

@@ -36,7 +36,7 @@ function renderEventRow({ event, sinceCauseMs, detail, ...description }: Timelin
   return html`<div class="event ${sinceCauseMs === undefined ? '' : 'after'}" data-type=${event.type} role="listitem">
     <span class="mono num muted">${time}</span>${icon(description.icon)}<span>${description.kind}</span>
     <span class="cut" title=${[description.what, description.why, detail].filter(Boolean).join('\n')}>${renderSubject(event, description.what)} ${
-      description.why === '' ? nothing : html`<span class="muted">${description.why}</span>`
+      description.why === '' ? nothing : html`<span class="muted">· ${description.why}</span>`
     }${detail ? html`<span class="muted event-detail"> · ${detail}</span>` : nothing}</span>
   </div>`;
 }
