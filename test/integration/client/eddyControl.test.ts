@@ -176,6 +176,8 @@ describe('EddyControl', () => {
         '{"partitions":[{"topic":"a","partition":0,"spans":[{"start":1,"end":0}]}]}',
         /must not end before its start/,
       ],
+      ['readReplicas', '{"topic":"a","partitions":["0"]}', /partitions of readReplicas is missing/],
+      ['readReplicas', `{"topic":"a","partitions":[${new Array(101).fill(0)}]}`, /at most 100 partitions/],
       ['saveSnapshot', '{"path":"x"}', /Unknown request: saveSnapshot/],
       ['status', '{', /must be a JSON object/],
       ['status', `{"a":"${'x'.repeat(5_000)}"}`, /larger than 4096 bytes/],

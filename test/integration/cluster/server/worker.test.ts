@@ -57,6 +57,17 @@ describe('the worker of an in-memory cluster', () => {
     await cluster.stop();
   });
 
+  it('reads the replicas while all brokers are down, and nothing after the cluster has stopped', async () => {
+    await start({ topics: [{ name: 'orders', partitions: 1 }] });
+    const control = cluster.control ?? assert.fail('the cluster is not running');
+    await control.changeNode({ type: 'killNode', nodeId: 1 });
+    const partitions = await control.readReplicas('orders', [0]);
+    await cluster.stop();
+    const replicas = [{ nodeId: 1, endOffset: 0, isLeading: false }];
+    assert.deepEqual(partitions, [{ partition: 0, leader: 1, isr: [1], replicas }]);
+    assert.equal(await control.readReplicas('orders', [0]), undefined);
+  });
+
   it('reports the client that published each message', async () => {
     await start();
     const profile = { id: 'embedded', name: '', bootstrapServers: cluster.bootstrapServers };

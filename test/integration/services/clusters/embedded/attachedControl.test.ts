@@ -3,10 +3,12 @@ import assert from 'node:assert/strict';
 import { Kafka, logLevel, Partitioners } from 'kafkajs';
 import { englishLocalizer } from '../../../../../src/base/localizer.ts';
 import { ClusterClient } from '../../../../../src/client/clusterClient.ts';
+import { KafkaError } from '../../../../../src/client/errors.ts';
 import type { ClientList } from '../../../../../src/cluster/diagnosis/clientList.ts';
 import { rules } from '../../../../../src/cluster/diagnosis/ruleTable.ts';
 import type { KafkaServer } from '../../../../../src/cluster/server/server.ts';
 import { startCluster } from '../../../../../src/cluster/server/startCluster.ts';
+import { errorCodes } from '../../../../../src/formats/protocol/errors.ts';
 import { AttachedControl } from '../../../../../src/services/clusters/embedded/attachedControl.ts';
 import { ClientWatcher } from '../../../../../src/services/clusters/embedded/clientWatcher.ts';
 import { statusBarView } from '../../../../../src/services/clusters/embedded/clusterStatus.ts';
@@ -66,6 +68,46 @@ describe('AttachedControl', function () {
     assert.deepEqual([shop?.clientId, shop?.lastError], ['shop', undefined]);
     assert.deepEqual([topic, messageCount, batchCount, acks, isIdempotent], ['orders', 2, 1, 1, false]);
   });
+
+  it('reads replicas on a read-only connection, without raising the request counts', async () => {
+    const reader = new ClusterClient({ profile: { ...service.profile, readOnly: true } });
+    const readOnly = new AttachedControl(reader, silent);
+    try {
+      const counts = await readOnly.refreshNodes();
+      const partitions = await readOnly.readReplicas('orders', [-1, 0, 1]);
+      assert.deepEqual(
+        partitions?.map(({ replicas }) => replicas.map(({ endOffset }) => endOffset)),
+        [[0, 0, 0]],
+      );
+      assert.deepEqual(await readOnly.readReplicas('unknown', [0]), []);
+      assert.deepEqual(server.requests, counts);
+    } finally {
+      readOnly.dispose();
+      await reader.close();
+    }
+  });
+
+  for (const [name, isRepeated] of [
+    ['CLUSTER_AUTHORIZATION_FAILED', false],
+    ['INVALID_REQUEST', false],
+    ['BROKER_NOT_AVAILABLE', true],
+  ] as const) {
+    it(`${isRepeated ? 'repeats' : 'pauses'} the query for replicas after ${name}`, async () => {
+      let queryCount = 0;
+      const request = async ({ type }: { readonly type: string }): Promise<never> => {
+        if (type === 'readReplicas') queryCount++;
+        throw new KafkaError({ code: errorCodes[name], name, retriable: false, message: name });
+      };
+      const failing = new AttachedControl(
+        { eddy: async () => ({ request }) },
+        { ...silent, onError: () => {} },
+      );
+      const results = [await failing.readReplicas('orders', [0]), await failing.readReplicas('orders', [0])];
+      failing.dispose();
+      assert.deepEqual(results, [undefined, undefined]);
+      assert.equal(queryCount, isRepeated ? 2 : 1);
+    });
+  }
 
   it('reports no nodes for Apache Kafka', async () => {
     const kafka = new AttachedControl({ eddy: async () => undefined }, silent);
