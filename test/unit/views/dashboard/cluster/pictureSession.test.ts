@@ -1,0 +1,248 @@
+/** Tests the selection, the requests and the updates of the picture, through the Cluster view's session. */
+import assert from 'node:assert/strict';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { englishFormatter } from '../../../../../src/base/formattingLocalizer.ts';
+import type { TopicInfo } from '../../../../../src/client/model.ts';
+import type { ClientSummary } from '../../../../../src/cluster/diagnosis/clientList.ts';
+import type { ClusterControl } from '../../../../../src/services/clusters/embedded/clusterControl.ts';
+import {
+  asLastKnown,
+  type ClusterSnapshot,
+} from '../../../../../src/services/clusters/live/clusterSnapshot.ts';
+import {
+  type ClusterDependencies,
+  ClusterSession,
+} from '../../../../../src/views/dashboard/cluster/clusterSession.ts';
+import type { TopicPicture } from '../../../../../src/views/dashboard/cluster/pictureProtocol.ts';
+import type { DashboardUpdate } from '../../../../../src/views/dashboard/dashboardProtocol.ts';
+import type { DashboardFrame } from '../../../../../src/views/dashboard/viewSession.ts';
+import { createSnapshot } from '../../sidebar/support.ts';
+import { createGroup, createMember, createTopic } from './pictureFixtures.ts';
+
+const topics = [
+  { ...createTopic('__consumer_offsets'), internal: true },
+  createTopic('audit'),
+  createTopic('orders'),
+  createTopic('payments', 8),
+];
+const billing = createGroup({ members: [createMember('a', [0, 1, 2])] });
+
+function withTopics(topics: readonly TopicInfo[]): Pick<ClusterSnapshot, 'cluster'> {
+  return { cluster: { ...createSnapshot().cluster, topics } };
+}
+
+function createPublisher(topic: string, messagesPerSecond: number): ClientSummary {
+  const counts = { messageCount: 1, batchCount: 1, sizeBytes: 1 };
+  const writes = [{ ...counts, topic, messagesPerSecond, acks: 1, isIdempotent: false, lastSentAt: 0 }];
+  return {
+    clientId: `${topic}-app`,
+    family: 'java',
+    library: '',
+    version: '',
+    connectionCount: 1,
+    writes,
+    reads: [],
+  };
+}
+
+class PicturePage {
+  readonly live = {
+    snapshot: createSnapshot({ ...withTopics(topics), at: 0, groups: [], offsets: [] }),
+    pollCount: 0,
+    refreshTopics: async () => {},
+  };
+  readonly pictures: (TopicPicture | null)[] = [];
+  readonly queries: string[] = [];
+  readonly session: ClusterSession;
+  clients: readonly ClientSummary[] = [];
+  /** The end offset of every leader. Without it, the query for the replicas fails. */
+  endOffset: number | undefined = 0;
+  onQuery = (): void => {};
+  readonly #frame = {
+    connection: { service: { eddy: async () => undefined } },
+    cluster: this.live.snapshot.cluster,
+    view: null as 'cluster' | null,
+    isScheduled: false,
+    now: () => this.live.snapshot.at,
+    post: () => {},
+    postIfChanged: (update: DashboardUpdate) => {
+      if (update.type === 'topicPicture') this.pictures.push(update.picture);
+    },
+  };
+  readonly #control: Partial<ClusterControl> = {
+    nodes: [],
+    refreshNodes: async () => undefined,
+    listClients: async () => ({ clients: this.clients, omittedCount: 0 }),
+    readReplicas: async (topic, partitions) => {
+      this.queries.push(`${topic} ${partitions}`);
+      this.onQuery();
+      if (this.endOffset === undefined) return undefined;
+      const replicas = [{ nodeId: 1, endOffset: this.endOffset, isLeading: true }];
+      return partitions.map((partition) => ({ partition, leader: 1, isr: [1], replicas }));
+    },
+  };
+
+  constructor(location: 'local' | 'remote') {
+    this.#frame.isScheduled = location === 'remote';
+    const dependencies = {
+      l10n: englishFormatter,
+      live: this.live,
+      practice: { getConsumerInfo: () => new Map() },
+      embedded: () => undefined,
+      control: () => (location === 'local' ? this.#control : undefined),
+    };
+    this.session = new ClusterSession(
+      this.#frame as unknown as DashboardFrame,
+      dependencies as unknown as ClusterDependencies,
+    );
+  }
+
+  /** Shows the view with the next snapshot, by default one second later, and returns its picture. */
+  async show(change: Partial<ClusterSnapshot> = {}): Promise<TopicPicture | null | undefined> {
+    this.live.snapshot = { ...this.live.snapshot, at: this.live.snapshot.at + 1_000, ...change };
+    this.live.pollCount++;
+    this.#frame.cluster = this.live.snapshot.cluster;
+    this.#frame.view = 'cluster';
+    this.session.setActiveView('cluster');
+    await nextTurn();
+    return this.pictures.at(-1);
+  }
+
+  hide(): void {
+    this.#frame.view = null;
+    this.session.setActiveView(null);
+  }
+
+  async select(topic: string, partition = 0): Promise<void> {
+    await this.session.receive({ type: 'selectPicture', target: { topic, group: '', partition } });
+  }
+}
+
+describe('PictureSession on a local cluster', () => {
+  let page: PicturePage;
+  beforeEach(() => {
+    page = new PicturePage('local');
+  });
+
+  for (const [name, change, expected] of [
+    ['no internal topic', withTopics(topics.slice(0, 1)), undefined],
+    ['the first topic without any traffic', {}, 'audit'],
+    [
+      'a topic with messages',
+      { offsets: [{ topic: 'payments', partition: 0, low: 0, high: 1 }] },
+      'payments',
+    ],
+    ['a topic with a consumer', { groups: [billing] }, 'orders'],
+  ] as const) {
+    it(`opens ${name}`, async () => assert.equal((await page.show(change))?.topic, expected));
+  }
+
+  it('opens the busiest topic, and stays on it until it is deleted', async () => {
+    page.clients = [createPublisher('orders', 1), createPublisher('payments', 5)];
+    assert.deepEqual((await page.show())?.publishers, ['payments-app']);
+    page.clients = [createPublisher('orders', 100)];
+    page.hide();
+    assert.equal((await page.show())?.topic, 'payments');
+    assert.equal((await page.show(withTopics(topics.slice(0, 3))))?.topic, 'orders');
+  });
+
+  it('queries only the selected page of the selected topic', async () => {
+    await page.select('payments', 7);
+    await page.show({ groups: [billing] });
+    assert.deepEqual(page.queries, ['payments 6,7']);
+  });
+
+  it('stays on its group when another one has more lag', async () => {
+    await page.show({ groups: [billing] });
+    const slow = createGroup({ groupId: 'archive', members: billing.members }, { orders: [99, 99, 99] });
+    assert.equal((await page.show({ groups: [slow, billing] }))?.group?.name, 'billing');
+  });
+
+  it('stays on a group without commits during a rebalance', async () => {
+    await page.show({ groups: [billing] });
+    const members = [{ ...createMember('a', []), subscribedTopics: [] }];
+    const picture = await page.show({ groups: [createGroup({ state: 'PreparingRebalance', members }, {})] });
+    assert.equal(picture?.group?.state, 'rebalancing');
+  });
+
+  it('shows no lag or arrow of another topic after the group has moved there', async () => {
+    await page.show({ groups: [billing] });
+    const moved = createGroup({ members: [createMember('a', [0], 'payments')] }, { payments: [50] });
+    const picture = await page.show({ groups: [moved] });
+    assert.deepEqual([picture?.partitions[0]?.lag, picture?.group?.consumers ?? []], [null, []]);
+  });
+
+  it('retains the last lag while the coordinator does not respond', async () => {
+    await page.show({ groups: [billing] });
+    const picture = await page.show({ groups: [asLastKnown(billing)] });
+    assert.deepEqual([picture?.group?.state, picture?.group?.lag], ['stale', 7]);
+  });
+
+  async function isGrowing(endOffset: number | undefined, change: Partial<ClusterSnapshot> = {}) {
+    page.endOffset = endOffset;
+    return (await page.show(change))?.partitions[0]?.isGrowing;
+  }
+
+  it('reports growth for a few seconds, but not from the hidden time or for a recreated topic', async () => {
+    assert.deepEqual([await isGrowing(5), await isGrowing(6), await isGrowing(6)], [false, true, true]);
+    assert.equal(await isGrowing(6, { at: 60_000 }), false);
+    page.hide();
+    assert.equal(await isGrowing(7), false);
+    assert.equal(await isGrowing(8, withTopics([{ ...createTopic('audit'), id: 'new' }])), false);
+  });
+
+  it('sends, queries and demands nothing while it is hidden', async () => {
+    await page.show();
+    page.hide();
+    await page.session.poll();
+    await page.session.pollLocal();
+    await page.select('orders');
+    assert.deepEqual([page.pictures.length, page.queries.length, page.session.getDemand()], [1, 1, {}]);
+  });
+
+  it('discards a reading if the view is hidden in the meantime', async () => {
+    page.onQuery = () => page.hide();
+    assert.equal(await page.show(), undefined);
+  });
+});
+
+describe('PictureSession on a remote cluster', () => {
+  it('opens and demands no topic without known traffic', async () => {
+    const page = new PicturePage('remote');
+    assert.deepEqual([await page.show({ topicsAt: 0 }), page.session.getDemand()], [null, {}]);
+  });
+
+  it('demands only the shown topic and group, and opens neither', async () => {
+    const page = new PicturePage('remote');
+    await page.show({ topicsAt: 0, groups: [billing, createGroup({ groupId: 'shipping' })] });
+    assert.deepEqual(page.session.getDemand(), { topics: ['orders'], groups: ['billing'] });
+    await page.select('payments');
+    assert.deepEqual(page.session.getDemand(), { topics: ['payments'], groups: [] });
+  });
+
+  it('shows only the offset of the leader, with the time of the oldest data', async () => {
+    const picture = await new PicturePage('remote').show({
+      at: 20_000,
+      groups: [{ ...billing, at: 12_000 }],
+      offsets: [
+        { topic: 'audit', partition: 0, low: 0, high: 5 },
+        { topic: 'orders', partition: 0, low: 0, high: 11 },
+      ],
+      offsetsAt: new Map([['orders', 15_000]]),
+    });
+    assert.deepEqual(
+      picture?.partitions[0]?.replicas.map(({ endOffset }) => endOffset),
+      [11, null, null],
+    );
+    assert.equal(picture?.asOf, 12_000);
+  });
+
+  it('shows the replicas of a group that cannot be described any more', async () => {
+    const page = new PicturePage('remote');
+    await page.show({ groups: [billing] });
+    page.hide();
+    const failure = { name: 'GROUP_AUTHORIZATION_FAILED', message: '', retriable: false };
+    const picture = await page.show({ groups: [{ ...createGroup({ failure }, {}), progress: undefined }] });
+    assert.deepEqual([page.pictures.length, picture?.partitions[0]?.lag], [2, null]);
+  });
+});
