@@ -52,7 +52,7 @@ function checkOffsets(cluster: RandomCluster, { partition, replicas }: PicturePa
   for (const { broker, endOffset, behind } of replicas) {
     assert.equal(
       endOffset,
-      cluster.countMessages(broker, partition),
+      cluster.countEndOffset(broker, partition),
       `the end of P${partition} on ${broker}`,
     );
     if (endOffset === null || leader === undefined || leader.endOffset === null) assert.equal(behind, null);

@@ -27,8 +27,10 @@ export class RandomCluster {
 
   constructor(seed: number, nodes: number, isOnDisk: boolean) {
     const random = seededRandom(seed);
-    this.#random = random;
-    const disks = new SimulatedDisks({ nodes, random, now: () => 0, reopened: () => {} });
+    this.#random = seededRandom(seed);
+    // Recovery recognizes the checkpoint of a deleted topic by the times of the files.
+    let fileTimeMs = 0;
+    const disks = new SimulatedDisks({ nodes, random, now: () => ++fileTimeMs, reopened: () => {} });
     const storage = isOnDisk ? { memory: disks.memory, openDisk: (id: number) => disks.open(id) } : {};
     const configs = { 'offsets.topic.replication.factor': String(Math.min(nodes, 3)) };
     this.test = TestCluster.started({ seed, nodes, configs, ...storage });
@@ -86,11 +88,11 @@ export class RandomCluster {
     return response?.responses[0]?.partitionResponses[0]?.errorCode === 0;
   }
 
-  /** Decodes and counts the messages on a broker's disk. Returns null if it has no log of the partition. */
-  countMessages(nodeId: number, index: number): number | null {
+  /** Finds the end offset by decoding the messages on a disk. Returns null if it has no such log. */
+  countEndOffset(nodeId: number, index: number): number | null {
     for (const { topicId, partition, log } of this.test.cluster.disk(nodeId).partitions)
       if (topicId === this.#topicId && partition === index)
-        return readRecords(log, 0, log.logEndOffset).length;
+        return log.logStartOffset + readRecords(log, log.logStartOffset, log.logEndOffset).length;
     return null;
   }
 
@@ -166,5 +168,6 @@ export class RandomCluster {
 function readRecords(log: Log, start: number, end: number): readonly DecodedRecord[] {
   if (start >= end) return [];
   const { records, nextOffset } = log.read(start, 2 ** 30, end, true);
+  if (nextOffset <= start) throw new Error(`The log has no records from ${start} to ${end}.`);
   return [...dataRecords(records), ...readRecords(log, nextOffset, end)];
 }
