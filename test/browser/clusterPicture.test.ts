@@ -13,6 +13,8 @@ const topic = 'ecommerce.order.event.created.v1';
 const partitions = [0, 1, 2];
 
 describe('the picture of the Cluster view', () => {
+  // This hook precedes the test bed's, because KafkaJS cannot leave a group after the cluster has ended.
+  after('disconnect the clients', () => clients?.disconnect());
   const bed = new TestBed();
   let cluster: RunningCluster;
   let page: Page;
@@ -51,10 +53,8 @@ describe('the picture of the Cluster view', () => {
   }
 
   async function readLeaders(): Promise<readonly number[]> {
-    const { topics } = await cluster.client.metadata([topic]);
-    return partitions.map(
-      (id) => topics[0]?.partitions.find(({ partition }) => partition === id)?.leader ?? -1,
-    );
+    const info = (await cluster.client.metadata()).topics.find(({ name }) => name === topic);
+    return partitions.map((id) => info?.partitions.find(({ partition }) => partition === id)?.leader ?? -1);
   }
 
   /** Each attempt publishes, because the publisher's arrows last only a few seconds. */
@@ -77,7 +77,7 @@ describe('the picture of the Cluster view', () => {
     await button(page, 'lag 450').waitFor();
     await page.getByText('No member of the group reads this topic').waitFor();
     await page.getByText('bar: last 200 offsets').waitFor();
-    const leader = button(page, 'P0 leader, end offset 350, committed 200, lag 150');
+    const leader = page.getByTitle('P0 leader, end offset 350, committed 200, lag 150');
     const bar = await leader.locator('.replica-bar').boundingBox();
     const lag = await leader.locator('.replica-lag').boundingBox();
     assert.equal(((lag?.width ?? 0) / (bar?.width ?? 0)).toFixed(2), '0.75');
@@ -149,9 +149,9 @@ describe('the picture of the Cluster view', () => {
     assert.equal(await page.locator('.replica').count(), 18);
     await capture(page, 'cluster-pages');
     await button(page, 'Previous partitions').click();
-    await button(page, 'P49 leader, end offset 0').waitFor();
+    await page.getByTitle('P49 leader, end offset 0').waitFor();
     await page.reload();
-    await button(page, 'P49 leader, end offset 0').waitFor();
+    await page.getByTitle('P49 leader, end offset 0').waitFor();
     assert.equal(await page.getByRole('combobox', { name: 'Partition' }).inputValue(), 'P48–P49 of 50');
     await selectTopic(page, topic);
   });
@@ -163,10 +163,10 @@ describe('the picture of the Cluster view', () => {
     const high = (await cluster.client.offsets([topic]))[0]?.high;
     await killBroker(page, victim);
     await page.getByText('2 of 3 voters running, quorum at risk').waitFor();
-    await page.getByText('under-replicated partitions: 53, and 50 internal').waitFor();
+    await page.getByText('under-replicated partitions: 53 (+50 internal)').waitFor();
     await assertArrowsOnLeaders();
     const name = new RegExp(`^P0 offline, end offset ${high}, \\d+ behind$`);
-    await broker(victim).getByRole('button', { name }).waitFor();
+    await broker(victim).getByTitle(name).waitFor();
     await capture(page, 'cluster-after-kill');
   });
 
@@ -182,8 +182,6 @@ describe('the picture of the Cluster view', () => {
     await assertReadable(page);
     await assertAccessible(page, 'a narrow Cluster view');
   });
-
-  after('disconnect the clients', () => clients?.disconnect());
 });
 
 /** Runs in the page. Names the elements that are on the screen at both ends of each arrow. */
@@ -192,7 +190,7 @@ function readArrows(): string[] {
     const nameElementAt = (length: number, distancePx: number): string => {
       const { x, y } = path.getPointAtLength(length).matrixTransform(path.getScreenCTM() ?? undefined);
       const element = document.elementFromPoint(x + distancePx, y)?.closest('.replica, .party');
-      const facts = element?.ariaLabel?.split(/, |\n/) ?? [];
+      const facts = element?.getAttribute('title')?.split(/, |\n/) ?? [];
       if (facts.includes(`P${path.parentElement?.dataset.partition}`) && element?.matches('.consumer'))
         return 'owner';
       return `${element?.closest('.broker')?.ariaLabel ?? ''} ${facts[0]}`.trim();

@@ -15,14 +15,10 @@ export interface ClusterSentence {
 export function describeClusterProblem(view: ClusterView): ClusterSentence | undefined {
   const majority = describeMajority(view);
   if (majority?.severity === 'bad') return majority;
-  if (hasPartitions(view.withoutLeader)) {
-    const text = l10n.t('partitions without a leader: {0}', formatPartitionCounts(view.withoutLeader));
-    return { text, severity: 'bad' };
-  }
+  if (hasPartitions(view.withoutLeader)) return { text: describeLeaderless(view), severity: 'bad' };
   if (majority !== undefined && view.unresponsiveVoters.length > 0) return { ...majority, severity: 'warn' };
   if (!hasPartitions(view.underReplicated)) return undefined;
-  const text = l10n.t('under-replicated partitions: {0}', formatPartitionCounts(view.underReplicated));
-  return { text, severity: 'warn' };
+  return { text: describeUnderReplicated(view), severity: 'warn' };
 }
 
 /** Returns undefined if the voters are unknown. */
@@ -54,9 +50,16 @@ export function hasPartitions({ user, internal }: PartitionCounts): boolean {
   return user + internal > 0;
 }
 
-export function formatPartitionCounts({ user, internal }: PartitionCounts): string {
-  if (internal === 0) return String(user);
-  return user === 0 ? l10n.t('{0} internal', internal) : l10n.t('{0}, and {1} internal', user, internal);
+export function describeLeaderless({ withoutLeader }: ClusterView): string {
+  return addInternalCount(l10n.t('partitions without a leader: {0}', withoutLeader.user), withoutLeader);
+}
+
+export function describeUnderReplicated({ underReplicated }: ClusterView): string {
+  return addInternalCount(l10n.t('under-replicated partitions: {0}', underReplicated.user), underReplicated);
+}
+
+function addInternalCount(text: string, { internal }: PartitionCounts): string {
+  return internal === 0 ? text : l10n.t('{0} (+{1} internal)', text, internal);
 }
 
 function describeAssignment(group: PictureGroup, partitionCount: number): string {

@@ -26,7 +26,7 @@ export function renderReplicaRow(placed: PlacedReplica, picture: TopicPicture): 
   if (role === 'leader' && picture.group !== null)
     facts.push(describeLag(placed.partition, frame.numbers.value));
   const label = facts.filter(Boolean).join(', ');
-  return html`<button type="button" class="replica" data-role=${role} data-partition=${partition} aria-label=${label} title=${label}
+  return html`<button type="button" class="replica" data-role=${role} data-partition=${partition} title=${label}
     @click=${() => openPartition(picture.topic, partition)}>
     ${renderPartitionMarker(partition)}<span class="cut replica-role">${name}</span>
     <span>${renderBar(placed, picture)}</span>

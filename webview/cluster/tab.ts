@@ -16,7 +16,7 @@ import { renderBrokerDetails } from './brokerDetails.ts';
 import { renderClientTable } from './clientTable.ts';
 import { clusterModel, exportEvents, runBrokerAction, showSection, togglePause } from './clusterActions.ts';
 import * as state from './clusterState.ts';
-import { formatPartitionCounts, hasPartitions } from './describeCluster.ts';
+import { describeLeaderless, describeUnderReplicated, hasPartitions } from './describeCluster.ts';
 import { describeLostMajority } from './describeLostMajority.ts';
 import { renderHeadline } from './headline.ts';
 import { renderPicture } from './picture.ts';
@@ -154,8 +154,8 @@ function renderStatus(): TemplateResult {
   const { shared } = frame.cluster.value;
   return html`${renderHealth(view)}
     ${shared === undefined ? nothing : html`<span>${icon('history')}${l10n.t('as of {0}', formatClock(Math.min(shared.topicsAt, state.picture.value?.asOf ?? shared.topicsAt)))}</span>`}
-    ${!hasPartitions(view.withoutLeader) ? nothing : html`<span class="bad">${icon('error')}${l10n.t('partitions without a leader: {0}', formatPartitionCounts(view.withoutLeader))}</span>`}
-    ${!hasPartitions(view.underReplicated) ? nothing : html`<span class="warn">${icon('warning')}${l10n.t('under-replicated partitions: {0}', formatPartitionCounts(view.underReplicated))}</span>`}
+    ${!hasPartitions(view.withoutLeader) ? nothing : html`<span class="bad">${icon('error')}${describeLeaderless(view)}</span>`}
+    ${!hasPartitions(view.underReplicated) ? nothing : html`<span class="warn">${icon('warning')}${describeUnderReplicated(view)}</span>`}
     ${view.moving === 0 ? nothing : html`<span>${icon('sync')}${l10n.t('partitions being moved: {0}', view.moving)}</span>`}`;
 }
 

@@ -118,7 +118,7 @@ describe('ClusterSession', () => {
 
   it('lists the clients of the embedded cluster only while their section is visible', async () => {
     await session.poll();
-    assert.deepEqual(posted.at(-1), { type: 'clients', list: { clients: [], omittedCount: 0 } });
+    assert.ok(posted.every(({ type }) => type !== 'clients'));
     await session.receive({ type: 'watchClients', on: true });
     assert.deepEqual(posted.at(-1), { type: 'clients', list: clientList });
   });
