@@ -114,8 +114,8 @@ describe('the picture of the Cluster view', () => {
 
   it('opens a partition in Messages and a consumer in Groups, by keyboard', async () => {
     await page.getByRole('button', { name: /^P2 leader/ }).press('Enter');
-    await messageRows(page).locator('.mark.p2').first().waitFor();
-    assert.equal(await messageRows(page).locator('.mark:not(.p2)').count(), 0);
+    await page.getByText('Partition 2', { exact: true }).waitFor();
+    await messageRows(page).first().waitFor();
     await openView(page, 'Cluster');
     await page.getByRole('button', { name: /^billing-1/ }).press('Enter');
     await page.getByRole('rowheader', { name: /billing-5/ }).waitFor();

@@ -10,6 +10,7 @@ import type {
 import { icon } from '../controls/icons.ts';
 import { describeLag, formatRate } from '../groups/describeGroup.ts';
 import { renderTrend } from '../groups/groupSummary.ts';
+import { renderPartitionMarker } from '../groups/partitionStyles.ts';
 import { renderConsumerName } from '../groups/renderConsumerName.ts';
 import * as frame from '../state/state.ts';
 import { openGroup } from './clusterActions.ts';
@@ -25,7 +26,7 @@ export function renderPublishers({ publishers, partitions, group }: TopicPicture
   if (growing.length > 0) facts.push(l10n.t('new messages in {0}', formatPartitions(growing)));
   const label = facts.join('\n');
   return html`<div class="party publishers ${growing.length === 0 ? 'idle' : ''}" role="group" aria-label=${label} title=${label}>
-    <span class="cut">${name || l10n.t('Publishers')}</span>
+    <span class="publisher-name">${name || l10n.t('Publishers')}</span>
     ${rate === null ? nothing : html`<span class="muted">${formatRate(rate, frame.numbers.value)}</span>`}
   </div>`;
 }
@@ -57,8 +58,17 @@ function renderConsumer(consumer: PictureConsumer, group: PictureGroup, topic: s
   return html`<button type="button" class="party consumer ${partitions.length === 0 ? 'idle' : ''}" aria-label=${label} title=${label}
     @click=${() => openGroup({ group: group.name, topic })}>
     ${renderConsumerName(name)}
-    <span class="muted cut">${warning === null ? nothing : icon('warning', 'warn')} ${status}</span>
+    <span class="muted cut">${renderSymbol(consumer)} ${status}</span>
   </button>`;
+}
+
+/** The marker of a single partition identifies its arrow where arrows cross. */
+function renderSymbol({
+  warning,
+  partitions: [first, second],
+}: PictureConsumer): TemplateResult | typeof nothing {
+  if (warning !== null) return icon('warning', 'warn');
+  return first !== undefined && second === undefined ? renderPartitionMarker(first) : nothing;
 }
 
 function describeConsumer(consumer: PictureConsumer, { state, isShare }: PictureGroup): string {

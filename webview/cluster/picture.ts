@@ -52,7 +52,7 @@ export function renderPicture(view: ClusterView, picture: TopicPicture): Templat
   });
   const offsets = partitions.flatMap(({ replicas }) => replicas.map(({ endOffset }) => endOffset ?? 0));
   const style = inlineStyle({
-    '--publishers-top': `${centre - heightsPx.client / 2}px`,
+    '--centre': `${centre}px`,
     '--consumers-top': `${consumersTop}px`,
     '--offset-width': `${String(Math.max(1_000, ...offsets)).length}ch`,
   });

@@ -43,7 +43,7 @@ export class PictureSession {
   readonly #watcher: GroupWatcher;
   #selection = new PictureSelection();
   #selected: SelectedPicture | undefined;
-  #history = new PictureHistory();
+  #histories = createHistories();
   #group: GroupTopicSnapshot | null = null;
   /** The group, the topic and the poll of the last sample. */
   #sampleKey = '';
@@ -64,7 +64,7 @@ export class PictureSession {
 
   /** Discards the readings, because a message from the hidden time is not recent. */
   hide(): void {
-    this.#history = new PictureHistory();
+    this.#histories = createHistories();
     this.#selected = undefined;
     this.#group = null;
     this.#sampleKey = '';
@@ -84,12 +84,14 @@ export class PictureSession {
     this.#selected = selected;
     if (snapshot === undefined || selected === undefined) return null;
     const { topic, groups } = selected;
-    const history = this.#history;
+    const histories = this.#histories;
     const page = listPagePartitions(topic, this.target.partition);
     const offsets = listFreshOffsets(snapshot, [topic.name]);
     const group = await this.#sampleGroup(selected, offsets, snapshot.at);
     const ownReplicas = await this.#deps.control()?.readReplicas(topic.name, page);
     const replicas = ownReplicas ?? toReportedReplicas(topic, page, offsets);
+    // A high watermark cannot be compared with the end of a log.
+    const history = ownReplicas === undefined ? histories.reported : histories.own;
     const { isScheduled } = this.#frame;
     const now = this.#monotonicNow();
     const isLate = !isScheduled && this.#frame.now() - (group?.at ?? 0) > maxSampleAgeMs;
@@ -155,6 +157,10 @@ export class PictureSession {
     });
     return [...new Set(names)].sort();
   }
+}
+
+function createHistories(): Readonly<Record<'own' | 'reported', PictureHistory>> {
+  return { own: new PictureHistory(), reported: new PictureHistory() };
 }
 
 /** A recreated topic has another ID. Older clusters report no IDs. */

@@ -183,6 +183,11 @@ describe('PictureSession on a local cluster', () => {
     return (await page.show(change))?.partitions[0]?.isGrowing;
   }
 
+  it('reports no growth after a failed query, although the high watermark was lower', async () => {
+    await isGrowing(9, { offsets: [{ topic: 'audit', partition: 0, low: 0, high: 5 }] });
+    assert.deepEqual([await isGrowing(undefined), await isGrowing(9)], [false, false]);
+  });
+
   it('reports growth for a few seconds, but not from the hidden time or for a recreated topic', async () => {
     assert.deepEqual([await isGrowing(5), await isGrowing(6), await isGrowing(6)], [false, true, true]);
     assert.equal(await isGrowing(6, { at: 60_000 }), false);
