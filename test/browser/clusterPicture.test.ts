@@ -77,7 +77,7 @@ describe('the picture of the Cluster view', () => {
     await button(page, 'lag 450').waitFor();
     await page.getByText('No member of the group reads this topic').waitFor();
     await page.getByText('bar: last 200 offsets').waitFor();
-    const leader = page.getByTitle('P0 leader, end offset 350, committed 200, lag 150');
+    const leader = page.getByTitle('P0 leader, end offset 350, lag 150');
     const bar = await leader.locator('.replica-bar').boundingBox();
     const lag = await leader.locator('.replica-lag').boundingBox();
     assert.equal(((lag?.width ?? 0) / (bar?.width ?? 0)).toFixed(2), '0.75');
@@ -175,7 +175,7 @@ describe('the picture of the Cluster view', () => {
     await clients.disconnect();
     await killBroker(page, (await cluster.client.describeGroup('billing')).coordinator);
     await page.getByText('No majority: 1 of 3 voters running').waitFor();
-    await page.getByText('last known', { exact: true }).waitFor();
+    await page.locator('.picture-lag').getByText('last known').waitFor();
     assert.equal(await page.locator('.broker .coordinator').count(), 0);
     await capture(page, 'layout-cluster-failure');
     await assertInView(page.locator('.broker header'), 3);

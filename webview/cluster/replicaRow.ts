@@ -21,10 +21,8 @@ export function renderReplicaRow(placed: PlacedReplica, picture: TopicPicture): 
   const { partition } = placed.partition;
   const { role, endOffset } = placed.replica;
   const name = `P${partition} ${describeRole(role)}`;
-  const note = describeNote(placed);
+  const note = describeNote(placed, picture);
   const facts = [name, l10n.t('end offset {0}', endOffset ?? l10n.t('unknown')), note];
-  if (role === 'leader' && picture.group !== null)
-    facts.push(describeLag(placed.partition, frame.numbers.value));
   const label = facts.filter(Boolean).join(', ');
   return html`<button type="button" class="replica" data-role=${role} data-partition=${partition} title=${label}
     @click=${() => openPartition(picture.topic, partition)}>
@@ -46,8 +44,12 @@ function describeRole(role: PictureReplica['role']): string {
   return labels[role];
 }
 
-function describeNote({ partition: { committed }, replica: { role, behind } }: PlacedReplica): string {
-  if (role === 'leader') return committed === null ? '' : l10n.t('committed {0}', committed);
+/** Omits the committed offset. It is older than the end offset, so it would contradict the lag. */
+function describeNote(
+  { partition, replica: { role, behind } }: PlacedReplica,
+  { group }: TopicPicture,
+): string {
+  if (role === 'leader' && group !== null) return describeLag(partition, frame.numbers.value);
   if (behind === null || behind === 0) return '';
   const count = frame.numbers.value.count(Math.abs(behind));
   return behind > 0 ? l10n.t('{0} behind', count) : l10n.t('{0} ahead', count);
