@@ -319,6 +319,8 @@ export class Broker {
         this.#joinIfRegistered();
       }
       if (changes.some(({ type }) => type === 'broker')) this.replicas.brokersChanged();
+      // After a crash, a new topic with the same name would inherit the offsets in the old checkpoint.
+      if (changes.some(({ type }) => type === 'topicRemoved')) this.replicas.checkpointAll();
     });
     this.replicas.restartFetchers();
     this.#lifecycle.retryNow();

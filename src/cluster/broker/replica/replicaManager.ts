@@ -196,7 +196,7 @@ export class ReplicaManager {
     this.#fetchersToRestart.clear();
   }
 
-  /** Writes the high watermark checkpoint. Called periodically and on a clean shutdown. */
+  /** Writes the high watermark checkpoint. Called periodically, after a deletion, and on a clean shutdown. */
   checkpointAll(): void {
     const { disk } = this.#host;
     if (this.#notCheckpointed.size === 0 && !this.#isCheckpointDue) return;

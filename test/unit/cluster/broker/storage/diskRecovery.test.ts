@@ -138,6 +138,19 @@ describe('recovery of a cluster', () => {
     assert.ok([...nextStorage.files().keys()].some((path) => path.startsWith('node-2/strange-0.1-stray/')));
   });
 
+  it('starts a recreated topic at offset 0 after a crash before its directory was created', () => {
+    const before = new RecordedStorage();
+    const test = startOnDisks(recoverTestDisks(before, new Map()), 3);
+    test.createTopic('orders', [[1]]);
+    assertError(test.produce(1, 'orders', ['old'])?.errorCode, 'NONE');
+    test.advance(6_000);
+    deleteTopic(test, 'orders');
+    test.createTopic('orders', [[1]]);
+    const files = new Map([...before.files()].filter(([path]) => !path.includes('/orders-0/')));
+    const next = startOnDisks(recoverTestDisks(new RecordedStorage(files), files), 4);
+    assert.equal(next.replica(1, 'orders').log.logEndOffset, 0);
+  });
+
   it('does not confuse a topic with a deleted topic of the same name that is still on a node', () => {
     const before = new RecordedStorage();
     const test = startOnDisks(recoverTestDisks(before, new Map()), 3);
