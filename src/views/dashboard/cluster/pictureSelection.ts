@@ -25,9 +25,10 @@ export class PictureSelection {
     if (topic === undefined) return undefined;
     if (topic.name !== this.#topic) this.#group = '';
     this.#topic = topic.name;
+    const permitted = snapshot.groups.filter(({ failure }) => failure?.name !== 'GROUP_AUTHORIZATION_FAILED');
     // During a rebalance, a group without commits reports no topic.
     const readers = rankGroups(
-      snapshot.groups.filter((group) => group.groupId === this.#group || readsTopic(group, topic.name)),
+      permitted.filter((group) => group.groupId === this.#group || readsTopic(group, topic.name)),
     );
     const findGroup = (id: string) => readers.find(({ groupId }) => groupId === id);
     const group = findGroup(target.group) ?? findGroup(this.#group) ?? readers[0];

@@ -32,8 +32,8 @@ export interface PictureDependencies {
 
 /** The local window covers an outbox that publishes every five seconds. */
 const growthWindowMs = { local: 7_000, scheduled: 30_000 };
-/** A local poll that takes longer is blocked by a fault. */
-const maxSampleAgeMs = 5_000;
+/** A poll that takes longer is blocked by a fault. A remote Eddy is polled only every five seconds. */
+const maxSampleAgeMs = { local: 5_000, remote: 15_000 };
 
 export class PictureSession {
   target: PictureTarget = { topic: '', group: '', partition: 0 };
@@ -47,6 +47,8 @@ export class PictureSession {
   #group: GroupTopicSnapshot | null = null;
   /** The group, the topic and the poll of the last sample. */
   #sampleKey = '';
+  /** The snapshot itself can be older, because a hidden view does not poll. */
+  #sampledAt = 0;
 
   constructor(frame: DashboardFrame, dependencies: PictureDependencies) {
     this.#frame = frame;
@@ -94,7 +96,7 @@ export class PictureSession {
     const history = ownReplicas === undefined ? histories.reported : histories.own;
     const { isScheduled } = this.#frame;
     const now = this.#monotonicNow();
-    const isLate = !isScheduled && this.#frame.now() - (group?.at ?? 0) > maxSampleAgeMs;
+    const isLate = !isScheduled && now - this.#sampledAt > maxSampleAgeMs[this.#location];
     const times = [snapshot.offsetsAt?.get(topic.name), group?.at].filter((at) => at !== undefined);
     const picture = buildTopicPicture({
       topic,
@@ -115,19 +117,23 @@ export class PictureSession {
     return { ...picture, span: history.holdSpan(picture.span, now) };
   }
 
+  get #location(): 'local' | 'remote' {
+    return this.#deps.control() === undefined ? 'remote' : 'local';
+  }
+
   /** Takes one sample per poll. Without a coordinator, the last sample remains, as in Groups. */
   async #sampleGroup(
     { topic, group }: SelectedPicture,
     offsets: readonly PartitionOffsets[],
     describedAt: number,
   ): Promise<GroupTopicSnapshot | null> {
-    const { connection, cluster, isScheduled = false } = this.#frame;
+    const { connection, cluster } = this.#frame;
     if (group === undefined || connection === undefined || cluster === undefined) return null;
     const key = JSON.stringify([group.groupId, topic.name, this.#deps.live.pollCount]);
     const hasNewData = key !== this.#sampleKey && group.lastKnown !== true && group.failure === undefined;
     if (!hasNewData && this.#group?.group === group.groupId) return this.#group;
     const source: GroupSource = {
-      isScheduled,
+      isScheduled: this.#location === 'remote',
       describedAt,
       describeGroup: async () => group,
       offsets: async () => offsets,
@@ -140,6 +146,7 @@ export class PictureSession {
     // The recorded lag only supplies the first rates, so the picture does not depend on that request.
     this.#group = await poll(source).catch(() => poll({ ...source, eddy: async () => undefined }));
     this.#sampleKey = key;
+    this.#sampledAt = this.#monotonicNow();
     return this.#group;
   }
 

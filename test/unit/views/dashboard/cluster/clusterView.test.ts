@@ -31,6 +31,7 @@ describe('the brokers of the Cluster view', () => {
     assert.ok(card.topics.some(({ partitions }) => partitions.length > 0));
     assert.ok(card.topics.every(({ partitions }) => partitions.every(({ role }) => role === 'off')));
     assert.deepEqual([card.leads, card.controller], [0, false]);
+    assert.ok(card.inSync === 0 && card.replicas > 0);
   });
 
   it('counts leaderless, under-replicated and moving partitions', () => {

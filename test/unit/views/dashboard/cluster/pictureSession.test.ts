@@ -57,13 +57,15 @@ class PicturePage {
   clients: readonly ClientSummary[] = [];
   /** The end offset of every leader. Without it, the query for the replicas fails. */
   endOffset: number | undefined = 0;
+  snapshotAgeMs = 0;
+  lagQueryCount = 0;
   onQuery = (): void => {};
   readonly #frame = {
-    connection: { service: { eddy: async () => undefined } },
+    connection: { service: { eddy: async () => void this.lagQueryCount++ } },
     cluster: this.live.snapshot.cluster,
     view: null as 'cluster' | null,
     isScheduled: false,
-    now: () => this.live.snapshot.at,
+    now: () => this.live.snapshot.at + this.snapshotAgeMs,
     post: () => {},
     postIfChanged: (update: DashboardUpdate) => {
       if (update.type === 'topicPicture') this.pictures.push(update.picture);
@@ -82,7 +84,7 @@ class PicturePage {
     },
   };
 
-  constructor(location: 'local' | 'remote') {
+  constructor(location: 'local' | 'remote' | 'remoteEddy') {
     this.#frame.isScheduled = location === 'remote';
     const dependencies = {
       l10n: englishFormatter,
@@ -106,6 +108,13 @@ class PicturePage {
     this.session.setActiveView('cluster');
     await nextTurn();
     return this.pictures.at(-1);
+  }
+
+  /** Returns the state of the group when no poll has ended for this long. */
+  async readGroupState(snapshotAgeMs: number): Promise<string | undefined> {
+    this.snapshotAgeMs = snapshotAgeMs;
+    await this.session.pollLocal();
+    return this.pictures.at(-1)?.group?.state;
   }
 
   hide(): void {
@@ -178,6 +187,12 @@ describe('PictureSession on a local cluster', () => {
     assert.deepEqual([picture?.group?.state, picture?.group?.lag], ['stale', 7]);
   });
 
+  it('reports a blocked poll, but does not count the hidden time', async () => {
+    page.snapshotAgeMs = 60_000;
+    assert.equal((await page.show({ groups: [billing] }))?.group?.state, 'stable');
+    assert.equal(await page.readGroupState(66_000), 'stale');
+  });
+
   async function isGrowing(endOffset: number | undefined, change: Partial<ClusterSnapshot> = {}) {
     page.endOffset = endOffset;
     return (await page.show(change))?.partitions[0]?.isGrowing;
@@ -242,6 +257,23 @@ describe('PictureSession on a remote cluster', () => {
     assert.equal(picture?.asOf, 12_000);
   });
 
+  it('does not mistake the poll interval of a remote Eddy for an outage', async () => {
+    const page = new PicturePage('remoteEddy');
+    await page.show({ groups: [billing] });
+    assert.deepEqual(
+      [await page.readGroupState(6_000), await page.readGroupState(20_000)],
+      ['stable', 'stale'],
+    );
+  });
+
+  it('measures the rate on a remote Eddy without a query, which could be denied', async () => {
+    const page = new PicturePage('remoteEddy');
+    await page.show({ at: 5_000, groups: [billing] });
+    const grown = createGroup({ members: billing.members }, { orders: [51, 2, 4] });
+    const picture = await page.show({ at: 10_000, groups: [grown] });
+    assert.deepEqual([page.lagQueryCount, picture?.group?.publishedPerSecond], [0, 10]);
+  });
+
   it('shows the replicas of a group that cannot be described any more', async () => {
     const page = new PicturePage('remote');
     await page.show({ groups: [billing] });
@@ -249,5 +281,6 @@ describe('PictureSession on a remote cluster', () => {
     const failure = { name: 'GROUP_AUTHORIZATION_FAILED', message: '', retriable: false };
     const picture = await page.show({ groups: [{ ...createGroup({ failure }, {}), progress: undefined }] });
     assert.deepEqual([page.pictures.length, picture?.partitions[0]?.lag], [2, null]);
+    assert.equal(picture?.group, null, 'a denial is not an outage of the coordinator');
   });
 });
