@@ -9,9 +9,14 @@ const sendsPerSecond = 20;
 export class NumberedTraffic {
   readonly #producer: Producer;
   readonly #sentAt: number[] = [];
+  readonly #topic: string;
+  readonly #partitionCount: number;
   #sendCount = 0;
 
-  private constructor(producer: Producer) {
+  /** The messages go to the first `partitionCount` partitions in turn. */
+  constructor(producer: Producer, topic = trafficTopic, partitionCount = partitions.length) {
+    this.#topic = topic;
+    this.#partitionCount = partitionCount;
     this.#producer = producer;
   }
 
@@ -35,13 +40,13 @@ export class NumberedTraffic {
   }
 
   async send(count: number): Promise<void> {
-    const partition = this.#sendCount++ % partitions.length;
+    const partition = this.#sendCount++ % this.#partitionCount;
     const messages = Array.from({ length: count }, () => {
       const number = this.#sentAt.push(performance.now());
       const value = JSON.stringify({ number, customer: 'Ada Lovelace', items: ['book', 'pen'], total: 42.5 });
       return { partition, key: `order-${number}`, value };
     });
-    await this.#producer.send({ topic: trafficTopic, messages });
+    await this.#producer.send({ topic: this.#topic, messages });
   }
 
   /** Publishes `rate` messages per second until the work ends. */

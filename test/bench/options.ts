@@ -3,6 +3,7 @@ import { parseArgs } from 'node:util';
 
 const usage = `Usage: npm run bench -- [--kafka] [--only TABLE,…] [--rounds N]
 The idle table also takes [--seconds N] [--profiles FOLDER].
+The clusterView table also takes [--seconds N].
 The storage tables also take [--megabytes N] [--partitions N] [--replicas N] [--compaction-seconds N].`;
 
 export const options = parseOptions();
@@ -34,7 +35,7 @@ function parseOptions() {
       only: values.only?.flatMap((names) => names.split(',')),
       /** Replaces each table's own number of rounds. */
       rounds: parseCount('rounds', values.rounds, 100),
-      /** The duration of each idle measurement. */
+      /** The duration of each measurement in the idle and clusterView tables. */
       seconds: parseCount('seconds', values.seconds, 3_600),
       /** The folder for CPU profiles. */
       profiles: values.profiles,

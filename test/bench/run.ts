@@ -33,6 +33,7 @@ const otherTables = [
   'flowView',
   'keyPress',
   'liveViews',
+  'clusterView',
   'idle',
 ];
 /** These tables write gigabytes, so they run only if `--only` names them. */
