@@ -31,9 +31,9 @@ describe('the Cluster view', () => {
   }
 
   async function startBroker(page: Page, id: number): Promise<void> {
-    const card = page.getByRole('article', { name: `Broker ${id}` });
-    await card.getByRole('button', { name: /^Start/ }).click();
-    await card.getByText('running', { exact: true }).waitFor();
+    const broker = page.getByRole('article', { name: `Broker ${id}` });
+    await broker.getByRole('button', { name: /^Start/ }).click();
+    await broker.getByText('running', { exact: true }).waitFor();
   }
 
   it('has broker faults, clients and publishers, but no timeline, for a cluster in another process', async () => {
@@ -94,6 +94,7 @@ describe('the Cluster view', () => {
     await page.locator('.strip').getByText('No broker is available').waitFor();
     for (const id of [1, 2, 3]) await startBroker(page, id);
     await page.getByText('3 brokers', { exact: true }).waitFor();
+    await button(page, 'More cluster actions').click();
     await waitForEqual(() => button(page, 'Clear all faults').isDisabled(), true);
   });
 });

@@ -115,12 +115,11 @@ describe('dashboard views with the example', function () {
     await page.setViewportSize(size);
   });
 
-  it('shows three brokers side by side', async () => {
+  it("shows three brokers with the replicas of the example's topic", async () => {
     await openView(page, 'Cluster');
-    const cards = page.getByRole('article');
-    await cards.nth(2).waitFor();
-    const tops = await Promise.all([0, 1, 2].map((index) => getTop(cards.nth(index))));
-    assert.equal(new Set(tops).size, 1);
+    await waitForEqual(() => page.locator('#cluster-topic').inputValue(), topic);
+    await assertInView(page.getByRole('article'), 3);
+    await assertInView(page.locator('.replica'), 9);
   });
 
   it('marks the group state as last known while the coordinator is down', async () => {

@@ -56,9 +56,12 @@ describe('a dashboard that is 930 px wide', () => {
     const { page } = cluster;
     await openView(page, 'Cluster');
     await killBroker(page, 2);
+    await button(page, 'More cluster actions').click();
+    await button(page, 'Show quorum and broker details').click();
+    await page.locator('.broker.down .facts').waitFor();
     await capture(page, 'laptop-brokers');
     const gap = await page
-      .locator('.broker.down dd')
+      .locator('.broker.down .facts > *')
       .evaluateAll(
         ([first, second]) =>
           (second?.getBoundingClientRect().left ?? 0) - (first?.getBoundingClientRect().right ?? 0),
@@ -66,14 +69,16 @@ describe('a dashboard that is 930 px wide', () => {
     assert.ok(gap >= 12, `the gap is ${gap} px`);
   });
 
-  it("separates the state from the controller's star in the narrowest card", async () => {
+  it("separates a broker's name from the controller's star in a narrow picture", async () => {
     const { page } = cluster;
+    await button(page, 'Show picture').click();
+    await page.locator('.topic-picture').waitFor();
     await page.setViewportSize({ width: 838, height: 640 });
-    await reach('the resized card', async () => {
-      const gap = await page.locator('.broker header .fact + .fact').evaluate((controller) => {
-        const state = document.createRange();
-        state.selectNodeContents(controller.previousElementSibling ?? controller);
-        return controller.getBoundingClientRect().left - state.getBoundingClientRect().right;
+    await reach('the resized picture', async () => {
+      const gap = await page.locator('.broker header .controller').evaluate((controller) => {
+        const name = document.createRange();
+        name.selectNodeContents(controller.parentElement?.querySelector('h2') ?? controller);
+        return controller.getBoundingClientRect().left - name.getBoundingClientRect().right;
       });
       assert.ok(gap >= 6, `the gap is ${gap} px`);
     });

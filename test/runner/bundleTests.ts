@@ -29,7 +29,7 @@ export const fallbackTests: readonly TestMapping[] = [
   [/^src\/analysis\/workspace\/(worker|analysis\/parser)/, 'e2e/lint'],
   [/^src\/(cluster\/server|services\/threads)\//, 'package/{startCluster,waitForGroup}'],
   [/^src\/services\/project\//, 'package/controlCommands'],
-  [/^webview\/(styles\/)?(cluster|clients)/, 'browser/cluster'],
+  [/^webview\/(styles\/)?(cluster|clients)/, 'browser/{cluster,clusterPicture}'],
   [/^webview\/(styles\/)?example/, 'browser/example'],
   [/^webview\/(styles\/)?flow/, 'browser/flow'],
   [/^webview\/(styles\/)?(assignment|chart|groups|practice|progress)/, 'browser/groups'],

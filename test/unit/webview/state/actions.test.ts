@@ -12,7 +12,7 @@ import * as groups from '../../../../webview/groups/groupsActions.ts';
 import * as records from '../../../../webview/messages/messagesActions.ts';
 import * as list from '../../../../webview/messages/messagesState.ts';
 import { openMessage } from '../../../../webview/messages/openMessage.ts';
-import { readState } from '../../../../webview/page/host.ts';
+import { readState, useChannel } from '../../../../webview/page/host.ts';
 import { selectLatestState } from '../../../../webview/page/saved.ts';
 import {
   getPracticeCount,
@@ -65,6 +65,7 @@ class FakePage {
   #unloadListeners: (() => void)[] = [];
 
   install(): void {
+    useChannel(undefined as never); // Removes the channel of an earlier test file.
     Object.assign(globalThis, {
       acquireVsCodeApi: () => ({
         postMessage: (message: DashboardRequest) => this.posted.push(message),
