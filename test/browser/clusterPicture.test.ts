@@ -95,6 +95,11 @@ describe('the picture of the Cluster view', () => {
     await assertArrowsOnLeaders();
     await assertAccessible(page, 'the picture');
     await capture(page, 'cluster-five-consumers');
+    await page.setViewportSize({ width: 360, height: 620 });
+    await assertArrowsOnLeaders();
+    await capture(page, 'cluster-beside-chat');
+    await assertReadable(page);
+    await page.setViewportSize({ width: 500, height: 620 });
   });
 
   it('fits beside an editor in both languages', async () => {

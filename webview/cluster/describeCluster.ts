@@ -41,7 +41,9 @@ export function describeReaders({ group, partitionCount }: TopicPicture): Cluste
     return { text, severity: 'warn' };
   }
   const text = describeAssignment(group, partitionCount);
-  if (group.warning === null) return { text };
+  // The assignment already describes a rebalance and a stopped group.
+  const status = group.state === 'stable' && group.ownerCount > 0 ? group.notableStatus : undefined;
+  if (group.warning === null) return { text: status === undefined ? text : `${text} · ${status}` };
   const subject = group.problemPartition === null ? '' : `P${group.problemPartition}: `;
   return { text: `${text} · ${subject}${group.warning}`, severity: 'warn' };
 }

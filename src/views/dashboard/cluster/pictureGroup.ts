@@ -29,6 +29,7 @@ export function buildPictureGroup(
     trend: snapshot.trend.kind,
     publishedPerSecond: snapshot.publishedPerSecond,
     warning: topicRow?.warning ?? null,
+    notableStatus: topicRow?.notableStatus,
     problemPartition: topicRow?.problemPartition ?? null,
     consumers: shown.map((consumer) => buildConsumer(consumer, snapshot)),
     ownerCount: owners.length,

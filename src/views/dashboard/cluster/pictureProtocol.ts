@@ -24,7 +24,6 @@ export interface PicturePartition extends LagCount {
   readonly partition: number;
   /** True if the leader's end offset has grown recently. */
   readonly isGrowing: boolean;
-  readonly committed: number | null;
   readonly replicas: readonly PictureReplica[];
 }
 
@@ -48,6 +47,8 @@ export interface PictureGroup extends LagCount {
   readonly publishedPerSecond: number | null;
   /** The localized status in this topic, if it needs attention. */
   readonly warning: string | null;
+  /** A status that need not be a warning, such as "slow or blocked". */
+  readonly notableStatus?: string | undefined;
   readonly problemPartition: number | null;
   /** The owners of the shown partitions, and then the consumers without a partition, up to a limit. */
   readonly consumers: readonly PictureConsumer[];

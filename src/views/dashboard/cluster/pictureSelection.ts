@@ -16,12 +16,17 @@ export interface SelectedPicture {
 
 export class PictureSelection {
   #topic = '';
+  /** Empty while the default has no traffic, so that the first topic with traffic replaces it. */
+  #retainedTopic = '';
   #group = '';
 
   /** A default replaces a topic that does not exist, or a group that does not read the topic. */
   select(target: PictureTarget, snapshot: ClusterSnapshot, clients: ClientList): SelectedPicture | undefined {
     const findTopic = (name: string) => snapshot.cluster.topics.find((topic) => topic.name === name);
-    const topic = findTopic(target.topic) ?? findTopic(this.#topic) ?? findDefaultTopic(snapshot, clients);
+    const retained =
+      findTopic(target.topic) ?? findTopic(this.#retainedTopic) ?? findBusyTopic(snapshot, clients);
+    this.#retainedTopic = retained?.name ?? '';
+    const topic = retained ?? findTopic(this.#topic) ?? findQuietTopic(snapshot);
     if (topic === undefined) return undefined;
     if (topic.name !== this.#topic) this.#group = '';
     this.#topic = topic.name;
@@ -38,18 +43,25 @@ export class PictureSelection {
   }
 }
 
-/** Prefers the busiest topic, then one with a consumer, and then one with messages. */
-function findDefaultTopic(snapshot: ClusterSnapshot, { clients }: ClientList): TopicInfo | undefined {
+/** Returns a topic with known traffic. It prefers one with a consumer, and then the busiest one. */
+function findBusyTopic(snapshot: ClusterSnapshot, { clients }: ClientList): TopicInfo | undefined {
   const topics = new Map(snapshot.cluster.topics.filter(isUserTopic).map((topic) => [topic.name, topic]));
   const writes = clients
     .flatMap((client) => client.writes)
     .sort((a, b) => b.messagesPerSecond - a.messagesPerSecond || b.messageCount - a.messageCount);
-  const assignments = snapshot.groups
-    .flatMap(({ members }) => members)
-    .flatMap((member) => member.assignment);
   const filled = snapshot.offsets.filter(({ low, high }) => high > low);
-  const used = [...writes, ...assignments, ...filled].find(({ topic }) => topics.has(topic));
-  if (used !== undefined) return topics.get(used.topic);
+  const busy = [...writes, ...filled].flatMap(({ topic }) => topics.get(topic) ?? []);
+  return findAssignedTopic(busy, snapshot) ?? busy[0];
+}
+
+function findQuietTopic(snapshot: ClusterSnapshot): TopicInfo | undefined {
+  const topics = snapshot.cluster.topics.filter(isUserTopic);
   // On a shared cluster, the first topic usually belongs to another team.
-  return snapshot.topicsAt === undefined ? [...topics.values()][0] : undefined;
+  return findAssignedTopic(topics, snapshot) ?? (snapshot.topicsAt === undefined ? topics[0] : undefined);
+}
+
+function findAssignedTopic(topics: readonly TopicInfo[], { groups }: ClusterSnapshot): TopicInfo | undefined {
+  const assignments = groups.flatMap(({ members }) => members).flatMap(({ assignment }) => assignment);
+  const names = new Set(assignments.map(({ topic }) => topic));
+  return topics.find(({ name }) => names.has(name));
 }

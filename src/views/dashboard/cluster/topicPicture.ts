@@ -79,7 +79,6 @@ function buildPartition(state: PartitionReplicas, input: PictureInput): PictureP
     isGrowing: hasLeader && input.growingPartitions.has(partition),
     lag: row?.lag ?? null,
     isApproximate: row?.isApproximate ?? false,
-    committed: row?.committed ?? null,
     replicas: state.replicas.map((replica) => ({
       broker: replica.nodeId,
       role: getRole(replica, state, input),

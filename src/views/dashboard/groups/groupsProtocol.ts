@@ -173,6 +173,8 @@ export interface TopicLagRow extends LagFields {
   readonly isOld: boolean;
   /** The localized status, if it needs attention. */
   readonly warning: string | null;
+  /** The localized status, unless the group is simply reading or caught up. */
+  readonly notableStatus?: string | undefined;
   /** The partition that `warning` is about. Undefined if it is about the whole topic. */
   readonly problemPartition?: number | undefined;
   /** The number of the topic's subscribers that have no partition. */

@@ -2,7 +2,10 @@
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
 import { listUnsubscribedTopics } from '../../../client/groups/groupsOfTopic.ts';
 import type { GroupDetail } from '../../../client/model.ts';
-import { describeStatus } from '../../../cluster/diagnosis/progress/describeProgress.ts';
+import {
+  describeNotableStatus,
+  describeStatus,
+} from '../../../cluster/diagnosis/progress/describeProgress.ts';
 import { needsAttention } from '../../../cluster/diagnosis/progress/needsAttention.ts';
 import { summarizeProgress } from '../../../cluster/diagnosis/progress/summarizeProgress.ts';
 import type { TopicLagRow } from './groupsProtocol.ts';
@@ -33,6 +36,7 @@ export function buildTopicRows(
       ...toLagFields(progress),
       isOld: oldTopics.has(topic),
       warning: hasProblem ? describeStatus(progress, l10n) : null,
+      notableStatus: progress && describeNotableStatus(progress, l10n),
       problemPartition: blamesPartition ? subject?.partition : undefined,
       idleCount: idleMembers.filter(({ subscribedTopics }) => subscribedTopics?.includes(topic)).length,
     };

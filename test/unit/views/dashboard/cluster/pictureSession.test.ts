@@ -146,6 +146,12 @@ describe('PictureSession on a local cluster', () => {
     it(`opens ${name}`, async () => assert.equal((await page.show(change))?.topic, expected));
   }
 
+  it('leaves a default without traffic, and prefers a busy topic that has a consumer', async () => {
+    await page.show();
+    page.clients = [createPublisher('orders', 1), createPublisher('payments', 5)];
+    assert.equal((await page.show({ groups: [billing] }))?.topic, 'orders');
+  });
+
   it('opens the busiest topic, and stays on it until it is deleted', async () => {
     page.clients = [createPublisher('orders', 1), createPublisher('payments', 5)];
     assert.deepEqual((await page.show())?.publishers, ['payments-app']);

@@ -96,7 +96,7 @@ describe('buildTopicPicture', () => {
 
   it('shows no lag without a group', () => {
     const { group, partitions } = drawPartition({ ends: [9] });
-    assert.deepEqual([group, partitions[0]?.lag, partitions[0]?.committed], [null, null, null]);
+    assert.deepEqual([group, partitions[0]?.lag], [null, null]);
   });
 
   const owners = [createMember('b', [0, 1]), createMember('c', [2])];
