@@ -91,6 +91,7 @@ describe('describeReaders', () => {
       [{ isShare: true, idleCount: 1 }, 'Consumers without a partition: 1 of 4'],
       [{ state: 'rebalancing', ownerCount: 0, idleCount: 3 }, 'The group is rebalancing'],
       [{ state: 'stale' }, '[warn] The group coordinator is not responding. This is the last known state.'],
+      [{ notableStatus: 'slow or blocked' }, 'Each consumer reads one partition · slow or blocked'],
       [{ warning: 'stuck' }, '[warn] Each consumer reads one partition · stuck'],
       [{ warning: 'stuck', problemPartition: 0 }, '[warn] Each consumer reads one partition · P0: stuck'],
     ];
