@@ -47,7 +47,7 @@ async function restartPracticeConsumers(
   const connection = await clusters.ensureConnection();
   if (connection === undefined) return;
   const starter = { profile: connection.service.profile, start: connection.startPracticeConsumer };
-  practicePool.setRate(null, messagesPerSecond);
+  practicePool.setGroupRate(group, messagesPerSecond);
   await practicePool.set(starter, { group, topic }, consumers, protocol);
   await runCommand('eddy.panel.open', { view: 'groups', group, topic });
 }

@@ -4,6 +4,7 @@ import type { LearnButton, LearnNotice, LearnPage, LearnRequest, OpenLesson } fr
 import type { Lesson, LessonAction } from './lesson.ts';
 import type { LessonController } from './lessonController.ts';
 import type { LessonRun } from './lessonRun.ts';
+import { showChart } from './lessons/sharing.ts';
 
 /** The state of `LessonController` that the view shows. */
 export type LearnState = Pick<
@@ -54,7 +55,11 @@ function buildLessonPage(state: LearnState, run: LessonRun, l10n: Localizer): Op
     progress: l10n.t('{0} of {1}', Math.min(done.length + 1, count), count),
     notice: buildNotice(state),
     warning: buildWarning(state, lesson, l10n),
-    done,
+    done: done.map(({ task, result, linksToChart }) => ({
+      task,
+      result,
+      link: linksToChart ? actionButton('chart', showChart(l10n)) : null,
+    })),
     step: currentStep === undefined ? null : buildStep(run, currentStep),
     why: { question, text: answer, button: actionButton('why', action) },
     next: next === undefined ? null : startButton(state, next, l10n),

@@ -19,8 +19,8 @@ export const learnRequest = requestUnion(() => [
   request('ready', {}),
   request('open', { lesson: z.string() }),
   // The user pressed a button: that of the current step (`step`), of the step's hint (`undo`), of the
-  // question below the step (`why`), or of the notice above it (`notice`).
-  request('press', { button: z.enum(['step', 'undo', 'why', 'notice']) }),
+  // question below the step (`why`), of the notice above it (`notice`), or of a result (`chart`).
+  request('press', { button: z.enum(['step', 'undo', 'why', 'notice', 'chart']) }),
   request('remove', {}),
 ]);
 
@@ -59,7 +59,11 @@ export interface OpenLesson {
   readonly notice: LearnNotice | null;
   /** Names the clients that the lesson will disconnect. */
   readonly warning: string | null;
-  readonly done: readonly { readonly task: string; readonly result: string }[];
+  readonly done: readonly {
+    readonly task: string;
+    readonly result: string;
+    readonly link: LearnButton | null;
+  }[];
   /** Null when all steps are done. */
   readonly step: OpenStep | null;
   readonly why: LearnNotice & { readonly question: string };

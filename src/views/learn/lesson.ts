@@ -20,6 +20,7 @@ export const lessonViews = {
   publish: { view: 'publish', topic: learnTopic },
   groups: { view: 'groups', topic: learnTopic, group: learnGroup },
   cluster: { view: 'cluster' },
+  picture: { view: 'cluster', topic: learnTopic, group: learnGroup },
 } as const satisfies Record<string, DashboardTarget>;
 
 /** The state of the cluster at one point in time. */
@@ -33,8 +34,8 @@ export interface LessonSnapshot {
   /** The client IDs of the connected applications. */
   readonly clients: readonly string[];
   /**
-   * The messages written to `learnTopic` since the lesson started. Empty unless the lesson sets
-   * `readsMessages`.
+   * The messages written to `learnTopic` since the lesson started, without the lesson's own traffic. Empty
+   * unless the lesson sets `readsMessages`.
    */
   readonly written: readonly WrittenMessage[];
   readonly shown: Readonly<Partial<DashboardViewState>>;
@@ -73,9 +74,11 @@ export type StepStatus =
     }
   | {
       readonly kind: 'completed';
+      /** It stays on the screen, so it reports what happened or states something that remains true. */
       readonly text: string;
       /** A topic that the user created in this step. It is deleted with the other lesson data. */
       readonly createdTopic?: string;
+      readonly linksToChart?: true;
     }
   /** The user did something other than the task. */
   | { readonly kind: 'offTrack'; readonly text: string; readonly undo: LessonAction };
@@ -105,8 +108,10 @@ export interface Lesson {
   readonly view: DashboardTarget;
   /** Creates the lesson topic before the first step. */
   readonly usesTopic?: true;
-  /** Publishes messages to the topic while the lesson is open. */
-  readonly hasTraffic?: true;
+  /** Publishes messages to the topic from the start of the lesson, or after a consumer has joined. */
+  readonly hasTraffic?: true | 'withConsumer';
+  /** The messages per second of each practice consumer, if it differs from the default. */
+  readonly consumerRate?: number;
   /** Reads the topic's messages, for checks that need them. */
   readonly readsMessages?: true;
   /** Requires three running brokers, and kills some of them. */
@@ -124,8 +129,7 @@ export interface LessonOperations {
   /** Publishes one message to the lesson topic for each order event. */
   publish(orders: readonly OrderEvent[]): Promise<void>;
   startTraffic(): void;
-  /** Sets the number of practice consumers. The rate applies to each consumer. */
-  setPracticeConsumers(count: number, messagesPerSecond?: number): Promise<void>;
+  setPracticeConsumers(count: number): Promise<void>;
   killConsumer(name: string): Promise<void>;
   changeNode(type: 'killNode' | 'startNode', nodeId: number): Promise<void>;
   show(target: DashboardTarget): Promise<unknown>;

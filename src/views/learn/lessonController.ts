@@ -15,8 +15,10 @@ import type { DashboardViewState } from '../dashboard/dashboardViewState.ts';
 import type { LearnRequest } from './learnProtocol.ts';
 import { type Lesson, type LessonAction, type LessonSnapshot, learnGroup, learnTopic } from './lesson.ts';
 import { LessonRun } from './lessonRun.ts';
+import { showChart } from './lessons/sharing.ts';
 import { type LessonToolDependencies, LessonTools } from './lessonTools.ts';
 import { findObstacle, type LessonObstacle } from './obstacles.ts';
+import { stableMembers } from './snapshotQueries.ts';
 import { WrittenMessages } from './writtenMessages.ts';
 
 export interface LessonControllerDependencies extends LessonToolDependencies {
@@ -54,13 +56,14 @@ export class LessonController {
   #lastVisibleMs = 0;
   /** True if the lesson's background publishing is paused, because the lesson has been hidden for a while. */
   #isTrafficPaused = false;
+  #awaitsConsumer = false;
   #topicWatch: Disposable | undefined;
   #stopPolling: (() => void) | undefined;
 
   constructor(dependencies: LessonControllerDependencies) {
     this.#deps = dependencies;
     this.lessons = dependencies.lessons;
-    this.#tools = new LessonTools(dependencies);
+    this.#tools = new LessonTools(dependencies, this.#written);
     this.#liveSubscription = dependencies.live.onDidChange(() => this.#fireChange());
   }
 
@@ -157,10 +160,15 @@ export class LessonController {
       if (this.#deps.embeddedCluster() === undefined) await this.#tools.startCluster();
       await this.#deps.live.refresh();
       if (lesson.usesTopic && !this.topics.includes(learnTopic)) await this.#tools.createTopic();
-      if (lesson.hasTraffic) this.#tools.startTraffic();
-      await lesson.setUp?.(this.#tools);
+      // Without a majority, the lesson still opens, so that the user can start the brokers.
+      const canReset = this.#deps.live.snapshot?.withoutMajority !== true;
+      if (lesson.usesTopic && lesson.view.group === learnGroup && canReset) await this.#tools.resetGroup();
+      this.#deps.practice.setGroupRate(learnGroup, lesson.consumerRate);
       const connection = this.#deps.connection();
       if (lesson.readsMessages && connection) await this.#written.start(connection.service);
+      if (lesson.hasTraffic === true) this.#tools.startTraffic();
+      this.#awaitsConsumer = lesson.hasTraffic === 'withConsumer';
+      await lesson.setUp?.(this.#tools);
       await this.#deps.live.refresh();
       const { snapshot } = this;
       if (snapshot === undefined) return;
@@ -172,7 +180,9 @@ export class LessonController {
   }
 
   async #close(): Promise<void> {
+    if (this.#run?.lesson.consumerRate !== undefined) this.#deps.practice.setGroupRate(learnGroup);
     this.#run = undefined;
+    this.#awaitsConsumer = false;
     this.#isTrafficPaused = false;
     this.#failure = undefined;
     this.#updatePolling();
@@ -193,6 +203,8 @@ export class LessonController {
         return run?.status.kind === 'offTrack' ? run.status.undo : undefined;
       case 'why':
         return run?.lesson.why.action;
+      case 'chart':
+        return showChart(this.#deps.l10n);
       case 'notice':
         return this.obstacle?.action;
     }
@@ -245,6 +257,10 @@ export class LessonController {
   #checkStep(): void {
     const { snapshot } = this;
     const run = this.#run;
+    if (this.#awaitsConsumer && snapshot !== undefined && stableMembers(snapshot) !== undefined) {
+      this.#awaitsConsumer = false;
+      this.#tools.startTraffic();
+    }
     const completed = snapshot && run?.update(snapshot, this.#deps.embeddedCluster()?.events.events ?? []);
     if (completed?.createdTopic !== undefined)
       this.#addToStoredList(this.#deps.workspaceState, topicsKey, completed.createdTopic);

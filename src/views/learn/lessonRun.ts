@@ -17,6 +17,7 @@ const maxSnapshots = 600;
 export interface CompletedStep {
   readonly task: string;
   readonly result: string;
+  readonly linksToChart?: true;
 }
 
 export class LessonRun {
@@ -78,7 +79,9 @@ export class LessonRun {
     this.#status = step.check(this.#history);
     if (this.#status.kind !== 'completed') return undefined;
     const completed = this.#status;
-    this.#done = [...this.#done, { task: step.task(this.#history), result: completed.text }];
+    const { text: result, linksToChart } = completed;
+    const done = { task: step.task(this.#history), result };
+    this.#done = [...this.#done, linksToChart ? { ...done, linksToChart } : done];
     this.#snapshots = [snapshot];
     this.#events = [];
     this.#status = { kind: 'waiting' };

@@ -3,8 +3,12 @@
  * operations use VS Code commands.
  */
 
+import { isPracticeClientId } from '../../base/practiceClientId.ts';
+import { requireDone } from '../../client/actionResult.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { deletePracticeGroup } from '../../client/groups/deleteGroup.ts';
+import { evictMembers } from '../../client/groups/removeMembers.ts';
+import { executeOffsetReset, planOffsetReset } from '../../client/groups/resetOffsets.ts';
 import { deletePracticeTopics } from '../../services/admin/topicDeletion.ts';
 import type { EmbeddedClusterControl } from '../../services/clusters/embedded/embeddedClusterControl.ts';
 import type { Activities } from '../../services/clusters/live/activities.ts';
@@ -19,6 +23,7 @@ import {
   type OrderEvent,
 } from './lesson.ts';
 import { ordersWithKeys, publishOrders } from './orders.ts';
+import type { WrittenMessages } from './writtenMessages.ts';
 
 export interface LessonToolDependencies {
   /**
@@ -42,17 +47,20 @@ export interface LessonConnection extends Pick<SessionConnection, 'startPractice
 
 const topicSettings = { partitions: 3, replicationFactor: 3 };
 const activityId = 'learn';
-const defaultConsumerRate = 50;
 /** In messages per second. */
 const trafficRate = 30;
 const sendIntervalMs = 200;
+const trafficKeys = { first: 1_000, count: 9_000 };
 
 export class LessonTools implements LessonOperations {
   readonly #deps: LessonToolDependencies;
+  readonly #written: WrittenMessages;
+  #sentCount = 0;
   #stopTrafficTimer: (() => void) | undefined;
   #sending: Promise<unknown> | undefined;
 
-  constructor(dependencies: LessonToolDependencies) {
+  constructor(dependencies: LessonToolDependencies, written: WrittenMessages) {
+    this.#written = written;
     this.#deps = dependencies;
   }
 
@@ -95,11 +103,28 @@ export class LessonTools implements LessonOperations {
     await this.#sending;
   }
 
-  async setPracticeConsumers(count: number, messagesPerSecond = defaultConsumerRate): Promise<void> {
+  async setPracticeConsumers(count: number): Promise<void> {
     const { service, startPracticeConsumer } = this.#connection;
     const starter = { profile: service.profile, start: startPracticeConsumer };
     await this.#deps.practice.set(starter, { group: learnGroup, topic: learnTopic }, count);
-    this.#deps.practice.setRate(null, messagesPerSecond);
+  }
+
+  /**
+   * Removes the practice consumers and the lag that earlier lessons have left. The offsets remain while the
+   * user's own application is in the group.
+   * @throws {KafkaError}
+   */
+  async resetGroup(): Promise<void> {
+    if (this.#deps.practice.view.group === learnGroup) await this.#deps.practice.closeAll();
+    const { service } = this.#connection;
+    const group = await service.describeGroup(learnGroup);
+    const topic = (await service.metadata()).topics.find(({ name }) => name === learnTopic);
+    if (topic === undefined || !group.members.every(({ clientId }) => isPracticeClientId(clientId))) return;
+    // A killed consumer is a member until its session times out.
+    await evictMembers(service, group, group.members);
+    const plan = await planOffsetReset(service, group, { topic, target: { kind: 'latest' } });
+    // A partition without a leader must not prevent the lesson from opening.
+    requireDone(await executeOffsetReset(service, { ...plan, leaderless: [] }));
   }
 
   async killConsumer(name: string): Promise<void> {
@@ -149,8 +174,9 @@ export class LessonTools implements LessonOperations {
     if (service === undefined) return void this.stopTraffic();
     const keys = Array.from(
       { length: (trafficRate * sendIntervalMs) / 1_000 },
-      () => `order-${Math.floor(Math.random() * 10_000)}`,
+      () => `order-${trafficKeys.first + (this.#sentCount++ % trafficKeys.count)}`,
     );
+    this.#written.ignoreOnce(keys);
     this.#sending = publishOrders(service, ordersWithKeys(keys))
       .catch(() => undefined)
       .finally(() => {

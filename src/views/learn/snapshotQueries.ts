@@ -2,7 +2,13 @@
 import type { GroupDetail, GroupMember, PartitionInfo } from '../../client/model.ts';
 import type { ClusterEvent, NodeRequest } from '../../cluster/server/control.ts';
 import type { ConsumerProgress } from '../dashboard/groups/practicePool.ts';
-import { type LessonSnapshot, learnGroup, learnTopic, type StepHistory } from './lesson.ts';
+import {
+  type LessonSnapshot,
+  learnGroup,
+  learnTopic,
+  type StepHistory,
+  type WrittenMessage,
+} from './lesson.ts';
 
 /** Returns the partitions of the lesson topic, or none if it does not exist. */
 export function topicPartitions({ reading }: LessonSnapshot): readonly PartitionInfo[] {
@@ -80,31 +86,44 @@ export function toLessonMember({ clientId, assignment }: GroupMember): LessonMem
   return { name: clientId, partitions: topicAssignment?.partitions ?? [] };
 }
 
-/**
- * Returns the latest snapshot that is at least `ageMs` old, or undefined if the step started more recently.
- */
-export function findSnapshotOlderThan(
+/** Returns the latest snapshot that is at least `ageMs` old, if the condition has held since then. */
+export function findSteadyStart(
   { snapshots, now }: StepHistory,
   ageMs: number,
+  condition: (snapshot: LessonSnapshot) => boolean,
 ): LessonSnapshot | undefined {
-  return snapshots.findLast(({ at }) => now.at - at >= ageMs);
+  const steady = snapshots.slice(snapshots.findLastIndex((snapshot) => !condition(snapshot)) + 1);
+  return steady.findLast(({ at }) => now.at - at >= ageMs);
 }
 
-export function isRunning({ nodes }: LessonSnapshot, nodeId: number): boolean {
-  return nodes.some((node) => node.nodeId === nodeId && node.state === 'running');
+/** Returns the time between two readings. A snapshot can repeat the reading of the previous one. */
+export function secondsBetween(earlier: LessonSnapshot, later: LessonSnapshot): number {
+  return Math.max(1, Math.round((later.reading.at - earlier.reading.at) / 1_000));
+}
+
+/** Returns the highest lag of the step, with the last snapshot that had it. */
+export function findPeakLag({ snapshots }: StepHistory): { snapshot: LessonSnapshot; lag: number } {
+  const samples = snapshots.map((snapshot) => ({ snapshot, lag: totalLag(snapshot) ?? 0 }));
+  return samples.reduce((peak, sample) => (sample.lag >= peak.lag ? sample : peak));
+}
+
+export function writtenSince(before: LessonSnapshot, now: LessonSnapshot): readonly WrittenMessage[] {
+  return now.written.slice(before.written.length);
 }
 
 /**
- * Returns the first practice consumer that was killed during the step, with its state and the time at which
- * the kill was detected.
+ * Returns the first matching practice consumer that was killed during the step, with its state and the time
+ * at which the kill was detected.
  */
-export function findKilledConsumer({
-  before,
-  snapshots,
-}: StepHistory): (ConsumerProgress & { readonly at: number }) | undefined {
+export function findKilledConsumer(
+  { before, snapshots }: StepHistory,
+  matches: (name: string) => boolean = () => true,
+): (ConsumerProgress & { readonly at: number }) | undefined {
   const alreadyKilled = new Set(before.consumers.filter(({ isKilled }) => isKilled).map(({ name }) => name));
   for (const { at, consumers } of snapshots) {
-    const killed = consumers.find(({ name, isKilled }) => isKilled && !alreadyKilled.has(name));
+    const killed = consumers.find(
+      ({ name, isKilled }) => isKilled && !alreadyKilled.has(name) && matches(name),
+    );
     if (killed !== undefined) return { ...killed, at };
   }
   return undefined;

@@ -9,9 +9,15 @@ const maxMessages = 1_000;
 export class WrittenMessages {
   #all: readonly WrittenMessage[] = [];
   #reading: Promise<Reading> | undefined;
+  readonly #ignoredKeys = new Set<string>();
 
   get all(): readonly WrittenMessage[] {
     return this.#all;
+  }
+
+  /** Omits the next message with each of these keys. A later copy by the user is collected. */
+  ignoreOnce(keys: readonly string[]): void {
+    for (const key of keys) this.#ignoredKeys.add(key);
   }
 
   /** @throws {KafkaError} */
@@ -40,7 +46,8 @@ export class WrittenMessages {
             offset,
             key: key === null ? null : Buffer.from(key).toString('utf8'),
           }));
-          this.#all = [...this.#all, ...written].slice(0, maxMessages);
+          const others = written.filter(({ key }) => !this.#ignoredKeys.delete(key ?? ''));
+          this.#all = [...this.#all, ...others].slice(0, maxMessages);
         },
         // The reader retries by itself. If the cluster has stopped, the lesson reports that.
         onError: () => undefined,
@@ -52,6 +59,7 @@ export class WrittenMessages {
     const reading = this.#reading;
     this.#reading = undefined;
     this.#all = [];
+    this.#ignoredKeys.clear();
     await reading?.then((reader) => reader.close()).catch(() => undefined);
   }
 }

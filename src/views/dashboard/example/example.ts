@@ -178,8 +178,8 @@ export class Example {
     const { group, consumers } = practice.view;
     if (group === exampleGroup && consumers.length > 0) return;
     const starter = { profile: service.profile, start: startPracticeConsumer };
+    practice.setGroupRate(exampleGroup, consumedPerSecond);
     await practice.set(starter, { group: exampleGroup, topic }, 1);
-    for (const { name } of practice.view.consumers) practice.setRate(name, consumedPerSecond);
   }
 
   async #createTopic(service: ExampleConnection['service']): Promise<string> {

@@ -164,7 +164,7 @@ export class GroupsSession implements ViewSession {
     if (group === undefined) return;
     this.#shownTopic = group?.topic || undefined;
     this.#frame.post({ type: 'group', group });
-    if (group !== null) {
+    if (group?.group === this.#pool.view.group) {
       this.#pool.forgetKilled(
         new Set(group.consumers.filter((consumer) => consumer.practice).map((consumer) => consumer.name)),
       );

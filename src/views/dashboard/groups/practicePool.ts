@@ -50,7 +50,9 @@ export class PracticePool {
    * metadata may still list a consumer that has left the group.
    */
   readonly #memberIds = new Set<string>();
-  #rate = defaultRate;
+  #userRate = defaultRate;
+  /** The example and the lessons have their own rates, which must not affect other groups. */
+  readonly #groupRates = new Map<string, number>();
   #lastStatusJson = '';
   readonly #queue = new TaskQueue();
 
@@ -128,13 +130,21 @@ export class PracticePool {
 
   /** Sets the rate of one consumer. If `name` is null, sets it for all current and future consumers. */
   setRate(name: string | null, messagesPerSecond: number): void {
-    this.#rate = name === null ? messagesPerSecond : this.#rate;
+    const { group } = this.#watchTarget;
+    if (name === null && this.#groupRates.has(group)) this.#groupRates.set(group, messagesPerSecond);
+    else if (name === null) this.#userRate = messagesPerSecond;
     for (const consumer of this.#running) {
       if (name === null || consumer.options.clientId === name) {
         consumer.setMessagesPerSecond(messagesPerSecond);
       }
     }
     this.#fireIfChanged();
+  }
+
+  /** Sets the rate of one group's current and future consumers. */
+  setGroupRate(group: string, messagesPerSecond = defaultRate): void {
+    this.#groupRates.set(group, messagesPerSecond);
+    if (group === this.#watchTarget.group) this.setRate(null, messagesPerSecond);
   }
 
   /**
@@ -178,6 +188,10 @@ export class PracticePool {
     this.#killed = [];
     this.#fireIfChanged();
     await Promise.all(running.map((consumer) => consumer.close()));
+  }
+
+  get #rate(): number {
+    return this.#groupRates.get(this.#watchTarget.group) ?? this.#userRate;
   }
 
   #start(starter: PracticeStarter): PracticeConsumer {

@@ -8,6 +8,10 @@ import {
   type StepHistory,
   type StepStatus,
 } from '../lesson.ts';
+import { findSteadyStart, nodeActions } from '../snapshotQueries.ts';
+
+/** Eddy returns leaders to their preferred brokers every 5 s, but the user's configs can turn that off. */
+const returnTimeoutMs = 20_000;
 
 export function openCluster(l10n: Localizer): LessonAction {
   return { label: l10n.t('Open Cluster'), run: (tools) => tools.show(lessonViews.cluster) };
@@ -37,6 +41,43 @@ export function downBrokers({ nodes }: LessonSnapshot): readonly number[] {
   return nodes.filter(({ state }) => state !== 'running').map(({ nodeId }) => nodeId);
 }
 
+/** Returns the last state before a broker went down. A role can move while the user reads the task. */
+export function findStateBeforeKill(history: StepHistory): LessonSnapshot {
+  const killedAt = Math.min(...downBrokers(history.now).flatMap((id) => findKillTime(history, id) ?? []));
+  const isBefore = (snapshot: LessonSnapshot) =>
+    snapshot.at <= killedAt && downBrokers(snapshot).length === 0;
+  return history.snapshots.findLast(isBefore) ?? history.before;
+}
+
+/** Returns undefined unless the broker was killed in this step, and is still down. */
+export function findKillTime(history: StepHistory, id: number): number | undefined {
+  if (!downBrokers(history.now).includes(id)) return undefined;
+  return nodeActions(history, 'killNode').findLast(({ nodeId }) => nodeId === id)?.at;
+}
+
+/** Waits until a role has returned to a restarted broker, and then completes with the text. */
+export function checkReturn(
+  history: StepHistory,
+  holderId: number,
+  text: string,
+  l10n: Localizer,
+): StepStatus {
+  const down = downBrokers(history.now);
+  if (down.length > 0)
+    return { kind: 'waiting', missing: l10n.t('Brokers that are down: {0}.', down.join(', ')) };
+  if (downBrokers(history.before).includes(holderId)) return { kind: 'completed', text };
+  const start = findSteadyStart(history, returnTimeoutMs, (snapshot) => downBrokers(snapshot).length === 0);
+  if (start === undefined || holderId < 0) return { kind: 'waiting' };
+  return {
+    kind: 'completed',
+    text: l10n.t(
+      'After {0} s, broker {1} still had the role. auto.leader.rebalance.enable returns it to the preferred broker.',
+      returnTimeoutMs / 1_000,
+      holderId,
+    ),
+  };
+}
+
 /**
  * Returns the status of a step in which the user must kill a broker, before that broker has been killed. The
  * status is `offTrack` if a broker went down in another way.
@@ -57,16 +98,19 @@ export function statusBeforeKill({ now }: StepHistory, targetId: number, l10n: L
 /**
  * Returns the step that starts the killed brokers again. It is the last step of a lesson that kills brokers.
  */
-export function startDownBrokers(l10n: Localizer): Pick<LessonStep, 'task' | 'action'> {
+export function startDownBrokers(l10n: Localizer, whereToLook = ''): Pick<LessonStep, 'task' | 'action'> {
   return {
     task: ({ before }) => {
       const down = downBrokers(before);
-      return down.length === 1
-        ? l10n.t('Start broker {0} again.', down[0] ?? 0)
-        : l10n.t('Start all brokers again.');
+      const task =
+        down.length === 1
+          ? l10n.t('Start broker {0} again.', down[0] ?? 0)
+          : l10n.t('Start all brokers again.');
+      return `${task} ${whereToLook}`.trim();
     },
     action: ({ now }) => {
       const down = downBrokers(now);
+      if (down.length === 0) return undefined;
       return down.length === 1
         ? startBroker(l10n, down[0] ?? 0)
         : {

@@ -7,8 +7,16 @@ import {
   lessonViews,
   type StepStatus,
 } from '../lesson.ts';
-import { eventsSince, nodeActions } from '../snapshotQueries.ts';
-import { downBrokers, killBroker, openCluster, startDownBrokers, statusBeforeKill } from './brokers.ts';
+import { eventsSince, findSteadyStart } from '../snapshotQueries.ts';
+import {
+  downBrokers,
+  findKillTime,
+  findStateBeforeKill,
+  killBroker,
+  openCluster,
+  startDownBrokers,
+  statusBeforeKill,
+} from './brokers.ts';
 
 /**
  * How long to wait before concluding that there is no election. An election normally takes less than a
@@ -21,7 +29,8 @@ export function controllerLesson(l10n: Localizer): Lesson {
     id: 'controller',
     title: l10n.t('The controller'),
     minutes: 2,
-    view: lessonViews.cluster,
+    view: lessonViews.picture,
+    usesTopic: true,
     killsBrokers: true,
     steps: [killController(l10n), loseMajority(l10n), startAgain(l10n)],
     why: {
@@ -34,15 +43,19 @@ export function controllerLesson(l10n: Localizer): Lesson {
 
 export function killController(l10n: Localizer): LessonStep {
   return {
-    task: ({ before }) => l10n.t('Kill broker {0}, the controller.', activeControllerId(before)),
-    action: ({ before, now }) => killBroker(l10n, now, activeControllerId(before)),
+    task: (history) =>
+      l10n.t(
+        'Kill broker {0}, the controller. Watch the star move to another broker.',
+        activeControllerId(findStateBeforeKill(history)),
+      ),
+    action: (history) => killBroker(l10n, history.now, activeControllerId(findStateBeforeKill(history))),
     check: (history): StepStatus => {
-      const previous = activeControllerId(history.before);
-      const killed = nodeActions(history, 'killNode').find(({ nodeId }) => nodeId === previous);
-      if (killed !== undefined) {
-        const next = eventsSince(history, 'controller', killed.at)[0];
+      const previous = activeControllerId(findStateBeforeKill(history));
+      const killedAt = findKillTime(history, previous);
+      if (killedAt !== undefined) {
+        const next = eventsSince(history, 'controller', killedAt)[0];
         if (next === undefined) return { kind: 'waiting', missing: l10n.t('No controller is elected yet.') };
-        const text = l10n.t('Broker {0} was elected after {1} ms.', next.nodeId, next.at - killed.at);
+        const text = l10n.t('Broker {0} was elected after {1} ms.', next.nodeId, next.at - killedAt);
         return { kind: 'completed', text };
       }
       return statusBeforeKill(history, previous, l10n);
@@ -52,7 +65,7 @@ export function killController(l10n: Localizer): LessonStep {
 
 function loseMajority(l10n: Localizer): LessonStep {
   return {
-    task: () => l10n.t('Kill one more broker.'),
+    task: () => l10n.t('Kill one more broker. Watch the star disappear.'),
     action: ({ now }) => {
       const next = now.nodes.find(({ state }) => state === 'running')?.nodeId;
       return next === undefined || !hasMajority(now) ? undefined : killBroker(l10n, now, next);
@@ -70,7 +83,7 @@ function loseMajority(l10n: Localizer): LessonStep {
         return { kind: 'waiting' };
       }
       const text = l10n.t(
-        'No controller can be elected: {0} of {1} is not a majority.',
+        'No controller was elected, because {0} of {1} is not a majority.',
         running,
         nodes.length,
       );
@@ -81,16 +94,28 @@ function loseMajority(l10n: Localizer): LessonStep {
 
 function startAgain(l10n: Localizer): LessonStep {
   return {
-    ...startDownBrokers(l10n),
-    check: ({ now }): StepStatus => {
+    ...startDownBrokers(l10n, l10n.t('Watch which broker gets the star.')),
+    check: (history): StepStatus => {
+      const { now } = history;
       const down = downBrokers(now);
       const { controllerId } = now.reading.cluster;
       if (down.length > 0) {
         return { kind: 'waiting', missing: l10n.t('Brokers that are down: {0}.', down.join(', ')) };
       }
-      return controllerId < 0 || now.reading.withoutMajority
-        ? { kind: 'waiting', missing: l10n.t('No controller is elected yet.') }
-        : { kind: 'completed', text: l10n.t('Broker {0} is the controller.', controllerId) };
+      // The metadata can be older than the election, and a second election can follow.
+      const isUnchanged = (snapshot: LessonSnapshot): boolean =>
+        downBrokers(snapshot).length === 0 && activeControllerId(snapshot) === controllerId;
+      if (
+        controllerId < 0 ||
+        now.reading.withoutMajority ||
+        !findSteadyStart(history, noElectionMs, isUnchanged)
+      )
+        return { kind: 'waiting', missing: l10n.t('No controller is elected yet.') };
+      const text = l10n.t(
+        'The majority elected broker {0}. Unlike a leader, the controller does not return to a restarted broker: only an election changes it.',
+        controllerId,
+      );
+      return { kind: 'completed', text };
     },
   };
 }

@@ -9,23 +9,25 @@ import {
   type StepHistory,
   type StepStatus,
 } from '../lesson.ts';
+import { committedOffsets, eventsSince, findLessonGroup, stableMembers } from '../snapshotQueries.ts';
 import {
-  committedOffsets,
-  eventsSince,
-  findLessonGroup,
-  nodeActions,
-  stableMembers,
-} from '../snapshotQueries.ts';
-import { downBrokers, killBroker, openCluster, startDownBrokers, statusBeforeKill } from './brokers.ts';
+  checkReturn,
+  findKillTime,
+  findStateBeforeKill,
+  killBroker,
+  openCluster,
+  startDownBrokers,
+  statusBeforeKill,
+} from './brokers.ts';
 
 export function coordinatorLesson(l10n: Localizer): Lesson {
   return {
     id: 'coordinator',
     title: l10n.t('The group coordinator'),
     minutes: 2,
-    view: lessonViews.cluster,
+    view: lessonViews.picture,
     usesTopic: true,
-    hasTraffic: true,
+    hasTraffic: 'withConsumer',
     killsBrokers: true,
     steps: [leaveGroup(l10n), killCoordinator(l10n), startAgain(l10n)],
     why: {
@@ -40,7 +42,8 @@ export function coordinatorLesson(l10n: Localizer): Lesson {
 
 function leaveGroup(l10n: Localizer): LessonStep {
   return {
-    task: () => l10n.t('Run 3 consumers, then stop one of them.'),
+    task: () =>
+      l10n.t('Run 3 consumers, then stop one of them. The broker with the flag is their coordinator.'),
     action: ({ now }) => {
       const isFull = (stableMembers(now)?.length ?? 0) >= 3;
       return isFull
@@ -53,12 +56,13 @@ function leaveGroup(l10n: Localizer): LessonStep {
         ({ event }) =>
           event.type === 'rebalance' && event.groupId === learnGroup && event.reason.type === 'memberLeft',
       );
-      if (leaveEvent === undefined || members === undefined || members.length === 0) {
+      const isReadAfterLeave = leaveEvent !== undefined && history.now.reading.at >= leaveEvent.at;
+      if (!isReadAfterLeave || members === undefined || members.length === 0) {
         const missing = l10n.t('Members of the group: {0}. No member has left yet.', members?.length ?? 0);
         return { kind: 'waiting', ...(leaveEvent === undefined && { missing }) };
       }
       const text = l10n.t(
-        'Broker {0}, the group coordinator, started a rebalance. The remaining consumers now read all partitions.',
+        'As the coordinator, broker {0} started a rebalance. The remaining consumers took over all partitions.',
         coordinatorId(history.now),
       );
       return { kind: 'completed', text };
@@ -68,11 +72,15 @@ function leaveGroup(l10n: Localizer): LessonStep {
 
 function killCoordinator(l10n: Localizer): LessonStep {
   return {
-    task: ({ before }) => l10n.t('Kill broker {0}, the group coordinator.', coordinatorId(before)),
-    action: ({ before, now }) => killBroker(l10n, now, coordinatorId(before)),
+    task: (history) =>
+      l10n.t(
+        'Kill broker {0}, the group coordinator. Watch the flag move to another broker.',
+        coordinatorId(findStateBeforeKill(history)),
+      ),
+    action: (history) => killBroker(l10n, history.now, coordinatorId(findStateBeforeKill(history))),
     check: (history): StepStatus => {
-      const [previous, next] = [coordinatorId(history.before), coordinatorId(history.now)];
-      if (nodeActions(history, 'killNode').some(({ nodeId }) => nodeId === previous)) {
+      const [previous, next] = [coordinatorId(findStateBeforeKill(history)), coordinatorId(history.now)];
+      if (findKillTime(history, previous) !== undefined) {
         return next >= 0 &&
           next !== previous &&
           stableMembers(history.now) !== undefined &&
@@ -87,17 +95,15 @@ function killCoordinator(l10n: Localizer): LessonStep {
 
 function startAgain(l10n: Localizer): LessonStep {
   return {
-    ...startDownBrokers(l10n),
-    check: ({ now }): StepStatus =>
-      downBrokers(now).length === 0
-        ? {
-            kind: 'completed',
-            text: l10n.t(
-              'All brokers are running. Broker {0} remains the group coordinator.',
-              coordinatorId(now),
-            ),
-          }
-        : { kind: 'waiting', missing: l10n.t('Brokers that are down: {0}.', downBrokers(now).join(', ')) },
+    ...startDownBrokers(l10n, l10n.t('Watch the flag return.')),
+    check: (history): StepStatus => {
+      const coordinator = coordinatorId(history.now);
+      const text = l10n.t(
+        'Broker {0} became the coordinator again. The coordinator is the leader of a partition of __consumer_offsets, so it returns like any leader.',
+        coordinator,
+      );
+      return checkReturn(history, coordinator, text, l10n);
+    },
   };
 }
 

@@ -8,10 +8,9 @@ import {
   type LessonStep,
   lessonViews,
   type StepStatus,
-  type WrittenMessage,
 } from '../lesson.ts';
 import { orderEvents, ordersWithKeys } from '../orders.ts';
-import { topicPartitions } from '../snapshotQueries.ts';
+import { topicPartitions, writtenSince } from '../snapshotQueries.ts';
 
 const firstKey = 'order-17';
 const messageCount = 3;
@@ -104,13 +103,14 @@ function ownKey(l10n: Localizer): LessonStep {
       const written = writtenSince(before, now);
       const message = written.find(({ key }) => key !== null && key !== '' && !/^order-\d+$/.test(key));
       if (message !== undefined) {
-        const { key, partition } = message;
+        const key = String(message.key);
         const partitionCount = topicPartitions(now).length;
         const text = l10n.t(
           'With {0} partitions, the key {1} always belongs to partition {2}.',
           partitionCount,
-          String(key),
-          partition,
+          key,
+          // The user may have selected another partition for this message.
+          partitionForKey(Buffer.from(key), partitionCount),
         );
         return { kind: 'completed', text };
       }
@@ -120,10 +120,6 @@ function ownKey(l10n: Localizer): LessonStep {
       return { kind: 'waiting', missing };
     },
   };
-}
-
-function writtenSince(before: LessonSnapshot, now: LessonSnapshot): readonly WrittenMessage[] {
-  return now.written.slice(before.written.length);
 }
 
 /** Returns the first order key that maps to a different partition than `firstKey`. */

@@ -3,22 +3,27 @@ import type { Localizer } from '../../../base/localizer.ts';
 import {
   type Lesson,
   type LessonAction,
+  type LessonSnapshot,
   type LessonStep,
   learnGroup,
   lessonViews,
   type StepStatus,
 } from '../lesson.ts';
 import {
+  committedOffsets,
   findLessonGroup,
-  findSnapshotOlderThan,
+  findPeakLag,
+  findSteadyStart,
   newMessageCounts,
+  secondsBetween,
+  stableMembers,
   sum,
   totalLag,
 } from '../snapshotQueries.ts';
 
 const slowRate = 10;
 /** The period over which rates are measured. */
-const rateWindowMs = 3_000;
+const rateWindowMs = 4_000;
 const minMessagesPerSecond = 20;
 const highLag = 50;
 const lowLag = 30;
@@ -30,6 +35,7 @@ export function lagLesson(l10n: Localizer): Lesson {
     minutes: 3,
     view: lessonViews.groups,
     usesTopic: true,
+    consumerRate: slowRate,
     steps: [traffic(l10n), slowConsumer(l10n), fastConsumer(l10n)],
     why: {
       question: l10n.t('Why does lag matter?'),
@@ -46,17 +52,22 @@ function traffic(l10n: Localizer): LessonStep {
     task: () => l10n.t('Publish 30 messages per second.'),
     action: () => ({ label: l10n.t('Start traffic'), run: (tools) => tools.startTraffic() }),
     check: (history): StepStatus => {
-      const earlier = findSnapshotOlderThan(history, rateWindowMs);
+      const earlier = findSteadyStart(
+        history,
+        rateWindowMs,
+        (now) => newMessageCounts({ ...history, now }).length > 0,
+      );
       const arrived = sum(
         newMessageCounts({ ...history, before: earlier ?? history.now }).map(({ count }) => count),
       );
-      const perSecond = earlier === undefined ? 0 : (arrived * 1_000) / (history.now.at - earlier.at);
+      const seconds = secondsBetween(earlier ?? history.now, history.now);
+      const perSecond = arrived / seconds;
       return perSecond < minMessagesPerSecond
         ? {
             kind: 'waiting',
             missing: l10n.t('Messages arriving per second: {0}.', Math.round(perSecond)),
           }
-        : { kind: 'completed', text: l10n.t('{0} messages arrive per second.', Math.round(perSecond)) };
+        : { kind: 'completed', text: l10n.t('{0} messages arrived in {1} s.', arrived, seconds) };
     },
   };
 }
@@ -66,7 +77,7 @@ function slowConsumer(l10n: Localizer): LessonStep {
     task: () => l10n.t('Read them with one slow consumer.'),
     action: () => ({
       label: l10n.t('Start a slow consumer'),
-      run: (tools) => tools.setPracticeConsumers(1, slowRate),
+      run: (tools) => tools.setPracticeConsumers(1),
     }),
     check: (history): StepStatus => {
       const members = findLessonGroup(history.now)?.members.length ?? 0;
@@ -74,33 +85,37 @@ function slowConsumer(l10n: Localizer): LessonStep {
         const missing = l10n.t('Members of the group {0}: {1}. One is needed.', learnGroup, members);
         return { kind: 'waiting', missing };
       }
-      const earlier = findSnapshotOlderThan(history, rateWindowMs);
+      // Before the consumer's first fetch, the lag may be incomplete.
+      const earlier = findSteadyStart(history, rateWindowMs, isConsuming);
       const [from, to] = [earlier && totalLag(earlier), totalLag(history.now)];
       if (earlier === undefined || from === undefined || to === undefined) return { kind: 'waiting' };
-      const perSecond = ((to - from) * 1_000) / (history.now.at - earlier.at);
-      return perSecond >= 1 && to > highLag
+      const seconds = secondsBetween(earlier, history.now);
+      return to - from >= seconds && to > highLag
         ? {
             kind: 'completed',
-            text: l10n.t('The lag grows by {0} messages per second.', Math.round(perSecond)),
+            text: l10n.t('The lag grew from {0} to {1} in {2} s.', from, to, seconds),
           }
         : { kind: 'waiting', missing: l10n.t('The lag is {0} and is barely growing.', to) };
     },
   };
 }
 
+function isConsuming(snapshot: LessonSnapshot): boolean {
+  return stableMembers(snapshot)?.length === 1 && committedOffsets(snapshot).size > 0;
+}
+
 function fastConsumer(l10n: Localizer): LessonStep {
   return {
     task: () => l10n.t('Speed up the consumer to 50 messages per second.'),
     action: () => openGroups(l10n),
-    check: ({ snapshots, now }): StepStatus => {
-      const lags = snapshots.map((snapshot) => ({ at: snapshot.at, lag: totalLag(snapshot) ?? 0 }));
-      const highest = lags.reduce((max, sample) => (sample.lag >= max.lag ? sample : max));
-      const current = totalLag(now);
+    check: (history): StepStatus => {
+      const highest = findPeakLag(history);
+      const current = totalLag(history.now);
       if (current === undefined || current >= lowLag || highest.lag <= highLag) {
         const missing = l10n.t('The lag is {0}. Raise the speed of the practice consumer.', current ?? '?');
         return { kind: 'waiting', missing };
       }
-      const seconds = Math.round((now.at - highest.at) / 1_000);
+      const seconds = secondsBetween(highest.snapshot, history.now);
       return { kind: 'completed', text: l10n.t('The consumer caught up in {0} s.', seconds) };
     },
   };

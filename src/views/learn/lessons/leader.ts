@@ -6,18 +6,19 @@ import {
   type LessonStep,
   learnTopic,
   lessonViews,
-  type StepHistory,
   type StepStatus,
 } from '../lesson.ts';
 import { ordersWithKeys } from '../orders.ts';
+import { eventsSince, topicPartitions, writtenSince } from '../snapshotQueries.ts';
 import {
-  eventsSince,
-  isRunning,
-  newMessageCounts,
-  nodeActions,
-  topicPartitions,
-} from '../snapshotQueries.ts';
-import { killBroker, openCluster, startDownBrokers, statusBeforeKill } from './brokers.ts';
+  checkReturn,
+  findKillTime,
+  findStateBeforeKill,
+  killBroker,
+  openCluster,
+  startDownBrokers,
+  statusBeforeKill,
+} from './brokers.ts';
 
 const watchedPartition = `${learnTopic}-0`;
 
@@ -26,9 +27,12 @@ export function leaderLesson(l10n: Localizer): Lesson {
     id: 'leader',
     title: l10n.t('A leader fails'),
     minutes: 2,
-    view: lessonViews.cluster,
+    view: lessonViews.picture,
     usesTopic: true,
+    hasTraffic: true,
+    readsMessages: true,
     killsBrokers: true,
+    setUp: (tools) => tools.setPracticeConsumers(1),
     steps: [killLeader(l10n), publishOne(l10n), startAgain(l10n)],
     why: {
       question: l10n.t('Why does a partition need a leader?'),
@@ -40,20 +44,28 @@ export function leaderLesson(l10n: Localizer): Lesson {
 
 function killLeader(l10n: Localizer): LessonStep {
   return {
-    task: ({ before }) => l10n.t('Kill broker {0}, the leader of partition 0.', firstPartitionLeader(before)),
-    action: ({ before, now }) => killBroker(l10n, now, firstPartitionLeader(before)),
+    task: (history) =>
+      l10n.t(
+        'Kill broker {0}, the leader of partition 0. Watch the arrows of P0 move.',
+        firstPartitionLeader(findStateBeforeKill(history)),
+      ),
+    action: (history) => killBroker(l10n, history.now, firstPartitionLeader(findStateBeforeKill(history))),
     check: (history): StepStatus => {
-      const previous = firstPartitionLeader(history.before);
-      const killed = nodeActions(history, 'killNode').find(({ nodeId }) => nodeId === previous);
-      if (killed !== undefined) {
-        const next = eventsSince(history, 'leader', killed.at).find(
+      const previous = firstPartitionLeader(findStateBeforeKill(history));
+      const killedAt = findKillTime(history, previous);
+      if (killedAt !== undefined) {
+        const next = eventsSince(history, 'leader', killedAt).find(
           ({ partitions, leader }) =>
             leader >= 0 && leader !== previous && partitions.includes(watchedPartition),
         );
         if (next === undefined) {
           return { kind: 'waiting', missing: l10n.t('Partition 0 has no new leader yet.') };
         }
-        const text = l10n.t('Broker {0} is the new leader after {1} ms.', next.leader, next.at - killed.at);
+        const text = l10n.t(
+          'Broker {0} became the leader after {1} ms. Only the leader serves clients, while followers copy its messages.',
+          next.leader,
+          next.at - killedAt,
+        );
         return { kind: 'completed', text };
       }
       return statusBeforeKill(history, previous, l10n);
@@ -63,17 +75,19 @@ function killLeader(l10n: Localizer): LessonStep {
 
 function publishOne(l10n: Localizer): LessonStep {
   return {
-    task: () => l10n.t('Publish a message. Does it still work?'),
+    task: () =>
+      l10n.t('Publish a message yourself. Note that the offsets of the killed broker no longer grow.'),
     action: () => ({
       label: l10n.t('Publish 1 message'),
       run: (tools) => tools.publish(ordersWithKeys([`order-${Date.now() % 1_000}`])),
     }),
     check: (history): StepStatus => {
-      const [arrived] = newMessageCounts(history);
+      const [arrived] = writtenSince(history.before, history.now);
       const target = topicPartitions(history.now).find(({ partition }) => partition === arrived?.partition);
       if (target === undefined) return { kind: 'waiting', missing: l10n.t('No message arrived.') };
       const text = l10n.t(
-        'Yes. Replicas that have it: {0} of {1}.',
+        'It arrived in partition {0}, while {1} of {2} replicas were in sync.',
+        target.partition,
         target.isr.length,
         target.replicas.length,
       );
@@ -84,32 +98,16 @@ function publishOne(l10n: Localizer): LessonStep {
 
 function startAgain(l10n: Localizer): LessonStep {
   return {
-    ...startDownBrokers(l10n),
+    ...startDownBrokers(l10n, l10n.t('Watch its bars catch up, and the arrows of P0 return.')),
     check: (history): StepStatus => {
-      const first = topicPartitions(history.now).find(({ partition }) => partition === 0);
-      const started = nodeActions(history, 'startNode').at(-1);
-      const isFullyInSync = first !== undefined && first.isr.length === first.replicas.length;
-      if (!isFullyInSync || !history.now.nodes.every(({ nodeId }) => isRunning(history.now, nodeId))) {
-        return { kind: 'waiting', missing: l10n.t('Partition 0 is not in sync on all its replicas yet.') };
-      }
-      const seconds =
-        (((started && syncedAt(history, started.at)) ?? history.now.at) - (started?.at ?? history.now.at)) /
-        1_000;
+      const leader = firstPartitionLeader(history.now);
       const text = l10n.t(
-        'In sync again after {0} s. The leader is broker {1}.',
-        seconds.toFixed(1),
-        first.leader,
+        'Broker {0} copied what it had missed, and became the leader again. By default, Kafka returns leaders every 5 minutes, and Eddy every 5 s.',
+        leader,
       );
-      return { kind: 'completed', text };
+      return checkReturn(history, leader, text, l10n);
     },
   };
-}
-
-/** Returns the time at which the partition's ISR last grew. */
-function syncedAt(history: StepHistory, sinceMs: number): number | undefined {
-  return eventsSince(history, 'isr', sinceMs).findLast(
-    ({ change, partitions }) => change === 'grows' && partitions.includes(watchedPartition),
-  )?.at;
 }
 
 function firstPartitionLeader(snapshot: LessonSnapshot): number {

@@ -20,7 +20,7 @@ export function partitionsLesson(l10n: Localizer): Lesson {
     id: 'partitions',
     title: l10n.t('Partitions and offsets'),
     minutes: 2,
-    view: lessonViews.cluster,
+    view: lessonViews.picture,
     steps: [createTopic(l10n), publishOrders(l10n), showMessages(l10n)],
     why: {
       question: l10n.t('Why does a topic have several partitions?'),
@@ -54,10 +54,7 @@ function createTopic(l10n: Localizer): LessonStep {
       if (leaders.has(-1)) {
         return { kind: 'waiting', missing: l10n.t('Not every partition has a leader yet.') };
       }
-      const text =
-        leaders.size === 1
-          ? l10n.t('Its partition leaders are on 1 broker.')
-          : l10n.t('Its partition leaders are on {0} brokers.', leaders.size);
+      const text = l10n.t('Each of its {0} partitions has one broker as its leader.', existing.length);
       return { kind: 'completed', text };
     },
   };
@@ -84,7 +81,13 @@ function publishOrders(l10n: Localizer): LessonStep {
         return { kind: 'waiting', missing: l10n.t('All messages are in one partition. Use different keys.') };
       }
       const parts = arrived.map((entry) => l10n.t('{0} in partition {1}', entry.count, entry.partition));
-      return { kind: 'completed', text: l10n.t('New messages: {0}.', parts.join(', ')) };
+      return {
+        kind: 'completed',
+        text: l10n.t(
+          'New messages: {0}. Kafka stores messages on disk, which Eddy does if you set eddy.cluster.persistence to workspace.',
+          parts.join(', '),
+        ),
+      };
     },
   };
 }

@@ -50,11 +50,15 @@ function stopAll(l10n: Localizer): LessonStep {
       if (committed === undefined) {
         return { kind: 'waiting', missing: l10n.t('The group has not committed an offset yet.') };
       }
-      if (findLessonGroup(now)?.state !== 'Empty') {
+      if (findLessonGroup(now)?.state !== 'Empty' || now.consumers.some(({ isKilled }) => !isKilled)) {
         return { kind: 'waiting', missing: l10n.t('The group still has members.') };
       }
       const [partition, offset] = committed;
-      const text = l10n.t('The committed offset of partition {0} is {1}.', partition, String(offset));
+      const text = l10n.t(
+        'When the group stopped, its committed offset in partition {0} was {1}.',
+        partition,
+        String(offset),
+      );
       return { kind: 'completed', text };
     },
   };
@@ -66,8 +70,9 @@ function runAgain(l10n: Localizer): LessonStep {
     action: () => runOne(l10n),
     check: ({ before, now }): StepStatus => {
       const committed = committedOffsets(before);
-      const read = now.consumers.flatMap((consumer) => consumer.read);
-      const resumed = read.find(({ partition, first }) => committed.get(partition) === first);
+      const read = now.consumers.filter(({ isKilled }) => !isKilled).flatMap((consumer) => consumer.read);
+      // The previous result names the first partition.
+      const resumed = read.find(({ partition }) => partition === [...committed.keys()][0]);
       if (resumed === undefined) {
         return { kind: 'waiting', missing: l10n.t('No consumer has read a message yet.') };
       }

@@ -14,31 +14,29 @@ import {
 import {
   findKilledConsumer,
   findLessonGroup,
+  findPeakLag,
   type LessonMember,
+  secondsBetween,
   stableMembers,
   toLessonMember,
   topicPartitions,
+  totalLag,
 } from '../snapshotQueries.ts';
+
+const highLag = 100;
+/** The messages that arrive between two commits wait even if the group keeps up. */
+const lowLag = 40;
 
 export function sharingLesson(l10n: Localizer): Lesson {
   return {
     id: 'sharing',
     title: l10n.t('Sharing partitions'),
     minutes: 3,
-    view: lessonViews.groups,
+    view: lessonViews.picture,
     usesTopic: true,
-    hasTraffic: true,
-    steps: [
-      runConsumers(l10n, 1, ([member]) =>
-        l10n.t('{0} reads all {1} partitions.', member?.name ?? '', member?.partitions.length ?? 0),
-      ),
-      runConsumers(l10n, 3, () => l10n.t('Each consumer reads one partition.')),
-      runConsumers(l10n, 5, (members) => {
-        const idle = members.filter((member) => member.partitions.length === 0);
-        return l10n.t('Idle, because no partition is left: {0}.', idle.map(({ name }) => name).join(', '));
-      }),
-      killOne(l10n),
-    ],
+    hasTraffic: 'withConsumer',
+    consumerRate: 20,
+    steps: [fallBehind(l10n), catchUp(l10n), leaveIdle(l10n), killOne(l10n)],
     why: {
       question: l10n.t('Why does only one consumer of a group read a partition?'),
       answer: l10n.t('Messages in a partition are ordered. Two consumers could process them out of order.'),
@@ -50,25 +48,82 @@ export function sharingLesson(l10n: Localizer): Lesson {
   };
 }
 
+export function showChart(l10n: Localizer): LessonAction {
+  return { label: l10n.t('Show lag chart'), run: (tools) => tools.show(lessonViews.groups) };
+}
+
+function fallBehind(l10n: Localizer): LessonStep {
+  const task = l10n.t(
+    'Run 1 consumer. It handles 20 of the 30 messages per second. Watch the coloured part of the bars grow.',
+  );
+  return runConsumers(l10n, 1, task, ({ now }) => {
+    const lag = totalLag(now);
+    if (lag === undefined || lag < highLag)
+      return {
+        kind: 'waiting',
+        missing: l10n.t('The lag is {0}. This step ends at {1}.', lag ?? '?', highLag),
+      };
+    const text = l10n.t(
+      'One consumer read all {0} partitions, and fell behind. The lag reached {1}.',
+      topicPartitions(now).length,
+      lag,
+    );
+    return { kind: 'completed', text, linksToChart: true };
+  });
+}
+
+function catchUp(l10n: Localizer): LessonStep {
+  const task = l10n.t('Run 3 consumers. Watch each one get its own arrow, and the lag shrink.');
+  return runConsumers(l10n, 3, task, (history) => {
+    const lag = totalLag(history.now);
+    if (lag === undefined || lag > lowLag)
+      return {
+        kind: 'waiting',
+        missing: l10n.t('The lag is {0}. This step ends at {1}.', lag ?? '?', lowLag),
+      };
+    const peak = findPeakLag(history);
+    const text = l10n.t(
+      'Three consumers shared the partitions, and caught up. The lag fell from {0} to {1} in {2} s.',
+      peak.lag,
+      lag,
+      secondsBetween(peak.snapshot, history.now),
+    );
+    return { kind: 'completed', text, linksToChart: true };
+  });
+}
+
+function leaveIdle(l10n: Localizer): LessonStep {
+  const task = l10n.t('Run 5 consumers. Look for the dashed boxes without an arrow.');
+  return runConsumers(l10n, 5, task, ({ now }) => {
+    const idle = stableMembers(now)?.filter(({ partitions }) => partitions.length === 0) ?? [];
+    const text = l10n.t(
+      '{0} of 5 consumers stayed idle, because the topic has {1} partitions.',
+      idle.length,
+      topicPartitions(now).length,
+    );
+    return { kind: 'completed', text };
+  });
+}
+
+/** @param checkEffect runs when all partitions are assigned among `count` members */
 function runConsumers(
   l10n: Localizer,
   count: number,
-  describeResult: (members: readonly LessonMember[]) => string,
+  task: string,
+  checkEffect: LessonStep['check'],
 ): LessonStep {
   return {
-    task: () => (count === 1 ? l10n.t('Run 1 consumer.') : l10n.t('Run {0} consumers.', count)),
-    action: () => ({
-      label: count === 1 ? l10n.t('Run 1 consumer') : l10n.t('Run {0} consumers', count),
-      run: (tools) => tools.setPracticeConsumers(count),
-    }),
-    check: ({ now }): StepStatus => {
+    task: () => task,
+    action: ({ now }) => (stableMembers(now)?.length === count ? undefined : setConsumers(l10n, count)),
+    check: (history): StepStatus => {
+      const { now } = history;
       const members = stableMembers(now);
       if (members === undefined) {
         return { kind: 'waiting', missing: l10n.t('The group is not stable yet.') };
       }
       const assigned = members.flatMap(({ partitions }) => partitions).length;
       return members.length === count && assigned === topicPartitions(now).length
-        ? { kind: 'completed', text: describeResult(members) }
+        ? checkEffect(history)
         : { kind: 'waiting', missing: l10n.t('Members of the group: {0} of {1}.', members.length, count) };
     },
   };
@@ -78,11 +133,11 @@ function killOne(l10n: Localizer): LessonStep {
   return {
     task: ({ before }) => {
       const { name, partitions } = firstAssignedMember(before);
-      return l10n.t('Kill {0}. Which consumer gets partition {1}?', name, partitions[0] ?? 0);
+      return l10n.t('Kill {0}. Watch which consumer gets the arrow of P{1}.', name, partitions[0] ?? 0);
     },
     action: (history) => {
       const { name } = firstAssignedMember(history.before);
-      if (findKilledConsumer(history) !== undefined) return undefined;
+      if (findKilledOwner(history) !== undefined) return undefined;
       return { label: l10n.t('Kill {0}', name), run: (tools) => tools.killConsumer(name) };
     },
     check: (history) => checkHandOver(history, l10n),
@@ -99,7 +154,7 @@ function firstAssignedMember(snapshot: LessonSnapshot): LessonMember {
 
 function checkHandOver(history: StepHistory, l10n: Localizer): StepStatus {
   const { before, now } = history;
-  const killed = findKilledConsumer(history);
+  const killed = findKilledOwner(history) ?? findKilledConsumer(history);
   if (killed === undefined) {
     const hasMemberLeft =
       (findLessonGroup(now)?.members.length ?? 0) < (findLessonGroup(before)?.members.length ?? 0);
@@ -107,7 +162,7 @@ function checkHandOver(history: StepHistory, l10n: Localizer): StepStatus {
     const text = l10n.t(
       'A consumer was stopped, not killed. It left the group, so the rebalance started immediately.',
     );
-    return { kind: 'offTrack', text, undo: runFive(l10n) };
+    return { kind: 'offTrack', text, undo: setConsumers(l10n, 5) };
   }
   const [partition] = assignedTo(killed.name, before);
   if (partition === undefined) {
@@ -115,7 +170,7 @@ function checkHandOver(history: StepHistory, l10n: Localizer): StepStatus {
       '{0} was idle, so nothing changes. Kill a consumer that has a partition.',
       killed.name,
     );
-    return { kind: 'offTrack', text, undo: runFive(l10n) };
+    return { kind: 'offTrack', text, undo: setConsumers(l10n, 5) };
   }
   const seconds = Math.round((now.at - killed.at) / 1_000);
   const newOwner = stableMembers(now)?.find(
@@ -147,8 +202,17 @@ function checkRejoin({ before, now }: StepHistory, l10n: Localizer): StepStatus 
   return { kind: 'waiting', missing };
 }
 
-function runFive(l10n: Localizer): LessonAction {
-  return { label: l10n.t('Run {0} consumers', 5), run: (tools) => tools.setPracticeConsumers(5) };
+function setConsumers(l10n: Localizer, count: number): LessonAction {
+  return {
+    label: count === 1 ? l10n.t('Run 1 consumer') : l10n.t('Run {0} consumers', count),
+    // The user may have followed a link to the chart.
+    run: (tools) => Promise.all([tools.setPracticeConsumers(count), tools.show(lessonViews.picture)]),
+  };
+}
+
+/** The kill of an idle consumer does not end the step. */
+function findKilledOwner(history: StepHistory): ReturnType<typeof findKilledConsumer> {
+  return findKilledConsumer(history, (name) => assignedTo(name, history.before).length > 0);
 }
 
 function assignedTo(name: string, snapshot: LessonSnapshot): readonly number[] {

@@ -44,24 +44,64 @@ describe('lesson checks', () => {
     );
     assert.equal(
       runCheck(lesson, 1, createHistory([{ leaders: [1, 3, 1] }])),
-      'completed: Its partition leaders are on 2 brokers.',
+      'completed: Each of its 3 partitions has one broker as its leader.',
     );
-    assert.match(runCheck(lesson, 1, createHistory([{ leaders: [3, 3, 3] }])), /on 1 broker\.$/);
     const arrived = (...ends: readonly number[]) => createHistory([{ ends: [5, 0, 0] }, { ends }]);
     assert.match(runCheck(lesson, 2, arrived(9, 0, 0)), /4 of 12/);
     assert.match(runCheck(lesson, 2, arrived(17, 0, 0)), /Use different keys/);
-    assert.equal(
+    assert.match(
       runCheck(lesson, 2, arrived(10, 7, 0)),
-      'completed: New messages: 5 in partition 0, 7 in partition 1.',
+      /^completed: New messages: 5 in partition 0, 7 in partition 1\./,
     );
   });
 
-  it('does not count old messages as new if a leader was down when the step opened', () => {
-    const start = createSnapshot({ ends: [4, 5, 6] });
-    const check = (...ends: readonly number[]) =>
-      runCheck(leaderLesson(englishLocalizer), 2, { ...createHistory([{ ends: [4, 5] }, { ends }]), start });
-    assert.equal(check(4, 5, 6), 'waiting: No message arrived.');
-    assert.match(check(4, 5, 7), /^completed: Yes/);
+  it("waits for the user's own message, although the traffic continues", () => {
+    const lesson = leaderLesson(englishLocalizer);
+    assert.equal(
+      runCheck(lesson, 2, createHistory([{}, { ends: [4, 5, 6] }])),
+      'waiting: No message arrived.',
+    );
+    const written = [{ key: null, partition: 1, offset: 4 }];
+    assert.equal(
+      runCheck(lesson, 2, createHistory([{}, { written, isr: [2, 3] }])),
+      'completed: It arrived in partition 1, while 2 of 3 replicas were in sync.',
+    );
+  });
+
+  it('waits until the leader and the coordinator have returned, or reports that they have not', () => {
+    const heldBy = (id: number, seconds: number) => ({
+      seconds,
+      leaders: [id],
+      coordinator: id,
+      members: fiveMembers,
+    });
+    const restart = [{ ...heldBy(3, 0), nodes: ['running', 'killed', 'running'] as const }, heldBy(3, 1)];
+    for (const lesson of [leaderLesson(englishLocalizer), coordinatorLesson(englishLocalizer)]) {
+      assert.equal(runCheck(lesson, 3, createHistory(restart)), 'waiting: ');
+      assert.match(
+        runCheck(lesson, 3, createHistory([...restart, heldBy(2, 5)])),
+        /^completed: Broker 2 .* again/,
+      );
+      assert.match(
+        runCheck(lesson, 3, createHistory([...restart, heldBy(3, 21)])),
+        /^completed: .* broker 3 still had/,
+      );
+    }
+  });
+
+  it('names the current leader if it moves before the kill', () => {
+    const history = createHistory([{ leaders: [3] }, { seconds: 1, leaders: [1] }]);
+    assert.equal(leaderLesson(englishLocalizer).steps[0]?.action(history)?.label, 'Kill broker 1');
+  });
+
+  it('waits until one consumer has fallen behind, and until three have caught up', () => {
+    const lesson = sharingLesson(englishLocalizer);
+    const one = (lag: number) => ({ ends: [lag, 0, 0], committed: [0, 0, 0], members: { a: [0, 1, 2] } });
+    const three = (lag: number) => ({ ...one(lag), seconds: 4, members: { a: [0], b: [1], c: [2] } });
+    assert.match(runCheck(lesson, 1, createHistory([one(99)])), /^waiting: The lag is 99/);
+    assert.match(runCheck(lesson, 1, createHistory([one(104)])), /^completed: .* reached 104/);
+    assert.match(runCheck(lesson, 2, createHistory([one(130), three(60)])), /^waiting/);
+    assert.match(runCheck(lesson, 2, createHistory([one(130), three(12)])), /from 130 to 12 in 4 s/);
   });
 
   it('counts from the first known end offset, or from 0 in a new topic', () => {
@@ -100,13 +140,15 @@ describe('lesson checks', () => {
       'waiting: Messages arriving per second: 0.',
     );
     assert.equal(
-      runCheck(lesson, 1, createHistory([at(0, 0, 0), at(4, 120, 0)])),
-      'completed: 30 messages arrive per second.',
+      runCheck(lesson, 1, createHistory([at(0, 0, 0), at(1, 6, 0), at(5, 126, 0)])),
+      'completed: 120 messages arrived in 4 s.',
     );
     assert.equal(
       runCheck(lesson, 2, createHistory([at(0, 0, 0), at(4, 120, 40)])),
-      'completed: The lag grows by 20 messages per second.',
+      'completed: The lag grew from 0 to 80 in 4 s.',
     );
+    const beforeJoin = { ...at(0, 0, 0), members: {} };
+    assert.equal(runCheck(lesson, 2, createHistory([beforeJoin, at(4, 470, 6)])), 'waiting: ');
     assert.match(
       runCheck(lesson, 3, createHistory([at(0, 120, 40), at(4, 240, 160)])),
       /^waiting: The lag is 80/,
@@ -185,7 +227,7 @@ describe('lesson checks', () => {
     } as const;
     assert.equal(
       runCheck(lesson, 1, createHistory([{}, { nodes: down('killed', 1) }], [killed(1, 5), moved])),
-      'completed: Broker 3 is the new leader after 900 ms.',
+      'completed: Broker 3 became the leader after 900 ms. Only the leader serves clients, while followers copy its messages.',
     );
     assert.match(
       runCheck(
@@ -210,7 +252,7 @@ describe('lesson checks', () => {
     );
     assert.equal(
       runCheck(lesson, 2, createHistory([{}, { seconds: 1, nodes }, { seconds: 5, nodes }])),
-      'completed: No controller can be elected: 1 of 3 is not a majority.',
+      'completed: No controller was elected, because 1 of 3 is not a majority.',
     );
   });
 

@@ -104,6 +104,18 @@ describe('PracticePool', () => {
     );
   });
 
+  it("gives a group's own rate to its added consumers, and not to other groups", async () => {
+    const listRates = () => pool.view.consumers.map((row) => row.messagesPerSecond);
+    pool.setGroupRate('example', 15);
+    await pool.set(starter, { ...target, group: 'example' }, 2);
+    assert.deepEqual(listRates(), [15, 15]);
+    pool.setRate(null, 5);
+    await pool.set(starter, { ...target, group: 'example' }, 3);
+    assert.deepEqual(listRates(), [5, 5, 5]);
+    await pool.set(starter, target, 1);
+    assert.deepEqual(listRates(), [50]);
+  });
+
   it("reserves a killed consumer's name until it leaves the group", async () => {
     await pool.set(starter, target, 2);
     await pool.kill('practice-1');
