@@ -18,7 +18,7 @@ import { LessonRun } from './lessonRun.ts';
 import { showChart } from './lessons/sharing.ts';
 import { type LessonToolDependencies, LessonTools } from './lessonTools.ts';
 import { findObstacle, type LessonObstacle } from './obstacles.ts';
-import { stableMembers } from './snapshotQueries.ts';
+import { endOffsets, stableMembers } from './snapshotQueries.ts';
 import { WrittenMessages } from './writtenMessages.ts';
 
 export interface LessonControllerDependencies extends LessonToolDependencies {
@@ -165,7 +165,7 @@ export class LessonController {
       if (lesson.usesTopic && lesson.view.group === learnGroup && canReset) await this.#tools.resetGroup();
       this.#deps.practice.setGroupRate(learnGroup, lesson.consumerRate);
       const connection = this.#deps.connection();
-      if (lesson.readsMessages && connection) await this.#written.start(connection.service);
+      if (lesson.readsMessages && connection) await this.#written.follow(connection.service);
       if (lesson.hasTraffic === true) this.#tools.startTraffic();
       this.#awaitsConsumer = lesson.hasTraffic === 'withConsumer';
       await lesson.setUp?.(this.#tools);
@@ -251,7 +251,17 @@ export class LessonController {
     }
     if (!this.#isVisible) return;
     if (this.#run?.lesson.killsBrokers) void this.#deps.embeddedCluster()?.refreshNodes();
+    this.#followRecoveredPartitions();
     this.#checkStep();
+  }
+
+  /** A partition may have had no leader when the lesson opened. The next tick repeats a failed read. */
+  #followRecoveredPartitions(): void {
+    const { snapshot } = this;
+    const connection = this.#deps.connection();
+    if (!this.#run?.lesson.readsMessages || snapshot === undefined || connection === undefined) return;
+    if ([...endOffsets(snapshot).keys()].every((partition) => this.#written.isFollowing(partition))) return;
+    this.#written.follow(connection.service).catch(() => undefined);
   }
 
   #checkStep(): void {

@@ -3,9 +3,12 @@
  * operations use VS Code commands.
  */
 
+import { monotonicNow } from '../../base/clock.ts';
 import { isPracticeClientId } from '../../base/practiceClientId.ts';
+import { retry } from '../../base/retry.ts';
 import { requireDone } from '../../client/actionResult.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
+import { toKafkaError } from '../../client/errors.ts';
 import { deletePracticeGroup } from '../../client/groups/deleteGroup.ts';
 import { evictMembers } from '../../client/groups/removeMembers.ts';
 import { executeOffsetReset, planOffsetReset } from '../../client/groups/resetOffsets.ts';
@@ -46,16 +49,20 @@ export interface LessonConnection extends Pick<SessionConnection, 'startPractice
 }
 
 const topicSettings = { partitions: 3, replicationFactor: 3 };
+const resetRetry = { timeoutMs: 10_000, delayMs: 200 };
 const activityId = 'learn';
 /** In messages per second. */
 const trafficRate = 30;
 const sendIntervalMs = 200;
+/** A late send makes up for this much time. On a busy machine, one consumer would otherwise keep up. */
+const maxCatchUpMs = 2_000;
 const trafficKeys = { first: 1_000, count: 9_000 };
 
 export class LessonTools implements LessonOperations {
   readonly #deps: LessonToolDependencies;
   readonly #written: WrittenMessages;
   #sentCount = 0;
+  #lastSendMs = 0;
   #stopTrafficTimer: (() => void) | undefined;
   #sending: Promise<unknown> | undefined;
 
@@ -90,6 +97,7 @@ export class LessonTools implements LessonOperations {
 
   startTraffic(): void {
     if (this.#stopTrafficTimer !== undefined) return;
+    this.#lastSendMs = monotonicNow();
     this.#stopTrafficTimer = this.#deps.every(sendIntervalMs, () => void this.#send());
     const activity = { kind: 'example', messagesPerSecond: trafficRate } as const;
     this.#deps.activities.add(activityId, activity, () => void this.stopTraffic());
@@ -116,6 +124,15 @@ export class LessonTools implements LessonOperations {
    */
   async resetGroup(): Promise<void> {
     if (this.#deps.practice.view.group === learnGroup) await this.#deps.practice.closeAll();
+    // The coordinator moves for a few seconds after a lesson has killed or started a broker.
+    await retry(() => this.#resetMembersAndOffsets(), {
+      ...resetRetry,
+      signal: new AbortController().signal,
+      isRetriable: (error) => toKafkaError(error).retriable,
+    });
+  }
+
+  async #resetMembersAndOffsets(): Promise<void> {
     const { service } = this.#connection;
     const group = await service.describeGroup(learnGroup);
     const topic = (await service.metadata()).topics.find(({ name }) => name === learnTopic);
@@ -172,8 +189,11 @@ export class LessonTools implements LessonOperations {
     if (this.#sending !== undefined) return;
     const service = this.#deps.connection()?.service;
     if (service === undefined) return void this.stopTraffic();
+    const nowMs = monotonicNow();
+    const elapsedMs = Math.min(nowMs - this.#lastSendMs, maxCatchUpMs);
+    this.#lastSendMs = nowMs;
     const keys = Array.from(
-      { length: (trafficRate * sendIntervalMs) / 1_000 },
+      { length: Math.round((trafficRate * elapsedMs) / 1_000) },
       () => `order-${trafficKeys.first + (this.#sentCount++ % trafficKeys.count)}`,
     );
     this.#written.ignoreOnce(keys);

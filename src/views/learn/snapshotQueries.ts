@@ -16,7 +16,7 @@ export function topicPartitions({ reading }: LessonSnapshot): readonly Partition
 }
 
 /** Returns the end offsets by partition, for the partitions whose leader responded. */
-function endOffsets({ reading }: LessonSnapshot): ReadonlyMap<number, number> {
+export function endOffsets({ reading }: LessonSnapshot): ReadonlyMap<number, number> {
   const topicOffsets = reading.offsets.filter(({ topic }) => topic === learnTopic);
   return new Map(topicOffsets.map(({ partition, high }) => [partition, high]));
 }

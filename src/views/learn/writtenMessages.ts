@@ -8,7 +8,8 @@ const maxMessages = 1_000;
 
 export class WrittenMessages {
   #all: readonly WrittenMessage[] = [];
-  #reading: Promise<Reading> | undefined;
+  readonly #readings: Promise<Reading>[] = [];
+  readonly #partitions = new Set<number>();
   readonly #ignoredKeys = new Set<string>();
 
   get all(): readonly WrittenMessage[] {
@@ -20,10 +21,16 @@ export class WrittenMessages {
     for (const key of keys) this.#ignoredKeys.add(key);
   }
 
-  /** @throws {KafkaError} */
-  async start(service: Pick<ClusterService, 'offsets' | 'read'>): Promise<void> {
-    await this.stop();
-    this.#reading = new Promise((resolve) => {
+  isFollowing(partition: number): boolean {
+    return this.#partitions.has(partition);
+  }
+
+  /**
+   * Starts to read at the end of each partition that has a leader. Call it again for the other partitions.
+   * @throws {KafkaError}
+   */
+  async follow(service: Pick<ClusterService, 'offsets' | 'read'>): Promise<void> {
+    const started = new Promise<Reading>((resolve) => {
       void inBackground(async () => {
         const reading = this.#read(service);
         resolve(reading);
@@ -31,11 +38,15 @@ export class WrittenMessages {
         await reading.then(({ done }) => done).catch(() => undefined);
       });
     });
-    await this.#reading;
+    this.#readings.push(started);
+    await started;
   }
 
   async #read(service: Pick<ClusterService, 'offsets' | 'read'>): Promise<Reading> {
-    const ends = await service.offsets([learnTopic]);
+    const ends = (await service.offsets([learnTopic])).filter(
+      ({ partition }) => !this.isFollowing(partition),
+    );
+    for (const { partition } of ends) this.#partitions.add(partition);
     const ranges = ends.map(({ partition, high }) => ({ topic: learnTopic, partition, offset: high }));
     return await service.read(
       { ranges },
@@ -56,10 +67,9 @@ export class WrittenMessages {
   }
 
   async stop(): Promise<void> {
-    const reading = this.#reading;
-    this.#reading = undefined;
+    await Promise.allSettled(this.#readings.splice(0).map(async (reading) => (await reading).close()));
+    this.#partitions.clear();
     this.#all = [];
     this.#ignoredKeys.clear();
-    await reading?.then((reader) => reader.close()).catch(() => undefined);
   }
 }

@@ -40,7 +40,9 @@ function stopAll(l10n: Localizer): LessonStep {
   return {
     task: () => l10n.t('Stop all consumers of the group {0}.', learnGroup),
     action: ({ now }) => {
-      if (committedOffsets(now).size > 0) {
+      // A new group starts with the offset 0, which would not show that it continues.
+      const [firstOffset = 0] = committedOffsets(now).values();
+      if (firstOffset > 0) {
         return { label: l10n.t('Stop all consumers'), run: (tools) => tools.setPracticeConsumers(0) };
       }
       return now.consumers.length > 0 ? undefined : runOne(l10n);

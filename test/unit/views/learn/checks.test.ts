@@ -84,7 +84,7 @@ describe('lesson checks', () => {
       );
       assert.match(
         runCheck(lesson, 3, createHistory([...restart, heldBy(3, 21)])),
-        /^completed: .* broker 3 still had/,
+        /^completed: After 20 s, broker 3 still had/,
       );
     }
   });
@@ -147,6 +147,8 @@ describe('lesson checks', () => {
       runCheck(lesson, 2, createHistory([at(0, 0, 0), at(4, 120, 40)])),
       'completed: The lag grew from 0 to 80 in 4 s.',
     );
+    assert.match(runCheck(lesson, 2, createHistory([at(0, 80, 0), at(4, 200, 120)])), /barely growing/);
+    assert.match(runCheck(lesson, 1, createHistory([at(0, 0, 0), at(1, 0, 0), at(5, 90, 0)])), /^waiting/);
     const beforeJoin = { ...at(0, 0, 0), members: {} };
     assert.equal(runCheck(lesson, 2, createHistory([beforeJoin, at(4, 470, 6)])), 'waiting: ');
     assert.match(
@@ -190,6 +192,8 @@ describe('lesson checks', () => {
     const lesson = resumingLesson(englishLocalizer);
     const first = { name: 'a', isKilled: true, read: [read(0, 10, 24)] };
     const next = (...ranges: ReturnType<typeof read>[]) => ({ name: 'b', isKilled: false, read: ranges });
+    const earlierKill = { consumers: [first, next(read(0, 20, 21))] };
+    assert.equal(runCheck(lesson, 3, createHistory([earlierKill, earlierKill])), 'waiting: ');
     assert.match(runCheck(lesson, 3, createHistory([{}, { consumers: [first] }])), /No other consumer/);
     assert.match(
       runCheck(lesson, 3, createHistory([{}, { consumers: [first, next()] }])),

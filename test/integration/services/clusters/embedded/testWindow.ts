@@ -125,7 +125,7 @@ export class TestWindow {
   }
 }
 
-function createInlineWorker(): WorkerLike {
+export function createInlineWorker(): WorkerLike {
   const events = new EventEmitter();
   const worker = new ClusterWorker((event) => events.emit('message', event));
   return Object.assign(events, {
