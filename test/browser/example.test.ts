@@ -122,6 +122,23 @@ describe('dashboard views with the example', function () {
     await assertInView(page.locator('.replica'), 9);
   });
 
+  it("unfolds the picture on the example's topic and group for Kill a broker", async () => {
+    await typeTopic(page.locator('#cluster-topic'), 'coupon');
+    await waitForEqual(() => page.locator('#cluster-topic').inputValue(), emptyTopic);
+    await button(page, 'Fold picture').click();
+    await openView(page, 'Messages');
+    await button(page, 'Kill a broker').click();
+    await waitForEqual(() => page.locator('#cluster-topic').inputValue(), topic);
+    await waitForEqual(() => page.locator('#cluster-group').inputValue(), 'eddy-example');
+    await assertInView(page.locator('.replica'), 9);
+  });
+
+  it('leads to three consumers', async () => {
+    await button(page, 'Add a consumer').click();
+    await button(page, 'Add a third consumer').click();
+    await page.getByText('3 consumers in the group').waitFor();
+  });
+
   it('marks the group state as last known while the coordinator is down', async () => {
     await openView(page, 'Groups');
     await page.getByText('Group details').click();

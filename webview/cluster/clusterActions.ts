@@ -10,7 +10,14 @@ import { openView } from '../state/actions.ts';
 import type { ViewModel } from '../state/view.ts';
 import * as state from './clusterState.ts';
 import type { EventLinkTarget } from './eventTarget.ts';
-import { chooseTopic, followedTopic, followSelection, followTopic, target } from './pictureTarget.ts';
+import {
+  changeTarget,
+  chooseTopic,
+  followedTopic,
+  followSelection,
+  followTopic,
+  target,
+} from './pictureTarget.ts';
 
 export const clusterModel: ViewModel = {
   id: 'cluster',
@@ -19,10 +26,7 @@ export const clusterModel: ViewModel = {
     comparison.receive(message);
     followSelection(message);
     // A link to a topic needs the picture.
-    if (message.type === 'show' && message.view === 'cluster' && message.topic !== undefined) {
-      showSection('timeline');
-      state.getDisplay().value = 'picture';
-    }
+    if (message.type === 'show' && message.view === 'cluster' && message.topic !== undefined) unfoldPicture();
   },
   start: () => post({ type: 'selectPicture', target: target.value }),
   topic: { get: () => '', open: followTopic },
@@ -42,6 +46,19 @@ export const clusterModel: ViewModel = {
     target.value = { topic: stringOr(fields.topic, ''), group: stringOr(fields.group, ''), partition };
   },
 };
+
+/** Opens the Cluster view with the picture of a topic and a group. */
+export function openPicture({ topic, group }: WatchTarget): void {
+  chooseTopic(topic);
+  changeTarget({ group });
+  openView('cluster');
+  unfoldPicture();
+}
+
+function unfoldPicture(): void {
+  showSection('timeline');
+  state.getDisplay().value = 'picture';
+}
 
 export function openPartition(topic: string, partition: number): void {
   changeQuery({ topic, partitions: [partition], from: { kind: 'tail' } });

@@ -5,6 +5,7 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { ExampleAction, ExampleView } from '../../src/views/dashboard/dashboardProtocol.ts';
+import { openPicture } from '../cluster/clusterActions.ts';
 import { button } from '../controls/controls.ts';
 import { icon } from '../controls/icons.ts';
 import { menuItem, moreMenu } from '../controls/moreMenu.ts';
@@ -40,8 +41,9 @@ function renderNextSteps(status: ExampleView): TemplateResult {
   const label = l10n.t('Try next');
   const steps: readonly NextStep[] = [
     {
-      label: l10n.t('Add a consumer'),
-      tooltip: l10n.t('Consumers share the partitions, so lag falls.'),
+      // Two consumers barely catch up.
+      label: getPracticeCount(status) === 2 ? l10n.t('Add a third consumer') : l10n.t('Add a consumer'),
+      tooltip: l10n.t('One consumer falls behind, three catch up, and five leave two idle.'),
       onPress: () => addConsumer(status),
     },
     {
@@ -49,7 +51,7 @@ function renderNextSteps(status: ExampleView): TemplateResult {
       tooltip: l10n.t(
         'Use the menu of a broker in the Cluster view. Other brokers take over its partitions.',
       ),
-      onPress: () => openView('cluster'),
+      onPress: () => openPicture(status),
     },
     {
       label: l10n.t('Copy address for your app'),

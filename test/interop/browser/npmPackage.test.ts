@@ -61,7 +61,8 @@ describe('the dashboard of the npm package', function () {
     await button(page, 'Start with an example').click();
     await waitForLag('growing lag', (lag) => lag > 40);
     await button(page, 'Add a consumer').click();
-    await page.getByText('2 consumers in the group').waitFor();
+    await button(page, 'Add a third consumer').click();
+    await page.getByText('3 consumers in the group').waitFor();
     await waitForLag('falling lag', (lag) => lag < 30);
 
     await openView(page, 'Cluster');
