@@ -20,6 +20,7 @@ import { createServer } from 'node:net';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { isOwnProcess } from '../src/base/processState.ts';
+import { type DisplayLanguage, prepareLanguage } from './displayLanguage.ts';
 import { installLogWriter } from './installLogWriter.ts';
 import { runQuietly } from './runQuietly.ts';
 import { shellCommand } from './shellCommand.ts';
@@ -55,6 +56,8 @@ export interface CodeServerOptions {
   /** The required value of the session cookie. Without it, every local user can open the workbench. */
   readonly sessionKey?: string;
   readonly trustWorkspace: boolean;
+  /** Defaults to the language in the profile's `argv.json`. */
+  readonly language?: DisplayLanguage;
   /** How long an extension host keeps running after it loses its connection. Defaults to 2. */
   readonly graceSeconds?: number;
   readonly environment?: Readonly<Record<string, string>>;
@@ -179,7 +182,7 @@ function prepareArguments(root: string, sessionKey?: string): string[] {
 
 /** Starts the workbench, and resolves when it serves requests. */
 export async function startCodeServer(options: CodeServerOptions): Promise<CodeServer> {
-  const { root, builtinExtensions, trustWorkspace } = options;
+  const { root, builtinExtensions, trustWorkspace, language } = options;
   await installCodeServer();
   await installLogWriter(getCodeServerFolder());
   const userData = join(root, 'user-data');
@@ -197,6 +200,7 @@ export async function startCodeServer(options: CodeServerOptions): Promise<CodeS
   flags.push('--disable-update-check', '--disable-getting-started-override');
   // The oldest version rejects this option.
   if (!usesOldestWorkbench()) flags.push('--reconnection-grace-time', String(options.graceSeconds ?? 2));
+  if (language !== undefined) flags.push('--locale', prepareLanguage(userData, language, process.stdout));
   if (trustWorkspace) flags.push('--disable-workspace-trust');
   if (builtinExtensions !== undefined) flags.push('--builtin-extensions-dir', builtinExtensions);
   const child = spawn(process.execPath, [...prepareArguments(root, options.sessionKey), ...flags], {

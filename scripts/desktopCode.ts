@@ -4,6 +4,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import manifest from '../package.json' with { type: 'json' };
 import { errorCode, errorMessage } from '../src/base/errors.ts';
+import { type DisplayLanguage, prepareLanguage } from './displayLanguage.ts';
 import { runQuietly } from './runQuietly.ts';
 import { runStep, type StepOutput } from './runStep.ts';
 import { shellCommand } from './shellCommand.ts';
@@ -22,6 +23,7 @@ interface DesktopOptions {
   readonly profile: string;
   readonly workspace: string;
   readonly vsixFiles: readonly string[];
+  readonly language: DisplayLanguage;
   readonly env: NodeJS.ProcessEnv;
   readonly output: StepOutput;
 }
@@ -74,9 +76,11 @@ async function createProfile({ profile, vsixFiles, env }: DesktopOptions): Promi
   }
 }
 
-function openWindow({ profile, workspace, env }: DesktopOptions): void {
+function openWindow({ profile, workspace, language, env, output }: DesktopOptions): void {
   // Without `--skip-welcome`, a sign-in wizard covers the first window of a new profile.
   const flags = ['--skip-welcome', '--disable-workspace-trust', '--new-window'];
+  // The desktop's `argv.json` is outside the profile, so only this option may set the language.
+  flags.push('--locale', prepareLanguage(profile, language, output));
   const args = [...getProfileArguments(profile), ...flags, workspace];
   // The window can inherit the output streams and keep them open, so they must not be pipes.
   execFileSync(...shellCommand('code', args, { env, stdio: 'inherit' }));

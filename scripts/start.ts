@@ -1,7 +1,7 @@
 /**
  * `npm start`: builds and packages the extension, and opens it on a sample workspace, whose cluster and
  * services run. It uses desktop VS Code if that can open a temporary profile, and otherwise the browser.
- * With `--used`, it opens the used scene of the tests.
+ * With `--used`, it opens the used scene of the tests. `--locale` overrides the system's language.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -10,6 +10,7 @@ import { pathToFileURL } from 'node:url';
 import { createUsedWorkspace } from '../test/browser/usedScene/createUsedWorkspace.ts';
 import { codeServerCache, hasCodeServer, installCodeServer, installExtension, isFree } from './codeServer.ts';
 import { tryOpenDesktop } from './desktopCode.ts';
+import { chooseLanguage } from './displayLanguage.ts';
 import { packagedVsix } from './package.ts';
 import { startPrivateWorkbench } from './privateWorkbench.ts';
 import { createWorkspace, packageLauncher } from './runningSample/prepare.ts';
@@ -19,6 +20,8 @@ import { quietSettings } from './workbenchSettings.ts';
 
 const log = (line: string): void => void process.stdout.write(`${line}\n`);
 
+const systemLocale = new Intl.DateTimeFormat().resolvedOptions().locale;
+const language = chooseLanguage(process.argv.slice(2), systemLocale, process.stdout);
 const root = mkdtempSync(join(tmpdir(), 'eddy-'));
 const workspace = join(root, 'shop');
 
@@ -50,6 +53,7 @@ async function openSample(vsixFiles: readonly string[]): Promise<void> {
     profile: join(root, 'desktop'),
     workspace,
     vsixFiles,
+    language,
     env: process.env,
     output: process.stdout,
   };
@@ -71,7 +75,7 @@ async function openInBrowser(extensions: readonly string[]): Promise<void> {
   if (port !== 0 && !(await isFree(port)))
     throw new Error(`Port ${port} is in use. Set PORT to a free port, or remove the variable.`);
   const host = await runStep('Starting VS Code', () =>
-    startPrivateWorkbench(port, { root, settings: quietSettings, trustWorkspace: true }),
+    startPrivateWorkbench(port, { root, language, settings: quietSettings, trustWorkspace: true }),
   );
   const shutDown = async (): Promise<void> => {
     await host.stop();

@@ -45,6 +45,7 @@ describe('the browser workbench of npm start', function () {
       root,
       builtinExtensions: join(prepared ?? root, 'builtin'),
       environment: { EDDY_STATE_DIR: join(root, 'state') },
+      language: 'ko',
       settings: quietSettings,
       trustWorkspace: true,
     });
@@ -74,7 +75,7 @@ describe('the browser workbench of npm start', function () {
     await assert.rejects(once(new WebSocket(workbench.upstreamUrl), 'open'), /401/);
   });
 
-  it('shows the running sample through a forwarded port, also after a reload', async () => {
+  it('shows the running sample in Korean through a forwarded port, also after a reload', async () => {
     await once(forwarder.listen(0, '127.0.0.1'), 'listening');
     const url = new URL(`${workbench.url}/?folder=${workspace}`);
     url.host = `localhost:${(forwarder.address() as AddressInfo).port}`;
@@ -98,8 +99,9 @@ async function createSampleOnFreePorts(workspace: string): Promise<void> {
 
 async function waitForSample(page: Page): Promise<void> {
   await dashboardFrame(page).locator('.flow-headline').waitFor();
+  await page.getByRole('heading', { name: '배우기' }).waitFor();
   await page
-    .locator('.codelens-decoration', { hasText: /lag\s\d/ })
+    .locator('.codelens-decoration', { hasText: /랙\s\d/ })
     .first()
     .waitFor();
 }

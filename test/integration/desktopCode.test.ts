@@ -1,9 +1,10 @@
 /** Tests how `npm start` chooses between desktop VS Code and the browser, with a stand-in for `code`. */
 import assert from 'node:assert/strict';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { tryOpenDesktop } from '../../scripts/desktopCode.ts';
+import type { DisplayLanguage } from '../../scripts/displayLanguage.ts';
 import { offlineSettings, quietSettings } from '../../scripts/workbenchSettings.ts';
 
 const printVersion = (version: string): string => `[ "$5" != --version ] || echo ${version}`;
@@ -23,7 +24,7 @@ describe('desktop VS Code in npm start', () => {
 
   afterEach(() => rmSync(profile, { recursive: true, force: true }));
 
-  async function open(script: string, variables: NodeJS.ProcessEnv = {}) {
+  async function open(script: string, variables: NodeJS.ProcessEnv = {}, language: DisplayLanguage = 'en') {
     const log = join(profile, 'calls');
     writeFileSync(log, '');
     writeFileSync(join(profile, 'code'), `#!/bin/sh\necho "$*" >> "${log}"\n${script}\n`, { mode: 0o755 });
@@ -32,6 +33,7 @@ describe('desktop VS Code in npm start', () => {
       profile,
       workspace: 'shop',
       vsixFiles: ['eddy.vsix'],
+      language,
       env: { PATH: profile, DISPLAY: ':0', ...variables },
       output: { write: (text) => texts.push(text) },
     });
@@ -45,10 +47,25 @@ describe('desktop VS Code in npm start', () => {
     assert.deepEqual(calls, [
       `${profileArgs} --version`,
       `${profileArgs} --install-extension eddy.vsix --force`,
-      `${profileArgs} --skip-welcome --disable-workspace-trust --new-window shop`,
+      `${profileArgs} --skip-welcome --disable-workspace-trust --new-window --locale en shop`,
     ]);
     const settings = JSON.parse(readFileSync(join(profile, 'User', 'settings.json'), 'utf8'));
     assert.deepEqual(settings, { ...offlineSettings, ...quietSettings });
+  });
+
+  it('opens in Korean, with an empty language pack in the profile', async () => {
+    const { calls } = await open(printVersion('1.101.0'), {}, 'ko');
+    assert.match(calls.at(-1) ?? '', /--locale ko shop$/);
+    const packs = JSON.parse(readFileSync(join(profile, 'languagepacks.json'), 'utf8'));
+    assert.deepEqual(JSON.parse(readFileSync(packs.ko.translations.vscode, 'utf8')), { contents: {} });
+  });
+
+  it('opens in English if the language cannot be set', async () => {
+    mkdirSync(join(profile, 'languagepacks.json'));
+    const { isOpen, calls, output } = await open(printVersion('1.101.0'), {}, 'ko');
+    assert.equal(isOpen, true);
+    assert.match(calls.at(-1) ?? '', /--locale en shop$/);
+    assert.match(output, /Using English/);
   });
 
   it('accepts Wayland and an Insiders version', async () => {

@@ -11,6 +11,7 @@ const vscode = require('vscode');
 const defaultOptions = {
   services: ['storefront', 'billing', 'shipping', 'mailer'],
   openFile: 'billing/main.js',
+  topic: 'shop.order.event.placed.v1',
 };
 const restartDelayMs = 5_000;
 /** KafkaJS can loop forever if it disconnects while the list of brokers changes. */
@@ -21,7 +22,7 @@ const exitWithParent = 'data:text/javascript,process.stdin.on("close",()=>proces
 exports.activate = async ({ subscriptions, storageUri }) => {
   const folder = vscode.workspace.workspaceFolders[0].uri;
   const optionsFile = join(folder.fsPath, '.vscode', 'launcher.json');
-  const { services, openFile, workspaceStorage } = existsSync(optionsFile)
+  const { services, openFile, topic, workspaceStorage } = existsSync(optionsFile)
     ? require(optionsFile)
     : defaultOptions;
   // Only an extension can find the workspace's storage folder, from which Eddy loads its saved cluster.
@@ -33,6 +34,7 @@ exports.activate = async ({ subscriptions, storageUri }) => {
   await vscode.commands.executeCommand('eddy.cluster.start');
   const log = vscode.window.createOutputChannel('Eddy Sample');
   subscriptions.push(log, ...services.map((service) => runService(service, log)));
+  if (topic !== undefined) await vscode.commands.executeCommand('eddy.topic.reveal', topic);
   await vscode.commands.executeCommand('eddy.panel.open', { view: 'flow' });
 };
 
