@@ -5,7 +5,6 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { ExampleAction, ExampleView } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { openPicture } from '../cluster/clusterActions.ts';
 import { button } from '../controls/controls.ts';
 import { icon } from '../controls/icons.ts';
 import { menuItem, moreMenu } from '../controls/moreMenu.ts';
@@ -22,22 +21,25 @@ interface NextStep {
   readonly onPress: () => void;
 }
 
-export function renderExampleStrip(): TemplateResult | typeof nothing {
+/** The frame passes this action, because importing the Cluster view here would create a cycle. */
+type OpenPicture = (status: ExampleView) => void;
+
+export function renderExampleStrip(openPicture: OpenPicture): TemplateResult | typeof nothing {
   const status = example.value;
   if (status === null) return nothing;
   return html`<section class="example" aria-label=${l10n.t('Example')} data-region tabindex="-1">
-    ${status.isRunning ? renderRunning(status) : renderStopped()}
+    ${status.isRunning ? renderRunning(status, openPicture) : renderStopped()}
   </section>`;
 }
 
-function renderRunning(status: ExampleView): TemplateResult {
+function renderRunning(status: ExampleView, openPicture: OpenPicture): TemplateResult {
   return html`<span class="fact">${icon('play')}${l10n.t('Example traffic: {0} messages/s', status.messagesPerSecond)}</span>
     ${renderActionButton('stop', l10n.t('Stop'))}
-    ${renderNextSteps(status)}`;
+    ${renderNextSteps(status, openPicture)}`;
 }
 
 /** A narrow window has the steps in a menu, so that the strip takes one line. */
-function renderNextSteps(status: ExampleView): TemplateResult {
+function renderNextSteps(status: ExampleView, openPicture: OpenPicture): TemplateResult {
   const label = l10n.t('Try next');
   const steps: readonly NextStep[] = [
     {

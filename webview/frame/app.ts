@@ -3,6 +3,7 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { ClusterSummary, DashboardError } from '../../src/views/dashboard/dashboardProtocol.ts';
+import { openPicture } from '../cluster/clusterActions.ts';
 import { describeLostMajority } from '../cluster/describeLostMajority.ts';
 import { button, dropdown, iconButton } from '../controls/controls.ts';
 import { renderEmptyState, renderLoading } from '../controls/emptyState.ts';
@@ -25,7 +26,7 @@ export function renderApp(announcer: Announcer): TemplateResult | typeof nothing
   const cluster = state.cluster.value;
   return html`<main class="panel ${state.error.value?.source === 'poll' ? 'old' : ''}">
     <h1 class="vh">${view.label()}</h1>
-    ${renderTabStrip(view, cluster)}${renderExampleStrip()}${renderBody(view, cluster)}
+    ${renderTabStrip(view, cluster)}${renderExampleStrip(openPicture)}${renderBody(view, cluster)}
     ${renderErrorBanner(state.error.value)}
     <div class="status">${renderStatus(view, cluster)}</div>
     <div class="vh" role="status" aria-live="polite">${announcer.text.value}</div>
