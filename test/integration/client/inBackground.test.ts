@@ -40,7 +40,7 @@ describe('a background read', function () {
     server.injectFault(1, { api: 'Fetch', effect: { kind: 'delay', delayMs: 1 }, times: 1 });
     const written = new WrittenMessages();
     defer(() => written.stop());
-    await written.start(client);
+    await written.follow(client);
     for (const count of [1, 2]) {
       await client.produce([{ topic: learnTopic, value: null }]);
       await eventually('the message', () => written.all[count - 1]);
