@@ -99,6 +99,7 @@ async function createSampleOnFreePorts(workspace: string): Promise<void> {
 
 async function waitForSample(page: Page): Promise<void> {
   await dashboardFrame(page).locator('.flow-headline').waitFor();
+  await page.getByRole('treeitem', { name: /^파티션 0.*오프셋/ }).waitFor();
   await page.getByRole('heading', { name: '배우기' }).waitFor();
   await page
     .locator('.codelens-decoration', { hasText: /랙\s\d/ })

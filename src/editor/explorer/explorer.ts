@@ -179,15 +179,15 @@ export class Explorer implements vscode.Disposable {
   }
 
   /**
-   * Focuses the view and selects the topic. If the filter hides the topic, the filter is set to the topic's
-   * name.
+   * Focuses the view, and selects and expands the topic. If the filter hides the topic, the filter is set to
+   * the topic's name.
    */
   async showTopic(topic: string): Promise<void> {
     await vscode.commands.executeCommand(`${viewId}.focus`);
     this.#listTopic(topic);
     if (!this.#clusterPane.has(`topic ${topic}`)) await this.refresh();
     if (!this.#clusterPane.has(`topic ${topic}`)) await this.setFilter(topic);
-    await this.#revealTopic(topic);
+    await this.#revealTopic(topic, { expand: true });
   }
 
   async setShowInternal(show: boolean): Promise<void> {
@@ -297,9 +297,9 @@ export class Explorer implements vscode.Disposable {
    * Retries, because a new topic does not appear in the view immediately. Gives up if the topic does not
    * appear.
    */
-  async #revealTopic(topic: string): Promise<void> {
+  async #revealTopic(topic: string, { expand = false } = {}): Promise<void> {
     const options = { maxAttempts: 5, delayMs: 200, signal: this.#abortController.signal };
-    await pollUntil(() => this.#clusterPane.reveal(`topic ${topic}`), options);
+    await pollUntil(() => this.#clusterPane.reveal(`topic ${topic}`, { expand }), options);
   }
 
   #updatePolling(): void {

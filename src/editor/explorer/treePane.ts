@@ -142,13 +142,13 @@ export class TreePane implements vscode.TreeDataProvider<RowHandle>, vscode.Disp
   }
 
   /** Selects a row. Returns false if the view does not have it yet. */
-  async reveal(id: string): Promise<boolean> {
+  async reveal(id: string, { expand = false } = {}): Promise<boolean> {
     this.#update();
     const path = findPath(this.#roots, id) ?? [];
     const node = path.at(-1);
     if (node === undefined) return false;
     for (const ancestor of path.slice(0, -1)) this.#open(ancestor);
-    const revealed = this.view.reveal(this.#getHandle(node), { select: true, focus: false });
+    const revealed = this.view.reveal(this.#getHandle(node), { select: true, focus: false, expand });
     return await Promise.resolve(revealed).then(
       () => true,
       () => false,
