@@ -2,8 +2,10 @@
  * Completes every lesson in the packaged extension: most with their buttons, one manually in the tree, and
  * one after a wrong action.
  */
+import assert from 'node:assert/strict';
 import type { FrameLocator, Locator, Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
+import { eventually } from '../conformance/support.ts';
 import { assertAccessible } from './accessibility.ts';
 import {
   captureTestEnd,
@@ -14,9 +16,12 @@ import {
   openEddy,
   openWorkbench,
   runCommand,
+  showBrokers,
   startBroker,
   type Workbench,
 } from './workbench.ts';
+
+const laptopSize = { width: 1366, height: 768 };
 
 describe('lessons', function () {
   this.timeout(180_000);
@@ -28,6 +33,7 @@ describe('lessons', function () {
     this.timeout(600_000);
     workbench = await openWorkbench({ 'eddy.cluster.port': await findFreePortRange(3) }, 'orders.kafka');
     page = workbench.page;
+    await page.setViewportSize(laptopSize);
     learn = learnFrame(page);
     await runCommand(page, 'View: Close All Editors');
     await openEddy(page);
@@ -43,6 +49,7 @@ describe('lessons', function () {
     // Restart killed brokers. Otherwise a retry would kill a second broker, and later lessons would have no
     // majority.
     await page.keyboard.press('Escape');
+    await showBrokers(page);
     for (const id of [1, 2, 3]) {
       if (await page.getByRole('treeitem', { name: `Broker ${id} · killed` }).isVisible())
         await startBroker(page, id);
@@ -68,6 +75,14 @@ describe('lessons', function () {
     await assertAccessible(learn, 'a lesson that is done');
   });
 
+  it('returns the room to the trees without a lesson', async () => {
+    const learnPane = page.locator('.sidebar .pane').last();
+    const heightDuringLesson = await learnPane.evaluate((pane) => pane.clientHeight);
+    await clickViewAction(page, 'Learn', 'Show All Lessons');
+    await learn.locator('.lessons').waitFor();
+    assert.ok((await learnPane.evaluate((pane) => pane.clientHeight)) < heightDuringLesson);
+  });
+
   it('completes the lesson on keys', async () => {
     await openNextLesson(2);
     await runSteps(2);
@@ -90,9 +105,8 @@ describe('lessons', function () {
 
   it('completes the lesson on sharing partitions among consumers', async () => {
     await openNextLesson(4);
-    // The consumer of the previous lesson still runs, so the first step completes without a click.
-    await waitForSteps(1);
-    await runSteps(1, 1);
+    await runSteps(2);
+    await learn.getByRole('button', { name: 'Show lag chart' }).last().click();
     const consumers = dashboardFrame(page).getByRole('table', { name: 'Consumers' });
     await consumers.getByRole('row', { name: /practice-3.*partition \d/ }).waitFor();
     await runSteps(2, 2);
@@ -167,6 +181,12 @@ describe('lessons', function () {
     await waitForSteps(3);
   });
 
+  it('expands a collapsed lesson with the command that opens the lessons', async () => {
+    await page.getByRole('button', { name: 'Learn Section', expanded: true }).click();
+    await runCommand(page, 'Eddy: Open Lessons');
+    await page.getByRole('button', { name: 'Learn Section', expanded: true }).waitFor();
+  });
+
   it('deletes the topics of the lessons on request', async () => {
     await clickViewAction(page, 'Learn', 'Show All Lessons');
     await learn.getByRole('button', { name: 'Delete them' }).click();
@@ -210,11 +230,17 @@ describe('lessons', function () {
     await click(currentStep().getByRole('button', { name }));
   }
 
+  /** Also checks that the title, the last result and the current step are visible together on a laptop. */
   async function waitForSteps(count: number): Promise<void> {
+    // The helpers for brokers make the window tall.
+    await page.setViewportSize(laptopSize);
     await learn
       .locator('.steps .done')
       .nth(count - 1)
       .waitFor();
+    await eventually('the title, the last result and the step to be visible together', async () => {
+      return (await learn.locator('main').evaluate(isLessonInView)) || undefined;
+    });
   }
 
   /** Clicks the primary button of the next `count` steps, and waits for each step to complete. */
@@ -243,3 +269,15 @@ describe('lessons', function () {
     }
   }
 });
+
+/** Runs in the webview. After the last step, the button for the next lesson takes the place of the step. */
+function isLessonInView(main: Element): boolean {
+  const lastResult = [...main.querySelectorAll('.steps .done .result')].slice(-1);
+  const parts = [...main.querySelectorAll('h1, .steps .open, .foot'), ...lastResult];
+  return parts.every((part) => {
+    const { top, bottom } = part.getBoundingClientRect();
+    const clip = (part.closest('.content') ?? main).getBoundingClientRect();
+    // Scroll positions are rounded to whole pixels.
+    return top > Math.max(clip.top, 0) - 1 && bottom < Math.min(clip.bottom, window.innerHeight) + 1;
+  });
+}

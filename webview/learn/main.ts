@@ -60,18 +60,20 @@ function renderLesson({
 }: OpenLesson): TemplateResult {
   return html`
     <header><h1>${title}</h1><small>${progress}</small></header>
-    ${notice === null ? nothing : renderNotice(notice)}
-    ${warning === null ? nothing : html`<p class="rest">${warning}</p>`}
-    <ol class="steps">
-      ${done.map(
-        ({ task, result }) => html`<li class="done">
-          ${icon('pass', 'ok')}
-          <div><p>${task}</p><p class="result">${result}</p></div>
-        </li>`,
-      )}
-      ${step === null ? nothing : renderOpenStep(step)}
-    </ol>
-    <p class="why"><b>${why.question}</b> ${why.text} ${renderLink(why.button)}</p>
+    <div class="content">
+      ${notice === null ? nothing : renderNotice(notice)}
+      ${warning === null ? nothing : html`<p class="rest">${warning}</p>`}
+      <ol class="steps">
+        ${done.map(
+          ({ task, result, link }) => html`<li class="done">
+            ${icon('pass', 'ok')}
+            <div><p>${task}</p><p class="result">${result} ${renderLink(link)}</p></div>
+          </li>`,
+        )}
+        ${step === null ? nothing : renderOpenStep(step)}
+      </ol>
+      <p class="why"><b>${why.question}</b> ${why.text} ${renderLink(why.button)}</p>
+    </div>
     ${next === null ? nothing : html`<div class="foot">${renderButton(next, 'primary')}</div>`}
     <p class="heard" role="status">${done.at(-1)?.result ?? ''} ${step?.hint?.text ?? ''}</p>
   `;
@@ -140,17 +142,29 @@ function readText(selector: string): string | undefined {
   return document.querySelector(selector)?.textContent ?? undefined;
 }
 
+/** The step grows when its meter, hint or button appears. */
+function readStepHeight(): number | undefined {
+  return document.querySelector('.steps .open')?.clientHeight;
+}
+
+/** Scrolls to the last result and the current step. The step takes precedence if they do not fit together. */
+function revealStep(): void {
+  [...document.querySelectorAll('.steps .result')].at(-1)?.scrollIntoView({ block: 'start' });
+  document.querySelector('.steps .open')?.scrollIntoView({ block: 'nearest' });
+}
+
 const root = document.getElementById('panel');
 window.addEventListener('message', ({ data }: MessageEvent<LearnHostMessage>) => {
   if (data?.type !== 'page' || root === null) return;
-  const before = { task: readText(taskSelector), notice: readText(noticeSelector) };
-  render(html`<main>${renderPage(data.page)}</main>`, root);
-  if (readText(noticeSelector) !== before.notice) {
-    document.querySelector(noticeSelector)?.scrollIntoView({ block: 'nearest' });
-  }
-  if (readText(taskSelector) === before.task) return;
-  taskChangedAt.value = performance.now();
-  document.querySelector('.steps .open, .foot')?.scrollIntoView({ block: 'nearest' });
+  const before = { task: readText(taskSelector), notice: readText(noticeSelector), height: readStepHeight() };
+  const isFirstPage = root.querySelector('main') === null;
+  render(html`<main class=${data.page.kind}>${renderPage(data.page)}</main>`, root);
+  const isNewTask = readText(taskSelector) !== before.task;
+  const isNewNotice = readText(noticeSelector) !== before.notice;
+  if (isNewTask) taskChangedAt.value = performance.now();
+  if (isFirstPage || isNewTask || isNewNotice || readStepHeight() !== before.height) revealStep();
+  if (isNewNotice) document.querySelector('.notice')?.scrollIntoView({ block: 'nearest' });
 });
+window.addEventListener('resize', revealStep);
 document.addEventListener('keydown', moveFocus);
 api.postMessage({ type: 'ready' });

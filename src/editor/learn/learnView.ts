@@ -8,52 +8,79 @@ import type { LessonController } from '../../views/learn/lessonController.ts';
 import type { Handlers } from '../commands/register.ts';
 import { renderWebviewHtml } from '../dashboard/html.ts';
 import { CollapsedLearnView } from './collapsedLearnView.ts';
-
-const viewId = 'eddy.learn';
+import { LessonPane, lessonViewId, listViewId } from './lessonPane.ts';
 
 export function registerLearnView(
   { extensionUri, subscriptions, workspaceState }: vscode.ExtensionContext,
   controller: LessonController,
 ) {
-  const view = new LearnView(extensionUri, controller);
+  const view = new LearnView(extensionUri, controller, openLesson);
   const collapsedView = new CollapsedLearnView(workspaceState);
+  const lessonPane = new LessonPane();
+  /** Opening a lesson closes the previous one first. The pane stays in place in between. */
+  let openingCount = 0;
+
+  async function openLesson(id: unknown): Promise<void> {
+    const lesson = controller.lessons.find((candidate) => candidate.id === id);
+    if (lesson === undefined) return;
+    openingCount += 1;
+    try {
+      await controller.open(lesson);
+    } finally {
+      openingCount -= 1;
+      update();
+    }
+  }
+
+  function update(): void {
+    view.update();
+    if (controller.run !== undefined) {
+      // Both override the focus command, so the placeholder must release it first.
+      void collapsedView.replace();
+      void lessonPane.show();
+    } else if (openingCount === 0) void lessonPane.hide();
+  }
+
   subscriptions.push(
     collapsedView,
-    vscode.window.registerWebviewViewProvider(viewId, view),
-    controller.onDidChange(() => {
-      view.update();
-      // An open lesson must not collapse when the workspace gets its first topic name.
-      if (controller.run !== undefined) void collapsedView.replace();
-    }),
+    lessonPane,
+    vscode.window.registerWebviewViewProvider(listViewId, view),
+    vscode.window.registerWebviewViewProvider(lessonViewId, view),
+    controller.onDidChange(update),
   );
   return {
     'eddy.learn.open': async (lesson) => {
-      await vscode.commands.executeCommand(`${viewId}.focus`);
-      await openLesson(controller, lesson);
+      await vscode.commands.executeCommand(`${listViewId}.focus`);
+      await openLesson(lesson);
     },
-    'eddy.learn.restart': () => openLesson(controller, controller.run?.lesson.id),
-    'eddy.learn.showAll': () => controller.close(),
+    'eddy.learn.restart': () => openLesson(controller.run?.lesson.id),
+    'eddy.learn.showAll': async () => {
+      await controller.close();
+      await vscode.commands.executeCommand(`${listViewId}.focus`);
+    },
     'eddy.learn.remove': () => controller.removeLessonData(),
   } satisfies Handlers;
-}
-
-async function openLesson(controller: LessonController, id: unknown): Promise<void> {
-  const lesson = controller.lessons.find((candidate) => candidate.id === id);
-  if (lesson !== undefined) await controller.open(lesson);
 }
 
 class LearnView implements vscode.WebviewViewProvider {
   readonly #extensionUri: vscode.Uri;
   readonly #controller: LessonController;
-  #webview: vscode.Webview | undefined;
+  readonly #openLesson: (id: string) => Promise<void>;
+  /** The views of the list and of the lesson. Both can exist while one replaces the other. */
+  readonly #views = new Set<vscode.WebviewView>();
   /** Used to skip posting a page that has not changed. */
   #lastPostedJson = '';
   /** The last value that was set for each context key. */
   readonly #contextValues = new Map<string, boolean>();
 
-  constructor(extensionUri: vscode.Uri, controller: LessonController) {
+  constructor(
+    extensionUri: vscode.Uri,
+    controller: LessonController,
+    openLesson: (id: string) => Promise<void>,
+  ) {
     this.#extensionUri = extensionUri;
     this.#controller = controller;
+    this.#openLesson = openLesson;
     this.#updateContextKeys();
   }
 
@@ -64,12 +91,12 @@ class LearnView implements vscode.WebviewViewProvider {
       webview.asWebviewUri(vscode.Uri.joinPath(assets, name)).toString();
     const listeners = [
       webview.onDidReceiveMessage((message: unknown) => void this.#receive(message)),
-      view.onDidChangeVisibility(() => this.#controller.setVisible(view.visible)),
+      view.onDidChangeVisibility(() => this.#updateVisibility()),
     ];
     view.onDidDispose(() => {
       vscode.Disposable.from(...listeners).dispose();
-      this.#webview = undefined;
-      this.#controller.setVisible(false);
+      this.#views.delete(view);
+      this.#updateVisibility();
     });
     webview.options = { enableScripts: true, localResourceRoots: [assets] };
     webview.html = renderWebviewHtml({
@@ -80,8 +107,8 @@ class LearnView implements vscode.WebviewViewProvider {
       language: vscode.env.language,
       title: vscode.l10n.t('Learn'),
     });
-    this.#webview = webview;
-    this.#controller.setVisible(view.visible);
+    this.#views.add(view);
+    this.#updateVisibility();
   }
 
   update(): void {
@@ -90,7 +117,12 @@ class LearnView implements vscode.WebviewViewProvider {
     const text = JSON.stringify(page);
     if (text === this.#lastPostedJson) return;
     this.#lastPostedJson = text;
-    void this.#webview?.postMessage({ type: 'page', page } satisfies LearnHostMessage);
+    for (const { webview } of this.#views)
+      void webview.postMessage({ type: 'page', page } satisfies LearnHostMessage);
+  }
+
+  #updateVisibility(): void {
+    this.#controller.setVisible([...this.#views].some((view) => view.visible));
   }
 
   async #receive(message: unknown): Promise<void> {
@@ -100,7 +132,7 @@ class LearnView implements vscode.WebviewViewProvider {
         this.#lastPostedJson = '';
         return this.update();
       case 'open':
-        return await openLesson(this.#controller, request.lesson);
+        return await this.#openLesson(request.lesson);
       case 'press':
         return await this.#controller.press(request.button);
       case 'remove':
@@ -109,17 +141,16 @@ class LearnView implements vscode.WebviewViewProvider {
   }
 
   /**
-   * Updates the context keys. Menus check whether a lesson is open or has left topics, and the walkthrough
+   * Updates the context keys. Menus check whether a lesson has left topics, and the walkthrough
    * checks which lessons are completed.
    */
   #updateContextKeys(): void {
-    const { run, lessons } = this.#controller;
+    const { lessons } = this.#controller;
     const setContextKey = (key: string, value: boolean): void => {
       if (this.#contextValues.get(key) === value) return;
       this.#contextValues.set(key, value);
       void vscode.commands.executeCommand('setContext', key, value);
     };
-    setContextKey('eddy.learn.isOpen', run !== undefined);
     setContextKey('eddy.learn.hasTopics', this.#controller.topics.length > 0);
     for (const lesson of lessons)
       setContextKey(`eddy.learn.done.${lesson.id}`, this.#controller.isDone(lesson));
