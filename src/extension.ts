@@ -213,7 +213,7 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
     ...groupActions(liveFlow.programs, live, services.treePanes),
     ...exampleCommands(example, clusters),
     ...practiceCommands(practice),
-    ...registerLearning(context, { ...shared, rules: naming, topicsChanged }),
+    ...registerLearning(context, { ...shared, rules: naming.getLessonRules(), topicsChanged }),
     ...registerDashboard(context, services.files.draftFile, {
       ...shared,
       findings,

@@ -66,8 +66,23 @@ export class TopicNaming implements TopicNameRules, vscode.Disposable {
 
   /** Checks a name for the dashboard's form. Returns null if there is nothing to report. */
   check(name: string, existing: readonly string[]): TopicNameProblem | null {
+    return this.#summarize(name, existing, this.#listFindings(name, existing));
+  }
+
+  /** The lesson teaches the convention, also in a project that does not follow it. */
+  getLessonRules(): TopicNameRules {
+    return {
+      check: (name, existing) => this.#summarize(name, existing, this.#conventions.check(name, existing)),
+      validateCreation: (name, existing) => this.validateCreation(name, existing),
+    };
+  }
+
+  #summarize(
+    name: string,
+    existing: readonly string[],
+    findings: readonly NamingFinding[],
+  ): TopicNameProblem | null {
     const conventions = this.#conventions;
-    const findings = this.#listFindings(name, existing);
     const summary = summarizeViolations(name, findings, vscode.l10n);
     if (summary === undefined) return null;
     const segments = getRulerSegments(name, conventions.get(), conventions.context(name, existing));

@@ -160,9 +160,7 @@ export class LessonController {
       if (this.#deps.embeddedCluster() === undefined) await this.#tools.startCluster();
       await this.#deps.live.refresh();
       if (lesson.usesTopic && !this.topics.includes(learnTopic)) await this.#tools.createTopic();
-      // Without a majority, the lesson still opens, so that the user can start the brokers.
-      const canReset = this.#deps.live.snapshot?.withoutMajority !== true;
-      if (lesson.usesTopic && lesson.view.group === learnGroup && canReset) await this.#tools.resetGroup();
+      if (this.#needsReset(lesson)) await this.#tools.resetGroup();
       this.#deps.practice.setGroupRate(learnGroup, lesson.consumerRate);
       const connection = this.#deps.connection();
       if (lesson.readsMessages && connection) await this.#written.follow(connection.service);
@@ -177,6 +175,14 @@ export class LessonController {
     });
     if (this.#run === undefined) await this.#stopMessages();
     this.#updatePolling();
+  }
+
+  #needsReset({ usesTopic, view }: Lesson): boolean {
+    const { snapshot } = this.#deps.live;
+    // Without a majority, the lesson still opens, so that the user can start the brokers.
+    if (!usesTopic || view.group !== learnGroup || snapshot?.withoutMajority) return false;
+    // In lesson 3, a new group reads the user's earlier messages. Publish would otherwise report a skip.
+    return view.view === 'cluster' || snapshot?.groups.some(({ groupId }) => groupId === learnGroup) === true;
   }
 
   async #close(): Promise<void> {

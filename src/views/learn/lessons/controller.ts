@@ -55,7 +55,11 @@ export function killController(l10n: Localizer): LessonStep {
       if (killedAt !== undefined) {
         const next = eventsSince(history, 'controller', killedAt)[0];
         if (next === undefined) return { kind: 'waiting', missing: l10n.t('No controller is elected yet.') };
-        const text = l10n.t('Broker {0} was elected after {1} ms.', next.nodeId, next.at - killedAt);
+        const text = l10n.t(
+          'Broker {0} was elected after {1} ms. The controller chooses new leaders for the partitions of a failed broker.',
+          next.nodeId,
+          next.at - killedAt,
+        );
         return { kind: 'completed', text };
       }
       return statusBeforeKill(history, previous, l10n);

@@ -114,7 +114,7 @@ function runConsumers(
 ): LessonStep {
   return {
     task: () => task,
-    action: ({ now }) => (stableMembers(now)?.length === count ? undefined : setConsumers(l10n, count)),
+    action: ({ now }) => (stableMembers(now)?.length === count ? undefined : setConsumers(l10n, count, now)),
     check: (history): StepStatus => {
       const { now } = history;
       const members = stableMembers(now);
@@ -162,7 +162,7 @@ function checkHandOver(history: StepHistory, l10n: Localizer): StepStatus {
     const text = l10n.t(
       'A consumer was stopped, not killed. It left the group, so the rebalance started immediately.',
     );
-    return { kind: 'offTrack', text, undo: setConsumers(l10n, 5) };
+    return { kind: 'offTrack', text, undo: setConsumers(l10n, 5, now) };
   }
   const [partition] = assignedTo(killed.name, before);
   if (partition === undefined) {
@@ -170,7 +170,7 @@ function checkHandOver(history: StepHistory, l10n: Localizer): StepStatus {
       '{0} was idle, so nothing changes. Kill a consumer that has a partition.',
       killed.name,
     );
-    return { kind: 'offTrack', text, undo: setConsumers(l10n, 5) };
+    return { kind: 'offTrack', text, undo: setConsumers(l10n, 5, now) };
   }
   const seconds = Math.round((now.at - killed.at) / 1_000);
   const newOwner = stableMembers(now)?.find(
@@ -202,11 +202,14 @@ function checkRejoin({ before, now }: StepHistory, l10n: Localizer): StepStatus 
   return { kind: 'waiting', missing };
 }
 
-function setConsumers(l10n: Localizer, count: number): LessonAction {
+function setConsumers(l10n: Localizer, count: number, { shown }: LessonSnapshot): LessonAction {
   return {
     label: count === 1 ? l10n.t('Run 1 consumer') : l10n.t('Run {0} consumers', count),
-    // The user may have followed a link to the chart.
-    run: (tools) => Promise.all([tools.setPracticeConsumers(count), tools.show(lessonViews.picture)]),
+    async run(tools) {
+      await tools.setPracticeConsumers(count);
+      // The user may have followed a link to the chart. Otherwise, the focus stays in the lesson.
+      if (shown.view !== 'cluster') await tools.show(lessonViews.picture);
+    },
   };
 }
 
