@@ -341,6 +341,34 @@ describe('dead letters', () => {
     assert.match((await runEddy(...command.split(' '))).stdout, /\{\}/);
   });
 
+  for (const [laterCount, expected] of [
+    [400, /^Dead letters in pots-dlt: 5\. /],
+    [5_000, /^Older dead letters in pots-dlt were not checked for their group\.$/],
+  ] as const) {
+    it(`does not hide a group's dead letters behind ${laterCount} of another group`, async () => {
+      await start();
+      const length = 5 + laterCount;
+      const original = { ...toLetter('pots', 0, ''), partition: 0, headers: [] };
+      await client.produce(Array.from({ length }, () => original));
+      const letters = Array.from({ length }, (_, offset) => {
+        const headers = Object.entries({
+          'dead-letter-topic': 'pots',
+          'dead-letter-partition': '0',
+          'dead-letter-offset': `${offset}`,
+          'kafka_dlt-original-consumer-group': offset < 5 ? 'kiln' : 'glaze',
+        }).map(([key, value]) => ({ key, value: Buffer.from(value) }));
+        return { ...original, topic: 'pots-dlt', headers };
+      });
+      await client.produce(letters);
+      const notes = await readDeadLetterNotes(client, [
+        { groupId: 'kiln', partitions: [{ topic: 'pots' }] },
+        { groupId: 'shop', partitions: [{ topic: 'cups' }] },
+      ]);
+      assert.match(String(notes.get('kiln')), expected);
+      assert.deepEqual(notes.get('shop'), []);
+    });
+  }
+
   it('doctor prints the count, the latest reason and a mismatched listener, and exits with 0', async () => {
     await start();
     await client.produce([toLetter('pots-dlt', 0), toLetter('pots-dlt', 1, 'cracked')]);

@@ -160,8 +160,13 @@ function listTopicDeadLetters(graph: FlowGraph, numbers: NumberFormatter): Liste
 
 /** The text names the topic, because its newest message can belong to any group. */
 function explainDeadLetters(name: string, { latestDeadLetters }: FlowGraph): string | undefined {
-  const reason = describeReason(latestDeadLetters?.find(({ topic }) => topic === name));
-  return reason && l10n.t('Latest reason in {0}: {1}.', name, reason.replace(/\.$/, ''));
+  const letter = latestDeadLetters?.find(({ topic }) => topic === name);
+  const reason = describeReason(letter);
+  const text = reason && l10n.t('Latest reason in {0}: {1}.', name, reason.replace(/\.$/, ''));
+  if (!letter?.hasUnchecked) return text;
+  return [text, l10n.t('Older dead letters in {0} were not checked for their group.', name)]
+    .filter(Boolean)
+    .join(' ');
 }
 
 function sumCounts(deadLetters: ServiceNode['deadLetters'] = []): number {

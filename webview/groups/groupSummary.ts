@@ -72,6 +72,7 @@ function listDeadLetters(snapshot: GroupTopicSnapshot): readonly DeadLetterNote[
 }
 
 function renderDeadLetters({ text, latest }: DeadLetterNote): TemplateResult {
+  if (latest === undefined) return html`<p class="muted">${text}</p>`;
   const link = { label: l10n.t('Show dead letter'), onPress: () => openMessage(latest.topic, latest) };
   return html`<p>${text} ${linkButton(link)}</p>`;
 }

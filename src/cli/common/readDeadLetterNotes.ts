@@ -3,16 +3,22 @@ import { errorMessage } from '../../base/errors.ts';
 import { englishFormatter } from '../../base/formattingLocalizer.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { inBackground } from '../../client/connection/inBackground.ts';
-import { listDeadLetterTopics } from '../../client/diagnosis/latestDeadLetter.ts';
+import { listDeadLetterTopics, maxDeadLetterTopics } from '../../client/diagnosis/latestDeadLetter.ts';
 import { ProgressReader } from '../../client/diagnosis/progressReader.ts';
 import { DeadLetterWatcher } from '../../views/dashboard/flow/deadLetterWatcher.ts';
-import { listDeadLetterNotes } from '../../views/dashboard/groups/listDeadLetterNotes.ts';
+import {
+  listDeadLetterNotes,
+  mayHaveWritten,
+  type ReadingGroup,
+} from '../../views/dashboard/groups/listDeadLetterNotes.ts';
 import { printError } from './output.ts';
+
+const maxTopics = 200;
 
 /** Returns the notes by group ID. Reads only an Eddy cluster, because another one can be shared. */
 export async function readDeadLetterNotes(
   service: ClusterService,
-  groups: readonly { readonly groupId: string }[],
+  groups: readonly ReadingGroup[],
 ): Promise<ReadonlyMap<string, readonly string[]>> {
   const watcher = new DeadLetterWatcher();
   await inBackground(async () => {
@@ -22,19 +28,24 @@ export async function readDeadLetterNotes(
     if (names.length === 0) return;
     const offsets = await service.offsets(names, { isolation: 'read_committed' });
     const messageCounts = await new ProgressReader(service).countMessages(offsets);
-    await watcher.refresh(service, { cluster, groups, offsets, messageCounts, at: Date.now() }, undefined);
-    const unread = names
-      .filter((name) => offsets.some(({ topic, low, high }) => topic === name && high > low))
-      .filter((name) => !watcher.letters.some(({ topic }) => topic === name));
+    const used = names.filter((name) => offsets.some(({ topic, low, high }) => topic === name && high > low));
+    // The groups' own topics come first. The others are read too, because any name can be configured.
+    const own = new Set(used.filter((topic) => groups.some((group) => mayHaveWritten(group, { topic }))));
+    const topics = cluster.topics.toSorted((a, b) => Number(own.has(b.name)) - Number(own.has(a.name)));
+    const snapshot = { cluster: { ...cluster, topics }, groups, offsets, messageCounts, at: Date.now() };
+    for (let count = 0; count < Math.min(used.length, maxTopics); count += maxDeadLetterTopics)
+      await watcher.refresh(service, snapshot, undefined);
+    const unread = used.filter((name) => !watcher.letters.some(({ topic }) => topic === name));
     if (unread.length > 0)
       printError(`the dead letters in ${unread.join(', ')} were not counted. Read them with "eddy read"`);
   }).catch((error: unknown) =>
     printError(`the dead letters of the groups are unknown: ${errorMessage(error)}`),
   );
-  const describe = (groupId: string): readonly string[] =>
-    listDeadLetterNotes(watcher.letters, groupId, englishFormatter).map(
-      ({ text, latest: { topic, partition, offset } }) =>
-        `${text} See "eddy read ${topic} --partition ${partition} --from ${offset}".`,
+  const describe = (group: ReadingGroup): readonly string[] =>
+    listDeadLetterNotes(watcher.letters, group, englishFormatter).map(({ text, latest }) =>
+      latest === undefined
+        ? text
+        : `${text} See "eddy read ${latest.topic} --partition ${latest.partition} --from ${latest.offset}".`,
     );
-  return new Map(groups.map(({ groupId }) => [groupId, describe(groupId)]));
+  return new Map(groups.map((group) => [group.groupId, describe(group)]));
 }

@@ -14,10 +14,16 @@ export interface GroupDeadLetterCount {
   readonly latest: AttributedDeadLetter;
 }
 
+interface GroupCounts {
+  readonly groups: readonly GroupDeadLetterCount[];
+  /** True if the cluster's history covers all offsets. The group of a message can still be ambiguous. */
+  readonly isCovered: boolean;
+}
+
 type HistorySource = Pick<HistoryReader, 'readRecorded'>;
 
-/** The cluster builds each history on the brokers' thread. */
-const maxOffsets = 300;
+/** The cluster stores the links of at most this many dead letters. */
+const maxOffsets = 5_000;
 
 /**
  * An Eddy cluster decides with `attributeCopies`, as for the outcome of a message. Without its history, only
@@ -29,8 +35,10 @@ export async function countDeadLettersByGroup(
   history: HistorySource,
   offsets: readonly PartitionOffsets[],
   recent: readonly AttributedDeadLetter[],
-): Promise<readonly GroupDeadLetterCount[]> {
-  const recorded = await readAttributed(history, listNewest(offsets)).catch(() => []);
+): Promise<GroupCounts> {
+  const positions = listNewest(offsets);
+  const { recorded = [], hasGap = true } =
+    (await readAttributed(history, positions).catch(() => undefined)) ?? {};
   const groups = new Map(recorded.map((letter) => [formatPosition(letter), letter.group]));
   const recentPositions = new Set(recent.map(formatPosition));
   // Only the recent messages were read, so the others have no timestamp to sort by.
@@ -43,26 +51,41 @@ export async function countDeadLettersByGroup(
     const group = groups.get(position) ?? latest.group;
     if (group !== undefined) counts.set(group, { group, count: (counts.get(group)?.count ?? 0) + 1, latest });
   }
-  return [...counts.values()];
+  return { groups: [...counts.values()], isCovered: !hasGap && positions.length === sumOffsets(offsets) };
+}
+
+export function sumOffsets(offsets: readonly PartitionOffsets[]): number {
+  return offsets.reduce((sum, { low, high }) => sum + high - low, 0);
 }
 
 async function readAttributed(
   history: HistorySource,
   positions: readonly PartitionOffset[],
-): Promise<readonly AttributedDeadLetter[]> {
-  const letters = (await history.readRecorded(positions)) ?? [];
+): Promise<{ recorded: readonly AttributedDeadLetter[]; hasGap: boolean } | undefined> {
+  const letters = await history.readRecorded(positions);
+  if (letters === undefined) return undefined;
   const originals = letters.flatMap(({ original }) => original ?? []).filter(({ isDeleted }) => !isDeleted);
   const requested = new Set(positions.map(formatPosition));
-  return ((await history.readRecorded(originals)) ?? [])
+  const histories = await history.readRecorded(originals);
+  if (histories === undefined) return undefined;
+  const named = histories.flatMap(({ deadLetters = [] }) => deadLetters);
+  const attributed = histories
     .flatMap(({ deliveries }) => deliveries)
-    .flatMap(({ group, copies = [] }) => copies.map(({ link }) => ({ ...link, group })))
-    .filter((copy) => requested.has(formatPosition(copy)));
+    .flatMap(({ group, copies = [] }) => copies.map(({ link }) => ({ ...link, group })));
+  // The attribution comes last, so that it overrides the header.
+  const recorded = [...named, ...attributed].filter((copy) => requested.has(formatPosition(copy)));
+  const linkedCount = new Set(recorded.map(formatPosition)).size;
+  const ambiguous = letters.filter(({ possibleOriginalCount }) => possibleOriginalCount !== undefined);
+  return { recorded, hasGap: linkedCount + ambiguous.length < positions.length };
 }
 
+/** Small partitions leave the rest of their share to the larger ones. */
 function listNewest(offsets: readonly PartitionOffsets[]): readonly PartitionOffset[] {
-  const share = Math.ceil(maxOffsets / offsets.length);
-  return offsets.slice(0, maxOffsets).flatMap(({ topic, partition, low, high }) => {
-    const length = Math.min(high - low, share);
+  let remaining = maxOffsets;
+  const bySize = offsets.toSorted((a, b) => a.high - a.low - (b.high - b.low));
+  return bySize.flatMap(({ topic, partition, low, high }, index) => {
+    const length = Math.min(high - low, Math.floor(remaining / (bySize.length - index)));
+    remaining -= length;
     return Array.from({ length }, (_, index) => ({ topic, partition, offset: high - length + index }));
   });
 }

@@ -209,6 +209,8 @@ export interface FlowDeadLetter extends LatestDeadLetter {
   readonly groups?: readonly Pick<GroupDeadLetters, 'group' | 'count'>[];
   /** True if `groups` does not cover all messages of the topic. */
   readonly isPartial?: boolean;
+  /** True if older messages were not checked, so a group without a count can have failed too. */
+  readonly hasUnchecked?: boolean;
   /** The time of the read, if the topic has changed since then. */
   readonly staleAt?: number;
 }

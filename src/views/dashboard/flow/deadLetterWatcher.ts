@@ -7,6 +7,7 @@ import { inBackground } from '../../../client/connection/inBackground.ts';
 import {
   countDeadLettersByGroup,
   type GroupDeadLetterCount,
+  sumOffsets,
 } from '../../../client/diagnosis/countDeadLettersByGroup.ts';
 import {
   type DeadLetterTail,
@@ -43,6 +44,9 @@ const retryDelayMs = 30_000;
 const recountDelayMs = 3_000;
 /** On a shared cluster, one changed topic is read again per interval. */
 const sharedIntervalMs = 30_000;
+/** The cluster builds histories on the brokers' thread, so a large topic is not counted at every poll. */
+const largeTopicOffsets = 1_000;
+const largeTopicIntervalMs = 5_000;
 
 export class DeadLetterWatcher {
   readonly #entries = new Map<string, Entry>();
@@ -84,6 +88,7 @@ export class DeadLetterWatcher {
       .sort((a, b) => (a.entry?.at ?? 0) - (b.entry?.at ?? 0));
     const isIntervalOver = at - this.#lastReadAt >= sharedIntervalMs;
     const due = changed
+      .filter(({ entry }) => entry === undefined || !isThrottled(entry, at))
       .slice(0, maxDeadLetterTopics)
       .filter(
         ({ entry }, index) => focus === undefined || entry === undefined || (index === 0 && isIntervalOver),
@@ -107,6 +112,10 @@ export class DeadLetterWatcher {
   }
 }
 
+function isThrottled({ ranges, at }: Entry, now: number): boolean {
+  return sumOffsets(ranges) > largeTopicOffsets && now >= at && now - at < largeTopicIntervalMs;
+}
+
 function needsRecount({ letter, isRecounted, at }: Entry, now: number): boolean {
   if (isRecounted || !letter?.isPartial || letter.staleAt !== undefined) return false;
   return now - at >= recountDelayMs;
@@ -119,7 +128,7 @@ async function toLetter(
 ): Promise<CountedDeadLetters | undefined> {
   if (tail === undefined) return undefined;
   const { recent, ...latest } = tail;
-  const groups = await inBackground(() =>
+  const { groups, isCovered } = await inBackground(() =>
     countDeadLettersByGroup(new HistoryReader(service), ranges, recent),
   );
   const counts = messageCounts.filter(({ topic }) => topic === tail.topic);
@@ -129,5 +138,6 @@ async function toLetter(
       ({ partition, low, high }) => counts.find((item) => item.partition === partition)?.count ?? high - low,
     )
     .reduce((sum, count) => sum + count, 0);
-  return { ...latest, groups, isPartial: groups.reduce((sum, { count }) => sum + count, 0) < total };
+  const isPartial = groups.reduce((sum, { count }) => sum + count, 0) < total;
+  return { ...latest, groups, isPartial, hasUnchecked: isPartial && !isCovered && recent.length < total };
 }

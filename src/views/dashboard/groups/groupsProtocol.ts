@@ -42,7 +42,8 @@ export interface DeadLetterNote {
   readonly group: string;
   /** Contains untrusted text from a header. */
   readonly text: string;
-  readonly latest: PartitionOffset;
+  /** Absent if no dead letter is known to belong to the group. */
+  readonly latest?: PartitionOffset;
 }
 
 export type FindingRow = DisplayedFinding;

@@ -306,7 +306,9 @@ export class GroupsSession implements ViewSession {
     const { live, l10n } = this.#deps;
     if (this.#frame.view !== 'groups' || live.snapshot === undefined) return;
     await this.#deadLetters.refresh(service, live.snapshot, this.#frame.isScheduled ? new Set() : undefined);
-    const notes = listDeadLetterNotes(this.#deadLetters.letters, this.#watchTarget.group, l10n);
+    const groupId = this.#watchTarget.group;
+    const group = live.snapshot?.groups.find((polled) => polled.groupId === groupId) ?? { groupId };
+    const notes = listDeadLetterNotes(this.#deadLetters.letters, group, l10n);
     this.#frame.postIfChanged({ type: 'groupDeadLetters', notes });
   }
 
