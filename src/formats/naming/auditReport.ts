@@ -1,6 +1,6 @@
 /**
- * Formats a naming audit as Markdown that is readable both as source and in the preview. The caller provides
- * the localizer. See `auditExport.ts` for CSV and JSON.
+ * Formats a naming audit as Markdown that is readable as source in a narrow editor, so it has no tables. The
+ * caller provides the localizer. See `auditExport.ts` for CSV and JSON.
  */
 
 import { type Completeness, explainIncompleteList } from '../../base/completeness.ts';
@@ -25,8 +25,6 @@ export interface AuditReportHeader {
 const maxRows = 1_000;
 /** The limit for plain lists of names. */
 const maxListedNames = 50;
-/** Columns are padded up to this width. */
-const maxColumnWidth = 40;
 /** Findings that only occur on conforming names. */
 const hintCodes: ReadonlySet<FindingCode> = new Set(['event-imperative', 'command-past-tense']);
 /** Findings that have their own sections. */
@@ -70,15 +68,15 @@ function summarySection(
     ['conforming', l10n.t('Following the naming convention')],
     ['ignored', l10n.t('Not checked')],
   ];
-  const lines = table([
-    [l10n.t('Topics'), l10n.count(names.length)],
+  const lines = [
+    `- ${l10n.t('Topics')}: ${l10n.count(names.length)}`,
     ...rows
       .filter(([verdict]) => counts[verdict] > 0)
-      .map(([verdict, text]) => [text, l10n.count(counts[verdict])]),
-  ]);
+      .map(([verdict, text]) => `- ${text}: ${l10n.count(counts[verdict])}`),
+  ];
   const convention = l10n.t('Naming convention: {0}.', inlineCode(template));
   const gap = explainIncompleteList('topics', completeness, l10n);
-  const introduction = `${time}. ${convention} ${gap ?? ''}`.trim();
+  const introduction = `${time}.\n${convention}\n${gap ?? ''}`.trim();
   return [`# ${l10n.t('Topic Names on {0}', cluster)}`, '', introduction, '', ...lines, ''].join('\n');
 }
 
@@ -86,21 +84,8 @@ function findingsSection(names: readonly AuditedName[], l10n: ReportLocalizer): 
   const rows = names.flatMap(({ name, findings }) =>
     findings
       .filter(({ code: findingCode }) => !similarNameCodes.has(findingCode))
-      .map((finding) => [
-        inlineCode(name),
-        verdictText(finding, l10n),
-        finding.segment ?? '',
-        finding.suggestion === undefined ? '' : inlineCode(finding.suggestion),
-        formatReason(finding, l10n),
-      ]),
+      .map((finding) => ({ name, finding })),
   );
-  const header = [
-    l10n.t('Name'),
-    l10n.t('Result'),
-    l10n.t('Segment'),
-    l10n.t('Suggestion'),
-    l10n.t('Reason'),
-  ];
   const overflowLines =
     rows.length > maxRows
       ? [
@@ -112,7 +97,21 @@ function findingsSection(names: readonly AuditedName[], l10n: ReportLocalizer): 
         ]
       : [];
   if (rows.length === 0) return `## ${l10n.t('Problems')}\n\n${l10n.t('No problems found.')}\n`;
-  return section(l10n.t('Problems'), [...table([header, ...rows.slice(0, maxRows)]), ...overflowLines]);
+  const lines: string[] = [];
+  for (const [index, { name, finding }] of rows.slice(0, maxRows).entries()) {
+    if (name !== rows[index - 1]?.name) lines.push('', `### ${inlineCode(name)}`);
+    lines.push(...findingLines(finding, l10n));
+  }
+  return [`## ${l10n.t('Problems')}`, ...lines, ...overflowLines, ''].join('\n');
+}
+
+function findingLines(finding: NamingFinding, l10n: ReportLocalizer): readonly string[] {
+  const { code, segment, suggestion } = finding;
+  // The reason already lists the missing segments.
+  const location = segment === undefined || code === 'missing-segment' ? '' : ` (${segment})`;
+  const problem = `- ${verdictText(finding, l10n)}${location}: ${formatReason(finding, l10n)}`;
+  if (suggestion === undefined) return [problem];
+  return [problem, `  - ${l10n.t('Suggested: {0}', inlineCode(suggestion))}`];
 }
 
 function verdictText({ level, code: findingCode }: NamingFinding, l10n: ReportLocalizer): string {
@@ -158,30 +157,6 @@ function nameListLines(names: readonly string[], l10n: ReportLocalizer): readonl
 
 function overflowNote(count: number, l10n: ReportLocalizer): readonly string[] {
   return count > 0 ? [l10n.t('and {0} more', l10n.count(count))] : [];
-}
-
-/** Formats a table. The first row is the header. The last column is not padded to its content. */
-function table(rows: readonly (readonly string[])[]): readonly string[] {
-  const cells = rows.map((row) => row.map((text) => text.replaceAll('|', '\\|')));
-  const [header = []] = cells;
-  const widths = header.map((_, column) =>
-    column === header.length - 1
-      ? 3
-      : Math.max(3, ...cells.map((row) => Math.min(maxColumnWidth, displayWidth(row[column] ?? '')))),
-  );
-  const line = (row: readonly string[]): string =>
-    `| ${row.map((text, column) => text + ' '.repeat(Math.max(0, (widths[column] ?? 0) - displayWidth(text)))).join(' | ')} |`;
-  const separatorRow = `| ${widths.map((width) => '-'.repeat(width)).join(' | ')} |`;
-  const [first = '', ...others] = cells.map(line);
-  return [first, separatorRow, ...others];
-}
-
-/** Returns the width in editor columns. Hangul and Han characters take two. */
-function displayWidth(text: string): number {
-  return (
-    text.length +
-    (text.match(/[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\uff00-\uff60]/g)?.length ?? 0)
-  );
 }
 
 function inlineCode(text: string): string {

@@ -43,25 +43,34 @@ describe('formatAuditReport', () => {
       text,
       `# Topic Names on staging
 
-November 27, 2026. Naming convention: \`{service}.{domain}.{type}.{description}.{version}\`.
+November 27, 2026.
+Naming convention: \`{service}.{domain}.{type}.{description}.{version}\`.
 
-| Topics                          | 9   |
-| ------------------------------- | --- |
-| Colliding                       | 2   |
-| Against the naming convention   | 1   |
-| Following the naming convention | 5   |
-| Not checked                     | 1   |
+- Topics: 9
+- Colliding: 2
+- Against the naming convention: 1
+- Following the naming convention: 5
+- Not checked: 1
 
 ## Problems
 
-| Name                         | Result    | Segment     | Suggestion                             | Reason |
-| ---------------------------- | --------- | ----------- | -------------------------------------- | --- |
-| \`a.b\`                        | collision |             |                                        | \`a.b\` collides with \`a_b\`: Kafka replaces "." with "_" in metric names, so it does not allow both topics. |
-| \`a.b\`                        | violation | service     | \`shop.a.event.b.v1\`                    | missing service, type, version |
-| \`a_b\`                        | collision |             |                                        | \`a_b\` collides with \`a.b\`: Kafka replaces "." with "_" in metric names, so it does not allow both topics. |
-| \`a_b\`                        | violation | service     | \`shop.<domain>.event.<description>.v1\` | missing service, domain, type, description, version |
-| \`orders\`                     | violation | service     | \`shop.orders.event.<description>.v1\`   | missing service, type, description, version |
-| \`shop.order.event.delete.v1\` | info      | description | \`shop.order.event.deleted.v1\`          | Event names describe what happened, but \`delete\` reads like a command. Use the past tense. |
+### \`a.b\`
+- collision: \`a.b\` collides with \`a_b\`: Kafka replaces "." with "_" in metric names, so it does not allow both topics.
+- violation: missing service, type, version
+  - Suggested: \`shop.a.event.b.v1\`
+
+### \`a_b\`
+- collision: \`a_b\` collides with \`a.b\`: Kafka replaces "." with "_" in metric names, so it does not allow both topics.
+- violation: missing service, domain, type, description, version
+  - Suggested: \`shop.<domain>.event.<description>.v1\`
+
+### \`orders\`
+- violation: missing service, type, description, version
+  - Suggested: \`shop.orders.event.<description>.v1\`
+
+### \`shop.order.event.delete.v1\`
+- info (description): Event names describe what happened, but \`delete\` reads like a command. Use the past tense.
+  - Suggested: \`shop.order.event.deleted.v1\`
 
 ## Colliding names
 
@@ -91,18 +100,15 @@ Kafka or a framework created these names, or your team excluded them from the na
     assert.doesNotMatch(formatReport(runAudit()), /## (?!Problems)/);
   });
 
-  it('escapes vertical bars and backticks in table cells', () => {
-    const odd = runAudit('a|b', 'a`b');
-    const [first = '', second = ''] = formatReport(odd)
-      .split('\n')
-      .filter((line) => line.includes('invalid'));
-    assert.match(`${first}\n${second}`, /`a\\\|b`/);
-    assert.match(`${first}\n${second}`, /`` a`b ``/);
+  it('quotes names with vertical bars and backticks', () => {
+    const text = formatReport(runAudit('a|b', 'a`b'));
+    assert.match(text, /### `a\|b`/);
+    assert.match(text, /### `` a`b ``/);
   });
 
   it('shows 1,000 findings and counts the rest', () => {
     const text = formatReport(runAudit(...Array.from({ length: 1_203 }, (_, index) => `orders-${index}-x`)));
-    assert.equal(text.split('\n').filter((line) => line.startsWith('| `orders-')).length, 1_000);
+    assert.equal(text.split('\n').filter((line) => line.startsWith('### `orders-')).length, 1_000);
     assert.match(text, /\n203 more problems are not shown/);
   });
 
