@@ -112,7 +112,7 @@ describe('stopped temporary groups', () => {
     await page.locator('.editor .cm-line').first().waitFor();
     await fillValue(page, '{"orderId":"o-900","amount":5}');
     await button(page, 'Publish').click();
-    const line = newestSend(page).getByRole('button', { name: /^71 stopped groups: test, try1, try2/ });
+    const line = newestSend(page).getByRole('button', { name: /^71 stopped groups: debug-orders, mina/ });
     await assertInView(line);
     await assertInView(newestSend(page).getByText(/^(billing|mailer)$/), 2);
     await capture(page, 'temporary-publish');

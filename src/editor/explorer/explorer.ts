@@ -358,7 +358,8 @@ export class Explorer implements vscode.Disposable {
     const getState = lazy(() => this.#createState());
     this.#clusterPane.show(() => clusterTree(getState(), this.#l10n));
     this.#groupPane.show(() => {
-      const { rows, description } = groupsTree(getState(), this.#l10n);
+      const listCodeGroups = (): readonly string[] => this.#live.focus.listCodeGroups();
+      const { rows, description } = groupsTree(getState(), this.#l10n, listCodeGroups);
       this.#groupPane.setDescription(description);
       return rows;
     });

@@ -7,6 +7,7 @@ import { isDeniedGroup } from '../../client/assessLists.ts';
 import { describeNotableStatus } from '../../cluster/diagnosis/progress/describeProgress.ts';
 import { compareProgress } from '../../cluster/diagnosis/progress/summarizeProgress.ts';
 import type { PolledGroup } from '../../services/clusters/live/clusterSnapshot.ts';
+import { sortLeftoversLast } from '../../services/clusters/live/sortLeftoversLast.ts';
 import type { ExplorerState } from './clusterTree.ts';
 import { markFindings } from './findingItems.ts';
 import { groupNode } from './groupItems.ts';
@@ -36,6 +37,7 @@ export function groupsTree(
     diagnosis,
   }: Pick<ExplorerState, 'snapshot' | 'failure' | 'viewOptions' | 'diagnosis'>,
   l10n: FormattingLocalizer,
+  listCodeGroups: () => readonly string[] = () => [],
 ): GroupsTree {
   if (snapshot === undefined) {
     const loadingRow = noticeNode('groups', { label: l10n.t('Loading the cluster…'), icon: 'loading~spin' });
@@ -44,7 +46,9 @@ export function groupsTree(
     return { rows: [errorRow ?? loadingRow], description: '' };
   }
   const { groups, at } = snapshot;
-  const arranged = arrangeGroups(groups, viewOptions);
+  const arranged = arrangeGroups(groups, viewOptions, (listed) =>
+    sortLeftoversLast(listed, at, listCodeGroups),
+  );
   const { visible, folded } = arranged;
   const createRows = (listed: readonly PolledGroup[]): readonly TreeNode[] => {
     const groupRows = listed.map((group) => markGroupAge(groupNode(group, l10n), snapshot, group, l10n));

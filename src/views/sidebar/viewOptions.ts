@@ -5,6 +5,8 @@ import { isUserTopic } from '../../formats/naming/derivedTopics.ts';
 import type { PolledGroup } from '../../services/clusters/live/clusterSnapshot.ts';
 import { type FocusSelection, remotePageSize } from '../../services/clusters/live/selectFocus.ts';
 
+type GroupSorter = (groups: readonly PolledGroup[]) => readonly PolledGroup[];
+
 export type PagedList = 'topics' | 'groups';
 
 /** `tree` groups and shortens long names. `list` shows them in full. */
@@ -107,10 +109,15 @@ export function withSelectedGroup(
   return { ...options, selectedGroup: groupId };
 }
 
-/** The `folded` groups use no room on a page. Those outside a narrowed focus are omitted like any other. */
+/**
+ * The `folded` groups use no room on a page. Those outside a narrowed focus are omitted like any other.
+ * @param sort Orders the listed groups. It does not select a remote page, because reading the groups of
+ *   that page would then replace them with unread ones.
+ */
 export function arrangeGroups(
   groups: readonly PolledGroup[],
   options: TreeViewOptions,
+  sort: GroupSorter = (listed) => listed,
 ): ArrangedRows<PolledGroup> & { readonly folded: readonly PolledGroup[] } {
   const { focus, filter } = options;
   const isFolded = (group: PolledGroup): boolean => {
@@ -118,36 +125,34 @@ export function arrangeGroups(
     return filter.trim() === '' && isFoldedRow(group, options);
   };
   const others = groups.filter((group) => !isFolded(group));
-  return { ...pageGroups(others, options), totalCount: groups.length, folded: groups.filter(isFolded) };
+  return { ...pageGroups(others, options, sort), totalCount: groups.length, folded: groups.filter(isFolded) };
 }
 
 /**
  * A group that needs attention or does not commit is listed even outside the focus. The warning of a stalled
  * group can be minutes away, because a slow batch looks the same at first.
  */
-function pageGroups(groups: readonly PolledGroup[], options: TreeViewOptions): ArrangedRows<PolledGroup> {
+function pageGroups(
+  groups: readonly PolledGroup[],
+  options: TreeViewOptions,
+  sort: GroupSorter,
+): ArrangedRows<PolledGroup> {
   const { focus } = options;
   const matchesFilter = createNameFilter(options.filter);
   const matching = groups.filter(({ groupId }) => matchesFilter(groupId));
   const isPaged = focus !== undefined && (focus.isNarrowed || groups.length > remotePageSize);
-  if (!isPaged) return takeRows(matching, matching.length, groups.length);
+  if (!isPaged) return takeRows(sort(matching), matching.length, groups.length);
   const hasWarning = (group: PolledGroup): boolean => needsAttention(group.progress ?? group.lastWarning);
   const isNotable = (group: PolledGroup): boolean =>
     hasWarning(group) || group.progress?.status === 'not-committing';
   const isInFocus = (group: PolledGroup): boolean => focus.groups.has(group.groupId);
-  matching.sort(
-    (a, b) =>
-      Number(isInFocus(b)) - Number(isInFocus(a)) ||
-      Number(hasWarning(b)) - Number(hasWarning(a)) ||
-      Number(isNotable(b)) - Number(isNotable(a)),
-  );
-  return takeRemoteRows(
-    'groups',
-    matching,
-    (group) => isInFocus(group) || isNotable(group),
-    groups.length,
-    options,
-  );
+  const byPriority = (a: PolledGroup, b: PolledGroup): number =>
+    Number(isInFocus(b)) - Number(isInFocus(a)) ||
+    Number(hasWarning(b)) - Number(hasWarning(a)) ||
+    Number(isNotable(b)) - Number(isNotable(a));
+  const isPreferred = (group: PolledGroup): boolean => isInFocus(group) || isNotable(group);
+  const rows = takeRemoteRows('groups', matching.sort(byPriority), isPreferred, groups.length, options);
+  return { ...rows, visible: sort(rows.visible).toSorted(byPriority) };
 }
 
 /** `sorted` starts with the preferred items. A filter searches the whole cluster, and not only the focus. */

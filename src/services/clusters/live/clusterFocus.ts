@@ -39,7 +39,7 @@ export class ClusterFocus {
   readonly #sources: FocusSources;
   readonly #changed = new Emitter();
   readonly #subscription: Disposable;
-  /** Undefined until a remote cluster or a temporary group needs it. */
+  /** Undefined until a remote cluster or a stopped group needs it. */
   #workspace: WorkspaceFocus | undefined;
   #folding: GroupFolding | undefined;
   #needsCodeGroups = false;

@@ -9,6 +9,7 @@ import { inBackground } from '../../../client/connection/inBackground.ts';
 import { readsTopic } from '../../../client/groups/groupsOfTopic.ts';
 import type { GroupDetail, PartitionOffset } from '../../../client/model.ts';
 import type { PolledGroup } from '../../../services/clusters/live/clusterSnapshot.ts';
+import { sortLeftoversLast } from '../../../services/clusters/live/sortLeftoversLast.ts';
 import { findAckHint, type ListenerSource } from '../../../services/project/findAckHint.ts';
 import {
   describeUnattributedCopy,
@@ -195,10 +196,13 @@ export class SendTracker {
   #listStopped({ stoppedGroups }: TrackedSend): readonly StoppedGroup[] {
     if (stoppedGroups.size === 0) return [];
     const codeGroups = new Set(this.#host.listCodeGroups());
-    return [...stoppedGroups.values()]
-      .map(({ progress }) => progress)
+    const groups = [...stoppedGroups.values()].map(({ group }) => group);
+    // Folded groups come last, as in the side bar. One generated ID would fill the line.
+    return sortLeftoversLast(groups, this.#host.now(), () => [...codeGroups])
+      .toSorted((a, b) => Number(a.isFolded === true) - Number(b.isFolded === true))
+      .flatMap(({ groupId }) => stoppedGroups.get(groupId)?.progress ?? [])
       .map(({ groupId, state, note }) => ({ groupId, state, note, isInCode: codeGroups.has(groupId) }))
-      .sort(compareStopped);
+      .sort((a, b) => Number(b.isInCode) - Number(a.isInCode));
   }
 
   /** Returns true if the group had stopped before the send, or is a later test run that has ended. */
@@ -238,15 +242,6 @@ export class SendTracker {
     } else if (hasLine || send.groups.size < maxGroupsPerSend) send.groups.set(groupId, progress);
     else send.omittedGroups++;
   }
-}
-
-/** Short names precede long ones, because one generated ID would fill the line. */
-function compareStopped(a: StoppedGroup, b: StoppedGroup): number {
-  return (
-    Number(b.isInCode) - Number(a.isInCode) ||
-    a.groupId.length - b.groupId.length ||
-    a.groupId.localeCompare(b.groupId)
-  );
 }
 
 /** Returns the groups that a remote cluster must poll for a send. A stopped group can start again. */

@@ -31,6 +31,36 @@ function node(id: string, change: Partial<ClusterSnapshot> = {}): TreeNode {
 }
 
 describe('groups tree', () => {
+  it('lists leftovers last, by stop time and then by lag', () => {
+    const now = 3_600_000;
+    const [running] = createSnapshot().groups;
+    assert.ok(running?.progress);
+    const { progress } = running;
+    const stopped = (groupId: string, waiting: number | undefined, at?: number): PolledGroup => ({
+      ...running,
+      groupId,
+      members: [],
+      progress: { ...progress, status: 'stopped', waiting, partitions: [], fact: { type: 'noMembers', at } },
+    });
+    const expected = [
+      stopped('payments', 9),
+      stopped('restarting', 9, now - 600_000),
+      { ...running, groupId: 'warehouse' },
+      stopped('try2', 9, now - 600_001),
+      stopped('try1', 0, now - 900_000),
+      stopped('test', 1),
+      stopped('debug', 2),
+      stopped('asdf', undefined),
+    ];
+    const snapshot = createSnapshot({ at: now, groups: expected.toReversed() });
+    const state = { snapshot, failure: undefined, diagnosis: noFindings, viewOptions: defaultViewOptions };
+    const { rows } = groupsTree(state, l10n, () => ['payments']);
+    assert.deepEqual(
+      rows.map(({ target }) => target.group),
+      expected.map(({ groupId }) => groupId),
+    );
+  });
+
   it('replaces the welcome view if a broker did not list its groups', () => {
     const { view } = node('notice empty groups', { isGroupListPartial: true, groups: [] });
     assert.equal(view.label, 'No visible consumer groups');

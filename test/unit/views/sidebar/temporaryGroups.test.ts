@@ -155,7 +155,7 @@ describe('the row of the temporary groups', () => {
     const groupId = 'console-consumer-1';
     assert.deepEqual(listLabels({ ...defaultViewOptions, filter: '-1' }), [groupId]);
     const selected = withSelectedGroup(defaultViewOptions, groupId, [{ ...running, groupId }]);
-    assert.deepEqual(listLabels(selected), [groupId, 'stock', '1 stopped temporary group']);
+    assert.deepEqual(listLabels(selected), ['stock', groupId, '1 stopped temporary group']);
     assert.deepEqual(listLabels(withSelectedGroup(defaultViewOptions, groupId, groups)), listLabels());
   });
 
