@@ -1,4 +1,5 @@
 /** Marks the fields that have buttons. It runs before wrapping, which can separate a value from its key. */
+import { unescapePrintable } from '../../src/base/printableEscapes.ts';
 import type { Token } from './token.ts';
 import type { ValueLine } from './valueLines.ts';
 
@@ -18,5 +19,5 @@ function toField(key: Token | undefined, value: Token): Token['field'] {
   if (key?.kind !== 'key' || key.at === undefined) return undefined;
   const isBoolean = value.text === 'true' || value.text === 'false';
   if (value.kind !== 'string' && value.kind !== 'number' && !isBoolean) return undefined;
-  return { name: key.text, at: key.at };
+  return { name: unescapePrintable(key.text), at: key.at };
 }

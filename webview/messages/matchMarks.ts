@@ -26,15 +26,23 @@ export function listMatches(part: DetailMatch['part']): readonly DetailMatch[] {
   return matches.value?.items.filter((match) => match.part === part) ?? [];
 }
 
-/** @param offset the position of the text within the part that was searched */
-export function markText(text: string, partMatches: readonly DetailMatch[], offset = 0): MarkedText {
+/**
+ * @param offset the position of the text within the part that was searched
+ * @param unitLength the length in that part of each code unit of the text
+ */
+export function markText(
+  text: string,
+  partMatches: readonly DetailMatch[],
+  offset = 0,
+  unitLength = 1,
+): MarkedText {
   const pieces: (TemplateResult | string)[] = [];
   let position = 0;
   for (const match of partMatches) {
     if (match.end <= offset) continue;
-    const start = Math.max(0, match.start - offset);
+    const start = Math.max(position, Math.floor((match.start - offset) / unitLength));
     if (start >= text.length) break;
-    const end = match.end - offset;
+    const end = Math.ceil((match.end - offset) / unitLength);
     pieces.push(
       text.slice(position, start),
       html`<mark class="match" aria-current=${match === currentMatch.value}>${text.slice(start, end)}</mark>`,

@@ -1,6 +1,8 @@
 /** Renders the selected record: a row with its key, position and actions, its value, and the sections. */
+
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { unescapePrintable } from '../../src/base/printableEscapes.ts';
 import type { RecordDetail, SelectedRecord } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { button, iconButton, radioGroup } from '../controls/controls.ts';
 import { type MenuItemOptions, menuItem, moreMenu } from '../controls/moreMenu.ts';
@@ -54,7 +56,7 @@ export function renderRecordDetail(input: DetailInput): TemplateResult {
 function renderTitle({ topic, key, keyPayload, partition, offset }: RecordDetail): TemplateResult {
   const showsTopic = hasTopicList.value || trace.value !== null;
   const keyText = keyPayload ?? (key && formatKey(getDisplayBytes(key)));
-  const name = showsTopic ? topic : keyText;
+  const name = showsTopic ? topic : unescapePrintable(keyText ?? '');
   return html`<h2>${name ? html`<span class="mono cut" title=${name}>${name}</span>` : nothing}
     <span class="muted record-position">${l10n.t('partition {0}, offset {1}', partition, offset)}</span></h2>`;
 }

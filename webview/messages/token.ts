@@ -1,4 +1,6 @@
 /** A piece of a message value with one syntax colour. */
+import { escapeLength } from '../../src/base/printableEscapes.ts';
+
 export interface Token {
   readonly kind: 'key' | 'string' | 'number' | 'word' | 'plain';
   readonly text: string;
@@ -8,4 +10,11 @@ export interface Token {
   readonly start?: number | undefined;
   /** The key of the traceable field that this value or comma belongs to. */
   readonly field?: { readonly name: string; readonly at: number };
+  /** True if every code unit of the text is an escape in the value. */
+  readonly isUnescaped?: boolean;
+}
+
+/** Returns the length in the searched text of each code unit of the token. */
+export function getUnitLength({ isUnescaped }: Token): number {
+  return isUnescaped ? escapeLength : 1;
 }

@@ -13,7 +13,8 @@ import { listMatches, type MarkedText, markText } from './matchMarks.ts';
 import { addColumn } from './messagesActions.ts';
 import { currentMatch, matchStep, type ValueFormat } from './messagesState.ts';
 import { createOffsetRestorer, movePayloadFirst } from './movePayloadFirst.ts';
-import type { Token } from './token.ts';
+import { getUnitLength, type Token } from './token.ts';
+import { unescapeTokens } from './unescapeTokens.ts';
 import { prettyLines, rawLines, type ValueLine } from './valueLines.ts';
 import { wrapLines } from './wrapLines.ts';
 
@@ -90,11 +91,12 @@ export function renderValueView(
 
 function splitLines({ format, text, prettyText }: PreparedValue): Iterable<ValueLine> {
   if (format === 'raw') return rawLines(text);
-  return locateTokens(
+  const lines = locateTokens(
     markFields(prettyLines(prettyText)),
     prettyText,
     createOffsetRestorer(text, prettyText),
   );
+  return unescapeTokens(lines);
 }
 
 function revealCurrentMatch(current: PreparedValue, lines: readonly ValueLine[]): void {
@@ -103,8 +105,10 @@ function revealCurrentMatch(current: PreparedValue, lines: readonly ValueLine[])
   if (match?.part !== 'value') return;
   if (current.reveal?.step !== step) current.reveal = { step, nextLine: 0 };
   const { reveal } = current;
-  const overlaps = ({ start, text }: Token): boolean =>
-    start !== undefined && start < match.end && start + text.length > match.start;
+  const overlaps = (token: Token): boolean =>
+    token.start !== undefined &&
+    token.start < match.end &&
+    token.start + token.text.length * getUnitLength(token) > match.start;
   for (; reveal.nextLine < lines.length; reveal.nextLine++) {
     if (!lines[reveal.nextLine]?.tokens.some(overlaps)) continue;
     codeView.reveal(reveal.nextLine);
@@ -180,7 +184,8 @@ function renderToken(
   matches: readonly DetailMatch[],
 ): TemplateResult | MarkedText {
   const { kind, at, start } = token;
-  const tokenText = start === undefined ? [token.text] : markText(token.text, matches, start);
+  const tokenText =
+    start === undefined ? [token.text] : markText(token.text, matches, start, getUnitLength(token));
   if (kind === 'key' && at !== undefined) {
     const add = (): void => addColumn(['value', ...findFieldPath(text, at)]);
     return html`<button type="button" class="t-key" tabindex="-1" title=${l10n.t('Add as a column')} @click=${add}>${tokenText}</button>`;

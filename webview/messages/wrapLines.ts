@@ -1,5 +1,5 @@
 /** Wraps the lines of a value. CSS cannot do this, because the virtual list has rows of one height. */
-import type { Token } from './token.ts';
+import { getUnitLength, type Token } from './token.ts';
 import type { ValueLine } from './valueLines.ts';
 
 /** Hangul starts here. Most later characters, such as CJK and emoji, are wider than one column. */
@@ -44,7 +44,7 @@ function* wrapTokens(tokens: readonly Token[], maxColumns: number): Generator<re
 
 function appendPiece(row: Token[], token: Token, from: number, to: number): Token[] {
   if (from === to) return row;
-  const start = token.start === undefined ? undefined : token.start + from;
+  const start = token.start === undefined ? undefined : token.start + from * getUnitLength(token);
   return [...row, { ...token, text: token.text.slice(from, to), start }];
 }
 

@@ -1,5 +1,6 @@
 /** Converts a record for the webview, either into a table row or into its full details. */
 
+import { escapeLength, unescapePrintable } from '../../../base/printableEscapes.ts';
 import {
   decodeUtf8,
   formatHex,
@@ -196,7 +197,8 @@ function classifyValue(value: Uint8Array | null): ValueKind {
 }
 
 function toRowText(bytes: Uint8Array, maxLength: number): string {
-  return shortenUuids(toSingleLine(bytes, maxLength * maxShorteningFactor)).slice(0, maxLength);
+  const line = toSingleLine(bytes, maxLength * Math.max(maxShorteningFactor, escapeLength));
+  return shortenUuids(unescapePrintable(line)).slice(0, maxLength);
 }
 
 function toSingleLine(bytes: Uint8Array, maxLength: number): string {

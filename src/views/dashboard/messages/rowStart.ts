@@ -23,7 +23,7 @@ const maxDepth = 8;
 export function splitAtRowStart(
   record: StoredRecord,
   references: readonly FieldReference[],
-): readonly [omitted: string, rest: string] | undefined {
+): readonly [omitted: string, rest: string, isReferenced: boolean] | undefined {
   const { bytes: summary, operation } = summarizeSide(record, 'value', maxScannedBytes);
   if (summary === null) return undefined;
   const bytes = asBuffer(summary);
@@ -37,9 +37,10 @@ export function splitAtRowStart(
     if (isInRow) field ??= findByPath(bytes, fields, steps.slice(rowPath.length));
   }
   const { bytes: key } = summarizeSide(record, 'key');
+  const isReferenced = field !== undefined;
   field ??= skipIds(bytes, fields, key && decodeUtf8(key));
   if (field === undefined || field === fields[0]) return undefined;
-  return [bytes.toString('utf8', 0, field.nameStart), bytes.toString('utf8', field.nameStart)];
+  return [bytes.toString('utf8', 0, field.nameStart), bytes.toString('utf8', field.nameStart), isReferenced];
 }
 
 /** Returns the text from the name of the innermost field that contains the index, up to that index. */

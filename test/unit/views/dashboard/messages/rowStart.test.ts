@@ -34,6 +34,8 @@ describe('the start of a row', () => {
         '"s":"UNPAID"}]}',
       ],
       ['is the list of a matching item', { a: 1, tags: ['x', 'y'] }, 'y', '"tags":["x","y"]}'],
+      ['decodes letters', `{"id":"${id}","\\ubc30":1}`, '', '"배":1}'],
+      ['decodes letters around a match', '{"\\ubc30":"\\uc1a1\\ubc30"}', '송', '"배":"송배"}'],
       ['is a matching name', { a: 1, status: 2 }, 'tus', '"status":2}'],
       ['is the field of an expression', { n: 1, data: { a: 1, n: 2 } }, 'value.data.n == 2', '"n":2}}'],
       ['is the list of a loop', { a: 1, l: [{ n: 2 }] }, 'value.l.exists(i, i.n == 2)', '"l":[{"n":2}]}'],
@@ -44,6 +46,18 @@ describe('the start of a row', () => {
     ];
   for (const [title, value, filter, start] of cases)
     it(title, () => assert.equal(readStart(record(0, { value }), filter), start));
+
+  it('retains the IDs of rows that would look the same, also after scrolling', () => {
+    const { excerpts } = new ActiveFilter();
+    const records = ['a', 'a', 'b'].map((key, index) =>
+      record(index, { key, value: { id: index + id.slice(1), n: 1 } }),
+    );
+    assert.deepEqual(
+      excerpts.list(records).map((row) => row?.value?.after),
+      [undefined, undefined, 'n":1}'],
+    );
+    assert.equal(excerpts.list(records.slice(1))[0]?.value, undefined);
+  });
 
   it('follows a numeric key and a JSON key', () => {
     for (const key of ['7', '{"id":7}'])
