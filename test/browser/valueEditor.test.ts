@@ -67,6 +67,19 @@ describe('the value editor', () => {
     assert.match(await readValue(page), /^\{"size": "SMALL",\s+"weight": \}$/);
   });
 
+  it('formats on request, as one Undo step', async () => {
+    const value = '{"weight":{{number.int}}}';
+    const formatted = '{\n  "weight": {{number.int}}\n}';
+    await fillValue(page, value);
+    await capture(page, 'value-format');
+    await button(page, 'Format').click();
+    assert.equal(await readValue(page), formatted);
+    await pressKeys('ControlOrMeta+z');
+    assert.equal(await readValue(page), value);
+    await pressKeys(process.platform === 'linux' ? 'Control+Shift+I' : 'Shift+Alt+F');
+    assert.equal(await readValue(page), formatted);
+  });
+
   it('folds, searches, and underlines an error after a template', async () => {
     await fillValue(page, '{\n  "a": {{number.int({"min":1})}},\n  "b": wrong\n}');
     await page.locator('.cm-lintRange', { hasText: 'wrong' }).waitFor();

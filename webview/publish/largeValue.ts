@@ -3,7 +3,7 @@
  * press. Such a value is stored and sent in full, but only its start is shown.
  */
 
-const maxEditableLength = 256 * 1024;
+export const maxEditableLength = 256 * 1024;
 const previewLength = 4 * 1024;
 /** Limits the page's saved state, for which a browser has about 5 MB. */
 const maxAverageSavedLength = 64 * 1024;

@@ -37,6 +37,8 @@ export interface ValueEditor {
   update(options: ValueEditorOptions): void;
   focus(): void;
   undo(): void;
+  /** Indents JSON as one Undo step. */
+  format(): void;
   /** Replaces the selection, and adds quotes where JSON requires them. */
   insertTemplate(template: string): void;
   /** Selects a range and scrolls to it. */

@@ -12,9 +12,11 @@ import { clusterId } from '../state/state.ts';
 import { renderWarnings } from './adviceLines.ts';
 import { listUnderlinedIds } from './copyPlan.ts';
 import { renderFieldProblems } from './draftProblems.ts';
+import { describeFormatKey } from './formatKey.ts';
 import { countEncodedBytes, parseSchemaFormat } from './formats.ts';
 import { renderLiteralHint } from './headerLines.ts';
 import { isLarge } from './largeValue.ts';
+import { listFormatEdits } from './listFormatEdits.ts';
 import { changeDraft, removeLargeValue, saveKafka } from './publishActions.ts';
 import type { FormInput } from './publishForm.ts';
 import * as state from './publishState.ts';
@@ -27,6 +29,7 @@ import { renderValueEditor, withValueEditor } from './valueEditor.ts';
 import { classifyDraft } from './valueHint.ts';
 
 const valueHint = computed(() => classifyDraft(state.draft.value));
+const canFormat = computed(() => listFormatEdits(state.draft.value.value).length > 0);
 
 /** @param fullValue The complete value, of which the form may show only the start. */
 export function renderValueField(input: FormInput, fullValue: string): TemplateResult {
@@ -75,7 +78,14 @@ export function renderValueTools({ numbers, draft }: FormInput, fullValue: strin
     return html`<span class="hint">${renderLargeValueSize(fullValue, numbers)}
       ${button({ label: l10n.t('Save as .kafka'), onPress: saveKafka })}
       ${button({ label: l10n.t('Remove value'), onPress: removeLargeValue })}</span>`;
-  return html`<span class="hint">${renderValueInfo(draft, numbers)}${renderTemplateMenu()}</span>`;
+  return html`<span class="hint">${renderValueInfo(draft, numbers)}${renderFormatButton()}${renderTemplateMenu()}</span>`;
+}
+
+function renderFormatButton(): TemplateResult | typeof nothing {
+  if (!canFormat.value) return nothing;
+  const title = l10n.t('Indent the JSON ({0})', describeFormatKey(navigator.userAgent));
+  const format = (): void => withValueEditor((editor) => editor.format());
+  return html`<button type="button" class="link" title=${title} @click=${format}>${l10n.t('Format')}</button>`;
 }
 
 function renderTemplateMenu(): TemplateResult {

@@ -8,6 +8,8 @@ import { Compartment, EditorState, type Extension, type Transaction } from '@cod
 import { EditorView, highlightSpecialChars, keymap, lineNumbers, placeholder } from '@codemirror/view';
 import { applyPlaceEdits, listPlaceEdits, type PlaceChange } from '../../src/formats/messages/ids/places.ts';
 import type { EditorPhrases } from '../publish/editorPhrases.ts';
+import { isFormatKey } from '../publish/formatKey.ts';
+import { listFormatEdits } from '../publish/listFormatEdits.ts';
 import { quoteTemplate } from '../publish/templates.ts';
 import type { ValueEditor, ValueEditorOptions } from '../publish/valueEditor.ts';
 import { completeFromHost } from './completeFromHost.ts';
@@ -78,6 +80,17 @@ export class CodeMirrorEditor implements ValueEditor {
     this.focus();
     if (this.#options.readOnly) this.#options.onUndoPreview();
     else undo(this.#view);
+    return true;
+  }
+
+  format(): boolean {
+    const { state } = this.#view;
+    if (state.readOnly) return true;
+    this.#view.dispatch(
+      { changes: listFormatEdits(state.doc.toString()), scrollIntoView: true },
+      separateStep,
+    );
+    this.focus();
     return true;
   }
 
@@ -157,6 +170,9 @@ export class CodeMirrorEditor implements ValueEditor {
       settings.of(this.#createSettings()),
       valueLanguage,
       editorTheme,
+      EditorView.domEventHandlers({
+        keydown: (event) => isFormatKey(event, navigator.userAgent) && this.format(),
+      }),
       keymap.of([{ key: 'Mod-z', run: () => this.undo() }]),
       editorKeys,
       EditorView.lineWrapping,

@@ -27,7 +27,7 @@ export interface ScannedPlace extends Place {
   readonly quoteDepth: number;
 }
 
-interface PlaceEdit {
+export interface PlaceEdit {
   readonly from: number;
   readonly to: number;
   readonly insert: string;
