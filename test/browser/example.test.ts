@@ -85,7 +85,7 @@ describe('dashboard views with the example', function () {
   it('explains why lag grows when a practice consumer is killed', async () => {
     await openView(page, 'Groups');
     await page.getByRole('radio', { name: /^2:/ }).click();
-    await page.getByText('2 consumers in the group').waitFor();
+    await page.locator('.status').getByText('2 consumers').waitFor();
     const summary = page.locator('.reading');
     await summary.getByText('rebalancing', { exact: true }).waitFor({ state: 'detached' });
     await page.getByRole('button', { name: 'Kill practice-1' }).click();
@@ -96,7 +96,7 @@ describe('dashboard views with the example', function () {
       tops,
       tops.toSorted((top, other) => top - other),
     );
-    await page.getByText('1 consumer in the group').waitFor();
+    await page.locator('.status').getByText('1 consumer').waitFor();
   });
 
   it('leaves room for the chart beside an editor', async () => {
@@ -136,7 +136,7 @@ describe('dashboard views with the example', function () {
   it('leads to three consumers', async () => {
     await button(page, 'Add a consumer').click();
     await button(page, 'Add a third consumer').click();
-    await page.getByText('3 consumers in the group').waitFor();
+    await page.locator('.status').getByText('3 consumers').waitFor();
   });
 
   it('marks the group state as last known while the coordinator is down', async () => {

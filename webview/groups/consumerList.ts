@@ -45,11 +45,7 @@ export function renderConsumerList(input: ConsumersInput): TemplateResult {
 function renderConsumerTable(input: ConsumersInput): TemplateResult {
   const { consumers } = input.snapshot;
   const { active, idle } = splitConsumers(consumers);
-  const title =
-    consumers.length === 1
-      ? l10n.t('1 consumer in the group')
-      : l10n.t('{0} consumers in the group', consumers.length);
-  return html`<div class="ahead"><span class="grow cut">${title}</span></div>
+  return html`<div class="ahead"><span class="grow cut">${l10n.t('Consumers')}</span></div>
     <div role="table" aria-label=${l10n.t('Consumers')}>
       ${active.map((consumer) => renderConsumerRow(consumer, input))}
       ${idle.map((consumer) => renderConsumerRow(consumer, input))}
@@ -103,8 +99,8 @@ function renderConsumerRow(consumer: ConsumerRow, input: ConsumersInput): Templa
   return html`<div class="crow ${idle ? 'idle' : ''}" role="row">
     <span class="lead">${markedPartitions.length === 0 ? icon('history') : markedPartitions.map((partition) => renderPartitionMarker(partition))}</span>
     <span class="consumer-name" role="rowheader" aria-label="${consumer.name} ${tag} ${subtitle}" title=${tooltip}><b>${renderConsumerName(consumer.name)}</b>
-      <span class="cut"><span class="tag">${tag}</span>
-      <span class="muted">${subtitle}</span></span></span>
+      <span class="tag">${tag}</span>
+      <span class="muted cut">${subtitle}</span></span>
     <span class="speed" role="cell">${
       messagesPerSecond === null || consumer.killed
         ? nothing

@@ -31,7 +31,7 @@ export function renderGroupControls(snapshot: GroupTopicSnapshot, input: Control
     onPress: togglePause,
   });
   if (isNarrowWindow.value) return html`${pause}${renderMenu(html`${actions}<hr>${options}`)}`;
-  return html`<span class="grow"></span>${options}${pause}${renderMenu(actions)}`;
+  return html`<span class="group-controls">${options}${pause}${renderMenu(actions)}</span>`;
 }
 
 function renderRatesItem(): TemplateResult {

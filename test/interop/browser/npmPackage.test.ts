@@ -62,7 +62,7 @@ describe('the dashboard of the npm package', function () {
     await waitForLag('growing lag', (lag) => lag > 40);
     await button(page, 'Add a consumer').click();
     await button(page, 'Add a third consumer').click();
-    await page.getByText('3 consumers in the group').waitFor();
+    await page.locator('.status').getByText('3 consumers').waitFor();
     await waitForLag('falling lag', (lag) => lag < 30);
 
     await openView(page, 'Cluster');
