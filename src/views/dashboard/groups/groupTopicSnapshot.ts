@@ -28,9 +28,10 @@ import { findCommitHint } from './findCommitHint.ts';
 import { buildSubtopologyRows, getTypeSpecificFields } from './groupKindRows.ts';
 import { getAgeMs, toLagFields } from './lagFields.ts';
 import type { LagHistory, LagSample } from './lagHistory.ts';
+import { computeLagTrend } from './lagTrend.ts';
 import { measurePace } from './pace.ts';
 import { findBatchRate } from './processedRate.ts';
-import { buildLagPoints, computeLagTrend } from './rates.ts';
+import { buildLagPoints } from './rates.ts';
 import type { SampleColumns } from './sampleColumns.ts';
 import { listProgress, listShownPartitions, measureRates, type ShownPartition } from './shownPartitions.ts';
 import { addStatusTopics, toHeadlineText, toStatusText } from './statusText.ts';
@@ -159,7 +160,7 @@ export function buildGroupTopicSnapshot(input: SnapshotInput): GroupTopicSnapsho
     commitHint:
       findAckHint(progress, topic, input.code, input.l10n) ?? findShownCommitHint(input, shown) ?? null,
     backlogs: showsBacklogs ? describeBacklogs(samples, input.l10n) : undefined,
-    trend: computeLagTrend(rates, selected?.waiting),
+    trend: computeLagTrend(samples, shown),
     progress: headline ?? null,
     hold: progress?.hold,
     message: skippable ?? findNotableMessage(progress) ?? null,
@@ -235,7 +236,7 @@ function findShownCommitHint(
 function buildPartitionRow(
   shown: ShownPartition,
   names: ReadonlyMap<string, string>,
-  { detail, l10n }: SnapshotInput,
+  { detail, history, l10n }: SnapshotInput,
 ): PartitionRow {
   const { topic, partition, leader, offsets, progress, memberIds } = shown;
   // The description and the progress come from separate requests, so their offsets differ under traffic.
@@ -252,7 +253,7 @@ function buildPartitionRow(
     ...toLagFields(progress),
     offsetLag: findOffsetLag(shown, measured) ?? null,
     removed: offsets?.removed ?? 0,
-    trend: computeLagTrend(shown, progress?.waiting),
+    trend: computeLagTrend(history.samples, [shown]),
     progress: progress === undefined ? null : toStatusText(progress, l10n),
     owners: memberIds.flatMap((memberId) => names.get(memberId) ?? []),
   };

@@ -235,10 +235,10 @@ export interface ConsumerRow {
   readonly killed: boolean;
 }
 
-/** The change of lag in messages per second. `stalled` means that messages wait and none is committed. */
-export type LagTrend =
-  | { readonly kind: 'unknown' | 'steady' | 'stalled' }
-  | { readonly kind: 'rising' | 'falling'; readonly perSecond: number };
+/** The direction of the lag across whole cycles of commits and publishing. */
+export interface LagTrend {
+  readonly kind: 'unknown' | 'steady' | 'rising' | 'falling';
+}
 
 /**
  * One second of history. `lags` is indexed by partition number. Values that were unknown at that time are

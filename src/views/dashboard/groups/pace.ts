@@ -1,7 +1,7 @@
 /** Compares the rates of a group that is reading. The result describes its status, and never replaces it. */
 import { isPaused, type Progress } from '../../../cluster/diagnosis/progress/groupProgress.ts';
 import type { GroupPace, PartitionRow } from '../dashboardProtocol.ts';
-import { computeLagTrend, type PartitionRates, sumRates } from './rates.ts';
+import { compareRates, type PartitionRates, sumRates } from './rates.ts';
 
 export type PacePartition = PartitionRates & Pick<PartitionRow, 'topic' | 'partition' | 'lag'>;
 
@@ -27,7 +27,7 @@ export function measurePace(
   const fallingBehind = findFallingBehind(partitions);
   if (fallingBehind !== undefined) return hasOwners ? null : fallingBehind;
   const lag = partitions.reduce((sum, partition) => sum + (partition.lag ?? 0), 0);
-  if (computeLagTrend(total, lag).kind === 'falling') {
+  if (compareRates(total, lag).kind === 'falling') {
     if (hasOwners) return null;
     const seconds = estimateSecondsToCatchUp(partitions);
     return { kind: 'catchingUp', seconds };
@@ -37,7 +37,7 @@ export function measurePace(
 
 function findFallingBehind(partitions: readonly PacePartition[]): GroupPace | undefined {
   const rising = partitions.flatMap((row) => {
-    const trend = computeLagTrend(row, row.lag ?? undefined);
+    const trend = compareRates(row, row.lag ?? undefined);
     return trend.kind === 'rising' ? { row, perSecond: trend.perSecond } : [];
   });
   const worst = rising.sort((a, b) => b.perSecond - a.perSecond)[0]?.row;

@@ -1,5 +1,5 @@
-/** Computes produce rates, commit rates and the lag trend from sampled offsets. */
-import type { LagPoint, LagTrend } from '../dashboardProtocol.ts';
+/** Computes produce rates and commit rates from sampled offsets. */
+import type { LagPoint } from '../dashboardProtocol.ts';
 import { type LagSample, maxSampleGapMs } from './lagHistory.ts';
 import { sumReceived } from './sumReceived.ts';
 
@@ -62,8 +62,13 @@ export function sumRates(rates: readonly PartitionRates[]): PartitionRates {
   };
 }
 
-/** Compares the produce rate with the commit rate. Lag is steady if they differ by less than 10%. */
-export function computeLagTrend(rates: PartitionRates, lag: number | undefined): LagTrend {
+/** The change of lag that the rates predict. `stalled` means that messages wait and none is committed. */
+type RateBalance =
+  | { readonly kind: 'unknown' | 'steady' | 'stalled' }
+  | { readonly kind: 'rising' | 'falling'; readonly perSecond: number };
+
+/** Compares the rates for an estimate. They are balanced if they differ by less than 10%. */
+export function compareRates(rates: PartitionRates, lag: number | undefined): RateBalance {
   const { producedPerSecond, consumedPerSecond } = rates;
   if (producedPerSecond === undefined || consumedPerSecond === undefined || lag === undefined) {
     return { kind: 'unknown' };

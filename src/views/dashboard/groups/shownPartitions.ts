@@ -6,11 +6,12 @@ import { formatPartition } from '../../../cluster/diagnosis/clusterState.ts';
 import type { PartitionProgress } from '../../../cluster/diagnosis/progress/groupProgress.ts';
 import { sumPaces } from '../../../cluster/diagnosis/progress/pace.ts';
 import type { LagSample } from './lagHistory.ts';
+import type { TrendPartition } from './lagTrend.ts';
 import { findBatchRate, findProcessedRate } from './processedRate.ts';
 import { computePartitionRates, type PartitionRates, sumRates } from './rates.ts';
 import type { SampleColumns } from './sampleColumns.ts';
 
-export interface ShownPartition extends TopicPartition, PartitionRates {
+export interface ShownPartition extends TopicPartition, PartitionRates, TrendPartition {
   readonly leader: number;
   readonly end: number | undefined;
   readonly offsets: GroupPartition | undefined;
@@ -35,13 +36,16 @@ export function listShownPartitions(
       .map(({ partition, leader }) => {
         const key = formatPartition({ topic, partition });
         const index = columns === undefined ? partition : (columns.find({ topic, partition }) ?? -1);
+        const progress = measured.get(key);
         return {
           topic,
           partition,
           leader,
           end: samples.at(-1)?.ends[index],
           offsets: offsets.get(key),
-          progress: measured.get(key),
+          progress,
+          column: index,
+          isWorking: progress?.status === 'reading' && progress.isFine,
           memberIds: owners.get(key) ?? [],
           ...computePartitionRates(samples, index),
         };

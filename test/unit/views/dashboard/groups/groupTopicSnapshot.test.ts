@@ -65,7 +65,8 @@ describe('group snapshot', () => {
     const slow = sampleGroupTopicSnapshot({}, { pace });
     assert.equal(slow.progress?.note, 'It catches up in about 2 min.');
     assert.deepEqual([slow.processedPerSecond?.toFixed(1), slow.publishedPerSecond], ['3.3', 0]);
-    assert.deepEqual([slow.pace, slow.trend.kind, slow.consumers[0]?.perSecond], [null, 'falling', 1.1]);
+    assert.deepEqual([slow.pace, slow.consumers[0]?.perSecond], [null, 1.1]);
+    assert.equal(slow.trend.kind, 'rising', 'The trend follows the sampled lag, not these rates.');
   });
 
   it('shows the offsets from which the lag was measured', () => {

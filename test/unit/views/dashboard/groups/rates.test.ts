@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { LagSample } from '../../../../../src/views/dashboard/groups/lagHistory.ts';
 import {
   buildLagPoints,
-  computeLagTrend,
+  compareRates,
   computePartitionRates,
   sumRates,
 } from '../../../../../src/views/dashboard/groups/rates.ts';
@@ -81,14 +81,14 @@ describe('partition rates', () => {
   it('reports rising lag between two bursts if the group has stopped committing', () => {
     const ends = [...steady(6, 50, 0), ...steady(5, 60, 0)];
     const rates = computePartitionRates(samplesPerSecond(ends, steady(11, 0, 0)), 0);
-    assert.deepEqual(computeLagTrend(rates, 60), { kind: 'rising', perSecond: 1 });
+    assert.deepEqual(compareRates(rates, 60), { kind: 'rising', perSecond: 1 });
   });
 
   it('reports slow growth as rising only for a backlog without commits', () => {
-    assert.equal(computeLagTrend({ producedPerSecond: 0.4, consumedPerSecond: 0 }, 2).kind, 'stalled');
-    assert.equal(computeLagTrend({ producedPerSecond: 0.4, consumedPerSecond: 0 }, 126).kind, 'rising');
-    assert.equal(computeLagTrend({ producedPerSecond: 0.6, consumedPerSecond: 0.2 }, 126).kind, 'steady');
-    assert.equal(computeLagTrend({ producedPerSecond: 0, consumedPerSecond: 0 }, 126).kind, 'stalled');
+    assert.equal(compareRates({ producedPerSecond: 0.4, consumedPerSecond: 0 }, 2).kind, 'stalled');
+    assert.equal(compareRates({ producedPerSecond: 0.4, consumedPerSecond: 0 }, 126).kind, 'rising');
+    assert.equal(compareRates({ producedPerSecond: 0.6, consumedPerSecond: 0.2 }, 126).kind, 'steady');
+    assert.equal(compareRates({ producedPerSecond: 0, consumedPerSecond: 0 }, 126).kind, 'stalled');
   });
 
   it('smooths commits that arrive every five seconds', () => {
@@ -127,36 +127,36 @@ describe('partition rates', () => {
   });
 });
 
-describe('computeLagTrend', () => {
+describe('compareRates', () => {
   it('rises by the difference when producers are faster', () => {
-    assert.deepEqual(computeLagTrend({ producedPerSecond: 32, consumedPerSecond: 21 }, 1_204), {
+    assert.deepEqual(compareRates({ producedPerSecond: 32, consumedPerSecond: 21 }, 1_204), {
       kind: 'rising',
       perSecond: 11,
     });
   });
 
   it('falls by the difference when consumers are faster', () => {
-    assert.deepEqual(computeLagTrend({ producedPerSecond: 0, consumedPerSecond: 50 }, 600), {
+    assert.deepEqual(compareRates({ producedPerSecond: 0, consumedPerSecond: 50 }, 600), {
       kind: 'falling',
       perSecond: 50,
     });
   });
 
   it('is steady if the rates are within a tenth or the lag is normal between commits', () => {
-    assert.deepEqual(computeLagTrend({ producedPerSecond: 32, consumedPerSecond: 31 }, 5_000), {
+    assert.deepEqual(compareRates({ producedPerSecond: 32, consumedPerSecond: 31 }, 5_000), {
       kind: 'steady',
     });
-    assert.deepEqual(computeLagTrend({ producedPerSecond: 40, consumedPerSecond: 32 }, 90), {
+    assert.deepEqual(compareRates({ producedPerSecond: 40, consumedPerSecond: 32 }, 90), {
       kind: 'steady',
     });
-    assert.deepEqual(computeLagTrend({ producedPerSecond: 0, consumedPerSecond: 20 }, 0), { kind: 'steady' });
+    assert.deepEqual(compareRates({ producedPerSecond: 0, consumedPerSecond: 20 }, 0), { kind: 'steady' });
   });
 
   it('is unknown without rates or lag', () => {
-    assert.deepEqual(computeLagTrend({ producedPerSecond: undefined, consumedPerSecond: 3 }, 5), {
+    assert.deepEqual(compareRates({ producedPerSecond: undefined, consumedPerSecond: 3 }, 5), {
       kind: 'unknown',
     });
-    assert.deepEqual(computeLagTrend({ producedPerSecond: 3, consumedPerSecond: 3 }, undefined), {
+    assert.deepEqual(compareRates({ producedPerSecond: 3, consumedPerSecond: 3 }, undefined), {
       kind: 'unknown',
     });
   });

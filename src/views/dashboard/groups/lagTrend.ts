@@ -1,0 +1,160 @@
+/**
+ * Derives the trend from the lag's own change. Lag rises with each published batch and drops with each
+ * commit, so only whole cycles of both are comparable.
+ */
+import type { LagTrend } from '../dashboardProtocol.ts';
+import { isGap, type LagSample } from './lagHistory.ts';
+
+/** Long enough for two cycles of a minute. */
+const lookbackMs = 150_000;
+const minCycleMs = 2_000;
+/** Sparse samples are compared across a minute, which is two such cycles. */
+const minSparseCycleMs = 30_000;
+/** The assumed cycle of a working consumer until its first commit is sampled. */
+const firstCommitMs = 30_000;
+/** A smaller change, as a share of the messages that are committed in a cycle, is no trend. */
+const minChangeShare = 0.1;
+
+export interface TrendPartition {
+  /** The partition's index in the samples. */
+  readonly column: number;
+  /** True if a consumer reads the partition, and its next commit is not overdue. */
+  readonly isWorking: boolean;
+}
+
+type Samples = readonly LagSample[];
+
+/** Returns the trend of the total lag of the partitions at the last sample. */
+export function computeLagTrend(history: Samples, partitions: readonly TrendPartition[]): LagTrend {
+  const samples = takeRecent(history);
+  const known = partitions.filter(({ column }) =>
+    samples.slice(-2).some(({ lags }) => lags[column] !== undefined),
+  );
+  if (samples.length < 2 || known.length === 0) return { kind: 'unknown' };
+  const minMs = samples.at(-1)?.isConnected ? minSparseCycleMs : minCycleMs;
+  const columns: number[] = [];
+  let cycleMs = minMs;
+  for (const partition of known) {
+    const { column } = partition;
+    if (samples.at(-1)?.lags[column] === 0) continue;
+    const ownCycleMs = Math.max(
+      minMs,
+      measureCommitCycleMs(samples, partition),
+      measurePublishCycleMs(samples, column),
+    );
+    // The lag of such a partition depends only on the moment of the sample.
+    if (isKeepingUp(takeCycle(samples, ownCycleMs + minCycleMs), column)) continue;
+    columns.push(column);
+    cycleMs = Math.max(cycleMs, ownCycleMs);
+  }
+  return { kind: columns.length === 0 ? 'steady' : compareCycles(samples, columns, cycleMs) };
+}
+
+/** The lag has a direction if its highest and its lowest value have both moved since the previous cycle. */
+function compareCycles(samples: Samples, columns: readonly number[], cycleMs: number): LagTrend['kind'] {
+  const sum = (cycle: Samples, field: 'lags' | 'ends' | 'committed'): number[] =>
+    cycle.map((sample) =>
+      columns.reduce((total, column) => total + (sample[field][column] ?? Number.NaN), 0),
+    );
+  const cycle = takeCycle(samples, cycleMs);
+  const lags = sum(cycle, 'lags');
+  if (!isComplete(lags)) return 'unknown';
+  // Without new messages, one cycle is enough.
+  if (getChange(sum(cycle, 'ends')) === 0 && getChange(lags) < 0) return 'falling';
+  const previousLags = sum(takeCycle(samples.slice(0, 1 - cycle.length), cycleMs), 'lags');
+  if (!isComplete(previousLags)) return 'unknown';
+  if (isBalanced(samples, columns, cycleMs)) return 'steady';
+  const minChange = minChangeShare * Math.max(0, getChange(sum(cycle, 'committed')) || 0);
+  const changes = [
+    Math.max(...lags) - Math.max(...previousLags),
+    Math.min(...lags) - Math.min(...previousLags),
+  ];
+  if (changes.every((change) => change > minChange)) return 'rising';
+  return changes.every((change) => change < -minChange) ? 'falling' : 'steady';
+}
+
+/**
+ * Returns true if whole batches arrive as fast as they are committed. If the two cycles differ, the peaks of
+ * such a constant backlog still move up and down.
+ */
+function isBalanced(samples: Samples, columns: readonly number[], cycleMs: number): boolean {
+  const measureRate = (field: 'ends' | 'committed', column: number): number => {
+    const steps = samples.filter(
+      (sample, index) => sample[field][column] !== (samples[index - 1] ?? sample)[field][column],
+    );
+    const last = steps.at(-1);
+    if (last === undefined || (samples.at(-1) as LagSample).at - last.at > cycleMs) return 0;
+    const cycle = takeCycle(steps, samples.at(-1)?.isConnected ? 2 * cycleMs : cycleMs);
+    return (
+      getChange(cycle.map((sample) => sample[field][column] ?? Number.NaN)) /
+      getChange(cycle.map(({ at }) => at))
+    );
+  };
+  const published = columns.reduce((sum, column) => sum + measureRate('ends', column), 0);
+  const committed = columns.reduce((sum, column) => sum + measureRate('committed', column), 0);
+  // An unknown rate is NaN, and is never balanced.
+  return Math.abs(published - committed) < minChangeShare * committed;
+}
+
+function isComplete(values: readonly number[]): boolean {
+  return values.length > 0 && !values.includes(Number.NaN);
+}
+
+function getChange(values: readonly number[]): number {
+  return (values.at(-1) as number) - (values[0] as number);
+}
+
+/** Returns true if all messages from before the cycle have been committed. */
+function isKeepingUp(cycle: Samples, column: number): boolean {
+  if (cycle.some(({ lags }) => lags[column] === 0)) return true;
+  const end = cycle[0]?.ends[column];
+  const committed = cycle.at(-1)?.committed[column];
+  return end !== undefined && committed !== undefined && committed >= end;
+}
+
+/** Returns the time for which messages wait for a commit. Idle time does not count. */
+function measureCommitCycleMs(samples: Samples, { column, isWorking }: TrendPartition): number {
+  const waitsMs: number[] = [];
+  let start = samples[0] as LagSample;
+  for (const sample of samples) {
+    const hasCommitted = sample.committed[column] !== start.committed[column];
+    if (hasCommitted) waitsMs.push(sample.at - start.at);
+    if (hasCommitted || !sample.lags[column]) start = sample;
+  }
+  if (waitsMs.length === 0) return isWorking ? firstCommitMs : 0;
+  return Math.max(waitsMs.at(-1) as number, findRepeatedMs(waitsMs.slice(-6)));
+}
+
+/** Returns the time between published batches, or 0 if publishing has ended. */
+function measurePublishCycleMs(samples: Samples, column: number): number {
+  const pausesMs: number[] = [];
+  let start = samples[0] as LagSample;
+  for (const sample of samples) {
+    if (sample.ends[column] === start.ends[column]) continue;
+    pausesMs.push(sample.at - start.at);
+    start = sample;
+  }
+  // The time before the first batch is not a pause between batches.
+  const cycleMs = findRepeatedMs(pausesMs.slice(1));
+  return (samples.at(-1) as LagSample).at - start.at > 2 * cycleMs ? 0 : cycleMs;
+}
+
+/** Returns the second longest duration, because a single interruption is not a cycle. */
+function findRepeatedMs(durationsMs: readonly number[]): number {
+  return durationsMs.toSorted((a, b) => b - a)[1] ?? 0;
+}
+
+/** Returns the last samples that span a cycle, or none if the history is shorter. */
+function takeCycle(samples: Samples, cycleMs: number): Samples {
+  const startAt = (samples.at(-1) as LagSample).at - cycleMs;
+  const start = samples.findLastIndex(({ at }) => at <= startAt);
+  return start < 0 ? [] : samples.slice(start);
+}
+
+function takeRecent(samples: Samples): Samples {
+  const startAt = (samples.at(-1)?.at ?? 0) - lookbackMs;
+  const start = samples.findLastIndex(
+    (sample, index) => sample.at <= startAt || isGap(samples[index - 1] ?? sample, sample),
+  );
+  return samples.slice(Math.max(0, start));
+}

@@ -1,0 +1,95 @@
+import assert from 'node:assert/strict';
+import type { LagSample } from '../../../../../src/views/dashboard/groups/lagHistory.ts';
+import { computeLagTrend } from '../../../../../src/views/dashboard/groups/lagTrend.ts';
+
+/** Two partitions that each receive 10 messages per second. Times are in seconds. */
+interface Traffic {
+  readonly publishEvery: number;
+  readonly commitEvery: number;
+  readonly sampleEvery?: number;
+  /** The number of additional messages at the start. */
+  readonly burst: number;
+  readonly getSpeed: (second: number, partition: number) => number;
+}
+
+function simulate({ publishEvery, commitEvery, sampleEvery = 1, burst, getSpeed }: Traffic): LagSample[] {
+  const samples: LagSample[] = [];
+  let end = 0;
+  let positions = [0, 0];
+  let committed = positions;
+  for (let second = 0; second < 300; second++) {
+    positions = positions.map((position, index) => Math.min(end, position + getSpeed(second, index)));
+    if (second === 1) end += burst;
+    if ((second + 2) % publishEvery === 0) end += 10 * publishEvery;
+    if (second % commitEvery === 0) committed = positions;
+    if (second % sampleEvery !== 0) continue;
+    const lags = committed.map((offset) => end - offset);
+    samples.push({
+      at: second * 1_000,
+      ends: [end, end],
+      committed,
+      lags,
+      ages: [],
+      isConnected: sampleEvery > 1,
+    });
+  }
+  return samples;
+}
+
+/** Returns the distinct arrows in a period. */
+function listArrows(traffic: Traffic, fromSecond: number, untilSecond = 300): string[] {
+  const samples = simulate(traffic);
+  const partitions = [0, 1].map((column) => ({ column, isWorking: true }));
+  const arrows = samples.flatMap(({ at }, index) => {
+    if (at < fromSecond * 1_000 || at >= untilSecond * 1_000) return [];
+    const { kind } = computeLagTrend(samples.slice(0, index + 1), partitions);
+    return kind === 'rising' || kind === 'falling' ? kind : 'none';
+  });
+  return [...new Set(arrows)];
+}
+
+describe('computeLagTrend', () => {
+  const situations: [string, string, number, Traffic['getSpeed']][] = [
+    ['a healthy group', 'none', 0, () => 1_000],
+    ['a constant backlog', 'none', 9_000, () => 10],
+    ['a slow consumer', 'rising', 0, () => 4],
+    ['a shrinking backlog', 'falling', 9_000, () => 20],
+    ['a stuck partition', 'rising', 0, (second, partition) => (partition === 1 && second > 30 ? 0 : 1_000)],
+  ];
+  for (const [name, arrow, burst, getSpeed] of situations)
+    for (const publishEvery of [1, 5, 30])
+      for (const commitEvery of [1, 5, 12, 30])
+        for (const sampleEvery of [1, 10])
+          it(`${name}: publishes ${publishEvery} s, commits ${commitEvery} s, samples ${sampleEvery} s apart`, () => {
+            const traffic = { publishEvery, commitEvery, sampleEvery, burst, getSpeed };
+            assert.deepEqual(listArrows(traffic, 100), [arrow]);
+          });
+
+  for (const commitEvery of [5, 12, 30]) {
+    it(`falls after a burst, with commits every ${commitEvery} s`, () => {
+      const traffic = { publishEvery: Infinity, commitEvery, burst: 9_000, getSpeed: () => 20 };
+      assert.deepEqual(listArrows(traffic, commitEvery + 3), ['falling']);
+    });
+
+    it(`does not call a new, shrinking backlog rising, with commits every ${commitEvery} s`, () => {
+      const traffic = { publishEvery: 1, commitEvery, burst: 9_000, getSpeed: () => 20 };
+      assert.deepEqual(listArrows(traffic, 0), ['none', 'falling']);
+    });
+  }
+
+  for (const publishEvery of [1, 5])
+    it(`shows an added consumer within 10 s, with messages every ${publishEvery} s`, () => {
+      const getSpeed = (second: number): number => (second > 100 ? 14 : 7);
+      const traffic = { publishEvery, commitEvery: 5, burst: 9_000, getSpeed };
+      assert.deepEqual(listArrows(traffic, 20, 100), ['rising']);
+      assert.deepEqual(listArrows(traffic, 110), ['falling']);
+    });
+
+  it('is unknown after a gap, and if the lag of a partition becomes unknown', () => {
+    const samples = simulate({ publishEvery: 1, commitEvery: 1, burst: 0, getSpeed: () => 4 });
+    const last = samples.pop() as LagSample;
+    const partitions = [0, 1].map((column) => ({ column, isWorking: true }));
+    for (const change of [{ at: last.at + 9_000 }, { lags: [last.lags[0], undefined] }])
+      assert.equal(computeLagTrend([...samples, { ...last, ...change }], partitions).kind, 'unknown');
+  });
+});
