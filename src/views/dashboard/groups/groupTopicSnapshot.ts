@@ -125,6 +125,7 @@ export function buildGroupTopicSnapshot(input: SnapshotInput): GroupTopicSnapsho
     received: measured.map(({ received }) => received),
   });
   const rates = measureRates(shown);
+  const trend = computeLagTrend(samples, shown);
   const points = buildLagPoints(samples, since);
   const hasOwners = detail.type !== 'share' && detail.members.length > 0;
   const ratedRows = shown.map((partition) => ({ ...partition, lag: partition.progress?.waiting ?? null }));
@@ -160,12 +161,12 @@ export function buildGroupTopicSnapshot(input: SnapshotInput): GroupTopicSnapsho
     commitHint:
       findAckHint(progress, topic, input.code, input.l10n) ?? findShownCommitHint(input, shown) ?? null,
     backlogs: showsBacklogs ? describeBacklogs(samples, input.l10n) : undefined,
-    trend: computeLagTrend(samples, shown),
+    trend,
     progress: headline ?? null,
     hold: progress?.hold,
     message: skippable ?? findNotableMessage(progress) ?? null,
     canSkipMessage: skippable !== undefined,
-    pace: progress === undefined ? null : measurePace(progress, ratedRows, hasOwners),
+    pace: progress === undefined ? null : measurePace(progress, ratedRows, hasOwners, trend.kind),
     sessionTimeoutMs: input.sessionTimeoutMs ?? defaultSessionTimeoutMs,
     isLagRecorded: input.isLagRecorded,
     reset: since === Number.NEGATIVE_INFINITY,

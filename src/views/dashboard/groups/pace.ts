@@ -1,6 +1,6 @@
 /** Compares the rates of a group that is reading. The result describes its status, and never replaces it. */
 import { isPaused, type Progress } from '../../../cluster/diagnosis/progress/groupProgress.ts';
-import type { GroupPace, PartitionRow } from '../dashboardProtocol.ts';
+import type { GroupPace, LagTrend, PartitionRow } from '../dashboardProtocol.ts';
 import { compareRates, type PartitionRates, sumRates } from './rates.ts';
 
 export type PacePartition = PartitionRates & Pick<PartitionRow, 'topic' | 'partition' | 'lag'>;
@@ -8,6 +8,7 @@ export type PacePartition = PartitionRates & Pick<PartitionRow, 'topic' | 'parti
 /**
  * Returns null if the rates are unknown, or if they add nothing to the status.
  * @param hasOwners true if members own the partitions. The progress model then describes their backlog.
+ * @param trend the direction of the lag. Rates of different windows can contradict it, and are then ignored.
  */
 export function measurePace(
   {
@@ -18,6 +19,7 @@ export function measurePace(
   }: Pick<Progress, 'status' | 'isFine' | 'pace'> & Partial<Pick<Progress, 'fact'>>,
   partitions: readonly PacePartition[],
   hasOwners: boolean,
+  trend: LagTrend['kind'] = 'unknown',
 ): GroupPace | null {
   if (status !== 'reading' && status !== 'caught-up') return null;
   if (isPaused({ fact }) || pace !== undefined) return null;
@@ -25,7 +27,8 @@ export function measurePace(
   const { producedPerSecond, consumedPerSecond } = total;
   if (producedPerSecond === undefined || consumedPerSecond === undefined) return null;
   const fallingBehind = findFallingBehind(partitions);
-  if (fallingBehind !== undefined) return hasOwners ? null : fallingBehind;
+  if (fallingBehind !== undefined) return hasOwners || trend === 'falling' ? null : fallingBehind;
+  if (trend === 'rising') return null;
   const lag = partitions.reduce((sum, partition) => sum + (partition.lag ?? 0), 0);
   if (compareRates(total, lag).kind === 'falling') {
     if (hasOwners) return null;

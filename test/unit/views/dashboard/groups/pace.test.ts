@@ -57,6 +57,19 @@ describe('measurePace', () => {
     );
   });
 
+  it('reports nothing that contradicts the trend', () => {
+    const getKind = (consumedPerSecond: number, trend: 'rising' | 'falling') =>
+      measurePace(reading, [partition(0, { lag: 900, consumedPerSecond })], false, trend)?.kind;
+    assert.deepEqual(
+      [10, 32, 60].map((rate) => getKind(rate, 'rising')),
+      ['fallingBehind', undefined, undefined],
+    );
+    assert.deepEqual(
+      [10, 32, 60].map((rate) => getKind(rate, 'falling')),
+      [undefined, 'keepingUp', 'catchingUp'],
+    );
+  });
+
   it('reports nothing for a group that is not reading', () => {
     const draining = [partition(0, { lag: 100, producedPerSecond: 0 })];
     for (const status of ['retrying', 'not-committing', 'stopped', 'rebalancing'] as const)
