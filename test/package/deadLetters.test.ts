@@ -30,13 +30,20 @@ function toLetter(topic: string, offset: number, reason = 'too hot') {
   return { topic, value, headers };
 }
 
+function toGroupHeader(groupId: string) {
+  return { key: 'kafka_dlt-original-consumer-group', value: Buffer.from(groupId) };
+}
+
 describe('dead letters', () => {
   let cluster: Cluster;
   let client: ClusterClient;
   let folder: string;
 
-  async function start(options: Parameters<typeof startCluster>[0] = {}): Promise<void> {
-    const names = ['pots', 'pots-retry-0', 'pots-dlt', 'pots.DLT', 'shards'];
+  async function start(
+    options: Parameters<typeof startCluster>[0] = {},
+    otherTopics: readonly string[] = [],
+  ): Promise<void> {
+    const names = ['pots', 'pots-retry-0', 'pots-dlt', 'pots.DLT', 'shards', ...otherTopics];
     cluster = await startCluster({
       ...options,
       topics: Object.fromEntries(names.map((name) => [name, { partitions: 1 }])),
@@ -341,33 +348,44 @@ describe('dead letters', () => {
     assert.match((await runEddy(...command.split(' '))).stdout, /\{\}/);
   });
 
-  for (const [laterCount, expected] of [
-    [400, /^Dead letters in pots-dlt: 5\. /],
-    [5_000, /^Older dead letters in pots-dlt were not checked for their group\.$/],
-  ] as const) {
-    it(`does not hide a group's dead letters behind ${laterCount} of another group`, async () => {
-      await start();
-      const length = 5 + laterCount;
-      const original = { ...toLetter('pots', 0, ''), partition: 0, headers: [] };
-      await client.produce(Array.from({ length }, () => original));
-      const letters = Array.from({ length }, (_, offset) => {
-        const headers = Object.entries({
-          'dead-letter-topic': 'pots',
-          'dead-letter-partition': '0',
-          'dead-letter-offset': `${offset}`,
-          'kafka_dlt-original-consumer-group': offset < 5 ? 'kiln' : 'glaze',
-        }).map(([key, value]) => ({ key, value: Buffer.from(value) }));
-        return { ...original, topic: 'pots-dlt', headers };
-      });
-      await client.produce(letters);
-      const notes = await readDeadLetterNotes(client, [
-        { groupId: 'kiln', partitions: [{ topic: 'pots' }] },
-        { groupId: 'shop', partitions: [{ topic: 'cups' }] },
-      ]);
-      assert.match(String(notes.get('kiln')), expected);
-      assert.deepEqual(notes.get('shop'), []);
+  /** Five dead letters of `kiln` precede 400 of `glaze`. */
+  async function shareTopic(hasOrigin: boolean): Promise<void> {
+    await start();
+    await client.produce(Array.from({ length: 405 }, () => ({ topic: 'pots', value })));
+    const letters = Array.from({ length: 405 }, (_, offset) => {
+      const origin = hasOrigin ? toLetter('pots-dlt', offset).headers : [];
+      const headers = [...origin, toGroupHeader(offset < 5 ? 'kiln' : 'glaze')];
+      return { topic: 'pots-dlt', value: vase, headers };
     });
+    await client.produce(letters);
   }
+
+  it("counts a group's dead letters behind those of another group, and blames no other reader", async () => {
+    await shareTopic(true);
+    for (const groupId of ['kiln', 'shop'])
+      await client.admin.alterGroupOffsets(groupId, [{ topic: 'pots', partition: 0, offset: 409 }]);
+    const { stderr } = await runEddy('doctor');
+    assert.match(stderr, /kiln.*Dead letters in pots-dlt: 5\. Latest reason: too hot\./);
+    assert.doesNotMatch(stderr, /shop.*dead letters/i);
+  });
+
+  it('reports older dead letters without a stored link as unchecked', async () => {
+    await shareTopic(false);
+    const notes = await readDeadLetterNotes(client, [
+      { groupId: 'kiln', partitions: [{ topic: 'pots' }] },
+      { groupId: 'shop', partitions: [{ topic: 'cups' }] },
+    ]);
+    assert.deepEqual(notes.get('kiln'), ['Older dead letters in pots-dlt were not checked for their group.']);
+    assert.deepEqual(notes.get('shop'), []);
+  });
+
+  it("counts a group's dead letters in more than 20 topics", async () => {
+    const topics = Array.from({ length: 21 }, (_, index) => `cups${index}-dlt`);
+    await start({}, topics);
+    await client.produce(topics.map((topic) => ({ topic, value, headers: [toGroupHeader('kiln')] })));
+    const notes = await readDeadLetterNotes(client, [{ groupId: 'kiln' }]);
+    assert.equal(notes.get('kiln')?.length, topics.length);
+  });
 
   it('doctor prints the count, the latest reason and a mismatched listener, and exits with 0', async () => {
     await start();
