@@ -46,7 +46,9 @@ const recountDelayMs = 3_000;
 const sharedIntervalMs = 30_000;
 /** The cluster builds histories on the brokers' thread, so a large topic is not counted at every poll. */
 const largeTopicOffsets = 1_000;
-const largeTopicIntervalMs = 5_000;
+/** A count takes up to 0.5 ms per offset, so it uses about a tenth of this interval. */
+const intervalMsPerOffset = 4;
+const maxIntervalMs = 20_000;
 
 export class DeadLetterWatcher {
   readonly #entries = new Map<string, Entry>();
@@ -113,7 +115,9 @@ export class DeadLetterWatcher {
 }
 
 function isThrottled({ ranges, at }: Entry, now: number): boolean {
-  return sumOffsets(ranges) > largeTopicOffsets && now >= at && now - at < largeTopicIntervalMs;
+  const offsetCount = sumOffsets(ranges);
+  const intervalMs = Math.min(offsetCount * intervalMsPerOffset, maxIntervalMs);
+  return offsetCount > largeTopicOffsets && now >= at && now - at < intervalMs;
 }
 
 function needsRecount({ letter, isRecounted, at }: Entry, now: number): boolean {
