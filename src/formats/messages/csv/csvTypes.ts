@@ -109,7 +109,7 @@ export function createTypedCellReader(
         return isNullable ? toJsonNode(null) : undefined;
       }
       const node = convertCell(hasCommas ? toPointNotation(text) : text, type);
-      if (isInferred && !isMeantAsNumber(text, type)) return node ?? stringNode(text);
+      if (isInferred && !isMeantAsType(text, type)) return node ?? stringNode(text);
       if (node === undefined) onMismatch(line, name, { type: field?.type ?? type });
       else if (field?.codeType !== undefined && node.type === 'string') {
         const example = findExpectedText(text, field.codeType);
@@ -123,9 +123,10 @@ export function createTypedCellReader(
 
 /**
  * An inferred type does not exclude a word such as "none", which the code may handle. A cell such as 12,000
- * or $5 is a formatted number, which Jackson's `asLong()` reads as 0.
+ * or $5 is a formatted number, which Jackson's `asLong()` reads as 0. Its `asBoolean()` reads Y as false.
  */
-function isMeantAsNumber(text: string, type: CellType): boolean {
+function isMeantAsType(text: string, type: CellType): boolean {
+  if (type === 'boolean') return /^(?:[ytnfox01]|yes|no|on|off)$/i.test(text);
   return type === 'number' && /\d/.test(text);
 }
 

@@ -94,7 +94,9 @@ export function hasDiscriminator(
 ): boolean {
   if (discriminator === undefined) return false;
   const message = isQuoted ? unquoteValue(content) : content;
-  const { kind, name, value } = discriminator;
+  const { kind, name, value, isGuessed } = discriminator;
+  if (isGuessed && typeof value === 'string')
+    return readTypeValue(message, discriminator)?.toLowerCase() === value.toLowerCase();
   if (kind === 'header' || typeof value === 'string')
     return readTypeValue(message, discriminator) === String(value);
   return listValueFields(message).some(

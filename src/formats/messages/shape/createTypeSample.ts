@@ -3,7 +3,7 @@ import type { ShapeText } from './compareShape.ts';
 import { createKnownSample } from './createKnownSample.ts';
 import type { CodeLocation, DeclaredPayload, SavedMessage, TopicPayloads } from './declaredPayload.ts';
 import { getFileName, listGeneralListeners, listRejecters, measureDistance } from './listeners.ts';
-import { listMessageTypes, type MessageType } from './messageTypes.ts';
+import { listMessageTypes, type MessageType, outranksGuess } from './messageTypes.ts';
 import type { PayloadSample } from './payloadSample.ts';
 import { describeMissingHandler } from './sampleNotes.ts';
 import type { TopicShape } from './topicShape.ts';
@@ -82,6 +82,7 @@ function findHandledType(
   const receivesAll = listGeneralListeners(payloads).some((listener) => nearest.includes(listener));
   return types.find(
     (type) =>
-      (receivesAll && type.origin !== 'code') || type.payloads.some((payload) => nearest.includes(payload)),
+      (receivesAll && type.origin !== 'code') ||
+      nearest.some((payload) => type.payloads.includes(payload) || outranksGuess(type, payload, types)),
   );
 }

@@ -83,6 +83,8 @@ export interface Discriminator {
   /** The dotted path of the field, or the name of the header. */
   readonly name: string;
   readonly value: string | number | boolean;
+  /** True if the value represents an enum constant whose factory may need another text. */
+  readonly isGuessed?: boolean;
 }
 
 export interface DeclaredPayload {
@@ -170,6 +172,7 @@ export interface PayloadGap {
    * `external`: the type is not declared in the workspace. `limit`: the type is too deep or too large.
    * `untyped`: the type accepts any content, as `Object` does, or a text has an unknown format.
    * `untraced`: the search through the listener's code reached a limit.
+   * `guessed`: the inputs of the enum factory in `typeName` are unknown.
    */
-  readonly reason: 'external' | 'limit' | 'untyped' | 'untraced';
+  readonly reason: 'external' | 'limit' | 'untyped' | 'untraced' | 'guessed';
 }

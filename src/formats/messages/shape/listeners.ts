@@ -48,6 +48,7 @@ export function listRejecters(
 ): readonly DeclaredPayload[] {
   // The handler of an envelope receives each type in it.
   const accepts = (handler: DeclaredPayload): boolean =>
+    handler.discriminator?.isGuessed === true ||
     own.some(
       (payload) => payload === handler || isSameType(handler, { ...payload, discriminator: undefined }),
     );

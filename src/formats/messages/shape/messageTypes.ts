@@ -5,7 +5,7 @@ import { type CodeType, findMessageType, listCodeTypes, type MessageContent } fr
 import type { DeclaredPayload, SavedMessage, TopicPayloads } from './declaredPayload.ts';
 import { getFileName, listGeneralListeners } from './listeners.ts';
 import type { TopicShape } from './topicShape.ts';
-import { groupByTrafficType } from './trafficTypes.ts';
+import { groupByTrafficType, readTypeValue } from './trafficTypes.ts';
 
 export interface MessageType {
   /** Unique in the topic. */
@@ -61,9 +61,22 @@ export function listMessageTypes(
   const rank = (type: MessageType): number => {
     if (type.saved?.kind === 'test') return 2;
     if (type.saved !== undefined || general.length > 0) return 0;
+    if (payloads.some((handler) => outranksGuess(type, handler, traffic))) return 0;
     return type.payloads.some(({ role }) => role === 'reads') ? 0 : 1;
   };
   return [...types.values()].sort((a, b) => rank(a) - rank(b));
+}
+
+/** Returns true if recent messages are better evidence for a handler than its guessed discriminator. */
+export function outranksGuess(
+  { shape }: MessageType,
+  handler: DeclaredPayload,
+  types: readonly MessageType[],
+): boolean {
+  const { discriminator } = handler;
+  if (!discriminator?.isGuessed || shape === undefined || shape.copiesFailed) return false;
+  if (types.some(({ origin, payloads }) => origin === 'traffic' && payloads.includes(handler))) return false;
+  return readTypeValue(toContent(shape.example), discriminator) !== undefined;
 }
 
 /** Returns the type that a header or a field of the message declares. */

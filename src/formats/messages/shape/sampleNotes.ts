@@ -142,6 +142,8 @@ function describeGap({ field, typeName, reason }: PayloadGap): ShapeText {
       values: [typeName],
     };
   const values = [field, typeName];
+  if (reason === 'guessed')
+    return { template: 'The value of {0} is a guess, because Eddy cannot evaluate {1}.', values };
   if (reason === 'limit')
     return { template: 'The field {0} is incomplete, because {1} is too deep or too large.', values };
   return {

@@ -303,6 +303,20 @@ describe('CSV without a value column', () => {
     });
   }
 
+  for (const cell of ['Y', 'n', 'yes', '1']) {
+    it(`reports that ${cell} stays text if the code uses the field as a boolean`, async () => {
+      const rowType = toCodeRowType({
+        typeName: 'JsonNode',
+        value: { properties: { paid: { type: 'boolean' } } },
+        declared: { value: {}, requiresKey: false, requiredHeaders: [] },
+      });
+      const { notes } = await readRows(`item,paid\npen,true\nlamp,${cell}`, {
+        findRowTypes: async () => [rowType],
+      });
+      assert.match(notes, /"paid" in line 3 does not have the type boolean, so it stays text/);
+    });
+  }
+
   const avroTypes = {
     zip_code: ['null', 'string'],
     id: 'long',

@@ -81,6 +81,11 @@ function listGaps(
   // A class declares all its fields.
   if (value.kind === 'reference') fields.delete('');
   const gaps = [...fields].map((field): PayloadGap => ({ field, typeName, reason: 'untyped' }));
+  for (const { path, unreadFactory } of [...fixed.map(({ subject }) => subject), ...uses]) {
+    const field = path.join('.');
+    if (unreadFactory !== undefined && !gaps.some((gap) => gap.field === field))
+      gaps.push({ field, typeName: unreadFactory, reason: 'guessed' });
+  }
   if (isTruncated) gaps.unshift({ field: '', typeName, reason: 'untraced' });
   else gaps.unshift(...baseGaps);
   return gaps;
@@ -127,6 +132,7 @@ function excludeValues(field: Field, excluded: readonly string[]): Field {
 }
 
 function fixValue(site: PayloadSite, { subject, value: text }: FixedValue): PayloadSite | undefined {
+  const guess = subject.unreadFactory === undefined ? {} : { isGuessed: true };
   if (subject.kind === 'header') {
     const name = subject.path.join('.');
     const declared = site.headers?.find((header) => header.name === name);
@@ -135,7 +141,7 @@ function fixValue(site: PayloadSite, { subject, value: text }: FixedValue): Payl
     return {
       ...site,
       headers: [header, ...others],
-      discriminator: site.discriminator ?? { kind: 'header', name, value: text },
+      discriminator: site.discriminator ?? { kind: 'header', name, value: text, ...guess },
     };
   }
   let { discriminator } = site;
@@ -144,7 +150,7 @@ function fixValue(site: PayloadSite, { subject, value: text }: FixedValue): Payl
     const type = resolveType(field.type);
     const constant = toConstant(text, type);
     if (type.kind === 'enum' && type.values.length === 1) isPossible = type.values[0] === constant;
-    discriminator ??= { kind: 'field', name: wirePath.join('.'), value: constant };
+    discriminator ??= { kind: 'field', name: wirePath.join('.'), value: constant, ...guess };
     return { ...field, type: { kind: 'enum', values: [constant] }, isRequired: true };
   });
   return isPossible ? { ...site, value, discriminator } : undefined;

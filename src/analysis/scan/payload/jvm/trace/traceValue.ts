@@ -16,11 +16,13 @@ export interface MessagePart {
   readonly parser?: readonly [JvmCall, JvmMethod] | undefined;
   /** The property of an enum by which the listener has looked up this text. */
   readonly enumKey?: string | undefined;
+  /** The enum factory that converts this text, such as `Status.from`, if its inputs are unknown. */
+  readonly unreadFactory?: string | undefined;
   /** True if a switch has selected the class, and skips the classes without a case. */
   readonly isSelected?: boolean;
 }
 
-type Subject = MessagePart | { readonly kind: 'header'; readonly path: readonly string[] };
+type Subject = MessagePart | ({ readonly kind: 'header' } & Pick<MessagePart, 'path' | 'unreadFactory'>);
 
 /** The condition that a field or a header has one of the values, or none of them. */
 export interface ValueTest {
