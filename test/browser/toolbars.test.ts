@@ -1,8 +1,9 @@
 /** Tests that each view's toolbar fits the widths that VS Code's side bars leave. */
 import assert from 'node:assert/strict';
-import { capture } from './controls.ts';
+import { button, capture, openView, waitForPublish } from './controls.ts';
 import { waitForEqual } from './reach.ts';
 import { type RunningCluster, TestBed } from './testBed.ts';
+import { fillValue } from './valueEditor.ts';
 
 const topic = 'ecommerce.order.event.created.v1';
 const widths = [400, 450, 500, 560, 626, 700, 712, 786, 850, 930, 1000];
@@ -63,5 +64,19 @@ describe('the toolbars from 400 to 1,000 px', () => {
       return tag.getBoundingClientRect().right > (tag.parentElement?.getBoundingClientRect().right ?? 0);
     });
     assert.equal(isCut, false);
+  });
+
+  it("leaves room for Flow's headline while a path is marked", async () => {
+    const { page } = cluster;
+    await page.setViewportSize({ width: 712, height: 668 });
+    await page.goto(new URL(`#/publish?topic=${topic}`, page.url()).href);
+    await fillValue(page, '{}');
+    await button(page, 'Publish').click();
+    await waitForPublish(page);
+    await openView(page, 'Flow');
+    await page.locator('.flow-path-label').waitFor();
+    await capture(page, 'toolbar-path');
+    const width = await page.locator('.flow-headline').evaluate(({ clientWidth }) => clientWidth);
+    assert.ok(width >= 400, `The headline has ${width} px`);
   });
 });
