@@ -4,7 +4,7 @@ import kafkajs from 'kafkajs';
 import type { Page } from 'playwright-core';
 import { sampleTopic } from '../../src/client/formats/loadTopicShape.ts';
 import { eventually } from '../conformance/support.ts';
-import { button, openView, selectTopic } from './controls.ts';
+import { button, capture, openView, selectTopic } from './controls.ts';
 import { TestBed } from './testBed.ts';
 import { readValue } from './valueEditor.ts';
 
@@ -50,6 +50,22 @@ describe('references in the Publish view', () => {
     await button(page, 'Reset to suggestion').click();
     await button(page, 'Publish').waitFor();
     await eventually('a new order after the reset', async () => (await readValue(page)).includes('20004'));
+  });
+
+  it('copies an ID after one message, and renews it with one click', async () => {
+    const { page, brokers } = await bed.startCluster('--topic', 'seat-hold:1');
+    const producer = new kafkajs.Kafka({ brokers, logLevel: kafkajs.logLevel.NOTHING }).producer();
+    await producer.connect();
+    const messages = [{ key: '4', value: '{"eventId":"e-1","seatId":4}' }];
+    await producer.send({ topic: 'seat-hold', messages }).finally(() => producer.disconnect());
+    await page.setViewportSize({ width: 500, height: 620 });
+    await openView(page, 'Publish');
+    await selectTopic(page, 'seat-hold');
+    await page.getByText(/These IDs were copied.*seatId/).waitFor();
+    await capture(page, 'publish-undecided-id');
+    await button(page, 'New seatId').click();
+    await eventually('a new seat', async () => (await readValue(page)).includes('"seatId": 20001'));
+    await button(page, 'New seatId').waitFor({ state: 'detached' });
   });
 
   it('renews a reference of a single message on request, in all its places', async () => {

@@ -41,7 +41,8 @@ export function requestNewIds(): void {
 export function chooseIdMode(group: number, mode: IdMode): void {
   updateIds((placed) => {
     if (placed.group !== group) return placed;
-    return { ...placed, mode, isResent: false, isUsed: placed.isUsed || placed.isResent === true };
+    const { isUndecided: _isUndecided, ...chosen } = placed;
+    return { ...chosen, mode, isResent: false, isUsed: placed.isUsed || placed.isResent === true };
   });
   post({ type: 'renewIds', draft: state.draft.value, chosenGroup: group });
 }

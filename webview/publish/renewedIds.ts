@@ -2,7 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { groupIds, isRenewed } from '../../src/views/dashboard/publish/replaceIds.ts';
-import { type RadioGroupOptions, radioGroup } from '../controls/controls.ts';
+import { linkButton, type RadioGroupOptions, radioGroup } from '../controls/controls.ts';
 import { moreMenu } from '../controls/moreMenu.ts';
 import { getIdCheck } from './adviceState.ts';
 import { getCopyPlan } from './copyPlan.ts';
@@ -14,7 +14,7 @@ const menuId = 'renewed-ids';
 
 export function renderRenewedIds(): TemplateResult {
   const ids = listShownIds();
-  return html`<span class="renewed-ids" aria-busy=${getCopyPlan().isPending}>${renderMenu(ids)}${renderNewIdsLink(ids)}</span>`;
+  return html`<span class="renewed-ids" aria-busy=${getCopyPlan().isPending}>${renderMenu(ids)}${renderNewIdsLink(ids)}${renderUndecidedLink(ids)}</span>`;
 }
 
 function renderNewIdsLink(ids: SuggestedIds): TemplateResult | typeof nothing {
@@ -29,6 +29,21 @@ function renderNewIdsLink(ids: SuggestedIds): TemplateResult | typeof nothing {
     if (menu === null) focusValue();
   };
   return html`<button type="button" class="link" title=${l10n.t('Replaces the IDs, for a consumer that skips duplicates')} @click=${renew}>${l10n.t('New IDs')}</button>`;
+}
+
+function renderUndecidedLink(ids: SuggestedIds): TemplateResult | typeof nothing {
+  const undecided = ids.find(
+    ({ isUndecided, isResent, field }) => isUndecided && !isResent && field !== 'key',
+  );
+  if (undecided === undefined) return nothing;
+  return linkButton({
+    label: l10n.t('New {0}', undecided.name.split('.').at(-1) ?? ''),
+    tooltip: l10n.t('Eddy copied this ID, because one or two messages do not show whether it must exist.'),
+    onPress() {
+      chooseIdMode(undecided.group, 'new');
+      focusValue();
+    },
+  });
 }
 
 function renderMenu(ids: SuggestedIds): TemplateResult | typeof nothing {

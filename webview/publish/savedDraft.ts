@@ -45,13 +45,16 @@ export function parseListener(saved: unknown): typeof lastListener.value {
 function parseSuggestedIds(saved: unknown, value: string): SuggestedIds {
   let entries = Array.isArray(saved) ? saved.map(asFields) : [];
   if (entries.some(({ mode }) => mode === undefined)) entries = migrateIds(entries, value);
-  return entries.flatMap(({ field, name, id, group, mode, isResent, isUsed, source }): SuggestedIds => {
-    if (field !== 'key' && field !== 'value' && field !== 'headers') return [];
-    if (mode !== 'new' && mode !== 'existing' && mode !== 'same') return [];
-    if (typeof name !== 'string' || typeof id !== 'string' || !isCount(group, 0)) return [];
-    const flags = { isResent: isResent === true, isUsed: isUsed === true };
-    return [{ field, name, id, group, mode, ...flags, source: parseSource(source) }];
-  });
+  return entries.flatMap(
+    ({ field, name, id, group, mode, isResent, isUsed, isUndecided, source }): SuggestedIds => {
+      if (field !== 'key' && field !== 'value' && field !== 'headers') return [];
+      if (mode !== 'new' && mode !== 'existing' && mode !== 'same') return [];
+      if (typeof name !== 'string' || typeof id !== 'string' || !isCount(group, 0)) return [];
+      const flags = { isResent: isResent === true, isUsed: isUsed === true };
+      const placed = { field, name, id, group, mode, ...flags, source: parseSource(source) } as const;
+      return [isUndecided === true ? { ...placed, isUndecided } : placed];
+    },
+  );
 }
 
 function parseSource(saved: unknown): SuggestedIds[number]['source'] {

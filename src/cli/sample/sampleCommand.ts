@@ -52,7 +52,7 @@ export async function sampleCommand(args: readonly string[]): Promise<number> {
     // dead-letter topics, whose messages the sample avoids.
     await service.metadata();
     const decoder = createTopicDecoder(topic, { registry, teamChoices: choices, detects: true, l10n });
-    const shape = await loadTopicShape(service, topic, decoder, { avoidsFailed: true });
+    const shape = await loadTopicShape(service, topic, decoder, { avoidsFailed: true, readsNewestIds: true });
     if (shape === undefined)
       printError(`note: No recent messages from applications could be read from ${topic}.`);
     return await printSample(topic, values, { registry, choices, folder, l10n }, shape);

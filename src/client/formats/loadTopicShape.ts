@@ -38,6 +38,8 @@ interface SampleOptions {
 interface ShapeOptions {
   readonly includesOwn?: boolean;
   readonly avoidsFailed?: boolean;
+  /** True to add `newestIds`, for a caller that stores no counters. */
+  readonly readsNewestIds?: boolean;
 }
 
 const maxMessages = 50;
@@ -56,7 +58,7 @@ export async function loadTopicShape(
   service: SampleSource & Pick<ClusterService, 'listOwnRanges' | 'eddy' | 'describeGroups' | 'metadata'>,
   topic: string,
   decoder: RecordDecoder,
-  { includesOwn = false, avoidsFailed = false }: ShapeOptions = {},
+  { includesOwn = false, avoidsFailed = false, readsNewestIds = false }: ShapeOptions = {},
 ): Promise<TopicShape | undefined> {
   const load = async (): Promise<TopicShape | undefined> => {
     // Reading gets half of the time, so that a slow partition leaves time for the schemas of the others.
@@ -66,12 +68,15 @@ export async function loadTopicShape(
     });
     if (sample.length === 0) return undefined;
     const sampleOther = (name: string) => sampleTopic(service, name, { readTimeoutMs: failureTimeoutMs });
-    const [records, check] = await Promise.all([
+    const [records, check, newest] = await Promise.all([
       decoder.decode(sample).then((decoded) => decoded.map(withStoredJson)),
       // The check costs requests, and a comparison with the traffic alone does not need it.
       avoidsFailed ? loadFailureCheck({ service, sample: sampleOther }, topic, sample) : undefined,
+      readsNewestIds ? sampleOther(topic).then((all) => decoder.decode(all)) : undefined,
     ]);
-    return await summarizeTopic(records, check, decoder);
+    const shape = await summarizeTopic(records, check, decoder);
+    if (shape === undefined || newest === undefined) return shape;
+    return { ...shape, newestIds: newest.map(withStoredJson).map(toMessageText).map(listIdCandidates) };
   };
   return await new Promise((resolve) => {
     const timer = setTimeout(resolve, timeoutMs, undefined);

@@ -32,7 +32,10 @@ export async function describeSample(
   const { createDecoder } = await loadDecoders(cluster, root);
   const choices = await findNearestChoices(root, root);
   const shape = exists
-    ? await loadTopicShape(cluster.service, topic, createDecoder(topic), { avoidsFailed: true })
+    ? await loadTopicShape(cluster.service, topic, createDecoder(topic), {
+        avoidsFailed: true,
+        readsNewestIds: true,
+      })
     : undefined;
   const notes: string[] = [];
   let found: TopicPayloads | undefined;

@@ -10,9 +10,9 @@ import { englishLocalizer } from '../../base/localizer.ts';
 import { quoteArgument } from '../../base/quoteArgument.ts';
 import type { PayloadEncoders } from '../../client/produce/encoding/payloadEncoders.ts';
 import { loadTopicEncoders } from '../../client/produce/encoding/topicEncoders.ts';
-import type { EncoderContext } from '../../client/schemas/encoder.ts';
+import { type EncoderContext, loadEncoder } from '../../client/schemas/encoder.ts';
 import { readFormat } from '../../formats/kafkaFile/formats.ts';
-import { emptyText, type ProducerText } from '../../formats/kafkaFile/producerText.ts';
+import { emptyText, type ProducerText, planProducerText } from '../../formats/kafkaFile/producerText.ts';
 import { schemaExampleText } from '../../formats/kafkaFile/schemaExample.ts';
 import { decodeUtf8 } from '../../formats/messages/bytes.ts';
 import { base64Json, bytesToJson, toJsonString } from '../../formats/messages/jsonLines/jsonLine.ts';
@@ -21,10 +21,13 @@ import { createTypeSample } from '../../formats/messages/shape/createTypeSample.
 import type { CodeLocation, TopicPayloads } from '../../formats/messages/shape/declaredPayload.ts';
 import { describeIds } from '../../formats/messages/shape/describeIds.ts';
 import { type PayloadSample, renderSample } from '../../formats/messages/shape/payloadSample.ts';
+import type { PlannedText } from '../../formats/messages/shape/raiseId.ts';
 import type { TopicShape } from '../../formats/messages/shape/topicShape.ts';
 import { parseJson, printJson } from '../../formats/schema/exactJson.ts';
 import { formatNameByKind } from '../../formats/schema/origin.ts';
 import type { RecordSide } from '../../formats/schema/wire.ts';
+import { withEncoders } from './planEncoders.ts';
+import { raiseSampleIds } from './raiseSampleIds.ts';
 import { TemplateFunctionLoader } from './templates.ts';
 
 export interface TopicSample {
@@ -85,6 +88,11 @@ export async function createTopicSample(
     new TemplateFunctionLoader().load(),
   ]);
   let { text } = draft;
+  if (selected.origin !== 'code' && selected.origin !== 'user') {
+    const planned = await planText(text, functions, schemas);
+    if (planned !== undefined)
+      text = raiseSampleIds(planned, selected.shape, shape?.newestIds ?? [], found?.payloads ?? []);
+  }
   for (const side of sides)
     if (usesSchema(text, side)) text = { ...text, [`${side}Format`]: '', [`${side}Schema`]: undefined };
   const { key, value, headers = [] } = renderSample(text, randomInt(2 ** 32), Date.now(), functions);
@@ -104,6 +112,18 @@ export async function createTopicSample(
 export function usesSchema(text: ProducerText, side: RecordSide): boolean {
   const format = readFormat(text[`${side}Format`], false);
   return 'value' in format && format.value.name === 'schema';
+}
+
+/** The schemas only limit the counters, so a sample does not depend on them. */
+async function planText(
+  draft: ProducerText,
+  functions: PlannedText['functions'],
+  schemas: EncoderContext,
+): Promise<PlannedText | undefined> {
+  const planned = planProducerText(draft, functions);
+  if ('problems' in planned) return undefined;
+  const loaded = await withEncoders(planned.plan, (request) => loadEncoder(request, schemas));
+  return { draft, functions, plan: 'plan' in loaded ? loaded.plan : planned.plan };
 }
 
 async function createDraft(

@@ -5,12 +5,22 @@
 
 import type { MessageText } from '../../kafkaFile/variables/scope.ts';
 import { endsWithUuid } from './createId.ts';
-import { hasLaterAction, type NamedPlace, namePlaces, placeKinds } from './idNames.ts';
+import {
+  getActionText,
+  hasLaterAction,
+  type NamedPlace,
+  namePlaces,
+  namesOnlyEntity,
+  placeKinds,
+  reportsCreation,
+} from './idNames.ts';
 import { listPlaces, type Place, type PlaceChange, toPlaceKey } from './places.ts';
 
 export interface MessageId {
   readonly places: readonly Place[];
   readonly isNew: boolean;
+  /** True if the ID is copied only because there are too few messages to decide. */
+  readonly isUndecided?: boolean;
 }
 
 /** The places of one message that can contain an ID, by `toPlaceKey`. */
@@ -27,8 +37,10 @@ export interface IdEvidence {
 
 /** An outbox can send a message twice, which is no evidence of a reference. */
 const maxDuplicateRatio = 0.1;
-const maxCandidates = 500;
-const maxTextLength = 200;
+export const maxCandidates = 500;
+export const maxTextLength = 200;
+/** In fewer messages, a reference has had no chance to repeat. */
+const minMessagesToRepeat = 3;
 
 /** Omits an array whose items differ. */
 export function listIdCandidates(message: MessageText): IdCandidates {
@@ -75,12 +87,15 @@ export function findIds(candidates: readonly Place[], evidence: IdEvidence): rea
   }
   const listMembers = (leader: NamedPlace) => places.filter((place) => leaderByPlace.get(place) === leader);
   const found = [...new Set(places.flatMap((place) => leaderByPlace.get(place) ?? []))];
-  const renewed = found.filter((leader) => isNewByDefault(leader, listMembers(leader), evidence, titles));
+  const actions = `${getActionText(evidence.topic)} ${evidence.typeName ?? ''}`;
+  const unique = found.filter((leader) => isNewByDefault(leader, listMembers(leader), evidence, actions));
+  const renewed = unique.filter((leader) => !lacksEvidence(leader, listMembers(leader), evidence, actions));
   // A new order starts a new saga. A reply that only gets a new event ID belongs to the existing one.
   // Without any other new ID, only the saga distinguishes the message from a duplicate.
   const startsProcess = renewed.length === 0 || renewed.some(({ kind }) => kind !== 'message');
   return found.map((leader) => ({
     places: listMembers(leader).map(({ field, name, id }) => ({ field, name, id })),
+    isUndecided: unique.includes(leader) && !renewed.includes(leader),
     isNew:
       renewed.includes(leader) ||
       (leader.kind === 'process' && startsProcess && !hasRepeats(listRecentValues([leader], peers))),
@@ -122,7 +137,7 @@ function isNewByDefault(
   leader: NamedPlace,
   places: readonly NamedPlace[],
   { peers, all }: IdEvidence,
-  titles: string,
+  actions: string,
 ): boolean {
   const { kind, subject, field } = leader;
   const values = listRecentValues([leader], peers);
@@ -146,7 +161,25 @@ function isNewByDefault(
   const findFirst = (value: string) =>
     all.findLast((message) => message.get(toPlaceKey(leader))?.id === value);
   if (values.flatMap((value) => findFirst(value) ?? []).some((first) => !peers.includes(first))) return false;
-  return isOwn && !hasLaterAction(titles, subject);
+  return isOwn && !hasLaterAction(actions, subject);
+}
+
+/** With one or two messages, the names must also show that the topic creates the entity. */
+function lacksEvidence(
+  leader: NamedPlace,
+  places: readonly NamedPlace[],
+  { topic, peers, all }: IdEvidence,
+  actions: string,
+): boolean {
+  const [newest] = peers;
+  if (newest === undefined || all.length >= minMessagesToRepeat) return false;
+  if (leader.kind === 'message' || leader.subject === '') return false;
+  if (places.every(({ field }) => field === 'key') || namesOnlyEntity(topic, leader)) return false;
+  // A topic with a single type has no `typeName`.
+  const types = [...newest.values()].filter(({ name }) =>
+    /(?:^|[._-]|event|message)type(?:id__)?$/i.test(name),
+  );
+  return !reportsCreation([actions, ...types.map(({ id }) => id)].join(' '));
 }
 
 function hasRepeats(values: readonly string[]): boolean {

@@ -23,6 +23,7 @@ const messageSubjects =
   /^(?:event|message|msg|command|request|correlation|trace|transaction|idempotency|outbox|meta|metadata|headers?)$/;
 const processSubjects = /^(?:saga|workflow|process|orchestration|execution|conversation)(?:instance|run)?$/;
 const aliasSubjects = /^(?:aggregate|entity|partition|data|payload|body|after)$/;
+const creatingActions = /^(?:created?|register(?:ed)?|placed|posted|uploaded|joined|signup|new)$/;
 const pastTense = /(?:ed|paid)$/;
 /** The actions that need an existing entity. Any other action, such as `joined`, may create it. */
 const laterActions =
@@ -62,6 +63,30 @@ export function namePlaces(places: readonly Place[], titles: string): readonly N
       return { ...place, kind: isEnvelope ? 'message' : 'entity' };
     return entity !== undefined && place.subject === entity ? { ...place, kind: 'entity' } : place;
   });
+}
+
+/** Returns the part of a topic's name that can contain an action. In the convention, that is one segment. */
+export function getActionText(topic: string): string {
+  return /^[^.]+\.[^.]+\.(?:event|cmd|log)\.([^.]+)\.v\d+$/.exec(topic)?.[1] ?? topic;
+}
+
+export function reportsCreation(titles: string): boolean {
+  return toSnakeCase(titles)
+    .split(/[^a-z]+/)
+    .some((word) => creatingActions.test(word));
+}
+
+/** Returns true for `order`, `order-events` and `web-orders`, which name no action. */
+export function namesOnlyEntity(topic: string, { kind, subject = '' }: NamedPlace): boolean {
+  const words = toSnakeCase(topic)
+    .split(/[^a-z]+/)
+    .filter((word) => !/^(?:events?|topics?|v|)$/.test(word));
+  if (words.some((word) => word !== subject && pastTense.test(word))) return false;
+  const name = words.join('');
+  // A name such as `aggregateId` fits any entity.
+  if (kind === 'alias') return words.length === 1;
+  const plurals = [`${subject}s`, `${subject}es`, `${subject.slice(0, -1)}ies`];
+  return name === subject || plurals.some((plural) => name.endsWith(plural));
 }
 
 /** The entity's own name is no action, as in `refund-requested`. */

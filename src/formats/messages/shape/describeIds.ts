@@ -25,13 +25,18 @@ export function describeDuplicateIds(
   return nameIds(note, listDuplicateIds(ids, isRenewed));
 }
 
-/** Returns the own IDs of an unknown style. If no ID is new, a consumer can recognise the message by any. */
+/**
+ * Returns the undecided IDs, and the own IDs of an unknown style. If no ID is new, a consumer can recognise
+ * the message by any.
+ */
 function listDuplicateIds(
   ids: readonly MessageId[],
   isRenewed: (id: MessageId) => boolean,
 ): readonly MessageId[] {
   const copied = ids.filter((id) => !isRenewed(id) && id.places.some(({ field }) => field !== 'key'));
-  return ids.some(isRenewed) ? copied.filter((id) => id.isNew && !hasNewValue(id)) : copied;
+  return ids.some(isRenewed)
+    ? copied.filter((id) => id.isUndecided || (id.isNew && !hasNewValue(id)))
+    : copied;
 }
 
 function nameIds(note: Pick<ShapeText, 'template'>, ids: readonly MessageId[]): readonly ShapeText[] {

@@ -16,14 +16,18 @@ import {
   changeId,
   findIds,
   getIdValue,
+  type IdEvidence,
   listIdCandidates,
   listRecentValues,
   type MessageId,
 } from '../ids/findIds.ts';
+import { isOpaqueKey } from '../ids/isOpaqueKey.ts';
 import { type Place, writePlaces } from '../ids/places.ts';
 import type { ReceivedRecord } from '../message.ts';
 import { isIncidentalHeader, isSchemaHeader, isTracingHeader } from './headerKinds.ts';
 import { getEncoding, type RecentTraffic } from './topicShape.ts';
+
+const byteFormats = ['string(base64)', 'string(hex)'];
 
 /**
  * Picks the first message with the newest key, among those with the most common encodings. Later messages
@@ -79,13 +83,25 @@ export function toFreshExample(
     return [{ ...header, value: renewTrace(header.value, randomHex) }];
   });
   const copy = { ...text, headers, value: root ? escapeTemplate(printJson(root, 'lines')) : text.value };
-  const ids = findIds(listEditablePlaces(copy), traffic);
+  const ids = findEditableIds(copy, traffic);
   const changes = ids
     .filter(hasNewValue)
     .flatMap(({ places }) =>
       changeId(places, createId(getIdValue(places), listRecentValues(places, traffic.all), randomHex)),
     );
   return { copy, example: writePlaces(copy, changes), ids };
+}
+
+/** Finds the IDs of a message. A copied key stays if the value may contain it where Eddy cannot write. */
+export function findEditableIds(text: ProducerText, evidence: IdEvidence): readonly MessageId[] {
+  const candidates = listEditablePlaces(text);
+  const ids = findIds(candidates, evidence);
+  if (evidence.peers.length === 0) return ids;
+  const value = byteFormats.includes(text.valueFormat) ? null : text.value;
+  return ids.map((id) => {
+    const isOpaque = (id.isNew || id.isUndecided) && isOpaqueKey(id.places, value, candidates);
+    return isOpaque ? { places: id.places, isNew: false } : id;
+  });
 }
 
 /** Returns false for a reference, and for an ID of an unknown style. */
@@ -105,7 +121,7 @@ export function listEditablePlaces(text: ProducerText): readonly Place[] {
 }
 
 function isText(format = ''): boolean {
-  return !['string(base64)', 'string(hex)', 'empty', 'null'].includes(format);
+  return ![...byteFormats, 'empty', 'null'].includes(format);
 }
 
 /** Replaces the trace ID and the span ID, and keeps the version and the flags. */

@@ -24,6 +24,8 @@ export type JsonType = Exclude<JsonNode['type'], 'null'>;
 
 /** Each property is set only if all sampled messages agree on it. */
 export interface TopicShape {
+  /** The places of the topic's newest messages, including Eddy's own. */
+  readonly newestIds?: RecentTraffic['all'];
   readonly sampleSize: number;
   /** A new message that resembles the recent ones. */
   readonly example: ProducerText;

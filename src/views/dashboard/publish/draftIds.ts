@@ -6,15 +6,15 @@ import type { MessageText } from '../../../formats/kafkaFile/variables/scope.ts'
 import { isRenewable } from '../../../formats/messages/ids/createId.ts';
 import {
   changeId,
-  findIds,
   getIdValue,
   listIdCandidates,
   listRecentValues,
 } from '../../../formats/messages/ids/findIds.ts';
 import { toPlaceKey, writePlaces } from '../../../formats/messages/ids/places.ts';
 import type { DeclaredPayload } from '../../../formats/messages/shape/declaredPayload.ts';
-import { listEditablePlaces } from '../../../formats/messages/shape/freshExample.ts';
+import { findEditableIds } from '../../../formats/messages/shape/freshExample.ts';
 import { readKey } from '../../../formats/messages/shape/keyField.ts';
+import { raiseId } from '../../../formats/messages/shape/raiseId.ts';
 import { findOwnType } from '../../../formats/messages/shape/selectTypeShape.ts';
 import {
   listValueFields,
@@ -28,7 +28,6 @@ import { loadIdChoice, saveIdChoice } from './idChoices.ts';
 import { IdCounters } from './idCounters.ts';
 import type { IdCheck } from './publishProtocol.ts';
 import { type Draft, draftLimits, type PlacedId, type SendRequest } from './publishRequests.ts';
-import { raiseId } from './raiseId.ts';
 import { groupIds, type IdChange, isRenewed, listUneditedIds, replaceIds } from './replaceIds.ts';
 import { spreadCopies } from './spreadCopies.ts';
 
@@ -153,15 +152,16 @@ export class DraftIds {
 
   #find(draft: Draft, traffic: RecentTraffic | undefined): readonly PlacedId[] {
     const found: PlacedId[] = [];
-    const ids = findIds(listEditablePlaces(draft), traffic ?? { topic: draft.topic, peers: [], all: [] });
-    for (const [group, { places, isNew }] of ids.entries()) {
+    const ids = findEditableIds(draft, traffic ?? { topic: draft.topic, peers: [], all: [] });
+    for (const [group, { places, isNew, isUndecided }] of ids.entries()) {
       const choice = loadIdChoice(this.#deps.workspaceState, getScope(draft, traffic), places);
       let mode: PlacedId['mode'] = traffic === undefined ? 'same' : 'existing';
       if (choice ?? (isNew && isRenewable(getIdValue(places)))) mode = 'new';
+      const state = isUndecided && choice === undefined ? { group, mode, isUndecided } : { group, mode };
       // References must leave room for the new IDs.
       const maxPlaces = draftLimits.suggestedIds / (mode === 'new' ? 1 : 2);
       if (found.length + places.length <= maxPlaces)
-        found.push(...places.map((place) => ({ ...place, group, mode })));
+        found.push(...places.map((place) => ({ ...place, ...state })));
     }
     return found;
   }

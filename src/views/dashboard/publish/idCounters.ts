@@ -32,7 +32,11 @@ export class IdCounters {
   async save(): Promise<void> {
     if (this.#unsavedIds.size === 0) return;
     const others = [...this.#loadCounters()].filter(([counter]) => !this.#unsavedIds.has(counter));
-    this.#savedIds = new Map([...others, ...this.#unsavedIds].slice(-maxCounters));
+    const entries = [...others, ...this.#unsavedIds];
+    // Each random ID takes an entry, so they have their own limit.
+    const counters = entries.filter(([, id]) => splitCounter(id) !== undefined);
+    const randomIds = entries.filter(([, id]) => splitCounter(id) === undefined);
+    this.#savedIds = new Map([...counters.slice(-maxCounters), ...randomIds.slice(-maxCounters)]);
     this.#unsavedIds.clear();
     await this.#workspaceState.update(storageKey, Object.fromEntries(this.#savedIds));
   }

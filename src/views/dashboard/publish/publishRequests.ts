@@ -41,6 +41,8 @@ const placedId = z.object({
   mode: z.enum(['new', 'existing', 'same']),
   /** True if "Edit and resend" has suspended the mode, until the user selects New IDs. */
   isResent: z.optional(z.boolean()),
+  /** True if the ID is a reference only for lack of messages, and the user has not chosen a mode. */
+  isUndecided: z.optional(z.boolean()),
   /** True if the topic may contain this value, although the form's counters do not. */
   isUsed: z.optional(z.boolean()),
   /** The recent message from which a key was copied. A difference from it is an edit. */

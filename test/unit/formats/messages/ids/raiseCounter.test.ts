@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { listPlaces } from '../../../../../src/formats/messages/ids/places.ts';
 import { raiseCounter } from '../../../../../src/formats/messages/ids/raiseCounter.ts';
 import type { PayloadSchema } from '../../../../../src/formats/messages/shape/declaredPayload.ts';
-import { raiseId } from '../../../../../src/views/dashboard/publish/raiseId.ts';
+import { raiseId } from '../../../../../src/formats/messages/shape/raiseId.ts';
 import { planOrder } from '../../../views/dashboard/publish/ids/idForm.ts';
 import { listener, object } from '../shape/payloadFixtures.ts';
 

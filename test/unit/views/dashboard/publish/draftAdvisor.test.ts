@@ -318,10 +318,10 @@ describe('DraftAdvisor', () => {
 
   for (const [topic, type, orderId] of [
     ['shop.order.created.v1', undefined, 20001],
-    ['enriched-orders', undefined, 20001],
-    ['order-added', undefined, 20001],
+    ['enriched-orders', undefined, 501],
+    ['order-added', undefined, 501],
     ['order-posted', undefined, 20001],
-    ['shared.order-feed', undefined, 20001],
+    ['shared.order-feed', undefined, 501],
     ['shop.order.cancelled.v1', undefined, 501],
     ['marketplace.order-paid', undefined, 501],
     ['validated-orders', 'OrderCreated', 20001],

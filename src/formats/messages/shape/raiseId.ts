@@ -1,14 +1,21 @@
 /** Raises a new counter value of a draft, within the limits of the code, the formats and the schemas. */
 
-import { renderSeededText } from '../../../formats/kafkaFile/render.ts';
-import { splitCounter } from '../../../formats/messages/ids/createId.ts';
-import { changeId, type IdCandidates, listRecentValues } from '../../../formats/messages/ids/findIds.ts';
-import { type Place, writePlaces } from '../../../formats/messages/ids/places.ts';
-import { getMaxValue, listWidthLimits, raiseCounter } from '../../../formats/messages/ids/raiseCounter.ts';
-import type { DeclaredPayload, PayloadSchema } from '../../../formats/messages/shape/declaredPayload.ts';
-import type { RecordSide } from '../../../formats/schema/wire.ts';
-import type { PlannedDraft } from './draftAdvisor.ts';
-import type { Draft } from './publishRequests.ts';
+import type { ProducerPlan } from '../../kafkaFile/plan.ts';
+import type { ProducerText } from '../../kafkaFile/producerText.ts';
+import { renderSeededText } from '../../kafkaFile/render.ts';
+import type { TemplateFunctions } from '../../kafkaFile/template.ts';
+import type { RecordSide } from '../../schema/wire.ts';
+import { splitCounter } from '../ids/createId.ts';
+import { changeId, type IdCandidates, listRecentValues } from '../ids/findIds.ts';
+import { type Place, writePlaces } from '../ids/places.ts';
+import { getMaxValue, listWidthLimits, raiseCounter } from '../ids/raiseCounter.ts';
+import type { DeclaredPayload, PayloadSchema } from './declaredPayload.ts';
+
+export interface PlannedText {
+  readonly draft: ProducerText;
+  readonly plan: ProducerPlan;
+  readonly functions: TemplateFunctions | undefined;
+}
 
 /** An encoder does not expose its limits, so these widths are tried in turn. */
 const digitCounts = [19, 9, 8, 7, 6, 5, 4, 3, 2];
@@ -17,7 +24,7 @@ const digitCounts = [19, 9, 8, 7, 6, 5, 4, 3, 2];
 export function raiseId(
   next: string,
   places: readonly Place[],
-  { draft, plan, functions }: PlannedDraft,
+  { draft, plan, functions }: PlannedText,
   usedIds: readonly string[],
   payloads: readonly DeclaredPayload[],
   recent: readonly IdCandidates[] = [],
@@ -41,7 +48,7 @@ export function raiseId(
 
 function listSchemas(
   { field, name }: Place,
-  draft: Draft,
+  draft: ProducerText,
   payloads: readonly DeclaredPayload[],
 ): readonly PayloadSchema[] {
   const format =

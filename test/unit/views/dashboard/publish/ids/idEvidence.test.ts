@@ -1,0 +1,122 @@
+/** Tests that the form and `eddy sample` invent no ID without evidence, and repeat no counter. */
+import assert from 'node:assert/strict';
+import { englishLocalizer as l10n } from '../../../../../../src/base/localizer.ts';
+import { loadTopicShape } from '../../../../../../src/client/formats/loadTopicShape.ts';
+import { noChoices } from '../../../../../../src/client/schemas/topicChoices.ts';
+import { createTopicSample } from '../../../../../../src/services/run/topicSample.ts';
+import { record } from '../../messages/recordFixtures.ts';
+import { IdForm } from './idForm.ts';
+import { type IdRow, time, uuid } from './idRow.ts';
+import { createAdvisor } from './suggestCopies.ts';
+
+async function readNewNames(row: IdRow): Promise<string> {
+  return (await IdForm.fromTraffic(row)).listNewNames().join(' ');
+}
+
+describe('the IDs after few messages', () => {
+  for (const [topic, count, fields, expected] of [
+    ['seat-hold', 1, {}, ''],
+    ['seat-hold', 2, {}, ''],
+    ['seat-hold', 3, {}, 'key seatId'],
+    ['seat-hold', 1, { eventId: uuid('e', 1) }, 'eventId'],
+    ['window-seats', 1, {}, 'key seatId'],
+    ['liked-seats', 1, {}, ''],
+    ['seat-added', 3, {}, 'key seatId'],
+    ['seats', 1, {}, 'key seatId'],
+    ['seat-events', 1, {}, 'key seatId'],
+    ['seat-registered', 1, {}, 'key seatId'],
+    ['seat-stream', 1, { eventType: 'SEAT_CREATED' }, 'key seatId'],
+    ['seat-stream', 1, { status: 'CREATED' }, ''],
+    ['ship.seat.event.created.v1', 6, {}, 'key seatId'],
+    ['ship.seat.event.reserved.v1', 6, {}, ''],
+  ] as const)
+    it(`renews "${expected}" after ${count} messages in ${topic} with ${Object.keys(fields)}`, async () => {
+      const row: IdRow = { topic, count, message: (n) => [`${n}`, { seatId: n, ...fields }] };
+      assert.equal(await readNewNames(row), expected);
+    });
+
+  it('renews a plain id, and an ID that is only in the key', async () => {
+    const row = { topic: 'seat-hold', count: 1 };
+    assert.equal(await readNewNames({ ...row, message: () => [null, { id: 4 }] }), 'id');
+    assert.equal(await readNewNames({ ...row, message: () => ['S-4', { floor: 'top' }] }), 'key');
+  });
+
+  it("names the copied ID although another one is new, and retains the user's choice", async () => {
+    const row: IdRow = {
+      topic: 'seat-hold',
+      count: 1,
+      message: () => [null, { eventId: uuid('e', 1), seatId: 4 }],
+    };
+    const stored = new Map<string, unknown>();
+    const form = await IdForm.fromTraffic(row, stored);
+    const update = form.host.posted.findLast((update) => update.type === 'suggestion');
+    assert.match(String(update?.suggestion.copyNotes), /were copied.*: seatId\.$/);
+    await form.choose('seatId', 'new');
+    const reopened = await IdForm.fromTraffic(row, stored);
+    assert.deepEqual(reopened.listNewNames(), ['eventId', 'seatId']);
+    assert.ok(reopened.draft.suggestedIds?.every(({ isUndecided }) => !isUndecided));
+  });
+});
+
+describe('the key of a value that Eddy cannot rewrite', () => {
+  const wide = Object.fromEntries(Array.from({ length: 500 }, (_, index) => [`f${index}`, 'x']));
+  const values: readonly (readonly [name: string, create: (id: string) => unknown, expected: string])[] = [
+    ['XML', (id) => `<parcel id="${id}"/>`, ''],
+    ['XML in JSON', (id) => ({ document: `<parcel id="${id}"/>` }), ''],
+    ['bytes', () => '\u0008\u0001', ''],
+    ['too many fields', (id) => ({ ...wide, parcelId: id }), ''],
+    ['too much nesting', (id) => `${'{"a":'.repeat(55)}"${id}"${'}'.repeat(55)}`, ''],
+    ['XML with a longer ID', (id) => `<parcel id="${id}0"/>`, 'key'],
+    ['plain text', () => 'hello world', 'key'],
+  ];
+  for (const [name, create, expected] of values)
+    it(`${expected === '' ? 'stays' : 'is new'} with ${name}`, async () => {
+      const row: IdRow = { topic: 'parcels', count: 3, message: (n) => [`P-${n}`, create(`P-${n}`)] };
+      assert.equal(await readNewNames(row), expected);
+    });
+
+  it('stays in a sample that is too large for the form', async () => {
+    const value = { text: 'x '.repeat(250_000), parcelId: 'P-1' };
+    const { cluster, decoder } = await createAdvisor({
+      topic: 'parcels',
+      count: 1,
+      message: () => ['P-1', value],
+    });
+    assert.equal((await loadTopicShape(cluster.connection.service, 'parcels', decoder))?.example.key, 'P-1');
+  });
+});
+
+describe('counters', () => {
+  const topic = 'users';
+  const users: IdRow = { topic, count: 12, message: (n) => [`${n}`, { userId: n }] };
+
+  for (const knowsOwn of [true, false])
+    it(`count from 20001 in samples, if test messages are ${knowsOwn ? 'known' : 'unknown'}`, async () => {
+      const { cluster, decoder } = await createAdvisor(users);
+      const { service } = cluster.connection;
+      service.listOwnRanges = async () => (knowsOwn ? [{ partition: 0, start: 12, end: 99 }] : []);
+      const schemas = { registry: undefined, choices: noChoices, folder: undefined, l10n };
+      for (let round = 0; round < 12; round++) {
+        const shape = await loadTopicShape(service, topic, decoder, { readsNewestIds: true });
+        const { line } = await createTopicSample(
+          topic,
+          { found: undefined, shape, schemas },
+          undefined,
+          'type',
+        );
+        const { key, value } = JSON.parse(line);
+        assert.deepEqual([key, value], [`${20_001 + round}`, { userId: 20_001 + round }]);
+        const bytes = { key: Buffer.from(key), value: Buffer.from(JSON.stringify(value)) };
+        await cluster.add([record(12 + round, { topic, timestamp: Date.parse(time(13 + round)), ...bytes })]);
+      }
+    });
+
+  it('continue after many random IDs on another topic', async () => {
+    const stored = new Map<string, unknown>();
+    (await IdForm.fromTraffic(users, stored)).send();
+    const visits: IdRow = { topic: 'visits', message: (n) => [uuid('v', n), { visitId: uuid('v', n) }] };
+    const form = await IdForm.fromTraffic(visits, stored);
+    for (let press = 0; press < 260; press++) form.send();
+    assert.equal((await IdForm.fromTraffic(users, stored)).draft.key, '20002');
+  });
+});
