@@ -118,7 +118,7 @@ describe('the sample of a topic', () => {
     const { source, untrustedMessage } = (await mcp.call('describe', { topic: 'carts' })).sample;
     assert.deepEqual(
       [source, untrustedMessage],
-      ['Suggested from the last message', { value: { cartId: 8 } }],
+      ['Suggested from the last message', { value: { cartId: 20_001 } }],
     );
   });
 });

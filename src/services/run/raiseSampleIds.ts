@@ -29,9 +29,28 @@ export function raiseSampleIds(
     if (next === undefined) return [];
     const testIds = allIds.filter((id) => !applicationIds.includes(id) || isNearStart(id));
     const shownPlaces = places.flatMap((place) => shown.get(toPlaceKey(place)) ?? []);
-    return changeId(shownPlaces, raiseId(next, shownPlaces, planned, testIds, payloads, recent));
+    const raise = (id: string, usedIds: readonly string[]): string =>
+      raiseId(id, shownPlaces, planned, usedIds, payloads, recent);
+    const jump = findLastJump(next, allIds);
+    const wasRaised = jump !== undefined && raise(jump.from, []) === jump.to;
+    return changeId(shownPlaces, wasRaised ? next : raise(next, testIds));
   });
   return writePlaces(planned.draft, changes);
+}
+
+/** Returns the first value of the counter's highest gap, and the value after that gap. */
+function findLastJump(
+  next: string,
+  ids: readonly string[],
+): { readonly from: string; readonly to: string } | undefined {
+  const ascending = [...new Set(ids)]
+    .filter((id) => splitCounter(id)?.prefix === splitCounter(next)?.prefix)
+    .sort((left, right) => left.localeCompare(right, 'en', { numeric: true }));
+  const steps = ascending.flatMap((id, index) => {
+    const [from, to] = [incrementCounter(id, []), ascending[index + 1]];
+    return from === undefined || to === undefined ? [] : { from, to };
+  });
+  return steps.findLast(({ from, to }) => from !== to);
 }
 
 /** Other clusters do not identify test messages, so 20,001 to 20,999 count as such, and likewise 200,001. */

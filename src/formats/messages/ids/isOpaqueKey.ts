@@ -26,6 +26,8 @@ export function isOpaqueKey(
   // The scan ends at its limits for size and depth.
   const texts = [...scanned.filter(isOpaque).map(({ id }) => id), value.slice(scanned.at(-1)?.end)];
   const literal = getIdValue(places).replace(/[^\w]/g, '\\$&');
-  const occurrence = new RegExp(String.raw`(?<!\d)${literal}(?!\d)`);
+  // A short number occurs by chance in a token, or in a tag such as `<h3>`.
+  const adjacent = /^\d+$/.test(literal) ? '[0-9A-Za-z]' : '[0-9]';
+  const occurrence = new RegExp(`(?<!${adjacent})${literal}(?!${adjacent})`);
   return texts.some((text) => occurrence.test(text));
 }

@@ -6,7 +6,7 @@ import { noChoices } from '../../../../../../src/client/schemas/topicChoices.ts'
 import { createTopicSample } from '../../../../../../src/services/run/topicSample.ts';
 import { record } from '../../messages/recordFixtures.ts';
 import { IdForm } from './idForm.ts';
-import { type IdRow, time, uuid } from './idRow.ts';
+import { cycle, type IdRow, time, uuid } from './idRow.ts';
 import { createAdvisor } from './suggestCopies.ts';
 
 async function readNewNames(row: IdRow): Promise<string> {
@@ -75,6 +75,17 @@ describe('the key of a value that Eddy cannot rewrite', () => {
       assert.equal(await readNewNames(row), expected);
     });
 
+  it('is new if its number occurs only inside a word', async () => {
+    for (const [text, expected] of [
+      ['<h3>Hi</h3>', 'key parcelId'],
+      ['3x'.repeat(150), 'key parcelId'],
+      ['<id>3</id>', ''],
+    ]) {
+      const row: IdRow = { topic: 'parcels', count: 3, message: (n) => [`${n}`, { parcelId: n, text }] };
+      assert.equal(await readNewNames(row), expected, text);
+    }
+  });
+
   it('stays in a sample that is too large for the form', async () => {
     const value = { text: 'x '.repeat(250_000), parcelId: 'P-1' };
     const { cluster, decoder } = await createAdvisor({
@@ -90,26 +101,54 @@ describe('counters', () => {
   const topic = 'users';
   const users: IdRow = { topic, count: 12, message: (n) => [`${n}`, { userId: n }] };
 
-  for (const knowsOwn of [true, false])
-    it(`count from 20001 in samples, if test messages are ${knowsOwn ? 'known' : 'unknown'}`, async () => {
-      const { cluster, decoder } = await createAdvisor(users);
-      const { service } = cluster.connection;
-      service.listOwnRanges = async () => (knowsOwn ? [{ partition: 0, start: 12, end: 99 }] : []);
-      const schemas = { registry: undefined, choices: noChoices, folder: undefined, l10n };
-      for (let round = 0; round < 12; round++) {
-        const shape = await loadTopicShape(service, topic, decoder, { readsNewestIds: true });
-        const { line } = await createTopicSample(
-          topic,
-          { found: undefined, shape, schemas },
-          undefined,
-          'type',
-        );
-        const { key, value } = JSON.parse(line);
-        assert.deepEqual([key, value], [`${20_001 + round}`, { userId: 20_001 + round }]);
-        const bytes = { key: Buffer.from(key), value: Buffer.from(JSON.stringify(value)) };
-        await cluster.add([record(12 + round, { topic, timestamp: Date.parse(time(13 + round)), ...bytes })]);
-      }
+  async function readSample(
+    { cluster, decoder, registry }: Awaited<ReturnType<typeof createAdvisor>>,
+    typeName?: string,
+  ) {
+    const shape = await loadTopicShape(cluster.connection.service, topic, decoder, { readsNewestIds: true });
+    const schemas = { registry, choices: noChoices, folder: undefined, l10n };
+    const { line } = await createTopicSample(topic, { found: undefined, shape, schemas }, typeName, 'type');
+    return JSON.parse(line);
+  }
+
+  const styles: readonly (readonly [print: (n: number) => string, first: number, raised: number])[] = [
+    [(n) => `${n}`, 1, 20_001],
+    [(n) => `U-${String(n).padStart(3, '0')}`, 1, 201],
+    [(n) => `U-${n}`, 1001, 9001],
+    [(n) => `${n}`, 710_000_000_001, 710_000_020_013],
+  ];
+  for (const [print, first, raised] of styles)
+    for (const knowsOwn of [true, false])
+      it(`count from ${print(raised)} in samples, if test messages are ${knowsOwn ? 'known' : 'unknown'}`, async () => {
+        const message = (n: number) => [print(first + n - 1), { userId: print(first + n - 1) }] as const;
+        const sources = await createAdvisor({ ...users, message });
+        const { cluster } = sources;
+        const ownRanges = knowsOwn ? [{ partition: 0, start: 12, end: 99 }] : [];
+        cluster.connection.service.listOwnRanges = async () => ownRanges;
+        for (let round = 0; round < 12; round++) {
+          const { key, value } = await readSample(sources);
+          assert.deepEqual([key, value], [print(raised + round), { userId: print(raised + round) }]);
+          const bytes = { key: Buffer.from(key), value: Buffer.from(JSON.stringify(value)) };
+          await cluster.add([
+            record(12 + round, { topic, timestamp: Date.parse(time(13 + round)), ...bytes }),
+          ]);
+        }
+      });
+
+  it("are raised in an Avro sample, although the application's have gaps", async () => {
+    const message = (n: number) => [`${3 * n}`, { userId: 3 * n }] as const;
+    const sources = await createAdvisor({ topic, message, avro: { userId: 'int' } });
+    assert.deepEqual(await readSample(sources), { key: '20001', value: { userId: 20_001 } });
+  });
+
+  it('are raised only in a sample of the type that creates the entity', async () => {
+    const sources = await createAdvisor({
+      ...users,
+      message: (n) => [null, { type: cycle(n, 'UserCreated', 'UserDeleted'), userId: Math.ceil(n / 2) }],
     });
+    assert.equal((await readSample(sources, 'UserCreated')).value.userId, 20_001);
+    assert.equal((await readSample(sources, 'UserDeleted')).value.userId, 6);
+  });
 
   it('continue after many random IDs on another topic', async () => {
     const stored = new Map<string, unknown>();
