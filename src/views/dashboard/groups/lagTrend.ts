@@ -63,21 +63,23 @@ function compareCycles(samples: Samples, columns: readonly number[], cycleMs: nu
   if (getChange(sum(cycle, 'ends')) === 0 && getChange(lags) < 0) return 'falling';
   const previousLags = sum(takeCycle(samples.slice(0, 1 - cycle.length), cycleMs), 'lags');
   if (!isComplete(previousLags)) return 'unknown';
-  if (isBalanced(samples, columns, cycleMs)) return 'steady';
   const minChange = minChangeShare * Math.max(0, getChange(sum(cycle, 'committed')) || 0);
   const changes = [
     Math.max(...lags) - Math.max(...previousLags),
     Math.min(...lags) - Math.min(...previousLags),
   ];
-  if (changes.every((change) => change > minChange)) return 'rising';
-  return changes.every((change) => change < -minChange) ? 'falling' : 'steady';
+  let kind: LagTrend['kind'] = 'steady';
+  if (changes.every((change) => change > minChange)) kind = 'rising';
+  if (changes.every((change) => change < -minChange)) kind = 'falling';
+  const balance = compareBatches(samples, columns, cycleMs);
+  return balance === 'unknown' || balance === kind ? kind : 'steady';
 }
 
 /**
- * Returns true if whole batches arrive as fast as they are committed. If the two cycles differ, the peaks of
- * such a constant backlog still move up and down.
+ * Compares the rates at which whole batches arrive and are committed. The peaks alone are not enough. Those of
+ * a constant backlog move if the two cycles differ, and they follow a change of direction late.
  */
-function isBalanced(samples: Samples, columns: readonly number[], cycleMs: number): boolean {
+function compareBatches(samples: Samples, columns: readonly number[], cycleMs: number): LagTrend['kind'] {
   const measureRate = (field: 'ends' | 'committed', column: number): number => {
     const steps = samples.filter(
       (sample, index) => sample[field][column] !== (samples[index - 1] ?? sample)[field][column],
@@ -92,8 +94,9 @@ function isBalanced(samples: Samples, columns: readonly number[], cycleMs: numbe
   };
   const published = columns.reduce((sum, column) => sum + measureRate('ends', column), 0);
   const committed = columns.reduce((sum, column) => sum + measureRate('committed', column), 0);
-  // An unknown rate is NaN, and is never balanced.
-  return Math.abs(published - committed) < minChangeShare * committed;
+  if (Number.isNaN(published + committed)) return 'unknown';
+  if (Math.abs(published - committed) <= minChangeShare * committed) return 'steady';
+  return published > committed ? 'rising' : 'falling';
 }
 
 function isComplete(values: readonly number[]): boolean {

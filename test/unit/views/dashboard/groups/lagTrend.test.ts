@@ -65,6 +65,28 @@ describe('computeLagTrend', () => {
             assert.deepEqual(listArrows(traffic, 100), [arrow]);
           });
 
+  for (const publishEvery of [1, 5, 30])
+    for (const commitEvery of [1, 5, 12, 30])
+      it(`drops the old arrow within a cycle: publishes ${publishEvery} s, commits ${commitEvery} s apart`, () => {
+        for (const [before, after, oldArrow] of [
+          [5, 20, 'rising'],
+          [20, 5, 'falling'],
+        ] as const)
+          for (const changeSecond of [151, 163, 175]) {
+            const getSpeed = (second: number): number => (second < changeSecond ? before : after);
+            const traffic = { publishEvery, commitEvery, burst: 9_000, getSpeed };
+            // Only a commit reveals the change.
+            const commitSecond = Math.ceil(changeSecond / commitEvery) * commitEvery;
+            const from = commitSecond + Math.max(publishEvery, commitEvery) + 1;
+            assert.ok(!listArrows(traffic, from).includes(oldArrow), `${oldArrow} after second ${from}`);
+          }
+      });
+
+  it('does not mistake an outage of the consumer for its commit interval', () => {
+    const getSpeed = (second: number): number => (second > 60 && second <= 120 ? 0 : 13);
+    assert.deepEqual(listArrows({ publishEvery: 1, commitEvery: 5, burst: 0, getSpeed }, 135), ['falling']);
+  });
+
   for (const commitEvery of [5, 12, 30]) {
     it(`falls after a burst, with commits every ${commitEvery} s`, () => {
       const traffic = { publishEvery: Infinity, commitEvery, burst: 9_000, getSpeed: () => 20 };
