@@ -32,7 +32,9 @@ export function sortLeftoversLast(
 function isStopped({ progress, members, lastKnown }: PolledGroup): boolean {
   if (lastKnown) return members.length === 0;
   // After a restart of the cluster, the restored members can still reconnect.
-  return progress?.status === 'stopped' && progress.fact?.type !== 'notConnected';
+  if (progress?.status !== 'stopped' || progress.fact?.type === 'notConnected') return false;
+  // One member that has ended determines the status, although the others still read.
+  return progress.partitions.every(({ status }) => status === 'stopped' || status === 'unassigned');
 }
 
 function findStopTime({ progress, lastWarning }: PolledGroup): number | undefined {

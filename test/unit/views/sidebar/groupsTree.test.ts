@@ -42,9 +42,13 @@ describe('groups tree', () => {
       members: [],
       progress: { ...progress, status: 'stopped', waiting, partitions: [], fact: { type: 'noMembers', at } },
     });
+    const partlyStopped = stopped('shipping', 9, 0);
+    assert.ok(partlyStopped.progress);
     const expected = [
       stopped('payments', 9),
       stopped('restarting', 9, now - 600_000),
+      // One static member has ended, and the others still read.
+      { ...partlyStopped, progress: { ...partlyStopped.progress, partitions: progress.partitions } },
       { ...running, groupId: 'warehouse' },
       stopped('try2', 9, now - 600_001),
       stopped('try1', 0, now - 900_000),

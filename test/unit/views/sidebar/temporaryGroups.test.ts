@@ -22,7 +22,9 @@ const otherUuid = '7c41e9a0-52bf-4d18-9e63-0b8f2a6d91c5';
 const running = { ...(createSnapshot().groups[0] ?? assert.fail()), groupId: 'stock' };
 
 function createStopped(number: number, fact?: ProgressFact): PolledGroup {
-  const progress = createProgress({ status: 'stopped', isFine: false, fact });
+  const summary = createProgress({ status: 'stopped', isFine: false, fact });
+  const partitions = summary.partitions.map((partition) => ({ ...partition, status: summary.status }));
+  const progress = { ...summary, partitions };
   return { ...running, groupId: `console-consumer-${number}`, state: 'Empty', members: [], progress };
 }
 
