@@ -302,6 +302,13 @@ describe('GroupWatcher', () => {
     assert.deepEqual([processedPerSecond, points.at(-1)?.consumed], [12, 12]);
   });
 
+  it('measures the last backlog of a group with several topics', async () => {
+    await poll(createGroup({ coupons: 0, orders: 0 }));
+    for (const lag of [300, 200, 100, 0]) await poll(createGroup({ coupons: lag, orders: lag }, {}, 1_300));
+    const { backlogs } = await poll(createGroup({ coupons: 0, orders: 0 }, {}, 1_300));
+    assert.equal(backlogs, 'Last backlog: 600 messages in about 3 s, 2 consumers.');
+  });
+
   it('sends no request per topic for a group with hundreds of topics', async () => {
     const lags = Object.fromEntries(Array.from({ length: 300 }, (_, index) => [`tenant-${index}`, 1]));
     const { lag, points, isLagRecorded } = await poll(createGroup(lags));
