@@ -31,13 +31,34 @@ export class RelatedTests {
     return this.#findAll(source).filter((test) => !this.#isNear(test, source));
   }
 
+  /**
+   * Returns the unit tests that reach the source through another layer: those in the folder of a file that
+   * imports it, and those in a folder with the same name as its own.
+   */
+  findThroughCallers(source: string): readonly string[] {
+    const callers = [...this.#directImports].filter(([, imports]) => imports.includes(source));
+    const callerFolders = new Set(callers.map(([file]) => posix.dirname(file)));
+    const getFolderName = (file: string): string => posix.basename(posix.dirname(file));
+    return this.#findAll(source)
+      .filter((test) => test.startsWith('test/unit/'))
+      .filter(
+        (test) => callerFolders.has(this.#findMirror(test)) || getFolderName(test) === getFolderName(source),
+      );
+  }
+
   #findAll(source: string): readonly string[] {
     return [...this.#importsByTest].filter(([, imports]) => imports.has(source)).map(([test]) => test);
   }
 
   #isNear(test: string, source: string): boolean {
-    const mirroredFolder = posix.dirname(test).replace(/^test\/\w+\//, 'src/');
-    return source.startsWith(`${mirroredFolder}/`) || this.#readImports(test).includes(source);
+    return source.startsWith(`${this.#findMirror(test)}/`) || this.#readImports(test).includes(source);
+  }
+
+  /** Returns the test's folder in `src`. Tests can have subfolders that the sources lack. */
+  #findMirror(test: string): string {
+    let folder = posix.dirname(test).replace(/^test\/\w+\//, 'src/');
+    while (/^src\/.+\//.test(folder) && !existsSync(join(this.#root, folder))) folder = posix.dirname(folder);
+    return folder;
   }
 
   #findAllImports(test: string): ReadonlySet<string> {

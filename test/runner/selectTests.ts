@@ -53,5 +53,5 @@ function findDirectTests(path: string, related: RelatedTests): readonly string[]
   if (!path.endsWith('.ts'))
     return readingTests.filter(([paths]) => paths.test(path)).map(([, test]) => test);
   const near = related.findNear(path);
-  return near.length > 0 ? near : related.findFar(path);
+  return near.length > 0 ? [...near, ...related.findThroughCallers(path)] : related.findFar(path);
 }

@@ -26,6 +26,16 @@ describe('selectTests', () => {
     assert.ok(!tests.some((test) => test.startsWith('test/integration/')));
   });
 
+  for (const [relation, path] of [
+    ['in a subfolder that the sources lack', 'src/views/dashboard/publish/idCounters.ts'],
+    ['in a folder of the same name', 'src/formats/messages/ids/idNames.ts'],
+    ['of a file that imports the source', 'src/formats/messages/shape/raiseId.ts'],
+  ] as const)
+    it(`selects the tests ${relation}`, () => {
+      const { tests } = selectTests([path], related);
+      assert.ok(tests.includes('test/unit/views/dashboard/publish/ids/idTable.test.ts'));
+    });
+
   it('selects the tests of all commands for a change of one command', () => {
     const { tests } = selectTests(['src/cli/wait/waitCommand.ts'], related);
     assert.ok(tests.includes('test/unit/cli/help/help.test.ts'));
