@@ -262,6 +262,25 @@ describe('DraftIds with recent messages', () => {
     ]);
   });
 
+  it('copies no message that became a dead letter', async () => {
+    const form = await openOrders('order-paid');
+    const { cluster } = form.host;
+    const topic = 'order-paid.DLT';
+    cluster.topics.set(topic, [0]);
+    await cluster.add([record(0, { topic, value: Buffer.from('{"orderId":2,"customerId":"bob"}') })]);
+    await form.suggest();
+    assert.deepEqual(listKeys(form.send(4)), ['3', '1', '3', '1']);
+  });
+
+  it('replaces the whole of an ID that has escapes', async () => {
+    const toValue = (n: number) => String.raw`{"orderId":"\uc8fc\ubb38-${n}","size":2}`;
+    const form = await open('orders', (n) => [null, { payload: toValue(n) }]);
+    assert.deepEqual(
+      form.send(2).map(({ value }) => JSON.parse(JSON.parse(value ?? '').payload)),
+      ['주문-20001', '주문-20002'].map((orderId) => ({ orderId, size: 2 })),
+    );
+  });
+
   it('gives all new orders the shown product', async () => {
     const form = await open('orders', (n) => [null, { orderId: n, ...product(n) }]);
     assert.deepEqual(form.send(2).map(print), ['20001 103 cup 8000', '20002 103 cup 8000']);
@@ -285,6 +304,15 @@ describe('DraftIds with a choice', () => {
     assert.equal(print(form.draft), '3 3 ann-20001');
     assert.equal(print((await openOrders('orders', stored)).draft), '3 3 ann-20001');
     assert.equal(print((await openOrders('web-orders', stored)).draft), '20001 20001 ann');
+  });
+
+  it('stores it only for the type of the message', async () => {
+    const stored = new Map<string, unknown>();
+    const openType = (eventType: string) =>
+      fromTraffic({ topic: 'orders', message: (n) => [`${n}`, { eventType, orderId: n }] }, stored);
+    await (await openType('OrderPaid')).choose('orderId', 'new');
+    assert.deepEqual((await openType('OrderPaid')).listNewNames(), ['key', 'orderId']);
+    assert.deepEqual((await openType('OrderShipped')).listNewNames(), []);
   });
 
   it('retains the customer of a kept order, and does not store the choice', async () => {
