@@ -87,7 +87,8 @@ export function findIds(candidates: readonly Place[], evidence: IdEvidence): rea
   }
   const listMembers = (leader: NamedPlace) => places.filter((place) => leaderByPlace.get(place) === leader);
   const found = [...new Set(places.flatMap((place) => leaderByPlace.get(place) ?? []))];
-  const actions = `${getActionText(evidence.topic)} ${evidence.typeName ?? ''}`;
+  // An envelope can repeat the topic's name as its type.
+  const actions = [evidence.topic, evidence.typeName ?? ''].map(getActionText).join(' ');
   const unique = found.filter((leader) => isNewByDefault(leader, listMembers(leader), evidence, actions));
   const renewed = unique.filter((leader) => !lacksEvidence(leader, listMembers(leader), evidence, actions));
   // A new order starts a new saga. A reply that only gets a new event ID belongs to the existing one.
@@ -173,13 +174,12 @@ function lacksEvidence(
 ): boolean {
   const [newest] = peers;
   if (newest === undefined || all.length >= minMessagesToRepeat) return false;
-  if (leader.kind === 'message' || leader.subject === '') return false;
+  const isPlainId = leader.subject === '' || (leader.kind === 'alias' && /\.id$/i.test(leader.name));
+  if (leader.kind === 'message' || isPlainId) return false;
   if (places.every(({ field }) => field === 'key') || namesOnlyEntity(topic, leader)) return false;
-  // A topic with a single type has no `typeName`.
-  const types = [...newest.values()].filter(({ name }) =>
-    /(?:^|[._-]|event|message)type(?:id__)?$/i.test(name),
-  );
-  return !reportsCreation([actions, ...types.map(({ id }) => id)].join(' '));
+  // While all messages have the same type, `typeName` can be the class of their envelope.
+  const types = [...newest.values()].filter(({ name }) => /(?:^|(?:event|message)[_-]?)type$/i.test(name));
+  return !reportsCreation([actions, ...types.map(({ id }) => getActionText(id))].join(' '));
 }
 
 function hasRepeats(values: readonly string[]): boolean {

@@ -67,7 +67,7 @@ export function namePlaces(places: readonly Place[], titles: string): readonly N
 
 /** Returns the part of a topic's name that can contain an action. In the convention, that is one segment. */
 export function getActionText(topic: string): string {
-  return /^[^.]+\.[^.]+\.(?:event|cmd|log)\.([^.]+)\.v\d+$/.exec(topic)?.[1] ?? topic;
+  return /\.[^.]+\.(?:event|cmd|command|log)\.([^.]+)\.v\d+$/.exec(topic)?.[1] ?? topic;
 }
 
 export function reportsCreation(titles: string): boolean {

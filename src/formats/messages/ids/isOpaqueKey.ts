@@ -2,6 +2,8 @@
 import { getIdValue, maxCandidates, maxTextLength } from './findIds.ts';
 import { isSameId, type Place, scanPlaces, toPlaceKey } from './places.ts';
 
+const keyPrefix = /^[a-z]+[:_-](?=\d+$|[\da-f-]{36}$)/i;
+
 /**
  * @param places the places of one ID
  * @param value null for bytes without a schema
@@ -25,7 +27,10 @@ export function isOpaqueKey(
   const scanned = scanPlaces(value);
   // The scan ends at its limits for size and depth.
   const texts = [...scanned.filter(isOpaque).map(({ id }) => id), value.slice(scanned.at(-1)?.end)];
-  const literal = getIdValue(places).replace(/[^\w]/g, '\\$&');
+  let id = getIdValue(places);
+  // Without a field that shows the ID, the key `order-7` can belong to `<id>7</id>`.
+  if (places.every(({ field }) => field !== 'value')) id = id.replace(keyPrefix, '');
+  const literal = id.replace(/[^\w]/g, '\\$&');
   // A short number occurs by chance in a token, or in a tag such as `<h3>`.
   const adjacent = /^\d+$/.test(literal) ? '[0-9A-Za-z]' : '[0-9]';
   const occurrence = new RegExp(`(?<!${adjacent})${literal}(?!${adjacent})`);

@@ -27,7 +27,11 @@ describe('the IDs after few messages', () => {
     ['seat-registered', 1, {}, 'key seatId'],
     ['seat-stream', 1, { eventType: 'SEAT_CREATED' }, 'key seatId'],
     ['seat-stream', 1, { status: 'CREATED' }, ''],
+    ['seat-stream', 1, { user_type: 'NEW', buyer: { type: 'REGISTERED' } }, ''],
+    ['seat-stream', 1, { eventType: 'Envelope', data: { eventType: 'SEAT_CREATED' } }, 'key seatId'],
     ['ship.seat.event.created.v1', 6, {}, 'key seatId'],
+    ['ship.seat.event.created.v1', 6, { eventType: 'ship.seat.event.created.v1' }, 'key seatId'],
+    ['dev.ship.seat.command.create.v1', 6, {}, 'key seatId'],
     ['ship.seat.event.reserved.v1', 6, {}, ''],
   ] as const)
     it(`renews "${expected}" after ${count} messages in ${topic} with ${Object.keys(fields)}`, async () => {
@@ -38,6 +42,8 @@ describe('the IDs after few messages', () => {
   it('renews a plain id, and an ID that is only in the key', async () => {
     const row = { topic: 'seat-hold', count: 1 };
     assert.equal(await readNewNames({ ...row, message: () => [null, { id: 4 }] }), 'id');
+    assert.equal(await readNewNames({ ...row, message: () => [null, { after: { id: 4 } }] }), 'after.id');
+    assert.equal(await readNewNames({ ...row, message: () => [null, { seat: { id: 4 } }] }), '');
     assert.equal(await readNewNames({ ...row, message: () => ['S-4', { floor: 'top' }] }), 'key');
   });
 
@@ -74,6 +80,18 @@ describe('the key of a value that Eddy cannot rewrite', () => {
       const row: IdRow = { topic: 'parcels', count: 3, message: (n) => [`P-${n}`, create(`P-${n}`)] };
       assert.equal(await readNewNames(row), expected);
     });
+
+  it('stays if the value contains its ID without the prefix', async () => {
+    for (const toId of [(n: number) => `${n + 10}`, (n: number) => uuid('p', n)]) {
+      const message = (n: number) => [`parcel-${toId(n)}`, `<id>${toId(n)}</id>`] as const;
+      assert.equal(await readNewNames({ topic: 'parcels', message }), '');
+    }
+  });
+
+  it('is new if a field has the whole ID, and a text has the same number', async () => {
+    const message = (n: number) => [`P-${n}`, { parcelId: `P-${n}`, text: `<b>${n} cups</b>` }] as const;
+    assert.equal(await readNewNames({ topic: 'parcels', message }), 'key parcelId');
+  });
 
   it('is new if its number occurs only inside a word', async () => {
     for (const [text, expected] of [
