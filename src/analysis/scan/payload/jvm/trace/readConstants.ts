@@ -2,7 +2,7 @@
 import { childAt, textAt } from '../../../code/syntax/nodes.ts';
 import type { SyntaxNode } from '../../../code/syntax/syntaxNode.ts';
 import { evaluateText } from '../evaluateText.ts';
-import { findVariable, readCall, readClassLiteral } from '../expressions.ts';
+import { findVariable, getCode, readCall, readClassLiteral } from '../expressions.ts';
 import { findEnumArgument } from '../findEnumArgument.ts';
 import type { EnumConstant, JvmClass, JvmMethod } from '../jvmClass.ts';
 import { getSimpleName } from '../jvmType.ts';
@@ -11,6 +11,8 @@ import type { ServiceConfig } from '../serviceConfig.ts';
 import type { ClassOption, MessagePart, TraceValue } from './traceValue.ts';
 
 const collectionPattern = /^(?:of|asList|setOf|listOf|arrayOf)$/;
+const enumValueOfPattern = /(?<!\b(?:String|Integer|Long)\.)\b(?:valueOf|enumValueOf)\b/;
+const changedNamePattern = /\.name(?:\(\))?\.(?:toLowerCase|lowercase|replace)/;
 
 /** Returns the values of a constant or a constant collection, as they are in a message. */
 export function readConstants(
@@ -40,7 +42,8 @@ function readConstant(
   const findConstant = (name: string) => {
     const qualifier = (scope.file.imports.get(name) ?? name).split('.').slice(0, -1).join('.');
     // A case label has no qualifier.
-    const type = qualifier === '' && subject.kind === 'field' ? subject.type : { name: qualifier, scope };
+    const isPart = subject.kind === 'field' || subject.kind === 'header';
+    const type = qualifier === '' && isPart ? subject.type : { name: qualifier, scope };
     const declared = type && index.resolve(type);
     const constant = declared?.constants.find((candidate) => candidate.name === getSimpleName({ name }));
     return declared && constant && { declared, constant };
@@ -79,14 +82,18 @@ export function listEnumClasses(
   });
 }
 
-/** Returns the property that a factory such as `Status.fromCode` compares, or else `name`. */
-export function findEnumKey({ methods, fields }: JvmClass, factoryName: string): string {
+/** Returns the property that a factory such as `Status.fromCode` compares, or undefined if it is unknown. */
+export function findEnumKey({ methods, fields }: JvmClass, factoryName: string): string | undefined {
   const body = methods.find(({ name }) => name === factoryName)?.body;
   const words = body
     ?.descendants(['identifier'])
     .filter(({ previous }) => previous?.type === '.')
     .map(({ text }) => toPropertyName(text));
-  return fields.find(({ name }) => words?.includes(name))?.name ?? 'name';
+  const field = fields.find(({ name }) => words?.includes(name));
+  if (field !== undefined) return field.name;
+  const code = getCode(body);
+  if (factoryName === 'valueOf' || enumValueOfPattern.test(code)) return 'name';
+  return words?.includes('name') && !changedNamePattern.test(code) ? 'name' : undefined;
 }
 
 export function toPropertyName(accessor: string): string {
@@ -99,7 +106,7 @@ function getWireValue(
   subject: TraceValue,
   { index }: ServiceConfig,
 ): string | undefined {
-  if (subject.kind === 'field' && subject.enumKey !== undefined) {
+  if ('enumKey' in subject && subject.enumKey !== undefined) {
     const text = evaluateText(findArgument(declared, constant, subject.enumKey), declared, index);
     return subject.enumKey === 'name' ? (text ?? constant.name) : text;
   }

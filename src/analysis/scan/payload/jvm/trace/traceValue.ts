@@ -22,7 +22,9 @@ export interface MessagePart {
   readonly isSelected?: boolean;
 }
 
-type Subject = MessagePart | ({ readonly kind: 'header' } & Pick<MessagePart, 'path' | 'unreadFactory'>);
+type Subject =
+  | MessagePart
+  | ({ readonly kind: 'header' } & Pick<MessagePart, 'path' | 'type' | 'enumKey' | 'unreadFactory'>);
 
 /** The condition that a field or a header has one of the values, or none of them. */
 export interface ValueTest {

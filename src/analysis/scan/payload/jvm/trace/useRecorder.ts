@@ -1,5 +1,4 @@
 /** Applies reads, casts and conversions to the parts of a message, and records them for a trace. */
-
 import type { SyntaxNode } from '../../../code/syntax/syntaxNode.ts';
 import { UnknownGuards } from '../../unknownGuards.ts';
 import { findScalarType, listPattern } from '../builtinTypes.ts';
@@ -7,7 +6,6 @@ import { evaluateText } from '../evaluateText.ts';
 import type { JvmCall } from '../expressions.ts';
 import type { JvmMethod } from '../jvmClass.ts';
 import { isTypeVariable, type JvmType, parseType } from '../jvmType.ts';
-import { readEnumInputs } from '../readEnumValues.ts';
 import { findTargetType } from '../resolveCall.ts';
 import type { ServiceConfig } from '../serviceConfig.ts';
 import { isUntyped, unwrapMessage } from '../unwrapMessage.ts';
@@ -153,10 +151,10 @@ export class UseRecorder {
     if (findScalarType(type.name) !== undefined) return this.cast(value, type.name, frame);
     const declared = this.#config.index.resolve(type);
     if (declared?.kind !== 'enum') return undefined;
-    const isReadable = readEnumInputs(declared, name, this.#config.index).length > 0;
-    const unreadFactory = isReadable ? undefined : `${type.name}.${name}`;
-    if (value.kind === 'header') return { ...value, unreadFactory };
-    return this.#record({ ...value, type, unreadFactory, enumKey: findEnumKey(declared, name) }, frame);
+    const enumKey = findEnumKey(declared, name);
+    const unreadFactory = enumKey === undefined ? `${type.name}.${name}` : undefined;
+    if (value.kind === 'header') return { ...value, type, unreadFactory, enumKey };
+    return this.#record({ ...value, type, unreadFactory, enumKey: enumKey ?? 'name' }, frame);
   }
 
   convert(
