@@ -26,7 +26,7 @@ describe('the counter of a sample', () => {
       detects: true,
       l10n,
     });
-    const schemas = { registry: undefined, choices: noChoices, folder: undefined, l10n };
+    const schemas = { registry: undefined, choices: noChoices, folder: '.', l10n };
 
     for (let id = 20_001; id <= 20_012; id++) {
       const shape = await loadTopicShape(sampler, topic, decoder, { readsNewestIds: true });

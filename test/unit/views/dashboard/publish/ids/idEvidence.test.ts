@@ -124,7 +124,7 @@ describe('counters', () => {
     typeName?: string,
   ) {
     const shape = await loadTopicShape(cluster.connection.service, topic, decoder, { readsNewestIds: true });
-    const schemas = { registry, choices: noChoices, folder: undefined, l10n };
+    const schemas = { registry, choices: noChoices, folder: '.', l10n };
     const { line } = await createTopicSample(topic, { found: undefined, shape, schemas }, typeName, 'type');
     return JSON.parse(line);
   }
