@@ -39,6 +39,12 @@ describe('the IDs after few messages', () => {
       assert.equal(await readNewNames(row), expected);
     });
 
+  it('counts the messages of all types', async () => {
+    const message = (n: number) =>
+      [`${n}`, { eventType: cycle(n, 'SeatHeld', 'SeatSold'), seatId: n }] as const;
+    assert.equal(await readNewNames({ topic: 'seat-stream', count: 3, message }), 'key seatId');
+  });
+
   it('renews a plain id, and an ID that is only in the key', async () => {
     const row = { topic: 'seat-hold', count: 1 };
     assert.equal(await readNewNames({ ...row, message: () => [null, { id: 4 }] }), 'id');
@@ -166,6 +172,10 @@ describe('counters', () => {
     });
     assert.equal((await readSample(sources, 'UserCreated')).value.userId, 20_001);
     assert.equal((await readSample(sources, 'UserDeleted')).value.userId, 6);
+    sources.cluster.ownRanges = [{ partition: 0, start: 12, end: 13 }];
+    const value = Buffer.from('{"type":"UserCreated","userId":20001}');
+    await sources.cluster.add([record(12, { topic, timestamp: Date.parse(time(13)), value })]);
+    assert.equal((await readSample(sources, 'UserCreated')).value.userId, 20_002);
   });
 
   it('continue after many random IDs on another topic', async () => {
