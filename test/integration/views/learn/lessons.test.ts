@@ -217,11 +217,12 @@ async function leader(learner: Learner): Promise<void> {
 async function coordinator(learner: Learner): Promise<void> {
   const readCoordinator = async () => (await learner.readGroup()).coordinator;
   await learner.open('coordinator');
+  // A consumer sends LeaveGroup only once, so the request is lost if the coordinator moves at that time.
+  await learner.waitForPreferredLeaders();
   await learner.press(/Run 3 consumers/);
   await learner.press(/Stop 1 consumer/);
-  await learner.result(1, /broker \d started a rebalance/);
+  assert.deepEqual(await learner.result(1, /broker (\d) started a rebalance/), [await readCoordinator()]);
   await learner.waitFor('two members', async () => String(await readShares(learner)) === '1,2');
-  await learner.waitForPreferredLeaders();
   const [killed] = await learner.press(/Kill broker (\d)/);
   const [next] = await learner.result(2, /Broker (\d) took over/);
   await assertStays(readCoordinator, next);
