@@ -15,6 +15,7 @@ import type { DashboardViewState } from '../dashboard/dashboardViewState.ts';
 import type { LearnRequest } from './learnProtocol.ts';
 import { type Lesson, type LessonAction, type LessonSnapshot, learnGroup, learnTopic } from './lesson.ts';
 import { LessonRun } from './lessonRun.ts';
+import { startTraffic } from './lessons/lag.ts';
 import { showChart } from './lessons/sharing.ts';
 import { type LessonToolDependencies, LessonTools } from './lessonTools.ts';
 import { findObstacle, type LessonObstacle } from './obstacles.ts';
@@ -98,7 +99,10 @@ export class LessonController {
 
   /** The problem that blocks the open lesson, or all lessons if none is open. */
   get obstacle(): LessonObstacle | undefined {
-    return findObstacle(this.snapshot, this.#run?.lesson, this.#deps.l10n);
+    const { l10n } = this.#deps;
+    const obstacle = findObstacle(this.snapshot, this.#run?.lesson, l10n);
+    if (obstacle !== undefined || !this.#lacksTraffic) return obstacle;
+    return { text: l10n.t('This lesson needs its traffic, which has stopped.'), action: startTraffic(l10n) };
   }
 
   isDone({ id }: Lesson): boolean {
@@ -214,6 +218,12 @@ export class LessonController {
       case 'notice':
         return this.obstacle?.action;
     }
+  }
+
+  /** The user can stop the traffic in the status bar, and it also ends when the cluster stops. */
+  get #lacksTraffic(): boolean {
+    if (this.#run?.currentStep === undefined || !this.#run.lesson.hasTraffic) return false;
+    return !this.#tools.hasTraffic && !this.#awaitsConsumer && !this.#isTrafficPaused;
   }
 
   get #doneIds(): readonly string[] {

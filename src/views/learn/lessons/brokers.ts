@@ -58,14 +58,18 @@ export function findKillTime(history: StepHistory, id: number): number | undefin
 /** Waits until a role has returned to a restarted broker, and then completes with the text. */
 export function checkReturn(
   history: StepHistory,
-  holderId: number,
+  readHolder: (snapshot: LessonSnapshot) => number,
   text: string,
   l10n: Localizer,
 ): StepStatus {
   const down = downBrokers(history.now);
   if (down.length > 0)
     return { kind: 'waiting', missing: l10n.t('Brokers that are down: {0}.', down.join(', ')) };
-  if (downBrokers(history.before).includes(holderId)) return { kind: 'completed', text };
+  const holderId = readHolder(history.now);
+  const killed = downBrokers(history.before);
+  // The user may have started the broker during an earlier step.
+  const hasReturned = killed.length > 0 ? killed.includes(holderId) : holderId === readHolder(history.start);
+  if (hasReturned && holderId >= 0) return { kind: 'completed', text };
   const start = findSteadyStart(history, returnTimeoutMs, (snapshot) => downBrokers(snapshot).length === 0);
   if (start === undefined || holderId < 0) return { kind: 'waiting' };
   return {

@@ -102,7 +102,7 @@ function startAgain(l10n: Localizer): LessonStep {
         'Broker {0} became the coordinator again. The coordinator is the leader of a partition of __consumer_offsets, so it returns like any leader.',
         coordinator,
       );
-      return checkReturn(history, coordinator, text, l10n);
+      return checkReturn(history, coordinatorId, text, l10n);
     },
   };
 }

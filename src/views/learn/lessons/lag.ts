@@ -47,10 +47,14 @@ export function lagLesson(l10n: Localizer): Lesson {
   };
 }
 
+export function startTraffic(l10n: Localizer): LessonAction {
+  return { label: l10n.t('Start traffic'), run: (tools) => tools.startTraffic() };
+}
+
 function traffic(l10n: Localizer): LessonStep {
   return {
     task: () => l10n.t('Publish 30 messages per second.'),
-    action: () => ({ label: l10n.t('Start traffic'), run: (tools) => tools.startTraffic() }),
+    action: () => startTraffic(l10n),
     check: (history): StepStatus => {
       const earlier = findSteadyStart(
         history,

@@ -105,7 +105,7 @@ function startAgain(l10n: Localizer): LessonStep {
         'Broker {0} copied what it had missed, and became the leader again. By default, Kafka returns leaders every 5 minutes, and Eddy every 5 s.',
         leader,
       );
-      return checkReturn(history, leader, text, l10n);
+      return checkReturn(history, firstPartitionLeader, text, l10n);
     },
   };
 }

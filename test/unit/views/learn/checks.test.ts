@@ -89,6 +89,15 @@ describe('lesson checks', () => {
     }
   });
 
+  it('reports the return of a leader that the user started before the last step', () => {
+    const lesson = leaderLesson(englishLocalizer);
+    const start = createSnapshot({ leaders: [2] });
+    const checkWithLeader = (id: number) =>
+      runCheck(lesson, 3, { ...createHistory([{ leaders: [3] }, { seconds: 1, leaders: [id] }]), start });
+    assert.equal(checkWithLeader(3), 'waiting: ');
+    assert.match(checkWithLeader(2), /^completed: Broker 2 .* the leader again/);
+  });
+
   it('names the current leader if it moves before the kill', () => {
     const history = createHistory([{ leaders: [3] }, { seconds: 1, leaders: [1] }]);
     assert.equal(leaderLesson(englishLocalizer).steps[0]?.action(history)?.label, 'Kill broker 1');

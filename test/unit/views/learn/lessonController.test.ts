@@ -78,6 +78,21 @@ describe('LessonController', () => {
     assert.deepEqual(shownViews, [{ view: 'groups', group: 'lag' }]);
   });
 
+  it('offers to start the traffic again after the user has stopped it', async () => {
+    await controller.open(createLesson('sharing', noop));
+    const readNotice = () => controller.obstacle?.text;
+    assert.equal(readNotice(), undefined);
+    for (const { stop } of activities.running) stop();
+    assert.equal(readNotice(), 'This lesson needs its traffic, which has stopped.');
+    await controller.press('notice');
+    assert.deepEqual([readNotice(), activities.running.length], [undefined, 1]);
+  });
+
+  it('reports no stopped traffic before the first consumer of a lesson has joined', async () => {
+    await controller.open({ ...createLesson('sharing', noop), hasTraffic: 'withConsumer' });
+    assert.deepEqual([controller.obstacle, activities.running], [undefined, []]);
+  });
+
   it('starts no traffic for a lesson whose setup fails', async () => {
     await controller.open(createLesson('broken', () => Promise.reject(new Error('No leader.'))));
     assert.match(controller.failure ?? '', /No leader/);
