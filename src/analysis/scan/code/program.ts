@@ -116,6 +116,8 @@ export interface MappingEntry {
   readonly keyLiteral?: StringLiteral | undefined;
   /** The key, if it is an expression such as a constant. `key` is then only its source text. */
   readonly computedKey?: Expression | undefined;
+  /** The object whose entries a `spreadKey` entry copies. */
+  readonly spread?: Expression;
   readonly value: Expression;
 }
 
@@ -261,7 +263,19 @@ export interface Import {
   readonly module: string;
   /** The local name of the import. Undefined for a wildcard. */
   readonly local?: string | undefined;
+  readonly binding?: ModuleBinding;
 }
+
+/** The part of a JavaScript module that an import names. `members` is empty for the whole module. */
+export interface ModuleBinding {
+  readonly specifier: string;
+  readonly members: readonly string[];
+}
+
+/** The name of the declaration for `module.exports = …`. */
+export const assignedExports = 'module.exports';
+/** The name of the declarations for `exports.name = …`. The value of each is a mapping. */
+export const exportedProperties = 'exports.*';
 
 export interface Program {
   /** The source text. A few language-independent searches run regular expressions on it. */
@@ -321,6 +335,14 @@ export function expressionText(expression: Expression): string {
   if (expression.kind === 'text') return expression.value;
   if (expression.kind === 'reference') return expression.name;
   return expression.kind === 'member' ? `${expressionText(expression.object)}.${expression.name}` : '';
+}
+
+/** Returns the parts of a qualified name such as `Topics.ORDERS`, or undefined for other expressions. */
+export function toNameChain(expression: Expression): readonly string[] | undefined {
+  if (expression.kind === 'reference') return [expression.name];
+  if (expression.kind !== 'member') return undefined;
+  const object = toNameChain(expression.object);
+  return object && [...object, expression.name];
 }
 
 /**

@@ -15,6 +15,7 @@ import {
 } from '../program.ts';
 import { Dependencies } from './dependencies.ts';
 import { findStaticImports, type OutlineIndex, resolveSymbol, type SymbolLocation } from './imports.ts';
+import { ModuleExports } from './moduleExports.ts';
 import type { ExternalLookup, OpenFile, ResolveStrings } from './openFile.ts';
 import type { ParsedFile, Project, Resolution } from './project.ts';
 
@@ -104,8 +105,7 @@ export class ExternalSymbols implements ExternalLookup {
 
   locateSymbol(name: string, memberName?: string): readonly SymbolLocation[] {
     const key = `${name}.${memberName ?? ''}`;
-    const locations =
-      this.#symbolCache.get(key) ?? resolveSymbol(name, memberName, this.#file.importContext, this.#outlines);
+    const locations = this.#symbolCache.get(key) ?? this.#locate(name, memberName);
     this.#symbolCache.set(key, locations);
     return locations;
   }
@@ -125,6 +125,18 @@ export class ExternalSymbols implements ExternalLookup {
   isImported(name: string): boolean {
     this.#importedNames ??= new Set(this.#file.importContext.imports.map(({ local }) => local));
     return this.#importedNames.has(name);
+  }
+
+  #locate(name: string, memberName: string | undefined): readonly SymbolLocation[] {
+    const { importContext } = this.#file;
+    const bindings = importContext.imports.flatMap(({ local, binding }) =>
+      local === name && binding !== undefined ? [binding] : [],
+    );
+    if (bindings.length === 0) return resolveSymbol(name, memberName, importContext, this.#outlines);
+    const moduleExports = new ModuleExports(this.#outlines, (path) => this.inspect(path, (file) => file));
+    const locations = bindings.flatMap((binding) => moduleExports.locate(this.#file, binding, memberName));
+    const others = locations.filter(({ path }) => path !== this.path);
+    return [...new Map(others.map((other) => [[other.path, ...other.names].join(' '), other])).values()];
   }
 
   #locateStaticMember(name: string): readonly SymbolLocation[] {

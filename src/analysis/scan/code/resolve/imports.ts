@@ -35,8 +35,6 @@ export interface SymbolLocation {
   readonly names: readonly string[];
 }
 
-/** The name of a JavaScript default export. */
-const defaultExport = 'default';
 const maxBarrelDepth = 4;
 const familiesWithPackageScope: ReadonlySet<LanguageFamily> = new Set(['jvm', 'go', 'csharp', 'php']);
 
@@ -133,13 +131,26 @@ function resolveImport(
 ): readonly SymbolLocation[] {
   const parts = splitModule(module, importer);
   const [lastPart = '', owner = ''] = parts.toReversed();
-  const matches = [
+  return [
     ...findInModule(parts.slice(0, -1), lastPart, [lastPart], importer, outlines),
     ...(memberName === undefined ? [] : findInModule(parts, memberName, [], importer, outlines)),
     ...findInModule(parts.slice(0, -2), owner, [owner, lastPart], importer, outlines),
   ];
-  if (matches.length > 0 || importer.family !== 'javascript') return matches;
-  return findInModule(parts, defaultExport, [defaultExport], importer, outlines);
+}
+
+/** Returns the files of a JavaScript module that may declare a name. The first name with a result counts. */
+export function findExporters(
+  specifier: string,
+  names: readonly (string | undefined)[],
+  importer: ImportContext,
+  outlines: OutlineIndex,
+): readonly SymbolLocation[] {
+  const parts = splitModule(specifier, importer);
+  for (const name of names) {
+    const files = name === undefined ? [] : findInModule(parts, name, [], importer, outlines);
+    if (files.length > 0) return files;
+  }
+  return [];
 }
 
 function findInModule(

@@ -3,6 +3,7 @@
  * find which of thousands of files declares a constant. An outline may list too many names, but never misses
  * a top-level declaration.
  */
+import { assignedExports } from '../program.ts';
 
 export interface Outline {
   /** The path relative to the folder, with forward slashes. */
@@ -52,9 +53,10 @@ const valueDeclaration =
   /^\t?(?:[a-z]+(?:\(\w+\))?[ \t]+)*(?:\([^)\n]*\)\s*)?([A-Za-z_$][\w$]*)(?=\s*(?:[(=<]|:[^:]|[\w.[\]*]+\s*=[^=]))/gm;
 const reExport =
   /\bexport\s+(?:type\s+)?(?:\*(?:\s+as\s+\w+)?|\{[^}]*\})\s*from\s*['"]([^'"]+)['"]|\bpub\s+use\s+([\w:]+)/g;
-/** Matches JavaScript exports whose name differs from the declared name. */
-const renamedExport =
-  /\bexports\.([\w$]+)\s*=|\bas\s+([\w$]+)\s*[,}]|\bexport\s+default\b|\bmodule\.exports\s*=/g;
+/** Matches the JavaScript exports that no declaration of the file shows. */
+const exportList = /\bexport\s*(?:const\s*)?\{([^}]{0,20000})\}(?!\s*from\b)/g;
+const renamedExport = /\bexports\.([\w$]+)\s*=|\bas\s+([\w$]+)\s*(?:[,}]|from\b)|\bexport\s+default\b/g;
+const commonJsExport = /\bexports\b|\bexport\s*=/;
 /** A Python package re-exports the symbols that its `__init__.py` imports. */
 const packageImports = /^from\s+(\.[\w.]*)\s+import\b/gm;
 
@@ -66,6 +68,9 @@ export function createOutline(path: string, text: string): Outline | undefined {
     for (const [, name = ''] of text.matchAll(pattern)) names.add(name);
   if (family === 'javascript') {
     for (const [, property, alias] of text.matchAll(renamedExport)) names.add(property ?? alias ?? 'default');
+    for (const [, list = ''] of text.matchAll(exportList))
+      for (const [name] of list.matchAll(/[\w$]+/g)) names.add(name);
+    if (commonJsExport.test(text)) names.add(assignedExports);
   }
   const reExportPattern = path.endsWith('__init__.py') ? packageImports : reExport;
   return {

@@ -177,7 +177,9 @@ export function toEntry(
 /** Reads `...defaults`, which copies the entries of another mapping. */
 export const spread: EntriesReader = (node, read) => {
   const source = read(childAt(node, 0));
-  return source.kind === 'mapping' ? source.entries : [{ key: spreadKey, value: unknownValue }];
+  return source.kind === 'mapping'
+    ? source.entries
+    : [{ key: spreadKey, value: unknownValue, spread: source }];
 };
 
 // Calls

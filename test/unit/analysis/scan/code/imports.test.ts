@@ -98,7 +98,11 @@ describe('the imports of a file', () => {
     ['typescript', "export * from './topics';", ['* = ./topics']],
     ['typescript', "export * as topics from './topics';", ['topics = ./topics']],
     ['typescript', "export { ORDERS as O } from './topics';", ['O = ./topics/ORDERS']],
-    ['tsx', "const { ORDERS } = require('./topics');", ['ORDERS = ./topics/ORDERS', '* = ./topics']],
+    [
+      'tsx',
+      "const { ORDERS } = require('./topics');",
+      ['ORDERS = ./topics/ORDERS', '* = ./topics', 'require(./topics) = ./topics'],
+    ],
   ];
   for (const [grammar, text, expected] of imports) {
     it(`${grammar}: ${text.split('\n').join(' ')}`, async () => {
@@ -112,7 +116,7 @@ describe('default, aliased and CommonJS exports', () => {
     ['typescript', "export default { orders: 'shop.orders' };", 'default'],
     ['typescript', 'export default class Topics {}', 'default'],
     ['typescript', 'export { orders as ORDERS };', 'ORDERS'],
-    ['tsx', "module.exports = { orders: 'shop.orders' };", 'default'],
+    ['tsx', "module.exports = { orders: 'shop.orders' };", 'module.exports'],
     ['tsx', "exports.ORDERS = 'shop.orders';", 'ORDERS'],
     ['tsx', "module.exports.ORDERS = 'shop.orders';", 'ORDERS'],
   ];

@@ -13,9 +13,18 @@ import {
   type NodeTable,
 } from '../../syntax/expressionReaders.ts';
 import type { DeclarationCollector, ReadExpression } from '../../syntax/languageSyntax.ts';
-import { childAt, field, findAncestor, findChild, namedChildren, textAt } from '../../syntax/nodes.ts';
+import { field, findAncestor, findChild, namedChildren, textAt } from '../../syntax/nodes.ts';
 import { ScopeFinder, toScopeRange } from '../../syntax/scopeFinder.ts';
 import type { SyntaxNode } from '../../syntax/syntaxNode.ts';
+import {
+  collectExport,
+  collectImport,
+  collectModuleCall,
+  declareExports,
+  getExportedName,
+  getRequiredBinding,
+  importPattern,
+} from './typescriptModules.ts';
 
 /** An object literal counts as a class, and is named after the variable that holds it. */
 const scopeFinder = new ScopeFinder({
@@ -30,11 +39,9 @@ const namedTypes = new Set(['interface_declaration', 'type_alias_declaration']);
 
 export const typescriptDeclarations: NodeTable<DeclarationReader> = {
   import_statement: collectImport,
-  export_statement: collectExport,
-  call_expression: (node, collector) => {
-    const module = getRequiredModule(node);
-    if (module !== undefined) collector.import({ module });
-  },
+  export_statement: (node, collector, read) =>
+    collectExport(node, scopeFinder.enclosingScope(node), collector, read),
+  call_expression: collectModuleCall,
   member_expression: (node, collector) => {
     // NestJS selects Kafka with a constant and not with an import.
     if (node.text === 'Transport.KAFKA') collector.import({ module: '@nestjs/microservices/kafka' });
@@ -84,79 +91,17 @@ export const typescriptDeclarations: NodeTable<DeclarationReader> = {
   },
 };
 
-function collectImport(node: SyntaxNode, collector: DeclarationCollector): void {
-  const clause = findChild(node, 'import_clause') ?? findChild(node, 'import_require_clause');
-  const module = (field(node, 'source') ?? childAt(clause, 'source'))?.text.slice(1, -1) ?? '';
-  collector.import({ module });
-  for (const child of namedChildren(clause)) {
-    if (child.type === 'identifier') collector.import({ module, local: child.text });
-    if (child.type === 'namespace_import') collector.import({ module, local: textAt(child, 0) });
-    for (const specifier of child.type === 'named_imports' ? namedChildren(child) : []) {
-      const name = textAt(specifier, 'name');
-      collector.import({ module: `${module}/${name}`, local: field(specifier, 'alias')?.text ?? name });
-    }
-  }
-}
-
-/** Records the default export, aliased exports, and re-exports from other files. */
-function collectExport(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
-  const module = field(node, 'source')?.text.slice(1, -1);
-  const isDefault = node.children.some(({ type }) => type === 'default');
-  const value = field(node, 'value') ?? childAt(field(node, 'declaration'), 'name');
-  if (isDefault)
-    collector.declare({ name: 'default', ...scopeFinder.enclosingScope(node), value: read(value) });
-  const clause = findChild(node, 'export_clause');
-  if (module !== undefined && clause === undefined)
-    collector.import({ module, local: childAt(findChild(node, 'namespace_export'), 0)?.text });
-  for (const specifier of namedChildren(clause)) {
-    const name = textAt(specifier, 'name');
-    const local = field(specifier, 'alias')?.text ?? name;
-    if (module !== undefined) collector.import({ module: `${module}/${name}`, local });
-    else if (local !== name)
-      collector.declare({
-        name: local,
-        ...scopeFinder.enclosingScope(node),
-        value: read(field(specifier, 'name')),
-      });
-  }
-}
-
-/** Returns the module of a `require`, of a dynamic import, or of a member of either. */
-function getRequiredModule(node: SyntaxNode | undefined): string | undefined {
-  if (node?.type === 'await_expression' || node?.type === 'parenthesized_expression')
-    return getRequiredModule(namedChildren(node)[0]);
-  if (node?.type === 'member_expression') {
-    const module = getRequiredModule(field(node, 'object'));
-    return module === undefined ? undefined : `${module}/${textAt(node, 'property')}`;
-  }
-  if (node?.type !== 'call_expression' || !/^(?:require|import)$/.test(textAt(node, 'function')))
-    return undefined;
-  const argument = childAt(field(node, 'arguments'), 0);
-  return argument?.type === 'string' ? argument.text.slice(1, -1) : undefined;
-}
-
 function declareVariable(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
   const name = field(node, 'name');
   const value = field(node, 'value');
-  const module = getRequiredModule(value);
-  if (module === undefined) {
-    const type = readTypeAnnotation(node) ?? inferNestClientType(value?.text ?? '');
-    declarePattern(
-      name,
-      { ...scopeFinder.enclosingScope(node), type, ...readInitializer(value, read) },
-      collector,
-      read,
-    );
+  const binding = getRequiredBinding(value);
+  if (binding !== undefined) {
+    importPattern(name, binding, collector);
     return;
   }
-  if (name?.type === 'identifier') collector.import({ module, local: name.text });
-  for (const specifier of name?.type === 'object_pattern' ? namedChildren(name) : []) {
-    const key = field(specifier, 'key')?.text ?? specifier.text;
-    collector.import({
-      module: `${module}/${key}`,
-      local: field(specifier, 'value')?.text ?? specifier.text,
-    });
-  }
+  const type = readTypeAnnotation(node) ?? inferNestClientType(value?.text ?? '');
+  const declaration = { ...scopeFinder.enclosingScope(node), type, ...readInitializer(value, read) };
+  declarePattern(name, declaration, collector, read);
 }
 
 function declareProperty(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
@@ -186,9 +131,12 @@ function declareAssignment(node: SyntaxNode, collector: DeclarationCollector, re
   const right = field(node, 'right');
   const target = read(left);
   const value = read(right);
-  const exportName = getExportedName(left?.text ?? '');
-  if (exportName !== undefined) {
-    collector.declare({ name: exportName, ...scopeFinder.enclosingScope(node), value });
+  const exported = declareExports(target, {
+    ...scopeFinder.enclosingScope(node),
+    ...readInitializer(right, read),
+  });
+  if (exported.length > 0) {
+    for (const declaration of exported) collector.declare(declaration);
   } else if (target.kind === 'member' && selfReference.test(simpleName(target.object) ?? '')) {
     const type = inferNestClientType(right?.text ?? '');
     collector.declare({ name: target.name, ...scopeFinder.enclosingClass(node), type, value });
@@ -204,11 +152,6 @@ function declareAssignment(node: SyntaxNode, collector: DeclarationCollector, re
   }
 }
 
-/** Returns `default` for `module.exports`, and `ORDERS` for `exports.ORDERS` or `module.exports.ORDERS`. */
-function getExportedName(left: string): string | undefined {
-  return left === 'module.exports' ? 'default' : /^(?:module\.)?exports\.(\w+)$/.exec(left)?.[1];
-}
-
 function declareParameters(
   nodes: readonly SyntaxNode[],
   functionNode: SyntaxNode | undefined,
@@ -216,7 +159,7 @@ function declareParameters(
   read: ReadExpression,
 ): void {
   if (functionNode === undefined || !scopeFinder.functions.has(functionNode.type)) return;
-  const declaredName = getFunctionName(functionNode);
+  const declaredName = getFunctionName(functionNode, read);
   const { owner } = scopeFinder.enclosingClass(functionNode);
   const isConstructor = declaredName === 'constructor';
   for (const [index, parameterNode] of nodes.entries()) {
@@ -248,9 +191,11 @@ function declareParameters(
 }
 
 /** Returns the name by which a function is called. */
-function getFunctionName(functionNode: SyntaxNode): string | undefined {
+function getFunctionName(functionNode: SyntaxNode, read: ReadExpression): string | undefined {
   const ownName = field(functionNode, 'name')?.text;
   const parent = functionNode.parent;
+  if (parent?.type === 'assignment_expression')
+    return getExportedName(read(field(parent, 'left'))) ?? ownName;
   if (ownName !== undefined || parent === undefined) return ownName;
   if (parent.type === 'pair') return field(parent, 'key')?.text;
   const isInitializer = parent.type === 'variable_declarator' || parent.type === 'public_field_definition';

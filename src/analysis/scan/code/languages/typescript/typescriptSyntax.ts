@@ -6,6 +6,7 @@ import {
   conditional,
   construction,
   createEntriesReader,
+  createReference,
   createSyntax,
   eitherOperator,
   element,
@@ -23,7 +24,9 @@ import {
 import { childAt, findAncestor, findChild } from '../../syntax/nodes.ts';
 import type { SyntaxNode } from '../../syntax/syntaxNode.ts';
 import { readFunctionResult, readTypeAnnotation, typescriptDeclarations } from './typescriptDeclarations.ts';
+import { getRequiredName } from './typescriptModules.ts';
 
+const readCall = call('function');
 const readEntries = createEntriesReader({
   pair: entry('key', 'value'),
   shorthand_property_identifier: (node, read) => [{ key: node.text, value: read(node) }],
@@ -59,7 +62,10 @@ export const typescriptSyntax = createSyntax({
     switch_case: switchCase('switch_statement', 'value', 'value'),
     assignment_expression: inner('right'),
     'arrow_function function_expression': readFunctionResult,
-    call_expression: call('function'),
+    call_expression: (node, read) => {
+      const moduleName = getRequiredName(node);
+      return moduleName === undefined ? readCall(node, read) : createReference(moduleName, node.startIndex);
+    },
     new_expression: construction('constructor'),
   },
   declarations: typescriptDeclarations,

@@ -1,0 +1,238 @@
+/** A table of the export and import forms of CommonJS and ES modules. Each pair must lead to the literal. */
+import assert from 'node:assert/strict';
+import { FolderScan } from '../../../../src/analysis/workspace/folderScan.ts';
+import { selectCases } from '../../../shortRun.ts';
+import { installedGrammars } from './analysis/installedGrammars.ts';
+import { TestFolder } from './testFolder.ts';
+
+type Files = Readonly<Record<string, string>>;
+/** The statements of an importing file, and the expression that it passes to Kafka. */
+type ImportForm = readonly [statements: string, expression: string];
+
+/** Each of these modules exports `VALUE` as `NAME`. Some re-export it from `innerModules`. */
+const commonJsModules: readonly string[] = [
+  'module.exports = { NAME: VALUE };',
+  'module.exports = {\n\tNAME: VALUE,\n};',
+  "module.exports = { 'NAME': VALUE };",
+  'module.exports = Object.freeze({ NAME: VALUE });',
+  'const NAME = VALUE;\nmodule.exports = { NAME };',
+  'const local = VALUE;\nmodule.exports = { NAME: local };',
+  "const NAME = 'decoy';\nmodule.exports = { NAME: VALUE };",
+  'const all = Object.freeze({ NAME: VALUE });\nmodule.exports = all;',
+  'const base = { NAME: VALUE };\nmodule.exports = { ...base };',
+  "const first = { NAME: VALUE };\nconst second = { OTHER: 'decoy' };\nmodule.exports = { ...first, ...second };",
+  "const base = { NAME: 'decoy' };\nmodule.exports = { ...base, NAME: VALUE };",
+  'module.exports = Object.assign({}, { NAME: VALUE });',
+  'module.exports = exports = { NAME: VALUE };',
+  'exports = module.exports = { NAME: VALUE };',
+  'exports.NAME = VALUE;',
+  "exports['NAME'] = VALUE;",
+  'module.exports.NAME = VALUE;',
+  "module.exports = { OTHER: 'decoy' };\nmodule.exports.NAME = VALUE;",
+  'Object.assign(module.exports, { NAME: VALUE });',
+  'export = { NAME: VALUE };',
+  "module.exports = require('./object');",
+  "module.exports = require('./properties');",
+  "module.exports = { ...require('./properties'), ...require('./unrelated') };",
+  "const inner = require('./object');\nmodule.exports = { ...inner };",
+  "const { NAME } = require('./object');\nmodule.exports = { NAME };",
+  "const { OLD } = require('./renamed');\nmodule.exports = { NAME: OLD };",
+  "exports.NAME = require('./object').NAME;",
+];
+const esModules: readonly string[] = [
+  'export const NAME = VALUE;',
+  'const NAME = VALUE;\nexport { NAME };',
+  'const local = VALUE;\nexport { local as NAME };',
+  'const all = { NAME: VALUE };\nexport const { NAME } = all;',
+  "export * from './named';",
+  "export * from './object';",
+  "export { NAME } from './named';",
+  "export { OLD as NAME } from './renamed';",
+  "export { default as NAME } from './unnamed';",
+  "import { NAME } from './named';\nexport { NAME };",
+];
+const innerModules: Files = {
+  object: 'module.exports = { NAME: VALUE };',
+  properties: 'exports.NAME = VALUE;',
+  renamed: 'module.exports = { OLD: VALUE };',
+  unrelated: "const NAME = 'decoy';\nmodule.exports = { OTHER: NAME };",
+  named: 'export const NAME = VALUE;',
+  unnamed: 'export default VALUE;',
+};
+
+const namedImports: readonly ImportForm[] = [
+  ["const { NAME } = require('./lib');", 'NAME'],
+  ["const { NAME: local } = require('./lib/index.js');", 'local'],
+  ["const { NAME = undefined } = require('./lib');", 'NAME'],
+  ["const local = require('./lib').NAME;", 'local'],
+  ["const lib = require('./lib');", 'lib.NAME'],
+  ["const lib = require('./lib');\nconst { NAME } = lib;", 'NAME'],
+  ['', "require('./lib').NAME"],
+  ["const { NAME } = await import('./lib');", 'NAME'],
+  ["import { NAME } from './lib';", 'NAME'],
+  ["import { NAME as local } from './lib';", 'local'],
+  ["import * as lib from './lib';", 'lib.NAME'],
+  ["import lib = require('./lib');", 'lib.NAME'],
+];
+const defaultImport: ImportForm = ["import lib from './lib';", 'lib.NAME'];
+
+const clients = `const { Kafka } = require('kafkajs');
+const consumer = new Kafka({ brokers: [] }).consumer({ groupId: 'coupons' });`;
+
+function subscriber([statements, expression]: ImportForm): string {
+  return `${clients}\n${statements}\nconsumer.subscribe({ topic: ${expression} });`;
+}
+
+describe('the export and import forms of JavaScript', () => {
+  const folder = new TestFolder();
+  beforeEach(() => folder.create());
+  afterEach(() => folder.remove());
+
+  async function scan(files: Files) {
+    folder.write(files);
+    return await new FolderScan(folder.root, installedGrammars).scan();
+  }
+
+  async function listArrows(files: Files): Promise<readonly string[]> {
+    const { uses } = await scan(files);
+    return uses.flatMap(({ role, name, path }) => (role ? [`${path} ${role} ${name || '?'}`] : [])).sort();
+  }
+
+  /** Checks the topic of each importing file, and that the linter finds no other name. */
+  async function checkImports(modules: Files, imports: readonly ImportForm[]): Promise<void> {
+    const importers = imports.map((form, index) => [`app${index}.ts`, subscriber(form)] as const);
+    const { uses, files } = await scan({ ...modules, ...Object.fromEntries(importers) });
+    const wrongImports = imports.filter((_, index) => {
+      const names = uses.filter(({ path }) => path === `app${index}.ts`).map(({ name }) => name);
+      return names.join() !== 'paid';
+    });
+    assert.deepEqual(wrongImports, []);
+    assert.deepEqual(
+      files.flatMap(({ names }) => names.map(({ name }) => name)),
+      ['paid'],
+    );
+  }
+
+  const values = [
+    { title: 'a string', value: "'paid'", member: '' },
+    { title: 'a nested object', value: "Object.freeze({ order: { done: 'paid' } })", member: '.order.done' },
+  ];
+  for (const [offset, { title, value, member }] of values.entries()) {
+    for (const module of selectCases([...commonJsModules, ...esModules], offset)) {
+      it(`finds ${title} in ${JSON.stringify(module)}`, async () => {
+        const texts = Object.entries({ ...innerModules, index: module });
+        const files = texts.map(([name, text]) => [`lib/${name}.ts`, text.replace('VALUE', value)]);
+        const forms = esModules.includes(module) ? namedImports : [...namedImports, defaultImport];
+        const imports = forms.map(([statements, name]): ImportForm => [statements, name + member]);
+        await checkImports(Object.fromEntries(files), imports);
+      });
+    }
+  }
+
+  for (const [title, modules] of Object.entries({
+    'an object': { 'lib.js': "module.exports = { kafka: { names: { NAME: 'paid' } } };" },
+    'a property': { 'lib.js': "exports.kafka = { names: { NAME: 'paid' } };" },
+    'a required module': {
+      'lib/index.js': "module.exports = { kafka: require('./kafka') };",
+      'lib/kafka.js': "exports.names = require('./names');",
+      'lib/names.js': "exports.NAME = 'paid';\nexports.OTHER = 'decoy';",
+    },
+    'a namespace': {
+      'lib/index.js': "export * as kafka from './kafka.js';",
+      'lib/kafka.js': "export const names = { NAME: 'paid' };",
+    },
+  })) {
+    it(`follows nested patterns and members into ${title}`, () =>
+      checkImports(modules, [
+        ["const { kafka: { names: { NAME } } } = require('./lib');", 'NAME'],
+        ["const { kafka: { names: local } } = require('./lib');", 'local.NAME'],
+        ["const { NAME } = require('./lib').kafka.names;", 'NAME'],
+        ["const local = require('./lib').kafka.names.NAME;", 'local'],
+        ["const lib = require('./lib');", 'lib.kafka.names.NAME'],
+        ["const { kafka } = require('./lib');\nconst { names } = kafka;", 'names.NAME'],
+      ]));
+  }
+
+  it('distinguishes the default export from a named export', () =>
+    checkImports({ 'lib.js': "export const NAME = 'decoy';\nexport default { NAME: 'paid' };" }, [
+      defaultImport,
+      ["import { default as lib } from './lib';", 'lib.NAME'],
+      ["const lib = require('./lib').default;", 'lib.NAME'],
+    ]));
+
+  it('reads any entry for a computed key, and all entries of a whole module', async () => {
+    const arrows = await listArrows({
+      'lib.js': "module.exports = { PAID: 'paid', SENT: 'sent' };",
+      'a.js': subscriber(["const lib = require('./lib');", 'lib[process.argv[2]]']),
+      'b.js': `${clients}\nconsumer.subscribe({ topics: Object.values(require('./lib')) });`,
+    });
+    assert.deepEqual(arrows, ['a.js reads paid', 'a.js reads sent', 'b.js reads paid', 'b.js reads sent']);
+  });
+
+  it('finds a module that is one string', () =>
+    checkImports({ 'lib.js': "module.exports = 'paid';" }, [
+      ["const local = require('./lib');", 'local'],
+      ["import local from './lib';", 'local'],
+    ]));
+
+  for (const module of [
+    "const nameOf = (stem) => stem + 'id';\nmodule.exports = { nameOf };",
+    "module.exports = { nameOf(stem) { return stem + 'id'; } };",
+    "exports.nameOf = (stem) => stem + 'id';",
+  ]) {
+    it(`calls the function in ${JSON.stringify(module)}`, async () => {
+      const arrows = await listArrows({
+        'lib.js': module,
+        'a.js': subscriber(["const { nameOf } = require('./lib');", "nameOf('pa')"]),
+        'b.js': subscriber(["const lib = require('./lib');", "lib.nameOf('vo')"]),
+      });
+      assert.deepEqual(arrows, ['a.js reads paid', 'b.js reads void']);
+    });
+  }
+
+  const body = '{ await consumer.subscribe({ topic: name }); }';
+  for (const module of [
+    `async function listen(name) ${body}\nmodule.exports = { listen };`,
+    `module.exports = { async listen(name) ${body} };`,
+    `module.exports = { listen: async (name) => ${body} };`,
+    `exports.listen = async (name) => ${body};`,
+    `module.exports.listen = async function (name) ${body};`,
+  ]) {
+    it(`finds the callers of ${JSON.stringify(module)}`, async () => {
+      const arrows = await listArrows({
+        'lib/bus.js': `${clients}\n${module}`,
+        'lib/index.js': "module.exports = { ...require('./bus') };",
+        'a.js': "const { listen } = require('./lib/bus');\nlisten('paid');",
+        'b.js': "const lib = require('./lib');\nlib.listen('sent');",
+        'c.js': "const { listen } = require('./web');\nlisten('decoy');",
+        'web.js': 'exports.listen = (host) => host;',
+      });
+      assert.deepEqual(arrows, ['a.js reads paid', 'b.js reads sent']);
+    });
+  }
+
+  it('reports an unknown topic if the module does not export the name, or has a cycle', async () => {
+    const arrows = await listArrows({
+      'private.js': "const NAME = 'decoy';\nmodule.exports = { OTHER: NAME };",
+      'other/private.js': "module.exports = { NAME: 'decoy' };",
+      'left.js': "module.exports = { ...require('./right'), ...require('./left') };",
+      'right.js': "module.exports = { NAME: require('./left').NAME.more };",
+      'a.js': subscriber(["const { NAME } = require('./private');", 'NAME']),
+      'b.js': subscriber(["const { NAME } = require('./left');", 'NAME']),
+    });
+    assert.deepEqual(arrows, ['a.js reads ?', 'b.js reads ?']);
+  });
+
+  it('updates an importing file after a re-exported module has changed', async () => {
+    folder.write({
+      'lib/index.js': "module.exports = { ...require('./a'), ...require('./b') };",
+      'lib/a.js': "module.exports = { NAME: 'paid' };",
+      'app.js': subscriber(["const { NAME } = require('./lib');", 'NAME']),
+    });
+    const folderScan = new FolderScan(folder.root, installedGrammars);
+    const listNames = async () => (await folderScan.scan()).uses.map(({ name }) => name);
+    assert.deepEqual(await listNames(), ['paid']);
+    folder.write({ 'lib/b.js': "module.exports = { NAME: 'sent' };" });
+    assert.deepEqual(await listNames(), ['sent']);
+  });
+});
