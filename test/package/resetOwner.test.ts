@@ -118,6 +118,26 @@ describe('the owner of a cluster', function () {
     await announce('shop', cluster);
     const variables = { [windowVariable]: 'shop', [serversVariable]: cluster.bootstrapServers.join() };
     assert.match(await (await openMcp('branch', variables)).fail('cluster', reset), /belongs to .*shop/);
+    assert.match((await runReset('branch', variables)).stderr, /belongs to .*shop.*Add --yes/s);
+  });
+
+  it("needs consent for an attached window's variable only if another project has the cluster", async () => {
+    const cluster = await start('shop', ['shop', 'payroll']);
+    const inTerminal = (project: string) => ({
+      [windowVariable]: project,
+      [serversVariable]: cluster.bootstrapServers.join(),
+    });
+    for (const project of ['shop', 'payroll']) await announce(project, cluster, { isAttached: true });
+    const { code, stderr } = await runReset('payroll', inTerminal('payroll'));
+    assert.match(stderr, /belongs to .*shop.*Add --yes/s);
+    assert.equal(code, 2);
+    assert.equal((await runReset('shop', inTerminal('shop'))).stdout, 'reset\n');
+    // `eddy exec` replaces the address, and retains the window's ID.
+    const other = {
+      ...inTerminal('payroll'),
+      [serversVariable]: (await start('shop', [])).bootstrapServers.join(),
+    };
+    assert.equal((await runReset('payroll', other)).stdout, 'reset\n');
   });
 
   it('is unknown without a file, so the command prompts only if the editor runs another cluster', async () => {

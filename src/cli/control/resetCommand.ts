@@ -3,7 +3,11 @@ import { realpathSync } from 'node:fs';
 import { UsageError } from '../../base/errors.ts';
 import { describeKeptTopics } from '../../cluster/diagnosis/connect/describeKeptTopics.ts';
 import { type EditorCluster, findEditorCluster } from '../../services/project/editorCluster.ts';
-import { findClusterOwner, findOwnClusterFile } from '../../services/project/findClusterOwner.ts';
+import {
+  type ClusterOwner,
+  findClusterOwner,
+  findOwnClusterFile,
+} from '../../services/project/findClusterOwner.ts';
 import { type LoadedClusterFile, loadClusterFile } from '../../services/project/loadClusterFile.ts';
 import { resetCluster } from '../../services/project/resetCluster.ts';
 import { printPreview } from '../admin/subcommands.ts';
@@ -30,8 +34,7 @@ export async function resetCommand(args: readonly string[]): Promise<number> {
     const file = await loadFile(cluster, owner.clusterFile);
     // A further file of the project, such as `ci/cluster.json`, describes another cluster.
     const isFurtherFile = file && ownFile && realpathSync.native(file.path) !== realpathSync.native(ownFile);
-    const otherFile = owner.kind === 'other' || isFurtherFile ? owner.clusterFile : undefined;
-    const risk = describeRisk(cluster, otherFile, isEditor ? undefined : editor);
+    const risk = describeRisk(cluster, owner, Boolean(isFurtherFile), isEditor ? undefined : editor);
     if (risk !== undefined) {
       printPreview(`${risk} A reset removes the messages of all its topics.\n`);
       if (!(await confirm('Reset the cluster?', values.yes))) return 1;
@@ -64,12 +67,15 @@ async function loadFile(
 
 /** Returns why the user must confirm the reset, or undefined for a temporary cluster of this project. */
 function describeRisk(
-  { status, isAddressGiven }: ControlledCluster,
-  otherFile: string | undefined,
+  { status, addressOrigin }: ControlledCluster,
+  owner: ClusterOwner,
+  isFurtherFile: boolean,
   editorElsewhere: EditorCluster | undefined,
 ): string | undefined {
-  if (!isAddressGiven && otherFile !== undefined) return `This cluster belongs to ${otherFile}.`;
-  if (!isAddressGiven && editorElsewhere !== undefined)
+  const isOtherProject = addressOrigin !== 'user' && owner.kind === 'other';
+  if (isOtherProject || (addressOrigin === 'project' && isFurtherFile))
+    return `This cluster belongs to ${owner.clusterFile}.`;
+  if (addressOrigin === 'project' && editorElsewhere !== undefined)
     return `The editor runs this project's cluster at ${editorElsewhere.bootstrapServers.join(',')}. This is another cluster.`;
   return status.origin?.isTemporary ? undefined : 'This cluster stores its data.';
 }

@@ -4,18 +4,25 @@ import type { EddyControl } from '../../client/eddyControl.ts';
 import type { ClusterProfile } from '../../client/model.ts';
 import type { StatusResponse } from '../../cluster/server/control.ts';
 import { clusterFilePath } from '../../services/project/clusterFile.ts';
+import { serversVariable } from '../../services/project/clusterVariables.ts';
+import { isAddressInherited } from '../../services/project/editorCluster.ts';
 import { defaultPort } from '../../services/project/mergeServerOptions.ts';
 import { type ClusterArguments, withCluster } from '../common/clusterCommand.ts';
 import { printError } from '../common/output.ts';
-import { getProcessContext, readNearestPorts, resolveCluster } from '../common/resolveCluster.ts';
+import {
+  getProcessContext,
+  type ResolvedCluster,
+  readNearestPorts,
+  resolveCluster,
+} from '../common/resolveCluster.ts';
 
 export interface ControlledCluster {
   readonly control: EddyControl;
   readonly profile: ClusterProfile;
   /** The status before the command. */
   readonly status: StatusResponse;
-  /** True if an option or a variable has the address. */
-  readonly isAddressGiven: boolean;
+  /** `terminal` is the variable that an editor window has set. `project` is its window, file or default port. */
+  readonly addressOrigin: 'user' | 'terminal' | 'project';
 }
 
 /** Like `withCluster`. Before `work` runs, the cluster has received only queries. */
@@ -25,7 +32,7 @@ export async function withControl(
 ): Promise<number> {
   const { source } = await resolveCluster(values, { ...getProcessContext(), warn: () => {} });
   const project = source === 'default' || source === clusterFilePath ? await readProjectPorts() : undefined;
-  const isAddressGiven = project === undefined && source !== 'the editor window';
+  const addressOrigin = await findAddressOrigin(source);
   return await withCluster({ ...values, project, isQuiet: true }, async (service) => {
     const { profile } = service;
     const address = profile.bootstrapServers.join(',');
@@ -39,8 +46,16 @@ export async function withControl(
         `nothing listens on port ${port}, and ${address} belongs to another cluster. To select that one, add --bootstrap-servers`,
       );
     if (isChange) printError(`using the cluster at ${address}`);
-    return await work({ control, profile, status, isAddressGiven });
+    return await work({ control, profile, status, addressOrigin });
   });
+}
+
+async function findAddressOrigin(
+  source: ResolvedCluster['source'],
+): Promise<ControlledCluster['addressOrigin']> {
+  if (source === '--bootstrap-servers' || source === '--config') return 'user';
+  if (source !== serversVariable) return 'project';
+  return (await isAddressInherited(process.env)) ? 'terminal' : 'user';
 }
 
 /**

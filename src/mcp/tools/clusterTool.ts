@@ -2,13 +2,9 @@
 
 import type { EddyControl } from '../../client/eddyControl.ts';
 import { formatFault } from '../../formats/faults/faultSyntax.ts';
-import {
-  getClusterVariables,
-  serversVariable,
-  windowVariable,
-} from '../../services/project/clusterVariables.ts';
+import { getClusterVariables, serversVariable } from '../../services/project/clusterVariables.ts';
 import { describeIgnoredFiles } from '../../services/project/describeIgnoredFiles.ts';
-import { findEditorCluster, isWindowAddress } from '../../services/project/editorCluster.ts';
+import { findEditorCluster, isAddressInherited } from '../../services/project/editorCluster.ts';
 import {
   type ClusterOwner,
   findClusterOwner,
@@ -109,10 +105,8 @@ async function reset(
 ): Promise<readonly string[]> {
   const cluster = await clusters.select('default');
   const control = await getControl(cluster);
-  // A window sets the variable in its terminals, so the editor's address does not count as the user's choice.
-  const { [serversVariable]: servers = '', [windowVariable]: windowId } = process.env;
-  const isAddressGiven =
-    cluster.owner === 'user' && servers !== '' && !(await isWindowAddress(windowId, servers));
+  const hasVariable = cluster.owner === 'user' && Boolean(process.env[serversVariable]);
+  const isAddressGiven = hasVariable && !(await isAddressInherited(process.env));
   const owner = isAddressGiven || cluster.owner === 'server' ? undefined : await readOwner(cluster, root);
   if (!allowsDeletion && owner !== undefined) requireOwnCluster(owner);
   if (!allowsDeletion && !(await isInMemory(cluster, control)))

@@ -14,6 +14,7 @@ import { getUserStateFolder } from '../../base/userStateFolder.ts';
 import { ClusterClient } from '../../client/clusterClient.ts';
 import type { ClusterSecurity } from '../../client/model.ts';
 import { clusterFilePath } from './clusterFile.ts';
+import { serversVariable, windowVariable } from './clusterVariables.ts';
 
 export interface EditorCluster {
   readonly bootstrapServers: readonly string[];
@@ -59,8 +60,9 @@ export async function announceEditorCluster(
   return () => rmSync(path, { force: true });
 }
 
-/** Returns true if the window has announced these servers, so that its terminals can have inherited them. */
-export async function isWindowAddress(id: string | undefined, servers: string): Promise<boolean> {
+/** Returns true if the address in the environment comes from the terminal's window, and not from the user. */
+export async function isAddressInherited(environment: NodeJS.ProcessEnv): Promise<boolean> {
+  const { [serversVariable]: servers, [windowVariable]: id } = environment;
   if (!id) return false;
   return (await readAnnouncements()).some(
     ({ windowId, bootstrapServers }) => windowId === id && bootstrapServers.join(',') === servers,
