@@ -46,10 +46,14 @@ export async function applyPendingChanges(local: LocalCluster, log: vscode.LogOu
 }
 
 function showNoChanges(comparison: FileComparison): void {
-  const message = vscode.l10n.t('No pending changes');
+  const { length } = comparison.notes;
+  if (length === 0) {
+    showStatus(vscode.l10n.t('No pending changes'));
+    return;
+  }
+  const message = vscode.l10n.t('Differences that cannot be applied: {0}', length);
   const detail = formatPendingChanges(comparison, vscode.l10n);
-  if (comparison.notes.length === 0) showStatus(message);
-  else void vscode.window.showInformationMessage(message, { modal: true, detail });
+  void vscode.window.showInformationMessage(message, { modal: true, detail });
 }
 
 /** Another project's cluster runs only its own seed files, at a start and at a reset. */

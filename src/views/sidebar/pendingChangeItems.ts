@@ -12,12 +12,15 @@ export function pendingChangeNodes(
   pending: PendingChanges | undefined,
   l10n: Localizer,
 ): readonly TreeNode[] {
-  if (pending === undefined || pending.changes.length === 0) return [];
+  if (pending === undefined) return [];
+  const { changes, skippedSubjectCount = 0 } = pending;
+  if (changes.length + skippedSubjectCount === 0) return [];
   const canDelete = hasDeletingChange(pending);
+  const subject = skippedSubjectCount > 0 ? l10n.t('no schema registry') : 'cluster.json';
   return [
     noticeNode('pending', {
-      label: l10n.t('Pending changes: {0}', pending.changes.length),
-      description: canDelete ? l10n.t('can delete messages') : 'cluster.json',
+      label: l10n.t('Pending changes: {0}', changes.length + skippedSubjectCount),
+      description: canDelete ? l10n.t('can delete messages') : subject,
       tooltip: formatPendingChanges(pending, l10n),
       icon: canDelete ? 'warning' : 'diff',
       color: canDelete ? 'list.warningForeground' : 'list.highlightForeground',

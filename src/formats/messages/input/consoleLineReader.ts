@@ -2,6 +2,7 @@
  * Splits the lines of Kafka's console tools. The producer reads headers, key and value. The consumer can
  * print the timestamp, the partition and the offset before them.
  */
+import { checkFirstValue } from '../json/jsonDocument.ts';
 import { LineError } from '../lineError.ts';
 import type { MessageToSend, RecordHeader } from '../message.ts';
 import type { MessageOverrides } from './messageOverrides.ts';
@@ -55,6 +56,11 @@ export class ConsoleLineReader {
     const parts = splitOnce(rest, this.#separator);
     if (parts === undefined)
       throw new LineError(line, 'The key separator "{0}" is missing. Add it after the key.', keySeparator);
+    if (checkFirstValue(parts[0]) === 'open' && checkFirstValue(rest) === 'complete')
+      this.#warn(
+        'The key separator cuts the JSON in line {0} in two. If the keys contain it, separate them with another character, and change --key-separator.',
+        line,
+      );
     const key = this.#toBytes(parts[0], line) ?? undefined;
     return { timestamp, partition, headers, key, value: this.#toBytes(parts[1], line) };
   }

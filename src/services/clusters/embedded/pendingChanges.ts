@@ -16,6 +16,8 @@ export interface PendingChanges {
   readonly changes: readonly PendingChange[];
   /** The differences that cannot be applied. */
   readonly notes: readonly string[];
+  /** The number of subjects that wait until the owner of an attached cluster starts a registry. */
+  readonly skippedSubjectCount?: number;
 }
 
 const maxListedLines = 12;

@@ -17,6 +17,7 @@ import {
 } from '../../../../../src/services/clusters/embedded/preparation.ts';
 import type { RestartReason } from '../../../../../src/services/clusters/embedded/startPlan.ts';
 import type { ClusterFile } from '../../../../../src/services/project/clusterFile.ts';
+import { pendingChangeNodes } from '../../../../../src/views/sidebar/pendingChangeItems.ts';
 import { temporaryDirectory } from '../../../../unit/cluster/server/storage/temporaryDirectory.ts';
 
 const options = {
@@ -85,6 +86,20 @@ describe('a changed cluster file', () => {
       assert.equal(await prepare(withRetention(900_000), withRetention(600_000)), 'pending');
       assert.deepEqual([await readRetention(), await countMessages()], [600_000, 0]);
     });
+  });
+
+  it('stays pending in the side bar while an attached cluster has no registry for its schemas', async () => {
+    const listRows = async (content: ClusterFile) => {
+      const project = { file: undefined, findRestartReason: () => undefined };
+      const attached = { connection: { service }, embedded: undefined, control: server, project };
+      const comparison = await compareClusterFile(attached, toFile(content), englishLocalizer);
+      return pendingChangeNodes(comparison, englishLocalizer).map(({ view }) => view);
+    };
+    const [row] = await listRows({ schemas: { 'orders-value': 'order.avsc', 'bills-value': 'bill.avsc' } });
+    assert.deepEqual([row?.label, row?.description], ['Pending changes: 2', 'no schema registry']);
+    assert.match(String(row?.tooltip), /owner.*"schemaRegistry": true.*--schema-registry/);
+    // The other project's topic configs are no reason for a row.
+    assert.deepEqual(await listRows({ topics: { orders: {} } }), []);
   });
 
   describe('applyComparison', () => {

@@ -118,6 +118,18 @@ describe("the lines of Kafka's console tools", () => {
     assert.deepEqual(await read('Partition:3\tv', { keySeparator: '\\t' }), ['Partition:3=v']);
   });
 
+  it('cause one warning if the separator cuts a JSON key', async () => {
+    const overrides = { keySeparator: ':' };
+    const text = 'p-1:{"kg":2}\n{"id":2}:{"kg":3}\n{"id":3}:{"kg":4}';
+    assert.deepEqual(await read(text, overrides), ['p-1={"kg":2}', '{"id"=2}:{"kg":3}', '{"id"=3}:{"kg":4}']);
+    const { warnings } = await readInput(text, { overrides });
+    assert.equal(warnings.length, 1);
+    assert.match(warnings.join(), /JSON in line 2.*--key-separator/);
+    assert.equal((await readInput('[1,2],v', { overrides: { keySeparator: ',' } })).warnings.length, 1);
+    for (const whole of ['[1]:{"kg":3}', '[12:30] started', '{user:7', '{}:a:b'])
+      assert.deepEqual((await readInput(whole, { overrides })).warnings, []);
+  });
+
   it('can have the headers of the producer', async () => {
     const overrides = { keySeparator: ':', parsesHeaders: true, nullMarker: '-' };
     assert.deepEqual(await read('출처:a:b,n:-\tk:v\n-\t-:-', overrides), ['k=v 출처:a:b n:∅', '∅=∅']);
