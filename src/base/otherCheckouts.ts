@@ -35,11 +35,17 @@ function isInnerWorktree(folder: string): boolean {
   return listAncestors(dirname(realpathSync(folder))).some((parent) => {
     const { gitDir, commonDir } = findGitFolders(parent);
     const registration = join(commonDir, 'worktrees', basename(link));
-    if (!existsSync(registration)) return false;
-    if (/^\s*bare\s*=\s*true/im.test(readGitFile(join(gitDir, 'config')))) return false;
+    if (!existsSync(registration) || isBare(gitDir)) return false;
     // The link is absolute, so it is broken if the repository was moved or is mounted in a container.
     return !existsSync(link) || realpathSync.native(link) === realpathSync.native(registration);
   });
+}
+
+/** `git sparse-checkout` moves `core.bare` to `config.worktree`. */
+function isBare(gitDir: string): boolean {
+  return ['config', 'config.worktree'].some((name) =>
+    /^\s*bare\s*=\s*true/im.test(readGitFile(join(gitDir, name))),
+  );
 }
 
 function holdsOnlyWorktrees(folder: string): boolean {

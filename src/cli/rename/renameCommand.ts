@@ -9,7 +9,7 @@ export async function renameCommand(args: readonly string[]): Promise<number> {
   ignoreBrokenPipe();
   const { checkFolder, NamingConfigError } = await import('../../services/lint/runLint.ts');
   try {
-    return await runRename(request, await checkFolder(process.cwd(), request.service), {
+    return await runRename(request, await checkFolder(process.cwd(), request), {
       write: writeStdout,
       note: printErrorLines,
       isTerminal: process.stdout.isTTY === true,

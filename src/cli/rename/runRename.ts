@@ -1,4 +1,5 @@
 /** Plans a rename in a folder that the linter has checked, and prints or applies the plan. */
+import { describeSkippedCheckouts } from '../../analysis/workspace/files/describeSkippedCheckouts.ts';
 import { findWorkTree } from '../../analysis/workspace/files/ignoreRules.ts';
 import { describeScanGap, listUnanalyzedPaths } from '../../analysis/workspace/model/scanGap.ts';
 import { UsageError } from '../../base/errors.ts';
@@ -35,6 +36,7 @@ export async function runRename(
       `only the current folder is searched. To include the whole repository, run the command in ${workTree}.`,
     );
   }
+  for (const text of await describeSkippedCheckouts(root, result.fileCount)) note(text);
   const noteGap = (paths: readonly string[]): void => {
     const gap = describeScanGap(paths);
     if (gap !== undefined) note(gap);

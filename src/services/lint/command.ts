@@ -5,6 +5,7 @@
 
 import { lstat, stat } from 'node:fs/promises';
 import { basename, dirname, join, posix, relative, resolve, sep } from 'node:path';
+import { describeSkippedCheckouts } from '../../analysis/workspace/files/describeSkippedCheckouts.ts';
 import { findWorkTree } from '../../analysis/workspace/files/ignoreRules.ts';
 import { describeError, type SkippedFile } from '../../analysis/workspace/files/walk.ts';
 import { formatAsyncApi } from '../../analysis/workspace/model/asyncApiDocument.ts';
@@ -108,6 +109,8 @@ export async function runLintCommand(
       for (const text of formatMismatchLines(report)) writeNote(text);
     if (format !== 'text' || printsProposal) for (const text of formatSkippedLines(report)) writeNote(text);
     for (const text of [...formatIncompleteLines(report), ...targets.flatMap(listScanNotes)]) writeNote(text);
+    for (const { folder, result } of targets.filter(({ isFile }) => !isFile))
+      for (const text of await describeSkippedCheckouts(folder, result.fileCount)) writeNote(text);
     for (const text of await describeUnusedEntries(targets)) writeNote(text);
     for (const { path, detail } of report.unreadableTargets)
       writeError(`eddy: cannot read ${path}, so it was not checked: ${detail ?? ''}\n`);
@@ -136,17 +139,31 @@ export interface CheckedFolder {
   readonly guessedService: string | undefined;
 }
 
+export interface FolderLintOptions {
+  readonly service?: string | undefined;
+  /** The name that the user wants to rename. It gets a suggestion even if it is in the baseline. */
+  readonly oldName?: string | undefined;
+}
+
 /** Checks one folder as the command does. The convention applies even if few names follow it. */
 export async function lintFolder(
   root: string,
   scan: Scanner['scan'],
-  service?: string,
+  { service, oldName }: FolderLintOptions = {},
 ): Promise<CheckedFolder> {
-  const targets = await scanPaths([root], scan, undefined);
+  const scanned = await scanPaths([root], scan, undefined);
+  const targets = scanned.map((target) => withoutBaselineEntry(target, oldName));
   const { names } = createCorrectedReport(targets, (checked) => createReport(checked, true, service));
   const target = targets[0] as LintTarget;
   const guessedService = service === undefined ? findGuessedService(target) : undefined;
   return { root, result: target.result, names, guessedService };
+}
+
+function withoutBaselineEntry(target: LintTarget, name: string | undefined): LintTarget {
+  const loaded = target.config;
+  if (loaded === undefined) return target;
+  const baseline = new Set([...loaded.config.baseline].filter((entry) => entry !== name));
+  return { ...target, config: { ...loaded, config: { ...loaded.config, baseline } } };
 }
 
 function findGuessedService({ config, result }: LintTarget): string | undefined {

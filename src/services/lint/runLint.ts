@@ -5,7 +5,7 @@
 import type { TopicPayloads } from '../../analysis/workspace/control.ts';
 import { WorkspaceIndex } from '../../analysis/workspace/workspaceIndex.ts';
 import { ProgressLine } from '../../base/progressLine.ts';
-import { type CheckedFolder, lintFolder, runLintCommand } from './command.ts';
+import { type CheckedFolder, type FolderLintOptions, lintFolder, runLintCommand } from './command.ts';
 import { formatFileProgress } from './formatFileProgress.ts';
 import { openScanner } from './openScanner.ts';
 import type { TerminalInfo } from './report/terminalReport.ts';
@@ -25,7 +25,7 @@ export function runLint(args: readonly string[], terminal: TerminalInfo | undefi
   });
 }
 
-export async function checkFolder(root: string, service?: string): Promise<CheckedFolder> {
+export async function checkFolder(root: string, options: FolderLintOptions): Promise<CheckedFolder> {
   const scanner = openScanner({ ownsProcess: true });
   const line = showsProgress ? new ProgressLine((text) => process.stderr.write(text)) : undefined;
   try {
@@ -33,7 +33,7 @@ export async function checkFolder(root: string, service?: string): Promise<Check
       root,
       (folder) =>
         scanner.scan(folder, { progress: (progress) => line?.update(() => formatFileProgress(progress)) }),
-      service,
+      options,
     );
   } finally {
     line?.clear();

@@ -61,6 +61,7 @@ export async function* walkFiles(
   root: string,
   onSkipped: (skipped: SkippedFile) => void,
   omitted?: OmittedPathListener,
+  onOtherCheckout?: (folder: string) => void,
 ): AsyncGenerator<string> {
   const pending: { readonly folder: string; readonly inheritedRules: FolderIgnoreRules }[] = [
     { folder: '', inheritedRules: await loadInheritedRules(root) },
@@ -69,7 +70,10 @@ export async function* walkFiles(
     const { folder, inheritedRules } = next;
     const entries = readEntries(join(root, folder), folder, onSkipped);
     const names = entries.map(({ name }) => name);
-    if (folder !== '' && names.includes('.git') && isOtherCheckout(root, join(root, folder))) continue;
+    if (folder !== '' && names.includes('.git') && isOtherCheckout(root, join(root, folder))) {
+      onOtherCheckout?.(folder);
+      continue;
+    }
     const rules = await addIgnoreFiles(inheritedRules, join(root, folder), names);
     const folders: typeof pending = [];
     for (const entry of entries) {

@@ -12,7 +12,7 @@ export function formatConventionAdvice({ names }: LintReport): readonly string[]
     `Naming convention: ${defaultConvention.template} (default)`,
     ...(isInUse ? [] : ['Too few names follow it, so it causes no warnings in source files.']),
     'To accept the existing names and check only new ones, run',
-    '"eddy lint --write-baseline", or "Eddy: Adopt Naming Convention…" in VS Code.',
+    '"eddy lint --write-baseline", or "Eddy Kafka: Adopt Naming Convention…" in VS Code.',
     'To use the convention that your names follow, add --suggest-convention.',
     `To set your own convention, first create ${teamConfigPath}, for example:`,
     '{ "template": "{domain}.{entity}.{event}" }',

@@ -5,8 +5,11 @@ import { renameSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { listFiles } from '../../../../src/base/listFiles.ts';
 import { isInOtherCheckout } from '../../../../src/base/otherCheckouts.ts';
+import { runLintCommand } from '../../../../src/services/lint/command.ts';
 import { searchText } from '../../../../src/services/rename/searchText.ts';
+import { scannerInThisThread } from '../../../unit/analysis/workspace/analysis/installedGrammars.ts';
 import { TestFolder } from '../../../unit/analysis/workspace/testFolder.ts';
+import { renameIn } from '../../../unit/cli/rename/renameIn.ts';
 
 describe('searching a folder with Git worktrees', () => {
   const folder = new TestFolder();
@@ -69,11 +72,40 @@ describe('searching a folder with Git worktrees', () => {
     await assertSearched('shop/trees', ['fix/a']);
   });
 
-  it('enters the worktrees of a bare repository', async () => {
-    git('clone --bare shop all/.bare');
-    folder.write({ 'all/.git': 'gitdir: .bare\n', 'all/notes.md': '' });
-    git('-C all worktree add b');
-    await assertSearched('all', ['b']);
+  for (const gitFolder of ['.bare', '.git']) {
+    it(`enters the worktrees of a bare repository in ${gitFolder}, also after a sparse checkout`, async () => {
+      git(`clone --bare shop all/${gitFolder}`);
+      if (gitFolder !== '.git') folder.write({ 'all/.git': `gitdir: ${gitFolder}\n` });
+      folder.write({ 'all/notes.md': '' });
+      git('-C all worktree add b');
+      await assertSearched('all', ['b']);
+      git('-C all/b sparse-checkout set src');
+      await assertSearched('all', ['b']);
+    });
+  }
+
+  it('skips an inner worktree of an ordinary repository after a sparse checkout', async () => {
+    git('-C shop/trees/fix/a sparse-checkout set src');
+    git('-C shop sparse-checkout set src');
+    await assertSearched('shop', ['.']);
+  });
+
+  it('reports the skipped worktrees if lint or rename reads no file', async () => {
+    const root = join(folder.root, 'shop');
+    const lint = async (): Promise<string> => {
+      const notes: string[] = [];
+      const output = {
+        terminal: undefined,
+        writeOutput() {},
+        writeError: (text: string) => notes.push(text),
+      };
+      assert.equal(await runLintCommand([root], scannerInThisThread, '1.2.3', output), 0);
+      return notes.join('');
+    };
+    assert.equal(await lint(), '');
+    git('-C shop rm app.js');
+    assert.match(await lint(), /^eddy: no file was read.*worktree.*trees.fix.a/);
+    assert.match((await renameIn(root, ['--all'])).notes.join(), /no file was read.*trees.fix.a/);
   });
 
   it('assigns a file to its worktree only if that is the opened folder', () => {

@@ -7,7 +7,7 @@ import { scannerInThisThread } from '../../analysis/workspace/analysis/installed
 export async function renameIn(root: string, args: readonly string[], isTerminal = false) {
   const output = { stdout: '', notes: [] as string[] };
   const request = readRenameArguments(args);
-  const code = await runRename(request, await lintFolder(root, scannerInThisThread().scan, request.service), {
+  const code = await runRename(request, await lintFolder(root, scannerInThisThread().scan, request), {
     isTerminal,
     write: async (text) => {
       output.stdout += text;

@@ -42,6 +42,14 @@ describe('eddy rename', () => {
     });
   }
 
+  it('suggests a name for a selected name in the baseline, which --all skips', async () => {
+    write('application.properties', setting(oldName));
+    write('.eddy/naming.json', JSON.stringify({ service: 'shop', baseline: [oldName] }));
+    assert.equal((await rename('--all', '--yes')).stdout, 'No topic name needs a change.\n');
+    await rename(oldName, '--yes');
+    assert.equal(read('application.properties'), setting(newName));
+  });
+
   it('prefers --service to the configured service', async () => {
     write('application.properties', setting(oldName));
     write('.eddy/naming.json', '{ "service": "acme" }');

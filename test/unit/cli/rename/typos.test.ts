@@ -26,7 +26,8 @@ describe('a misspelled topic name', () => {
     });
   }
 
-  const lint = async () => (await lintFolder(folder.root, scannerInThisThread().scan, 'depot')).names;
+  const lint = async () =>
+    (await lintFolder(folder.root, scannerInThisThread().scan, { service: 'depot' })).names;
   const rename = (...args: readonly string[]) => renameIn(folder.root, [...args, '--service', 'depot']);
 
   /** Returns the first fix of each name that is reported as similar. A question mark means "not preferred". */

@@ -39,7 +39,7 @@ describe('the gap of a scan', () => {
     const listener = "new Kafka({}).consumer().subscribe({ topics: ['books', 'fines', 'loans'] });";
     folder.write({ 'app.js': producerSource('books', 'fines') + listener });
     const isReported = async (): Promise<boolean> => {
-      const { names } = await lintFolder(folder.root, scannerInThisThread().scan, 'library');
+      const { names } = await lintFolder(folder.root, scannerInThisThread().scan, { service: 'library' });
       return names.flatMap(({ findings }) => findings).some(({ code }) => code === 'never-written');
     };
     assert.equal(await isReported(), false);
@@ -50,7 +50,7 @@ describe('the gap of a scan', () => {
   it('does not prevent the warning about a publisher and a listener with similar names', async () => {
     const listener = "new Kafka({}).consumer().subscribe({ topics: ['book-returnd'] });";
     folder.write({ 'app.js': producerSource('book-returned') + listener });
-    const { names } = await lintFolder(folder.root, scannerInThisThread().scan, 'library');
+    const { names } = await lintFolder(folder.root, scannerInThisThread().scan, { service: 'library' });
     assert.ok(names.flatMap(({ findings }) => findings).some(({ code }) => code === 'mismatched-topics'));
   });
 

@@ -173,7 +173,7 @@ describe('formatTerminalReport', () => {
       const lines = report(sampleUses, {}, { hasTeamConfig: false }).split('\n');
       assert.ok(lines.includes(`order.created → ${suggested}`));
       const note = lines.slice(lines.indexOf(format));
-      assert.match(note.join(' '), /Adopt Naming Convention….*create \.eddy\/naming\.json/);
+      assert.match(note.join(' '), /Eddy Kafka: Adopt Naming Convention….*create \.eddy\/naming\.json/);
       assert.ok('config' in readTeamConfig(note.at(-2) ?? '', defaultConvention));
       assert.ok(!report(sampleUses).includes(format));
       assert.ok(!report([], {}, { hasTeamConfig: false }).includes(format));
