@@ -1,4 +1,4 @@
-/** Renders the open transactions above the broker cards, if there are any. */
+/** Renders the open transactions above the picture, if there are any. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { TransactionRow } from '../../src/views/dashboard/dashboardProtocol.ts';
