@@ -71,6 +71,7 @@ describe('computeLagTrend', () => {
         for (const [before, after, oldArrow] of [
           [5, 20, 'rising'],
           [20, 5, 'falling'],
+          [20, 0, 'falling'],
         ] as const)
           for (const changeSecond of [151, 163, 175]) {
             const getSpeed = (second: number): number => (second < changeSecond ? before : after);
