@@ -36,6 +36,12 @@ describe('the start of a row', () => {
       ['is the list of a matching item', { a: 1, tags: ['x', 'y'] }, 'y', '"tags":["x","y"]}'],
       ['decodes letters', `{"id":"${id}","\\ubc30":1}`, '', '"배":1}'],
       ['decodes letters around a match', '{"\\ubc30":"\\uc1a1\\ubc30"}', '송', '"배":"송배"}'],
+      [
+        'is the field of a match after many escapes',
+        `{"a":1,"note":"${'\\ubc30'.repeat(20)}\\uc1a1"}`,
+        '송',
+        `"note":"${'배'.repeat(20)}송"}`,
+      ],
       ['is a matching name', { a: 1, status: 2 }, 'tus', '"status":2}'],
       ['is the field of an expression', { n: 1, data: { a: 1, n: 2 } }, 'value.data.n == 2', '"n":2}}'],
       ['is the list of a loop', { a: 1, l: [{ n: 2 }] }, 'value.l.exists(i, i.n == 2)', '"l":[{"n":2}]}'],
