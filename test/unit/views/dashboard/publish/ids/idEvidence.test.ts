@@ -39,6 +39,12 @@ describe('the IDs after few messages', () => {
       assert.equal(await readNewNames(row), expected);
     });
 
+  it('renews an aggregateId only if the topic is named after an entity', async () => {
+    const row = { count: 1, message: () => ['4', { aggregateId: 4 }] as const };
+    assert.equal(await readNewNames({ ...row, topic: 'seat-events' }), 'key aggregateId');
+    assert.equal(await readNewNames({ ...row, topic: 'seat-hold' }), '');
+  });
+
   it('counts the messages of all types', async () => {
     const message = (n: number) =>
       [`${n}`, { eventType: cycle(n, 'SeatHeld', 'SeatSold'), seatId: n }] as const;
@@ -86,6 +92,11 @@ describe('the key of a value that Eddy cannot rewrite', () => {
       const row: IdRow = { topic: 'parcels', count: 3, message: (n) => [`P-${n}`, create(`P-${n}`)] };
       assert.equal(await readNewNames(row), expected);
     });
+
+  it('stays next to a new message ID in a header', async () => {
+    const message = (n: number) => [`P-${n}`, '\u0008\u0001', { eventId: uuid('e', n) }] as const;
+    assert.equal(await readNewNames({ topic: 'parcels', message }), 'eventId');
+  });
 
   it('stays if the value contains its ID without the prefix', async () => {
     for (const toId of [(n: number) => `${n + 10}`, (n: number) => uuid('p', n)]) {
@@ -185,5 +196,7 @@ describe('counters', () => {
     const form = await IdForm.fromTraffic(visits, stored);
     for (let press = 0; press < 260; press++) form.send();
     assert.equal((await IdForm.fromTraffic(users, stored)).draft.key, '20002');
+    // The state has 500 random IDs, and the counter of the key and of its field.
+    assert.equal(Object.keys(stored.get('publish.lastIds') ?? {}).length, 502);
   });
 });
