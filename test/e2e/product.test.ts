@@ -344,7 +344,7 @@ async function findBrokerId(page: Page, word: string): Promise<number> {
   return Number(/Broker (\d)/.exec((await row.getAttribute('aria-label')) ?? '')?.[1]);
 }
 
-/** Runs an entry from the menu of a broker's card. */
+/** Runs an entry of a broker's menu in the Cluster view. */
 async function runBrokerAction(dashboard: FrameLocator, broker: number, entry: string): Promise<void> {
   await dashboard.getByRole('button', { name: `Actions for broker ${broker}` }).click();
   await dashboard.getByRole('menuitem', { name: entry }).click();

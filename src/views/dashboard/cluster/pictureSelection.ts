@@ -35,8 +35,9 @@ export class PictureSelection {
     const readers = rankGroups(
       permitted.filter((group) => group.groupId === this.#group || readsTopic(group, topic.name)),
     );
-    const findGroup = (id: string) => readers.find(({ groupId }) => groupId === id);
-    const group = findGroup(target.group) ?? findGroup(this.#group) ?? readers[0];
+    // A folded group never runs again, because each run of its application generates another ID.
+    const previous = readers.find(({ groupId, isFolded }) => groupId === this.#group && !isFolded);
+    const group = readers.find(({ groupId }) => groupId === target.group) ?? previous ?? readers[0];
     // A leftover group is replaced when an application starts.
     if (group !== undefined && group.members.length > 0) this.#group = group.groupId;
     return { topic, group, groups: readers.map(({ groupId }) => groupId) };

@@ -173,6 +173,15 @@ describe('PictureSession on a local cluster', () => {
     assert.equal((await page.show({ groups: [slow, billing] }))?.group?.name, 'billing');
   });
 
+  it('follows an application that restarts with another generated group ID', async () => {
+    await page.show({ groups: [billing] });
+    const stopped = createGroup({ state: 'Empty' });
+    const nextRun = { ...billing, groupId: 'next-run' };
+    assert.equal((await page.show({ groups: [stopped, nextRun] }))?.group?.name, 'billing');
+    const picture = await page.show({ groups: [{ ...stopped, isFolded: true }, nextRun] });
+    assert.equal(picture?.group?.name, 'next-run');
+  });
+
   it('stays on a group without commits during a rebalance', async () => {
     await page.show({ groups: [billing] });
     const members = [{ ...createMember('a', []), subscribedTopics: [] }];
