@@ -44,21 +44,33 @@ export class PictureSelection {
   }
 }
 
-/** Returns a topic with known traffic. It prefers one with a consumer, and then the busiest one. */
+/**
+ * Returns a topic with known traffic. It prefers one with a consumer, and then the busiest one. Stored
+ * messages count only with a consumer, because they can be days old.
+ */
 function findBusyTopic(snapshot: ClusterSnapshot, { clients }: ClientList): TopicInfo | undefined {
-  const topics = new Map(snapshot.cluster.topics.filter(isUserTopic).map((topic) => [topic.name, topic]));
   const writes = clients
     .flatMap((client) => client.writes)
     .sort((a, b) => b.messagesPerSecond - a.messagesPerSecond || b.messageCount - a.messageCount);
-  const filled = snapshot.offsets.filter(({ low, high }) => high > low);
-  const busy = [...writes, ...filled].flatMap(({ topic }) => topics.get(topic) ?? []);
-  return findAssignedTopic(busy, snapshot) ?? busy[0];
+  const written = listUserTopics(writes, snapshot);
+  return findAssignedTopic([...written, ...listFilledTopics(snapshot)], snapshot) ?? written[0];
 }
 
 function findQuietTopic(snapshot: ClusterSnapshot): TopicInfo | undefined {
   const topics = snapshot.cluster.topics.filter(isUserTopic);
   // On a shared cluster, the first topic usually belongs to another team.
-  return findAssignedTopic(topics, snapshot) ?? (snapshot.topicsAt === undefined ? topics[0] : undefined);
+  const first = snapshot.topicsAt === undefined ? topics[0] : undefined;
+  return listFilledTopics(snapshot)[0] ?? findAssignedTopic(topics, snapshot) ?? first;
+}
+
+function listFilledTopics(snapshot: ClusterSnapshot): readonly TopicInfo[] {
+  const filled = snapshot.offsets.filter(({ low, high }) => high > low);
+  return listUserTopics(filled, snapshot);
+}
+
+function listUserTopics(items: readonly { topic: string }[], { cluster }: ClusterSnapshot): TopicInfo[] {
+  const topics = new Map(cluster.topics.filter(isUserTopic).map((topic) => [topic.name, topic]));
+  return items.flatMap(({ topic }) => topics.get(topic) ?? []);
 }
 
 function findAssignedTopic(topics: readonly TopicInfo[], { groups }: ClusterSnapshot): TopicInfo | undefined {

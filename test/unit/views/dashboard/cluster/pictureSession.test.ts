@@ -152,6 +152,19 @@ describe('PictureSession on a local cluster', () => {
     assert.equal((await page.show({ groups: [billing] }))?.topic, 'orders');
   });
 
+  it('leaves a topic that has only old messages when an application starts', async () => {
+    const offsets = [{ topic: 'payments', partition: 0, low: 0, high: 9 }];
+    assert.equal((await page.show({ offsets }))?.topic, 'payments');
+    page.clients = [createPublisher('orders', 1)];
+    assert.equal((await page.show())?.topic, 'orders');
+  });
+
+  it('names a disconnected publisher only for a few seconds after its last message', async () => {
+    page.clients = [{ ...createPublisher('orders', 1), connectionCount: 0 }];
+    assert.deepEqual((await page.show())?.publishers, ['orders-app']);
+    assert.deepEqual((await page.show({ at: 60_000 }))?.publishers, []);
+  });
+
   it('opens the busiest topic, and stays on it until it is deleted', async () => {
     page.clients = [createPublisher('orders', 1), createPublisher('payments', 5)];
     assert.deepEqual((await page.show())?.publishers, ['payments-app']);
@@ -165,6 +178,7 @@ describe('PictureSession on a local cluster', () => {
     await page.select('payments', 7);
     await page.show({ groups: [billing] });
     assert.deepEqual(page.queries, ['payments 6,7']);
+    assert.deepEqual(page.session.getDemand(), { openedTopics: ['payments'] });
   });
 
   it('stays on its group when another one has more lag', async () => {
