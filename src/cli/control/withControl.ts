@@ -21,7 +21,7 @@ export interface ControlledCluster {
   readonly profile: ClusterProfile;
   /** The status before the command. */
   readonly status: StatusResponse;
-  /** `terminal` is the variable that an editor window has set. `project` is its window, file or default port. */
+  /** `terminal` is a variable that an editor window has set. `project` is a window, file or default port. */
   readonly addressOrigin: 'user' | 'terminal' | 'project';
 }
 
