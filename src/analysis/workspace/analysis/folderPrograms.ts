@@ -54,9 +54,10 @@ export class FolderPrograms implements Project {
         file.family !== undefined || file.path.endsWith('.json') ? [[file.path, file]] : [],
       ),
     );
+    const manifests = [...this.#files.keys()].filter((path) => /(?:^|\/)package\.json$/.test(path));
     this.#modules = new TypescriptModules({
       read: (path) => this.#files.get(path)?.readText(),
-      findFiles: () => [],
+      findFiles: () => manifests,
     });
     this.#grammars = grammars;
   }
@@ -118,7 +119,10 @@ export class FolderPrograms implements Project {
 
   #expandAlias(specifier: string, importer: string): readonly string[] {
     if (getLanguageFamily(importer) === 'go') return this.#goImports.findFolders(specifier, importer);
-    return this.#modules.expandAlias(specifier, importer);
+    return [
+      ...this.#modules.expandAlias(specifier, importer),
+      ...this.#modules.findInPackages(specifier, importer),
+    ];
   }
 
   #parse(path: string): ParsedFile | undefined {

@@ -1,5 +1,6 @@
 /** A table of the export and import forms of CommonJS and ES modules. Each pair must lead to the literal. */
 import assert from 'node:assert/strict';
+import { createOutline } from '../../../../src/analysis/scan/code/resolve/outline.ts';
 import { FolderScan } from '../../../../src/analysis/workspace/folderScan.ts';
 import { selectCases } from '../../../shortRun.ts';
 import { installedGrammars } from './analysis/installedGrammars.ts';
@@ -221,6 +222,100 @@ describe('the export and import forms of JavaScript', () => {
       'b.js': subscriber(["const { NAME } = require('./left');", 'NAME']),
     });
     assert.deepEqual(arrows, ['a.js reads ?', 'b.js reads ?']);
+  });
+
+  const whole = "const lib = require('./lib');";
+  /** Each row has the modules, and the topics and the group that `lib.NAME` leads to. */
+  const dynamicExports: readonly (readonly [Files, string])[] = [
+    [
+      { 'lib.js': "const all = { dev: { NAME: 'paid' } };\nmodule.exports = all[process.env.MODE];" },
+      'paid ?',
+    ],
+    [{ 'lib.js': "const NAME = 'paid';\nmodule.exports = deepFreeze({ NAME });" }, 'paid paid'],
+    [{ 'lib.js': 'module.exports = { NAME: process.env.NAME };', '.env': 'NAME=paid' }, 'paid paid'],
+    [{ 'lib.js': "module.exports = { NAME: 'paid', ...process.env };" }, 'paid ?'],
+    [{ 'lib.js': "const base = { NAME: 'paid' };\nmodule.exports = { ...base, ...load() };" }, 'paid ?'],
+    [{ 'lib.js': "const a = { NAME: 'paid' }, b = load();\nmodule.exports = { ...a, ...b };" }, 'paid ?'],
+    [{ 'lib.ts': "enum A { NAME = 'paid' }\nenum B { X = 'decoy' }\nexport = { ...A, ...B };" }, 'paid ?'],
+    [{ 'lib.js': "const NAME = 'paid', c = { NAME };\nc.NAME = load();\nmodule.exports = c;" }, 'paid ?'],
+    [
+      {
+        'lib.js': "if (isTest) module.exports = require('./a');\nelse module.exports = require('./b');",
+        'a.js': "exports.NAME = 'paid';",
+        'b.js': "exports.NAME = 'sent';",
+      },
+      'paid ?, sent ?',
+    ],
+    [
+      {
+        'lib.js': "module.exports = { ...require('./a'), ...require('./b') };",
+        'a.js': "exports.NAME = 'decoy';",
+        'b.js': "const name = pick('sent');\nmodule.exports = { NAME: name };",
+      },
+      '? ?',
+    ],
+  ];
+  for (const [modules, expected] of dynamicExports) {
+    it(`finds the topics and only a certain group in ${JSON.stringify(Object.values(modules)[0])}`, async () => {
+      const app = subscriber([whole, 'lib.NAME']).replace("'coupons'", 'lib.NAME');
+      const uses = (await scan({ ...modules, 'app.js': app })).uses.filter(({ role }) => role === 'reads');
+      const found = uses.map(
+        ({ name, groupId }) => `${name || '?'} ${groupId && 'value' in groupId ? groupId.value : '?'}`,
+      );
+      assert.equal(found.sort().join(', '), expected);
+    });
+  }
+
+  it('reads a workspace package from its index file, and not from its other files', () =>
+    checkImports(
+      {
+        'packages/names/index.js': "module.exports = { ...require('./current') };",
+        'packages/names/current.js': "module.exports = { NAME: 'paid' };",
+        'packages/names/legacy/index.js': "module.exports = { NAME: 'decoy' };",
+        'packages/names/jest.config.ts': "export default { preset: 'decoy' };",
+      },
+      [
+        ["const { NAME } = require('@shop/names');", 'NAME'],
+        ["import lib from '@shop/names';", 'lib.NAME'],
+      ],
+    ));
+
+  it('finds the nearest workspace package whose name is not that of its folder', async () => {
+    const manifest = '{ "name": "@shop/server-core", "main": "lib/index.js" }';
+    const arrows = await listArrows({
+      'legacy/core/package.json': manifest,
+      'legacy/core/src/index.ts': "export const NAME = 'decoy';",
+      'shop/core/package.json': manifest,
+      'shop/core/src/index.ts': "export * from './queue';",
+      'shop/core/src/queue.ts': "export const NAME = 'paid';",
+      'shop/app/a.ts': subscriber(["import { NAME } from '@shop/server-core';", 'NAME']),
+    });
+    assert.deepEqual(arrows, ['shop/app/a.ts reads paid']);
+  });
+
+  it('searches only the last modules of a very large barrel', async () => {
+    const stems = Array.from({ length: 100 }, (_, index) => `m${index}`);
+    const arrows = await listArrows({
+      ...Object.fromEntries(stems.map((stem) => [`${stem}.js`, `module.exports = { ${stem}: 'paid' };`])),
+      'lib.js': `module.exports = { ${stems.map((stem) => `...require('./${stem}')`).join(',\n')} };`,
+      'a.js': subscriber([whole, 'lib.m0']),
+      'b.js': subscriber([whole, 'lib.m50']),
+    });
+    assert.deepEqual(arrows, ['a.js reads ?', 'b.js reads paid']);
+  });
+
+  it('does not search the NestJS modules of a folder that is named like a library', () => {
+    const outline = createOutline('common/log.module.ts', '@Module({ exports: [Log] })\nexport class M {}');
+    assert.deepEqual(outline?.names, ['M']);
+  });
+
+  it('finds a wrapper through an imported type alias', async () => {
+    const arrows = await listArrows({
+      'port.ts': 'export type Port = { listen(name: string): void };',
+      'bus.ts': `${clients}\nimport { Port } from './port';\nexport class Bus implements Port { async listen(name) ${body} }`,
+      'a.ts': "import { Port } from './port';\nexport function start(port: Port) { port.listen('paid'); }",
+    });
+    assert.deepEqual(arrows, ['a.ts reads paid']);
   });
 
   it('updates an importing file after a re-exported module has changed', async () => {

@@ -21,7 +21,7 @@ export interface OutlineIndex {
   findDeclaring(name: string, family: LanguageFamily): readonly Outline[];
   /** Returns the files of the language family that re-export symbols of other files. */
   findReExporting(family: LanguageFamily): readonly Outline[];
-  /** Returns the paths to which an import may resolve, according to `tsconfig.json` or `go.mod`. */
+  /** Returns the paths to which an import may resolve, according to `tsconfig.json`, `package.json` or `go.mod`. */
   expandAlias(specifier: string, importer: string): readonly string[];
 }
 
@@ -138,19 +138,15 @@ function resolveImport(
   ];
 }
 
-/** Returns the files of a JavaScript module that may declare a name. The first name with a result counts. */
+/** Returns the nearest files of a JavaScript module that may declare a name. */
 export function findExporters(
   specifier: string,
-  names: readonly (string | undefined)[],
+  name: string,
   importer: ImportContext,
   outlines: OutlineIndex,
-): readonly SymbolLocation[] {
-  const parts = splitModule(specifier, importer);
-  for (const name of names) {
-    const files = name === undefined ? [] : findInModule(parts, name, [], importer, outlines);
-    if (files.length > 0) return files;
-  }
-  return [];
+): readonly string[] {
+  const files = findInModule(splitModule(specifier, importer), name, [], importer, outlines);
+  return nearestFiles(importer.path, files).map(({ path }) => path);
 }
 
 function findInModule(
@@ -267,16 +263,16 @@ function matchesModule(parts: readonly string[], outline: Outline): boolean {
   }
   // A bundler may define these aliases for the source root.
   if (/^[@~#]$/.test(parts[0] ?? '')) return parts.length > 1 && isSuffixOf(parts.slice(1), file);
-  return isSuffixOf(parts, file) || (family === 'javascript' && isInPackage(parts, file));
+  return isSuffixOf(parts, file) || (family === 'javascript' && isInPackage(parts, path));
 }
 
 /**
  * Returns true if `parts` is a scoped package such as `@shop/topics`, and the file is in a folder with the
  * package's name (`topics`).
  */
-function isInPackage(parts: readonly string[], file: readonly string[]): boolean {
+function isInPackage(parts: readonly string[], path: string): boolean {
   const [scope = '', name = ''] = parts;
-  return scope.startsWith('@') && scope.length > 1 && parts.length === 2 && file.slice(0, -1).includes(name);
+  return scope.startsWith('@') && scope.length > 1 && parts.length === 2 && `/${path}`.includes(`/${name}/`);
 }
 
 function isSuffixOf(suffix: readonly string[], parts: readonly string[]): boolean {

@@ -2,8 +2,8 @@
  * Follows an import of JavaScript through the exports of CommonJS and ES modules, to the file that declares
  * the value. The lookups of topic names, exact values, classes and wrappers all use the result.
  */
-import { nearestFiles } from '../../../../base/projectPaths.ts';
 import {
+  anyElement,
   assignedExports,
   type Declaration,
   type Expression,
@@ -11,6 +11,7 @@ import {
   expressionText,
   type Mapping,
   type ModuleBinding,
+  simpleName,
   toNameChain,
   unknownValue,
 } from '../program.ts';
@@ -30,6 +31,10 @@ interface Selection {
 const defaultExport = 'default';
 /** The maximum number of variables and modules between an import and its value. */
 const maxDepth = 12;
+/** The maximum number of variables and modules to search for one name. Each module must be parsed. */
+const maxVisits = 64;
+/** Marks the result for an object whose members are unknown, such as `process.env`. */
+const unknownMembers: SymbolLocation = { path: '', names: [] };
 
 /** Locates one imported name. Each method returns no location if an object lacks the selected member. */
 export class ModuleExports {
@@ -43,7 +48,7 @@ export class ModuleExports {
   }
 
   locate(importer: ParsedFile, { specifier, members }: ModuleBinding, nextMember?: string): Locations {
-    const locations = this.#followImport(importer, specifier, { members, nextMember, depth: 0 });
+    const locations = omitMark(this.#followImport(importer, specifier, { members, nextMember, depth: 0 }));
     if (locations.length > 0 || nextMember === undefined) return locations;
     // A computed key or a built-in method needs the whole object.
     return this.locate(importer, { specifier, members });
@@ -54,11 +59,19 @@ export class ModuleExports {
     const [first = nextMember, second = nextMember] = members;
     const names = [first, first === defaultExport ? second : undefined, assignedExports];
     if (members.length === 0) names.push(defaultExport);
-    const exporters = findExporters(specifier, names, importContext, this.#outlines);
-    return nearestFiles(importContext.path, exporters).flatMap(({ path }) => {
-      const file = this.#visit(path, [], selection) ? this.#open(path) : undefined;
-      return file === undefined ? [] : this.#followModule(file, selection);
+    let hasExporters = false;
+    const locations = findFirst(names, (name) => {
+      if (name === undefined) return [];
+      const paths = findExporters(specifier, name, importContext, this.#outlines);
+      const isWholePackage = specifier.startsWith('@') && [assignedExports, defaultExport].includes(name);
+      hasExporters ||= paths.length > 0;
+      return (isWholePackage ? preferIndexFile(paths) : paths).flatMap((path) => {
+        if (this.#visited.size >= maxVisits) return [unknownMembers];
+        const file = this.#visit(path, [], selection) ? this.#open(path) : undefined;
+        return file === undefined ? [] : this.#followModule(file, selection);
+      });
     });
+    return hasExporters ? locations : [unknownMembers];
   }
 
   #followModule(file: ParsedFile, selection: Selection): Locations {
@@ -71,23 +84,42 @@ export class ModuleExports {
     }
     const name = first ?? selection.nextMember;
     const roots = [exportedProperties, assignedExports].filter((root) => isDeclared(file, root));
-    if (roots.length > 0) {
-      const ordered = name === undefined ? roots.toReversed() : roots;
-      return findFirst(ordered, (root) => this.#followExport(file, root, selection));
-    }
-    if (name !== undefined && isDeclared(file, name)) return this.#followChain(file, [], selection);
-    return hasDefault ? this.#followExport(file, defaultExport, selection) : [];
+    if (name !== undefined && this.#exportsDeclaration(file, name, roots))
+      return omitMark(this.#followChain(file, [], selection));
+    if (roots.length === 0) return hasDefault ? this.#followExport(file, defaultExport, selection) : [];
+    const ordered = name === undefined ? roots.toReversed() : roots;
+    return findFirst(ordered, (root) => this.#followExport(file, root, selection));
   }
 
-  /** Follows `module.exports`, its assigned properties, or the default export. The last assignment wins. */
+  /** An ES module exports its declarations, and so can a call such as `module.exports = seal({ ORDERS })`. */
+  #exportsDeclaration(file: ParsedFile, name: string, roots: readonly string[]): boolean {
+    const exportsCall = getDeclarations(file, assignedExports).some(({ value = unknownValue }) => {
+      const object = unfreeze(value);
+      return object.kind === 'call' && object.form !== 'new';
+    });
+    if (roots.length > 0 && !exportsCall) return false;
+    if (roots.length === 0 && isDeclared(file, name)) return true;
+    // Only the outline lists a type alias.
+    return this.#outlines
+      .findDeclaring(name, 'javascript')
+      .some(({ path }) => path === file.importContext.path);
+  }
+
+  /** Follows `module.exports`, its assigned properties, or the default export. */
   #followExport(file: ParsedFile, root: string, selection: Selection): Locations {
     if (findBinding(file, root) !== undefined) return this.#followChain(file, [root], selection);
-    return findFirst(getDeclarations(file, root).toReversed(), ({ value = unknownValue }) => {
+    const follow = ({ value = unknownValue }: Declaration): Locations => {
       const object = unfreeze(value);
       const chain = toNameChain(object);
-      if (chain !== undefined) return this.#followChain(file, chain, selection);
+      if (chain !== undefined && isDeclared(file, chain[0] ?? ''))
+        return this.#followChain(file, chain, selection);
       return this.#followObject(file, root, object, selection);
-    });
+    };
+    const assignments = getDeclarations(file, root);
+    // The last property wins. Several assignments of the whole object are usually branches.
+    return root === exportedProperties
+      ? findFirst(assignments.toReversed(), follow)
+      : assignments.flatMap(follow);
   }
 
   /** Follows a qualified name such as `topics.ORDERS` in the top-level scope of a file. */
@@ -96,7 +128,7 @@ export class ModuleExports {
     const names = [...chain, ...selection.members];
     const [root = '', ...members] = names;
     const inner = { ...selection, members, depth: selection.depth + 1 };
-    if (inner.depth > maxDepth) return [];
+    if (inner.depth > maxDepth || this.#visited.size >= maxVisits) return [unknownMembers];
     const binding = findBinding(file, root);
     if (binding !== undefined)
       return this.#followImport(file, binding.specifier, {
@@ -104,9 +136,15 @@ export class ModuleExports {
         members: [...binding.members, ...members],
       });
     const [variable, ...others] = getDeclarations(file, root);
-    if (variable?.value === undefined || variable.isFunction || others.length > 0) return [{ path, names }];
+    const [name = selection.nextMember] = members;
+    const inPlace = [{ path, names }, unknownMembers];
+    if (variable?.value === undefined || variable.isFunction || others.length > 0) return inPlace;
     if (!this.#visit(path, [root], inner)) return [];
-    return this.#followObject(file, root, unfreeze(variable.value), inner);
+    const initial = this.#followObject(file, root, unfreeze(variable.value), inner);
+    const isAssigned = file.scopes
+      .getCallsOn(variable)
+      .some(({ callee }) => simpleName(callee) === `${name}=`);
+    return isAssigned ? [...initial, ...inPlace] : initial;
   }
 
   /** Follows the selected entry, if the value of `root` is an object literal. */
@@ -114,24 +152,36 @@ export class ModuleExports {
     const { path } = file.importContext;
     const { members, nextMember } = selection;
     const inPlace = [{ path, names: [root, ...members] }];
-    const [name = nextMember, ...rest] = members;
-    if (object.kind !== 'mapping' || name === undefined) return inPlace;
+    const [name = nextMember] = members;
+    if (object.kind !== 'mapping' || name === undefined || name === anyElement)
+      return [...inPlace, unknownMembers];
     const method = findMethod(file, object, name);
     if (method !== undefined) return method.owner === undefined ? [{ path, names: members }] : inPlace;
-    return findFirst(object.entries.toReversed(), ({ key, value, spread }) => {
-      if (spread !== undefined) {
-        const source = toNameChain(spread);
-        return source === undefined ? [] : this.#followChain(file, source, selection);
-      }
-      if (key !== name) return [];
-      const chain = toNameChain(value);
-      if (chain === undefined) return inPlace;
-      if (members.length > 0) return this.#followChain(file, chain, { ...selection, members: rest });
-      // The importer appends the next member itself, which works only if the value has the same name there.
-      const targets = this.#followChain(file, chain, { ...selection, nextMember: undefined });
-      if (targets.length === 0 || targets.some(({ names }) => names.at(-1) !== name)) return inPlace;
-      return targets.map((target) => ({ ...target, names: target.names.slice(0, -1) }));
-    });
+    const candidates: SymbolLocation[] = [];
+    for (const { key, value, spread } of object.entries.toReversed()) {
+      if (key === name) return [...candidates, ...(this.#followEntry(file, value, selection) ?? inPlace)];
+      if (spread === undefined) continue;
+      const source = toNameChain(spread);
+      const copied = source === undefined ? [unknownMembers] : this.#followChain(file, source, selection);
+      // An unknown object may override the earlier entries, so the search continues.
+      if (copied.includes(unknownMembers)) candidates.push(...copied, ...inPlace);
+      else if (copied.length > 0) return [...candidates, ...copied];
+    }
+    return candidates;
+  }
+
+  /** Returns undefined if the entry must be read in its object. */
+  #followEntry(file: ParsedFile, value: Expression, selection: Selection): Locations | undefined {
+    const { members, nextMember } = selection;
+    const chain = toNameChain(value);
+    // A global such as `process` exists only inside the expressions of its file.
+    if (chain === undefined || !isDeclared(file, chain[0] ?? '')) return undefined;
+    const rest = { ...selection, members: members.slice(1), nextMember: members[0] && nextMember };
+    const targets = omitMark(this.#followChain(file, chain, rest));
+    if (members.length > 0) return targets;
+    // The importer appends the next member itself, which works only if the value has the same name there.
+    if (targets.length === 0 || targets.some(({ names }) => names.at(-1) !== nextMember)) return undefined;
+    return targets.map((target) => ({ ...target, names: target.names.slice(0, -1) }));
   }
 
   /** Returns false if the same members were already followed there, as in a cycle of imports. */
@@ -149,6 +199,16 @@ function findFirst<Item>(items: readonly Item[], locate: (item: Item) => Locatio
     if (locations.length > 0) return locations;
   }
   return [];
+}
+
+function omitMark(locations: Locations): Locations {
+  return locations.filter((location) => location !== unknownMembers);
+}
+
+/** The name of a workspace package matches all its files, but only the top index file has its exports. */
+function preferIndexFile(paths: readonly string[]): readonly string[] {
+  const [top] = paths.filter((path) => /\/index\.\w+$/.test(path)).sort((a, b) => a.length - b.length);
+  return top === undefined ? paths : [top];
 }
 
 function unfreeze(value: Expression): Expression {

@@ -56,7 +56,8 @@ const reExport =
 /** Matches the JavaScript exports that no declaration of the file shows. */
 const exportList = /\bexport\s*(?:const\s*)?\{([^}]{0,20000})\}(?!\s*from\b)/g;
 const renamedExport = /\bexports\.([\w$]+)\s*=|\bas\s+([\w$]+)\s*(?:[,}]|from\b)|\bexport\s+default\b/g;
-const commonJsExport = /\bexports\b|\bexport\s*=/;
+/** A colon follows the `exports` of a NestJS module. */
+const commonJsExport = /\bexports\b(?!:)|\bexport\s*=/;
 /** A Python package re-exports the symbols that its `__init__.py` imports. */
 const packageImports = /^from\s+(\.[\w.]*)\s+import\b/gm;
 

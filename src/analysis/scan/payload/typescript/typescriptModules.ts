@@ -1,6 +1,7 @@
 /** Resolves a module specifier to a file: relative paths, `tsconfig.json` aliases and workspace packages. */
 
 import { parse } from 'jsonc-parser';
+import { nearestFiles } from '../../../../base/projectPaths.ts';
 import { joinPath, listFolders } from '../dynamic/sources.ts';
 import type { SourceWorkspace } from '../payloadType.ts';
 
@@ -26,7 +27,7 @@ export class TypescriptModules {
     if (specifier.startsWith('.')) return this.#findFile([joinPath(importer, `../${specifier}`)]);
     return (
       this.#findFile(this.expandAlias(specifier, importer)) ??
-      this.#findFile(this.#findInPackages(specifier, importer))
+      this.#findFile(this.findInPackages(specifier, importer))
     );
   }
 
@@ -67,18 +68,20 @@ export class TypescriptModules {
   }
 
   /** The entry point of a package is usually build output, so the usual source folders are tried too. */
-  #findInPackages(specifier: string, importer: string): readonly string[] {
+  findInPackages(specifier: string, importer: string): readonly string[] {
     const manifests = this.#files.findFiles(importer, /(?:^|\/)package\.json$/).slice(0, maxPackages);
-    for (const path of manifests) {
+    const packages = manifests.flatMap((path) => {
       const { name, types, main } = this.#readJson(path) ?? {};
-      if (typeof name !== 'string' || !`${specifier}/`.startsWith(`${name}/`)) continue;
-      const subpath = specifier.slice(name.length + 1);
-      const entries = subpath === '' ? ['index', ...toStrings([types, main])] : [subpath];
-      return entries
-        .flatMap((entry) => [`src/${entry.replace(/^(?:\.\/)?(?:dist|build|lib)\//, '')}`, entry])
-        .map((entry) => joinPath(path, `../${entry}`));
-    }
-    return [];
+      const isMatch = typeof name === 'string' && `${specifier}/`.startsWith(`${name}/`);
+      return isMatch ? [{ path, name, types, main }] : [];
+    });
+    const [nearest] = nearestFiles(importer, packages);
+    if (nearest === undefined) return [];
+    const subpath = specifier.slice(nearest.name.length + 1);
+    const entries = subpath === '' ? ['index', ...toStrings([nearest.types, nearest.main])] : [subpath];
+    return entries
+      .flatMap((entry) => [`src/${entry.replace(/^(?:\.\/)?(?:dist|build|lib)\//, '')}`, entry])
+      .map((entry) => joinPath(nearest.path, `../${entry}`));
   }
 
   #readJson(path: string): JsonObject | undefined {
