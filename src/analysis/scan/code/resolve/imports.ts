@@ -21,7 +21,7 @@ export interface OutlineIndex {
   findDeclaring(name: string, family: LanguageFamily): readonly Outline[];
   /** Returns the files of the language family that re-export symbols of other files. */
   findReExporting(family: LanguageFamily): readonly Outline[];
-  /** Returns the paths to which an import may resolve, according to `tsconfig.json`, `package.json` or `go.mod`. */
+  /** Returns the possible paths of an import, according to `tsconfig.json`, `package.json` or `go.mod`. */
   expandAlias(specifier: string, importer: string): readonly string[];
 }
 
