@@ -32,6 +32,7 @@ const commonJsModules: readonly string[] = [
   "module.exports = { OTHER: 'decoy' };\nmodule.exports.NAME = VALUE;",
   'Object.assign(module.exports, { NAME: VALUE });',
   'export = { NAME: VALUE };',
+  'class Names { static NAME = VALUE; }\nmodule.exports = Names;',
   "module.exports = require('./object');",
   "module.exports = require('./properties');",
   "module.exports = { ...require('./properties'), ...require('./unrelated') };",
