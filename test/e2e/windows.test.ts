@@ -134,6 +134,35 @@ describe('VS Code window', function () {
     }
   });
 
+  it('offers to apply its schemas after the owner of an attached cluster has started a registry', async () => {
+    const port = await findFreePortRange(2);
+    const startOwner = (...flags: readonly string[]) =>
+      spawn(process.execPath, [cli, 'broker', '--brokers', '1', '--port', String(port), ...flags], {
+        stdio: ['pipe', 'pipe', 'ignore'],
+      });
+    let owner = startOwner();
+    try {
+      await once(owner.stdout, 'data');
+      const clusterFile = { port, brokers: 1, schemas: { 'order-value': 'order.avsc' } };
+      const files = { '.eddy/cluster.json': JSON.stringify(clusterFile), 'order.avsc': '"string"' };
+      workbench = await openWorkbench({}, 'orders.kafka', { files });
+      const { page } = workbench;
+      await openEddy(page);
+      await runCommand(page, 'Eddy: Start Cluster');
+      const row = page.getByRole('treeitem', { name: /^Pending changes: 1/ });
+      await row.getByText('no registry').waitFor();
+      owner.kill();
+      await once(owner, 'exit');
+      owner = startOwner('--schema-registry', String(port + 1));
+      await row.getByText('cluster.json').click();
+      await page.locator('.monaco-dialog-box').getByRole('button', { name: 'Apply', exact: true }).click();
+      await page.locator('.statusbar-item', { hasText: 'Applied .eddy/cluster.json' }).waitFor();
+      await row.waitFor({ state: 'detached' });
+    } finally {
+      owner.kill();
+    }
+  });
+
   it('opens the manual, and ignores project settings and files until the folder is trusted', async () => {
     const port = await findFreePortRange(2);
     const settings = {

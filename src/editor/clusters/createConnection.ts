@@ -27,3 +27,10 @@ export function localProfile(status: ClusterStatus, security: ClusterSecurity): 
     ...(url !== undefined && { schemaRegistry: { url } }),
   };
 }
+
+/** Returns a text that changes if the local cluster needs a new connection. It is empty without a cluster. */
+export function getConnectionKey(profile: ClusterProfile | undefined): string {
+  if (profile === undefined) return '';
+  const registryUrl = profile.id === 'attached' ? profile.schemaRegistry?.url : undefined;
+  return [profile.id, ...profile.bootstrapServers, registryUrl].join(' ');
+}

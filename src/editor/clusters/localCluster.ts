@@ -38,7 +38,7 @@ import { createClusterWorker } from '../../services/threads/controlChannel.ts';
 import type { ClusterConnection } from './clusterAccess.ts';
 import { notifyLifecycle, notifyRestored } from './clusterNotifications.ts';
 import { ClusterProject, type ClusterProjectDependencies } from './clusterProject.ts';
-import { createConnection, localProfile } from './createConnection.ts';
+import { createConnection, getConnectionKey, localProfile } from './createConnection.ts';
 import { EvictionNotifier } from './evictionNotifier.ts';
 import { lifecyclePrompts } from './lifecyclePrompts.ts';
 import { inspectPortConflict, notifyPortConflict } from './portConflict.ts';
@@ -373,7 +373,7 @@ export class LocalCluster implements vscode.Disposable {
       status,
       status.kind === 'running' ? this.#security.internalClient : this.#attachClient,
     );
-    const key = profile === undefined ? '' : `${profile.id} ${profile.bootstrapServers.join(',')}`;
+    const key = getConnectionKey(profile);
     if (status.kind !== 'running' && this.#lastStatusKind === 'running') this.project.cancel();
     if (reconnects || key !== (this.#connection?.key ?? '')) {
       void this.connection?.service.close();
@@ -396,6 +396,7 @@ export class LocalCluster implements vscode.Disposable {
   #controlAttached({ service }: ClusterConnection): AttachedControl {
     return new AttachedControl(service, {
       onChange: () => this.#statusChanged.fire(),
+      onRegistry: (url) => void this.#attachment?.updateRegistry(url, this.#attachClient),
       onError: (reason) => this.#log.warn(`could not read the attached cluster's nodes: ${reason}`),
     });
   }

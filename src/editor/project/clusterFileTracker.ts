@@ -113,7 +113,7 @@ export class ClusterFileTracker implements vscode.Disposable {
 /** A file without changes has a lens too, so that the lines do not move while the user types. */
 function describeComparison(comparison: FileComparison | undefined): vscode.Command {
   const { changes = [], notes = [] } = comparison ?? {};
-  const tooltip = formatPendingChanges({ changes, notes }, vscode.l10n);
+  const tooltip = formatPendingChanges(comparison ?? { changes, notes }, vscode.l10n);
   if (hasDeletingChange({ changes }))
     return createCommand(
       `$(warning) ${vscode.l10n.t('Apply… (changes: {0}, can delete messages)', changes.length)}`,

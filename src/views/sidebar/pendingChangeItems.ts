@@ -16,7 +16,7 @@ export function pendingChangeNodes(
   const { changes, skippedSubjectCount = 0 } = pending;
   if (changes.length + skippedSubjectCount === 0) return [];
   const canDelete = hasDeletingChange(pending);
-  const subject = skippedSubjectCount > 0 ? l10n.t('no schema registry') : 'cluster.json';
+  const subject = skippedSubjectCount > 0 ? l10n.t('no registry') : 'cluster.json';
   return [
     noticeNode('pending', {
       label: l10n.t('Pending changes: {0}', changes.length + skippedSubjectCount),

@@ -3,6 +3,8 @@
  * broker ports are polled. Polling continues while the cluster is down, because it may only be restarting.
  */
 import { isPortClosed } from '../../../base/isPortClosed.ts';
+import type { ClusterSecurity } from '../../../client/model.ts';
+import { findRegistry } from './probe.ts';
 
 export interface AttachedCluster {
   readonly bootstrapServers: readonly string[];
@@ -15,14 +17,14 @@ export interface AttachedCluster {
 const defaultPollIntervalMs = 2_000;
 
 export class AttachedClusterMonitor {
-  readonly cluster: AttachedCluster;
+  cluster: AttachedCluster;
   readonly #onChange: () => void;
   readonly #intervalMs: number;
   #timer: NodeJS.Timeout | undefined;
   #isAlive = true;
   #closed = false;
 
-  /** @param onChange called when the cluster goes down or comes back */
+  /** @param onChange called when the cluster goes down, comes back or has a new registry */
   constructor(cluster: AttachedCluster, onChange: () => void, intervalMs = defaultPollIntervalMs) {
     this.cluster = cluster;
     this.#onChange = onChange;
@@ -32,6 +34,15 @@ export class AttachedClusterMonitor {
 
   get isAlive(): boolean {
     return this.#isAlive;
+  }
+
+  /** Adopts a registry that the owner has started later, if it runs on this machine. Never rejects. */
+  async updateRegistry(reportedUrl: string, security: ClusterSecurity): Promise<void> {
+    if (reportedUrl === this.cluster.schemaRegistry?.url) return;
+    const schemaRegistry = await findRegistry(this.cluster.bootstrapServers, security);
+    if (this.#closed || schemaRegistry === undefined) return;
+    this.cluster = { ...this.cluster, schemaRegistry };
+    this.#onChange();
   }
 
   /** Stops polling. */

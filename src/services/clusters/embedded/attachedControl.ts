@@ -25,6 +25,8 @@ import type { ClusterControl, ServiceStatus } from './clusterControl.ts';
 
 interface ControlListener {
   onChange(): void;
+  /** Called after each change, if the cluster has a schema registry. */
+  onRegistry?(url: string): void;
   /** Called once for a series of failed polls. */
   onError(reason: string): void;
 }
@@ -136,6 +138,7 @@ export class AttachedControl implements ClusterControl {
       if (!this.#isDisposed && !isDeepStrictEqual(next, this.#status)) {
         this.#status = next;
         this.#listener.onChange();
+        if (next.schemaRegistry?.url !== undefined) this.#listener.onRegistry?.(next.schemaRegistry.url);
       }
       return status !== undefined;
     } catch (error) {

@@ -57,12 +57,6 @@ export async function compareClusterFile(
   ];
   const lacksRegistry = embedded === undefined && connection.registry === undefined;
   const skippedSubjectCount = lacksRegistry ? Object.keys(file?.content.schemas ?? {}).length : 0;
-  if (skippedSubjectCount > 0) {
-    const advice = l10n.t(
-      'To start a registry, the owner of the cluster must apply "schemaRegistry": true in its cluster file, or restart eddy broker with --schema-registry 8081.',
-    );
-    return { changes, notes: [...plan.notes, advice], skippedSubjectCount, plan, restart };
-  }
   // The restart can add the registry or the authorizer whose absence the notes report.
-  return { changes, notes: restart === undefined ? plan.notes : [], plan, restart };
+  return { changes, notes: restart === undefined ? plan.notes : [], skippedSubjectCount, plan, restart };
 }

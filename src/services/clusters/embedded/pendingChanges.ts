@@ -76,7 +76,8 @@ export function hasDeletingChange({ changes }: Pick<PendingChanges, 'changes'>):
 }
 
 /** Returns paragraphs for a dialog or a tooltip. The changes that can delete messages come first. */
-export function formatPendingChanges({ changes, notes }: PendingChanges, l10n: Localizer): string {
+export function formatPendingChanges(pending: PendingChanges, l10n: Localizer): string {
+  const { changes, notes, skippedSubjectCount = 0 } = pending;
   const formatList = (heading: string, lines: readonly string[]): readonly string[] => {
     if (lines.length === 0) return [];
     const listed = lines.slice(0, maxListedLines).map((line) => `• ${line}`);
@@ -86,9 +87,16 @@ export function formatPendingChanges({ changes, notes }: PendingChanges, l10n: L
   const select = (canDelete: boolean): readonly string[] =>
     changes.filter(({ canDeleteMessages }) => canDeleteMessages === canDelete).map(({ text }) => text);
   const othersHeading = hasDeletingChange({ changes }) ? l10n.t('Other changes:') : l10n.t('Changes:');
-  return [
+  const paragraphs = [
     ...formatList(l10n.t('These changes can delete messages permanently:'), select(true)),
     ...formatList(othersHeading, select(false)),
     ...formatList(l10n.t('Cannot be applied:'), notes),
-  ].join('\n\n');
+  ];
+  if (skippedSubjectCount > 0)
+    paragraphs.push(
+      l10n.t(
+        'To start a registry, the owner of the cluster must apply "schemaRegistry": true in its cluster file, or restart eddy broker with --schema-registry 8081.',
+      ),
+    );
+  return paragraphs.join('\n\n');
 }

@@ -57,7 +57,7 @@ export async function findRegistry(
 ): Promise<ProbedCluster['schemaRegistry']> {
   for (const server of servers) {
     const cluster = await probeCluster(server, security);
-    if (cluster !== undefined) return cluster.schemaRegistry;
+    if (cluster !== undefined) return isThisMachine(cluster.machine) ? cluster.schemaRegistry : undefined;
   }
   return undefined;
 }

@@ -12,6 +12,7 @@ import { startCluster } from '../../../../src/cluster/server/startCluster.ts';
 import { MemoryFileStore } from '../../../../src/cluster/server/storage/memoryFileStore.ts';
 import { defaultConvention } from '../../../../src/formats/naming/convention.ts';
 import { findViolation } from '../../../../src/formats/naming/policy.ts';
+import { AttachedClusterMonitor } from '../../../../src/services/clusters/embedded/attachedClusterMonitor.ts';
 import { findRegistry } from '../../../../src/services/clusters/embedded/probe.ts';
 import { temporaryDirectory } from '../../../unit/cluster/server/storage/temporaryDirectory.ts';
 
@@ -168,6 +169,17 @@ describe('the embedded schema registry', () => {
     assert.equal((await register('a', 'x'.repeat(1_100_000))).error_code, 42209);
     assert.equal((await register('a', 'x'.repeat(5_000_000))).error_code, 413);
     assert.deepEqual(await send('GET', '/subjects', undefined, { host: 'localhost:8081' }), []);
+  });
+
+  it('is adopted once by an attached window, if the owner starts it later', async () => {
+    await start();
+    let changeCount = 0;
+    const monitor = new AttachedClusterMonitor({ bootstrapServers: addresses(), owner: 'x' }, () => {
+      changeCount += 1;
+    });
+    for (const _poll of [1, 2]) await monitor.updateRegistry(server.schemaRegistry?.url ?? '', {});
+    monitor.close();
+    assert.deepEqual([monitor.cluster.schemaRegistry, changeCount], [server.schemaRegistry, 1]);
   });
 
   it('is discoverable through the brokers, which start without it if its port is in use', async () => {

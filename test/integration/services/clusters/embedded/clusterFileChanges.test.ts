@@ -93,10 +93,12 @@ describe('a changed cluster file', () => {
       const project = { file: undefined, findRestartReason: () => undefined };
       const attached = { connection: { service }, embedded: undefined, control: server, project };
       const comparison = await compareClusterFile(attached, toFile(content), englishLocalizer);
+      // The lens and the dialog count the notes, so the advice must not be one.
+      assert.doesNotMatch(comparison?.notes.join() ?? '', /owner/);
       return pendingChangeNodes(comparison, englishLocalizer).map(({ view }) => view);
     };
     const [row] = await listRows({ schemas: { 'orders-value': 'order.avsc', 'bills-value': 'bill.avsc' } });
-    assert.deepEqual([row?.label, row?.description], ['Pending changes: 2', 'no schema registry']);
+    assert.deepEqual([row?.label, row?.description], ['Pending changes: 2', 'no registry']);
     assert.match(String(row?.tooltip), /owner.*"schemaRegistry": true.*--schema-registry/);
     // The other project's topic configs are no reason for a row.
     assert.deepEqual(await listRows({ topics: { orders: {} } }), []);
