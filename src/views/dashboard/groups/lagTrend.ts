@@ -76,8 +76,8 @@ function compareCycles(samples: Samples, columns: readonly number[], cycleMs: nu
 }
 
 /**
- * Compares the rates at which whole batches arrive and are committed. The peaks alone are not enough. Those of
- * a constant backlog move if the two cycles differ, and they follow a change of direction late.
+ * Compares the rates at which whole batches arrive and are committed. The peaks alone are not enough. Those
+ * of a constant backlog move if the two cycles differ, and they follow a change of direction late.
  */
 function compareBatches(samples: Samples, columns: readonly number[], cycleMs: number): LagTrend['kind'] {
   const measureRate = (field: 'ends' | 'committed', column: number): number => {
