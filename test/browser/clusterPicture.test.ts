@@ -173,6 +173,11 @@ describe('the picture of the Cluster view', () => {
     const name = new RegExp(`^P0 offline, end offset ${high}, \\d+ behind$`);
     await broker(victim).getByTitle(name).waitFor();
     await capture(page, 'cluster-after-kill');
+    await page.setViewportSize({ width: 500, height: 620 });
+    await broker(victim)
+      .getByRole('button', { name: /^P0 offline \d+ \d+ behind$/ })
+      .waitFor();
+    await assertReadable(page);
   });
 
   it('stays readable without a majority, and marks the group as last known', async () => {
