@@ -98,6 +98,16 @@ describe('lesson checks', () => {
     assert.match(checkWithLeader(2), /^completed: Broker 2 .* the leader again/);
   });
 
+  it('names the controller only after a second election has become unlikely', () => {
+    const lesson = controllerLesson(englishLocalizer);
+    const elections = [{ controller: 1 }, { seconds: 4, controller: 2 }];
+    assert.match(runCheck(lesson, 3, createHistory(elections)), /^waiting/);
+    assert.match(
+      runCheck(lesson, 3, createHistory([...elections, { seconds: 7, controller: 2 }])),
+      /^completed: The majority elected broker 2/,
+    );
+  });
+
   it('names the current leader if it moves before the kill', () => {
     const history = createHistory([{ leaders: [3] }, { seconds: 1, leaders: [1] }]);
     assert.equal(leaderLesson(englishLocalizer).steps[0]?.action(history)?.label, 'Kill broker 1');
