@@ -75,6 +75,17 @@ describe('the Cluster view', () => {
     await findInSection('Metadata');
   });
 
+  it("wraps the descriptions in a broker's menu", async () => {
+    const { page } = cluster;
+    await openView(page, 'Cluster');
+    await button(page, 'Actions for broker 1').click();
+    const menu = page.getByRole('menu', { name: 'Actions for broker 1' });
+    await menu.waitFor();
+    const overflow = await menu.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth);
+    await button(page, 'Actions for broker 1').click();
+    assert.equal(overflow, 0);
+  });
+
   it('lists the faults of the page, of standard input and of another process in the timeline', async () => {
     const { page, eddy } = cluster;
     await showSection('Timeline');
