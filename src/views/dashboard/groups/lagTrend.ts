@@ -22,6 +22,12 @@ export interface TrendPartition {
   readonly isWorking: boolean;
 }
 
+interface PartitionCycle {
+  readonly column: number;
+  /** The longer of the times between commits and between published batches. */
+  readonly cycleMs: number;
+}
+
 type Samples = readonly LagSample[];
 
 /** Returns the trend of the total lag of the partitions at the last sample. */
@@ -32,26 +38,40 @@ export function computeLagTrend(history: Samples, partitions: readonly TrendPart
   );
   if (samples.length < 2 || known.length === 0) return { kind: 'unknown' };
   const minMs = samples.at(-1)?.isConnected ? minSparseCycleMs : minCycleMs;
-  const columns: number[] = [];
-  let cycleMs = minMs;
-  for (const partition of known) {
-    const { column } = partition;
-    if (samples.at(-1)?.lags[column] === 0) continue;
-    const ownCycleMs = Math.max(
-      minMs,
-      measureCommitCycleMs(samples, partition),
-      measurePublishCycleMs(samples, column),
-    );
-    // The lag of such a partition depends only on the moment of the sample.
-    if (isKeepingUp(takeCycle(samples, ownCycleMs + minCycleMs), column)) continue;
-    columns.push(column);
-    cycleMs = Math.max(cycleMs, ownCycleMs);
-  }
-  return { kind: columns.length === 0 ? 'steady' : compareCycles(samples, columns, cycleMs) };
+  const lagging = known
+    .filter(({ column }) => samples.at(-1)?.lags[column] !== 0)
+    .map((partition) => ({
+      column: partition.column,
+      cycleMs: Math.max(
+        minMs,
+        measureCommitCycleMs(samples, partition),
+        measurePublishCycleMs(samples, partition.column),
+      ),
+    }));
+  // The lag of a partition that keeps up depends only on the moment of the sample.
+  const behind = lagging.filter(
+    ({ column, cycleMs }) => !isKeepingUp(takeCycle(samples, cycleMs + minCycleMs), column),
+  );
+  const kind = behind.length === 0 ? 'steady' : compareCycles(samples, behind);
+  const mayHideRise = kind === 'steady' && behind.length < lagging.length;
+  return { kind: mayHideRise && hasRisenTwice(samples, lagging) ? 'rising' : kind };
+}
+
+/** Detects a small backlog that grows. A single late commit raises the lag in only one cycle. */
+function hasRisenTwice(samples: Samples, partitions: readonly PartitionCycle[]): boolean {
+  if (compareCycles(samples, partitions) !== 'rising') return false;
+  const { length } = takeCycle(samples, getLongestCycleMs(partitions));
+  return compareCycles(samples.slice(0, 1 - length), partitions) === 'rising';
+}
+
+function getLongestCycleMs(partitions: readonly PartitionCycle[]): number {
+  return partitions.reduce((longestMs, { cycleMs }) => Math.max(longestMs, cycleMs), 0);
 }
 
 /** The lag has a direction if its highest and its lowest value have both moved since the previous cycle. */
-function compareCycles(samples: Samples, columns: readonly number[], cycleMs: number): LagTrend['kind'] {
+function compareCycles(samples: Samples, partitions: readonly PartitionCycle[]): LagTrend['kind'] {
+  const columns = partitions.map(({ column }) => column);
+  const cycleMs = getLongestCycleMs(partitions);
   const sum = (cycle: Samples, field: 'lags' | 'ends' | 'committed'): number[] =>
     cycle.map((sample) =>
       columns.reduce((total, column) => total + (sample[field][column] ?? Number.NaN), 0),

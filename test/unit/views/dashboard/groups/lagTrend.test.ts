@@ -83,6 +83,16 @@ describe('computeLagTrend', () => {
           }
       });
 
+  it('rises early if a consumer commits every second, and is slightly too slow', () => {
+    const traffic = { publishEvery: 1, commitEvery: 1, burst: 0, getSpeed: () => 7.5 };
+    assert.deepEqual(listArrows(traffic, 8), ['rising']);
+  });
+
+  it('does not rise if a healthy consumer falls behind by one second only once', () => {
+    const getSpeed = (second: number): number => (second === 50 ? 0 : 10);
+    assert.deepEqual(listArrows({ publishEvery: 1, commitEvery: 1, burst: 0, getSpeed }, 0), ['none']);
+  });
+
   it('does not mistake an outage of the consumer for its commit interval', () => {
     const getSpeed = (second: number): number => (second > 60 && second <= 120 ? 0 : 13);
     assert.deepEqual(listArrows({ publishEvery: 1, commitEvery: 5, burst: 0, getSpeed }, 135), ['falling']);
