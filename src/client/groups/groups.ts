@@ -57,7 +57,9 @@ export async function listGroups(
   if (lists.length === 0 && failure !== undefined) {
     throw failure.reason;
   }
-  const groups = lists.flat().toSorted((a, b) => (a.groupId < b.groupId ? -1 : 1));
+  // A former coordinator lists its groups until it has received the new metadata.
+  const groupsById = new Map(lists.flat().map((group) => [group.groupId, group]));
+  const groups = [...groupsById.values()].sort((a, b) => (a.groupId < b.groupId ? -1 : 1));
   return { groups, isPartial: failure !== undefined };
 }
 

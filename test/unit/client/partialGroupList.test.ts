@@ -1,4 +1,4 @@
-/** Tests the group list of a cluster in which one broker returns an error. */
+/** Tests the group list of a cluster in which one broker returns an error or an outdated list. */
 import assert from 'node:assert/strict';
 import { assessLists } from '../../../src/client/assessLists.ts';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
@@ -33,6 +33,29 @@ describe('a group list that lacks the part of one broker', () => {
       assert.equal(assess(), 'unavailable');
       await client.polling.listGroups('all');
       assert.equal(assess(), 'complete');
+    } finally {
+      await client.close();
+      broker.close();
+    }
+  });
+});
+
+describe('a group list during a change of the coordinator', () => {
+  it('has each group once, although two brokers list it', async () => {
+    const group = { groupId: 'billing', protocolType: 'consumer', groupState: 'Stable' };
+    const broker: FakeBroker = await FakeBroker.start(
+      handleApi(metadataApi, 9, () => {
+        const metadata = broker.metadata('orders');
+        return { ...metadata, brokers: metadata.brokers.flatMap((node) => [node, { ...node, nodeId: 2 }]) };
+      }),
+      handleApi(listGroupsApi, 4, () => ({ errorCode: 0, groups: [group] })),
+    );
+    const client = new ClusterClient({ profile: { id: 'x', name: 'x', bootstrapServers: [broker.address] } });
+    try {
+      assert.deepEqual(
+        (await client.groups()).map(({ groupId }) => groupId),
+        ['billing'],
+      );
     } finally {
       await client.close();
       broker.close();
