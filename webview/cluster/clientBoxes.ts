@@ -65,9 +65,10 @@ function renderConsumer(consumer: PictureConsumer, group: PictureGroup, topic: s
 /** The marker of a single partition identifies its arrow where arrows cross. */
 function renderSymbol({
   warning,
+  isKilled,
   partitions: [first, second],
 }: PictureConsumer): TemplateResult | typeof nothing {
-  if (warning !== null) return icon('warning', 'warn');
+  if (warning !== null || isKilled) return icon('warning', 'warn');
   return first !== undefined && second === undefined ? renderPartitionMarker(first) : nothing;
 }
 

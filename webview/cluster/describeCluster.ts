@@ -40,6 +40,9 @@ export function describeReaders({ group, partitionCount }: TopicPicture): Cluste
     const text = l10n.t('The group coordinator is not responding. This is the last known state.');
     return { text, severity: 'warn' };
   }
+  const killed = group.consumers.find(({ isKilled }) => isKilled);
+  if (killed !== undefined)
+    return { text: `${killed.name}: ${l10n.t('killed, session not expired yet')}`, severity: 'warn' };
   const text = describeAssignment(group, partitionCount);
   // The assignment already describes a rebalance and a stopped group.
   const status = group.state === 'stable' && group.ownerCount > 0 ? group.notableStatus : undefined;

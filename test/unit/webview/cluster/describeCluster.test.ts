@@ -35,6 +35,15 @@ const stableGroup: Partial<PictureGroup> = {
   ownerCount: 3,
   idleCount: 0,
   ownedPartitionCount: 3,
+  consumers: [],
+};
+const killed = {
+  name: 'practice-1',
+  partitions: [0],
+  isKilled: true,
+  lag: 9,
+  isApproximate: false,
+  warning: null,
 };
 
 function format(sentence: ClusterSentence | undefined): string | undefined {
@@ -92,6 +101,7 @@ describe('describeReaders', () => {
       [{ state: 'rebalancing', ownerCount: 0, idleCount: 3 }, 'The group is rebalancing'],
       [{ state: 'stale' }, '[warn] The group coordinator is not responding. This is the last known state.'],
       [{ notableStatus: 'slow or blocked' }, 'Each consumer reads one partition · slow or blocked'],
+      [{ idleCount: 2, consumers: [killed] }, '[warn] practice-1: killed, session not expired yet'],
       [{ warning: 'stuck' }, '[warn] Each consumer reads one partition · stuck'],
       [{ warning: 'stuck', problemPartition: 0 }, '[warn] Each consumer reads one partition · P0: stuck'],
     ];
