@@ -42,7 +42,12 @@ describe('a group list that lacks the part of one broker', () => {
 
 describe('a group list during a change of the coordinator', () => {
   it('has each group once, although two brokers list it', async () => {
-    const group = { groupId: 'billing', protocolType: 'consumer', groupState: 'Stable', groupType: 'classic' };
+    const group = {
+      groupId: 'billing',
+      protocolType: 'consumer',
+      groupState: 'Stable',
+      groupType: 'classic',
+    };
     const broker: FakeBroker = await FakeBroker.start(
       handleApi(metadataApi, 9, () => {
         const metadata = broker.metadata('orders');
