@@ -5,7 +5,7 @@
 
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
-import { learnTopic } from '../../../../src/views/learn/lesson.ts';
+import { learnGroup, learnTopic } from '../../../../src/views/learn/lesson.ts';
 import { controllerLesson } from '../../../../src/views/learn/lessons/controller.ts';
 import { coordinatorLesson } from '../../../../src/views/learn/lessons/coordinator.ts';
 import { keysLesson } from '../../../../src/views/learn/lessons/keys.ts';
@@ -15,10 +15,11 @@ import { namesLesson } from '../../../../src/views/learn/lessons/names.ts';
 import { partitionsLesson } from '../../../../src/views/learn/lessons/partitions.ts';
 import { resumingLesson } from '../../../../src/views/learn/lessons/resuming.ts';
 import { sharingLesson } from '../../../../src/views/learn/lessons/sharing.ts';
-import { createHistory, createSnapshot, runCheck } from './lessonFixtures.ts';
+import { createHistory, createSnapshot, runCheck, type SnapshotOptions } from './lessonFixtures.ts';
 
 const killed = (nodeId: number, at: number) =>
   ({ type: 'nodeAction', at, request: { type: 'killNode', nodeId } }) as const;
+const firstKilled = ['killed', 'running', 'running'] as const;
 const fiveMembers = { a: [0], b: [1], c: [2], d: [], e: [] };
 const read = (partition: number, first: number, next: number) => ({
   topic: learnTopic,
@@ -146,6 +147,36 @@ describe('lesson checks', () => {
     );
   });
 
+  it("reports a key's own partition, also if the user selected another one", () => {
+    for (const partition of [0, 1, 2]) {
+      const history = createHistory([{}, { written: [{ key: 'anna', partition, offset: 0 }] }]);
+      assert.match(runCheck(keysLesson(englishLocalizer), 3, history), /always belongs to partition 1\./);
+    }
+  });
+
+  it('measures the growth of the lag only after the first commit', () => {
+    const members = { a: [0] };
+    const joined = { ends: [100], waiting: 0, members };
+    const reading = (seconds: number, end: number) => ({ seconds, ends: [end], committed: [10], members });
+    const check = (...states: SnapshotOptions[]) =>
+      runCheck(lagLesson(englishLocalizer), 2, createHistory(states));
+    assert.equal(check(joined, reading(4, 220)), 'waiting: ');
+    assert.match(check(joined, reading(4, 220), reading(8, 340)), /grew from 210 to 330 in 4 s/);
+  });
+
+  it('measures the catch-up from the highest lag, and not from the start of the step', () => {
+    const members = { a: [0], b: [1], c: [2] };
+    const at = (seconds: number, lag: number) => ({
+      seconds,
+      ends: [lag, 0, 0],
+      committed: [0, 0, 0],
+      members,
+    });
+    const history = createHistory([at(0, 100), at(20, 300), at(26, 12)]);
+    assert.match(runCheck(lagLesson(englishLocalizer), 3, history), /caught up in 6 s/);
+    assert.match(runCheck(sharingLesson(englishLocalizer), 2, history), /from 300 to 12 in 6 s/);
+  });
+
   it('measures lag over several seconds', () => {
     const lesson = lagLesson(englishLocalizer);
     const at = (seconds: number, end: number, committed: number) => ({
@@ -207,6 +238,30 @@ describe('lesson checks', () => {
     );
   });
 
+  it('accepts the kill of an owner after the kill of an idle consumer', () => {
+    const killedConsumers = (...names: string[]) => names.map((name) => ({ name, isKilled: true, read: [] }));
+    const history = createHistory([
+      { members: fiveMembers },
+      { seconds: 1, members: fiveMembers, consumers: killedConsumers('d') },
+      { seconds: 3, members: fiveMembers, consumers: killedConsumers('d', 'a') },
+      { seconds: 13, members: { b: [1], c: [2], e: [0] } },
+    ]);
+    assert.match(
+      runCheck(sharingLesson(englishLocalizer), 4, history),
+      /^completed: e got partition 0 after 10 s/,
+    );
+  });
+
+  it('reports the resumed offset of the partition that the previous result named', () => {
+    const stopped = { committed: [7, 8, 9], members: {} };
+    const check = (...ranges: ReturnType<typeof read>[]) => {
+      const consumers = [{ name: 'a', isKilled: false, read: ranges }];
+      return runCheck(resumingLesson(englishLocalizer), 2, createHistory([stopped, { consumers }]));
+    };
+    assert.match(check(read(2, 9, 12)), /^waiting/);
+    assert.match(check(read(2, 9, 12), read(0, 7, 8)), /^completed: It continued at offset 7 of partition 0/);
+  });
+
   it('counts duplicates from the offset at which the next consumer resumed', () => {
     const lesson = resumingLesson(englishLocalizer);
     const first = { name: 'a', isKilled: true, read: [read(0, 10, 24)] };
@@ -259,6 +314,65 @@ describe('lesson checks', () => {
         createHistory([{ members: fiveMembers }, { nodes: down('killed', 3) }]),
       ),
       /^offTrack/,
+    );
+  });
+
+  it('skips the new leaders of other partitions', () => {
+    const move = { type: 'leader', at: 905, before: 1, why: 'heartbeatTimeout' } as const;
+    const history = createHistory(
+      [{}, { nodes: firstKilled }],
+      [
+        killed(1, 5),
+        { ...move, leader: 2, partitions: ['payments-0', `${learnTopic}-1`] },
+        { ...move, leader: 3, partitions: [`${learnTopic}-0`] },
+      ],
+    );
+    assert.match(
+      runCheck(leaderLesson(englishLocalizer), 1, history),
+      /^completed: Broker 3 became the leader/,
+    );
+  });
+
+  it('reports a rebalance only after the group has been read again', () => {
+    const reason = { type: 'memberLeft', memberIds: ['c'], clientReason: null } as const;
+    const event = { type: 'rebalance', at: 2_000, groupId: learnGroup, generation: 1, reason } as const;
+    const left = { type: 'group', at: event.at, event } as const;
+    const check = (now: SnapshotOptions) =>
+      runCheck(coordinatorLesson(englishLocalizer), 1, createHistory([{}, now], [left]));
+    assert.equal(check({ seconds: 1, members: { a: [0], b: [1], c: [2] } }), 'waiting: ');
+    assert.match(check({ seconds: 3, members: { a: [0, 1], b: [2] } }), /^completed: .* broker 1 started/);
+  });
+
+  it('accepts a new coordinator with the same or later offsets', () => {
+    const before = { members: fiveMembers, ends: [9, 9, 9], committed: [5, 5, 5] };
+    const check = (...committed: number[]) => {
+      const now = { ...before, seconds: 2, nodes: firstKilled, coordinator: 2, committed };
+      return runCheck(coordinatorLesson(englishLocalizer), 2, createHistory([before, now], [killed(1, 5)]));
+    };
+    assert.match(check(5, 4, 5), /^waiting/);
+    assert.match(check(5, 8, 5), /^completed: Broker 2 took over/);
+  });
+
+  it('skips an election that preceded the kill of the controller', () => {
+    const history = createHistory(
+      [{ controller: 2 }, { seconds: 1 }, { seconds: 3, nodes: firstKilled }],
+      [
+        { type: 'controller', at: 500, nodeId: 1, before: 2 },
+        killed(1, 2_000),
+        { type: 'controller', at: 2_700, nodeId: 3, before: 1 },
+      ],
+    );
+    assert.match(
+      runCheck(controllerLesson(englishLocalizer), 1, history),
+      /Broker 3 was elected after 700 ms/,
+    );
+  });
+
+  it('does not name the controller from metadata that was read without a majority', () => {
+    const history = createHistory([{}, { seconds: 4, withoutMajority: true }]);
+    assert.equal(
+      runCheck(controllerLesson(englishLocalizer), 3, history),
+      'waiting: No controller is elected yet.',
     );
   });
 

@@ -20,11 +20,14 @@ export interface SnapshotOptions {
   readonly isr?: readonly number[];
   readonly ends?: readonly number[];
   readonly committed?: readonly number[];
+  /** The waiting messages of each partition. Eddy can count them before the first commit. */
+  readonly waiting?: number;
   /** The partitions of each member, by name. */
   readonly members?: Readonly<Record<string, readonly number[]>>;
   readonly state?: string;
   readonly coordinator?: number;
   readonly controller?: number;
+  readonly withoutMajority?: boolean;
   readonly nodes?: readonly NodeState[];
   readonly consumers?: LessonSnapshot['consumers'];
   readonly written?: LessonSnapshot['written'];
@@ -53,7 +56,7 @@ export function createSnapshot(options: SnapshotOptions): LessonSnapshot {
     at: seconds * 1_000,
     reading: {
       at: seconds * 1_000,
-      withoutMajority: false,
+      withoutMajority: options.withoutMajority ?? false,
       cluster: {
         clusterId: 'c',
         controllerId: controller,
@@ -73,10 +76,10 @@ export function createSnapshot(options: SnapshotOptions): LessonSnapshot {
 }
 
 function createGroup(
-  { members = {}, committed, state, coordinator }: SnapshotOptions,
+  { members = {}, committed, waiting, state, coordinator }: SnapshotOptions,
   ends: readonly number[],
 ): GroupDetail {
-  return withProgress({
+  const group: GroupDetail = {
     groupId: learnGroup,
     state: state ?? (Object.keys(members).length === 0 ? 'Empty' : 'Stable'),
     protocolType: 'consumer',
@@ -98,7 +101,8 @@ function createGroup(
       removed: 0,
       memberId: undefined,
     })),
-  });
+  };
+  return withProgress(group, waiting === undefined ? {} : { waiting });
 }
 
 /** Returns the history of a step. The first state is the one in which the step opened. */
