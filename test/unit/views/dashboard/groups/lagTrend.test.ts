@@ -83,6 +83,32 @@ describe('computeLagTrend', () => {
           }
       });
 
+  // The published and the committed rate must differ by more than a tenth of the committed rate.
+  for (const [speed, arrow] of [
+    [8.9, 'rising'],
+    [9.2, 'none'],
+    [11, 'none'],
+    [11.3, 'falling'],
+  ] as const)
+    it(`shows the arrow "${arrow}" if a consumer with a backlog handles ${speed} of 10 messages`, () => {
+      const traffic = { publishEvery: 1, commitEvery: 5, burst: 9_000, getSpeed: () => speed };
+      assert.deepEqual(listArrows(traffic, 20), [arrow]);
+    });
+
+  it('shows no arrow for a small difference if publishes and commits have different cycles', () => {
+    const traffic = { publishEvery: 5, commitEvery: 12, burst: 9_000, getSpeed: () => 10.9 };
+    assert.deepEqual(listArrows(traffic, 60), ['none']);
+  });
+
+  for (const speeds of [
+    [12, 8],
+    [8.5, 10, 11.5],
+  ])
+    it(`shows no arrow for a constant backlog if the speed varies between ${speeds.join(', ')}`, () => {
+      const getSpeed = (second: number): number => speeds[Math.floor(second / 5) % speeds.length] ?? 0;
+      assert.deepEqual(listArrows({ publishEvery: 1, commitEvery: 5, burst: 9_000, getSpeed }, 20), ['none']);
+    });
+
   it('rises early if a consumer commits every second, and is slightly too slow', () => {
     const traffic = { publishEvery: 1, commitEvery: 1, burst: 0, getSpeed: () => 7.5 };
     assert.deepEqual(listArrows(traffic, 8), ['rising']);
