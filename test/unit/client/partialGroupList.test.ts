@@ -41,25 +41,30 @@ describe('a group list that lacks the part of one broker', () => {
 });
 
 describe('a group list during a change of the coordinator', () => {
-  it('has each group once, although two brokers list it', async () => {
-    const group = {
-      groupId: 'billing',
+  it('has each group once and in order, although two brokers list one of them', async () => {
+    const toGroup = (groupId: string, groupState = 'Stable') => ({
+      groupId,
       protocolType: 'consumer',
-      groupState: 'Stable',
+      groupState,
       groupType: 'classic',
-    };
+    });
+    // The former coordinator has an outdated state. Group IDs are case-sensitive.
+    const lists = [
+      [toGroup('shipping'), toGroup('billing')],
+      [toGroup('billing', 'PreparingRebalance'), toGroup('Billing')],
+    ];
     const broker: FakeBroker = await FakeBroker.start(
       handleApi(metadataApi, 9, () => {
         const metadata = broker.metadata('orders');
         return { ...metadata, brokers: metadata.brokers.flatMap((node) => [node, { ...node, nodeId: 2 }]) };
       }),
-      handleApi(listGroupsApi, 4, () => ({ errorCode: 0, groups: [group] })),
+      handleApi(listGroupsApi, 4, () => ({ errorCode: 0, groups: lists.shift() ?? [] })),
     );
     const client = new ClusterClient({ profile: { id: 'x', name: 'x', bootstrapServers: [broker.address] } });
     try {
       assert.deepEqual(
         (await client.groups()).map(({ groupId }) => groupId),
-        ['billing'],
+        ['Billing', 'billing', 'shipping'],
       );
     } finally {
       await client.close();
