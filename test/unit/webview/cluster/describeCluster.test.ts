@@ -37,14 +37,15 @@ const stableGroup: Partial<PictureGroup> = {
   ownedPartitionCount: 3,
   consumers: [],
 };
-const killed = {
+const running = {
   name: 'practice-1',
   partitions: [0],
-  isKilled: true,
+  isKilled: false,
   lag: 9,
   isApproximate: false,
   warning: null,
 };
+const killed = { ...running, name: 'practice-2', partitions: [1], isKilled: true };
 
 function format(sentence: ClusterSentence | undefined): string | undefined {
   return sentence?.severity === undefined ? sentence?.text : `[${sentence.severity}] ${sentence.text}`;
@@ -101,7 +102,11 @@ describe('describeReaders', () => {
       [{ state: 'rebalancing', ownerCount: 0, idleCount: 3 }, 'The group is rebalancing'],
       [{ state: 'stale' }, '[warn] The group coordinator is not responding. This is the last known state.'],
       [{ notableStatus: 'slow or blocked' }, 'Each consumer reads one partition · slow or blocked'],
-      [{ idleCount: 2, consumers: [killed] }, '[warn] practice-1: killed, session not expired yet'],
+      [{ idleCount: 2, consumers: [running, killed] }, '[warn] practice-2: killed, session not expired yet'],
+      [
+        { state: 'stale', consumers: [killed] },
+        '[warn] The group coordinator is not responding. This is the last known state.',
+      ],
       [{ warning: 'stuck' }, '[warn] Each consumer reads one partition · stuck'],
       [{ warning: 'stuck', problemPartition: 0 }, '[warn] Each consumer reads one partition · P0: stuck'],
     ];

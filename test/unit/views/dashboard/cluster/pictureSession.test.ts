@@ -53,6 +53,7 @@ class PicturePage {
   };
   readonly pictures: (TopicPicture | null)[] = [];
   readonly queries: string[] = [];
+  readonly practiceConsumers = new Map<string, { killed: boolean }>();
   readonly session: ClusterSession;
   clients: readonly ClientSummary[] = [];
   /** The end offset of every leader. Without it, the query for the replicas fails. */
@@ -89,7 +90,7 @@ class PicturePage {
     const dependencies = {
       l10n: englishFormatter,
       live: this.live,
-      practice: { getConsumerInfo: () => new Map() },
+      practice: { getConsumerInfo: () => this.practiceConsumers },
       embedded: () => undefined,
       control: () => (location === 'local' ? this.#control : undefined),
     };
@@ -128,6 +129,20 @@ class PicturePage {
 }
 
 describe('PictureSession on a local cluster', () => {
+  it('marks only the practice consumer that was killed', async () => {
+    const page = new PicturePage('local');
+    page.practiceConsumers.set('a', { killed: false }).set('b', { killed: true });
+    const group = createGroup({ members: [createMember('a', [0, 1]), createMember('b', [2])] });
+    const picture = await page.show({ groups: [group] });
+    assert.deepEqual(
+      picture?.group?.consumers.map(({ name, isKilled }) => [name, isKilled]),
+      [
+        ['a', false],
+        ['b', true],
+      ],
+    );
+  });
+
   let page: PicturePage;
   beforeEach(() => {
     page = new PicturePage('local');
