@@ -226,6 +226,8 @@ export interface Declaration {
   readonly isAbstract?: boolean | undefined;
   /** True if this is an assignment to a symbol that is declared elsewhere. */
   readonly isAssignment?: true | undefined;
+  /** True for a JavaScript variable or parameter, which hides an import of the same name. */
+  readonly hidesImport?: true | undefined;
   /** The offset at which the declaring node ends. `readProgram` sets it. */
   readonly end?: number;
   /**
@@ -270,6 +272,8 @@ export interface Import {
 export interface ModuleBinding {
   readonly specifier: string;
   readonly members: readonly string[];
+  /** The function around a `require`. Without it, the import is visible in the whole file. */
+  readonly scope?: Pick<Declaration, 'from' | 'to'> | undefined;
 }
 
 /** The name of the declaration for `module.exports = …`. */

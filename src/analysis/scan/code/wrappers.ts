@@ -91,7 +91,7 @@ function callsWrapper(call: Call, wrapper: WrapperSink, file: OpenFile, types: T
   const { owner, supertypes } = wrapper;
   const { scopes, externalSymbols } = file;
   const isDeclaredInWrapperFile = (name: string, memberName?: string): boolean =>
-    externalSymbols.locateSymbol(name, memberName).some(({ path }) => path === wrapper.path);
+    externalSymbols.locateSymbol(name, memberName, call.offset).some(({ path }) => path === wrapper.path);
   if (owner === undefined) {
     const root = findChainRoot(callee);
     return (

@@ -7,7 +7,7 @@ import { addTo } from '../../../base/multimap.ts';
 import type { Excerpt } from '../../scan/code/excerpt.ts';
 import type { Language } from '../../scan/code/language.ts';
 import { aliasKeyPrefix, fileKeyPrefix, wholeProjectKey } from '../../scan/code/resolve/dependencies.ts';
-import type { OutlineIndex } from '../../scan/code/resolve/imports.ts';
+import { installedPackage, type OutlineIndex } from '../../scan/code/resolve/imports.ts';
 import { getLanguageFamily, type LanguageFamily, type Outline } from '../../scan/code/resolve/outline.ts';
 import type { ParsedFile, Project, Resolution } from '../../scan/code/resolve/project.ts';
 import { SymbolTable } from '../../scan/code/resolve/symbolTable.ts';
@@ -119,10 +119,10 @@ export class FolderPrograms implements Project {
 
   #expandAlias(specifier: string, importer: string): readonly string[] {
     if (getLanguageFamily(importer) === 'go') return this.#goImports.findFolders(specifier, importer);
-    return [
-      ...this.#modules.expandAlias(specifier, importer),
-      ...this.#modules.findInPackages(specifier, importer),
-    ];
+    const aliases = this.#modules.expandAlias(specifier, importer);
+    const packages = this.#modules.findInPackages(specifier, importer);
+    const isInstalled = packages.length === 0 && this.#modules.isDependency(specifier, importer);
+    return isInstalled ? [...aliases, installedPackage] : [...aliases, ...packages];
   }
 
   #parse(path: string): ParsedFile | undefined {

@@ -40,6 +40,9 @@ const commonJsModules: readonly string[] = [
   "const { NAME } = require('./object');\nmodule.exports = { NAME };",
   "const { OLD } = require('./renamed');\nmodule.exports = { NAME: OLD };",
   "exports.NAME = require('./object').NAME;",
+  "const NAME = VALUE;\nfunction f() { const { OTHER: NAME } = require('./unrelated'); }\nmodule.exports = { NAME };",
+  "(function () {\n  const { NAME } = require('./object');\n  module.exports = { NAME };\n})();",
+  "export const OTHER = 'decoy';\nconst NAME = 'decoy';\nmodule.exports = { NAME: VALUE };",
 ];
 const esModules: readonly string[] = [
   'export const NAME = VALUE;',
@@ -52,6 +55,8 @@ const esModules: readonly string[] = [
   "export { OLD as NAME } from './renamed';",
   "export { default as NAME } from './unnamed';",
   "import { NAME } from './named';\nexport { NAME };",
+  "export const NAME = VALUE;\nmodule.exports = { OTHER: 'decoy' };",
+  "const NAME = VALUE;\nexport { NAME };\nif (typeof module !== 'undefined') module.exports = api;",
 ];
 const innerModules: Files = {
   object: 'module.exports = { NAME: VALUE };',
@@ -98,6 +103,14 @@ describe('the export and import forms of JavaScript', () => {
   async function listArrows(files: Files): Promise<readonly string[]> {
     const { uses } = await scan(files);
     return uses.flatMap(({ role, name, path }) => (role ? [`${path} ${role} ${name || '?'}`] : [])).sort();
+  }
+
+  async function listTopicsAndGroups(files: Files): Promise<string> {
+    const uses = (await scan(files)).uses.filter(({ role }) => role === 'reads');
+    const found = uses.map(
+      ({ name, groupId }) => `${name || '?'} ${groupId && 'value' in groupId ? groupId.value : '?'}`,
+    );
+    return found.sort().join(', ');
   }
 
   /** Checks the topic of each importing file, and that the linter finds no other name. */
@@ -259,11 +272,69 @@ describe('the export and import forms of JavaScript', () => {
   for (const [modules, expected] of dynamicExports) {
     it(`finds the topics and only a certain group in ${JSON.stringify(Object.values(modules)[0])}`, async () => {
       const app = subscriber([whole, 'lib.NAME']).replace("'coupons'", 'lib.NAME');
-      const uses = (await scan({ ...modules, 'app.js': app })).uses.filter(({ role }) => role === 'reads');
-      const found = uses.map(
-        ({ name, groupId }) => `${name || '?'} ${groupId && 'value' in groupId ? groupId.value : '?'}`,
-      );
-      assert.equal(found.sort().join(', '), expected);
+      assert.equal(await listTopicsAndGroups({ ...modules, 'app.js': app }), expected);
+    });
+  }
+
+  const lazy = "function other() { const { NAME } = require('./a'), lib = require('./a'); }";
+  const top = "const { NAME } = require('./a'), lib = require('./a');";
+  /** Each row has a program, and its topic and group. `USE(name)` subscribes with the name as both. */
+  const scopedImports: readonly (readonly [string, string])[] = [
+    [`${lazy} function f() { const NAME = load(); USE(NAME); }`, '? ?'],
+    [`${lazy} const NAME = load(); USE(NAME);`, '? ?'],
+    [`${lazy} function f() { const NAME = 'own'; USE(NAME); }`, 'own own'],
+    [`${lazy} function f() { const lib = { NAME: 'own' }; USE(lib.NAME); }`, 'own own'],
+    [`${lazy} function f() { const { NAME } = require('./b'); USE(NAME); }`, 'sent sent'],
+    [`${top} function f() { const { NAME } = require('./b'); USE(NAME); }`, 'sent sent'],
+    [`${top} function f() { const lib = require('./b'); run(() => { USE(lib.NAME); }); }`, 'sent sent'],
+    [`${top} function f() { const { NAME } = load(); USE(NAME); }`, '? ?'],
+    [`${top} function f(lib) { USE(lib.NAME); } f({ NAME: 'own' });`, 'own own'],
+    [`${top} function f() { const { NAME } = require('./b'); } USE(NAME);`, 'paid paid'],
+    [`${top} function Service() { this.NAME = NAME; USE(NAME); }`, 'paid paid'],
+    ["try { var lib = require('./a'); } catch {} USE(lib.NAME);", 'paid paid'],
+  ];
+  for (const [program, expected] of scopedImports) {
+    it(`uses only the visible variable in ${JSON.stringify(program)}`, async () => {
+      const use = 'const reader = new Kafka({}).consumer({ groupId: $1 }); reader.subscribe({ topic: $1 })';
+      const topics = await listTopicsAndGroups({
+        'a.js': "module.exports = { NAME: 'paid' };",
+        'b.js': "module.exports = { NAME: 'sent' };",
+        'app.js': `const { Kafka } = require('kafkajs');\n${program.replace(/USE\((.+?)\)/, use)}`,
+      });
+      assert.equal(topics, expected);
+    });
+  }
+
+  it('finds the callers of a wrapper only where it is required', async () => {
+    const arrows = await listArrows({
+      'bus.js': `${clients}\nexports.listen = async (name) => ${body};`,
+      'a.js': `function f() { const { listen } = require('./bus'); listen('paid'); }
+        function g() { const { listen } = require('./web'); listen('decoy'); }`,
+    });
+    assert.deepEqual(arrows, ['a.js reads paid']);
+  });
+
+  const installed = { 'package.json': '{ "dependencies": { "config": "^3.3.0" } }' };
+  /** Each row has the configuration files, a specifier, and the topic. `src/config.js` exports `paid`. */
+  const specifiers: readonly (readonly [Files, string, string])[] = [
+    [installed, 'config', '?'],
+    [{ ...installed, 'src/tsconfig.json': '{}' }, 'config', '?'],
+    [{ 'package.json': '{ "devDependencies": { "config": "3.3.0" } }' }, 'config', '?'],
+    [installed, '@/config', 'paid'],
+    [installed, 'src/config', 'paid'],
+    [{ ...installed, 'tsconfig.json': '{ "compilerOptions": { "baseUrl": "src" } }' }, 'config', 'paid'],
+    [{ ...installed, 'src/package.json': '{ "name": "config", "main": "config.js" }' }, 'config', 'paid'],
+    [{ 'package.json': '{ "dependencies": { "src": "file:src" } }' }, 'src/config', 'paid'],
+    [{ 'other/package.json': installed['package.json'] }, 'config', 'paid'],
+  ];
+  for (const [configurations, specifier, expected] of specifiers) {
+    it(`finds the topic ${expected} in '${specifier}' with ${JSON.stringify(configurations)}`, async () => {
+      const arrows = await listArrows({
+        ...configurations,
+        'src/config.js': "module.exports = { NAME: 'paid' };",
+        'src/a.js': subscriber([`const { NAME } = require('${specifier}');`, 'NAME']),
+      });
+      assert.deepEqual(arrows, [`src/a.js reads ${expected}`]);
     });
   }
 

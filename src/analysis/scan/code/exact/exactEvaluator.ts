@@ -171,10 +171,10 @@ export class ExactEvaluator {
     }
     const { scopes, externalSymbols } = frame.file;
     const declarations = scopes.getDeclarations(name).filter(({ isFunction }) => !isFunction);
-    if (declarations.length > 0 && !externalSymbols?.isImported(name.name))
+    if (declarations.length > 0 && !externalSymbols?.isImported(name.name, name.offset))
       return this.#readVariable(declarations, frame, name.offset);
     if (declaresClass(name.name, frame)) return { kind: 'object', owner: name.name, frame };
-    return this.#import(name.name, undefined, frame);
+    return this.#import(name.name, undefined, frame, name.offset);
   }
 
   #evaluateReceiver({ object, name }: MemberAccess, frame: Frame): ExactValue {
@@ -182,12 +182,12 @@ export class ExactEvaluator {
       object.kind === 'reference' &&
       !frame.file.scopes.declares(object) &&
       !declaresOwner(object.name, name, frame);
-    return isImported ? this.#import(object.name, name, frame) : this.evaluate(object, frame);
+    return isImported ? this.#import(object.name, name, frame, object.offset) : this.evaluate(object, frame);
   }
 
   /** @param end -1 returns the class or module that contains the symbol */
-  #import(name: string, member: string | undefined, frame: Frame, end?: -1): ExactValue {
-    const locations = frame.file.externalSymbols?.locateSymbol(name, member) ?? [];
+  #import(name: string, member: string | undefined, frame: Frame, offset: number, end?: -1): ExactValue {
+    const locations = frame.file.externalSymbols?.locateSymbol(name, member, offset) ?? [];
     const location = this.select(locations, locations);
     const file = location && this.#open(location.path);
     if (location === undefined || file === undefined) return undefined;
@@ -374,7 +374,7 @@ export class ExactEvaluator {
     const receiver = hasReceiver ? this.#evaluateReceiver(callee, caller) : undefined;
     const local = hasReceiver ? [] : caller.file.scopes.getFunctions(callee);
     const target = toObject(
-      hasReceiver || local.length > 0 ? receiver : this.#import(name, undefined, caller, -1),
+      hasReceiver || local.length > 0 ? receiver : this.#import(name, undefined, caller, call.offset, -1),
     );
     const frame = target?.frame ?? caller;
     const functions = target === undefined ? local : findFunctions(target, name);

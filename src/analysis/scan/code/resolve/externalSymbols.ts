@@ -2,22 +2,28 @@
  * Resolves the symbols that a file uses but that are declared in other files. Also records what each lookup
  * depends on.
  */
+import { addTo } from '../../../../base/multimap.ts';
 import { selfReference } from '../callPatterns.ts';
 import {
   type Argument,
   type Call,
   type Expression,
+  type Import,
   type Instance,
   type Reference,
   type StringLiteral,
   simpleName,
   unknownValue,
 } from '../program.ts';
+import { fileScope, type ScopeRange } from '../syntax/scopeFinder.ts';
 import { Dependencies } from './dependencies.ts';
 import { findStaticImports, type OutlineIndex, resolveSymbol, type SymbolLocation } from './imports.ts';
 import { ModuleExports } from './moduleExports.ts';
 import type { ExternalLookup, OpenFile, ResolveStrings } from './openFile.ts';
 import type { ParsedFile, Project, Resolution } from './project.ts';
+import { type Scope, ScopeTree } from './scopeTree.ts';
+
+type ScopedImport = Import & ScopeRange;
 
 /** The part of `CrossFileResolver` that reaches the other files. */
 interface OtherFiles {
@@ -38,12 +44,15 @@ export class ExternalSymbols implements ExternalLookup {
   readonly #outlines: OutlineIndex;
   readonly #symbolCache = new Map<string, readonly SymbolLocation[]>();
   readonly #dependencies = new Dependencies();
-  #importedNames: ReadonlySet<string | undefined> | undefined;
+  readonly #importsByName = new Map<string | undefined, ScopedImport[]>();
+  readonly #importScopes = new Map<string, ScopeTree<ScopedImport>>();
 
   constructor(file: ParsedFile, resolver: OtherFiles) {
     this.#file = file;
     this.#resolver = resolver;
     this.#outlines = this.#dependencies.withRecording(resolver.project.outlines);
+    for (const imported of file.importContext.imports)
+      addTo(this.#importsByName, imported.local, { ...imported, ...(imported.binding?.scope ?? fileScope) });
   }
 
   get path(): string {
@@ -57,7 +66,7 @@ export class ExternalSymbols implements ExternalLookup {
   resolve(expression: Expression, resolveStrings: ResolveStrings): readonly Expression[] {
     const root = findChainRoot(expression);
     if (root === undefined || selfReference.test(root.name) || !this.#isExternal(root)) return [];
-    const symbols = this.locateSymbol(root.name, findFirstMember(expression));
+    const symbols = this.locateSymbol(root.name, findFirstMember(expression), root.offset);
     const locations = symbols.length > 0 ? symbols : this.#locateStaticMember(root.name);
     return locations.flatMap(({ path, names }) => {
       const translated = translateChain(expression, names, (call) =>
@@ -103,9 +112,13 @@ export class ExternalSymbols implements ExternalLookup {
     }));
   }
 
-  locateSymbol(name: string, memberName?: string): readonly SymbolLocation[] {
-    const key = `${name}.${memberName ?? ''}`;
-    const locations = this.#symbolCache.get(key) ?? this.#locate(name, memberName);
+  locateSymbol(name: string, memberName?: string, offset?: number): readonly SymbolLocation[] {
+    const scope = offset === undefined ? undefined : this.#findImportScope(name, offset);
+    // Only other functions import the name.
+    if (offset !== undefined && scope === undefined && this.isImported(name)) return [];
+    const imports = scope?.items ?? this.#importsByName.get(name) ?? [];
+    const key = `${name}.${memberName ?? ''} ${scope?.from}-${scope?.to}`;
+    const locations = this.#symbolCache.get(key) ?? this.#locate(name, memberName, imports);
     this.#symbolCache.set(key, locations);
     return locations;
   }
@@ -122,16 +135,28 @@ export class ExternalSymbols implements ExternalLookup {
     });
   }
 
-  isImported(name: string): boolean {
-    this.#importedNames ??= new Set(this.#file.importContext.imports.map(({ local }) => local));
-    return this.#importedNames.has(name);
+  isImported(name: string, offset?: number): boolean {
+    if (offset === undefined) return this.#importsByName.has(name);
+    const scope = this.#findImportScope(name, offset);
+    if (scope === undefined) return false;
+    const declarations = this.#file.scopes.resolveReference({ name, offset });
+    return !declarations.some(({ hidesImport, from }) => hidesImport && from > scope.from);
   }
 
-  #locate(name: string, memberName: string | undefined): readonly SymbolLocation[] {
+  /** Returns the innermost function around the offset that imports the name, or else the file. */
+  #findImportScope(name: string, offset: number): Scope<ScopedImport> | undefined {
+    const tree = this.#importScopes.get(name) ?? new ScopeTree(this.#importsByName.get(name) ?? []);
+    this.#importScopes.set(name, tree);
+    return tree.findInnermost(offset);
+  }
+
+  #locate(
+    name: string,
+    memberName: string | undefined,
+    imports: readonly Import[],
+  ): readonly SymbolLocation[] {
     const { importContext } = this.#file;
-    const bindings = importContext.imports.flatMap(({ local, binding }) =>
-      local === name && binding !== undefined ? [binding] : [],
-    );
+    const bindings = imports.flatMap(({ binding }) => binding ?? []);
     if (bindings.length === 0) return resolveSymbol(name, memberName, importContext, this.#outlines);
     const moduleExports = new ModuleExports(this.#outlines, (path) => this.inspect(path, (file) => file));
     const locations = bindings.flatMap((binding) => moduleExports.locate(this.#file, binding, memberName));
@@ -158,7 +183,7 @@ export class ExternalSymbols implements ExternalLookup {
   }
 
   #isExternal(root: Reference): boolean {
-    return !this.#file.scopes.declares(root) || this.isImported(root.name);
+    return !this.#file.scopes.declares(root) || this.isImported(root.name, root.offset);
   }
 
   /**

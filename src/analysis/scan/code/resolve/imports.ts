@@ -35,6 +35,9 @@ export interface SymbolLocation {
   readonly names: readonly string[];
 }
 
+/** The result of `expandAlias` for a package from a registry. Its files are not part of the project. */
+export const installedPackage = 'npm:';
+
 const maxBarrelDepth = 4;
 const familiesWithPackageScope: ReadonlySet<LanguageFamily> = new Set(['jvm', 'go', 'csharp', 'php']);
 
@@ -172,6 +175,7 @@ function findInModule(
     ...targets.map((target) => ['', ...toModuleParts(target.replace(/(?:\.[cm]?[jt]sx?)?$/, '.ts'))]),
     moduleParts,
   ]) {
+    if (parts === moduleParts && targets.includes(installedPackage)) break;
     const files = filterExported(parts, declaring, barrels);
     if (files.length > 0) return files.map(({ path }) => ({ path, names }));
   }

@@ -97,7 +97,7 @@ export class ModuleExports {
       const object = unfreeze(value);
       return object.kind === 'call' && object.form !== 'new';
     });
-    if (roots.length > 0 && !exportsCall) return false;
+    if (roots.length > 0 && !exportsCall && !hasEsExport(file, name)) return false;
     if (roots.length === 0 && isDeclared(file, name)) return true;
     // Only the outline lists a type alias.
     return this.#outlines
@@ -211,6 +211,11 @@ function preferIndexFile(paths: readonly string[]): readonly string[] {
   return top === undefined ? paths : [top];
 }
 
+function hasEsExport({ program }: ParsedFile, name: string): boolean {
+  const heads = program.text.match(/^export\s+(?!default\b)(?:\{[^}]{0,20000}|[\w$ ]+)/gm) ?? [];
+  return heads.some((head) => head.split(/[^\w$]+/).includes(name));
+}
+
 function unfreeze(value: Expression): Expression {
   const isFrozen = value.kind === 'call' && expressionText(value.callee) === 'Object.freeze';
   return isFrozen ? (value.arguments[0]?.value ?? unknownValue) : value;
@@ -227,7 +232,7 @@ function findMethod({ scopes }: ParsedFile, { offset }: Mapping, name: string): 
 }
 
 function findBinding({ importContext }: ParsedFile, name: string): ModuleBinding | undefined {
-  return importContext.imports.find(({ local }) => local === name)?.binding;
+  return importContext.imports.find(({ local, binding }) => local === name && !binding?.scope)?.binding;
 }
 
 function isDeclared(file: ParsedFile, name: string): boolean {

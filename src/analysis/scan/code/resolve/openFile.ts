@@ -59,15 +59,16 @@ export interface ExternalLookup {
   exportArguments(path: string, call: Call, resolveStrings: ResolveStrings): readonly Argument[];
   /**
    * Returns the other files that declare a name. In `Topics.ORDERS`, `name` is `Topics` and `memberName` is
-   * `ORDERS`.
+   * `ORDERS`. `offset` is the position of the name. Without it, all imports of the name count.
    */
-  locateSymbol(name: string, memberName?: string): readonly SymbolLocation[];
+  locateSymbol(name: string, memberName?: string, offset?: number): readonly SymbolLocation[];
   /**
    * Returns an instance for each project class in a type: `Outbox` in `List<Outbox>`, `Config` in
    * `*config.Config`.
    */
   resolveType(type: string): readonly Instance[];
-  isImported(name: string): boolean;
+  /** With an offset, the import must be visible there, and no variable may hide it. */
+  isImported(name: string, offset?: number): boolean;
 }
 
 /** Resolves an argument to string literals, so that it can be passed to another file. */

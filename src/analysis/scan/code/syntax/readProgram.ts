@@ -115,6 +115,7 @@ function completeDeclaration(declared: Declaration, node: SyntaxNode): Declarati
     isFunction: declared.isFunction,
     isAbstract: declared.isAbstract,
     isAssignment: declared.isAssignment,
+    hidesImport: declared.hidesImport,
     end: node.endIndex,
     blockEnd: replacesValue ? findBlockEnd(node) : undefined,
   };

@@ -38,6 +38,16 @@ export class TypescriptModules {
     );
   }
 
+  /** Returns true if a `package.json` above `importer` requires a version of the unscoped package. */
+  isDependency(specifier: string, importer: string): boolean {
+    const [name = ''] = specifier.split('/');
+    return listFolders(importer).some((folder) => {
+      const { dependencies, devDependencies } = this.#readJson(joinPath(folder, 'package.json')) ?? {};
+      const version = toObject(dependencies)[name] ?? toObject(devDependencies)[name];
+      return typeof version === 'string' && !/^(?:file:|link:|workspace:|\.)/.test(version);
+    });
+  }
+
   #findFile(paths: readonly string[]): string | undefined {
     const candidates = paths.flatMap((path) =>
       suffixes.map((suffix) => path.replace(/\.[cm]?[jt]s$/, '') + suffix),
@@ -64,7 +74,8 @@ export class TypescriptModules {
     const inherited = toStrings(config.extends).flatMap((parent) =>
       this.#applyConfig(joinPath(folder, parent.replace(/(?:\.json)?$/, '.json')), specifier, depth + 1),
     );
-    return [...[...targets, specifier].map((target) => joinPath(base, target)), ...inherited];
+    if (baseUrl !== undefined || !this.isDependency(specifier, path)) targets.push(specifier);
+    return [...targets.map((target) => joinPath(base, target)), ...inherited];
   }
 
   /** The entry point of a package is usually build output, so the usual source folders are tried too. */

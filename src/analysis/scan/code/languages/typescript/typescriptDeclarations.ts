@@ -96,7 +96,8 @@ function declareVariable(node: SyntaxNode, collector: DeclarationCollector, read
   const value = field(node, 'value');
   const binding = getRequiredBinding(value);
   if (binding !== undefined) {
-    importPattern(name, binding, collector);
+    const functionNode = findAncestor(node, scopeFinder.functions);
+    importPattern(name, { ...binding, scope: functionNode && toScopeRange(functionNode) }, collector);
     return;
   }
   const type = readTypeAnnotation(node) ?? inferNestClientType(value?.text ?? '');
@@ -218,7 +219,7 @@ function declarePattern(
   switch (pattern?.type) {
     case 'identifier':
     case 'shorthand_property_identifier_pattern':
-      collector.declare({ name: pattern.text, ...declaration });
+      collector.declare({ name: pattern.text, ...declaration, hidesImport: true });
       break;
     case 'object_pattern':
       for (const child of namedChildren(pattern)) {
