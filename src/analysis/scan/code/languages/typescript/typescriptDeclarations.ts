@@ -24,7 +24,7 @@ import {
   getExportedName,
   getRequiredBinding,
   importPattern,
-} from './typescriptModules.ts';
+} from './collectImportsAndExports.ts';
 
 /** An object literal counts as a class, and is named after the variable that holds it. */
 const scopeFinder = new ScopeFinder({

@@ -23,8 +23,8 @@ import {
 } from '../../syntax/expressionReaders.ts';
 import { childAt, findAncestor, findChild } from '../../syntax/nodes.ts';
 import type { SyntaxNode } from '../../syntax/syntaxNode.ts';
+import { getRequiredName } from './collectImportsAndExports.ts';
 import { readFunctionResult, readTypeAnnotation, typescriptDeclarations } from './typescriptDeclarations.ts';
-import { getRequiredName } from './typescriptModules.ts';
 
 const readCall = call('function');
 const readEntries = createEntriesReader({
