@@ -35,6 +35,7 @@ const maxDepth = 12;
 const maxVisits = 64;
 /** Marks the result for an object whose members are unknown, such as `process.env`. */
 const unknownMembers: SymbolLocation = { path: '', names: [] };
+const esExportsByFile = new WeakMap<ParsedFile, ReadonlySet<string>>();
 
 /** Locates one imported name. Each method returns no location if an object lacks the selected member. */
 export class ModuleExports {
@@ -97,7 +98,7 @@ export class ModuleExports {
       const object = unfreeze(value);
       return object.kind === 'call' && object.form !== 'new';
     });
-    if (roots.length > 0 && !exportsCall && !hasEsExport(file, name)) return false;
+    if (roots.length > 0 && !exportsCall && !findEsExports(file).has(name)) return false;
     if (roots.length === 0 && isDeclared(file, name)) return true;
     // Only the outline lists a type alias.
     return this.#outlines
@@ -211,9 +212,14 @@ function preferIndexFile(paths: readonly string[]): readonly string[] {
   return top === undefined ? paths : [top];
 }
 
-function hasEsExport({ program }: ParsedFile, name: string): boolean {
-  const heads = program.text.match(/^export\s+(?!default\b)(?:\{[^}]{0,20000}|[\w$ ]+)/gm) ?? [];
-  return heads.some((head) => head.split(/[^\w$]+/).includes(name));
+/** Returns the identifiers after each `export`, including keywords such as `const`. */
+function findEsExports(file: ParsedFile): ReadonlySet<string> {
+  const cached = esExportsByFile.get(file);
+  if (cached !== undefined) return cached;
+  const heads = file.program.text.match(/^export\s+(?!default\b)(?:\{[^}]{0,20000}|[\w$ ]+)/gm) ?? [];
+  const names = new Set(heads.flatMap((head) => head.split(/[^\w$]+/)));
+  esExportsByFile.set(file, names);
+  return names;
 }
 
 function unfreeze(value: Expression): Expression {
