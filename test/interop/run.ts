@@ -18,8 +18,8 @@ import { getMaxRetries, type InteropStep, interopPhases, referenceSteps } from '
 const root = join(import.meta.dirname, '../..');
 const mocha = join(root, 'node_modules/mocha/bin/mocha.js');
 const reporter = join(import.meta.dirname, 'retryReporter.cjs');
-/** Most steps wait for timeouts of the protocol, so two steps would leave a core idle. */
-const maxConcurrentSteps = 3;
+/** Most steps wait for timeouts of the protocol, so fewer steps would leave a core idle. */
+const maxConcurrentSteps = 4;
 
 interface StepResult extends TestTotals {
   readonly output: string;

@@ -12,6 +12,10 @@ const gitInstall = 'interop/examples/gitInstall';
 const healthyServices = 'interop/diagnosis/healthyLifecycle';
 /** This file also tests `eddy publish`. */
 const kcat = 'interop/clients/kcat';
+/** The files of the clients take too long for one step, so these have their own. */
+const javaClients = 'interop/clients/{java*,spring}';
+/** This file checks the cluster after the other files of its step, so both steps of the clients have it. */
+export const noFindings = 'interop/clients/noFindings';
 /** These files start their own Eddy cluster or none, so a run against Apache Kafka would only repeat them. */
 const ownClusterTests = [
   'conformance/eddy/{acls,crashes,holdPausedClients,namingPolicy,oauthBearer,scramUsers,security,typeHeaderFindings}',
@@ -32,12 +36,17 @@ const buildingSteps: readonly InteropStep[] = [
 
 /** The steps are independent of each other. The longest ones start first. */
 const mainSteps: readonly InteropStep[] = [
-  { title: 'Diagnosis of faulty programs', files: findTests(['interop/diagnosis/*'], [healthyServices]) },
-  { title: 'Other clients against Eddy', files: findTests(['interop/clients/*']) },
   {
     title: 'Apache Kafka 4.4: Eddy’s client',
     cluster: 'apache-kafka',
     files: findTests(['conformance/eddy/**/*', 'interop/explorer/*', kcat], ownClusterTests),
+  },
+  { title: 'Diagnosis of faulty programs', files: findTests(['interop/diagnosis/*'], [healthyServices]) },
+  { title: 'Other clients against Eddy', files: findTests(['interop/clients/*'], [javaClients]) },
+  { title: 'Java clients against Eddy', files: findTests([javaClients, noFindings]) },
+  {
+    title: 'Apache Kafka 4.4: the traffic of untouched views',
+    files: findTests(['interop/sharedCluster/*']),
   },
   {
     title: 'Apache Kafka 2.8 with ZooKeeper: the explorer',
@@ -46,11 +55,9 @@ const mainSteps: readonly InteropStep[] = [
     files: findTests([...externalClusterTests, 'conformance/eddy/practiceConsumer']),
   },
   { title: 'A Kafka Connect worker', files: findTests(['interop/connect/*']) },
+  { title: 'Java consumers in a debugger', files: findTests(['interop/debugger/*']) },
+  { title: 'Live cells of the client table', files: findTests(['interop/diagnosis/table/*']) },
   { title: 'Clients in a separate network namespace', files: findTests(['interop/containers/*']) },
-  {
-    title: 'Apache Kafka 4.4: the traffic of untouched views',
-    files: findTests(['interop/sharedCluster/*']),
-  },
   { title: 'Apache Kafka 4.4 with authentication and ACLs', files: findTests(['interop/logins/*']) },
   { title: 'Schemas against third-party libraries', files: findTests(['interop/schemas/*']) },
   {
@@ -59,8 +66,6 @@ const mainSteps: readonly InteropStep[] = [
     files: findTests(externalClusterTests),
   },
   { title: 'Eddy on disk with a small cache: kcat', cluster: 'small-cache', files: findTests([kcat]) },
-  { title: 'Live cells of the client table', files: findTests(['interop/diagnosis/table/*']) },
-  { title: 'Java consumers in a debugger', files: findTests(['interop/debugger/*']) },
   { title: 'Samples in real consumers', files: findTests(['interop/samples/*']) },
   { title: 'The dashboard of the npm package in a browser', files: findTests(['interop/browser/*']) },
   { title: 'Eddy’s metadata snapshots in Kafka 4.4', files: findTests(['interop/snapshots/*']) },

@@ -1,6 +1,6 @@
 /** Checks that the steps of the interop tests omit no file and repeat none. */
 import assert from 'node:assert/strict';
-import { getMaxRetries, interopPhases, referenceSteps } from '../interop/steps.ts';
+import { getMaxRetries, interopPhases, noFindings, referenceSteps } from '../interop/steps.ts';
 import { findTests } from '../runner/findTests.ts';
 
 describe('the steps of the interop tests', () => {
@@ -16,12 +16,23 @@ describe('the steps of the interop tests', () => {
   });
 
   it('run no file twice against the same cluster, and are not empty', () => {
-    const runs = allSteps.flatMap(({ cluster, files }) => files.map((file) => `${cluster} ${file}`));
+    const runs = allSteps
+      .flatMap(({ cluster, files }) => files.map((file) => `${cluster} ${file}`))
+      .filter((run) => !run.includes(noFindings));
     assert.deepEqual(runs, [...new Set(runs)]);
     assert.deepEqual(
       allSteps.filter(({ files }) => files.length === 0),
       [],
     );
+  });
+
+  it('check the findings in each step that runs the clients against Eddy', () => {
+    const clientSteps = regularSteps.filter(
+      ({ cluster, files }) => cluster === undefined && files.some((file) => file.includes('/clients/')),
+    );
+    assert.ok(clientSteps.length > 0);
+    for (const { title, files } of clientSteps)
+      assert.ok(files.includes(`test/${noFindings}.test.ts`), title);
   });
 
   it('retry only against Apache Kafka', () => {
