@@ -126,7 +126,7 @@ function listJobs(): readonly Job[] {
     mochaJob('package', 'waiting', 'package/[a-f]*'),
     mochaJob('package', 'waiting', 'package/**/*'),
     mochaJob('clients', 'waiting', 'conformance/{kafkajs/*,platformatic/*,eddy/commandLine}'),
-    mochaJob('integration', 'waiting', 'integration/views/**/*'),
+    mochaJob('integration', 'waiting', 'integration/{services,views}/**/*'),
     mochaJob('integration', 'waiting', 'integration/**/*'),
     mochaJob('protocol', 'waiting', 'conformance/*'),
     mochaJob('protocol', 'waiting', 'conformance/eddy/[a-f]*'),
