@@ -90,8 +90,11 @@ function callsWrapper(call: Call, wrapper: WrapperSink, file: OpenFile, types: T
   const { callee } = call;
   const { owner, supertypes } = wrapper;
   const { scopes, externalSymbols } = file;
-  const isDeclaredInWrapperFile = (name: string, memberName?: string): boolean =>
-    externalSymbols.locateSymbol(name, memberName, call.offset).some(({ path }) => path === wrapper.path);
+  const isDeclaredInWrapperFile = (name: string, memberName?: string): boolean => {
+    // If no import is visible here, another function may have imported the wrapper and passed it on.
+    const offset = externalSymbols.isImported(name, call.offset) ? call.offset : undefined;
+    return externalSymbols.locateSymbol(name, memberName, offset).some(({ path }) => path === wrapper.path);
+  };
   if (owner === undefined) {
     const root = findChainRoot(callee);
     return (

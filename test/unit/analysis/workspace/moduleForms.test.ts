@@ -42,6 +42,8 @@ const commonJsModules: readonly string[] = [
   "exports.NAME = require('./object').NAME;",
   "const NAME = VALUE;\nfunction f() { const { OTHER: NAME } = require('./unrelated'); }\nmodule.exports = { NAME };",
   "(function () {\n  const { NAME } = require('./object');\n  module.exports = { NAME };\n})();",
+  "(function () {\n  const base = require('./object');\n  module.exports = { ...base };\n})();",
+  "/*\nexport const NAME = 'decoy';\n*/\nconst NAME = 'decoy';\nmodule.exports = { NAME: VALUE };",
   "export const OTHER = 'decoy';\nconst NAME = 'decoy';\nmodule.exports = { NAME: VALUE };",
 ];
 const esModules: readonly string[] = [
@@ -314,6 +316,15 @@ describe('the export and import forms of JavaScript', () => {
     assert.deepEqual(arrows, ['a.js reads paid']);
   });
 
+  it('finds the caller of a wrapper that another function requires and returns', async () => {
+    const arrows = await listArrows({
+      'bus.js': `${clients}\nexports.listen = async (name) => ${body};`,
+      'a.js': `function getBus() { const bus = require('./bus'); return bus; }
+        function f() { const bus = getBus(); bus.listen('paid'); }`,
+    });
+    assert.deepEqual(arrows, ['a.js reads paid']);
+  });
+
   const installed = { 'package.json': '{ "dependencies": { "config": "^3.3.0" } }' };
   /** Each row has the configuration files, a specifier, and the topic. `src/config.js` exports `paid`. */
   const specifiers: readonly (readonly [Files, string, string])[] = [
@@ -325,6 +336,17 @@ describe('the export and import forms of JavaScript', () => {
     [{ ...installed, 'tsconfig.json': '{ "compilerOptions": { "baseUrl": "src" } }' }, 'config', 'paid'],
     [{ ...installed, 'src/package.json': '{ "name": "config", "main": "config.js" }' }, 'config', 'paid'],
     [{ 'package.json': '{ "dependencies": { "src": "file:src" } }' }, 'src/config', 'paid'],
+    [{ 'package.json': '{ "dependencies": { "src": "^1.0.0" } }' }, 'src/config', 'paid'],
+    [{ 'package.json': '{ "dependencies": { "config": "portal:src" } }' }, 'config', 'paid'],
+    [
+      {
+        'src/package.json': installed['package.json'],
+        'tsconfig.json': '{}',
+        'config.js': "exports.NAME = 'x';",
+      },
+      'config',
+      '?',
+    ],
     [{ 'other/package.json': installed['package.json'] }, 'config', 'paid'],
   ];
   for (const [configurations, specifier, expected] of specifiers) {

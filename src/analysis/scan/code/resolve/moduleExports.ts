@@ -89,7 +89,11 @@ export class ModuleExports {
       return omitMark(this.#followChain(file, [], selection));
     if (roots.length === 0) return hasDefault ? this.#followExport(file, defaultExport, selection) : [];
     const ordered = name === undefined ? roots.toReversed() : roots;
-    return findFirst(ordered, (root) => this.#followExport(file, root, selection));
+    const assigned = findFirst(ordered, (root) => this.#followExport(file, root, selection));
+    const isCertain = assigned.length > 0 && !assigned.includes(unknownMembers);
+    if (isCertain || name === undefined || !findEsExports(file).has(name)) return assigned;
+    // The file has both kinds of exports.
+    return omitMark(this.#followChain(file, [], selection));
   }
 
   /** An ES module exports its declarations, and so can a call such as `module.exports = seal({ ORDERS })`. */
@@ -98,7 +102,7 @@ export class ModuleExports {
       const object = unfreeze(value);
       return object.kind === 'call' && object.form !== 'new';
     });
-    if (roots.length > 0 && !exportsCall && !findEsExports(file).has(name)) return false;
+    if (roots.length > 0 && !exportsCall) return false;
     if (roots.length === 0 && isDeclared(file, name)) return true;
     // Only the outline lists a type alias.
     return this.#outlines
@@ -237,8 +241,12 @@ function findMethod({ scopes }: ParsedFile, { offset }: Mapping, name: string): 
   return scopes.resolveReference({ name, offset }).find(({ from }) => from === offset);
 }
 
-function findBinding({ importContext }: ParsedFile, name: string): ModuleBinding | undefined {
-  return importContext.imports.find(({ local, binding }) => local === name && !binding?.scope)?.binding;
+/** A `require` inside a function counts only if the top level lacks the name. That function may export it. */
+function findBinding(file: ParsedFile, name: string): ModuleBinding | undefined {
+  const imports = file.importContext.imports.filter(({ local }) => local === name);
+  const topLevel = imports.find(({ binding }) => binding?.scope === undefined);
+  if (topLevel !== undefined || getDeclarations(file, name).length > 0) return topLevel?.binding;
+  return imports[0]?.binding;
 }
 
 function isDeclared(file: ParsedFile, name: string): boolean {

@@ -34,17 +34,17 @@ export class TypescriptModules {
   /** Returns the paths that the configurations above `importer` give to a specifier, nearest first. */
   expandAlias(specifier: string, importer: string): readonly string[] {
     return listFolders(importer).flatMap((folder) =>
-      configNames.flatMap((name) => this.#applyConfig(joinPath(folder, name), specifier)),
+      configNames.flatMap((name) => this.#applyConfig(joinPath(folder, name), specifier, importer)),
     );
   }
 
-  /** Returns true if a `package.json` above `importer` requires a version of the unscoped package. */
-  isDependency(specifier: string, importer: string): boolean {
-    const [name = ''] = specifier.split('/');
+  /** Returns true if a `package.json` above `importer` requires a numbered version of an unscoped package. */
+  isDependency(name: string, importer: string): boolean {
+    if (name.includes('/')) return false;
     return listFolders(importer).some((folder) => {
       const { dependencies, devDependencies } = this.#readJson(joinPath(folder, 'package.json')) ?? {};
       const version = toObject(dependencies)[name] ?? toObject(devDependencies)[name];
-      return typeof version === 'string' && !/^(?:file:|link:|workspace:|\.)/.test(version);
+      return typeof version === 'string' && /^[\^~>= ]*\d/.test(version);
     });
   }
 
@@ -56,7 +56,7 @@ export class TypescriptModules {
   }
 
   /** Returns the paths that a configuration and its parents give to the specifier. */
-  #applyConfig(path: string, specifier: string, depth = 0): readonly string[] {
+  #applyConfig(path: string, specifier: string, importer: string, depth = 0): readonly string[] {
     const config = depth > maxExtendedConfigs ? undefined : this.#readJson(path);
     if (config === undefined) return [];
     const folder = joinPath(path, '..');
@@ -72,9 +72,14 @@ export class TypescriptModules {
       return isMatch ? toStrings(replacements).map((target) => target.replace('*', () => rest)) : [];
     });
     const inherited = toStrings(config.extends).flatMap((parent) =>
-      this.#applyConfig(joinPath(folder, parent.replace(/(?:\.json)?$/, '.json')), specifier, depth + 1),
+      this.#applyConfig(
+        joinPath(folder, parent.replace(/(?:\.json)?$/, '.json')),
+        specifier,
+        importer,
+        depth + 1,
+      ),
     );
-    if (baseUrl !== undefined || !this.isDependency(specifier, path)) targets.push(specifier);
+    if (baseUrl !== undefined || !this.isDependency(specifier, importer)) targets.push(specifier);
     return [...targets.map((target) => joinPath(base, target)), ...inherited];
   }
 
