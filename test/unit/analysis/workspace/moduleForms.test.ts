@@ -325,6 +325,27 @@ describe('the export and import forms of JavaScript', () => {
     assert.deepEqual(arrows, ['a.js reads paid']);
   });
 
+  const exportsWithInnerImports: readonly (readonly [string, string])[] = [
+    [
+      "function old() { const T = require('./b'); }\n(function () { const T = require('./c'); module.exports = { T }; })();",
+      '?',
+    ],
+    [
+      "class T { static NAME = 'paid'; }\nfunction old() { const T = require('./b'); }\nmodule.exports = { T };",
+      'paid',
+    ],
+  ];
+  for (const [module, expected] of exportsWithInnerImports) {
+    it(`does not export the import of another function in ${JSON.stringify(module)}`, async () => {
+      const arrows = await listArrows({
+        'a.js': module,
+        'b.js': "module.exports = { NAME: 'decoy' };",
+        'app.js': subscriber(["const { T } = require('./a');", 'T.NAME']),
+      });
+      assert.deepEqual(arrows, [`app.js reads ${expected}`]);
+    });
+  }
+
   const installed = { 'package.json': '{ "dependencies": { "config": "^3.3.0" } }' };
   /** Each row has the configuration files, a specifier, and the topic. `src/config.js` exports `paid`. */
   const specifiers: readonly (readonly [Files, string, string])[] = [

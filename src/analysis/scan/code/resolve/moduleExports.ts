@@ -241,16 +241,19 @@ function findMethod({ scopes }: ParsedFile, { offset }: Mapping, name: string): 
   return scopes.resolveReference({ name, offset }).find(({ from }) => from === offset);
 }
 
-/** A `require` inside a function counts only if the top level lacks the name. That function may export it. */
+/** A function may export its own `require`, which counts if the name has no other meaning in the file. */
 function findBinding(file: ParsedFile, name: string): ModuleBinding | undefined {
   const imports = file.importContext.imports.filter(({ local }) => local === name);
   const topLevel = imports.find(({ binding }) => binding?.scope === undefined);
-  if (topLevel !== undefined || getDeclarations(file, name).length > 0) return topLevel?.binding;
+  if (topLevel !== undefined) return topLevel.binding;
+  if (imports.length !== 1 || hasDeclaration(file, name)) return undefined;
   return imports[0]?.binding;
 }
 
 function isDeclared(file: ParsedFile, name: string): boolean {
-  const { scopes } = file;
-  if (findBinding(file, name) !== undefined || scopes.getClassHeader(name) !== undefined) return true;
-  return getDeclarations(file, name).length > 0;
+  return findBinding(file, name) !== undefined || hasDeclaration(file, name);
+}
+
+function hasDeclaration(file: ParsedFile, name: string): boolean {
+  return file.scopes.getClassHeader(name) !== undefined || getDeclarations(file, name).length > 0;
 }
