@@ -51,7 +51,14 @@ describe('stopped temporary groups', () => {
     await problems.getByText(/7\d stopped groups/).waitFor();
     assert.doesNotMatch(await problems.innerText(), /try1/);
     await page.keyboard.press('Escape');
-    await box.press('Enter');
+    // Flow scrolls when it has counted the dead letters. Its list must be visible even if the box is cut off.
+    await page.locator('.flow-canvas').getByRole('button', { name: '4 dead letters. Open' }).waitFor();
+    await box.focus();
+    await box.evaluate((face) => {
+      const left = face.getBoundingClientRect().right - window.innerWidth - 50;
+      face.closest('.flow-picture')?.scrollBy({ left, behavior: 'instant' });
+    });
+    await page.keyboard.press('Enter');
     await page.keyboard.press('ArrowDown');
     await assertInView(page.locator('.more-item:focus', { hasText: 'debug-orders' }));
     await capture(page, 'stopped-box');

@@ -56,11 +56,12 @@ function placePopover(event: Event): void {
   const popover = event.currentTarget as HTMLElement;
   const anchor = popover.previousElementSibling?.getBoundingClientRect();
   if (anchor === undefined) return;
+  // A scrolled button can be partly outside the window.
   const offsets = {
-    top: anchor.bottom,
-    bottom: innerHeight - anchor.top,
-    left: anchor.left,
-    right: innerWidth - anchor.right,
+    top: Math.max(anchor.bottom, 0),
+    bottom: Math.max(innerHeight - anchor.top, 0),
+    left: Math.max(anchor.left, 0),
+    right: Math.max(innerWidth - anchor.right, 0),
   };
   const vertical = offsets.top <= offsets.bottom ? 'top' : 'bottom';
   const horizontal = offsets.left <= offsets.right ? 'left' : 'right';
