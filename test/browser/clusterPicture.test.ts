@@ -69,6 +69,31 @@ describe('the picture of the Cluster view', () => {
     });
   }
 
+  it('keeps the menu of a broker open when the picture arrives', async () => {
+    const slowPage = await bed.newPage();
+    let isDelayed = true;
+    await slowPage.routeWebSocket(/./, (socket) => {
+      const pictures: (string | Buffer)[] = [];
+      socket.connectToServer().onMessage((text) => {
+        const update = JSON.parse(String(text));
+        if (update.type === 'topicPicture') pictures.push(text);
+        else socket.send(text);
+        if (!isDelayed) for (const picture of pictures.splice(0)) socket.send(picture);
+      });
+    });
+    await slowPage.goto(cluster.eddy.printed('ui'));
+    await openView(slowPage, 'Cluster');
+    await button(slowPage, 'Actions for broker 2').click();
+    const kill = slowPage.getByRole('menuitem', { name: /^Kill/ });
+    await kill.waitFor();
+    isDelayed = false;
+    await slowPage.getByText('One consumer reads all 3 partitions').waitFor();
+    assert.ok(await kill.isVisible());
+    await slowPage.keyboard.press('Escape');
+    await slowPage.locator('.topic-picture').waitFor();
+    await slowPage.context().close();
+  });
+
   it('opens on the topic with traffic, and colours the lag of its group', async () => {
     await page.getByText('One consumer reads all 3 partitions').waitFor();
     assert.equal(await topicBox(page).inputValue(), topic);

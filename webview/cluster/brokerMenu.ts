@@ -27,6 +27,7 @@ export function renderBrokerMenu(broker: BrokerSummary): TemplateResult {
   const label = l10n.t('Actions for broker {0}', broker.id);
   const toggle = ({ currentTarget }: MouseEvent): void => {
     const { right, bottom } = (currentTarget as HTMLElement).getBoundingClientRect();
+    if (!isOpen) state.wasMenuOpenedWithoutPicture.value = !state.picture.value;
     state.openMenuBroker.value = isOpen ? null : broker.id;
     if (!isOpen) requestAnimationFrame(() => showMenu(right, bottom));
   };

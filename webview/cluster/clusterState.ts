@@ -41,6 +41,7 @@ export const pausedLists = sectionLifetime.signal<{
 } | null>(null);
 /** The ID of the broker whose menu is open. */
 export const openMenuBroker = clusterLifetime.signal<number | null>(null);
+export const wasMenuOpenedWithoutPicture = clusterLifetime.signal(false);
 type BrokerDisplay = 'picture' | 'folded' | 'details';
 export const timelineDisplay = pageLifetime.signal<BrokerDisplay>('picture');
 /** The other sections need the room, so each of them starts with one line per broker. */

@@ -58,7 +58,9 @@ function renderBrokers(view: ClusterView): TemplateResult {
   const display = state.getDisplay().value;
   const picture = state.picture.value;
   if (display === 'details') return renderBrokerDetails(view);
-  if (display === 'picture' && picture) return renderPicture(view, picture);
+  // Replacing the list of brokers with the picture would close the menu.
+  const keepsList = state.openMenuBroker.value !== null && state.wasMenuOpenedWithoutPicture.value;
+  if (display === 'picture' && picture && !keepsList) return renderPicture(view, picture);
   return html`<div class="broker-list folded">${view.brokers.map((broker) => renderBroker(broker, view))}</div>`;
 }
 
