@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { setTimeout as delay } from 'node:timers/promises';
 import { startPracticeConsumer } from '../../../../src/client/consume/practiceConsumer.ts';
 import { deletePracticeTopics } from '../../../../src/services/admin/topicDeletion.ts';
-import { learnTopic } from '../../../../src/views/learn/lesson.ts';
+import { learnGroup, learnTopic } from '../../../../src/views/learn/lesson.ts';
 import { ordersWithKeys, publishOrders } from '../../../../src/views/learn/orders.ts';
 import { sum } from '../../../../src/views/learn/snapshotQueries.ts';
 import { Learner } from './learner.ts';
@@ -33,6 +33,12 @@ const courses: Record<string, readonly Part[]> = {
     openDuringOutage,
     openSharing,
     leaderAfterOutage,
+  ],
+  "does not evict the user's application or move its offsets": [
+    (learner) => openWithMembers(learner, ['order-service']),
+  ],
+  'does not reset a group that has both the application and a practice consumer': [
+    (learner) => openWithMembers(learner, ['order-service', 'practice-1']),
   ],
 };
 
@@ -159,6 +165,46 @@ async function ownConsumer(learner: Learner): Promise<void> {
   assert.deepEqual(listRates(learner), [defaultRate]);
   await learner.open('resuming');
   assert.deepEqual(listRates(learner), [defaultRate]);
+}
+
+/** Opens a lesson while the group has lag, and members that this window has not started. */
+async function openWithMembers(learner: Learner, clientIds: readonly string[]): Promise<void> {
+  const { service, controller } = learner;
+  const orders = ordersWithKeys([...'abcdefgh']);
+  await learner.open('keys');
+  await publishOrders(service, orders);
+  // This lesson commits the end offsets, because the group has no member yet.
+  await learner.open('sharing');
+  await controller.close();
+  await publishOrders(service, orders);
+
+  const readState = async () => {
+    const { members, partitions } = await learner.readGroup();
+    return {
+      memberIds: members.map(({ memberId }) => memberId).toSorted(),
+      offsets: new Map(partitions.map(({ partition, committed }) => [partition, committed])),
+    };
+  };
+  // At this rate, the members do not move the offsets themselves.
+  const options = {
+    profile: service.profile,
+    groupId: learnGroup,
+    topics: [learnTopic],
+    messagesPerSecond: 0,
+  };
+  const consumers = clientIds.map((clientId) => startPracticeConsumer({ ...options, clientId }));
+  try {
+    await learner.waitFor('all members', async () => {
+      const { state, members } = await learner.readGroup();
+      return state === 'Stable' && members.length === clientIds.length;
+    });
+    assert.equal(await readLag(learner), orders.length);
+    const before = await readState();
+    await learner.open('sharing');
+    assert.deepEqual(await readState(), before);
+  } finally {
+    await Promise.all(consumers.map((consumer) => consumer.close()));
+  }
 }
 
 async function sharing(learner: Learner): Promise<void> {
