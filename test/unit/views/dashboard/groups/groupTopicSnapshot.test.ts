@@ -69,6 +69,14 @@ describe('group snapshot', () => {
     assert.equal(slow.trend.kind, 'rising', 'The trend follows the sampled lag, not these rates.');
   });
 
+  it('shows the trend of each partition in its own row', () => {
+    // Only the consumer of partition 1 is too slow.
+    assert.deepEqual(
+      snapshot.partitions.map((row) => row.trend.kind),
+      ['steady', 'rising', 'steady'],
+    );
+  });
+
   it('shows the offsets from which the lag was measured', () => {
     const measured = { offsets: { end: 26, committed: 24 }, from: 24, waiting: 2 };
     const [row] = sampleGroupTopicSnapshot({}, measured).partitions;
