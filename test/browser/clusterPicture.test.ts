@@ -2,6 +2,10 @@
 import assert from 'node:assert/strict';
 import type { Consumer, Producer } from 'kafkajs';
 import type { Locator, Page } from 'playwright-core';
+import { createTopicsApi } from '../../src/formats/protocol/messages/createTopics.ts';
+import { connectTo } from '../conformance/raw/connection.ts';
+import { batchOf, connectLeader, describeTopic, produce } from '../conformance/raw/topics.ts';
+import { cleanUp, eventually } from '../conformance/support.ts';
 import { assertAccessible } from '../e2e/accessibility.ts';
 import { button, capture, killBroker, messageRows, openView, selectTopic, topicBox } from './controls.ts';
 import { assertInView, assertReadable, checkLayouts } from './layout.ts';
@@ -216,6 +220,38 @@ describe('the picture of the Cluster view', () => {
     await assertInView(page.locator('.broker header'), 3);
     await assertReadable(page);
     await assertAccessible(page, 'a narrow Cluster view');
+  });
+});
+
+describe('the picture of a cluster with an isolated broker', () => {
+  const bed = new TestBed();
+  const clean = cleanUp();
+
+  it('connects the arrow to the new leader, although the old leader still acts as one', async () => {
+    const { page, brokers } = await bed.startCluster();
+    const connection = await connectTo(clean, brokers[0] ?? '');
+    // Broker 1 succeeds broker 2, so the old leader is the last of the two in the picture.
+    const assignments = [{ partitionIndex: 0, brokerIds: [2, 1, 3] }];
+    const topics = [{ name: topic, numPartitions: -1, replicationFactor: -1, assignments }];
+    await connection.request(createTopicsApi, 7, { topics });
+    await openView(page, 'Cluster');
+    await selectTopic(page, topic);
+    const isolated = page.getByRole('article', { name: 'Broker 2' });
+    await isolated.getByTitle(/^P0 leader/).waitFor();
+    await button(page, 'Actions for broker 2').click();
+    await page.getByRole('menuitem', { name: /^Isolate/ }).click();
+    await isolated.getByTitle(/^P0 old leader/).waitFor();
+
+    const moved = await eventually('the new leader', async () => {
+      const described = await describeTopic(connection, topic, 1);
+      return described?.partitions[0]?.leaderId === 1 ? described : undefined;
+    });
+    const leader = await connectLeader(clean, moved);
+    await reach('an arrow that touches the new leader', async () => {
+      await produce(leader, moved, batchOf(['{}']));
+      assert.deepEqual(await page.evaluate(readArrows), ['Publishers > Broker 1 P0 leader']);
+    });
+    assert.ok(await isolated.getByTitle(/^P0 old leader/).isVisible());
   });
 });
 
