@@ -67,7 +67,7 @@ export interface ClusterOptions {
   readonly advertisedHost?: string;
   /** Receives the cluster's log lines. */
   readonly log?: (line: string) => void;
-  /** The startup timeout. A higher value also applies to `start(broker)`. Default: 10000. */
+  /** The startup timeout. If you set more than 10000, it also applies to `start(broker)`. Default: 60000. */
   readonly startTimeoutMs?: number;
 }
 
@@ -189,8 +189,8 @@ export interface Cluster extends AsyncDisposable {
   /**
    * Restarts a killed or stopped broker on its port, and resolves when it is ready. It does not wait while no
    * majority of the brokers is running or a running broker is isolated, so you can start brokers one after
-   * the other. Rejects if the broker is not ready within 10 seconds, or `startTimeoutMs` if that is longer.
-   * The broker keeps running.
+   * the other. Rejects if the broker is not ready within 10 seconds, or `startTimeoutMs` if you set a longer
+   * time. The broker keeps running.
    */
   start(broker: number): Promise<void>;
   /** Stops one broker gracefully, moving its leaderships first. Without an argument, stops the cluster. */

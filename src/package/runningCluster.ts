@@ -27,6 +27,11 @@ import type { Cluster, Fault, Finding, RegistryFault, WaitForGroupOptions } from
  */
 const defaultDelayMs = 200;
 /**
+ * The timeout only ends a start that hangs. A start usually takes less than a second, but it needs the CPU,
+ * for which parallel test processes compete on a CI machine.
+ */
+const defaultStartTimeoutMs = 60_000;
+/**
  * The minimum time to wait for a restarted broker, even if `startTimeoutMs` is lower. The broker may have to
  * wait until its previous session expires.
  */
@@ -61,9 +66,10 @@ export class RunningCluster implements Cluster {
   }
 
   /** Starts the cluster. On failure, it terminates the worker and throws the reason. */
-  async open(options: ServerOptions, timeoutMs: number): Promise<void> {
+  async open(options: ServerOptions, startTimeoutMs: number | undefined): Promise<void> {
     this.#options = options;
-    this.#brokerTimeoutMs = Math.max(minBrokerTimeoutMs, timeoutMs);
+    this.#brokerTimeoutMs = Math.max(minBrokerTimeoutMs, startTimeoutMs ?? 0);
+    const timeoutMs = startTimeoutMs ?? defaultStartTimeoutMs;
     let timer: NodeJS.Timeout | undefined;
     const timeout = new Promise<never>((_, reject) => {
       const reason = `The cluster did not start within ${timeoutMs} ms.`;

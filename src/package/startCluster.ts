@@ -10,8 +10,6 @@ import type { ClusterOptions, startCluster as StartCluster } from './index.d.cts
 import { RunningCluster } from './runningCluster.ts';
 import { parseClusterOptions } from './serverOptions.ts';
 
-const defaultStartTimeoutMs = 10_000;
-
 export const startCluster: typeof StartCluster = async (options = {}) => {
   const versionError = checkNodeVersion();
   if (versionError !== undefined) throw new Error(`Eddy cannot start. ${versionError}`);
@@ -58,7 +56,7 @@ function createDeletionPolicy({ allowDeletion }: ClusterOptions): DeletionPolicy
 }
 
 async function openCluster(serverOptions: ServerOptions, options: ClusterOptions): Promise<RunningCluster> {
-  const { log = () => {}, startTimeoutMs = defaultStartTimeoutMs } = options;
+  const { log = () => {}, startTimeoutMs } = options;
   const worker = createClusterWorker(fileURLToPath(new URL('../worker.cjs', import.meta.url)));
   const cluster = new RunningCluster(worker, log);
   await cluster.open(serverOptions, startTimeoutMs);

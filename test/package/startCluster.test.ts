@@ -6,6 +6,7 @@ import assert from 'node:assert/strict';
 import { copyFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
+import { mock } from 'node:test';
 import { Kafka, logLevel } from 'kafkajs';
 import type { Cluster, startCluster as StartCluster } from '../../src/package/index.d.cts';
 import { createCertificate } from '../../src/services/savedClusters/certificate.ts';
@@ -225,6 +226,22 @@ describe('startCluster', () => {
     await admin.connect();
     assert.deepEqual(await admin.listTopics(), ['orders']);
     await admin.disconnect();
+  });
+
+  it('waits a minute for a slow start by default', async () => {
+    const openAfter = (elapsedMs: number): Promise<Cluster> => {
+      mock.timers.enable({ apis: ['setTimeout'] });
+      try {
+        const opening = open({ brokers: 1 });
+        mock.timers.tick(elapsedMs);
+        return opening;
+      } finally {
+        mock.timers.reset();
+      }
+    };
+    await using cluster = await openAfter(59_999);
+    assert.equal(cluster.brokers.length, 1);
+    await assert.rejects(openAfter(60_000), /did not start within 60000 ms/);
   });
 
   it('reports why it cannot start', async () => {
