@@ -22,8 +22,7 @@ const { startCluster }: { readonly startCluster: typeof StartCluster } = createR
   join(import.meta.dirname, '..', '..', 'dist', 'package', 'index.cjs'),
 );
 
-describe('reset, fault and status', function () {
-  this.timeout(120_000);
+describe('reset, fault and status', () => {
   const cleanUps: (() => unknown)[] = [];
   let servers = '';
   afterEach(async () => {

@@ -111,8 +111,7 @@ describe(`a copy between two clusters, with seed ${seed}`, () => {
     return cluster;
   }
 
-  it('keeps the messages, and reports counts that enclose the truth', async function () {
-    this.timeout(90_000);
+  it('keeps the messages, and reports counts that enclose the truth', async () => {
     const [{ prices, disconnects, lostResponses, compression } = assert.fail()] = fc.sample(scenario, {
       seed,
       numRuns: 1,

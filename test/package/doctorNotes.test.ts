@@ -14,8 +14,7 @@ class Desk {
   void on(String order, Acknowledgment ack) { save(order); }
 }`;
 
-describe('The notes of doctor', function () {
-  this.timeout(90_000);
+describe('The notes of doctor', () => {
   const { startEddy, open, folder, defer } = useFolderFixture();
 
   /** Returns standard error. Rejects unless the exit code is 0. */

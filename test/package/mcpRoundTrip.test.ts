@@ -59,9 +59,7 @@ async function joinParts(topic: string, field: string): Promise<string> {
   return text;
 }
 
-describe('publish and read of the MCP server', function () {
-  this.timeout(120_000);
-
+describe('publish and read of the MCP server', () => {
   before(async () => {
     folder = mkdtempSync(join(tmpdir(), 'eddy-mcp-round-trip-'));
     mkdirSync(join(folder, '.eddy'));

@@ -12,8 +12,7 @@ import { useFolderFixture } from '../integration/cli/ui/folderFixture.ts';
 
 const cli = join(import.meta.dirname, '..', '..', 'dist', 'cli.cjs');
 
-describe('A command that polls a group with an offset in a hidden topic', function () {
-  this.timeout(90_000);
+describe('A command that polls a group with an offset in a hidden topic', () => {
   const { folder } = useFolderFixture();
   let server: KafkaServer;
   let address: string;

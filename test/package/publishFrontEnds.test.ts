@@ -133,9 +133,7 @@ async function check(name: WayName, topic: string, input: PublishCase): Promise<
   );
 }
 
-describe('publishing in every front end', function () {
-  this.timeout(120_000);
-
+describe('publishing in every front end', () => {
   before(async () => {
     folder = mkdtempSync(join(tmpdir(), 'eddy-front-ends-'));
     mkdirSync(join(folder, '.eddy'));

@@ -11,8 +11,7 @@ import { waitForResult } from '../conformance/eddy/waitForResult.ts';
 import { temporaryDirectory } from '../unit/cluster/server/storage/temporaryDirectory.ts';
 import { cliPath, connectMcp } from './mcpClient.ts';
 
-describe('the owner of a cluster', function () {
-  this.timeout(120_000);
+describe('the owner of a cluster', () => {
   const cleanups: (() => unknown)[] = [];
   afterEach(async () => {
     for (const cleanup of cleanups.splice(0).reverse()) await cleanup();

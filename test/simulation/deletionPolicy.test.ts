@@ -8,8 +8,7 @@ const compacted = { 'cleanup.policy': 'compact' };
 const unlimited = { 'retention.ms': '-1' };
 
 for (const place of ['in memory', 'on disk'] as const) {
-  describe(`the limit of a cluster ${place}, seed ${seed}`, function () {
-    this.timeout(60_000);
+  describe(`the limit of a cluster ${place}, seed ${seed}`, () => {
     let cluster: LimitedCluster;
 
     beforeEach(() => {
@@ -68,8 +67,7 @@ for (const place of ['in memory', 'on disk'] as const) {
   });
 }
 
-describe(`low disk space, seed ${seed}`, function () {
-  this.timeout(60_000);
+describe(`low disk space, seed ${seed}`, () => {
   let cluster: LimitedCluster;
 
   function setFreeSpace(mebibytes: number): void {

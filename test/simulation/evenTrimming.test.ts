@@ -164,8 +164,7 @@ class Load {
 }
 
 for (const limit of limits) {
-  describe(`trimming at the ${limit}, seed ${seed}`, function () {
-    this.timeout(120_000);
+  describe(`trimming at the ${limit}, seed ${seed}`, () => {
     const retainedCount = messagesAtLimit * (limit === 'low free space' ? 0.3 : 0.55);
 
     for (const [partitionCount, keys] of [
@@ -195,9 +194,7 @@ for (const limit of limits) {
   });
 }
 
-describe(`trimming that rewrites many segments, seed ${seed}`, function () {
-  this.timeout(120_000);
-
+describe(`trimming that rewrites many segments, seed ${seed}`, () => {
   it('cuts few files for one write, but keeps up with a fast producer', () => {
     const load = new Load('disk limit', 100, false, 2 ** 40);
     load.write(messagesAtLimit, 2 * messagesAtLimit);

@@ -25,9 +25,7 @@ function fillWithDistinctKeys(table: CompactedTable): string {
 }
 
 for (const kind of limitKinds) {
-  describe(`a compacted topic at ${kind}`, function () {
-    this.timeout(60_000);
-
+  describe(`a compacted topic at ${kind}`, () => {
     for (const partitionCount of [1, 24, 200]) {
       for (const [distribution, exponent] of Object.entries(keyExponents)) {
         it(`recovers from a burst, and accepts steady updates: ${partitionCount} partitions, ${distribution} keys`, () => {
@@ -102,9 +100,7 @@ for (const kind of limitKinds) {
   });
 }
 
-describe('a cluster that rejects writes', function () {
-  this.timeout(60_000);
-
+describe('a cluster that rejects writes', () => {
   it('recovers after a restart with a higher limit', () => {
     const table = new CompactedTable('the disk limit', 24);
     assert.match(fillWithDistinctKeys(table), /restart the cluster with a higher limit/);

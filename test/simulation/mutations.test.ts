@@ -32,7 +32,7 @@ describe('mutations', () => {
       );
       assert.doesNotMatch(transcript, scenario.symptom);
       assert.match(output, scenario.symptom);
-    }).timeout(60_000);
+    });
   }
 
   it('has a recorded seed for at least 80% of the mutations', () =>

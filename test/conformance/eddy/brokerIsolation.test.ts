@@ -38,7 +38,6 @@ describe('when a broker is isolated', () => {
   });
 
   afterEach(async function restoreAfterTest() {
-    this.timeout(60_000);
     await healAll();
     const alive = await aliveBrokers();
     for (const nodeId of brokers.filter((id) => !alive.includes(id))) await startBroker(nodeId);

@@ -58,7 +58,7 @@ describe('administration on the command line', () => {
     assert.match(warned.stderr, /warning: this change can delete messages/);
     assert.deepEqual(await runJson('topic', 'delete', topic, '--yes'), [{ topic, deleted: true }]);
     await eventually('the topic to disappear', async () => !(await exists()) || undefined);
-  }).timeout(60_000);
+  });
 
   it('purges a topic only with --yes, and neither in read-only mode nor if it is compacted', async () => {
     const client = openClient(clean);
@@ -85,7 +85,7 @@ describe('administration on the command line', () => {
     const compacted = await run([...purge, '--yes']);
     assert.deepEqual([compacted.code, compacted.stdout], [3, '']);
     assert.match(compacted.stderr, /compacted topic.*"compact,delete"/);
-  }).timeout(60_000);
+  });
 
   it('resets, describes and deletes a group, but not while it has members', async () => {
     const client = openClient(clean);
@@ -115,7 +115,7 @@ describe('administration on the command line', () => {
     );
     assert.deepEqual(await runJson('group', 'delete', group, '--yes'), [{ group, deleted: true }]);
     assert.equal((await client.describeGroup(group)).state, 'Dead');
-  }).timeout(60_000);
+  });
 
   it('shifts a group in one partition, and deletes its offsets in one topic', async () => {
     const client = openClient(clean);
@@ -154,7 +154,7 @@ describe('administration on the command line', () => {
       partitions.map((item) => item.topic),
       [other],
     );
-  }).timeout(60_000);
+  });
 
   it('registers, lists and prints a schema, and exits with 1 for an incompatible one', async function () {
     if (!isEddy()) this.skip();
@@ -176,5 +176,5 @@ describe('administration on the command line', () => {
     assert.equal(printed.stdout, '"string"\n');
     assert.equal(checked.code, 1);
     assert.match(checked.stdout, /is incompatible with orders-value, whose latest version is 1\.\n {2}\S/);
-  }).timeout(60_000);
+  });
 });

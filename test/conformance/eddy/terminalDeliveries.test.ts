@@ -50,5 +50,5 @@ describe('the deliveries of messages on the command line', () => {
       assert.doesNotMatch((await run(['publish', copy], stdout)).stderr, /publisher|deliveries/);
     const copied = outputLines(await run(['read', copy])).map((line) => line.split('\t').at(-1));
     assert.deepEqual(copied, [...values, ...values]);
-  }).timeout(120_000);
+  });
 });

@@ -51,7 +51,7 @@ describe('the progress of a group on the command line', () => {
     assert.deepEqual(await run(['wait', groupId, '--caught-up']), silentSuccess);
     const { lag, waiting, position, status, note } = await readRow(groupId);
     assert.deepEqual([lag, waiting, position, status, note], [1, 0, isEddy() ? 9 : null, 'caught-up', null]);
-  }).timeout(120_000);
+  });
 
   it('is caught up for a latest consumer with nothing to read, if the cluster reports its start', async () => {
     const [topic, groupId] = [await createTopic(clean), unique('billing')];
@@ -68,7 +68,7 @@ describe('the progress of a group on the command line', () => {
     ]);
     assert.equal(code, isEddy() ? 0 : 1, stderr);
     assert.match(stderr, isEddy() ? /^$/ : /Kafka does not report where a consumer reads/);
-  }).timeout(120_000);
+  });
 
   it('has not caught up while a subscribed partition with messages has no owner', async () => {
     const [topic, groupId] = [await createTopic(clean), unique('billing')];
@@ -86,7 +86,7 @@ describe('the progress of a group on the command line', () => {
     const { code, stderr } = await run(['wait', groupId, '--caught-up', '--timeout', '0s']);
     assert.equal(code, 1);
     assert.ok(stderr.includes(`${other}-0: No member of the group reads this partition.`), stderr);
-  }).timeout(120_000);
+  });
 
   it('pipes the lag of a group that has stopped without a commit', async function () {
     // Kafka retains nothing about such a partition.
@@ -104,7 +104,7 @@ describe('the progress of a group on the command line', () => {
     assert.ok(stdout.endsWith(`${topic}\t0\t-\t1\t1\t-\n`), stdout);
     const { offsets } = JSON.parse((await run(['group', 'describe', groupId, '--format', 'json'])).stdout);
     assert.partialDeepStrictEqual(offsets, [{ topic, lag: null, waiting: 1, status: 'stopped' }]);
-  }).timeout(120_000);
+  });
 
   it('lists the offsets of a topic that the group no longer reads, without counting them', async () => {
     const [topic, oldTopic, groupId] = [
@@ -126,7 +126,7 @@ describe('the progress of a group on the command line', () => {
       waiting: 0,
       offsets: [{ topic: oldTopic, lag: 1, status: 'unassigned', reason: 'unsubscribed' }],
     });
-  }).timeout(120_000);
+  });
 
   it('is stopped for a member that has ended while the cluster was down', async () => {
     const cluster = await PersistentCluster.start(clean);
@@ -147,7 +147,7 @@ describe('the progress of a group on the command line', () => {
       [status, note],
       ['stopped', 'Was a member before the cluster started, and has not connected since.'],
     );
-  }).timeout(120_000);
+  });
 
   it('exits with 1 for a group that does not exist, and with 2 for invalid arguments', async () => {
     const missing = await run(['wait', 'no-such-group', '--timeout', '0s']);
@@ -158,5 +158,5 @@ describe('the progress of a group on the command line', () => {
     );
     for (const args of [[], ['a', 'b'], ['a', '--timeout', '30'], ['a', '--timeout', '2h']])
       assert.equal((await run(['wait', ...args])).code, 2, args.join(' '));
-  }).timeout(60_000);
+  });
 });

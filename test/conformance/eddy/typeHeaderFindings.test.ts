@@ -60,8 +60,7 @@ describe("the package's findings for a message without a type header", () => {
     return (await cluster.findings()).find(({ rule }) => rule === 'stuck-consumer');
   }
 
-  it('name the header only if the service requires it, and the rule is on', async function () {
-    this.timeout(120_000);
+  it('name the header only if the service requires it, and the rule is on', async () => {
     const others = await Promise.all([
       startStalled('spring.kafka.consumer.properties.spring.json.value.default.type=a.Order'),
       startStalled('', ['stuck-consumer']),

@@ -7,8 +7,7 @@ import { temporaryDirectory } from '../../unit/cluster/server/storage/temporaryD
 
 const moduleUrl = new URL('../../../src/base/codeCache.ts', import.meta.url);
 
-describe('runWithCodeCache', function () {
-  this.timeout(30_000);
+describe('runWithCodeCache', () => {
   const directory = temporaryDirectory();
   const cacheFolder = (): string => join(directory(), 'eddy', 'code');
   const cacheFiles = (): string[] => readdirSync(cacheFolder()).map((name) => join(cacheFolder(), name));

@@ -4,8 +4,7 @@ import { isEddyBroker } from '../../../src/cli/common/isEddyBroker.ts';
 import { startCluster } from '../../../src/cluster/server/startCluster.ts';
 
 describe('isEddyBroker', () => {
-  it('accepts a port only with the ID of its broker', async function () {
-    this.timeout(30_000);
+  it('accepts a port only with the ID of its broker', async () => {
     const defaults = { autoCreateTopics: false, defaultPartitions: 1, defaultReplicationFactor: 1 };
     const server = await startCluster(
       { ...defaults, ports: [0, 0], memoryLimitMebibytes: 64, topics: [] },

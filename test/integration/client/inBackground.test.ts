@@ -13,8 +13,7 @@ import { WrittenMessages } from '../../../src/views/learn/writtenMessages.ts';
 import { eventually } from '../../conformance/support.ts';
 import { useFolderFixture } from '../cli/ui/folderFixture.ts';
 
-describe('a background read', function () {
-  this.timeout(30_000);
+describe('a background read', () => {
   const { startEddy, open, defer } = useFolderFixture();
 
   it('uses up no fault, unlike a read that the user has requested', async () => {

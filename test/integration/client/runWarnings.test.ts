@@ -7,8 +7,7 @@ import { runFile } from '../../../src/services/run/runFile.ts';
 import { createRunVariables } from '../../../src/services/run/variables.ts';
 import { useFolderFixture } from '../cli/ui/folderFixture.ts';
 
-describe('the warnings of a run', function () {
-  this.timeout(30_000);
+describe('the warnings of a run', () => {
   const { startEddy, folder } = useFolderFixture();
 
   it('contain no secret', async () => {

@@ -15,8 +15,7 @@ const topic = 'orders';
 const framed = Buffer.from('00000000010e', 'hex');
 const headers = [{ key: 'apicurio.value.globalId', value: Buffer.from('0000000000000004', 'hex') }];
 
-describe('publishing to a topic with a subject and the frame of Apicurio', function () {
-  this.timeout(30_000);
+describe('publishing to a topic with a subject and the frame of Apicurio', () => {
   const { startEddy, folder } = useFolderFixture();
 
   /** The topic has a copy of an application's message, and an earlier message with Eddy's frame. */

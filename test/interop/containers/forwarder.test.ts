@@ -37,8 +37,7 @@ const forwarders = ['kafka', 'schema-registry'].map((host) => ({
 const bootstrap = 'kafka:29092';
 const kcat = ['kcat', '-b', bootstrap];
 
-describe('clients in containers', function () {
-  this.timeout(60_000);
+describe('clients in containers', () => {
   const namespaces: NetworkNamespace[] = [];
   let root: string | undefined;
   let machine: NetworkNamespace;

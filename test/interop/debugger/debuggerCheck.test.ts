@@ -34,5 +34,5 @@ describe('createProcDebuggerCheck', () => {
     } finally {
       java.kill('SIGKILL');
     }
-  }).timeout(60_000);
+  });
 });

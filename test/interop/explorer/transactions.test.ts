@@ -10,8 +10,7 @@ import { createTestTopic, openClient, read, text } from '../../conformance/eddy/
 import { connectProducer } from '../../conformance/kafkajs/clients.ts';
 import { cleanUp, eventually, unique } from '../../conformance/support.ts';
 
-describe('a topic with transactions', function () {
-  this.timeout(120_000);
+describe('a topic with transactions', () => {
   const clean = cleanUp();
 
   async function begin(topic: string, value: string): Promise<Transaction> {

@@ -4,8 +4,7 @@ import type { KafkaError } from '../../../src/client/errors.ts';
 import { cleanUp, expectFailure, unique } from '../../conformance/support.ts';
 import { allow, createClient, plainLogin } from './securedKafka.ts';
 
-describe('ACLs on Apache Kafka', function () {
-  this.timeout(60_000);
+describe('ACLs on Apache Kafka', () => {
   const clean = cleanUp();
 
   it('are listed by resource, and require Describe permission on the cluster', async () => {

@@ -14,8 +14,7 @@ import {
   sessionLifetimeMs,
 } from './securedKafka.ts';
 
-describe("authentication of Eddy's client with Apache Kafka", function () {
-  this.timeout(60_000);
+describe("authentication of Eddy's client with Apache Kafka", () => {
   const clean = cleanUp();
 
   const getLoginError = async (sasl: SaslOptions): Promise<KafkaError> =>

@@ -7,8 +7,7 @@ import type { KafkaError } from '../../../src/client/errors.ts';
 import { cleanUp, eventually, expectFailure, unique } from '../../conformance/support.ts';
 import { allow, createClient, plainLogin } from './securedKafka.ts';
 
-describe('a user with limited permissions on Apache Kafka', function () {
-  this.timeout(60_000);
+describe('a user with limited permissions on Apache Kafka', () => {
   const clean = cleanUp();
   const topic = unique('rights');
   const groupId = unique('rights');

@@ -50,7 +50,6 @@ before(async function startKafka() {
 });
 
 after(async function stopKafka() {
-  this.timeout(60_000);
   await kafka?.stop();
 });
 

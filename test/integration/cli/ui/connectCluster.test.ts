@@ -22,8 +22,7 @@ function waitForConnection({ access }: DashboardCluster, isReadOnly: boolean) {
   );
 }
 
-describe('the cluster of eddy ui', function () {
-  this.timeout(30_000);
+describe('the cluster of eddy ui', () => {
   const { startEddy, open, defer, folder } = useFolderFixture();
 
   it('waits for a cluster, and decides again after each restart whether it is writable', async () => {

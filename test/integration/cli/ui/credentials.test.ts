@@ -15,8 +15,7 @@ import { useFolderFixture } from './folderFixture.ts';
 const secret = 'correct-horse-battery';
 const basicLogin = Buffer.from(`app:${secret}`).toString('base64');
 
-describe('credentials in eddy ui', function () {
-  this.timeout(30_000);
+describe('credentials in eddy ui', () => {
   const { startEddy, open, defer } = useFolderFixture();
 
   /** Visits every view until the page has received `expected`, and checks all that it has received. */

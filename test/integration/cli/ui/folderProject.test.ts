@@ -28,8 +28,7 @@ function waitForTopics({ flowCode }: DashboardProject, topics: string) {
   });
 }
 
-describe('the folder of eddy ui', function () {
-  this.timeout(30_000);
+describe('the folder of eddy ui', () => {
   const { startEddy, open, folder, defer } = useFolderFixture();
 
   it('supplies services, partition counts, message types and serializers', async () => {

@@ -57,8 +57,7 @@ async function sendRecordsBack({ service, signal }: Target, records: readonly St
   return { text: host.messages.join(), markedOffsets };
 }
 
-describe('the Publish form and Send Back', function () {
-  this.timeout(30_000);
+describe('the Publish form and Send Back', () => {
   const { startEddy, open } = useFolderFixture();
 
   async function startWithConfigs(configs: Record<string, string>): Promise<Target> {

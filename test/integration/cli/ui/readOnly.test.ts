@@ -69,8 +69,7 @@ async function crashAtNextMessage(kafka: Kafka): Promise<void> {
   await crashed;
 }
 
-describe('eddy ui on a cluster that is not a local Eddy cluster', function () {
-  this.timeout(30_000);
+describe('eddy ui on a cluster that is not a local Eddy cluster', () => {
   const { startEddy, open, folder, defer } = useFolderFixture();
 
   async function startSharedCluster(requestName = '') {

@@ -7,8 +7,7 @@ const source = `import { Kafka } from 'kafkajs';
 const producer = new Kafka({ clientId: 'till', brokers: [] }).producer();
 export const relay = (row) => producer.send({ topic: row.kind, messages: [] });`;
 
-describe('remembered traffic in eddy ui', function () {
-  this.timeout(30_000);
+describe('remembered traffic in eddy ui', () => {
   const { folder, startEddy, open } = useFolderFixture();
 
   async function startAndPublish() {

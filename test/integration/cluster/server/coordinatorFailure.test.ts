@@ -4,8 +4,7 @@ import { isToolClientId } from '../../../../src/base/eddyIds.ts';
 import { eventually } from '../../../conformance/support.ts';
 import { useFolderFixture } from '../../cli/ui/folderFixture.ts';
 
-describe('An outage of the coordinator', function () {
-  this.timeout(30_000);
+describe('An outage of the coordinator', () => {
   const { startEddy, defer } = useFolderFixture();
 
   async function start() {

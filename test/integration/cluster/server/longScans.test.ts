@@ -14,8 +14,7 @@ const offsets = Array.from({ length: 40 }, (_, offset) => offset);
 const orders = { topic: 'orders', partition: 0 };
 const allOrders = [{ ...orders, spans: [{ start: 0, end: offsets.length }] }];
 
-describe('a long scan of the monitor', function () {
-  this.timeout(60_000);
+describe('a long scan of the monitor', () => {
   const clean = cleanUp();
   const directory = temporaryDirectory();
 

@@ -12,8 +12,7 @@ import { alterPartitionReassignmentsApi } from '../../../../src/formats/protocol
 import { eventually } from '../../../conformance/support.ts';
 import { useFolderFixture } from '../../cli/ui/folderFixture.ts';
 
-describe("Eddy's own messages", function () {
-  this.timeout(30_000);
+describe("Eddy's own messages", () => {
   const { startEddy, folder, defer } = useFolderFixture();
   const topic = 'orders';
   const first = [{ partition: 0, start: 0, end: 1 }];

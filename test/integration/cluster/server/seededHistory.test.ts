@@ -83,8 +83,7 @@ const steps: Readonly<Record<string, (run: Run) => Promise<void>>> = {
   abortTransaction: (run) => transact(run, true),
 };
 
-describe('the history of messages', function () {
-  this.timeout(120_000);
+describe('the history of messages', () => {
   const clean = cleanUp();
 
   for (const seed of [firstSeed, firstSeed + 1, firstSeed + 2]) {

@@ -34,8 +34,7 @@ topic: orders
 -- @within: 5m
 `;
 
-describe('LocalCluster', function () {
-  this.timeout(120_000);
+describe('LocalCluster', () => {
   const clean = cleanUp();
   const root = temporaryDirectory();
   const state = new Map<string, unknown>();

@@ -29,8 +29,7 @@ describe('a group that is stalled at a message without a type header', () => {
   let client: ClusterClient;
   let consumer: Consumer;
 
-  before(async function () {
-    this.timeout(30_000);
+  before(async () => {
     folder.create();
     const defaults = { autoCreateTopics: false, defaultPartitions: 1, defaultReplicationFactor: 1 };
     server = await startCluster(

@@ -10,8 +10,7 @@ import { eventually } from '../../../conformance/support.ts';
 import { use } from '../../../unit/views/dashboard/flow/fakeFlowCode.ts';
 import { FlowHarness } from '../../../unit/views/dashboard/flow/flowHarness.ts';
 
-describe('FlowSession on an Eddy cluster', function () {
-  this.timeout(60_000);
+describe('FlowSession on an Eddy cluster', () => {
   let server: KafkaServer;
   let service: ClusterClient;
   let flow: FlowHarness;

@@ -11,8 +11,7 @@ import { eventually } from '../../../conformance/support.ts';
 
 const [group, topic] = ['billing', 'orders'];
 
-describe('the lag history of a watched group', function () {
-  this.timeout(60_000);
+describe('the lag history of a watched group', () => {
   let server: KafkaServer;
   let client: ClusterClient;
 

@@ -3,8 +3,7 @@ import assert from 'node:assert/strict';
 import { eventually } from '../../../conformance/support.ts';
 import { useFolderFixture } from '../../cli/ui/folderFixture.ts';
 
-describe('Messages on a recreated topic', function () {
-  this.timeout(60_000);
+describe('Messages on a recreated topic', () => {
   const { startEddy, open } = useFolderFixture();
   const topic = 'orders';
 

@@ -26,7 +26,7 @@ describe('command-line help', () => {
       const described = new Set(optionLines.join('\n').match(/(?<![\w-])--?\w[\w-]*/g));
       const missing = (await listParsedOptions(name)).filter((option) => !described.has(option));
       assert.equal(missing.length, 0, `The help of ${name} omits ${missing.join(', ')}`);
-    }).timeout(60_000);
+    });
   }
 
   it('lists the commands for an unknown command', () => {

@@ -231,5 +231,5 @@ describe('eddy rename', () => {
       },
     );
     await fc.assert(property, { numRuns: 5, endOnFailure: true });
-  }).timeout(60_000);
+  });
 });

@@ -252,7 +252,7 @@ describe('the gzip format', () => {
     assert.equal(skipped.decoded?.key?.json, '7');
     assert.ok((await decoder.inspect(skipped, 'value'))?.decoded.json);
     assert.ok((await decoder.decode([skipped]))[0]?.decoded?.value?.json);
-  }).timeout(60_000);
+  });
 
   it('still detects the format of the uncompressed values', async () => {
     assert.deepEqual(await decode('value', 'auto', '81a16101', gzip('[2]')), ['msgpack {"a":1}', 'gzip [2]']);

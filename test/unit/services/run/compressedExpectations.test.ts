@@ -58,9 +58,7 @@ async function summarize(...args: Parameters<typeof check>): Promise<readonly st
   return [state, ...warnings];
 }
 
-describe('an expectation among compressed messages', function () {
-  this.timeout(30_000);
-
+describe('an expectation among compressed messages', () => {
   const padded = Buffer.concat([lost, Buffer.alloc(400_000, ' ')]);
   const streamParameters = { [constants.ZSTD_c_checksumFlag]: 1, [constants.ZSTD_c_contentSizeFlag]: 0 };
   for (const [name, value] of Object.entries({

@@ -35,7 +35,7 @@ export function itFindsProcesses(source: ProcessSource): void {
       server.close();
       await rm(folder, { recursive: true });
     }
-  }).timeout(30_000);
+  });
 
   it('ignores a child that has inherited the connection', async () => {
     const server = createServer().listen(0, '127.0.0.1');
@@ -54,5 +54,5 @@ export function itFindsProcesses(source: ProcessSource): void {
       socket.destroy();
       server.close();
     }
-  }).timeout(30_000);
+  });
 }

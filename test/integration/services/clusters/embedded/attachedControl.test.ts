@@ -15,8 +15,7 @@ import { statusBarView } from '../../../../../src/services/clusters/embedded/clu
 
 const silent = { onChange: () => {}, onError: assert.fail };
 
-describe('AttachedControl', function () {
-  this.timeout(20_000);
+describe('AttachedControl', () => {
   let server: KafkaServer;
   let bootstrapServers: string[];
   let service: ClusterClient;

@@ -174,7 +174,7 @@ describe('the automatic save of a cluster in memory', () => {
       consumer.disconnect(),
     );
     assert.deepEqual(values, ['a', 'b']);
-  }).timeout(30_000);
+  });
 
   it('serves clients while it writes, and saves the state from its start', async () => {
     await startAndPublish();

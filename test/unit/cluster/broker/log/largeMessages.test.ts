@@ -13,7 +13,7 @@ describe('large messages', () => {
     appendKeyed(log, encodeBatch({ records, codec: 4, compression: codecs }));
     const [record] = decodeRecords(allBatches(log)[0] ?? assert.fail(), codecs);
     assert.ok(record?.value?.equals(value));
-  }).timeout(60_000);
+  });
 
   it('gives a batch its own segment if it exceeds the default segment size', () => {
     const log = compactedLog({ segmentBytes: 200, limitsBatchToSegment: false });

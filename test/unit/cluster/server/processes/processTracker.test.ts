@@ -89,7 +89,7 @@ describe('ProcessTracker', () => {
       'debugger false',
       'processExited 1',
     ]);
-  }).timeout(30_000);
+  });
 
   it('checks for debuggers only while the cluster holds their processes', async () => {
     const { system, events, connect } = createTracker({ executable: '__debug_bin1' });
@@ -100,7 +100,7 @@ describe('ProcessTracker', () => {
     system.needsDebuggers = true;
     await clock.advance(2_000);
     assert.deepEqual(events, ['processFound 1', 'debugger true']);
-  }).timeout(30_000);
+  });
 
   it('ignores forwarders and its own process', async () => {
     const names = ['/usr/bin/ssh', '/usr/bin/socat', '/usr/bin/docker-proxy', 'com.docker.backend.exe'];
@@ -132,7 +132,7 @@ describe('ProcessTracker', () => {
       await clock.advance(100);
     }
     assert.deepEqual([fast.system.batchCount, slow.system.batchCount], [13, 3]);
-  }).timeout(30_000);
+  });
 
   it('logs a failure once, and continues with later connections', async () => {
     const { system, events, connect } = createTracker();

@@ -148,9 +148,7 @@ async function checkPicture(cluster: RandomCluster): Promise<TopicPicture> {
   return picture;
 }
 
-describe('the picture of a topic in random histories', function () {
-  this.timeout(60_000);
-
+describe('the picture of a topic in random histories', () => {
   it('agrees with the logs of the brokers, in memory and on disk', async () => {
     const reached = new Map<string, boolean>();
     for (let seed = 1; seed <= seedCount; seed++) {
