@@ -14,6 +14,7 @@ import {
   findLintBypasses,
   findLocalImports,
   findLongFunctions,
+  findLowTestTimeouts,
   findMissingHeader,
   findUndeclaredState,
   findWideComments,
@@ -50,6 +51,12 @@ describe('project code rules', () => {
       paths: /^(src|webview)\//,
     },
     { name: 'no code bypasses the lint rules', rule: findLintBypasses, paths: /^(src|webview)\// },
+    // This file contains the examples of violations.
+    {
+      name: 'tests only raise their timeout',
+      rule: findLowTestTimeouts,
+      paths: /^test\/(?!e2e\/|tidy\.test)/,
+    },
   ];
   for (const { name, rule, paths } of rules) {
     it(name, () => {
@@ -189,6 +196,20 @@ describe('violations of the code rules', () => {
   ]) {
     itReports(`reports a lint bypass: ${text}`, findLintBypasses('src/a.ts', text));
   }
+
+  for (const text of [
+    'this.timeout(60_000);',
+    'this.timeout(120000);',
+    "it('a', () => {}).timeout(500);",
+    'const limitMs = 5_000; this.timeout(limitMs);',
+  ]) {
+    itReports(`reports a low test timeout: ${text}`, findLowTestTimeouts('test/a.test.ts', text));
+  }
+
+  it('accepts a test timeout that is higher or off, and the timeout of a signal', () => {
+    const text = 'this.timeout(300_000); this.timeout(0); AbortSignal.timeout(10);';
+    assert.deepEqual(findLowTestTimeouts('test/a.test.ts', text), []);
+  });
 
   it('reports a cycle of three folders', () => {
     const files = new Map([

@@ -4,6 +4,7 @@
  */
 import { posix } from 'node:path';
 import lintConfig from '../.config/lint.json' with { type: 'json' };
+import manifest from '../package.json' with { type: 'json' };
 
 type Rule = (path: string, text: string) => readonly string[];
 
@@ -343,6 +344,31 @@ export const findUndeclaredState: Rule = (path, text) =>
   undeclaredStatePatterns
     .flatMap((pattern) => [...text.matchAll(pattern)])
     .map(([, name]) => `${path} must create ${name} with a lifetime of webview/page/lifetime.ts`);
+
+/**
+ * These files repeat Mocha's default timeout. They are inputs of the `reference` stage in `.ci/run`, so remove
+ * the call when that stage has to run anyway.
+ */
+const filesWithDefaultTimeout = [
+  'test/conformance/support.ts',
+  'test/interop/clients/kafkajs.test.ts',
+  'test/interop/clients/kcat.test.ts',
+];
+
+/**
+ * A test may only raise Mocha's timeout, or turn it off with 0. A lower timeout fails on a busy machine, and an
+ * equal one would not follow a change of the default. Checks numbers, and constants of the same file.
+ */
+export const findLowTestTimeouts: Rule = (path, text) => {
+  const defaultMs = manifest.mocha.timeout;
+  return [...text.matchAll(/(?:\bthis|\))\s*\.timeout\((\w+)\)/g)].flatMap(([, argument = '']) => {
+    const constant = new RegExp(`\\bconst ${argument} = ([\\d_]+);`).exec(text)?.[1];
+    const timeoutMs = Number((constant ?? argument).replaceAll('_', ''));
+    if (timeoutMs === defaultMs && filesWithDefaultTimeout.includes(path)) return [];
+    const isLow = timeoutMs > 0 && timeoutMs <= defaultMs;
+    return isLow ? [`${path} sets a timeout of ${timeoutMs} ms, but the default is ${defaultMs} ms`] : [];
+  });
+};
 
 export const findMissingHeader: Rule = (path, text) =>
   /^(?:#!.*\n)?(?:\/\*\*|\/\/)/.test(text) ? [] : [`${path} has no header comment`];
