@@ -1,4 +1,7 @@
-/** Kills the cluster process repeatedly while clients write. No acknowledged record may be lost. */
+/**
+ * Kills the cluster process repeatedly while clients write. No acknowledged record may be lost. `EDDY_SEED`
+ * selects other delays before the kills.
+ */
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { errorCodes } from '../../../src/formats/protocol/errors.ts';
@@ -8,6 +11,7 @@ import { listOffsetsApi } from '../../../src/formats/protocol/messages/listOffse
 import { offsetCommitApi } from '../../../src/formats/protocol/messages/offsetCommit.ts';
 import { offsetFetchApi } from '../../../src/formats/protocol/messages/offsetFetch.ts';
 import { zeroUuid } from '../../../src/formats/protocol/schema.ts';
+import { seededRandom } from '../../simulation/seededRandom.ts';
 import { smallCacheEnvironment } from '../../smallCache.ts';
 import { isEddy } from '../cluster.ts';
 import { connectTo, type RawConnection } from '../raw/connection.ts';
@@ -19,6 +23,7 @@ import { PersistentCluster } from './persistentCluster.ts';
 
 /** `npm run test:soak` sets the variable. */
 const kills = process.env.EDDY_SOAK === '1' ? 20 : 4;
+const seed = Number(process.env.EDDY_SEED ?? 1);
 const groupId = 'crash.group';
 
 describe('a persistent cluster whose process is killed', function () {
@@ -29,7 +34,8 @@ describe('a persistent cluster whose process is killed', function () {
     if (!isEddy()) this.skip();
   });
 
-  it(`recovers its logs without losing or duplicating records in ${kills} crashes under load`, async () => {
+  it(`recovers its logs without losing or duplicating records in ${kills} crashes under load, seed ${seed}`, async () => {
+    const random = seededRandom(seed);
     const cluster = await PersistentCluster.start(clean, '--topic', 'left:1', '--topic', 'right:1');
     const servers = (): readonly string[] => cluster.servers;
     const sent = { left: 0, right: 0 };
@@ -65,7 +71,7 @@ describe('a persistent cluster whose process is killed', function () {
       );
       await Promise.race([progress, work]);
       // Crash at a random point of the load.
-      await sleep(Math.random() * 500);
+      await sleep(random() * 500);
       await cluster.stop('SIGKILL');
       // The later runs read most batches from files.
       if (kill >= kills / 4) cluster.environment = smallCacheEnvironment;
