@@ -55,7 +55,7 @@ describe('project code rules', () => {
     {
       name: 'tests only raise their timeout',
       rule: findLowTestTimeouts,
-      paths: /^test\/(?!e2e\/|tidy\.test)/,
+      paths: /^test\/(?!tidy\.test)/,
     },
   ];
   for (const { name, rule, paths } of rules) {

@@ -23,7 +23,7 @@ import {
 } from './workbench.ts';
 
 describe('editor integration', function () {
-  this.timeout(120_000);
+  this.timeout(300_000);
   let workbench: Workbench | undefined;
   let page: Page;
   let port: number;

@@ -20,7 +20,7 @@ const topic = 'hall.ticket.event.sold.v1';
 const groupId = 'ushers';
 
 describe('the keyboard in the workbench', function () {
-  this.timeout(180_000);
+  this.timeout(300_000);
   this.bail(true);
   let workbench: Workbench | undefined;
   let page: Page;

@@ -28,7 +28,7 @@ const topic = 'ecommerce.order.event.created.v1';
 const otherTopic = 'ecommerce.coupon.event.issued.v1';
 
 describe('leader elections and re-created topics', function () {
-  this.timeout(120_000);
+  this.timeout(300_000);
   this.bail(true);
   let workbench: Workbench | undefined;
   let page: Page;

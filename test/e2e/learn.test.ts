@@ -24,7 +24,7 @@ import {
 const laptopSize = { width: 1366, height: 768 };
 
 describe('lessons', function () {
-  this.timeout(180_000);
+  this.timeout(300_000);
   let workbench: Workbench | undefined;
   let page: Page;
   let learn: FrameLocator;

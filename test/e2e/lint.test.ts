@@ -20,7 +20,7 @@ interface JsonName {
 }
 
 describe('bundled linter', function () {
-  this.timeout(120_000);
+  this.timeout(300_000);
   const folder = new TestFolder();
   let dist = '';
   before(() => {

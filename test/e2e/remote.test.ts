@@ -40,7 +40,7 @@ const misspeltTopic = topic.replace('settled', 'setlted');
 const blocks = `PRODUCER\ntopic: ${misspeltTopic}\n{}\n\n###\n\nCONSUMER billing\ntopic: ${topic}\n`;
 
 describe('remote cluster', function () {
-  this.timeout(60_000);
+  this.timeout(300_000);
   this.bail(true);
   let certificates: string;
   let workbench: Workbench | undefined;

@@ -18,7 +18,7 @@ const cli = join(import.meta.dirname, '..', '..', 'dist', 'cli.cjs');
 const failedCondition = 'false: value.status == "SHIPPED" (value.status is "PAID")';
 
 describe('running a .kafka file', function () {
-  this.timeout(120_000);
+  this.timeout(300_000);
   let workbench: Workbench | undefined;
   let page: Page;
   let workspace: string;

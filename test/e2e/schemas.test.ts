@@ -38,7 +38,7 @@ value-schema: order.avsc
 `;
 
 describe('schemas in the workbench', function () {
-  this.timeout(180_000);
+  this.timeout(300_000);
   this.bail(true);
   let workbench: Workbench;
   let page: Page;

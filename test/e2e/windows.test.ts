@@ -69,44 +69,6 @@ describe('VS Code window', function () {
     });
   }
 
-  it('restores its in-memory cluster after a reload', async () => {
-    const port = await findFreePortRange(3);
-    workbench = await openWorkbench({ 'eddy.cluster.port': port }, 'orders.kafka');
-    const { page } = workbench;
-    await openEddy(page);
-    await startEmptyButton(page).click();
-    await page.getByRole('treeitem', { name: /^Brokers/ }).waitFor();
-    const wire = new RawClient(port);
-    await wire.createTopic(topic, { 'retention.ms': '12345678' });
-    await wire.produce(topic, ['a', 'b', 'c']);
-    await wire.commit('shop', topic, 2);
-    await page.getByRole('treeitem', { name: topic }).waitFor();
-    await runCommand(page, 'Developer: Reload Window');
-    await page.locator('.statusbar-item', { hasText: 'Kafka cluster restored' }).waitFor();
-    await page.getByRole('treeitem', { name: topic }).waitFor();
-    assert.deepEqual(await wire.read(topic), ['0:a', '1:b', '2:c']);
-    assert.equal(await wire.committed('shop', topic), 2);
-    assert.deepEqual(await wire.configs(topic), { 'retention.ms': '12345678' });
-    assert.equal(await page.locator('.notification-toast').count(), 0);
-  });
-
-  it('keeps its cluster after Add Folder to Workspace and Save Workspace As', async () => {
-    const port = await findFreePortRange(3);
-    workbench = await openWorkbench({ 'eddy.cluster.port': port }, 'orders.kafka');
-    const { page, root } = workbench;
-    await openEddy(page);
-    await startEmptyButton(page).click();
-    await page.getByRole('treeitem', { name: /^Brokers/ }).waitFor();
-    const wire = new RawClient(port);
-    await wire.createTopic(topic, {});
-    await wire.produce(topic, ['a']);
-    mkdirSync(join(root, 'billing', 'invoices'), { recursive: true });
-    await enterWorkspace(workbench, 'Add Folder to Workspace', 'billing/');
-    await wire.produce(topic, ['b']);
-    await enterWorkspace(workbench, 'Save Workspace As', 'billing/shop.code-workspace');
-    assert.deepEqual(await wire.read(topic), ['0:a', '1:b']);
-  });
-
   it('stops and starts the brokers of an attached cluster, and lists its clients', async () => {
     const port = await findFreePortRange(3);
     const flags = ['--brokers', '3', '--port', String(port)];
@@ -194,6 +156,57 @@ describe('VS Code window', function () {
     await runCommand(page, 'Workspaces: Manage Workspace Trust');
     await page.locator('.workspace-trust-editor .monaco-button', { hasText: 'Trust' }).first().click();
     await page.getByRole('treeitem', { name: /^Pending changes: 1/ }).waitFor();
+  });
+});
+
+/** These tests share a window, in any order. Each has its own topic, and leaves the cluster running. */
+describe('VS Code window with a running cluster', function () {
+  this.timeout(300_000);
+  let workbench: Workbench;
+  let wire: RawClient;
+
+  before('start the cluster', async () => {
+    const port = await findFreePortRange(3);
+    workbench = await openWorkbench({ 'eddy.cluster.port': port }, 'orders.kafka');
+    const { page } = workbench;
+    await openEddy(page);
+    await startEmptyButton(page).click();
+    await page.getByRole('treeitem', { name: /^Brokers/ }).waitFor();
+    wire = new RawClient(port);
+  });
+
+  after(() => workbench?.close());
+
+  afterEach(async function takeScreenshot() {
+    await captureTestEnd(workbench, this.currentTest);
+  });
+
+  it('restores its in-memory cluster after a reload', async () => {
+    const { page } = workbench;
+    await openEddy(page);
+    await wire.createTopic(topic, { 'retention.ms': '12345678' });
+    await wire.produce(topic, ['a', 'b', 'c']);
+    await wire.commit('shop', topic, 2);
+    await page.getByRole('treeitem', { name: topic }).waitFor();
+    // The status bar can still report the restore of the other test.
+    await Promise.all([page.waitForEvent('load'), runCommand(page, 'Developer: Reload Window')]);
+    await page.locator('.statusbar-item', { hasText: 'Kafka cluster restored' }).waitFor();
+    await page.getByRole('treeitem', { name: topic }).waitFor();
+    assert.deepEqual(await wire.read(topic), ['0:a', '1:b', '2:c']);
+    assert.equal(await wire.committed('shop', topic), 2);
+    assert.deepEqual(await wire.configs(topic), { 'retention.ms': '12345678' });
+    assert.equal(await page.locator('.notification-toast').count(), 0);
+  });
+
+  it('keeps its cluster after Add Folder to Workspace and Save Workspace As', async () => {
+    const movedTopic = 'ecommerce.order.event.moved.v1';
+    await wire.createTopic(movedTopic, {});
+    await wire.produce(movedTopic, ['a']);
+    mkdirSync(join(workbench.root, 'billing', 'invoices'), { recursive: true });
+    await enterWorkspace(workbench, 'Add Folder to Workspace', 'billing/');
+    await wire.produce(movedTopic, ['b']);
+    await enterWorkspace(workbench, 'Save Workspace As', 'billing/shop.code-workspace');
+    assert.deepEqual(await wire.read(movedTopic), ['0:a', '1:b']);
   });
 });
 

@@ -111,12 +111,12 @@ export async function openPage(browser: Browser): Promise<Page> {
   const extraHTTPHeaders = { 'Accept-Encoding': 'identity' };
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, extraHTTPHeaders });
   page.setDefaultTimeout(60_000);
-  // The workbench's progress bars and spinners would be redrawn 60 times a second. Webviews keep their
-  // animations.
+  // The workbench's progress bars and spinners would be redrawn 60 times a second. Without a GPU, its rounded
+  // corners triple the cost of composing a frame. Webviews keep their styles.
   await page.addInitScript(() => {
     if (window !== window.top) return;
     const sheet = new CSSStyleSheet();
-    sheet.replaceSync('*, ::before, ::after { animation: none !important; }');
+    sheet.replaceSync('*, ::before, ::after { animation: none !important; border-radius: 0 !important; }');
     document.adoptedStyleSheets = [sheet];
   });
   await page.addInitScript(extendOverdueIdleCallbacks);

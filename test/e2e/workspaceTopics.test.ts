@@ -13,7 +13,7 @@ import {
 } from './workbench.ts';
 
 describe('Topics in This Workspace', function () {
-  this.timeout(120_000);
+  this.timeout(300_000);
   let workbench: Workbench | undefined;
   let page: Page;
 
