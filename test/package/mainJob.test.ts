@@ -1,6 +1,7 @@
 /**
  * Tests the product's main job on the built bundles, without a browser: the extension activates and starts
- * three brokers, KafkaJS uses them, the side bar shows the lag, and the linter reports a bad topic name.
+ * three brokers, KafkaJS uses them and survives the kill of one, the side bar shows the lag, and the linter
+ * reports a bad topic name.
  */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
@@ -76,6 +77,32 @@ describe('the main job', () => {
       assert.match(row?.description ?? '', /\blag 3\b/);
       return row;
     });
+  });
+
+  it('delivers the messages from before and after the kill of their leader, in order', async () => {
+    const kafka = await startCluster();
+    const admin = kafka.admin();
+    const producer = kafka.producer({ createPartitioner: Partitioners.DefaultPartitioner });
+    const consumer = kafka.consumer({ groupId: 'billing', maxWaitTimeInMs: 100 });
+    clean.defer(() => Promise.all([admin.disconnect(), producer.disconnect(), consumer.disconnect()]));
+    const publish = (value: string) => producer.send({ topic, messages: [{ value, partition: 0 }] });
+    const findLeader = async (): Promise<number | undefined> => {
+      const { topics } = await admin.fetchTopicMetadata({ topics: [topic] });
+      return topics[0]?.partitions.find(({ partitionId }) => partitionId === 0)?.leader;
+    };
+    await producer.connect();
+    await publish('before');
+
+    const leader = await findLeader();
+    await commands.executeCommand('eddy.broker.kill', { broker: leader });
+    await eventually('another leader', async () => (await findLeader()) !== leader || undefined);
+    await publish('after');
+
+    const received: string[] = [];
+    await consumer.subscribe({ topic, fromBeginning: true });
+    await consumer.run({ eachMessage: async ({ message }) => void received.push(String(message.value)) });
+    await eventually('both messages', () => received.length >= 2 || undefined);
+    assert.deepEqual(received, ['before', 'after']);
   });
 
   it('reports a topic name that violates the convention, and accepts one that follows it', () => {
