@@ -6,12 +6,18 @@ on:
     branches: [main]
   pull_request:
   workflow_dispatch:
+    inputs:
+      release:
+        description: Also run the checks of a release
+        type: boolean
+        default: false
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  # A push must not cancel the checks of a release.
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
@@ -21,7 +27,8 @@ jobs:
       matrix:
         os: [ubuntu-latest, windows-latest, macos-latest]
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 45
+    # On Linux, the job takes about 45 minutes on two slow cores. The other systems run no slow tests.
+    timeout-minutes: ${{ matrix.os == 'ubuntu-latest' && 90 || 45 }}
     defaults:
       run:
         shell: bash
@@ -44,9 +51,6 @@ jobs:
           sudo apt-get update -qq && sudo apt-get install -y -qq kcat
           sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
           npm run test:slow
-      - name: Test the extension in the oldest workbench
-        if: runner.os == 'Linux'
-        run: npm test -- oldest
 
       # The other unit tests depend on /proc, POSIX programs, file modes or path separators.
       - name: Run the checks, the portable unit tests and the simulation
@@ -79,6 +83,27 @@ jobs:
             dist/vsix/*.vsix
             eddy-kafka-*.tgz
           if-no-files-found: error
+
+  release:
+    if: inputs.release
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: [release, interop, reference, npm12]
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    # `.ci/run` needs root on Debian, and the tests of container access create namespaces.
+    container:
+      image: node:22-bookworm
+      options: --init --privileged
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-go@v6
+        with:
+          go-version: '1.26'
+          cache: false
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: bash .ci/run ${{ matrix.stage }}
 
   desktop:
     strategy:

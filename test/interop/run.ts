@@ -1,8 +1,8 @@
 /**
  * `npm run test:interop`: runs the examples and third-party clients against Eddy, and Eddy's client against
- * Apache Kafka. With `-- reference`, it runs the conformance tests and those clients against Apache Kafka
- * instead: a test that fails there is wrong. Requires Java 17, Maven and kcat. Uses Python and Go if they are
- * installed.
+ * Apache Kafka. `-- essential` selects the steps of every CI run, and `-- remaining` the others. With
+ * `-- reference`, it runs the conformance tests and those clients against Apache Kafka instead: a test that
+ * fails there is wrong. Requires Java 17, Maven and kcat. Uses Python and Go if they are installed.
  */
 import { spawn } from 'node:child_process';
 import { existsSync, globSync, mkdtempSync, rmSync } from 'node:fs';
@@ -13,7 +13,7 @@ import { formatCounts, summarize, type TestTotals } from '../runner/summarize.ts
 import { isInstalled } from './clients/command.ts';
 import { resolveJars } from './mavenJars.ts';
 import { pythonWithClients, pythonWithFrameworks } from './pythonEnvironment.ts';
-import { getMaxRetries, type InteropStep, interopPhases, referenceSteps } from './steps.ts';
+import { getMaxRetries, type InteropStep, selectPhases } from './steps.ts';
 
 const root = join(import.meta.dirname, '../..');
 const mocha = join(root, 'node_modules/mocha/bin/mocha.js');
@@ -26,8 +26,11 @@ interface StepResult extends TestTotals {
 }
 
 const selection = process.argv.slice(2).join(' ');
-if (selection !== '' && selection !== 'reference') {
-  console.error(`Unknown argument: ${selection}. Pass "reference", or no argument.`);
+const phases = selectPhases(selection);
+if (phases === undefined) {
+  console.error(
+    `Unknown argument: ${selection}. Pass "essential", "remaining", "reference", or no argument.`,
+  );
   process.exit(2);
 }
 
@@ -36,7 +39,10 @@ process.env.MAVEN_OPTS ??= '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC';
 process.env.NODE_COMPILE_CACHE ??= join(root, 'node_modules/.cache/node');
 await requireCommands();
 await Promise.all([installJars(), installSharedPythonEnvironments()]);
-const outcomes = selection === 'reference' ? await runConcurrently(referenceSteps) : await runPhases();
+const outcomes: StepResult[] = [];
+if (selection === '' || selection === 'essential')
+  outcomes.push(await runAndPrint('Eddy’s messages against the definitions of Kafka 4.4', checkProtocol));
+for (const phase of phases) outcomes.push(...(await runConcurrently(phase)));
 for (const { output } of outcomes)
   for (const line of output.match(/^(retried|failed): .*/gm) ?? []) console.log(line);
 const passed = outcomes.reduce((sum, outcome) => sum + outcome.passed, 0);
@@ -57,12 +63,6 @@ async function installSharedPythonEnvironments(): Promise<void> {
   if (!(await isInstalled('python3', '--version'))) return;
   await pythonWithClients();
   await pythonWithFrameworks();
-}
-
-async function runPhases(): Promise<readonly StepResult[]> {
-  const results = [await runAndPrint('Eddy’s messages against the definitions of Kafka 4.4', checkProtocol)];
-  for (const phase of interopPhases) results.push(...(await runConcurrently(phase)));
-  return results;
 }
 
 async function runConcurrently(selected: readonly InteropStep[]): Promise<readonly StepResult[]> {

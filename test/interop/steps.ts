@@ -6,7 +6,12 @@ export interface InteropStep {
   /** The value of `EDDY_CLUSTER`. Without it, the tests use Eddy, or start their own cluster. */
   readonly cluster?: 'small-cache' | 'apache-kafka' | 'apache-kafka-3.9' | 'apache-kafka-2.8';
   readonly files: readonly string[];
+  /** If true, CI runs the step for every submission. The other steps belong to the release stage. */
+  readonly isEssential?: true;
 }
+
+/** A phase starts when all steps of the previous phase have ended. */
+export type InteropPhase = readonly InteropStep[];
 
 const gitInstall = 'interop/examples/gitInstall';
 const healthyServices = 'interop/diagnosis/healthyLifecycle';
@@ -40,10 +45,19 @@ const mainSteps: readonly InteropStep[] = [
     title: 'Apache Kafka 4.4: Eddy’s client',
     cluster: 'apache-kafka',
     files: findTests(['conformance/eddy/**/*', 'interop/explorer/*', kcat], ownClusterTests),
+    isEssential: true,
   },
-  { title: 'Diagnosis of faulty programs', files: findTests(['interop/diagnosis/*'], [healthyServices]) },
-  { title: 'Other clients against Eddy', files: findTests(['interop/clients/*'], [javaClients]) },
-  { title: 'Java clients against Eddy', files: findTests([javaClients, noFindings]) },
+  {
+    title: 'Diagnosis of faulty programs',
+    files: findTests(['interop/diagnosis/*'], [healthyServices]),
+    isEssential: true,
+  },
+  {
+    title: 'Other clients against Eddy',
+    files: findTests(['interop/clients/*'], [javaClients]),
+    isEssential: true,
+  },
+  { title: 'Java clients against Eddy', files: findTests([javaClients, noFindings]), isEssential: true },
   {
     title: 'Apache Kafka 4.4: the traffic of untouched views',
     files: findTests(['interop/sharedCluster/*']),
@@ -67,7 +81,11 @@ const mainSteps: readonly InteropStep[] = [
   },
   { title: 'Eddy on disk with a small cache: kcat', cluster: 'small-cache', files: findTests([kcat]) },
   { title: 'Samples in real consumers', files: findTests(['interop/samples/*']) },
-  { title: 'The dashboard of the npm package in a browser', files: findTests(['interop/browser/*']) },
+  {
+    title: 'The dashboard of the npm package in a browser',
+    files: findTests(['interop/browser/*']),
+    isEssential: true,
+  },
   { title: 'Eddy’s metadata snapshots in Kafka 4.4', files: findTests(['interop/snapshots/*']) },
   {
     title: 'SARIF and JUnit output against third-party tools',
@@ -75,11 +93,11 @@ const mainSteps: readonly InteropStep[] = [
   },
 ];
 
-/** The steps that test Eddy. A phase starts when all steps of the previous phase have ended. */
-export const interopPhases: readonly (readonly InteropStep[])[] = [
+/** The steps that test Eddy. */
+export const interopPhases: readonly InteropPhase[] = [
   buildingSteps,
   // A service that gets no CPU time for seconds causes a correct warning, so this step runs alone.
-  [{ title: 'Healthy services', files: findTests([healthyServices]) }],
+  [{ title: 'Healthy services', files: findTests([healthyServices]), isEssential: true }],
   mainSteps,
 ];
 
@@ -96,6 +114,22 @@ export const referenceSteps: readonly InteropStep[] = [
     files: findTests(['interop/clients/*'], [kcat, ...ownClusterTests]),
   },
 ];
+
+/** Returns the phases for an argument of `npm run test:interop`, or undefined if the argument is unknown. */
+export function selectPhases(selection: string): readonly InteropPhase[] | undefined {
+  switch (selection) {
+    case '':
+      return interopPhases;
+    case 'essential':
+      return interopPhases.map((phase) => phase.filter(({ isEssential }) => isEssential));
+    case 'remaining':
+      return interopPhases.map((phase) => phase.filter(({ isEssential }) => !isEssential));
+    case 'reference':
+      return [referenceSteps];
+    default:
+      return undefined;
+  }
+}
 
 /** Three JVMs on a small machine sometimes miss a deadline. Against Eddy, a retry would hide a fault. */
 export function getMaxRetries({ cluster }: InteropStep): number {

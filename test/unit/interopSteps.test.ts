@@ -1,6 +1,6 @@
 /** Checks that the steps of the interop tests omit no file and repeat none. */
 import assert from 'node:assert/strict';
-import { getMaxRetries, interopPhases, noFindings, referenceSteps } from '../interop/steps.ts';
+import { getMaxRetries, interopPhases, noFindings, referenceSteps, selectPhases } from '../interop/steps.ts';
 import { findTests } from '../runner/findTests.ts';
 
 describe('the steps of the interop tests', () => {
@@ -12,6 +12,15 @@ describe('the steps of the interop tests', () => {
     assert.deepEqual(
       findTests(['interop/**/*']).filter((file) => !included.has(file)),
       [],
+    );
+  });
+
+  it('are either essential or remaining', () => {
+    const listTitles = (selection: string): readonly string[] =>
+      selectPhases(selection)?.flatMap((phase) => phase.map(({ title }) => title)) ?? assert.fail(selection);
+    assert.deepEqual(
+      [...listTitles('essential'), ...listTitles('remaining')].sort(),
+      listTitles('').toSorted(),
     );
   });
 
