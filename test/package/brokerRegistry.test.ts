@@ -1,4 +1,6 @@
 /** Tests `broker --schema-registry` and `--schema` with the built bundles. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { spawn, spawnSync } from 'node:child_process';
 import { join } from 'node:path';

@@ -1,4 +1,6 @@
 /** Tests that `broker`, `run`, `exec` and `startCluster` start the cluster of a cluster file. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,4 +1,6 @@
 /** Checks that the built commands find the cluster of `exec`, and the one on the port of the cluster file. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,4 +1,6 @@
 /** Tests that the built command line saves its code cache, however a successful command ends. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,4 +1,6 @@
 /** Tests the built `reset`, `fault` and `status` commands against clusters of other processes. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -2,6 +2,7 @@
  * Copies a topic to a cluster with other schema IDs and another partitioner, while connections drop. KafkaJS
  * writes the originals and reads the copies. `EDDY_SEED` selects other messages and faults.
  */
+// @slow
 
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';

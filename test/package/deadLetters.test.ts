@@ -1,4 +1,5 @@
 /** Tests the links between dead letters and their originals, and their lines in the command line. */
+// @slow
 
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';

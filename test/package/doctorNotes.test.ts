@@ -1,4 +1,6 @@
 /** Tests the notes of `eddy doctor` that are no findings, but need the user's attention. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';

@@ -1,4 +1,6 @@
 /** Tests that `eddy exec` reports the findings of the whole run. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';

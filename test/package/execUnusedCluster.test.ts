@@ -1,4 +1,6 @@
 /** Tests that `eddy exec` reports a command that has not used the cluster. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';

@@ -1,4 +1,6 @@
 /** Tests the built extension without a workbench: the notices in the VSIX, and what activation loads. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { globSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';

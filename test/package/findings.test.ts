@@ -1,4 +1,6 @@
 /** Tests that the package, `eddy doctor` and `eddy run` report the findings of one cluster. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';

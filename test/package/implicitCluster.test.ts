@@ -1,4 +1,6 @@
 /** Checks the commands whose cluster or registry comes from the cluster file or the environment. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';

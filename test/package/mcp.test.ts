@@ -1,4 +1,6 @@
 /** Tests `eddy mcp` with the official client: an agent's workflow, the choice of cluster, and safety. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,4 +1,6 @@
 /** Tests that the MCP tool `publish` sends the bytes that `read` has shown, and reports a failed send. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,6 @@
 /** Tests the MCP tools `describe`, `publish`, `read`, `wait_for` and `trace` with one server process. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

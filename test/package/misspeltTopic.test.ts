@@ -1,4 +1,6 @@
 /** Tests that runs and seed files report a created topic whose name resembles an existing one. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';

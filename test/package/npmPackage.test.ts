@@ -2,6 +2,8 @@
  * Packs the npm package and installs it offline into an empty folder. The programs run there with both the
  * tests' Node version and the system's.
  */
+// @slow
+
 import assert from 'node:assert/strict';
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';

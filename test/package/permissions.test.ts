@@ -1,4 +1,6 @@
 /** Tests the command line and the MCP server as a user who may only read the topics of one prefix. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';

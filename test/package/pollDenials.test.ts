@@ -1,4 +1,6 @@
 /** Tests that commands do not repeat the requests for which Kafka logs a denial. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';

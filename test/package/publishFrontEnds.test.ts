@@ -1,4 +1,6 @@
 /** Runs one table of inputs through every way to publish. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,6 @@
 /** Tests `reset`, `saveSnapshot` and `restoreSnapshot` of the npm package with KafkaJS. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';

@@ -1,4 +1,6 @@
 /** Tests that a reset through MCP or the command line needs the cluster's own project, or consent. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,6 @@
 /** Tests `eddy sample`, and the sample in the MCP tool `describe`, with the built command line. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { Kafka, logLevel } from 'kafkajs';

@@ -1,4 +1,6 @@
 /** Tests the start of a stored cluster whose cluster file has changed. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,4 +1,6 @@
 /** `eddy ui` and `eddy broker --ui` as built commands. A WebSocket client replaces the page. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';

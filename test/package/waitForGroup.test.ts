@@ -1,4 +1,6 @@
 /** Tests `cluster.waitForGroup` with a real consumer. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

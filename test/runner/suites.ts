@@ -25,7 +25,7 @@ export type Suite =
   | 'interop'
   | 'wine';
 
-/** The suites of `npm test`. They need no browser and download nothing. */
+/** The suites of `npm test`, which omits their slow files. They need no browser and download nothing. */
 const quickSuites = [
   'types',
   'lint',
@@ -70,13 +70,17 @@ const slowestWorkbenchFiles = [
 /**
  * Returns the jobs of the named suites, the longest of each kind first. No file is in two of them. A job of
  * `soak` or `full` runs more cases of its files, so it takes these files from the other jobs. Only `oldest`
- * repeats files, in the oldest workbench.
+ * repeats files, in the oldest workbench. A suite has its slow files unless only `quick` selects it.
  */
 export function selectJobs(names: readonly string[]): readonly Job[] {
-  const suites = new Set(names.flatMap((name) => suiteGroups.get(name) ?? name));
+  const suites = expandGroups(names);
+  const otherSuites = expandGroups(names.filter((name) => name !== 'quick'));
   const soakJobs = suites.has('soak') ? listSoakJobs() : [];
   const fullJobs = suites.has('full') ? listFullJobs() : [];
-  const jobs = removeRepeatedFiles([...soakJobs, ...fullJobs, ...removeRepeatedFiles(listJobs())]);
+  const jobs = removeRepeatedFiles([...soakJobs, ...fullJobs, ...listJobs()]).map((job) => {
+    const omitsSlowFiles = quickSuites.some((suite) => suite === job.suite && !otherSuites.has(suite));
+    return omitsSlowFiles ? { ...job, files: job.files.filter((file) => !isSlow(file)) } : job;
+  });
   const oldestJobs = ['firstMinute', 'mcp'].map((name) => mochaJob('oldest', 'workbench', `e2e/${name}`));
   return [...jobs, ...oldestJobs].filter(({ suite }) => suites.has(suite));
 }
@@ -97,6 +101,15 @@ export function selectFileJobs(selected: readonly string[], edited: readonly str
   const wineFiles = selected.filter((file) => file.startsWith('test/wine/'));
   if (wineFiles.length === 0) return jobs;
   return [...jobs, scriptJob('wine', `test:wine -- ${wineFiles.join(' ')}`)];
+}
+
+/** Returns true if the file has the comment that moves it from `npm test` to the suite `full`. */
+export function isSlow(file: string): boolean {
+  return /^\/\/ @slow$/m.test(readFileSync(join(root, file), 'utf8'));
+}
+
+function expandGroups(names: readonly string[]): ReadonlySet<string> {
+  return new Set(names.flatMap((name) => suiteGroups.get(name) ?? name));
 }
 
 function retainFiles(job: Job, retained: readonly string[]): Job {
@@ -123,7 +136,6 @@ function listJobs(): readonly Job[] {
     mochaJob('scenarios', 'computing', 'simulation/**/*'),
     mochaJob('tidy', 'computing', 'tidy'),
     mochaJob('package', 'waiting', 'package/mcp*'),
-    mochaJob('package', 'waiting', 'package/[a-f]*'),
     mochaJob('package', 'waiting', 'package/**/*'),
     mochaJob('clients', 'waiting', 'conformance/{kafkajs/*,platformatic/*,eddy/commandLine}'),
     mochaJob('integration', 'waiting', 'integration/{services,views}/**/*'),
@@ -142,17 +154,20 @@ function listJobs(): readonly Job[] {
   ];
 }
 
-/** Returns the jobs for everything that `npm test` shortens. */
+/** Returns the jobs for everything that `npm test` shortens or omits. */
 function listFullJobs(): readonly Job[] {
   const isShortened = (file: string): boolean =>
     readFileSync(join(root, file), 'utf8').includes("/shortRun.ts';");
   const jobs = [
     mochaJob('full', 'computing', 'unit/{cluster/broker,formats/protocol,formats/schema}/**/*'),
+    mochaJob('full', 'computing', 'unit/{analysis,client}/**/*'),
     mochaJob('full', 'computing', 'unit/**/*'),
+    mochaJob('full', 'computing', 'simulation/**/*'),
+    mochaJob('full', 'waiting', 'package/[a-f]*'),
     mochaJob('full', 'waiting', 'package/**/*'),
   ];
   return [
-    ...jobs.map((job) => ({ ...job, files: job.files.filter(isShortened) })),
+    ...jobs.map((job) => ({ ...job, files: job.files.filter((file) => isShortened(file) || isSlow(file)) })),
     scriptJob('full', 'check:lint'),
   ];
 }

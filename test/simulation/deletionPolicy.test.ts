@@ -1,4 +1,6 @@
 /** Tests which messages a full cluster or a full disk may delete. The seed selects the sizes and the order. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { LimitedCluster, mebibyte } from './limitedCluster.ts';
 

@@ -1,4 +1,6 @@
 /** Tests that trimming takes the oldest messages from all partitions, and frees their memory or files. */
+// @slow
+
 import assert from 'node:assert/strict';
 import type { Log } from '../../src/cluster/broker/log/log.ts';
 import { produceApi } from '../../src/formats/protocol/messages/produce.ts';

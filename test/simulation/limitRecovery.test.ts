@@ -1,4 +1,6 @@
 /** Tests that no rejection is permanent. Compaction makes room, and each remedy in an error message works. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { encodeEndTransactionMarker } from '../../src/formats/protocol/controlRecords.ts';
 import { deleteRecordsApi } from '../../src/formats/protocol/messages/deleteRecords.ts';

@@ -2,6 +2,8 @@
  * Checks the list of mutations and `caught.txt`, and plays the fixed scenarios. `mutationSeeds.test.ts`
  * replays some of the recorded seeds, and `npm run simulate:mutations` runs all mutations.
  */
+// @slow
+
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';

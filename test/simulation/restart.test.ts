@@ -1,4 +1,6 @@
 /** Tests the restart of a persistent cluster in simulated time, with the configs of the embedded cluster. */
+// @slow
+
 import assert from 'node:assert/strict';
 import type { PartitionRegistration } from '../../src/cluster/broker/controller/metadataImage.ts';
 import { developmentConfigs } from '../../src/cluster/server/startCluster.ts';

@@ -1,4 +1,6 @@
 /** Tests the selection of `npm run test:changes` on the project's own files. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { globSync } from 'node:fs';
 import { join } from 'node:path';
@@ -6,7 +8,7 @@ import { RelatedTests } from '../mutate/relatedTests.ts';
 import { fallbackTests, outputTests } from '../runner/bundleTests.ts';
 import { findTests } from '../runner/findTests.ts';
 import { selectTests } from '../runner/selectTests.ts';
-import { selectFileJobs } from '../runner/suites.ts';
+import { isSlow, selectFileJobs } from '../runner/suites.ts';
 
 const root = join(import.meta.dirname, '../..');
 const listFiles = (pattern: string): readonly string[] =>
@@ -85,6 +87,13 @@ describe('selectTests', () => {
     const files = ['test/unit/formats/protocol/roundTrip.test.ts'];
     assert.equal(selectFileJobs(files, files)[0]?.suite, 'full');
     assert.equal(selectFileJobs(files, [])[0]?.suite, 'unit');
+  });
+
+  it('runs a related test that `npm test` omits', () => {
+    const slowTest = 'test/unit/views/dashboard/groups/lagTrend.test.ts';
+    const { tests } = selectTests(['src/views/dashboard/groups/lagTrend.ts'], related);
+    assert.ok(isSlow(slowTest));
+    assert.ok(selectFileJobs(tests, []).some(({ files }) => files.includes(slowTest)));
   });
 
   it('runs every edited test once, in every suite', () => {

@@ -1,4 +1,6 @@
 /** Tests how the client handles broker and network failures during an operation. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';

@@ -2,6 +2,8 @@
  * Scans each project of `test/corpus`, and compares the names found with the expected ones. Reports recall
  * and precision for each kind of file. `EDDY_CORPUS=DIR` selects another corpus.
  */
+// @slow
+
 import assert from 'node:assert/strict';
 import { FolderScan } from '../../../../src/analysis/workspace/folderScan.ts';
 import { type Project, projects } from '../../../corpus/projects.ts';

@@ -1,4 +1,6 @@
 /** A table of the export and import forms of CommonJS and ES modules. Each pair must lead to the literal. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { createOutline } from '../../../../src/analysis/scan/code/resolve/outline.ts';
 import { FolderScan } from '../../../../src/analysis/workspace/folderScan.ts';

@@ -1,4 +1,6 @@
 /** Tests how a reader behaves when the token endpoint returns no token. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';

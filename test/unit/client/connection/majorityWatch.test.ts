@@ -1,4 +1,6 @@
 /** Tests how the client detects that the quorum has lost its majority. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ConnectionPool } from '../../../../src/client/connection/connectionPool.ts';

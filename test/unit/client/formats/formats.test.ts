@@ -1,4 +1,5 @@
 /** Tests the decoding of keys, values and headers with chosen and detected formats. */
+// @slow
 
 import assert from 'node:assert/strict';
 import { gzipSync } from 'node:zlib';

@@ -1,4 +1,6 @@
 /** Compares a search with decoding and filtering every message. `EDDY_SEED` selects other logs and filters. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { ClusterClient } from '../../../../src/client/clusterClient.ts';

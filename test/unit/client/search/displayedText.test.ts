@@ -1,4 +1,5 @@
 /** Tests that Search and Trace find whatever Eddy displays. `EDDY_SEED` selects other messages. */
+// @slow
 
 import assert from 'node:assert/strict';
 import { deflateSync, gzipSync } from 'node:zlib';

@@ -1,4 +1,6 @@
 /** Tests which segments the memory limit evicts, and when it rejects producers. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { errorCodes } from '../../../../src/formats/protocol/errors.ts';
 import { findCoordinatorApi } from '../../../../src/formats/protocol/messages/findCoordinator.ts';

@@ -2,6 +2,8 @@
  * Tests that every message round-trips in every version, and that corrupt input either decodes or throws a
  * ProtocolError.
  */
+// @slow
+
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { ProtocolError, zeroUuid } from '../../../../src/formats/protocol/bytes.ts';

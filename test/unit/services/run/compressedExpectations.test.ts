@@ -1,4 +1,6 @@
 /** Tests expectations on keys and values that the application has compressed. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { constants, deflateSync, gzipSync, zstdCompressSync } from 'node:zlib';
 import { englishLocalizer as l10n } from '../../../../src/base/localizer.ts';

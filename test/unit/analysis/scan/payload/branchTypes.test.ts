@@ -1,4 +1,6 @@
 /** Tests the message types and the values that follow from branches and parsers. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { checkPayload } from '../../../../../src/formats/messages/shape/checkPayload.ts';
 import { createPayloadSample } from '../../../../../src/formats/messages/shape/payloadSample.ts';

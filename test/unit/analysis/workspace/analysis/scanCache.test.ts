@@ -2,6 +2,8 @@
  * Checks that a scan with the disk cache has the same result as one without it, and reanalyses only the files
  * that a change affects.
  */
+// @slow
+
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,6 @@
 /** The service that each use belongs to. In the expectations, `?` marks an inferred service. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { FolderScan } from '../../../../../src/analysis/workspace/folderScan.ts';
 import { installedGrammars } from '../analysis/installedGrammars.ts';

@@ -1,4 +1,6 @@
 /** Tests that a large document gives the same result wherever its chunks end, and wherever it is stored. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

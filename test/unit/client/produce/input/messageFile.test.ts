@@ -1,3 +1,5 @@
+// @slow
+
 import assert from 'node:assert/strict';
 import { gzipSync } from 'node:zlib';
 import { encode } from '@msgpack/msgpack';

@@ -1,4 +1,6 @@
 /** Tests the key and header options, the lines of Kafka's console tools, and CSV rows as objects. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { parseOverrides } from '../../../../../src/cli/publish/publishOverrides.ts';
 import type { PayloadEncoders } from '../../../../../src/client/produce/encoding/payloadEncoders.ts';

@@ -1,4 +1,6 @@
 /** Tests that a log accepts and returns the largest messages that the documented limits allow. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { codecs } from '../../../../../src/formats/compression/codecs.ts';
 import { decodeRecords, encodeBatch } from '../../../../../src/formats/protocol/records.ts';

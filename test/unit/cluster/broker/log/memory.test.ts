@@ -1,4 +1,6 @@
 /** Tests that a chunk is garbage-collected once no segment or reader references it. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { setImmediate as turn } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';

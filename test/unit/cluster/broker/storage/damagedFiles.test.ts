@@ -2,6 +2,8 @@
  * Tests recovery when any file on one or two nodes is corrupt, truncated, empty or missing, after a clean
  * stop and after a crash.
  */
+// @slow
+
 import assert from 'node:assert/strict';
 import type { StoredFile, StoredFiles } from '../../../../../src/cluster/broker/storage/storage.ts';
 import { batchHeaderSize } from '../../../../../src/formats/protocol/recordBatch.ts';

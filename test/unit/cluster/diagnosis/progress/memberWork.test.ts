@@ -1,4 +1,6 @@
 /** Tests one consumer of several partitions: its status, its rate and the advice for its backlog. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { englishFormatter } from '../../../../../src/base/formattingLocalizer.ts';
 import type { ClientFamily } from '../../../../../src/cluster/diagnosis/clientFamily.ts';

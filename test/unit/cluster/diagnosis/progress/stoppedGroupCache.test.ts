@@ -1,4 +1,6 @@
 /** Compares a progress model that caches stopped groups with one that measures them in every update. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
 import type { GroupState, ProgressSource } from '../../../../../src/cluster/diagnosis/clusterState.ts';

@@ -1,4 +1,6 @@
 /** Replays the recordings of real clients, and compares the diagnosis with what the programs really did. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { type Judgement, judgeCell } from './judgeCell.ts';
 import { type Cell, cells, formatCell, readRecording } from './recording.ts';

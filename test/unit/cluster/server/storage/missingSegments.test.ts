@@ -1,4 +1,6 @@
 /** Tests the start of a log whose segments were deleted together with their indexes and summaries. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { globSync, readFileSync, rmSync, truncateSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

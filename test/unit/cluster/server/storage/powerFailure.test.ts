@@ -1,4 +1,6 @@
 /** Tests that a power failure at any point destroys no data that was already on the disk. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

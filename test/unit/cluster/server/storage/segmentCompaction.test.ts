@@ -1,4 +1,6 @@
 /** Tests the compaction of logs that read their batches from real files. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

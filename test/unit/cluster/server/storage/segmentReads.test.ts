@@ -1,4 +1,6 @@
 /** Tests logs that read their batches from real files, through a cache of a few kilobytes. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { existsSync, globSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

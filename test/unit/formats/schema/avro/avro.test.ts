@@ -1,4 +1,6 @@
 /** Tests converting Avro values to JSON and back, including invalid input and malicious schemas. */
+// @slow
+
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { readAvro } from '../../../../../src/formats/schema/avro/avro.ts';

@@ -1,4 +1,6 @@
 /** Tests JSON Schema validation, drafts, references, patterns, examples and limits. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { findSchemaProblems, readSchema } from '../../../../../src/formats/schema/kinds.ts';
 import { $schema, closed, nullable, open, source, string } from './schemas.ts';

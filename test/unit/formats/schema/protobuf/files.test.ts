@@ -1,4 +1,6 @@
 /** Tests parsing `.proto` files into descriptors, and the problems that are reported. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { findProtobufIncompatibilities } from '../../../../../src/formats/schema/protobuf/compatibility.ts';
 import { findProtobufProblems, readLinkedFile } from '../../../../../src/formats/schema/protobuf/files.ts';

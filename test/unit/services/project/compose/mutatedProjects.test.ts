@@ -1,4 +1,6 @@
 /** Imports randomly damaged Compose projects. The importer must return a valid result or a `ComposeError`. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -3,6 +3,8 @@
  * counted from the stored messages, the leaders are replayed from the metadata log, and an old leader is
  * recognized by accepting a write.
  */
+// @slow
+
 import assert from 'node:assert/strict';
 import type { GroupDetail } from '../../../../../src/client/model.ts';
 import { ClusterInspector } from '../../../../../src/cluster/broker/clusterInspector.ts';

@@ -1,3 +1,5 @@
+// @slow
+
 import assert from 'node:assert/strict';
 import type { LagSample } from '../../../../../src/views/dashboard/groups/lagHistory.ts';
 import { computeLagTrend } from '../../../../../src/views/dashboard/groups/lagTrend.ts';

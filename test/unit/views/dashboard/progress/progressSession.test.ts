@@ -1,3 +1,5 @@
+// @slow
+
 import assert from 'node:assert/strict';
 import { Emitter } from '../../../../../src/base/emitter.ts';
 import { englishFormatter } from '../../../../../src/base/formattingLocalizer.ts';

@@ -1,4 +1,6 @@
 /** How the payload type is found from a listener, a binding or a publisher in Java and Kotlin. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { scanPayloads } from '../scanPayloads.ts';
 import { java, kotlin, listener, resources, scanShapes } from './jvmProject.ts';

@@ -1,4 +1,6 @@
 /** Tests that the trace of a JVM listener either reads the code correctly or reports a gap. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { scanPayloads } from '../scanPayloads.ts';
 import { java, listener, resources, scanShapes, springJson } from './jvmProject.ts';

@@ -1,3 +1,5 @@
+// @slow
+
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
 import { monotonicNow } from '../../../../../../src/base/clock.ts';

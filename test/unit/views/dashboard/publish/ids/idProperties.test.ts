@@ -2,6 +2,8 @@
  * Tests that the places of an ID stay equal, and that no other data changes. The oracle is a generated
  * application: given the IDs of a message, it must build the same message. It uses none of Eddy's ID code.
  */
+// @slow
+
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { englishLocalizer as l10n } from '../../../../../../src/base/localizer.ts';
