@@ -127,6 +127,12 @@ describe('the stages of CI', () => {
     assert.ok(!commands.includes('npm run test:soak'));
   });
 
+  it('keep the record of the release if only the installation or another stage fails', () => {
+    assert.equal(run(['release', 'quick'], 'npm test').status, 1);
+    assert.equal(run(['release'], 'apt-get update -qq').status, 1);
+    pass();
+  });
+
   for (const failing of ['npm run test:soak', 'npm run simulate -- --seeds 60 --seconds 20'])
     it(`withdraw the record of the release if "${failing}" fails, and run the other parts`, () => {
       pass('release');

@@ -82,7 +82,7 @@ describe('the main job', () => {
   it('delivers the messages from before and after the kill of their leader, in order', async () => {
     const kafka = await startCluster();
     const admin = kafka.admin();
-    const producer = kafka.producer({ createPartitioner: Partitioners.DefaultPartitioner });
+    const producer = kafka.producer({ createPartitioner: Partitioners.DefaultPartitioner, idempotent: true });
     const consumer = kafka.consumer({ groupId: 'billing', maxWaitTimeInMs: 100 });
     clean.defer(() => Promise.all([admin.disconnect(), producer.disconnect(), consumer.disconnect()]));
     const publish = (value: string) => producer.send({ topic, messages: [{ value, partition: 0 }] });
@@ -95,7 +95,8 @@ describe('the main job', () => {
 
     const leader = await findLeader();
     await commands.executeCommand('eddy.broker.kill', { broker: leader });
-    await eventually('another leader', async () => (await findLeader()) !== leader || undefined);
+    const followers = [1, 2, 3].filter((broker) => broker !== leader);
+    await eventually('another leader', async () => followers.includes((await findLeader()) ?? -1), 60_000);
     await publish('after');
 
     const received: string[] = [];

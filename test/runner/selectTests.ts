@@ -14,6 +14,7 @@ const readingTests: readonly (readonly [paths: RegExp, test: string])[] = [
   [/\.md$/, 'test/unit/docs.test.ts'],
   [/^docs\//, 'test/unit/manual.test.ts'],
   [/^(l10n\/|package\.nls)/, 'test/unit/l10n.test.ts'],
+  [/^\.ci\/run$/, 'test/integration/ciStages.test.ts'],
   [/^package\.json$/, 'test/unit/manifest.test.ts'],
   [/^test\/simulation\/scenarios\//, 'test/simulation/scenarios.test.ts'],
 ];

@@ -90,7 +90,10 @@ export function selectJobs(names: readonly string[]): readonly Job[] {
  * file runs all its cases, because a short run could skip the edited case.
  */
 export function selectFileJobs(selected: readonly string[], edited: readonly string[]): readonly Job[] {
-  const fullJobs = listFullJobs().map((job) => retainFiles(job, edited));
+  const fullJobs = listFullJobs().map((job) => ({
+    ...job,
+    files: job.files.filter((file) => edited.includes(file) && isShortened(file)),
+  }));
   const jobs = removeRepeatedFiles([
     ...fullJobs,
     ...listJobs(),
@@ -106,6 +109,10 @@ export function selectFileJobs(selected: readonly string[], edited: readonly str
 /** Returns true if the file has the comment that moves it from `npm test` to the suite `full`. */
 export function isSlow(file: string): boolean {
   return /^\/\/ @slow$/m.test(readFileSync(join(root, file), 'utf8'));
+}
+
+function isShortened(file: string): boolean {
+  return readFileSync(join(root, file), 'utf8').includes("/shortRun.ts';");
 }
 
 function expandGroups(names: readonly string[]): ReadonlySet<string> {
@@ -136,6 +143,7 @@ function listJobs(): readonly Job[] {
     mochaJob('scenarios', 'computing', 'simulation/**/*'),
     mochaJob('tidy', 'computing', 'tidy'),
     mochaJob('package', 'waiting', 'package/mcp*'),
+    mochaJob('package', 'waiting', 'package/[a-f]*'),
     mochaJob('package', 'waiting', 'package/**/*'),
     mochaJob('clients', 'waiting', 'conformance/{kafkajs/*,platformatic/*,eddy/commandLine}'),
     mochaJob('integration', 'waiting', 'integration/{services,views}/**/*'),
@@ -156,11 +164,9 @@ function listJobs(): readonly Job[] {
 
 /** Returns the jobs for everything that `npm test` shortens or omits. */
 function listFullJobs(): readonly Job[] {
-  const isShortened = (file: string): boolean =>
-    readFileSync(join(root, file), 'utf8').includes("/shortRun.ts';");
   const jobs = [
     mochaJob('full', 'computing', 'unit/{cluster/broker,formats/protocol,formats/schema}/**/*'),
-    mochaJob('full', 'computing', 'unit/{analysis,client}/**/*'),
+    mochaJob('full', 'waiting', 'unit/{client,services/clusters,cluster/server}/**/*'),
     mochaJob('full', 'computing', 'unit/**/*'),
     mochaJob('full', 'computing', 'simulation/**/*'),
     mochaJob('full', 'waiting', 'package/[a-f]*'),

@@ -96,6 +96,12 @@ describe('selectTests', () => {
     assert.ok(selectFileJobs(tests, []).some(({ files }) => files.includes(slowTest)));
   });
 
+  it('needs no build for an edited unit test that is slow', () => {
+    const files = ['test/unit/client/failureHandling.test.ts'];
+    assert.ok(files.every(isSlow));
+    assert.equal(selectFileJobs(files, files)[0]?.suite, 'unit');
+  });
+
   it('runs every edited test once, in every suite', () => {
     const edited = findTests(['**/*']);
     const jobs = selectFileJobs(selectTests(edited, related).tests, edited);
