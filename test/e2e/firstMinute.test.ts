@@ -159,6 +159,8 @@ describe('first-run experience', function () {
     await page.reload();
     await page.locator('.statusbar-item', { hasText: 'Kafka' }).first().waitFor();
     await runCommand(page, 'Eddy: 대시보드 열기');
+    // A loading dashboard receives the focus, which would close the palette.
+    await dashboardFrame(page).getByRole('tab').first().waitFor();
     await runCommand(page, 'Focus on 배우기 View');
     const lesson = learnFrame(page).getByText('1. 파티션과 오프셋').first();
     assert.equal(await lesson.evaluate((element) => getComputedStyle(element).wordBreak), 'keep-all');
