@@ -1,8 +1,20 @@
 // @slow
 
 import assert from 'node:assert/strict';
+import {
+  consumedPerSecond,
+  ordersPerSecond,
+  sendIntervalMs,
+} from '../../../../../src/views/dashboard/example/orders.ts';
 import type { LagSample } from '../../../../../src/views/dashboard/groups/lagHistory.ts';
 import { computeLagTrend } from '../../../../../src/views/dashboard/groups/lagTrend.ts';
+import {
+  allColumns,
+  arriveAtRandom,
+  type RandomTraffic,
+  simulateRandomTraffic,
+  ticksPerSecond,
+} from './randomTraffic.ts';
 
 /** Two partitions that each receive 10 messages per second. Times are in seconds. */
 interface Traffic {
@@ -152,5 +164,159 @@ describe('computeLagTrend', () => {
     const partitions = [0, 1].map((column) => ({ column, isWorking: true }));
     for (const change of [{ at: last.at + 9_000 }, { lags: [last.lags[0], undefined] }])
       assert.equal(computeLagTrend([...samples, { ...last, ...change }], partitions).kind, 'unknown');
+  });
+});
+
+/** Returns the arrow of the columns at each sample, from the given index. */
+function readArrows(samples: readonly LagSample[], columns: readonly number[], from = 0): string[] {
+  const partitions = columns.map((column) => ({ column, isWorking: true }));
+  return samples.slice(from).map((_, index) => {
+    const { kind } = computeLagTrend(samples.slice(0, from + index + 1), partitions);
+    return kind === 'rising' || kind === 'falling' ? kind : 'none';
+  });
+}
+
+const scopes = { topic: allColumns, partition: [0] };
+
+describe('computeLagTrend with random arrivals', () => {
+  /** The speed is a multiple of the arrival rate. */
+  const situations = {
+    'a slow consumer': { arrow: 'rising', backlog: 0, speed: 0.7 },
+    'a constant backlog': { arrow: 'none', backlog: 3_000, speed: 1 },
+    'a shrinking backlog': { arrow: 'falling', backlog: 3_000, speed: 1.5 },
+    'a healthy group': { arrow: 'none', backlog: 0, speed: 3 },
+  };
+  const rates = [1, 3, 10, 30];
+  // Chance moves the real lag, so some readings differ. Each list has one limit for each rate of the topic.
+  const table = [
+    { name: 'a slow consumer', scope: 'topic', minPercent: [65, 90, 95, 100], maxChanges: [20, 12, 6, 0] },
+    {
+      name: 'a constant backlog',
+      scope: 'topic',
+      minPercent: [70, 85, 85, 95],
+      maxChanges: [20, 20, 40, 15],
+    },
+    {
+      name: 'a shrinking backlog',
+      scope: 'topic',
+      minPercent: [90, 100, 95, 100],
+      maxChanges: [6, 0, 10, 0],
+    },
+    { name: 'a healthy group', scope: 'topic', minPercent: [100, 100, 100, 100], maxChanges: [0, 0, 0, 0] },
+    {
+      name: 'a slow consumer',
+      scope: 'partition',
+      minPercent: [50, 65, 90, 80],
+      maxChanges: [25, 15, 35, 45],
+    },
+    {
+      name: 'a constant backlog',
+      scope: 'partition',
+      minPercent: [65, 55, 85, 80],
+      maxChanges: [20, 20, 40, 50],
+    },
+    {
+      name: 'a shrinking backlog',
+      scope: 'partition',
+      minPercent: [70, 90, 90, 95],
+      maxChanges: [12, 10, 15, 4],
+    },
+    {
+      name: 'a healthy group',
+      scope: 'partition',
+      minPercent: [100, 100, 100, 100],
+      maxChanges: [0, 0, 0, 0],
+    },
+  ] as const;
+  for (const { name, scope, minPercent, maxChanges } of table)
+    for (const [index, rate] of rates.entries())
+      it(`${name}: the arrow of the ${scope}, if the topic receives ${rate} messages per second`, () => {
+        const { arrow, backlog, speed } = situations[name];
+        const traffic = {
+          seconds: 250,
+          commitEvery: 5,
+          backlog,
+          countArrivals: arriveAtRandom(rate),
+          getSpeed: () => speed * rate,
+        };
+        const runs = [1, 2, 3].map((seed) =>
+          readArrows(simulateRandomTraffic({ ...traffic, seed }), scopes[scope], 100),
+        );
+        const readings = runs.flat();
+        const percent = (100 * readings.filter((reading) => reading === arrow).length) / readings.length;
+        const changes = runs.flatMap((run) =>
+          run.slice(1).filter((reading, at) => reading !== run[at]),
+        ).length;
+        assert.ok(percent >= (minPercent[index] as number), `${percent} % of the readings are "${arrow}"`);
+        assert.ok(changes <= (maxChanges[index] as number), `The arrow changes ${changes} times`);
+      });
+
+  it('shows a change of direction within 45 s, with 3 messages per second', () => {
+    const getSpeed = (second: number): number => (second < 70 ? 2 : 6);
+    const traffic = {
+      seconds: 130,
+      commitEvery: 5,
+      backlog: 300,
+      countArrivals: arriveAtRandom(3),
+      getSpeed,
+    };
+    for (const seed of [1, 2, 3]) {
+      const arrows = readArrows(simulateRandomTraffic({ ...traffic, seed }), allColumns, 115);
+      assert.deepEqual([...new Set(arrows)], ['falling'], `seed ${seed}`);
+    }
+  });
+});
+
+describe('computeLagTrend with the traffic of the example', () => {
+  /** Multiplies all offsets, so the traffic is not light. No other rule depends on the scale. */
+  function makeHeavy(sample: LagSample): LagSample {
+    const scale = (offsets: LagSample['ends']): number[] =>
+      offsets.map((offset) => 1_024 * (offset as number));
+    return {
+      ...sample,
+      ends: scale(sample.ends),
+      committed: scale(sample.committed),
+      lags: scale(sample.lags),
+    };
+  }
+
+  function simulateExample(
+    seed: number,
+    jitter: number,
+    isPublishing: (second: number) => boolean,
+  ): LagSample[] {
+    const ticksPerSend = (sendIntervalMs * ticksPerSecond) / 1_000;
+    const countArrivals: RandomTraffic['countArrivals'] = (second) => {
+      const isSend = Math.round(second * ticksPerSecond) % ticksPerSend === 0;
+      return isSend && isPublishing(second) ? (ordersPerSecond * sendIntervalMs) / 1_000 : 0;
+    };
+    // The user adds a second consumer. Practice consumers commit twice per second.
+    const getSpeed = (second: number): number => (second < 40 ? 1 : 2) * consumedPerSecond;
+    return simulateRandomTraffic({ seed, seconds: 55, commitEvery: 0.5, jitter, countArrivals, getSpeed });
+  }
+
+  const schedules: Record<string, (second: number) => boolean> = {
+    'runs from the first sample': () => true,
+    'starts just before a sample': (second) => second > 20.7,
+    'starts again after a pause': (second) => second < 8 || second > 20.7,
+    stops: (second) => second < 20.1,
+  };
+  for (const [name, isPublishing] of Object.entries(schedules))
+    for (const jitter of [0, 0.4])
+      it(`is as early as with heavy traffic if the example ${name}, with a jitter of ${jitter} s`, () => {
+        for (let seed = 1; seed <= 5; seed++) {
+          const samples = simulateExample(seed, jitter, isPublishing);
+          for (const columns of [allColumns, [0], [1], [2]]) {
+            const expected = readArrows(samples.map(makeHeavy), columns);
+            assert.deepEqual(readArrows(samples, columns), expected, `seed ${seed}, partitions ${columns}`);
+          }
+        }
+      });
+
+  it('rises within 10 s', () => {
+    for (let seed = 1; seed <= 5; seed++) {
+      const samples = simulateExample(seed, 0.4, () => true).slice(0, 10);
+      assert.ok(readArrows(samples, allColumns).includes('rising'), `seed ${seed}`);
+    }
   });
 });
