@@ -43,7 +43,9 @@ export function describeReaders({ group, partitionCount }: TopicPicture): Cluste
   const killed = group.consumers.find(({ isKilled }) => isKilled);
   if (killed !== undefined)
     return { text: `${killed.name}: ${l10n.t('killed, session not expired yet')}`, severity: 'warn' };
-  const text = describeAssignment(group, partitionCount);
+  const text = [describeAssignment(group, partitionCount), describeBacklog(group)]
+    .filter(Boolean)
+    .join(' · ');
   // The assignment already describes a rebalance and a stopped group.
   const status = group.state === 'stable' && group.ownerCount > 0 ? group.notableStatus : undefined;
   if (group.warning === null) return { text: status === undefined ? text : `${text} · ${status}` };
@@ -65,6 +67,14 @@ export function describeUnderReplicated({ underReplicated }: ClusterView): strin
 
 function addInternalCount(text: string, { internal }: PartitionCounts): string {
   return internal === 0 ? text : l10n.t('{0} (+{1} internal)', text, internal);
+}
+
+/** The assignment alone would suggest that the consumers share the work. */
+function describeBacklog(group: PictureGroup): string | undefined {
+  const { backlogPartition, problemPartition, ownerCount, state, isShare } = group;
+  if (backlogPartition === undefined || backlogPartition === problemPartition) return undefined;
+  if (ownerCount < 2 || state !== 'stable' || isShare) return undefined;
+  return l10n.t('most of the lag is in P{0}', backlogPartition);
 }
 
 function describeAssignment(group: PictureGroup, partitionCount: number): string {

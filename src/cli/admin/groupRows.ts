@@ -191,7 +191,7 @@ function listNotes(
   const summaries = progress.partitions
     .filter(({ fact }) => !isUnintendedSkip(fact))
     .map((partition) => summarizeProgress([partition]));
-  for (const cause of [{}, { isAfterRemoval: true }] as const)
+  for (const cause of [{}, { isAfterRemoval: true }, { isAfterRestart: true }] as const)
     summaries.push(summarizeProgress(listSkipping(progress.partitions, cause)));
   const notes = [progress, ...summaries].flatMap((item) => describeNote(item, englishFormatter) ?? []);
   if (progress.pace !== undefined) notes.push(describePace(progress.pace, englishFormatter));

@@ -3,78 +3,95 @@
  * receives some messages again.
  */
 import { BoundedMap } from '../../../base/boundedMap.ts';
-import type { ClientFamily } from '../clientFamily.ts';
-import type { ClientActivity, Disconnected } from '../events.ts';
-import type { DeliveryLog, Repeat } from './deliveryLog.ts';
-import { findSpan } from './spans.ts';
+import type { ClientActivity, Disconnected, MemberActive } from '../events.ts';
 
 export interface Outage {
   readonly brokerId: number;
-  readonly family: ClientFamily;
-  readonly from: number;
-  /** The time of the next request of a member. Infinite until then. */
+  /** The members that have lost their connection, and have neither returned nor been removed. */
+  readonly absentMemberIds: Set<string>;
+  /** The time of the first request of a member after the failure. */
+  returnedAt?: number;
+  /** The time at which no member was absent, or a rebalance had ended without them. Infinite until then. */
   until: number;
 }
 
 const maxEntries = 10_000;
-const maxOutagesPerGroup = 8;
 /** The rebalance after an outage can wait for the session timeout of a former member. */
 const maxRecoveryMs = 60_000;
 
 export class CoordinatorOutages {
-  /** The group of each connection that has sent a member's request. */
-  readonly #groupIds = new BoundedMap<number, string>(maxEntries);
-  readonly #outages = new BoundedMap<string, readonly Outage[]>(maxEntries);
+  /** The latest member request of each connection. */
+  readonly #members = new BoundedMap<number, MemberActive>(maxEntries);
+  /** The latest connection of each member. Its earlier ones can stay open after the coordinator has moved. */
+  readonly #connectionIds = new BoundedMap<string, number>(maxEntries);
+  /** The latest outage of each group. */
+  readonly #outages = new BoundedMap<string, Outage>(maxEntries);
+  readonly #outagesByClientId = new BoundedMap<string, Outage>(maxEntries);
 
-  /** Oldest first. */
-  list(groupId: string): readonly Outage[] {
-    return this.#outages.get(groupId) ?? [];
+  /**
+   * Returns the outage that can still cause repeats on a connection. A connection that a consumer opens
+   * during the outage may have no known group.
+   */
+  find(groupIds: readonly string[], clientId: string, now: number): Outage | undefined {
+    const outages =
+      groupIds.length === 0
+        ? [this.#outagesByClientId.get(clientId)]
+        : groupIds.map((groupId) => this.#outages.get(groupId));
+    return outages.find((outage) => outage !== undefined && now <= outage.until + maxRecoveryMs);
   }
 
   observe(activity: ClientActivity): void {
-    if (activity.type === 'disconnected') this.#addDisconnect(activity);
-    if (activity.type !== 'memberActive') return;
-    this.#groupIds.set(activity.client.connectionId, activity.groupId);
-    const latest = this.list(activity.groupId).at(-1);
-    if (latest?.until === Infinity) latest.until = activity.at;
+    switch (activity.type) {
+      case 'disconnected':
+        this.#addDisconnect(activity);
+        break;
+      case 'memberActive':
+        this.#addRequest(activity);
+        break;
+      case 'memberRemoved':
+        this.#connectionIds.delete(activity.memberId);
+        this.#endAbsence(activity);
+        break;
+      // A member reads its offsets when it has received its partitions.
+      case 'offsetRead':
+        if (this.#members.has(activity.client.connectionId)) this.#endOutage(activity);
+        break;
+      default:
+    }
   }
 
-  #addDisconnect({ at, client: { connectionId, brokerId, family }, isBrokerDown }: Disconnected): void {
-    const groupId = this.#groupIds.get(connectionId);
-    this.#groupIds.delete(connectionId);
-    if (!isBrokerDown || groupId === undefined || brokerId === undefined) return;
-    const earlier = this.list(groupId);
-    if (earlier.at(-1)?.until === Infinity) return;
-    const outage = { brokerId, family, from: at, until: Infinity };
-    this.#outages.set(groupId, [...earlier, outage].slice(-maxOutagesPerGroup));
+  #addRequest(request: MemberActive): void {
+    const { at, client, groupId, memberId } = request;
+    this.#members.set(client.connectionId, request);
+    this.#connectionIds.set(memberId, client.connectionId);
+    const outage = this.#outages.get(groupId);
+    if (outage?.until !== Infinity) return;
+    outage.returnedAt ??= at;
+    // A rebalance can drop an absent member without an event.
+    if (at - outage.returnedAt >= maxRecoveryMs) this.#endOutage(request);
+    this.#endAbsence(request);
   }
-}
 
-/** Returns the broker whose failure explains all repeated deliveries of a message. */
-export function findFailedBroker(
-  outages: readonly Outage[],
-  log: DeliveryLog,
-  offset: number,
-): number | undefined {
-  if (outages.length === 0) return undefined;
-  const repeat = findSpan(log.repeats, offset);
-  const receipt = findSpan(log.received, offset);
-  if (repeat === undefined || receipt === undefined) return undefined;
-  const outage = outages.findLast(({ from }) => from <= repeat.at);
-  if (outage === undefined || receipt.at > outage.until) return undefined;
-  if (repeat.at > outage.until + maxRecoveryMs) return undefined;
-  return isExplained(repeat, outage) ? outage.brokerId : undefined;
-}
+  #addDisconnect({ client: { connectionId, clientId, brokerId }, isBrokerDown }: Disconnected): void {
+    const member = this.#members.get(connectionId);
+    this.#members.delete(connectionId);
+    if (!isBrokerDown || member === undefined || brokerId === undefined) return;
+    if (this.#connectionIds.get(member.memberId) !== connectionId) return;
+    const latest = this.#outages.get(member.groupId);
+    const outage: Outage =
+      latest?.until === Infinity ? latest : { brokerId, absentMemberIds: new Set(), until: Infinity };
+    outage.absentMemberIds.add(member.memberId);
+    this.#outages.set(member.groupId, outage);
+    this.#outagesByClientId.set(clientId, outage);
+  }
 
-/**
- * Every client can receive its uncommitted messages once more when it rejoins. KafkaJS also abandons its
- * batch after each failed heartbeat, and moves back to the next message once. Further attempts have another
- * cause.
- */
-function isExplained({ reason, attempts, hasSeek, at }: Repeat, { family, until }: Outage): boolean {
-  if (reason === 'backoff' || reason === 'offsetReset' || reason === 'pollTimeout') return false;
-  if (!hasSeek) return attempts <= 2;
-  if (family !== 'kafkajs') return false;
-  if (reason === 'seek') return attempts <= 2 && at <= until;
-  return attempts <= 3;
+  #endAbsence(event: Pick<MemberActive, 'groupId' | 'memberId' | 'at'>): void {
+    const absentMemberIds = this.#outages.get(event.groupId)?.absentMemberIds;
+    if (absentMemberIds?.delete(event.memberId) && absentMemberIds.size === 0) this.#endOutage(event);
+  }
+
+  #endOutage({ groupId, at }: Pick<MemberActive, 'groupId' | 'at'>): void {
+    const outage = this.#outages.get(groupId);
+    if (outage?.until === Infinity) outage.until = at;
+  }
 }

@@ -12,6 +12,7 @@ import type {
   ObservedClient,
   OffsetRead,
 } from '../events.ts';
+import { CoordinatorOutages } from './coordinatorOutages.ts';
 import { DeliveryLog, historyResolutionMs, type Usage } from './deliveryLog.ts';
 import { DeliveryRecorder, type MessageFinder } from './deliveryRecorder.ts';
 import { Handovers } from './handovers.ts';
@@ -45,6 +46,7 @@ const maxEvictedOwners = 20_000;
 
 export class DeliveryHistory {
   readonly handovers = new Handovers();
+  readonly outages = new CoordinatorOutages();
   readonly #topics = new Map<string, Map<number, RecordedPartition>>();
   readonly #rounds = new BoundedMap<string, SeekRound>(maxRounds);
   /** Once it is full, any owner can have lost a log. */
@@ -86,6 +88,7 @@ export class DeliveryHistory {
   }
 
   observe(activity: ClientActivity): void {
+    this.outages.observe(activity);
     if (activity.type === 'memberActive') this.handovers.addActivity(activity);
     else if (activity.type === 'memberRemoved') this.handovers.addRemoval(activity);
     else if (activity.type === 'leaveSent')
@@ -129,7 +132,8 @@ export class DeliveryHistory {
   addDelivery(reader: Reader, range: DeliveredRange, at: number): void {
     const recorder = this.#attach(reader, range, at);
     if (recorder === undefined || range.until <= reader.fetchOffset) return;
-    const seek = recorder.addDelivery(reader, range.until, at);
+    const outage = this.outages.find(reader.connection.groupIds, reader.client.clientId, at);
+    const seek = recorder.addDelivery(reader, range.until, at, outage);
     if (seek !== undefined && reader.client.family === 'java')
       this.#addToRound(seek, recorder, reader.client, at);
     this.#enforceLimit();

@@ -22,6 +22,15 @@ export interface Repeat extends OffsetSpan {
   readonly isShared: boolean;
   /** True if a consumer may have handled it, and has then lost the partition without a commit. */
   readonly wasInterrupted: boolean;
+  /** The coordinator whose failure explains the latest delivery, unless an earlier one was exceptional. */
+  readonly failedBroker?: number | undefined;
+}
+
+export interface RepeatCause {
+  readonly reason: RepeatReason;
+  readonly kind: RepeatKind;
+  /** Set if an outage of this coordinator explains the repeat. It is then no attempt. */
+  readonly failedBroker?: number | undefined;
 }
 
 /**
@@ -49,8 +58,9 @@ const maxBackoffAttempts = 5;
 /** Deliveries or commits that follow each other this closely share one span. */
 export const historyResolutionMs = 500;
 
-export function isExceptionalRepeat({ reason, attempts, wasInterrupted }: Repeat): boolean {
-  if (reason === 'backoff') return false;
+export function isExceptionalRepeat(repeat: Partial<Repeat>): boolean {
+  const { reason, attempts = 1, wasInterrupted = false, failedBroker } = repeat;
+  if (reason === 'backoff' || failedBroker !== undefined) return false;
   return wasInterrupted || attempts >= minRetryAttempts;
 }
 
@@ -152,16 +162,17 @@ export class DeliveryLog {
   }
 
   /** Counts another delivery for the offsets of the range that were received before. */
-  addRepeat(range: OffsetSpan, reason: RepeatReason, at: number, kind: RepeatKind = 'attempt'): void {
+  addRepeat(range: OffsetSpan, cause: RepeatCause, at: number): void {
     if (range.end <= range.start) return;
     const rewound = this.#rewound === undefined ? [] : [this.#rewound];
-    for (const span of clipSpans(rewound, range)) this.#countRepeat(span, 'offsetReset', at, 'replay');
-    for (const span of listGaps(rewound, range)) this.#countRepeat(span, reason, at, kind);
+    for (const span of clipSpans(rewound, range))
+      this.#countRepeat(span, { reason: 'offsetReset', kind: 'replay' }, at);
+    for (const span of listGaps(rewound, range)) this.#countRepeat(span, cause, at);
   }
 
-  #countRepeat(range: OffsetSpan, reason: RepeatReason, at: number, kind: RepeatKind): void {
+  #countRepeat(range: OffsetSpan, cause: RepeatCause, at: number): void {
     for (const previous of this.#listDelivered(range))
-      this.#put(this.repeats, toNextRepeat(previous, reason, at, kind));
+      this.#put(this.repeats, toNextRepeat(previous, cause, at));
   }
 
   #listDelivered(range: OffsetSpan): readonly Delivered[] {
@@ -263,17 +274,22 @@ export class DeliveryLog {
   }
 }
 
-function toNextRepeat(previous: Delivered, cause: RepeatReason, at: number, kind: RepeatKind): Repeat {
-  const { start, end, count } = previous;
+function toNextRepeat(previous: Delivered, cause: RepeatCause, at: number): Repeat {
+  const { start, end } = previous;
+  const { kind } = cause;
   // The wait on a retry topic starts again with a new consumer.
-  const hasOnlyWaited = previous.reason === 'backoff' && cause !== 'backoff';
+  const hasOnlyWaited = previous.reason === 'backoff' && cause.reason !== 'backoff';
   const earlier = kind === 'replay' || hasOnlyWaited ? undefined : previous;
-  const isAttempt = kind === 'attempt' || kind === 'interrupted';
+  const isExplained = cause.failedBroker !== undefined;
+  const isAttempt = !isExplained && (kind === 'attempt' || kind === 'interrupted');
   const attempts = (earlier?.attempts ?? 1) + Number(isAttempt);
-  const reason = cause === 'backoff' && attempts > maxBackoffAttempts ? 'seek' : cause;
-  const hasSeek = reason === 'seek' || earlier?.hasSeek === true;
+  const reason = cause.reason === 'backoff' && attempts > maxBackoffAttempts ? 'seek' : cause.reason;
+  const hasSeek = (reason === 'seek' && !isExplained) || earlier?.hasSeek === true;
   const wasInterrupted = kind === 'interrupted' || earlier?.wasInterrupted === true;
-  return { start, end, count: count + 1, attempts, at, reason, hasSeek, isShared: false, wasInterrupted };
+  const count = previous.count + 1;
+  const repeat = { start, end, count, attempts, at, reason, hasSeek, isShared: false, wasInterrupted };
+  if (!isExplained || isExceptionalRepeat(earlier ?? {})) return repeat;
+  return { ...repeat, failedBroker: cause.failedBroker };
 }
 
 function joinOldSpans(spans: TimedSpan[], maxSpans: number): TimedSpan[] {

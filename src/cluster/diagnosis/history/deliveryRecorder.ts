@@ -13,7 +13,8 @@ import {
   type LastActivity,
   type Release,
 } from './classifyRelease.ts';
-import { type DeliveryLog, historyResolutionMs, type Repeat, type RepeatKind } from './deliveryLog.ts';
+import type { Outage } from './coordinatorOutages.ts';
+import { type DeliveryLog, historyResolutionMs, type Repeat, type RepeatCause } from './deliveryLog.ts';
 import { findPassedOver, type TimedOffset } from './findPassedOver.ts';
 import { type Claim, explainHandover } from './handovers.ts';
 import type { RepeatReason } from './messageHistory.ts';
@@ -25,11 +26,9 @@ import { findSpan } from './spans.ts';
 export type MessageFinder = (partition: TopicPartition, offset: number) => number;
 
 /** Offsets that count as repeated when they arrive. They can take several responses. */
-interface ExpectedRepeat {
+interface ExpectedRepeat extends RepeatCause {
   start: number;
   readonly end: number;
-  readonly reason: RepeatReason;
-  readonly kind: RepeatKind;
 }
 
 const maxOtherCommitters = 8;
@@ -155,16 +154,23 @@ export class DeliveryRecorder {
     if (startsWithoutCommit && this.log.isAwaited(offset)) this.log.awaitedFrom = offset;
   }
 
-  /** Call it before the reader is updated. Returns the seek, if its message has counted as repeated. */
-  addDelivery(reader: Reader, until: number, at: number): Seek | undefined {
+  /**
+   * Call it before the reader is updated. Returns the seek, if its message has counted as repeated.
+   * @param outage the current or recent outage of the group's coordinator
+   */
+  addDelivery(reader: Reader, until: number, at: number, outage?: Outage): Seek | undefined {
     const from = reader.fetchOffset;
     const hasMovedBack = from < (reader.delivery?.until ?? 0);
     const previousClaim = this.#claim;
     const handover = this.#takeClaim(reader, hasMovedBack) ?? this.#checkReconnect(reader);
     let seek: Seek | undefined;
-    if (handover !== undefined)
-      this.#addHandover(from, handover, this.#classifyRelease(previousClaim, reader, at));
-    else if (reader.hasDiscarded && from === reader.delivery?.offset) this.#addRefetch(from, at);
+    if (handover !== undefined) {
+      const isExplained = outage !== undefined && this.#isExplained(from, handover, previousClaim, outage);
+      const release = this.#classifyRelease(previousClaim, reader, at);
+      this.#addHandover(from, handover, release, isExplained ? outage.brokerId : undefined);
+    } else if (reader.hasDiscarded && from === reader.delivery?.offset) this.#addRefetch(from, at);
+    else if (hasMovedBack && mayHaveAbandonedBatch(reader, outage))
+      this.#addRefetch(from, at, outage?.brokerId);
     else if (hasMovedBack) seek = this.#addSeek(from, until, at);
     this.#countExpected(from, until, at);
     this.log.addDelivery(from, until, at);
@@ -218,7 +224,7 @@ export class DeliveryRecorder {
     };
   }
 
-  #addHandover(from: number, reason: RepeatReason, release: Release): void {
+  #addHandover(from: number, reason: RepeatReason, release: Release, failedBroker: number | undefined): void {
     const seek = this.#seek;
     if (this.#wasRewound) this.log.startReplay(from);
     // KafkaJS restarts its consumer after the last retry. It has not reached the later messages.
@@ -230,15 +236,25 @@ export class DeliveryRecorder {
     if (isFailing) attemptedUntil = end;
     else if (release === 'stopped' && handledUntil < end)
       attemptedUntil = clamp(this.#findMessage(this.#partition, handledUntil) + 1);
+    const cause = { reason, failedBroker: isFailing ? undefined : failedBroker };
     this.#expected = [
-      { start: from, end: handledUntil, reason, kind: 'interrupted' },
-      { start: handledUntil, end: attemptedUntil, reason, kind: 'attempt' },
-      { start: attemptedUntil, end, reason, kind: 'refetch' },
+      { start: from, end: handledUntil, ...cause, kind: 'interrupted' },
+      { start: handledUntil, end: attemptedUntil, ...cause, kind: 'attempt' },
+      { start: attemptedUntil, end, ...cause, kind: 'refetch' },
     ];
     this.#handledUntil = 0;
     this.#passedUntil = 0;
     seek?.finish();
     if (!isFailing) this.#seek = undefined;
+  }
+
+  /** Returns true if the outage has prevented the commit of the next message, and has caused the handover. */
+  #isExplained(from: number, reason: RepeatReason, previous: Claim | undefined, outage: Outage): boolean {
+    // A rebalance follows when the coordinator returns to its preferred broker. A new member's crash does not.
+    const hasOtherCause = reason !== 'rebalance' && (previous?.member?.joinedAt ?? 0) >= outage.until;
+    if (reason === 'pollTimeout' || hasOtherCause) return false;
+    const receipt = findSpan(this.log.received, this.#findMessage(this.#partition, from));
+    return receipt !== undefined && receipt.at <= outage.until;
   }
 
   /** A consumer that resumes after its session timeout fetches again, and often discards the response. */
@@ -258,9 +274,13 @@ export class DeliveryRecorder {
     return Math.max(this.#handledUntil, hadBacklog ? next + 1 : this.#takenUntil);
   }
 
-  #addRefetch(from: number, at: number): void {
+  #addRefetch(from: number, at: number, failedBroker?: number): void {
     const start = this.#findMessage(this.#partition, from);
-    this.log.addRepeat({ start, end: start + 1 }, this.#seekReason, at, 'refetch');
+    this.log.addRepeat(
+      { start, end: start + 1 },
+      { reason: this.#seekReason, kind: 'refetch', failedBroker },
+      at,
+    );
   }
 
   get #seekReason(): RepeatReason {
@@ -279,7 +299,7 @@ export class DeliveryRecorder {
     seek.addDelivery(until);
     if (offset >= until || (offset >= passedUntil && this.#isBehind(previous, offset))) return undefined;
     const reason = this.#seekReason;
-    this.log.addRepeat({ start: offset, end: offset + 1 }, reason, at);
+    this.log.addRepeat({ start: offset, end: offset + 1 }, { reason, kind: 'attempt' }, at);
     if (passedUntil > offset + 1)
       this.#expected = [{ start: offset + 1, end: passedUntil, reason, kind: 'replay' }];
     seek.count++;
@@ -296,9 +316,17 @@ export class DeliveryRecorder {
     if (this.#expected.length === 0) return;
     for (const expected of this.#expected) {
       const range = { start: Math.max(from, expected.start), end: Math.min(until, expected.end) };
-      this.log.addRepeat(range, expected.reason, at, expected.kind);
+      this.log.addRepeat(range, expected, at);
       expected.start = Math.max(expected.start, until);
     }
     this.#expected = this.#expected.filter(({ start, end }) => start < end);
   }
+}
+
+/**
+ * KafkaJS abandons its batch after each failed heartbeat, and fetches the rest again. A failure of its handler
+ * looks the same, so that shows only after the outage.
+ */
+function mayHaveAbandonedBatch({ client }: Reader, outage: Outage | undefined): boolean {
+  return client.family === 'kafkajs' && outage?.until === Infinity;
 }

@@ -3,7 +3,6 @@
 import type { TopicPartition } from '../../../base/topicPartition.ts';
 import { type GroupState, isSamePartition } from '../clusterState.ts';
 import type { ConnectionIndex } from '../connections/connectionIndex.ts';
-import { type CoordinatorOutages, findFailedBroker, type Outage } from './coordinatorOutages.ts';
 import type { DeliveryHistory } from './deliveryHistory.ts';
 import { type DeliveryLog, isExceptionalRepeat, type Repeat, type TimedSpan } from './deliveryLog.ts';
 import type { DeliveryRecorder } from './deliveryRecorder.ts';
@@ -14,7 +13,6 @@ import { clipSpans, findSpan, listGaps, mergeSpans } from './spans.ts';
 export interface RecordSource {
   readonly connections: ConnectionIndex;
   readonly deliveries: DeliveryHistory;
-  readonly outages: CoordinatorOutages;
   expectsConsumer(groupId: string, partition: TopicPartition): boolean;
   getSkipEnd(groupId: string, partition: TopicPartition): number;
 }
@@ -61,7 +59,6 @@ export class GroupRecord {
   /** From this offset, a message without a recorded delivery was not delivered. */
   readonly #completeFrom: number;
   readonly #hasLeftTopic: boolean;
-  readonly #outages: readonly Outage[];
 
   constructor(
     partition: TopicPartition,
@@ -74,7 +71,6 @@ export class GroupRecord {
     const own = recorded?.recorders.get(groupId);
     this.#group = group;
     this.#own = own;
-    this.#outages = source.outages.list(groupId);
     this.#committed = offsets.find((item) => isSamePartition(item, partition) && item.offset >= 0)?.offset;
     const reached = this.#committed ?? own?.reader?.fetchOffset ?? 0;
     this.#passedUntil = Math.max(reached, source.getSkipEnd(groupId, partition));
@@ -128,9 +124,7 @@ export class GroupRecord {
   /** Returns the exceptional offsets, and the offset before which there can be others. */
   listExceptions(): { readonly spans: readonly OffsetSpan[]; readonly completeFrom: number } {
     const recorders = this.#own === undefined ? this.#candidates : [this.#own, ...this.#candidates];
-    const repeats = recorders.flatMap(({ log }) =>
-      log.repeats.filter((repeat) => this.#isExceptional(repeat, log)),
-    );
+    const repeats = recorders.flatMap(({ log }) => log.repeats.filter(isExceptionalRepeat));
     const spans: OffsetSpan[] = [];
     let completeFrom = this.#completeFrom;
     for (const repeat of repeats) {
@@ -189,21 +183,11 @@ export class GroupRecord {
       count: repeat?.count ?? 1,
       receivedAt: findTime(log.received, offset),
       committedAt: isCommitted ? findTime(this.#own?.log.commits, offset) : undefined,
-      repeat: repeat && this.#toRepeatedDelivery(repeat, log),
-      isExceptional: isSkipped || (repeat !== undefined && this.#isExceptional(repeat, log)),
+      repeat: repeat && toRepeatedDelivery(repeat),
+      isExceptional: isSkipped || (repeat !== undefined && isExceptionalRepeat(repeat)),
     };
     if (findSpan(log.passedOver, offset) === undefined) return delivery;
     return { ...delivery, wasPassedOver: true, isExceptional: true };
-  }
-
-  #isExceptional(repeat: Repeat, log: DeliveryLog): boolean {
-    return isExceptionalRepeat(repeat) && findFailedBroker(this.#outages, log, repeat.start) === undefined;
-  }
-
-  #toRepeatedDelivery({ start, reason, at, isShared }: Repeat, log: DeliveryLog): RepeatedDelivery {
-    const delivery = { reason, at, isShared: isShared || undefined };
-    const failedBroker = findFailedBroker(this.#outages, log, start);
-    return failedBroker === undefined ? delivery : { ...delivery, failedBroker };
   }
 
   #toGap(offset: number, gap: HistoryGap): GroupDelivery {
@@ -214,6 +198,11 @@ export class GroupRecord {
     const isWaiting = this.#committed !== undefined && this.#group.kind !== 'share';
     return { ...unknown, state: isWaiting ? 'waiting' : 'unknown' };
   }
+}
+
+function toRepeatedDelivery({ reason, at, isShared, failedBroker }: Repeat): RepeatedDelivery {
+  const delivery = { reason, at, isShared: isShared || undefined };
+  return failedBroker === undefined ? delivery : { ...delivery, failedBroker };
 }
 
 /** Connections that follow each other can belong to one consumer that has reconnected. */

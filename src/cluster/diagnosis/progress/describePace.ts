@@ -5,7 +5,7 @@ import type { Localizer } from '../../../base/localizer.ts';
 import { formatPartition } from '../clusterState.ts';
 import type { ProgressLocalizer } from '../progressLocalizer.ts';
 import { describeMetadataDelay } from './addedPartitions.ts';
-import type { Pace, ScalingAdvice } from './pace.ts';
+import type { HotPartition, Pace, ScalingAdvice } from './pace.ts';
 
 /** Returns the rates, the time to catch up and the advice. */
 export function describePace(pace: Pace, l10n: ProgressLocalizer): string {
@@ -47,27 +47,56 @@ export function describeScalingAdvice(advice: ScalingAdvice, l10n: Localizer): s
       return l10n.t(
         'Only one consumer of a group can read a partition. Make the consumer faster, or add partitions to spread new messages over more consumers.',
       );
-    case 'fewKeys':
-      return l10n.t(
+    case 'fewKeys': {
+      const text = l10n.t(
         'The waiting messages have too few keys, and each key goes to one consumer. Make the consumer faster, or use more distinct keys.',
       );
+      return addHotPartition(text, advice.hot, l10n);
+    }
     case 'awaitMetadata':
       return describeMetadataDelay(l10n);
-    case 'emptyPartitions':
-      return l10n.t(
+    case 'emptyPartitions': {
+      const text = l10n.t(
         'The topic has empty partitions, so more would not help. Existing messages stay in their partitions. Make the consumer faster, or spread new messages over all partitions.',
       );
+      return addHotPartition(text, advice.hot, l10n);
+    }
     case 'hotKey':
       return l10n.t(
         'One key in {0} has most of the lag, so more consumers or partitions would not help. Make the consumer faster, or use more distinct keys.',
         formatPartition(advice),
       );
     case 'hotPartition':
-      return l10n.t(
-        'Most of the lag is in {0}, which only one consumer can read. Make the consumer faster, or spread the messages more evenly.',
+      return addHotPartition(describeSpreading(l10n), advice, l10n);
+    case 'idlePartitions': {
+      const problem = l10n.t(
+        '{0} has a backlog, while some partitions have almost none.',
         formatPartition(advice),
       );
+      return `${problem} ${addMissingKeys(describeSpreading(l10n), advice, l10n)}`;
+    }
   }
+}
+
+function addHotPartition(advice: string, hot: HotPartition | undefined, l10n: Localizer): string {
+  if (hot === undefined) return advice;
+  const problem = l10n.t(
+    'Most of the lag is in {0}, which only one consumer can read.',
+    formatPartition(hot),
+  );
+  return `${problem} ${addMissingKeys(advice, hot, l10n)}`;
+}
+
+function describeSpreading(l10n: Localizer): string {
+  return l10n.t('Make the consumer faster, or spread the messages more evenly.');
+}
+
+function addMissingKeys(advice: string, { isKeyless }: HotPartition, l10n: Localizer): string {
+  if (!isKeyless) return advice;
+  const cause = l10n.t(
+    'The sampled messages have no key. Distinct keys spread the messages, unless the publisher selects the partition.',
+  );
+  return `${advice} ${cause}`;
 }
 
 function formatRate(perSecond: number, l10n: ProgressLocalizer): string {

@@ -164,13 +164,24 @@ function describeWait(
 }
 
 function describeLateStart(
-  { offset, count, isInAddedPartition, isAfterRemoval }: Extract<ProgressFact, { type: 'startedLate' }>,
+  {
+    offset,
+    count,
+    isInAddedPartition,
+    isAfterRemoval,
+    isAfterRestart,
+  }: Extract<ProgressFact, { type: 'startedLate' }>,
   l10n: ProgressLocalizer,
 ): string {
   const total = l10n.count(count);
   if (isAfterRemoval)
     return l10n.t(
       'A purge or the retention removed the messages at its committed offset, and it continued at the end. Later messages that it skipped: {0}.',
+      total,
+    );
+  if (isAfterRestart)
+    return l10n.t(
+      'After a restart or a rebalance, it started at the end of partitions in which it had never committed. Skipped messages: {0}.',
       total,
     );
   return isInAddedPartition

@@ -47,9 +47,17 @@ export interface Skip {
 }
 
 /** The start of a consumer in a partition without a valid commit, after `count` messages. */
-export interface LateStart extends Omit<Skip, 'committed'> {
-  /** True if the commit was below the log start offset. Otherwise, the partition was added. */
+export interface LateStart extends Omit<Skip, 'committed'>, SkipCause {
+  /** The first skipped offset. Without it, the skip begins at the log start offset. */
+  readonly firstOffset?: number | undefined;
+}
+
+/** At most one field is set. Without one, the partition was added. */
+interface SkipCause {
+  /** True if the commit was below the log start offset. */
   readonly isAfterRemoval?: true;
+  /** True if the group had started in the partition before, and had not committed there. */
+  readonly isAfterRestart?: true;
 }
 
 /** The details of a consumer that has closed its connections without leaving its group. */
@@ -169,16 +177,14 @@ export type ProgressFact =
   /** The consumer has received a message of a retry topic, where it normally waits until that is due. */
   | { readonly type: 'backoff'; readonly offset: number; readonly at: number }
   | { readonly type: 'transaction'; readonly transactionalId: string | undefined; readonly at: number }
-  /** A consumer without a valid commit has started after `count` messages. */
-  | {
+  /** A consumer without a valid commit has started after `count` messages. A summary has the cause's total. */
+  | ({
       readonly type: 'startedLate';
       readonly offset: number;
       readonly count: number;
-      /** True if the group already read the topic. In a summary, `count` is then the total. */
+      /** True if the group already read the topic when the partition was added. */
       readonly isInAddedPartition?: true;
-      /** True if the commit was below the log start offset. In a summary, `count` is then the total. */
-      readonly isAfterRemoval?: true;
-    }
+    } & SkipCause)
   /** A consumer has started after the commit, so the group has never received `count` messages. */
   | ({ readonly type: 'skippedAhead' } & Skip)
   | { readonly type: 'beyondEnd'; readonly committed: number; readonly end: number }
@@ -257,7 +263,7 @@ export interface PartitionProgress extends Progress, TopicPartition {
   readonly isOwned: boolean;
   /** The latest messages that the group has received several times, oldest first. */
   readonly redeliveries: readonly Redelivery[];
-  /** Set if the group already read the topic, and has skipped the first messages of the partition. */
+  /** Set if the group already read the topic, and has skipped messages of the partition. */
   readonly skipped?: LateStart;
 }
 
@@ -285,15 +291,19 @@ export function hasCheckMark(progress: Progress | undefined): boolean {
 
 /** Returns false for the late start of a new group, which is often intended. */
 export function isUnintendedSkip(fact: ProgressFact | undefined): boolean {
-  return fact?.type === 'startedLate' && (fact.isInAddedPartition === true || fact.isAfterRemoval === true);
+  if (fact?.type !== 'startedLate') return false;
+  return fact.isInAddedPartition ?? fact.isAfterRemoval ?? fact.isAfterRestart ?? false;
 }
 
 /** Returns the partitions that have skipped messages with the same cause. */
 export function listSkipping(
   partitions: readonly PartitionProgress[],
-  { isAfterRemoval }: Pick<LateStart, 'isAfterRemoval'>,
+  { isAfterRemoval, isAfterRestart }: SkipCause,
 ): readonly PartitionProgress[] {
-  return partitions.filter(({ skipped }) => skipped && skipped.isAfterRemoval === isAfterRemoval);
+  return partitions.filter(
+    ({ skipped }) =>
+      skipped && skipped.isAfterRemoval === isAfterRemoval && skipped.isAfterRestart === isAfterRestart,
+  );
 }
 
 export function countSkipped(partitions: readonly PartitionProgress[]): number {

@@ -4,7 +4,7 @@ import { isNeglected } from './judgePartition.ts';
 import { findPossibleBatch, judgeWork } from './judgeWork.ts';
 import type { MeasuredPartition } from './measurePartition.ts';
 import { MemberWork } from './memberWork.ts';
-import { ScalingAdvisor } from './scalingAdvisor.ts';
+import { type GroupLoad, ScalingAdvisor } from './scalingAdvisor.ts';
 
 /** A smaller backlog is normal between two commits. */
 const minBacklogMs = 3_000;
@@ -27,9 +27,9 @@ export class GroupWork {
     for (const memberId of this.#members.keys()) if (!byMember.has(memberId)) this.#members.delete(memberId);
     for (const [memberId, owned] of byMember) this.#updateMember(memberId, owned, now);
     const members = [...this.#members.values()];
-    const groupLoad = members.reduce((sum, work) => sum + countTotalLoad(work), 0);
-    const loadedCounts = countLoadedPartitions(members);
-    for (const work of members) this.#addPace(work, groupLoad, loadedCounts);
+    const total = members.reduce((sum, work) => sum + countTotalLoad(work), 0);
+    const load = { partitions, total, loadedCounts: countLoadedPartitions(members) };
+    for (const work of members) this.#addPace(work, load);
   }
 
   #updateMember(memberId: string, owned: readonly MeasuredPartition[], now: number): void {
@@ -51,7 +51,7 @@ export class GroupWork {
     for (const { view } of neglected) view.work = { ...verdict, fact };
   }
 
-  #addPace(work: MemberWork, groupLoad: number, loadedCounts: ReadonlyMap<string, number>): void {
+  #addPace(work: MemberWork, load: GroupLoad): void {
     const { partitions, lagAtCommit, lag, quietMs } = work;
     const rate = partitions[0]?.view.work?.rate;
     if (rate === undefined) return;
@@ -64,7 +64,7 @@ export class GroupWork {
     const catchUpMs = isCatchingUp ? (1_000 * remaining) / surplus : undefined;
     const needsHelp = catchUpMs === undefined || catchUpMs >= minAdvisedMs;
     const isSettled = rate.durationMs >= minAdvisedMs;
-    const advice = needsHelp && isSettled ? this.#advisor.advise(work, groupLoad, loadedCounts) : undefined;
+    const advice = needsHelp && isSettled ? this.#advisor.advise(work, load) : undefined;
     for (const { view, measurement } of partitions) {
       if (!measurement.waiting?.count) continue;
       const share = measurement.waiting.count / lag;

@@ -92,8 +92,8 @@ function judgeOfflinePartition(view: PartitionView): Verdict {
 
 /** The consumer may have dropped a retried message, or processed one twice after a timeout. */
 function findPassedRepeat(view: PartitionView, { redeliveries }: Measurement): Redelivery | undefined {
-  const { history, readers, outages } = view;
-  return [findTimeoutRepeat(readers, history.takeover?.at, outages), ...redeliveries].findLast((repeat) =>
+  const { history, readers } = view;
+  return [findTimeoutRepeat(readers, history.takeover?.at), ...redeliveries].findLast((repeat) =>
     isRecentlyPassed(view, repeat),
   );
 }
@@ -248,7 +248,7 @@ function findDelivery(
 
 /** Returns the note of a consumer that works correctly. */
 function findHarmlessFact(view: PartitionView, measurement: Measurement): ProgressFact | undefined {
-  const repeat = findOutageRepeat(view.readers, view.outages);
+  const repeat = findOutageRepeat(view.readers);
   if (isRecentlyPassed(view, repeat)) return { type: 'redeliveredAndCommitted', ...repeat };
   return findLateStart(view, measurement);
 }

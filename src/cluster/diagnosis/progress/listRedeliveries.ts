@@ -1,12 +1,6 @@
 /** Reads the repeats and delivery times of a group's readers from the history. */
 
-import { findFailedBroker, type Outage } from '../history/coordinatorOutages.ts';
-import {
-  type DeliveryLog,
-  isExceptionalRepeat,
-  minRetryAttempts,
-  type Repeat,
-} from '../history/deliveryLog.ts';
+import { type DeliveryLog, minRetryAttempts, type Repeat } from '../history/deliveryLog.ts';
 import type { OffsetSpan } from '../history/messageHistory.ts';
 import type { Reader } from '../history/reader.ts';
 import { clipSpans, findSpan, listGaps, mergeSpans } from '../history/spans.ts';
@@ -27,13 +21,11 @@ export function listRedeliveries(
   readers: readonly Reader[],
   rewoundAt: number,
   next: number | undefined,
-  outages: readonly Outage[] = [],
 ): readonly Redelivery[] {
   if (readers.length === 0) return [];
   const offsets = new Set(listSeeks(readers).map(({ offset }) => offset));
   if (next !== undefined) offsets.add(next);
   return [...offsets]
-    .filter((offset) => findCause(readers, outages, offset) === undefined)
     .map((offset) => countDeliveries(listLogs(readers), offset, rewoundAt))
     .filter(({ count, reason }) => count >= minRetryAttempts && reason !== 'backoff')
     .sort((a, b) => a.at - b.at)
@@ -52,14 +44,10 @@ export function listSeeks(readers: readonly Reader[]): readonly Redelivery[] {
  * after a restart of the consumer that received it, because the timeout does not explain the new run.
  * @param takenOverAt the time at which the latest member took over the partition
  */
-export function findTimeoutRepeat(
-  readers: readonly Reader[],
-  takenOverAt = 0,
-  outages: readonly Outage[] = [],
-): Redelivery | undefined {
+export function findTimeoutRepeat(readers: readonly Reader[], takenOverAt = 0): Redelivery | undefined {
   const repeats = listRepeats(readers).filter(
-    ({ start, reason, wasInterrupted }) =>
-      wasInterrupted && isTimeout(reason) && findCause(readers, outages, start) === undefined,
+    ({ reason, wasInterrupted, failedBroker }) =>
+      wasInterrupted && isTimeout(reason) && failedBroker === undefined,
   );
   const first = repeats.find(({ at }) => at === repeats.at(-1)?.at);
   if (first === undefined) return undefined;
@@ -69,16 +57,12 @@ export function findTimeoutRepeat(
   return isConnected || takenOverAt <= first.at ? toRedelivery(first) : undefined;
 }
 
-/** Returns the latest repeat that the failure of the group's coordinator explains. */
-export function findOutageRepeat(
-  readers: readonly Reader[],
-  outages: readonly Outage[] = [],
-): Redelivery | undefined {
-  if (outages.length === 0) return undefined;
-  return listRepeats(readers)
-    .filter(isExceptionalRepeat)
-    .map((repeat) => ({ ...toRedelivery(repeat), failedBroker: findCause(readers, outages, repeat.start) }))
-    .findLast(({ failedBroker }) => failedBroker !== undefined);
+/** Returns the latest message that the group may have handled twice because its coordinator has failed. */
+export function findOutageRepeat(readers: readonly Reader[]): Redelivery | undefined {
+  const repeat = listRepeats(readers).findLast(
+    ({ wasInterrupted, failedBroker }) => wasInterrupted && failedBroker !== undefined,
+  );
+  return repeat && { ...toRedelivery(repeat), count: repeat.count, failedBroker: repeat.failedBroker };
 }
 
 /** Returns the parts of a range for which the history has no delivery to these readers' group. */
@@ -97,16 +81,6 @@ export function findDeliveryTime(readers: readonly Reader[], offset: number): nu
   const repeat = findSpan(log.repeats, offset);
   const wasReset = repeat !== undefined && repeat.attempts < repeat.count;
   return wasReset ? repeat.at : findSpan(log.received, offset)?.at;
-}
-
-/** Returns the failed broker. With several logs, the total number of attempts is unknown. */
-function findCause(
-  readers: readonly Reader[],
-  outages: readonly Outage[],
-  offset: number,
-): number | undefined {
-  const [log, other] = listLogs(readers).filter(({ repeats }) => findSpan(repeats, offset));
-  return log === undefined || other !== undefined ? undefined : findFailedBroker(outages, log, offset);
 }
 
 /** The readers share one log, unless their group is unknown. */

@@ -8,7 +8,6 @@ import type {
 } from '../clusterState.ts';
 import type { OutputIndex } from '../connections/outputIndex.ts';
 import { countBefore } from '../countBefore.ts';
-import type { Outage } from '../history/coordinatorOutages.ts';
 import type { Reader } from '../history/reader.ts';
 import type { CommitInterval } from './commitInterval.ts';
 import type { CommitRate } from './commitRate.ts';
@@ -31,7 +30,6 @@ export interface PartitionView {
   readonly reportedLag: number | undefined;
   readonly commitInterval?: CommitInterval;
   readonly outputs?: OutputIndex;
-  readonly outages?: readonly Outage[];
   /** Set after all partitions are measured, if messages wait for the owner. */
   work?: WorkVerdict | undefined;
   pace?: Pace | undefined;
@@ -93,7 +91,6 @@ export function measurePartition(view: PartitionView, members: MemberIndex): Mea
     readers,
     history.rewoundAt,
     deliveries.isAmbiguous || hasRecovered(history) ? undefined : next,
-    view.outages,
   ).filter(({ offset }) => !deliveries.isAmbiguous || offset === next);
   advanceWait(view, from, waiting, (since) => measurePause(view, members, redeliveries, since));
   const countBeforePosition = countBefore(source, history, waiting, deliveries.position);

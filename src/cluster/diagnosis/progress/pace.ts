@@ -3,9 +3,18 @@ import type { TopicPartition } from '../../../base/topicPartition.ts';
 
 export type ScalingAdvice =
   | { readonly type: 'addConsumers'; readonly partitionCount: number }
-  | { readonly type: 'addPartitions' | 'fewKeys' | 'awaitMetadata' | 'emptyPartitions' }
+  | { readonly type: 'addPartitions' | 'awaitMetadata' }
+  /** `hot` is set if one partition has most of the lag. */
+  | { readonly type: 'fewKeys' | 'emptyPartitions'; readonly hot?: HotPartition | undefined }
   /** One key, or one partition with other or unknown keys, has most of the lag. */
-  | ({ readonly type: 'hotKey' | 'hotPartition' } & TopicPartition);
+  | ({ readonly type: 'hotKey' | 'hotPartition' } & HotPartition)
+  /** Several partitions share the backlog, and others have almost none of it. */
+  | ({ readonly type: 'idlePartitions' } & HotPartition);
+
+export interface HotPartition extends TopicPartition {
+  /** True if no sampled message has a key. */
+  readonly isKeyless?: boolean;
+}
 
 /** Rates belong to a member. Each of its partitions has a share by lag, so that the rates can be added up. */
 export interface Pace {

@@ -6,6 +6,7 @@ import type { MemberState } from '../clusterState.ts';
 import { CommitHistory } from './commitHistory.ts';
 import type { LateStart } from './groupProgress.ts';
 import type { Timeout } from './memberIndex.ts';
+import type { LoadRound } from './partitionLoads.ts';
 
 export type Consumer = Pick<MemberState, 'memberId' | 'clientId' | 'family'>;
 
@@ -83,6 +84,10 @@ export class PartitionHistory implements TopicPartition {
   takeover: { readonly memberId: string; readonly at: number } | undefined;
   /** True if a member has requested the offset while the group had none. */
   hasStartedWithoutCommit = false;
+  /** The time of a member's latest request for the offset, if the group had none. */
+  uncommittedReadAt: number | undefined;
+  /** The group's first start without a commit, with its `uncommittedReadAt`, until the group commits. */
+  firstStart: { readonly offset: number; readonly readAt: number } | undefined;
   /**
    * The commit from which the consumer should continue. Unlike `committed`, it remains until an update has
    * checked it. A client can immediately replace a commit that is out of range, and KafkaJS clears it.
@@ -101,6 +106,7 @@ export class PartitionHistory implements TopicPartition {
    */
   firstEnd: number | undefined;
   wait: Wait | undefined;
+  loadRound: LoadRound | undefined;
   /** The last stable offset while it is below the end, and since when it has been there. */
   blocked: { readonly offset: number; readonly since: number } | undefined;
 

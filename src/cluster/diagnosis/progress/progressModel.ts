@@ -9,7 +9,6 @@ import { formatPartition, type GroupState, type MemberState, type ProgressSource
 import { ConnectionIndex } from '../connections/connectionIndex.ts';
 import { OutputIndex } from '../connections/outputIndex.ts';
 import type { ClientActivity, CommitSent, OffsetRead } from '../events.ts';
-import { CoordinatorOutages } from '../history/coordinatorOutages.ts';
 import { DeliveryHistory } from '../history/deliveryHistory.ts';
 import { isElectionGroup } from '../isElectionGroup.ts';
 import { CommitInterval } from './commitInterval.ts';
@@ -27,6 +26,7 @@ import { type Measurement, measurePartition, type PartitionView } from './measur
 import { type Departure, MemberIndex } from './memberIndex.ts';
 import { findCurrentTopics, type Membership } from './membership.ts';
 import { PartitionHistory } from './partitionHistory.ts';
+import { advanceLoadRounds } from './partitionLoads.ts';
 import { type OwnerLister, ReaderIndex } from './readerIndex.ts';
 import { SkipTracker } from './skipTracker.ts';
 import { type GroupResult, StoppedGroupCache } from './stoppedGroupCache.ts';
@@ -78,7 +78,6 @@ export function isRebalancing(state: string): boolean {
 export class ProgressModel {
   readonly connections = new ConnectionIndex();
   readonly members = new MemberIndex(this.connections);
-  readonly outages = new CoordinatorOutages();
   readonly readers: ReaderIndex;
   readonly deliveries: DeliveryHistory;
   readonly stopped: StoppedGroupCache = new StoppedGroupCache(this);
@@ -95,7 +94,6 @@ export class ProgressModel {
     this.connections.observe(activity);
     this.deliveries.observe(activity);
     this.members.observe(activity);
-    this.outages.observe(activity);
     if (activity.type === 'offsetRead') {
       this.#addOffsetRead(activity);
       return;
@@ -202,6 +200,7 @@ export class ProgressModel {
     history.commits.add(offset, at);
     history.resumeOffset ??= offset;
     history.hasStartedWithoutCommit ||= offset === undefined;
+    history.uncommittedReadAt = offset === undefined ? at : undefined;
     if (history.takeover?.memberId !== memberId) history.takeover = { memberId, at };
     const consumer = { memberId, clientId: client.clientId, family: client.family };
     history.setConsumer(consumer, at, (previousId) => this.members.hasLeft(previousId));
@@ -231,7 +230,7 @@ export class ProgressModel {
     history.hasRebalanced ||= history.rebalancingSince !== undefined;
     history.emptySince = members.length === 0 ? (history.emptySince ?? source.now) : undefined;
     this.#adoptManualConsumers(source, history);
-    history.skips.resetIfUnused(group);
+    history.skips.updateGroup(group, source.now);
     const views = this.#listViews(source, group);
     const unread = isRebalancing(group.state) ? [] : listUnreadViews(source, group, views);
     const measurements = [...views, ...unread].map((view) => ({
@@ -251,6 +250,7 @@ export class ProgressModel {
       nonMemberCommitAt: views.reduce((latest, view) => Math.max(latest, view.history.nonMemberCommitAt), 0),
       isManual: members.length === 0 && views.some(hasManualConsumer),
     };
+    advanceLoadRounds(measurements);
     const hasWork = group.kind !== 'share' && views.some((view) => view.owner && view.history.wait);
     history.work = hasWork ? (history.work ?? new GroupWork()) : undefined;
     history.work?.update(measurements, source.now);
@@ -347,7 +347,6 @@ export class ProgressModel {
         reportedLag: offset?.lag,
         commitInterval,
         outputs: this.#outputs,
-        outages: this.outages.list(group.groupId),
       });
     }
     return views;

@@ -2,8 +2,9 @@
 import { countKnownPartitions } from './addedPartitions.ts';
 import type { MeasuredPartition } from './measurePartition.ts';
 import type { MemberWork } from './memberWork.ts';
-import type { ScalingAdvice } from './pace.ts';
+import type { HotPartition, ScalingAdvice } from './pace.ts';
 import type { PartitionHistory } from './partitionHistory.ts';
+import { countRoundLoad } from './partitionLoads.ts';
 
 interface KeySample {
   readonly at: number;
@@ -11,11 +12,26 @@ interface KeySample {
   readonly share: number;
   /** The number of distinct keys. Undefined if the sample is too small, or a message has no key. */
   readonly keyCount?: number | undefined;
+  /** True if the sample is large enough, and no message has a key. */
+  readonly isKeyless?: boolean;
+}
+
+type Imbalance = HotPartition & { readonly type: 'hotPartition' | 'idlePartitions' };
+
+/** The backlog of all members. */
+export interface GroupLoad {
+  readonly partitions: readonly MeasuredPartition[];
+  /** The sum of `countLoad` in all partitions. */
+  readonly total: number;
+  /** The number of partitions that have a load, by topic. */
+  readonly loadedCounts: ReadonlyMap<string, number>;
 }
 
 /** Clearly above a half, which one of two equal keys also reaches. */
 const minHotKeyShare = 0.6;
 const minHotPartitionShare = 0.8;
+/** A partition with less than this share of another one's load has received almost none of the backlog. */
+const maxIdleShare = 0.1;
 /** Fewer than the reads of a sample, so that long runs of one key do not look like few keys. */
 const maxFewKeys = 3;
 const sampleIntervalMs = 30_000;
@@ -26,16 +42,12 @@ const maxKeyBytes = 1_024;
 export class ScalingAdvisor {
   readonly #samples = new WeakMap<PartitionHistory, KeySample>();
 
-  /**
-   * Compares loads instead of lags, because the partition that a member processes last has all of its lag.
-   * @param groupLoad the sum of `countLoad` in all partitions of the group
-   * @param loadedCounts the number of partitions that have a load, by topic
-   */
-  advise(work: MemberWork, groupLoad: number, loadedCounts: ReadonlyMap<string, number>): ScalingAdvice {
+  /** Compares loads instead of lags, because the partition that a member processes last has all of its lag. */
+  advise(work: MemberWork, { partitions, total, loadedCounts }: GroupLoad): ScalingAdvice {
     const largest = work.partitions.reduce((a, b) => (work.countLoad(b) > work.countLoad(a) ? b : a));
     const { source, group, history } = largest.view;
     const { topic, partition } = history;
-    const share = largest.measurement.waiting?.count ? work.countLoad(largest) / groupLoad : 0;
+    const share = largest.measurement.waiting?.count ? work.countLoad(largest) / total : 0;
     if (share >= minHotKeyShare && share * this.#getSample(largest).share >= minHotKeyShare)
       return { type: 'hotKey', topic, partition };
     const partitionCount = source.countPartitions(topic) || countAssigned(largest);
@@ -44,21 +56,43 @@ export class ScalingAdvisor {
     const loadedCount = loadedCounts.get(topic) ?? partitionCount;
     // More partitions can separate the keys that share one, unless the topic already has spare partitions.
     const hasFewKeys = this.#hasFewKeys(loaded, loadedCount < partitionCount ? maxFewKeys : 1);
-    if (hasFewKeys && loaded.length === 1) return { type: 'fewKeys' };
+    const imbalance = this.#findImbalance(partitions, topic);
+    const hot = imbalance?.type === 'hotPartition' ? imbalance : undefined;
+    if (hasFewKeys && loaded.length === 1) return { type: 'fewKeys', hot };
     if ((countKnownPartitions(group, topic) ?? partitionCount) < partitionCount)
       return { type: 'awaitMetadata' };
     if (owned.length === 1) {
       // Added partitions have the highest numbers.
       const isLastEmpty = source.getRange({ topic, partition: partitionCount - 1 })?.end === 0;
-      return { type: isLastEmpty ? 'emptyPartitions' : 'addPartitions' };
+      return isLastEmpty ? { type: 'emptyPartitions', hot } : (imbalance ?? { type: 'addPartitions' });
     }
-    if (share >= minHotPartitionShare) return { type: 'hotPartition', topic, partition };
+    if (share >= minHotPartitionShare) return { type: 'hotPartition', ...this.#toHotPartition(largest) };
     // An assignor ignores the load, so one consumer per loaded partition does not always separate them.
     const consumers = group.members.filter(({ assignment }) =>
       assignment.some((item) => item.topic === topic),
     );
     const isLimitedByKeys = hasFewKeys && consumers.length < loadedCount;
     return { type: 'addConsumers', partitionCount: isLimitedByKeys ? loadedCount : partitionCount };
+  }
+
+  /** Returns undefined if all partitions of the topic are busy. Every member gets the same result. */
+  #findImbalance(partitions: readonly MeasuredPartition[], topic: string): Imbalance | undefined {
+    const inTopic = partitions.filter(
+      ({ view, measurement }) => view.history.topic === topic && measurement.range,
+    );
+    const busiest = inTopic
+      .filter(({ measurement }) => measurement.waiting?.count)
+      .toSorted((a, b) => countRoundLoad(b) - countRoundLoad(a))[0];
+    if (busiest === undefined) return undefined;
+    const minLoad = maxIdleShare * countRoundLoad(busiest);
+    const busyCount = inTopic.filter((partition) => countRoundLoad(partition) >= minLoad).length;
+    if (busyCount === inTopic.length) return undefined;
+    return { type: busyCount === 1 ? 'hotPartition' : 'idlePartitions', ...this.#toHotPartition(busiest) };
+  }
+
+  #toHotPartition(measured: MeasuredPartition): HotPartition {
+    const { topic, partition } = measured.view.history;
+    return { topic, partition, isKeyless: this.#getSample(measured).isKeyless === true };
   }
 
   #hasFewKeys(partitions: readonly MeasuredPartition[], maxPerPartition: number): boolean {
@@ -90,9 +124,11 @@ function sampleKeys({ view: { source, history }, measurement }: MeasuredPartitio
   const stride = Math.max(messagesPerRead, Math.ceil((range.lastStable - from) / readsPerSample));
   const counts = new Map<string, number>();
   let total = 0;
+  let keylessCount = 0;
   for (let offset = from; offset < range.lastStable; offset += stride) {
     for (const { key } of source.readMessages?.(history, offset, messagesPerRead) ?? []) {
       total++;
+      if (key === null) keylessCount++;
       if (key === null || key.length > maxKeyBytes) continue;
       const name = key.join();
       counts.set(name, (counts.get(name) ?? 0) + 1);
@@ -103,5 +139,6 @@ function sampleKeys({ view: { source, history }, measurement }: MeasuredPartitio
     at: source.now,
     share: counts.size === 0 ? 0 : Math.max(...counts.values()) / total,
     keyCount: total >= messagesPerRead && keyedCount === total ? counts.size : undefined,
+    isKeyless: total >= messagesPerRead && keylessCount === total,
   };
 }

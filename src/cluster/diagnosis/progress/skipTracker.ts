@@ -1,23 +1,33 @@
 /**
  * Finds the messages that one group has skipped with `auto.offset.reset=latest`, in a topic that it already
- * read. The setting applies in an added partition, which has no commit. It also applies if a purge or the
- * retention has moved the log start offset past the commit.
+ * read. The setting applies in an added partition, and at each start in a partition in which the group has
+ * never committed. It also applies if a purge or the retention has moved the log start offset past the commit.
  */
 import type { GroupState, PartitionRange } from '../clusterState.ts';
+import { isSkipIntended } from '../isSkipIntended.ts';
 import type { LateStart, PartitionProgress } from './groupProgress.ts';
 import { countUnreceived, lossNoteMs } from './judgePartition.ts';
+import { listUnreceived } from './listRedeliveries.ts';
 import type { Measurement, PartitionView } from './measurePartition.ts';
+
+/** A consumer that moves to the end later than this after its request for the offset has seeked on purpose. */
+const maxStartDelayMs = 10_000;
 
 export class SkipTracker {
   /** The number of partitions that each topic had when the group was first seen to read it. */
   readonly #initialCounts = new Map<string, number>();
+  /** The time since which every update has seen a commit of the group. */
+  #committedSince: number | undefined;
 
   deleteTopic(topic: string): void {
     this.#initialCounts.delete(topic);
   }
 
-  /** A group without members and offsets starts again like a new one. */
-  resetIfUnused({ members, offsets }: GroupState): void {
+  /** Call it before the group's partitions are marked. */
+  updateGroup({ members, offsets }: GroupState, now: number): void {
+    const hasCommit = offsets.some(({ offset }) => offset >= 0);
+    this.#committedSince = hasCommit ? (this.#committedSince ?? now) : undefined;
+    // A group without members and offsets starts again like a new one.
     if (members.length === 0 && offsets.length === 0) this.#initialCounts.clear();
   }
 
@@ -31,10 +41,7 @@ export class SkipTracker {
     if ((view.history.takeover?.at ?? 0) > skipped.at + lossNoteMs) return progress;
     if (!isReadingNormally(progress)) return { ...progress, skipped };
     const { offset, count } = skipped;
-    const cause = skipped.isAfterRemoval
-      ? ({ isAfterRemoval: true } as const)
-      : ({ isInAddedPartition: true } as const);
-    const fact = { type: 'startedLate', offset, count, ...cause } as const;
+    const fact = { type: 'startedLate', offset, count, ...getCause(skipped) } as const;
     return { ...progress, skipped, isFine: false, fact };
   }
 
@@ -58,6 +65,9 @@ export class SkipTracker {
     if (isRemoved) history.skipped = findStartAfterRemoval(view, measurement, range) ?? history.skipped;
     else if (isAdded && history.hasStartedWithoutCommit && start !== undefined)
       history.skipped ??= { offset: start, count: countBefore(view, range, start), at: source.now };
+    if (!isRemoved)
+      history.skipped = findRestartSkip(view, measurement, range, this.#committedSince) ?? history.skipped;
+    if (committed !== undefined) history.firstStart = undefined;
     history.skipped &&= recount(view, range, history.skipped);
     // A consumer can commit its new position before it fetches from there.
     const isResuming = isRemoved && view.owner !== undefined && position < range.start;
@@ -83,13 +93,53 @@ function findStartAfterRemoval(
   return { offset: start, count, at: source.now, isAfterRemoval: true };
 }
 
+/**
+ * Returns undefined until a consumer starts again after messages that have arrived since the group's first
+ * start. A group without any commit starts like a new one each time.
+ * @param committedSince the time since which the group has had a commit in any partition
+ */
+function findRestartSkip(
+  view: PartitionView,
+  { start, isAmbiguous }: Measurement,
+  range: PartitionRange,
+  committedSince = Infinity,
+): LateStart | undefined {
+  const { source, group, history, readers } = view;
+  const { uncommittedReadAt: readAt, firstStart, skipped } = history;
+  if (readAt === undefined || start === undefined || isAmbiguous) return undefined;
+  if (firstStart === undefined || firstStart.readAt === readAt || committedSince > readAt) {
+    history.firstStart = { offset: start, readAt };
+    return undefined;
+  }
+  const from = Math.max(firstStart.offset, skipped?.offset ?? 0, range.start);
+  if (start <= from || start > range.end) return undefined;
+  const { recorder, firstOffsetAt = Infinity } =
+    readers.findLast((reader) => reader.firstOffset === start) ?? {};
+  if (firstOffsetAt > readAt + maxStartDelayMs) return undefined;
+  if (recorder?.owner !== group.groupId || isSkipIntended(group.groupId, history.topic)) return undefined;
+  const known = { start: Math.max(from, recorder.log.knownFrom), end: start };
+  const missed = listUnreceived(readers, known).find((span) => countBefore(view, span, span.end) > 0);
+  if (missed === undefined) return undefined;
+  const count = (skipped?.count ?? 0) + countBefore(view, missed, start);
+  // An earlier skip in the partition keeps its cause, and its place for a reset.
+  if (skipped?.count) return { ...skipped, offset: start, count, at: source.now };
+  return { offset: start, count, at: source.now, firstOffset: missed.start, isAfterRestart: true };
+}
+
+function getCause({ isAfterRemoval, isAfterRestart }: LateStart) {
+  if (isAfterRemoval) return { isAfterRemoval };
+  return isAfterRestart ? { isAfterRestart } : ({ isInAddedPartition: true } as const);
+}
+
 function recount(view: PartitionView, range: PartitionRange, known: LateStart): LateStart {
   if (known.count === 0) return known;
   const { committed = -1 } = view.history;
   // After an offset reset, the messages are waiting again.
   const offset = committed < range.start ? known.offset : Math.min(known.offset, committed);
+  const start = Math.max(range.start, known.firstOffset ?? 0);
   // The history drops old deliveries, which must not raise the count.
-  return { ...known, offset, count: Math.min(countBefore(view, range, offset), known.count) };
+  const count = Math.min(countBefore(view, { start }, offset), known.count);
+  return { ...known, offset, count, firstOffset: known.firstOffset === undefined ? undefined : start };
 }
 
 function countBefore(view: PartitionView, { start }: Pick<PartitionRange, 'start'>, offset: number): number {

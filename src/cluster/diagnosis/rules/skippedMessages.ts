@@ -1,15 +1,14 @@
 /**
  * Reports a new group that has started at the end of a topic with messages, and has received nothing since. A
  * broker cannot see whether that is intended. A generated group ID or a topic with new messages suggests it.
- * Also reports a group that has started at the end of partitions that were added to its topic, or in
- * which its commit was below the log start offset.
+ * Also reports the skips that `SkipTracker` finds in a topic that the group already read.
  */
 import { BoundedMap } from '../../../base/boundedMap.ts';
 import type { Localizer } from '../../../base/localizer.ts';
 import { type ClusterState, formatPartition, type GroupState } from '../clusterState.ts';
 import type { Consumers } from '../consumers/stalls.ts';
 import type { ClientActivity } from '../events.ts';
-import { isGeneratedGroupId } from '../isGeneratedGroupId.ts';
+import { isSkipIntended } from '../isSkipIntended.ts';
 import { findLibraryTerm } from '../libraryTerms.ts';
 import { countSkipped, type GroupProgress, listSkipping } from '../progress/groupProgress.ts';
 import type { Check, Explanation, Problem, Rule, Subject } from '../rule.ts';
@@ -21,6 +20,8 @@ interface Evidence {
   readonly addedPartitions?: readonly number[];
   /** The partitions with skipped messages in which the commit was below the log start offset. */
   readonly outOfRangePartitions?: readonly number[];
+  /** The first skipped offset of each partition in which the group has restarted without a commit. */
+  readonly restartedPartitions?: readonly { readonly partition: number; readonly offset: number }[];
 }
 
 /** The start of a consumer in a partition for which its group had no committed offset. */
@@ -36,8 +37,6 @@ interface Start {
 const minWaitMs = 10_000;
 const maxStarts = 10_000;
 const maxGroupsPerClientId = 10;
-/** The old messages of a reply topic belong to earlier requests. NestJS names it `TOPIC.reply`. */
-const replyTopic = /[._-]repl(?:y|ies)$/i;
 
 export const skippedMessages: Rule<Evidence> = {
   id: 'skipped-messages',
@@ -48,6 +47,7 @@ export const skippedMessages: Rule<Evidence> = {
   explain(problem, l10n) {
     if (problem.evidence.outOfRangePartitions !== undefined) return explainRemoval(problem, l10n);
     if (problem.evidence.addedPartitions !== undefined) return explainAddedPartitions(problem, l10n);
+    if (problem.evidence.restartedPartitions !== undefined) return explainRestart(problem, l10n);
     return explainNewGroup(problem, l10n);
   },
 };
@@ -118,10 +118,6 @@ class SkippedMessagesCheck implements Check<Evidence> {
   }
 }
 
-function isSkipIntended(groupId: string, topic: string): boolean {
-  return isGeneratedGroupId(groupId) || replyTopic.test(topic);
-}
-
 function findTrackedSkips(
   state: ClusterState,
   { groupId, partitions }: GroupProgress,
@@ -138,8 +134,16 @@ function findTrackedSkips(
       return toProblem(groupId, members, topic, evidence);
     }
     if (isSkipIntended(groupId, topic)) return [];
-    const addedPartitions = listIds(inTopic);
-    return toProblem(groupId, members, topic, { skippedCount: countSkipped(inTopic), addedPartitions });
+    const added = listSkipping(inTopic, {});
+    if (added.length > 0)
+      return toProblem(groupId, members, topic, {
+        skippedCount: countSkipped(added),
+        addedPartitions: listIds(added),
+      });
+    const restartedPartitions = inTopic
+      .map(({ partition, skipped }) => ({ partition, offset: skipped?.firstOffset ?? 0 }))
+      .sort((a, b) => a.partition - b.partition);
+    return toProblem(groupId, members, topic, { skippedCount: countSkipped(inTopic), restartedPartitions });
   });
 }
 
@@ -197,6 +201,28 @@ function explainRemoval({ subject, evidence }: Problem<Evidence>, l10n: Localize
       skippedCount,
     ),
     fix: describeRecovery(subject, outOfRangePartitions, l10n),
+  };
+}
+
+function explainRestart({ subject, evidence }: Problem<Evidence>, l10n: Localizer): Explanation {
+  const { skippedCount, restartedPartitions = [] } = evidence;
+  const { groupId = '', topic = '' } = subject;
+  const offsets = restartedPartitions.map(
+    ({ partition, offset }) => `${formatPartition({ topic, partition })}@${offset}`,
+  );
+  const reset = l10n.t(
+    'To receive the skipped messages, reset the group to these offsets: {0}.',
+    offsets.join(', '),
+  );
+  return {
+    label: l10n.t('skipped messages'),
+    message: l10n.t(
+      'After a restart or a rebalance, group {0} started at the end of the partitions of {1} in which it had never committed. Skipped messages: {2}.',
+      groupId,
+      topic,
+      skippedCount,
+    ),
+    fix: `${describeSetting(subject, l10n)} ${reset}`,
   };
 }
 

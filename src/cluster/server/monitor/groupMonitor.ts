@@ -215,7 +215,6 @@ export class GroupMonitor {
       inspector,
       connections: this.#model.connections,
       deliveries: this.deliveries,
-      outages: this.#model.outages,
       expectsConsumer: (groupId, partition) => this.#model.expectsConsumer(groupId, partition),
       getSkipEnd: (groupId, partition) => this.#model.getSkipEnd(groupId, partition),
       groups: this.#listGroups(),

@@ -7,6 +7,8 @@ import type { PictureConsumer, PictureGroup } from './pictureProtocol.ts';
 /** Only a share group can have more owners than a page has partitions. */
 const maxOwners = 6;
 const maxConsumers = 8;
+/** A smaller or newer lag is normal between two commits. */
+const minBacklog = { count: 10, ageMs: 10_000, share: 0.8 };
 
 export function buildPictureGroup(
   snapshot: GroupTopicSnapshot,
@@ -31,6 +33,7 @@ export function buildPictureGroup(
     warning: topicRow?.warning ?? null,
     notableStatus: topicRow?.notableStatus,
     problemPartition: topicRow?.problemPartition ?? null,
+    backlogPartition: findBacklogPartition(snapshot),
     consumers: shown.map((consumer) => buildConsumer(consumer, snapshot)),
     ownerCount: owners.length,
     idleCount: idle.length,
@@ -39,6 +42,14 @@ export function buildPictureGroup(
   };
   if (!isStale) return group;
   return { ...group, state: 'stale', coordinator: -1, trend: 'unknown', publishedPerSecond: null };
+}
+
+/** Uses the lag instead of the advice, which needs commits. A consumer can receive a burst in one batch. */
+function findBacklogPartition({ lag: total, partitions }: GroupTopicSnapshot): number | undefined {
+  if (total === null || partitions.some(({ lag }) => lag === null)) return undefined;
+  const minLag = Math.max(minBacklog.count, minBacklog.share * total);
+  const row = partitions.find(({ lag }) => (lag ?? 0) >= minLag);
+  return (row?.timeLagMs ?? 0) >= minBacklog.ageMs ? row?.partition : undefined;
 }
 
 function buildConsumer(

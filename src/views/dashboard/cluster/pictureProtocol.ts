@@ -50,6 +50,8 @@ export interface PictureGroup extends LagCount {
   /** A status that need not be a warning, such as "slow or blocked". */
   readonly notableStatus?: string | undefined;
   readonly problemPartition: number | null;
+  /** The partition that has nearly all of a lasting backlog. */
+  readonly backlogPartition?: number | undefined;
   /** The owners of the shown partitions, and then the consumers without a partition, up to a limit. */
   readonly consumers: readonly PictureConsumer[];
   /** The counts cover the whole topic. */

@@ -17,21 +17,21 @@ describe('An outage of the coordinator', () => {
     });
     const { members } = await client.describeGroup('billing');
     assert.ok(isToolClientId(members[0]?.clientId ?? ''));
-    const { outages } = server.monitor.groups.readHistorySource();
-    return { server, listBrokers: () => outages.list('billing').map(({ brokerId }) => brokerId) };
+    const { outages } = server.monitor.groups.readHistorySource().deliveries;
+    return { server, findBroker: () => outages.find(['billing'], '', Date.now())?.brokerId };
   }
 
   it('starts when the broker is killed', async () => {
-    const { server, listBrokers } = await start();
+    const { server, findBroker } = await start();
     server.killNode(1);
     defer(() => server.startNode(1));
-    assert.deepEqual(listBrokers(), [1]);
+    assert.equal(findBroker(), 1);
   });
 
   it('does not start when a running broker closes a connection', async () => {
-    const { server, listBrokers } = await start();
+    const { server, findBroker } = await start();
     server.injectFault(1, { api: 'Heartbeat', effect: { kind: 'disconnect' }, times: 1 });
     await eventually('the disconnect', () => (server.nodes[0]?.faults?.length ? undefined : true));
-    assert.deepEqual(listBrokers(), []);
+    assert.equal(findBroker(), undefined);
   });
 });

@@ -114,6 +114,7 @@ function explainConsumerRules(): readonly string[] {
     explain(pollTimeout, [{ count: 2, cause: 'sessionTimeout' }]),
     explain(skippedMessages, [{ skippedCount: 3 }]),
     explain(skippedMessages, [{ skippedCount: 20, addedPartitions: [1, 2] }]),
+    explain(skippedMessages, [{ skippedCount: 26, restartedPartitions: [{ partition: 1, offset: 4 }] }]),
     explain(stuckConsumer, [
       { ...stall, symptom: 'stopped', outlier, isLastMessage: false },
       { ...stall, symptom: 'waiting', outlier, mayHaveSkipped: true },

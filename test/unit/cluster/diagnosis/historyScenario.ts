@@ -1,5 +1,6 @@
 /** Plays consumers with the same client ID on a topic with two partitions. Each step takes 250 ms. */
 import assert from 'node:assert/strict';
+import type { ClientFamily } from '../../../../src/cluster/diagnosis/clientFamily.ts';
 import type { GroupState } from '../../../../src/cluster/diagnosis/clusterState.ts';
 import type { MemberRemoved, ObservedClient } from '../../../../src/cluster/diagnosis/events.ts';
 import { DeliveryHistory } from '../../../../src/cluster/diagnosis/history/deliveryHistory.ts';
@@ -12,11 +13,13 @@ let nextId = 10_000;
 
 export class HistoryScenario {
   readonly topic: string;
+  readonly family: ClientFamily;
   readonly history: DeliveryHistory;
   readonly cluster: FakeCluster<unknown>;
   markers: readonly number[] = [];
 
-  constructor({ topic = 'orders', firstOffset = 0, maxSpans = 1_000 } = {}) {
+  constructor({ topic = 'orders', firstOffset = 0, maxSpans = 1_000, family = 'java' as ClientFamily } = {}) {
+    this.family = family;
     this.topic = topic;
     this.history = new DeliveryHistory(
       (_, offset) => offset + Number(this.markers.includes(offset)),
@@ -69,14 +72,17 @@ export class HistoryScenario {
 class PlayedConsumer {
   readonly #scenario: HistoryScenario;
   readonly #groupId: string;
-  readonly #coordinator = connect();
-  #fetcher = connect();
-  readonly #secondFetcher = connect();
+  #coordinator: ObservedClient;
+  #fetcher: ObservedClient;
+  readonly #secondFetcher: ObservedClient;
   #memberId = '';
 
   constructor(scenario: HistoryScenario, groupId: string) {
     this.#scenario = scenario;
     this.#groupId = groupId;
+    this.#coordinator = connect(scenario);
+    this.#fetcher = connect(scenario);
+    this.#secondFetcher = connect(scenario);
   }
 
   join(): this {
@@ -164,8 +170,15 @@ class PlayedConsumer {
     return this.#send({ type: 'disconnected', client: this.#fetcher });
   }
 
+  /** Broker 3 closes the connection for the group's requests. The next request uses a new one. */
+  loseCoordinator(isBrokerDown = true): this {
+    const client = { ...this.#coordinator, brokerId: 3 };
+    this.#coordinator = connect(this.#scenario);
+    return this.#send({ type: 'disconnected', client, isClosedByBroker: true, isBrokerDown });
+  }
+
   reconnect(): this {
-    this.#fetcher = connect();
+    this.#fetcher = connect(this.#scenario);
     return this;
   }
 
@@ -187,8 +200,8 @@ class PlayedConsumer {
   }
 }
 
-function connect(): ObservedClient {
-  return fakeClient('app', 'java', nextId++);
+function connect({ family }: HistoryScenario): ObservedClient {
+  return fakeClient('app', family, nextId++);
 }
 
 export function repeat(count: number, action: (index: number) => unknown): void {

@@ -107,6 +107,16 @@ describe('describeReaders', () => {
         { state: 'stale', consumers: [killed] },
         '[warn] The group coordinator is not responding. This is the last known state.',
       ],
+      [{ backlogPartition: 0 }, 'Each consumer reads one partition · most of the lag is in P0'],
+      [
+        { backlogPartition: 2, warning: 'falling behind' },
+        '[warn] Each consumer reads one partition · most of the lag is in P2 · falling behind',
+      ],
+      [
+        { backlogPartition: 2, warning: 'stuck', problemPartition: 2 },
+        '[warn] Each consumer reads one partition · P2: stuck',
+      ],
+      [{ backlogPartition: 2, ownerCount: 1 }, 'One consumer reads all 3 partitions'],
       [{ warning: 'stuck' }, '[warn] Each consumer reads one partition · stuck'],
       [{ warning: 'stuck', problemPartition: 0 }, '[warn] Each consumer reads one partition · P0: stuck'],
     ];

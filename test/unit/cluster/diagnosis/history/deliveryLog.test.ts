@@ -13,7 +13,7 @@ describe('DeliveryLog', () => {
   function fillAllLists(): void {
     log.addDelivery(0, 9, 0);
     log.addCommit(9, 0);
-    log.addRepeat({ start: 0, end: 9 }, 'seek', 0);
+    log.addRepeat({ start: 0, end: 9 }, { reason: 'seek', kind: 'attempt' }, 0);
     log.addSkip(0, 9);
   }
 
@@ -51,7 +51,7 @@ describe('DeliveryLog', () => {
 
   it('revises one message of a repeated range, and invents no repeat', () => {
     fillAllLists();
-    log.addRepeat({ start: 0, end: 9 }, 'seek', 0);
+    log.addRepeat({ start: 0, end: 9 }, { reason: 'seek', kind: 'attempt' }, 0);
     log.discountRepeats(0, 2);
     log.discountRepeats(1, 1);
     log.clearAttempts(2);
@@ -67,7 +67,7 @@ describe('DeliveryLog', () => {
     log.addDelivery(0, 1, 0);
     const seeks = (['rebalance', 'seek', 'rebalance', 'offsetReset'] as const).map((reason) => {
       if (reason === 'offsetReset') log.startReplay(0);
-      log.addRepeat({ start: 0, end: 1 }, reason, 0);
+      log.addRepeat({ start: 0, end: 1 }, { reason, kind: 'attempt' }, 0);
       return log.repeats[0]?.hasSeek;
     });
     assert.deepEqual(seeks, [false, true, true, false]);

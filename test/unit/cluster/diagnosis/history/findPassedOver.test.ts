@@ -37,6 +37,7 @@ describe('an overdue message of a client that fetches during its handler', () =>
 function commitAfterReceipts(seconds: readonly number[], repeatedAt?: number): OffsetSpan | undefined {
   const log = new DeliveryLog({ spanCount: 0 }, 0);
   for (const [offset, second] of seconds.entries()) log.addDelivery(offset, offset + 1, 1_000 * second);
-  if (repeatedAt !== undefined) log.addRepeat({ start: 0, end: 1 }, 'restart', repeatedAt);
+  if (repeatedAt !== undefined)
+    log.addRepeat({ start: 0, end: 1 }, { reason: 'restart', kind: 'attempt' }, repeatedAt);
   return findPassedOver(log, { offset: 0, at: 15_000 }, { offset: seconds.length, at: 20_500 }, 'librdkafka');
 }

@@ -43,12 +43,15 @@ class Backlog {
     return this;
   }
 
-  /** Publishes messages, which the consumer fetches immediately. */
+  /** Publishes messages, which the consumer fetches immediately. With a `keyCount` of 0, they have no key. */
   publish(partition: number, count: number, keyCount = 50): this {
     const { cluster } = this;
     const offset = cluster.getRange({ topic, partition })?.end ?? 0;
     for (let index = 0; index < count; index++)
-      cluster.append({ topic, partition }, { key: Buffer.from(`key-${index % keyCount}`) });
+      cluster.append(
+        { topic, partition },
+        keyCount === 0 ? {} : { key: Buffer.from(`key-${index % keyCount}`) },
+      );
     if (!cluster.reportsFetches || count === 0) return this;
     cluster.observe({ type: 'fetched', client, topic, partition, offset });
     cluster.observe({
@@ -221,6 +224,60 @@ for (const reportsFetches of [true, false])
       assert.equal(findNotableMessage(backlog.wait(0)), undefined);
     });
   });
+
+describe('An uneven burst for three consumers', () => {
+  /** Each partition has 500 finished messages. Partition 1 is slow, and the others finish immediately. */
+  function advise(counts: readonly number[], keyCount = 50, earlierCounts = [500, 500, 500]): string {
+    const backlog = new Backlog(earlierCounts, { reportsFetches: false });
+    backlog.assign({ a: [0], b: [1], c: [2] });
+    for (const [partition, count] of earlierCounts.entries()) backlog.process(partition, count, 1);
+    backlog.wait(5);
+    for (const [partition, count] of counts.entries()) backlog.publish(partition, count, keyCount);
+    for (const partition of [0, 2]) backlog.process(partition, counts[partition] ?? 0, 0);
+    for (let step = 0; step < 5; step++) backlog.process(1, 10, 4);
+    return showPace(backlog.wait(0)).replace(/^.* catches up in about [^.]+\. /, '');
+  }
+
+  for (const counts of [
+    [0, 300, 0],
+    [20, 300, 1],
+  ])
+    it(`names the partition that has received it, with ${counts}`, () => {
+      assert.equal(
+        advise(counts),
+        'Most of the lag is in orders-1, which only one consumer can read. Make the consumer faster, or spread the messages more evenly.',
+      );
+    });
+
+  it('names missing keys as the cause', () => {
+    assert.match(advise([0, 300, 0], 0), /^Most of the lag is in orders-1.* no key\. Distinct keys spread/);
+  });
+
+  it('names the partition and the missing keys in a new topic', () => {
+    const advice = advise([0, 300, 0], 0, [0, 0, 0]);
+    assert.match(advice, /^Most of the lag is in orders-1.* has empty partitions.* no key\./);
+  });
+
+  it('does not advise more partitions if only one of them is idle', () => {
+    assert.match(advise([300, 300, 0]), /^orders-1 has a backlog, while some partitions .* more evenly\.$/);
+  });
+
+  it('names the partition if it has few keys', () => {
+    assert.match(advise([0, 300, 0], 2), /^Most of the lag is in orders-1.* too few keys/);
+  });
+
+  it('gives the owners of the small partitions the same advice', () => {
+    const backlog = new Backlog([80, 1_000, 80], { reportsFetches: false });
+    backlog.assign({ a: [0], b: [1], c: [2] });
+    for (let step = 0; step < 15; step++) backlog.process(step % 3, 4, 2);
+    const advice = backlog.wait(0).partitions.map(({ pace }) => pace?.advice);
+    assert.partialDeepStrictEqual(advice, new Array(3).fill({ type: 'hotPartition', partition: 1 }));
+  });
+
+  it('counts a partition that has finished its share as busy', () => {
+    assert.match(advise([300, 300, 100]), /or add partitions/);
+  });
+});
 
 describe('A backlog', () => {
   it('does not explain the wait in a partition that has stopped in the middle of a delivery', () => {

@@ -107,6 +107,20 @@ describe('buildTopicPicture', () => {
     assert.deepEqual([group.state, group.coordinator, group.lag, group.idleCount], ['stable', 2, 7, 1]);
   });
 
+  for (const [lags, ageMs, expected] of [
+    [[5, 5, 40], 10_000, 2],
+    [[5, 6, 40], 10_000, undefined],
+    [[0, 0, 9], 10_000, undefined],
+    [[0, 0, 400], 9_999, undefined],
+  ] as const)
+    it(`finds the backlog in partition ${expected} for the lags ${lags} after ${ageMs} ms`, async () => {
+      const snapshot =
+        (await watchGroup(createGroup({ members: owners }, { orders: lags }))) ?? assert.fail();
+      const partitions = snapshot.partitions.map((row) => ({ ...row, timeLagMs: ageMs }));
+      const picture = buildTopicPicture({ ...defaultInput, group: { ...snapshot, partitions } });
+      assert.equal(picture.group?.backlogPartition, expected);
+    });
+
   it('shows the lag of a stopped group', async () => {
     const group = await drawGroup(createGroup({ state: 'Empty' }, { orders: [0, 300, 0] }));
     assert.deepEqual([group.consumers, group.lag, group.picture.span], [[], 300, 500]);
