@@ -4,6 +4,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Kafka, logLevel, Partitioners, type Producer } from 'kafkajs';
+import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import type { KafkaServer } from '../../../src/cluster/server/server.ts';
 import { startCluster } from '../../../src/cluster/server/startCluster.ts';
 import type { ServiceEvent } from '../../unit/cluster/diagnosis/table/recording.ts';
@@ -25,11 +26,12 @@ export class ServiceRun {
   readonly endOffsets: number[];
   readonly #address: string;
   readonly #instances: ChildProcess[] = [];
+  readonly #client: ClusterClient;
   #producer: Producer | undefined;
   #publishedCount = 0;
 
-  static async create(service: Service, partitions: number): Promise<ServiceRun> {
-    const server = await startServiceCluster([topic, 'labels'], partitions);
+  static async create(service: Service, partitions: number, brokerCount = 1): Promise<ServiceRun> {
+    const server = await startServiceCluster([topic, 'labels'], partitions, brokerCount);
     return new ServiceRun(service, server, partitions);
   }
 
@@ -37,7 +39,9 @@ export class ServiceRun {
     this.service = service;
     this.server = server;
     this.endOffsets = new Array(partitions).fill(0);
-    this.#address = `127.0.0.1:${server.listening[0]?.port}`;
+    const bootstrapServers = server.listening.map(({ port }) => `127.0.0.1:${port}`);
+    this.#address = bootstrapServers[0] ?? assert.fail();
+    this.#client = new ClusterClient({ profile: { id: 'counter', name: 'Counter', bootstrapServers } });
   }
 
   /** Resolves when the instance has requested to join a group. */
@@ -75,14 +79,25 @@ export class ServiceRun {
     for (const instance of this.#instances) instance.kill(signals[event]);
   }
 
-  async restartBroker(): Promise<void> {
+  async restartBroker(nodeId = 1, downMs = outageMs): Promise<void> {
     await this.#disconnectProducer();
     this.#addEvent('brokerDown');
-    this.server.killNode(1);
-    await sleep(outageMs);
-    await this.server.startNode(1);
+    this.server.killNode(nodeId);
+    await sleep(downMs);
+    await this.server.startNode(nodeId);
     await waitFor('the broker', () => this.server.isReady);
     this.#addEvent('brokerUp');
+  }
+
+  /** Returns the coordinator of the first group, and the leader of a partition on another broker. */
+  async findBrokers(): Promise<Record<'coordinator' | 'leader', number>> {
+    const { coordinator } = await this.#client.describeGroup(this.service.groupIds[0]);
+    const leaders = this.endOffsets.map(
+      (_, partition) => this.server.inspector.findLeader({ topic, partition })?.leader,
+    );
+    const leader = leaders.find((nodeId) => nodeId !== coordinator);
+    assert.ok(typeof coordinator === 'number' && leader !== undefined);
+    return { coordinator, leader };
   }
 
   async addPartitions(count: number): Promise<void> {
@@ -106,13 +121,17 @@ export class ServiceRun {
     this.#producer ??= this.#createClient().producer({ createPartitioner: Partitioners.DefaultPartitioner });
     await this.#producer.connect();
     const messages = Array.from({ length: count }, () => {
-      const partition = this.#publishedCount++ % this.endOffsets.length;
-      const offset = this.endOffsets[partition] ?? 0;
-      this.endOffsets[partition] = offset + 1;
-      return { partition, key: `${partition}@${offset}`, value: String(value) };
+      const partition = this.#publishedCount % this.endOffsets.length;
+      return { partition, key: this.#addMessage(partition, event), value: String(value) };
     });
-    for (const { key } of messages) this.#addEvent(event, key);
     await this.#producer.send({ topic, messages });
+  }
+
+  /** Uses Eddy's client, because KafkaJS can lose or repeat a message when its leader fails. */
+  async publishTo(partition: number, count: number, workMs: number): Promise<void> {
+    const value = Buffer.from(String(workMs));
+    const keys = Array.from({ length: count }, () => Buffer.from(this.#addMessage(partition, 'published')));
+    await this.#client.produce(keys.map((key) => ({ topic, partition, key, value })));
   }
 
   /** Waits until each group has handled this number of different messages. */
@@ -122,12 +141,12 @@ export class ServiceRun {
     return waitFor(`${count} handled messages`, () => this.service.groupIds.every(hasHandled));
   }
 
-  /** Waits until each group has committed the end of each partition. */
-  waitForCommits(): Promise<void> {
+  /** Waits until each group has committed the end of this number of partitions. */
+  waitForCommits(partitionCount = this.endOffsets.length): Promise<void> {
     return waitFor('the commits', () => {
       const offsets = this.#listGroups().flatMap((group) => group.offsets);
       const atEnd = offsets.filter(({ partition, offset }) => offset === this.endOffsets[partition]);
-      return atEnd.length === this.endOffsets.length * this.service.groupIds.length;
+      return atEnd.length >= partitionCount * this.service.groupIds.length;
     });
   }
 
@@ -147,7 +166,18 @@ export class ServiceRun {
   async close(): Promise<void> {
     this.signal('killed');
     await this.#disconnectProducer();
+    await this.#client.close();
     await this.server.close();
+  }
+
+  /** Returns the key of the partition's next message. */
+  #addMessage(partition: number, event: 'published' | 'trap'): string {
+    const offset = this.endOffsets[partition] ?? 0;
+    const key = `${partition}@${offset}`;
+    this.endOffsets[partition] = offset + 1;
+    this.#publishedCount++;
+    this.#addEvent(event, key);
+    return key;
   }
 
   #listGroups() {
@@ -173,11 +203,21 @@ export class ServiceRun {
   }
 }
 
-export function startServiceCluster(topicNames: readonly string[], partitions: number): Promise<KafkaServer> {
-  const defaults = { autoCreateTopics: true, defaultPartitions: 1, defaultReplicationFactor: 1 };
+export function startServiceCluster(
+  topicNames: readonly string[],
+  partitions: number,
+  brokerCount = 1,
+): Promise<KafkaServer> {
+  const defaults = { autoCreateTopics: true, defaultPartitions: 1, defaultReplicationFactor: brokerCount };
   const topics = topicNames.map((name) => ({ name, partitions }));
   return startCluster(
-    { ...defaults, ports: [0], memoryLimitMebibytes: 64, topics, fastRejoin: true },
+    {
+      ...defaults,
+      ports: new Array(brokerCount).fill(0),
+      memoryLimitMebibytes: 64,
+      topics,
+      fastRejoin: true,
+    },
     {
       onFailure: assert.ifError,
       log: (line) => assert.doesNotMatch(line, /the diagnosis failed/),

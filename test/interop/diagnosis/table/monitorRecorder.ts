@@ -35,7 +35,10 @@ export class MonitorRecorder {
     monitor.onRequest = (request) => this.#addRequest(request, onRequest(request));
     monitor.onConnectionClosed = tap(monitor.onConnectionClosed, (connection, isClosedByBroker) => {
       const id = this.#connections.get(connection)?.id;
-      if (id !== undefined) this.#add({ type: 'closed', id, isClosedByBroker });
+      const isBrokerDown = server.nodes.some(
+        ({ nodeId, state }) => nodeId === connection.brokerId && state !== 'running',
+      );
+      if (id !== undefined) this.#add({ type: 'closed', id, isClosedByBroker, isBrokerDown });
     });
     monitor.onBatchAppended = tap(monitor.onBatchAppended, ({ connection, ...batch }) =>
       this.#add({ type: 'appended', id: connection && this.#connections.get(connection)?.id, batch }),

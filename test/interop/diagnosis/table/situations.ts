@@ -82,10 +82,33 @@ const situations: Readonly<Record<SituationName, (run: ServiceRun, cell: Cell) =
     await finish(run);
     await finish(run);
   },
+  'coordinator-killed': (run) => killUnderTraffic(run, 'coordinator'),
+  'leader-killed': (run) => killUnderTraffic(run, 'leader'),
+  async 'restarted-at-end'(run) {
+    await start(run, 1, 'latest');
+    await sleep(10_000);
+    // Some clients commit only the partitions in which they have handled a message.
+    await run.publishTo(0, 3, quickMs);
+    await run.waitForCommits(1);
+    await run.stopOldestInstance();
+    await run.publish(39, quickMs);
+    await sleep(5_000);
+    await start(run, 1, 'latest');
+    await sleep(15_000);
+    await finish(run);
+  },
+  async 'uneven-burst'(run) {
+    await startSettled(run, 3);
+    await run.publish(9, quickMs);
+    await run.waitForCommits();
+    await run.publishTo(2, 1_100, slowMs);
+    await settle(run);
+  },
 };
 
 export async function recordCell(cell: Cell, service: Service): Promise<Recording> {
-  const run = await ServiceRun.create(service, 3);
+  const brokerCount = cell.situation.endsWith('-killed') ? 3 : 1;
+  const run = await ServiceRun.create(service, 3, brokerCount);
   try {
     const recorder = new MonitorRecorder(run.server);
     await situations[cell.situation](run, cell);
@@ -110,12 +133,39 @@ async function warmUp(run: ServiceRun): Promise<void> {
   await publishFor(run, 7);
 }
 
-async function shareBacklog(run: ServiceRun, instanceCount: number): Promise<void> {
+async function startSettled(run: ServiceRun, instanceCount: number): Promise<void> {
   await start(run, instanceCount);
   // A member can join again just after the assignment. A slow batch would then block that rebalance.
   await sleep(20_000);
   await run.waitForAssignment();
+}
+
+async function shareBacklog(run: ServiceRun, instanceCount: number): Promise<void> {
+  await startSettled(run, instanceCount);
   await run.publish(3_300, slowMs);
+  await settle(run);
+}
+
+/** Kills a broker twice. It returns before the controller has fenced it, and then well after that. */
+async function killUnderTraffic(run: ServiceRun, role: 'coordinator' | 'leader'): Promise<void> {
+  await warmUp(run);
+  let isPublishing = true;
+  const traffic = run.endOffsets.map(async (_, partition) => {
+    while (isPublishing) await Promise.all([run.publishTo(partition, 1, quickMs), sleep(300)]);
+  });
+  const kill = async (): Promise<void> => {
+    for (const downMs of [5_000, 20_000]) {
+      await sleep(5_000);
+      await run.restartBroker((await run.findBrokers())[role], downMs);
+      await sleep(25_000);
+    }
+  };
+  await Promise.all([
+    ...traffic,
+    kill().finally(() => {
+      isPublishing = false;
+    }),
+  ]);
   await settle(run);
 }
 

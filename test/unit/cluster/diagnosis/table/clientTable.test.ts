@@ -22,6 +22,7 @@ const hiddenOutcomes = [
   'kafkajs.slow-3',
   'kafkajs.slow-5',
   'kafkajs.failing',
+  'kafkajs.uneven-burst',
 ];
 
 describe('the diagnosis of real clients', () => {

@@ -71,8 +71,17 @@ export function listPhases(
     case 'frozen':
       return [healthyUntil(truth.getTime('frozen')), ...expectFrozen(truth), caughtUp];
     case 'partitions-added':
-      return [healthyUntil(truth.getTime('partitionsAdded')), expectMissed(truth, endedAt)];
+      return [
+        healthyUntil(truth.getTime('partitionsAdded')),
+        expectMissed(truth, endedAt, /added|new partition/i),
+      ];
+    case 'restarted-at-end':
+      return [healthyUntil(truth.getTime('stopping')), expectMissed(truth, endedAt, /stopped|restart/i)];
+    case 'uneven-burst':
+      return [healthyUntil(endedAt), expectUneven(samples), fine];
     case 'restarted':
+    case 'coordinator-killed':
+    case 'leader-killed':
       return [{ name: 'healthy', isFalse: (sample) => hasAlarm(sample, hasNoLeader) }, fine];
   }
 }
@@ -92,6 +101,20 @@ function expectSlow(samples: readonly Sample[], truth: Truth, isAlone: boolean):
     until,
     isFalse: ({ progress }) => (progress.pace?.advice?.type ?? remedy) !== remedy,
     isRight: (sample) => isFine(sample) && hasTrueRate(sample, truth) && hasTrueEstimate(sample, until),
+  };
+}
+
+/** The whole burst is in partition 2, and has distinct keys. Advice needs a rate, and therefore commits. */
+function expectUneven(samples: readonly Sample[]): Phase {
+  const namesPartition = ({ progress }: Sample): boolean => {
+    const advice = progress.pace?.advice;
+    return advice?.type === 'hotPartition' && advice.partition === 2;
+  };
+  const isAdvised = samples.some(namesPartition);
+  return {
+    name: 'working through a backlog in one partition',
+    isFalse: (sample) => sample.progress.pace?.advice !== undefined && !namesPartition(sample),
+    isRight: () => isAdvised,
   };
 }
 
@@ -161,7 +184,7 @@ function expectFrozen(truth: Truth): readonly Phase[] {
   ];
 }
 
-function expectMissed({ missed }: Truth, endedAt: number): Phase {
+function expectMissed({ missed }: Truth, endedAt: number, cause: RegExp): Phase {
   const from = endedAt - 2_000;
   if (missed.length === 0) return { name: 'complete', from, isFalse: hasWarning, isRight: isFine };
   const total = new RegExp(`(?<!offset )\\b${missed.length}\\b`);
@@ -169,7 +192,7 @@ function expectMissed({ missed }: Truth, endedAt: number): Phase {
     name: `missing ${missed.length} messages`,
     from,
     isFalse: isFine,
-    isRight: (sample) => [total, /added|new partition/i].every((words) => words.test(describeSample(sample))),
+    isRight: (sample) => [total, cause].every((words) => words.test(describeSample(sample))),
   };
 }
 

@@ -51,6 +51,8 @@ class Player {
   readonly #inspector = new RecordedInspector();
   readonly #connections = new Map<number | undefined, ReplayedConnection>();
   #nextSampleAt: number;
+  /** The state of the broker of the connection that is being closed. */
+  #isBrokerDown = false;
 
   constructor(startedAt: number, onSample: Sampler) {
     this.now = startedAt;
@@ -61,6 +63,7 @@ class Player {
       disabledRules: [],
       now: () => this.now,
       isDisturbed: () => this.#inspector.isDisturbed,
+      isBrokerDown: () => this.#isBrokerDown,
       log: (line) => assert.doesNotMatch(line, /the diagnosis failed/),
     });
     // The samples replace the monitor's timer.
@@ -99,9 +102,10 @@ class Player {
     if (observation.type === 'connection') Object.assign(connection, observation.connection);
     else if (observation.type === 'response')
       listeners.at(-1 - observation.laterRequests)?.(observation.body);
-    else if (observation.type === 'closed')
+    else if (observation.type === 'closed') {
+      this.#isBrokerDown = observation.isBrokerDown ?? false;
       this.monitor.onConnectionClosed(connection, observation.isClosedByBroker);
-    else {
+    } else {
       const { version, body } = observation;
       const api = apis.get(observation.api) ?? assert.fail(observation.api);
       const request = { at: this.now, connection, clientId: connection.clientId, api, version, body };

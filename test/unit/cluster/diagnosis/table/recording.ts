@@ -31,6 +31,10 @@ export const situationNames = [
   'frozen',
   'partitions-added',
   'restarted',
+  'coordinator-killed',
+  'leader-killed',
+  'restarted-at-end',
+  'uneven-burst',
 ] as const;
 
 export type ClientName = (typeof clientNames)[number];
@@ -67,7 +71,12 @@ export type Observation =
     }
   /** `laterRequests` is the number of requests on the connection since the one that it belongs to. */
   | { readonly type: 'response'; readonly id: number; readonly laterRequests: number; readonly body: object }
-  | { readonly type: 'closed'; readonly id: number; readonly isClosedByBroker: boolean | undefined }
+  | {
+      readonly type: 'closed';
+      readonly id: number;
+      readonly isClosedByBroker: boolean | undefined;
+      readonly isBrokerDown?: boolean;
+    }
   | { readonly type: 'appended'; readonly id: number | undefined; readonly batch: AppendedBatch }
   | { readonly type: 'offset'; readonly change: OffsetChange }
   | { readonly type: 'group'; readonly event: GroupEvent }
