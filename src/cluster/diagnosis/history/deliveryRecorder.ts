@@ -250,7 +250,7 @@ export class DeliveryRecorder {
 
   /** Returns true if the outage has prevented the commit of the next message, and has caused the handover. */
   #isExplained(from: number, reason: RepeatReason, previous: Claim | undefined, outage: Outage): boolean {
-    // A rebalance follows when the coordinator returns to its preferred broker. A new member's crash does not.
+    // The coordinator's return to its preferred broker causes a rebalance, but no crash of a new member.
     const hasOtherCause = reason !== 'rebalance' && (previous?.member?.joinedAt ?? 0) >= outage.until;
     if (reason === 'pollTimeout' || hasOtherCause) return false;
     const receipt = findSpan(this.log.received, this.#findMessage(this.#partition, from));
@@ -324,8 +324,8 @@ export class DeliveryRecorder {
 }
 
 /**
- * KafkaJS abandons its batch after each failed heartbeat, and fetches the rest again. A failure of its handler
- * looks the same, so that shows only after the outage.
+ * KafkaJS abandons its batch after each failed heartbeat, and fetches the rest again. A failure of its
+ * handler looks the same, so that shows only after the outage.
  */
 function mayHaveAbandonedBatch({ client }: Reader, outage: Outage | undefined): boolean {
   return client.family === 'kafkajs' && outage?.until === Infinity;

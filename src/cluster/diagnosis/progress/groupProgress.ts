@@ -177,7 +177,7 @@ export type ProgressFact =
   /** The consumer has received a message of a retry topic, where it normally waits until that is due. */
   | { readonly type: 'backoff'; readonly offset: number; readonly at: number }
   | { readonly type: 'transaction'; readonly transactionalId: string | undefined; readonly at: number }
-  /** A consumer without a valid commit has started after `count` messages. A summary has the cause's total. */
+  /** A consumer without a valid commit has started after `count` messages. A summary has the total. */
   | ({
       readonly type: 'startedLate';
       readonly offset: number;

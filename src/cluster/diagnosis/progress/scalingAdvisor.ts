@@ -42,7 +42,7 @@ const maxKeyBytes = 1_024;
 export class ScalingAdvisor {
   readonly #samples = new WeakMap<PartitionHistory, KeySample>();
 
-  /** Compares loads instead of lags, because the partition that a member processes last has all of its lag. */
+  /** Compares loads instead of lags, because the last partition of a member has all of its lag. */
   advise(work: MemberWork, { partitions, total, loadedCounts }: GroupLoad): ScalingAdvice {
     const largest = work.partitions.reduce((a, b) => (work.countLoad(b) > work.countLoad(a) ? b : a));
     const { source, group, history } = largest.view;

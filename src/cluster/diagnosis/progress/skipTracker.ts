@@ -1,7 +1,8 @@
 /**
  * Finds the messages that one group has skipped with `auto.offset.reset=latest`, in a topic that it already
  * read. The setting applies in an added partition, and at each start in a partition in which the group has
- * never committed. It also applies if a purge or the retention has moved the log start offset past the commit.
+ * never committed. It also applies if a purge or the retention has moved the log start offset past the
+ * commit.
  */
 import type { GroupState, PartitionRange } from '../clusterState.ts';
 import { isSkipIntended } from '../isSkipIntended.ts';
@@ -10,7 +11,7 @@ import { countUnreceived, lossNoteMs } from './judgePartition.ts';
 import { listUnreceived } from './listRedeliveries.ts';
 import type { Measurement, PartitionView } from './measurePartition.ts';
 
-/** A consumer that moves to the end later than this after its request for the offset has seeked on purpose. */
+/** A move to the end is a deliberate seek if it follows the request for the offset later than this. */
 const maxStartDelayMs = 10_000;
 
 export class SkipTracker {
