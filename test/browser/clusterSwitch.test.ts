@@ -21,6 +21,8 @@ describe('a cluster switch in the dashboard', () => {
     for (const topic of topics)
       await client.createTopic({ name: topic, partitions: 1, replicationFactor: 1 });
     await client.produce(topics.map((topic) => ({ topic, value: Buffer.from(name) })));
+    if (topics.includes('payments'))
+      await client.admin.alterGroupOffsets('billing', [{ topic: 'payments', partition: 0, offset: 1 }]);
     await client.close();
     return address;
   }
@@ -61,6 +63,27 @@ describe('a cluster switch in the dashboard', () => {
       ['payments', 'typed'],
     );
   });
+
+  for (const [view, address, inEmbedded, inStaging] of [
+    ['Messages', 'messages?topic=payments', '1 of 1 messages', 'Topic "payments" does not exist.'],
+    ['Publish', 'publish?topic=payments', 'The fields are unknown', 'This topic does not exist yet.'],
+    ['Groups', 'groups?group=billing', 'Stopped', 'No consumer groups yet.'],
+    ['Flow', 'flow?topic=payments', 'billing', 'No consumer group is reading.'],
+    ['Cluster', 'cluster?topic=payments', 'No member of the group', 'No known group reads this topic.'],
+  ] as const) {
+    it(`finishes loading ${view} if the cluster lacks its topic and group`, async () => {
+      const waitForText = (text: string) => page.getByText(text).filter({ visible: true }).first().waitFor();
+      const link = new URL(`#/${address}`, page.url()).href;
+      await page.goto(link);
+      await waitForText(inEmbedded);
+      await selectOption(page, 'Cluster', 'staging');
+      await waitForText(inStaging);
+      await page.goto('about:blank');
+      await page.goto(link);
+      // A link names the group again, whereas a switch clears it.
+      await waitForText(view === 'Groups' ? 'This group does not read any topic yet.' : inStaging);
+    });
+  }
 
   for (const pageState of ['open', 'unloaded']) {
     it(`resets the start offset after a switch while the page was ${pageState}`, async () => {

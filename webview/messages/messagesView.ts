@@ -1,7 +1,7 @@
 /** Lays out the Messages view: toolbar, histogram, table and details. */
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { explainIncompleteList } from '../../src/base/completeness.ts';
+import { type Completeness, explainIncompleteList } from '../../src/base/completeness.ts';
 import { isTopicList } from '../../src/base/topicList.ts';
 import type {
   ClusterSummary,
@@ -105,14 +105,11 @@ function renderList(input: MessagesInput, loading: boolean): TemplateResult | ty
         ),
         action: getRetryAction(),
       });
+    const completeness = input.cluster.completeness.topics;
     // The permission for a single name has been checked, but a pattern can match hidden topics.
-    const gap = isTopicList(query.topic)
-      ? explainIncompleteList('topics', input.cluster.completeness.topics, l10n)
-      : undefined;
+    const gap = isTopicList(query.topic) ? explainIncompleteList('topics', completeness, l10n) : undefined;
     return renderEmptyState({
-      message: isTopicList(query.topic)
-        ? l10n.t('Waiting for a topic that matches {0}', query.topic)
-        : l10n.t('Waiting for the topic {0}', query.topic),
+      message: describeMissingTopic(query.topic, completeness),
       detail: gap ?? l10n.t('Its messages appear here as soon as it is created.'),
     });
   }
@@ -124,6 +121,12 @@ function renderList(input: MessagesInput, loading: boolean): TemplateResult | ty
   }
   if (records.search?.phase === 'confirming') return html`<div></div>`;
   return renderEmptyList(records, numbers);
+}
+
+function describeMissingTopic(topic: string, completeness: Completeness): string {
+  if (isTopicList(topic)) return l10n.t('Waiting for a topic that matches {0}', topic);
+  if (completeness === 'complete') return l10n.t('Topic "{0}" does not exist.', topic);
+  return l10n.t('Waiting for the topic {0}', topic);
 }
 
 /** Renders the table as an island (see `island.ts`), because it changes on every frame during scrolling. */

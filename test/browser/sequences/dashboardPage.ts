@@ -25,7 +25,7 @@ export class DashboardPage {
     this.#page = page;
   }
 
-  async open(view: ViewName): Promise<void> {
+  async open(view: ViewName | 'Groups' | 'Flow' | 'Cluster'): Promise<void> {
     await openView(this.#page, view);
   }
 
@@ -37,6 +37,14 @@ export class DashboardPage {
 
   async selectCluster(name: string): Promise<void> {
     await selectOption(this.#page, 'Cluster', name);
+  }
+
+  async isLoading(): Promise<boolean> {
+    return await this.#page.getByText('Loading…').isVisible();
+  }
+
+  async waitForMissingTopic(topic: string): Promise<void> {
+    await this.#page.getByText(`Topic "${topic}" does not exist.`).waitFor();
   }
 
   async readTopic(): Promise<string> {

@@ -1,4 +1,4 @@
-/** The four invariants of the dashboard. */
+/** The five invariants of the dashboard. */
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
@@ -17,6 +17,7 @@ export interface System {
 
 /** The page follows the cluster with a delay, so it must reach the expected state. A write fails immediately. */
 export async function checkInvariants(model: Model, system: System): Promise<void> {
+  await checkLoaded(system);
   if (model.view === 'Messages') await reach('rows that match the filter', () => checkList(model, system));
   else await reach('a form with the typed input', () => checkForm(model, system));
   await reach('the kept test messages', async () => checkTestMessages(model, system));
@@ -26,6 +27,12 @@ export async function checkInvariants(model: Model, system: System): Promise<voi
     const misdirected = subtract(await system.otherCluster.read(topic), model.otherMessages[topic]);
     assert.deepEqual({ writtenToOtherCluster: misdirected }, { writtenToOtherCluster: [] });
   }
+}
+
+export async function checkLoaded({ dashboard }: System): Promise<void> {
+  await reach('a view that has finished loading', async () =>
+    assert.equal(await dashboard.isLoading(), false),
+  );
 }
 
 /** Checks that the cluster received what the form showed, and returns the new messages. */

@@ -16,7 +16,7 @@ export class SequenceCluster {
   ): Promise<SequenceCluster> {
     const broker = await bed.start('broker', '--brokers', '1', '--port', '0', '--ui', '--ui-port', '0');
     const cluster = new SequenceCluster(broker);
-    for (const topic of topics) await cluster.#createTopic(topic, getMessages(topic));
+    for (const topic of topics) await cluster.createTopic(topic, getMessages(topic));
     return cluster;
   }
 
@@ -28,8 +28,12 @@ export class SequenceCluster {
   }
 
   async recreateTopic(topic: Topic, messages: readonly Message[]): Promise<void> {
+    await this.deleteTopic(topic);
+    await this.createTopic(topic, messages);
+  }
+
+  async deleteTopic(topic: Topic): Promise<void> {
     await this.#client.deleteTopics([topic]);
-    await this.#createTopic(topic, messages);
   }
 
   async read(topic: Topic): Promise<readonly Message[]> {
@@ -43,7 +47,7 @@ export class SequenceCluster {
     await this.#broker.stop();
   }
 
-  async #createTopic(topic: Topic, messages: readonly Message[]): Promise<void> {
+  async createTopic(topic: Topic, messages: readonly Message[]): Promise<void> {
     await this.#client.createTopic({ name: topic, partitions: 2, replicationFactor: 1 });
     await this.#client.produce(
       messages.map(({ key, value }) => ({ topic, key: Buffer.from(key), value: Buffer.from(value) })),

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { reach } from '../reach.ts';
 import { compact } from './dashboardPage.ts';
-import { checkInvariants, checkPublished, type System } from './invariants.ts';
+import { checkInvariants, checkLoaded, checkPublished, type System } from './invariants.ts';
 import { customers, type Message, type Model, uneditedForm, type ViewName } from './model.ts';
 
 interface Step {
@@ -154,6 +154,22 @@ const switchCluster: Step = {
   },
 };
 
+/** The user looks at the other views, and then an application creates the topic. */
+const switchToMissingTopic: Step = {
+  name: 'switch to a cluster without the topic',
+  view: 'Messages',
+  async run(model, system) {
+    await system.otherCluster.deleteTopic(model.topic);
+    await switchCluster.run(model, system);
+    await system.dashboard.waitForMissingTopic(model.topic);
+    for (const view of ['Groups', 'Flow', 'Cluster', 'Publish', 'Messages'] as const) {
+      await system.dashboard.open(view);
+      await checkLoaded(system);
+    }
+    await system.cluster.createTopic(model.topic, model.current.messages);
+  },
+};
+
 const recreateTopic: Step = {
   name: 'recreate the topic',
   view: 'Messages',
@@ -181,7 +197,7 @@ const steps: readonly fc.Arbitrary<Step>[] = [
   fc.constant(reset),
   fc.constant(restore),
   fc.constant(switchTopic),
-  fc.constantFrom(reload, recreateTopic, switchCluster),
+  fc.constantFrom(reload, recreateTopic, switchCluster, switchToMissingTopic),
 ];
 
 export const sequences = fc.commands(

@@ -56,6 +56,8 @@ export class MessagesSource {
   #reader: MessagesReader | SubsetReader | undefined;
   #isWaiting = false;
   #isActive = false;
+  /** True if the query must start with the next metadata, even if that contains none of its topics. */
+  #needsMetadata = false;
   /** The topic IDs that caused the last reload. They cause no second one if the brokers disagree. */
   #reloadedIds = '';
   #removalJson: string | undefined;
@@ -167,7 +169,7 @@ export class MessagesSource {
     )
       this.#notify();
     const keepsAll = previous.identities.every((identity) => identities.includes(identity));
-    if (keepsAll && identities.length === previous.identities.length) return false;
+    if (keepsAll && identities.length === previous.identities.length && !this.#needsMetadata) return false;
     const reader = this.#reader;
     if (!keepsAll || reader === undefined || !reader.isActive) {
       this.read(this.#query);
@@ -202,6 +204,8 @@ export class MessagesSource {
     await this.#queue.run(async () => {
       this.#store = this.#options.createStore(tailLimits);
       this.#previousStore = undefined;
+      this.#isWaiting = false;
+      this.#needsMetadata = true;
       await this.#stopReader();
     });
   }
@@ -243,6 +247,7 @@ export class MessagesSource {
     const { names, partitions } = this.#updateTopics();
     const hasWaited = this.#isWaiting;
     this.#isWaiting = false;
+    this.#needsMetadata = cluster === undefined;
     if (connection === undefined || cluster === undefined || query.topic === '' || !this.#isActive) {
       return this.#notify();
     }
