@@ -190,13 +190,25 @@ describe('the picture of the Cluster view', () => {
     await selectTopic(page, topic);
   });
 
+  it('brings a picture that is scrolled away or folded into view for the chosen topic', async () => {
+    await page.setViewportSize({ width: 500, height: 320 });
+    const headline = page.locator('.cluster-headline');
+    await page.getByRole('radio', { name: 'Timeline' }).scrollIntoViewIfNeeded();
+    assert.ok(((await headline.boundingBox())?.y ?? 0) < 0, 'the picture has not scrolled away');
+    await selectTopic(page, 'clicks');
+    await assertInView(headline);
+    await button(page, 'Fold picture').click();
+    await selectTopic(page, topic);
+    await page.locator('.topic-picture').waitFor();
+  });
+
   it('moves the arrows after a kill, and retains the last offsets of that broker', async () => {
     await page.setViewportSize({ width: 1010, height: 620 });
     const { coordinator } = await cluster.client.describeGroup('billing');
     const victim = (coordinator % 3) + 1;
     const high = (await cluster.client.offsets([topic]))[0]?.high;
     await killBroker(page, victim);
-    await page.getByText('2 of 3 voters running, quorum at risk').waitFor();
+    await page.getByText('2 of 3 brokers available, cannot lose another').waitFor();
     await page.getByText('under-replicated partitions: 53 (+50 internal)').waitFor();
     await assertArrowsOnLeaders();
     const name = new RegExp(`^P0 offline, end offset ${high}, \\d+ behind$`);
@@ -213,13 +225,63 @@ describe('the picture of the Cluster view', () => {
     await page.setViewportSize({ width: 500, height: 420 });
     await clients.disconnect();
     await killBroker(page, (await cluster.client.describeGroup('billing')).coordinator);
-    await page.getByText('No majority: 1 of 3 voters running').waitFor();
+    await page.getByText('No majority: 1 of 3 brokers available').waitFor();
     await page.locator('.picture-lag').getByText('last known').waitFor();
     assert.equal(await page.locator('.broker .coordinator').count(), 0);
     await capture(page, 'layout-cluster-failure');
     await assertInView(page.locator('.broker header'), 3);
     await assertReadable(page);
     await assertAccessible(page, 'a narrow Cluster view');
+  });
+});
+
+describe('the sentence above the picture', () => {
+  after('disconnect the clients', () => clients?.disconnect());
+  const bed = new TestBed();
+  let clients: SceneClients;
+  let cluster: RunningCluster;
+
+  before(async () => {
+    cluster = await bed.startCluster('--topic', `${topic}:3`);
+    clients = new SceneClients(cluster.brokers);
+    await cluster.page.setViewportSize({ width: 500, height: 620 });
+    await openView(cluster.page, 'Cluster');
+  });
+
+  it('offers the group that has started after the shown one was stopped', async () => {
+    const { page, client } = cluster;
+    await client.produce([{ topic, value: Buffer.from('{}') }]);
+    const first = await clients.startConsumer({ groupId: 'gate', clientId: 'gate' }, [topic]);
+    await waitForCommits(clients.createAdmin('admin'), 'gate', 1);
+    await page.getByText('One consumer reads all 3 partitions').waitFor();
+    await first.disconnect();
+    await page.getByText('No member of the group reads this topic').waitFor();
+    const second = await clients.startConsumer({ groupId: 'gate-again', clientId: 'gate' }, [topic]);
+    await page.getByText('This group has stopped, and gate-again now reads the topic').waitFor();
+    const picker = page.getByRole('combobox', { name: 'Group' });
+    assert.equal(await picker.inputValue(), 'gate');
+    await capture(page, 'cluster-successor');
+    await assertReadable(page);
+    await button(page, 'Switch group').click();
+    await page.getByText('One consumer reads all 3 partitions').waitFor();
+    assert.equal(await picker.inputValue(), 'gate-again');
+    await second.disconnect();
+  });
+
+  it('reports the failing writes of the shown topic, and no problem of another topic', async () => {
+    const { page, client } = cluster;
+    const configs = { 'min.insync.replicas': '3' };
+    await client.createTopic({ name: 'strict', partitions: 2, replicationFactor: 3, configs });
+    await client.createTopic({ name: 'single', partitions: 3, replicationFactor: 1 });
+    await killBroker(page, 3);
+    await page.getByText('partitions without a leader: 1', { exact: true }).waitFor();
+    await page.getByText('2 of 3 brokers available, cannot lose another').waitFor();
+    await selectTopic(page, 'single');
+    await page.getByText('Partitions without a leader: 1 of 3').waitFor();
+    await selectTopic(page, 'strict');
+    await page.getByText('writes with acks=all fail in 2 of 2 partitions').waitFor();
+    await capture(page, 'cluster-below-min-isr');
+    await assertReadable(page);
   });
 });
 

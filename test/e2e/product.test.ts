@@ -268,7 +268,7 @@ describe('packaged extension', function () {
       await dashboard.locator('.strip').getByText(text).waitFor();
     }
     await dashboard.locator('.status').getByText(text).waitFor();
-    await dashboard.getByText('No majority: 1 of 3 voters running').waitFor();
+    await dashboard.getByText('No majority: 1 of 3 brokers available').waitFor();
     await page.screenshot({ path: join(screenshotDir, 'no-majority.png') });
     await assertAccessible(dashboard, 'Cluster without a majority');
     for (const id of killedIds) await startBroker(page, id);

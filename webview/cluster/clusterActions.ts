@@ -57,7 +57,13 @@ export function openPicture({ topic, group }: WatchTarget): void {
 
 function unfoldPicture(): void {
   showSection('timeline');
+  revealPicture();
+}
+
+/** In a narrow window, the picture scrolls away with the timeline. */
+export function revealPicture(): void {
   state.getDisplay().value = 'picture';
+  document.querySelector('.cluster-view')?.scrollTo({ top: 0 });
 }
 
 export function openPartition(topic: string, partition: number): void {

@@ -1,4 +1,7 @@
-/** Builds the sentence above the picture: the cluster's worst problem, or else the group's assignment. */
+/**
+ * Builds the sentence above the picture. It describes the shown topic and group, or a problem of the whole
+ * cluster. The problems of other topics appear only in the status line.
+ */
 import * as l10n from '@vscode/l10n';
 import type {
   ClusterView,
@@ -10,47 +13,98 @@ import type {
 export interface ClusterSentence {
   readonly text: string;
   readonly severity?: 'warn' | 'bad';
+  /** The group that the text names, and that a button shows. */
+  readonly offeredGroup?: string;
 }
 
-export function describeClusterProblem(view: ClusterView): ClusterSentence | undefined {
-  const majority = describeMajority(view);
-  if (majority?.severity === 'bad') return majority;
-  if (hasPartitions(view.withoutLeader)) return { text: describeLeaderless(view), severity: 'bad' };
-  if (majority !== undefined && view.unresponsiveVoters.length > 0) return { ...majority, severity: 'warn' };
-  if (!hasPartitions(view.underReplicated)) return undefined;
-  return { text: describeUnderReplicated(view), severity: 'warn' };
+/** Returns undefined without a topic, if the voters are unknown. */
+export function describeHeadline(
+  view: ClusterView,
+  picture: TopicPicture | null | undefined,
+): ClusterSentence | undefined {
+  const majority = describeMajority(view, areBrokersVoters(view) ? 'brokers' : 'voters');
+  if (!picture || majority?.severity === 'bad') return majority;
+  const outage = describeOutage(picture);
+  if (outage !== undefined) return { text: outage, severity: 'bad' };
+  const risk = (view.unresponsiveVoters.length > 0 ? majority?.text : undefined) ?? describeRisk(picture);
+  if (risk === undefined) return describeSuccessor(picture) ?? describeReaders(picture);
+  const note = describeSuccessor(picture) ?? describeWarning(picture.group);
+  return { ...note, text: joinParts(risk, note?.text), severity: 'warn' };
 }
 
 /** Returns undefined if the voters are unknown. */
-export function describeMajority({ voters, unresponsiveVoters }: ClusterView): ClusterSentence | undefined {
+export function describeMajority(
+  { voters, unresponsiveVoters }: ClusterView,
+  noun: 'voters' | 'brokers' = 'voters',
+): ClusterSentence | undefined {
   const total = voters.length;
   if (total === 0) return undefined;
   const running = total - unresponsiveVoters.length;
   const spare = running - (Math.floor(total / 2) + 1);
-  if (spare < 0)
-    return { text: l10n.t('No majority: {0} of {1} voters running', running, total), severity: 'bad' };
-  if (spare === 0 && total > 1)
-    return { text: l10n.t('{0} of {1} voters running, quorum at risk', running, total), severity: 'warn' };
-  return { text: l10n.t('{0} of {1} voters running, can lose {2}', running, total, spare) };
+  // An isolated broker is running, but not available.
+  const count =
+    noun === 'brokers'
+      ? l10n.t('{0} of {1} brokers available', running, total)
+      : l10n.t('{0} of {1} voters running', running, total);
+  if (spare < 0) return { text: l10n.t('No majority: {0}', count), severity: 'bad' };
+  if (spare > 0 || total === 1) return { text: l10n.t('{0}, can lose {1}', count, spare) };
+  const text =
+    noun === 'brokers' ? l10n.t('{0}, cannot lose another', count) : l10n.t('{0}, quorum at risk', count);
+  return { text, severity: 'warn' };
 }
 
-export function describeReaders({ group, partitionCount }: TopicPicture): ClusterSentence {
+function areBrokersVoters({ brokers, voters }: ClusterView): boolean {
+  return brokers.length === voters.length && brokers.every(({ id }) => voters.includes(id));
+}
+
+function describeOutage({ problems, partitionCount }: TopicPicture): string | undefined {
+  if (problems.withoutLeader > 0)
+    return l10n.t('Partitions without a leader: {0} of {1}', problems.withoutLeader, partitionCount);
+  if (problems.belowMinIsr === 0) return undefined;
+  return l10n.t(
+    'Too few in-sync replicas: writes with acks=all fail in {0} of {1} partitions',
+    problems.belowMinIsr,
+    partitionCount,
+  );
+}
+
+function describeRisk({ problems, partitionCount }: TopicPicture): string | undefined {
+  if (problems.underReplicated === 0) return undefined;
+  return l10n.t('Under-replicated partitions: {0} of {1}', problems.underReplicated, partitionCount);
+}
+
+function describeSuccessor({ successor }: TopicPicture): ClusterSentence | undefined {
+  if (successor === undefined) return undefined;
+  const text = l10n.t('This group has stopped, and {0} now reads the topic', successor);
+  return { text, offeredGroup: successor };
+}
+
+function describeReaders({ group, partitionCount }: TopicPicture): ClusterSentence {
   if (group === null) return { text: l10n.t('No known group reads this topic.') };
   if (group.state === 'stale') {
     const text = l10n.t('The group coordinator is not responding. This is the last known state.');
     return { text, severity: 'warn' };
   }
+  const warning = describeWarning(group);
+  if (warning !== undefined && group.consumers.some(({ isKilled }) => isKilled)) return warning;
+  // The assignment already describes a rebalance and a stopped group.
+  const status = group.state === 'stable' && group.ownerCount > 0 ? group.notableStatus : undefined;
+  const assignment = describeAssignment(group, partitionCount);
+  return { ...warning, text: joinParts(assignment, describeBacklog(group), warning?.text ?? status) };
+}
+
+function describeWarning(group: PictureGroup | null): ClusterSentence | undefined {
+  if (group === null || group.state === 'stale') return undefined;
   const killed = group.consumers.find(({ isKilled }) => isKilled);
   if (killed !== undefined)
     return { text: `${killed.name}: ${l10n.t('killed, session not expired yet')}`, severity: 'warn' };
-  const text = [describeAssignment(group, partitionCount), describeBacklog(group)]
-    .filter(Boolean)
-    .join(' · ');
-  // The assignment already describes a rebalance and a stopped group.
-  const status = group.state === 'stable' && group.ownerCount > 0 ? group.notableStatus : undefined;
-  if (group.warning === null) return { text: status === undefined ? text : `${text} · ${status}` };
+  if (group.warning === null) return undefined;
   const subject = group.problemPartition === null ? '' : `P${group.problemPartition}: `;
-  return { text: `${text} · ${subject}${group.warning}`, severity: 'warn' };
+  return { text: `${subject}${group.warning}`, severity: 'warn' };
+}
+
+function joinParts(...parts: readonly (string | undefined)[]): string {
+  return parts.filter((part) => part !== undefined).join(' · ');
 }
 
 export function hasPartitions({ user, internal }: PartitionCounts): boolean {

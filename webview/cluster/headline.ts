@@ -7,18 +7,19 @@ import { icon } from '../controls/icons.ts';
 import { hasFault } from './brokerMenu.ts';
 import { runBrokerAction } from './clusterActions.ts';
 import * as state from './clusterState.ts';
-import { describeClusterProblem, describeMajority, describeReaders } from './describeCluster.ts';
+import { describeHeadline } from './describeCluster.ts';
+import { changeTarget } from './pictureTarget.ts';
 
 const severityIcons = { warn: 'warning', bad: 'error' } as const;
 
 export function renderHeadline(view: ClusterView): TemplateResult {
   const picture = state.picture.value;
-  const sentence =
-    describeClusterProblem(view) ?? (picture ? describeReaders(picture) : describeMajority(view));
+  const sentence = describeHeadline(view, picture);
   const clearFaults = getClearFaultsAction(view);
   return html`<div class="cluster-headline">
     ${sentence?.severity === undefined ? nothing : icon(severityIcons[sentence.severity], sentence.severity)}
     <p class="grow">${sentence?.text}</p>
+    ${renderOffer(picture?.topic, sentence?.offeredGroup)}
     ${clearFaults.disabled ? nothing : button(clearFaults)}${picture ? renderFoldButton() : nothing}
   </div>`;
 }
@@ -30,6 +31,18 @@ export function getClearFaultsAction({ brokers, isRegistryUnavailable }: Cluster
     disabled: !brokers.some(hasFault) && isRegistryUnavailable !== true,
     onPress: () => runBrokerAction({ type: 'healAll' }),
   };
+}
+
+function renderOffer(topic: string | undefined, group: string | undefined): TemplateResult | typeof nothing {
+  if (group === undefined) return nothing;
+  return button({
+    label: l10n.t('Switch group'),
+    onPress() {
+      changeTarget({ topic, group });
+      // The button disappears.
+      document.getElementById('cluster-topic')?.focus();
+    },
+  });
 }
 
 function renderFoldButton(): TemplateResult {

@@ -9,6 +9,7 @@ import { menuItem, moreMenu } from '../controls/moreMenu.ts';
 import { inlineStyle } from '../rendering/inlineStyle.ts';
 import * as frame from '../state/state.ts';
 import { foldGroupOptions } from '../texts/temporaryGroups.ts';
+import { revealPicture } from './clusterActions.ts';
 import * as state from './clusterState.ts';
 import { getClearFaultsAction } from './headline.ts';
 import { changeTarget, chooseTopic } from './pictureTarget.ts';
@@ -43,7 +44,11 @@ function renderPicker(combobox: Combobox, options: PickerOptions): TemplateResul
     noMatch: l10n.t('No matches'),
     more: (count) => l10n.t('{0} more. Type to filter.', count),
     selectsFirstMatch: true,
-    onChoose: (value) => options.options.includes(value) && options.onChoose(value),
+    onChoose(value) {
+      if (!options.options.includes(value)) return;
+      options.onChoose(value);
+      revealPicture();
+    },
   });
   return html`<span class="pick" ${inlineStyle({ '--name-length': String(options.value.length) })}>${field}</span>`;
 }

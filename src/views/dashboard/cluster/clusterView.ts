@@ -43,13 +43,6 @@ export function buildClusterView(
 ): ClusterView {
   const nodes = embedded?.nodes;
   const leader = quorum?.leader ?? cluster.controllerId;
-  const targetReplicas = new Map(
-    reassignments.map(({ topic, partition, to }) => [partitionKey(topic, partition), to]),
-  );
-  const isUnderReplicated = (topic: string, { partition, replicas, isr }: PartitionInfo): boolean =>
-    replicas.some(
-      (id) => !isr.includes(id) && targetReplicas.get(partitionKey(topic, partition))?.includes(id) !== true,
-    );
   const brokers = listBrokerIds(cluster, nodes ?? []).map((id) =>
     buildBrokerSummary(id, cluster, quorum, embedded),
   );
@@ -64,10 +57,23 @@ export function buildClusterView(
     epoch: quorum?.epoch ?? -1,
     ...describeVoters(quorum, brokers, nodes),
     brokers,
-    underReplicated: countPartitions(cluster, isUnderReplicated),
+    underReplicated: countPartitions(cluster, createUnderReplicatedTest(reassignments)),
     moving: reassignments.length,
     withoutLeader: countPartitions(cluster, (_topic, { leader }) => !runningBrokerIds.has(leader)),
   };
+}
+
+/** The target replicas of a reassignment do not count as out of sync. */
+export function createUnderReplicatedTest(
+  reassignments: readonly PartitionReassignmentInfo[],
+): (topic: string, partition: PartitionInfo) => boolean {
+  const targetReplicas = new Map(
+    reassignments.map(({ topic, partition, to }) => [partitionKey(topic, partition), to]),
+  );
+  return (topic, { partition, replicas, isr }) =>
+    replicas.some(
+      (id) => !isr.includes(id) && targetReplicas.get(partitionKey(topic, partition))?.includes(id) !== true,
+    );
 }
 
 function countPartitions(

@@ -16,8 +16,19 @@ export interface TopicPicture {
   /** The groups that are known to read the topic. */
   readonly groups: readonly string[];
   readonly group: PictureGroup | null;
+  /** A running group of the topic that has started after the shown group had stopped. */
+  readonly successor?: string | undefined;
+  readonly problems: TopicProblems;
   /** The time of the oldest offsets, on a cluster that is not read every second. */
   readonly asOf: number | null;
+}
+
+/** The numbers of affected partitions in the whole topic. */
+export interface TopicProblems {
+  readonly withoutLeader: number;
+  /** 0 if `min.insync.replicas` is unknown. */
+  readonly belowMinIsr: number;
+  readonly underReplicated: number;
 }
 
 export interface PicturePartition extends LagCount {

@@ -4,7 +4,7 @@ import type { TopicInfo } from '../../../client/model.ts';
 import type { ClientList } from '../../../cluster/diagnosis/clientList.ts';
 import { isUserTopic } from '../../../formats/naming/derivedTopics.ts';
 import type { ClusterSnapshot, PolledGroup } from '../../../services/clusters/live/clusterSnapshot.ts';
-import { rankGroups } from '../groups/rankGroups.ts';
+import { isRunning, rankGroups } from '../groups/rankGroups.ts';
 import type { PictureTarget } from './clusterRequests.ts';
 
 export interface SelectedPicture {
@@ -12,6 +12,7 @@ export interface SelectedPicture {
   readonly group: PolledGroup | undefined;
   /** The IDs of the topic's groups, the preferred ones first. */
   readonly groups: readonly string[];
+  readonly successor: string | undefined;
 }
 
 export class PictureSelection {
@@ -19,6 +20,8 @@ export class PictureSelection {
   /** Empty while the default has no traffic, so that the first topic with traffic replaces it. */
   #retainedTopic = '';
   #group = '';
+  /** The groups that may have run together with the shown one, or when that was first shown. */
+  #peers: { readonly shownKey: string; readonly groupIds: Set<string> } | undefined;
 
   /** A default replaces a topic that does not exist, or a group that does not read the topic. */
   select(target: PictureTarget, snapshot: ClusterSnapshot, clients: ClientList): SelectedPicture | undefined {
@@ -40,8 +43,36 @@ export class PictureSelection {
     const group = readers.find(({ groupId }) => groupId === target.group) ?? previous ?? readers[0];
     // A leftover group is replaced when an application starts.
     if (group !== undefined && group.members.length > 0) this.#group = group.groupId;
-    return { topic, group, groups: readers.map(({ groupId }) => groupId) };
+    const successor = group && this.#findSuccessor(topic.name, group, readers, snapshot);
+    return { topic, group, groups: readers.map(({ groupId }) => groupId), successor };
   }
+
+  #findSuccessor(
+    topic: string,
+    shown: PolledGroup,
+    readers: readonly PolledGroup[],
+    { groups }: ClusterSnapshot,
+  ): string | undefined {
+    const shownKey = JSON.stringify([topic, shown.groupId]);
+    if (this.#peers?.shownKey !== shownKey || !hasStopped(shown)) {
+      const peers = groups.filter((group) => !hasStopped(group));
+      this.#peers = { shownKey, groupIds: new Set(peers.map(({ groupId }) => groupId)) };
+    }
+    const { groupIds } = this.#peers;
+    for (const { groupId } of readers.filter(hasStopped)) groupIds.delete(groupId);
+    return readers.find((group) => !groupIds.has(group.groupId) && isConnected(group))?.groupId;
+  }
+}
+
+function hasStopped(group: PolledGroup): boolean {
+  return group.failure === undefined && group.lastKnown !== true && !isConnected(group);
+}
+
+/** A killed consumer remains a member until its session expires, and its successor can start before that. */
+function isConnected(group: PolledGroup): boolean {
+  const partitions = group.progress?.partitions ?? [];
+  const wasKilled = partitions.length > 0 && partitions.every(({ status }) => status === 'stopped');
+  return isRunning(group) && !wasKilled;
 }
 
 /**

@@ -4,10 +4,10 @@
  */
 import { toMonotonic } from '../../../base/clock.ts';
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
-import type { PartitionOffsets } from '../../../client/model.ts';
+import type { PartitionOffsets, TopicInfo } from '../../../client/model.ts';
 import type { ClientList } from '../../../cluster/diagnosis/clientList.ts';
 import type { ClusterControl } from '../../../services/clusters/embedded/clusterControl.ts';
-import { listFreshOffsets } from '../../../services/clusters/live/clusterSnapshot.ts';
+import { hasLaggingReplica, listFreshOffsets } from '../../../services/clusters/live/clusterSnapshot.ts';
 import type { Demand } from '../../../services/clusters/live/demand.ts';
 import type { LiveCluster } from '../../../services/clusters/live/liveCluster.ts';
 import type { ProgramNames } from '../../../services/flow/programNames.ts';
@@ -17,6 +17,7 @@ import type { PracticePool } from '../groups/practicePool.ts';
 import type { DashboardFrame } from '../viewSession.ts';
 import type { BrokerSummary } from './clusterProtocol.ts';
 import type { PictureTarget } from './clusterRequests.ts';
+import { MinIsrReader } from './minIsrReader.ts';
 import { PictureHistory } from './pictureHistory.ts';
 import type { TopicPicture } from './pictureProtocol.ts';
 import { PictureSelection, type SelectedPicture } from './pictureSelection.ts';
@@ -44,6 +45,7 @@ export class PictureSession {
   #selection = new PictureSelection();
   #selected: SelectedPicture | undefined;
   #histories = createHistories();
+  #minIsr: MinIsrReader | undefined;
   #group: GroupTopicSnapshot | null = null;
   /** The group, the topic and the poll of the last sample. */
   #sampleKey = '';
@@ -67,6 +69,7 @@ export class PictureSession {
   /** Discards the readings, because a message from the hidden time is not recent. */
   hide(): void {
     this.#histories = createHistories();
+    this.#minIsr = undefined;
     this.#selected = undefined;
     this.#group = null;
     this.#sampleKey = '';
@@ -85,8 +88,9 @@ export class PictureSession {
     if (toTopicKey(selected) !== toTopicKey(this.#selected)) this.hide();
     this.#selected = selected;
     if (snapshot === undefined || selected === undefined) return null;
-    const { topic, groups } = selected;
+    const { topic, groups, successor } = selected;
     const histories = this.#histories;
+    const minInsyncReplicas = this.#readMinIsr(topic);
     const page = listPagePartitions(topic, this.target.partition);
     const offsets = listFreshOffsets(snapshot, [topic.name]);
     const group = await this.#sampleGroup(selected, offsets, snapshot.at);
@@ -103,6 +107,7 @@ export class PictureSession {
       replicas,
       runningBrokers: new Set(brokers.filter(({ state }) => state === 'running').map(({ id }) => id)),
       reassignments: snapshot.reassignments ?? [],
+      minInsyncReplicas,
       growingPartitions: history.listGrowing(
         replicas,
         now,
@@ -111,6 +116,7 @@ export class PictureSession {
       publishers: this.#listPublishers(topic.name, clients),
       groups,
       group,
+      successor,
       isGroupStale: isLate || selected.group?.lastKnown === true || selected.group?.failure !== undefined,
       asOf: isScheduled ? Math.min(snapshot.at, ...times) : null,
     });
@@ -119,6 +125,13 @@ export class PictureSession {
 
   get #location(): 'local' | 'remote' {
     return this.#deps.control() === undefined ? 'remote' : 'local';
+  }
+
+  #readMinIsr(topic: TopicInfo): number | undefined {
+    const { connection, isScheduled = false } = this.#frame;
+    this.#minIsr = hasLaggingReplica(topic) ? (this.#minIsr ?? new MinIsrReader()) : undefined;
+    if (connection === undefined) return undefined;
+    return this.#minIsr?.read(connection.service.admin, topic, isScheduled, this.#monotonicNow);
   }
 
   /** Takes one sample per poll. Without a coordinator, the last sample remains, as in Groups. */

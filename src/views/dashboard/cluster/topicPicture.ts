@@ -1,17 +1,20 @@
 /** Builds the picture of a topic from one reading of the cluster. Pure. */
+import { listIsrShortages } from '../../../client/admin/minInsyncReplicas.ts';
 import type { PartitionReassignmentInfo } from '../../../client/adminService.ts';
 import type { PartitionOffsets, TopicInfo } from '../../../client/model.ts';
 import type { PartitionReplicas, ReplicaOffset } from '../../../cluster/server/control.ts';
 import type { GroupTopicSnapshot } from '../groups/groupsProtocol.ts';
+import { createUnderReplicatedTest } from './clusterView.ts';
 import { buildPictureGroup } from './pictureGroup.ts';
-import type { PicturePartition, PictureReplica, TopicPicture } from './pictureProtocol.ts';
+import type { PicturePartition, PictureReplica, TopicPicture, TopicProblems } from './pictureProtocol.ts';
 
-export interface PictureInput extends Pick<TopicPicture, 'publishers' | 'groups' | 'asOf'> {
+export interface PictureInput extends Pick<TopicPicture, 'publishers' | 'groups' | 'successor' | 'asOf'> {
   readonly topic: TopicInfo;
   /** The shown partitions. */
   readonly replicas: readonly PartitionReplicas[];
   readonly runningBrokers: ReadonlySet<number>;
   readonly reassignments: readonly PartitionReassignmentInfo[];
+  readonly minInsyncReplicas?: number | undefined;
   readonly growingPartitions: ReadonlySet<number>;
   /** The only source of lag, rates and status, so that the picture agrees with Groups. */
   readonly group: GroupTopicSnapshot | null;
@@ -23,7 +26,7 @@ const pageSize = 6;
 const minSpan = 100;
 
 export function buildTopicPicture(input: PictureInput): TopicPicture {
-  const { topic, group, publishers, groups, asOf } = input;
+  const { topic, group, publishers, groups, successor, asOf } = input;
   const partitions = input.replicas.map((replicas) => buildPartition(replicas, input));
   const shown = partitions.map(({ partition }) => partition);
   const isStale = input.isGroupStale || !input.runningBrokers.has(group?.coordinator ?? -1);
@@ -36,7 +39,20 @@ export function buildTopicPicture(input: PictureInput): TopicPicture {
     publishers,
     groups,
     group: group && buildPictureGroup(group, shown, isStale),
+    successor,
+    problems: countProblems(input),
     asOf,
+  };
+}
+
+function countProblems(input: PictureInput): TopicProblems {
+  const { name, partitions } = input.topic;
+  const isUnderReplicated = createUnderReplicatedTest(input.reassignments);
+  const underReplicated = partitions.filter((partition) => isUnderReplicated(name, partition));
+  return {
+    withoutLeader: partitions.filter(({ leader }) => !input.runningBrokers.has(leader)).length,
+    belowMinIsr: listIsrShortages(underReplicated, input.minInsyncReplicas).length,
+    underReplicated: underReplicated.length,
   };
 }
 

@@ -1,5 +1,6 @@
 /** The messages that the host sends to the Publish view. The view's requests are in `publishRequests.ts`. */
 
+import type { IsrShortage } from '../../../client/admin/minInsyncReplicas.ts';
 import type { Acks } from '../../../client/model.ts';
 import type { ProducerField } from '../../../formats/kafkaFile/producerFields.ts';
 import type { CompletionSuggestion } from '../../../formats/kafkaFile/service/suggestion.ts';
@@ -233,5 +234,5 @@ export interface PublishError {
   /**
    * The ISR size and `min.insync.replicas`, if an acks=all send was rejected for too few in-sync replicas.
    */
-  readonly isrShortage?: { readonly inSync: number; readonly needed: number } | undefined;
+  readonly isrShortage?: IsrShortage | undefined;
 }

@@ -1,18 +1,19 @@
 import assert from 'node:assert/strict';
 import type {
+  BrokerSummary,
   ClusterView,
   PictureGroup,
   TopicPicture,
 } from '../../../../src/views/dashboard/dashboardProtocol.ts';
 import {
   type ClusterSentence,
-  describeClusterProblem,
+  describeHeadline,
   describeMajority,
-  describeReaders,
 } from '../../../../webview/cluster/describeCluster.ts';
 
 const none = { user: 0, internal: 0 };
 const some = { user: 2, internal: 0 };
+const problems = { withoutLeader: 0, belowMinIsr: 0, underReplicated: 0 };
 const healthyView: ClusterView = {
   embedded: true,
   isControllable: true,
@@ -51,24 +52,106 @@ function format(sentence: ClusterSentence | undefined): string | undefined {
   return sentence?.severity === undefined ? sentence?.text : `[${sentence.severity}] ${sentence.text}`;
 }
 
-describe('describeClusterProblem', () => {
-  const cases: readonly [Partial<ClusterView>, string?][] = [
-    [{}],
-    [{ voters: [] }],
-    [{ voters: [1, 2] }],
-    [{ unresponsiveVoters: [1, 2], withoutLeader: some }, '[bad] No majority: 1 of 3 voters running'],
-    [{ unresponsiveVoters: [1], withoutLeader: some }, '[bad] partitions without a leader: 2'],
-    [{ withoutLeader: { user: 0, internal: 5 } }, '[bad] partitions without a leader: 0 (+5 internal)'],
-    [{ unresponsiveVoters: [1], underReplicated: some }, '[warn] 2 of 3 voters running, quorum at risk'],
-    [{ voters: [1, 2, 3, 4, 5], unresponsiveVoters: [1] }, '[warn] 4 of 5 voters running, can lose 1'],
-    [{ voters: [], underReplicated: some }, '[warn] under-replicated partitions: 2'],
-    [{ underReplicated: { user: 2, internal: 50 } }, '[warn] under-replicated partitions: 2 (+50 internal)'],
+function createPicture(
+  change: Partial<TopicPicture>,
+  group: Partial<PictureGroup> | null = {},
+): TopicPicture {
+  return {
+    partitionCount: 3,
+    problems,
+    group: group && { ...stableGroup, ...group },
+    ...change,
+  } as TopicPicture;
+}
+
+describe('describeHeadline', () => {
+  const brokers = [1, 2, 3].map((id) => ({ id }) as BrokerSummary);
+  const stuck = { warning: 'stuck', problemPartition: 0 };
+  const cases: readonly [
+    name: string,
+    view: Partial<ClusterView>,
+    picture: TopicPicture | null,
+    expected?: string,
+  ][] = [
+    ['nothing without a topic and voters', { voters: [], withoutLeader: some }, null],
+    ['the brokers without a topic', { brokers }, null, '3 of 3 brokers available, can lose 1'],
+    [
+      'the group of a healthy quorum of two',
+      { voters: [1, 2] },
+      createPicture({}),
+      'Each consumer reads one partition',
+    ],
+    [
+      'the group instead of the problems of other topics',
+      { withoutLeader: some, underReplicated: some },
+      createPicture({}, stuck),
+      '[warn] Each consumer reads one partition · P0: stuck',
+    ],
+    [
+      'a lost majority before all else',
+      { brokers, unresponsiveVoters: [1, 2] },
+      createPicture({ problems: { ...problems, withoutLeader: 2 } }, stuck),
+      '[bad] No majority: 1 of 3 brokers available',
+    ],
+    [
+      'the partitions without a leader',
+      { unresponsiveVoters: [1] },
+      createPicture({ problems: { withoutLeader: 1, belowMinIsr: 2, underReplicated: 3 } }),
+      '[bad] Partitions without a leader: 1 of 3',
+    ],
+    [
+      'the failing writes',
+      { unresponsiveVoters: [1] },
+      createPicture({ problems: { ...problems, belowMinIsr: 2, underReplicated: 3 } }),
+      '[bad] Too few in-sync replicas: writes with acks=all fail in 2 of 3 partitions',
+    ],
+    [
+      'a killed broker without the terms of KRaft',
+      { brokers, unresponsiveVoters: [1] },
+      createPicture({ problems: { ...problems, underReplicated: 3 } }),
+      '[warn] 2 of 3 brokers available, cannot lose another',
+    ],
+    [
+      'dedicated controllers as voters',
+      { brokers, voters: [7, 8, 9], unresponsiveVoters: [7] },
+      createPicture({}),
+      '[warn] 2 of 3 voters running, quorum at risk',
+    ],
+    [
+      'the voters of a cluster with more brokers',
+      { brokers, voters: [1] },
+      null,
+      '1 of 1 voters running, can lose 0',
+    ],
+    [
+      'a lost voter of five, and the warning of the group',
+      { voters: [1, 2, 3, 4, 5], unresponsiveVoters: [1] },
+      createPicture({}, stuck),
+      '[warn] 4 of 5 voters running, can lose 1 · P0: stuck',
+    ],
+    [
+      'the under-replicated partitions without an old warning',
+      { voters: [] },
+      createPicture({ problems: { ...problems, underReplicated: 2 } }, { ...stuck, state: 'stale' }),
+      '[warn] Under-replicated partitions: 2 of 3',
+    ],
   ];
-  for (const [change, expected] of cases) {
-    it(`describes ${JSON.stringify(change)}`, () => {
-      assert.equal(format(describeClusterProblem({ ...healthyView, ...change })), expected);
+  for (const [name, change, picture, expected] of cases) {
+    it(`describes ${name}`, () => {
+      assert.equal(format(describeHeadline({ ...healthyView, ...change }, picture)), expected);
     });
   }
+
+  it('offers the successor of a stopped group, also while a broker is down', () => {
+    const picture = createPicture({ successor: 'gate-2' }, { ownerCount: 0 });
+    const text = 'This group has stopped, and gate-2 now reads the topic';
+    assert.deepEqual(describeHeadline(healthyView, picture), { text, offeredGroup: 'gate-2' });
+    assert.deepEqual(describeHeadline({ ...healthyView, unresponsiveVoters: [1] }, picture), {
+      text: `2 of 3 voters running, quorum at risk · ${text}`,
+      severity: 'warn',
+      offeredGroup: 'gate-2',
+    });
+  });
 });
 
 describe('describeMajority', () => {
@@ -85,7 +168,7 @@ describe('describeMajority', () => {
   }
 });
 
-describe('describeReaders', () => {
+describe('describeHeadline on a healthy cluster', () => {
   const cases: readonly [change: Partial<PictureGroup> | null, expected: string, partitionCount?: number][] =
     [
       [null, 'No known group reads this topic.'],
@@ -122,8 +205,10 @@ describe('describeReaders', () => {
     ];
   for (const [change, expected, partitionCount = 3] of cases) {
     it(`describes ${JSON.stringify(change)}`, () => {
-      const group = change && { ...stableGroup, ...change };
-      assert.equal(format(describeReaders({ group, partitionCount } as TopicPicture)), expected);
+      assert.equal(
+        format(describeHeadline(healthyView, createPicture({ partitionCount }, change))),
+        expected,
+      );
     });
   }
 });

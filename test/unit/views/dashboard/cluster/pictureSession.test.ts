@@ -16,7 +16,8 @@ import {
 import type { TopicPicture } from '../../../../../src/views/dashboard/cluster/pictureProtocol.ts';
 import type { DashboardUpdate } from '../../../../../src/views/dashboard/dashboardProtocol.ts';
 import type { DashboardFrame } from '../../../../../src/views/dashboard/viewSession.ts';
-import { createSnapshot } from '../../sidebar/support.ts';
+import { createSnapshot, partition, topic } from '../../sidebar/support.ts';
+import { withProgress } from '../withProgress.ts';
 import { createGroup, createMember, createTopic } from './pictureFixtures.ts';
 
 const topics = [
@@ -60,9 +61,17 @@ class PicturePage {
   endOffset: number | undefined = 0;
   snapshotAgeMs = 0;
   lagQueryCount = 0;
+  configQueryCount = 0;
+  /** A minimum, or the name of an error. */
+  minInsyncReplicas: number | string = 1;
   onQuery = (): void => {};
   readonly #frame = {
-    connection: { service: { eddy: async () => void this.lagQueryCount++ } },
+    connection: {
+      service: {
+        eddy: async () => void this.lagQueryCount++,
+        admin: { describeTopicConfigs: async ([topic]: string[]) => this.#describeConfigs(topic) },
+      },
+    },
     cluster: this.live.snapshot.cluster,
     view: null as 'cluster' | null,
     isScheduled: false,
@@ -116,6 +125,21 @@ class PicturePage {
     this.snapshotAgeMs = snapshotAgeMs;
     await this.session.pollLocal();
     return this.pictures.at(-1)?.group?.state;
+  }
+
+  /** Shows the view twice, because the minimum arrives after the first picture. */
+  async countBelowMinIsr(at: number): Promise<number | undefined> {
+    await this.show({ at });
+    return (await this.show({ at }))?.problems.belowMinIsr;
+  }
+
+  #describeConfigs(topic: string | undefined) {
+    this.configQueryCount++;
+    const result = this.minInsyncReplicas;
+    if (typeof result === 'string')
+      return { values: new Map(), errors: new Map([[topic, { name: result }]]) };
+    const entry = { name: 'min.insync.replicas', value: String(result) };
+    return { values: new Map([[topic, [entry]]]), errors: new Map() };
   }
 
   hide(): void {
@@ -211,6 +235,72 @@ describe('PictureSession on a local cluster', () => {
     assert.equal(picture?.group?.name, 'next-run');
   });
 
+  describe('after its group has stopped', () => {
+    const stopped = withProgress(createGroup({ state: 'Empty' }), { status: 'stopped' });
+    const killed = withProgress(billing, { status: 'stopped' });
+    const other = { ...billing, groupId: 'other' };
+    const unread = { ...stopped, groupId: 'other', failure: { name: '', message: '', retriable: true } };
+    const elsewhere = createGroup(
+      { groupId: 'other', members: [createMember('a', [0], 'audit')] },
+      { audit: [1] },
+    );
+    const cases: readonly [name: string, polls: ClusterSnapshot['groups'][], expected?: string][] = [
+      ['a group that starts later', [[stopped], [stopped, other]], 'other'],
+      [
+        'a group that starts before the killed member expires',
+        [[killed], [killed, other], [stopped, other]],
+        'other',
+      ],
+      [
+        'a group that starts again',
+        [
+          [billing, other],
+          [stopped, { ...stopped, groupId: 'other' }],
+          [stopped, other],
+        ],
+        'other',
+      ],
+      [
+        'no group that was already running',
+        [
+          [billing, other],
+          [stopped, other],
+        ],
+      ],
+      [
+        'no group that was not read before',
+        [
+          [billing, unread],
+          [stopped, unread],
+          [stopped, other],
+        ],
+      ],
+      ['no group of another topic', [[stopped], [stopped, elsewhere]]],
+      [
+        'no group that has stopped too',
+        [
+          [stopped, other],
+          [stopped, { ...stopped, groupId: 'other' }],
+        ],
+      ],
+      [
+        'no group after a restart',
+        [
+          [stopped, other],
+          [billing, other],
+        ],
+      ],
+      ['no group while the coordinator is down', [[stopped], [asLastKnown(stopped), other]]],
+    ];
+    for (const [name, polls, expected] of cases) {
+      it(`stays on it, and offers ${name}`, async () => {
+        let picture = await page.show({ groups: [billing] });
+        for (const groups of polls) picture = await page.show({ groups });
+        assert.deepEqual([picture?.group?.name, picture?.successor], ['billing', expected]);
+      });
+    }
+  });
+
   it('stays on a group without commits during a rebalance', async () => {
     await page.show({ groups: [billing] });
     const members = [{ ...createMember('a', []), subscribedTopics: [] }];
@@ -267,6 +357,58 @@ describe('PictureSession on a local cluster', () => {
   it('discards a reading if the view is hidden in the meantime', async () => {
     page.onQuery = () => page.hide();
     assert.equal(await page.show(), undefined);
+  });
+});
+
+describe('the problems of the shown topic', () => {
+  const orders = topic('orders', [
+    partition(0, { leader: 1, replicas: [1, 2, 3], isr: [1, 2] }),
+    partition(1, { leader: 1, replicas: [1, 2, 3], isr: [1] }),
+    partition(2, { leader: 1, replicas: [1], isr: [1] }),
+  ]);
+  const audit = topic('audit', [partition(0, { leader: -1, replicas: [3], isr: [] })]);
+
+  async function open(location: 'local' | 'remote', minimum: number | string): Promise<PicturePage> {
+    const page = new PicturePage(location);
+    page.minInsyncReplicas = minimum;
+    await page.select('orders');
+    await page.show({ ...withTopics([audit, orders]), at: 0 });
+    return page;
+  }
+
+  it('counts only its partitions, with a minimum that is capped at the replication factor', async () => {
+    const page = await open('remote', 2);
+    assert.deepEqual((await page.show())?.problems, { withoutLeader: 0, belowMinIsr: 1, underReplicated: 2 });
+    await page.select('audit');
+    assert.equal((await page.show())?.problems.withoutLeader, 1);
+  });
+
+  it('reads no minimum of a healthy topic', async () => {
+    const page = new PicturePage('remote');
+    await page.select('orders');
+    await page.show(withTopics([audit, createTopic('orders')]));
+    assert.equal(page.configQueryCount, 0);
+  });
+
+  for (const minimum of [1, 'TOPIC_AUTHORIZATION_FAILED']) {
+    it(`sends one request to a shared cluster that responds with ${minimum}`, async () => {
+      const page = await open('remote', minimum);
+      assert.deepEqual([await page.countBelowMinIsr(100_000), page.configQueryCount], [0, 1]);
+    });
+  }
+
+  it('repeats a failed request, and notices a lowered minimum on a shared cluster', async () => {
+    const page = await open('remote', 'REQUEST_TIMED_OUT');
+    page.minInsyncReplicas = 3;
+    assert.deepEqual([await page.countBelowMinIsr(20_000), await page.countBelowMinIsr(40_000)], [0, 2]);
+    page.minInsyncReplicas = 1;
+    assert.deepEqual([await page.countBelowMinIsr(80_000), page.configQueryCount], [0, 3]);
+  });
+
+  it('notices a raised minimum on a local cluster', async () => {
+    const page = await open('local', 1);
+    page.minInsyncReplicas = 3;
+    assert.equal(await page.countBelowMinIsr(4_000), 2);
   });
 });
 

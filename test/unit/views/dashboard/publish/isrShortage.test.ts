@@ -24,6 +24,7 @@ const service = (minInSync: string, ...partitions: readonly ReturnType<typeof pa
     admin: {
       describeTopicConfigs: async ([topic]: readonly string[]) => ({
         values: new Map([[topic, [{ name: 'min.insync.replicas', value: minInSync }]]]),
+        errors: new Map(),
       }),
     },
   }) as unknown as Service;
