@@ -10,7 +10,7 @@ export class MinIsrReader {
   /** Infinite while a request is pending. */
   #receivedAt = Number.NEGATIVE_INFINITY;
 
-  /** Returns the last known minimum. It does not wait, because the request can go to a broker that is down. */
+  /** Returns the last known minimum. It does not wait, because the request's broker can be down. */
   read(
     admin: Pick<AdminService, 'describeTopicConfigs'>,
     topic: TopicInfo,
