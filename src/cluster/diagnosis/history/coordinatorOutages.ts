@@ -24,6 +24,8 @@ export class CoordinatorOutages {
   readonly #members = new BoundedMap<number, MemberActive>(maxEntries);
   /** The latest connection of each member. Its earlier ones can stay open after the coordinator has moved. */
   readonly #connectionIds = new BoundedMap<string, number>(maxEntries);
+  /** With the consumer protocol, a removal names the member with its client ID as a prefix. */
+  readonly #idsByPrefixedId = new BoundedMap<string, string>(maxEntries);
   /** The latest outage of each group. */
   readonly #outages = new BoundedMap<string, Outage>(maxEntries);
   readonly #outagesByClientId = new BoundedMap<string, Outage>(maxEntries);
@@ -48,10 +50,12 @@ export class CoordinatorOutages {
       case 'memberActive':
         this.#addRequest(activity);
         break;
-      case 'memberRemoved':
-        this.#connectionIds.delete(activity.memberId);
-        this.#endAbsence(activity);
+      case 'memberRemoved': {
+        const memberId = this.#idsByPrefixedId.get(activity.memberId) ?? activity.memberId;
+        this.#connectionIds.delete(memberId);
+        this.#endAbsence({ ...activity, memberId });
         break;
+      }
       // A member reads its offsets when it has received its partitions.
       case 'offsetRead':
         if (this.#members.has(activity.client.connectionId)) this.#endOutage(activity);
@@ -64,6 +68,8 @@ export class CoordinatorOutages {
     const { at, client, groupId, memberId } = request;
     this.#members.set(client.connectionId, request);
     this.#connectionIds.set(memberId, client.connectionId);
+    if (!memberId.startsWith(client.clientId))
+      this.#idsByPrefixedId.set(`${client.clientId}-${memberId}`, memberId);
     const outage = this.#outages.get(groupId);
     if (outage?.until !== Infinity) return;
     outage.returnedAt ??= at;

@@ -285,7 +285,9 @@ function toNextRepeat(previous: Delivered, cause: RepeatCause, at: number): Repe
   const attempts = (earlier?.attempts ?? 1) + Number(isAttempt);
   const reason = cause.reason === 'backoff' && attempts > maxBackoffAttempts ? 'seek' : cause.reason;
   const hasSeek = (reason === 'seek' && !isExplained) || earlier?.hasSeek === true;
-  const wasInterrupted = kind === 'interrupted' || earlier?.wasInterrupted === true;
+  // An interruption by an outage must not make a later, harmless repeat exceptional.
+  const inheritsInterruption = isExplained || earlier?.failedBroker === undefined;
+  const wasInterrupted = kind === 'interrupted' || (inheritsInterruption && earlier?.wasInterrupted === true);
   const count = previous.count + 1;
   const repeat = { start, end, count, attempts, at, reason, hasSeek, isShared: false, wasInterrupted };
   if (!isExplained || isExceptionalRepeat(earlier ?? {})) return repeat;

@@ -16,6 +16,7 @@ import { findGroupHold } from './findGroupHold.ts';
 import { type GroupProgress, isUnsubscribed, type PartitionProgress } from './groupProgress.ts';
 import { GroupWork } from './groupWork.ts';
 import { isOwnChangelog } from './isOwnChangelog.ts';
+import { isRebalancing } from './isRebalancing.ts';
 import { judgeIdleGroup, judgeMembers } from './judgeMembers.ts';
 import type { Verdict } from './judgePartition.ts';
 import { judgePause } from './judgePause.ts';
@@ -63,17 +64,6 @@ export interface GroupHistory {
 type Offsets = Map<PartitionHistory, GroupState['offsets'][number]>;
 
 const maxGroups = 20_000;
-const rebalancingStates: ReadonlySet<string> = new Set([
-  'PreparingRebalance',
-  'CompletingRebalance',
-  'Assigning',
-  'Reconciling',
-]);
-
-/** Returns true for the rebalancing states of all group protocols. */
-export function isRebalancing(state: string): boolean {
-  return rebalancingStates.has(state);
-}
 
 export class ProgressModel {
   readonly connections = new ConnectionIndex();
@@ -132,6 +122,13 @@ export class ProgressModel {
     return skipped?.isAfterRemoval && skipped.count > 0 ? skipped.offset : 0;
   }
 
+  /** A deleted group can be recreated before the next update. */
+  removeGroup(groupId: string): void {
+    this.deliveries.removeGroup(groupId);
+    this.#groups.delete(groupId);
+    this.stopped.delete(groupId);
+  }
+
   /** Forgets the groups that no longer exist. */
   retain(groupIds: ReadonlySet<string>): void {
     for (const groupId of this.#groups.keys()) {
@@ -175,6 +172,11 @@ export class ProgressModel {
     const history = group.partitions.get(formatPartition(activity));
     if (history === undefined) return;
     history.commits.add(offset, at, committer);
+    // KafkaJS commits a negative offset for a deliberate seek or reset to the end.
+    if (offset < 0) {
+      history.firstStart = undefined;
+      history.uncommittedReadAt = undefined;
+    }
     if (this.members.findMemberId(client, groupId) !== undefined) return;
     history.nonMemberCommitAt = at;
     history.resumeOffset = undefined;

@@ -80,9 +80,8 @@ export class ScalingAdvisor {
     const inTopic = partitions.filter(
       ({ view, measurement }) => view.history.topic === topic && measurement.range,
     );
-    const busiest = inTopic
-      .filter(({ measurement }) => measurement.waiting?.count)
-      .toSorted((a, b) => countRoundLoad(b) - countRoundLoad(a))[0];
+    const countWaiting = ({ measurement }: MeasuredPartition): number => measurement.waiting?.count ?? 0;
+    const [busiest] = inTopic.filter(countWaiting).toSorted((a, b) => countWaiting(b) - countWaiting(a));
     if (busiest === undefined) return undefined;
     const minLoad = maxIdleShare * countRoundLoad(busiest);
     const busyCount = inTopic.filter((partition) => countRoundLoad(partition) >= minLoad).length;

@@ -7,7 +7,7 @@ import { createHash, randomUUID } from 'node:crypto';
 import type { ClusterInspector } from '../../broker/clusterInspector.ts';
 import type { GroupEvent } from '../../broker/group/groupEvents.ts';
 import type { GroupState } from '../../diagnosis/clusterState.ts';
-import { isRebalancing } from '../../diagnosis/progress/progressModel.ts';
+import { isRebalancing } from '../../diagnosis/progress/isRebalancing.ts';
 import type { ClusterChanges, ClusterRevision } from '../clusterChanges.ts';
 import type { GroupMonitor } from './groupMonitor.ts';
 import type { MonitorHost } from './monitorHost.ts';

@@ -255,7 +255,7 @@ export class ClusterMonitor {
   onGroupEvent(event: GroupEvent): void {
     if (event.type === 'generation')
       this.groups.deliveries.handovers.addGeneration(event.groupId, event.memberIds);
-    else if (event.type === 'removed') this.groups.deliveries.removeGroup(event.groupId);
+    else if (event.type === 'removed') this.groups.removeGroup(event.groupId);
     this.#fetches.addGroupEvent(event);
     this.changes.onGroupEvent(event);
     for (const removal of listRemovedMembers(event)) this.#emit(removal);

@@ -82,6 +82,10 @@ export class GroupMonitor {
     this.#model.observe(activity);
   }
 
+  removeGroup(groupId: string): void {
+    this.#model.removeGroup(groupId);
+  }
+
   /** Delays a result until its counts are exact, because a script sends only one request. */
   withExactCounts<Result>(read: () => Result): Promise<Result> {
     return this.#counter.withExactCounts(read);

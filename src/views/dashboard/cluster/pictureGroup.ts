@@ -1,5 +1,5 @@
 /** Reduces the snapshot of Groups to the consumers that the picture shows. Pure. */
-import { isRebalancing } from '../../../cluster/diagnosis/progress/progressModel.ts';
+import { isRebalancing } from '../../../cluster/diagnosis/progress/isRebalancing.ts';
 import type { ConsumerRow, GroupTopicSnapshot } from '../groups/groupsProtocol.ts';
 import { isIdle } from '../groups/isIdle.ts';
 import type { PictureConsumer, PictureGroup } from './pictureProtocol.ts';

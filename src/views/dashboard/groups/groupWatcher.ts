@@ -18,7 +18,7 @@ import type {
   TopicInfo,
 } from '../../../client/model.ts';
 import { historySpanMs } from '../../../cluster/diagnosis/lag/lagSeries.ts';
-import { isRebalancing } from '../../../cluster/diagnosis/progress/progressModel.ts';
+import { isRebalancing } from '../../../cluster/diagnosis/progress/isRebalancing.ts';
 import type { ClusterEvents } from '../../../services/clusters/embedded/clusterEvents.ts';
 import type { PolledGroup } from '../../../services/clusters/live/clusterSnapshot.ts';
 import { ProgramNames } from '../../../services/flow/programNames.ts';

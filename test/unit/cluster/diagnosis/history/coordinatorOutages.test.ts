@@ -64,6 +64,14 @@ describe('Repeats during an outage of the coordinator', () => {
     scenario.expectStates('committed 3 rebalance, committed 4 rebalance');
   });
 
+  it('get no mark from a later orderly restart', () => {
+    const { scenario, consumer } = startConsumer('java');
+    consumer.loseCoordinator().disconnect().remove('sessionTimeout');
+    scenario.start().fetch(0, 2).remove('left').disconnect();
+    scenario.start().fetch(0, 2).commit(2);
+    assert.equal(scenario.findRecord().read(1, false)?.isExceptional, false);
+  });
+
   it('do not hide a message that a Java consumer retries in the outage', () => {
     assert.match(play('java', 2).finish(), /^warning .* offset 1 repeatedly/);
   });
@@ -160,6 +168,14 @@ describe('CoordinatorOutages', () => {
       assert.equal(outages.find([groupId], 'app', 61_000)?.until, 1_000);
       assert.equal(outages.find([groupId], 'app', 61_001), undefined);
     });
+
+  it('ends an outage when a member of the consumer protocol is removed', () => {
+    const outages = new CoordinatorOutages();
+    outages.observe({ type: 'memberActive', ...member(1), memberId: 'Zx9', at: 0 });
+    outages.observe({ type: 'disconnected', ...member(1), isBrokerDown: true, at: 1 });
+    outages.observe({ type: 'memberRemoved', groupId, memberId: 'app-Zx9', cause: 'sessionTimeout', at: 2 });
+    assert.equal(outages.find([groupId], 'app', 2)?.until, 2);
+  });
 
   it('ends an outage a minute after the first member has returned', () => {
     const outages = start();

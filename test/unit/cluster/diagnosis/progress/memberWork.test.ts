@@ -274,6 +274,16 @@ describe('An uneven burst for three consumers', () => {
     assert.partialDeepStrictEqual(advice, new Array(3).fill({ type: 'hotPartition', partition: 1 }));
   });
 
+  it('does not name a partition that handles many messages without a backlog', () => {
+    const backlog = new Backlog([20, 300, 0], { reportsFetches: false });
+    backlog.assign({ a: [0], b: [1], c: [2] });
+    for (let step = 0; step < 20; step++) {
+      backlog.publish(0, 200).process(0, 200, 1);
+      backlog.process(1, 4, 1);
+    }
+    assert.doesNotMatch(showPace(backlog.wait(0)), /orders-0/);
+  });
+
   it('counts a partition that has finished its share as busy', () => {
     assert.match(advise([300, 300, 100]), /or add partitions/);
   });

@@ -80,6 +80,22 @@ class Service {
     return this.wait(1);
   }
 
+  /** No update runs before the next step. */
+  deleteGroup(): this {
+    this.#commits.clear();
+    this.cluster.progress.removeGroup(this.#groupId);
+    return this;
+  }
+
+  /** For a seek or a reset to the end, KafkaJS commits -1. Its consumer then requests the offset again. */
+  clearOffset(partition: number): this {
+    const request = { client: this.#client, groupId: this.#groupId, topic: this.#topic, partition };
+    this.cluster.observe({ type: 'commitSent', ...request, offset: -1 });
+    if (this.#memberId === undefined) return this;
+    this.cluster.observe({ type: 'offsetRead', ...request, offset: undefined });
+    return this.seekToEnd(partition);
+  }
+
   deleteOffset(partition: number): this {
     this.#commits.delete(partition);
     return this.wait(1);
@@ -175,6 +191,16 @@ describe('A restart at the end of partitions without a commit', () => {
   it("is not reported after the partitions' offsets were deleted", () => {
     const service = new Service().start().receive(0).commit(0).receive(1).commit(1).stop();
     assertNothingReported(service.publish(0, 3).deleteOffset(1).start());
+  });
+
+  it('is not reported if the group was deleted and recreated between two updates', () => {
+    const service = stopAndPublish().deleteGroup();
+    assertNothingReported(service.start(() => service.commit(0)).receive(0));
+  });
+
+  it('is not reported after a seek or a reset to the end in KafkaJS', () => {
+    assertNothingReported(new Service().start().receive(0).commit(0).publish(0, 3).clearOffset(1));
+    assertNothingReported(stopAndPublish().clearOffset(1).clearOffset(2).start());
   });
 
   it('is not reported for a group that had no commit', () => {
