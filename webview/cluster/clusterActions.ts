@@ -27,6 +27,7 @@ export const clusterModel: ViewModel = {
     followSelection(message);
     // A link to a topic needs the picture.
     if (message.type === 'show' && message.view === 'cluster' && message.topic !== undefined) unfoldPicture();
+    if (message.type === 'treeSelection' && message.row.topic !== undefined) scrollToPicture();
   },
   start: () => post({ type: 'selectPicture', target: target.value }),
   topic: { get: () => '', open: followTopic },
@@ -60,9 +61,13 @@ function unfoldPicture(): void {
   revealPicture();
 }
 
-/** In a narrow window, the picture scrolls away with the timeline. */
 export function revealPicture(): void {
   state.getDisplay().value = 'picture';
+  scrollToPicture();
+}
+
+/** In a narrow window, the picture scrolls away with the timeline. */
+function scrollToPicture(): void {
   document.querySelector('.cluster-view')?.scrollTo({ top: 0 });
 }
 

@@ -26,10 +26,13 @@ export function describeHeadline(
   if (!picture || majority?.severity === 'bad') return majority;
   const outage = describeOutage(picture);
   if (outage !== undefined) return { text: outage, severity: 'bad' };
-  const risk = (view.unresponsiveVoters.length > 0 ? majority?.text : undefined) ?? describeRisk(picture);
-  if (risk === undefined) return describeSuccessor(picture) ?? describeReaders(picture);
-  const note = describeSuccessor(picture) ?? describeWarning(picture.group);
-  return { ...note, text: joinParts(risk, note?.text), severity: 'warn' };
+  const quorum = view.unresponsiveVoters.length > 0 ? majority : undefined;
+  const risk = quorum?.severity === 'warn' ? quorum.text : (describeRisk(picture) ?? quorum?.text);
+  const offer = describeSuccessor(picture);
+  if (risk === undefined && offer === undefined) return describeReaders(picture);
+  const warning = joinParts(risk, describeWarning(picture.group)?.text);
+  if (warning === '') return offer;
+  return { ...offer, text: joinParts(warning, offer?.text), severity: 'warn' };
 }
 
 /** Returns undefined if the voters are unknown. */
@@ -47,7 +50,9 @@ export function describeMajority(
       ? l10n.t('{0} of {1} brokers available', running, total)
       : l10n.t('{0} of {1} voters running', running, total);
   if (spare < 0) return { text: l10n.t('No majority: {0}', count), severity: 'bad' };
-  if (spare > 0 || total === 1) return { text: l10n.t('{0}, can lose {1}', count, spare) };
+  // A topic can have fewer replicas than the quorum, so the spare voters are no promise for the brokers.
+  if (spare > 0 || total === 1)
+    return { text: noun === 'brokers' ? count : l10n.t('{0}, can lose {1}', count, spare) };
   const text =
     noun === 'brokers' ? l10n.t('{0}, cannot lose another', count) : l10n.t('{0}, quorum at risk', count);
   return { text, severity: 'warn' };
@@ -94,7 +99,9 @@ function describeReaders({ group, partitionCount }: TopicPicture): ClusterSenten
 }
 
 function describeWarning(group: PictureGroup | null): ClusterSentence | undefined {
-  if (group === null || group.state === 'stale') return undefined;
+  if (group === null) return undefined;
+  if (group.state === 'stale')
+    return { text: l10n.t('the group coordinator is not responding'), severity: 'warn' };
   const killed = group.consumers.find(({ isKilled }) => isKilled);
   if (killed !== undefined)
     return { text: `${killed.name}: ${l10n.t('killed, session not expired yet')}`, severity: 'warn' };

@@ -4,7 +4,7 @@ import type { TopicInfo } from '../../../client/model.ts';
 import type { ClientList } from '../../../cluster/diagnosis/clientList.ts';
 import { isUserTopic } from '../../../formats/naming/derivedTopics.ts';
 import type { ClusterSnapshot, PolledGroup } from '../../../services/clusters/live/clusterSnapshot.ts';
-import { isRunning, rankGroups } from '../groups/rankGroups.ts';
+import { rankGroups } from '../groups/rankGroups.ts';
 import type { PictureTarget } from './clusterRequests.ts';
 
 export interface SelectedPicture {
@@ -68,11 +68,14 @@ function hasStopped(group: PolledGroup): boolean {
   return group.failure === undefined && group.lastKnown !== true && !isConnected(group);
 }
 
-/** A killed consumer remains a member until its session expires, and its successor can start before that. */
-function isConnected(group: PolledGroup): boolean {
-  const partitions = group.progress?.partitions ?? [];
-  const wasKilled = partitions.length > 0 && partitions.every(({ status }) => status === 'stopped');
-  return isRunning(group) && !wasKilled;
+/**
+ * A consumer that assigns its own partitions is no member. A killed consumer remains a member until its
+ * session expires, and its successor can start before that.
+ */
+function isConnected({ members, progress }: PolledGroup): boolean {
+  const statuses = progress?.partitions.map(({ status }) => status) ?? [];
+  if (statuses.some((status) => status !== 'stopped' && status !== 'unassigned')) return true;
+  return members.length > 0 && !statuses.includes('stopped');
 }
 
 /**

@@ -15,6 +15,6 @@ export function rankGroups(groups: readonly GroupDetail[]): readonly GroupDetail
 }
 
 /** A consumer that assigns its own partitions reads without being a member. */
-export function isRunning({ members, progress }: GroupDetail): boolean {
+function isRunning({ members, progress }: GroupDetail): boolean {
   return members.length > 0 || progress?.status === 'reading' || progress?.status === 'caught-up';
 }

@@ -74,7 +74,7 @@ describe('describeHeadline', () => {
     expected?: string,
   ][] = [
     ['nothing without a topic and voters', { voters: [], withoutLeader: some }, null],
-    ['the brokers without a topic', { brokers }, null, '3 of 3 brokers available, can lose 1'],
+    ['the brokers without a topic', { brokers }, null, '3 of 3 brokers available'],
     [
       'the group of a healthy quorum of two',
       { voters: [1, 2] },
@@ -130,10 +130,22 @@ describe('describeHeadline', () => {
       '[warn] 4 of 5 voters running, can lose 1 · P0: stuck',
     ],
     [
-      'the under-replicated partitions without an old warning',
+      'the under-replicated partitions, and a missing coordinator instead of an old warning',
       { voters: [] },
       createPicture({ problems: { ...problems, underReplicated: 2 } }, { ...stuck, state: 'stale' }),
+      '[warn] Under-replicated partitions: 2 of 3 · the group coordinator is not responding',
+    ],
+    [
+      'the under-replicated partitions if the quorum is not at risk',
+      { voters: [1, 2, 3, 4, 5], unresponsiveVoters: [1] },
+      createPicture({ problems: { ...problems, underReplicated: 2 } }),
       '[warn] Under-replicated partitions: 2 of 3',
+    ],
+    [
+      'the warning of a stopped group that has a successor',
+      {},
+      createPicture({ successor: 'audit' }, stuck),
+      '[warn] P0: stuck · This group has stopped, and audit now reads the topic',
     ],
   ];
   for (const [name, change, picture, expected] of cases) {

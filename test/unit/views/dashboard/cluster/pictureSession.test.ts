@@ -238,6 +238,7 @@ describe('PictureSession on a local cluster', () => {
   describe('after its group has stopped', () => {
     const stopped = withProgress(createGroup({ state: 'Empty' }), { status: 'stopped' });
     const killed = withProgress(billing, { status: 'stopped' });
+    const manual = withProgress(stopped, { status: 'retrying' });
     const other = { ...billing, groupId: 'other' };
     const unread = { ...stopped, groupId: 'other', failure: { name: '', message: '', retriable: true } };
     const elsewhere = createGroup(
@@ -275,6 +276,7 @@ describe('PictureSession on a local cluster', () => {
           [stopped, other],
         ],
       ],
+      ['no group while a manual consumer is stuck', [[manual], [manual, other]]],
       ['no group of another topic', [[stopped], [stopped, elsewhere]]],
       [
         'no group that has stopped too',
