@@ -31,6 +31,8 @@ export interface LessonSnapshot {
   readonly nodes: readonly NodeStatus[];
   /** The practice consumers of `learnGroup`, including killed ones. */
   readonly consumers: readonly ConsumerProgress[];
+  /** The messages per second of each running practice consumer of `learnGroup`. */
+  readonly consumerRates: readonly number[];
   /** The client IDs of the connected applications. */
   readonly clients: readonly string[];
   /**

@@ -86,11 +86,14 @@ export class LessonController {
     const embedded = this.#deps.embeddedCluster();
     const { snapshot } = this.#deps.live;
     if (embedded === undefined || snapshot === undefined) return undefined;
+    const practice = this.#deps.practice.view;
+    const running = practice.group === learnGroup ? practice.consumers : [];
     return {
       at: this.#deps.now(),
       reading: snapshot,
       nodes: embedded.nodes,
       consumers: this.#deps.practice.listConsumers(learnGroup),
+      consumerRates: running.map(({ messagesPerSecond }) => messagesPerSecond),
       clients: embedded.clients.filter((id) => !isEddyClientId(id)),
       written: this.#written.all,
       shown: { ...this.#deps.shown },

@@ -89,13 +89,15 @@ export function checkReturn(
 export function statusBeforeKill({ now }: StepHistory, targetId: number, l10n: Localizer): StepStatus {
   const [down] = downBrokers(now);
   if (down === undefined) return { kind: 'waiting' };
-  const text =
-    down === targetId
-      ? l10n.t(
-          'Broker {0} was stopped, not killed, so it moved its partition leaders to other brokers first.',
-          down,
-        )
-      : l10n.t('Broker {0} is down, not broker {1}.', down, targetId);
+  const targetState = now.nodes.find(({ nodeId }) => nodeId === targetId)?.state;
+  let text = l10n.t('Broker {0} is down.', down);
+  if (targetState === 'running') text = l10n.t('Broker {0} is down, not broker {1}.', down, targetId);
+  if (targetState === 'stopped' && down === targetId) {
+    text = l10n.t(
+      'Broker {0} was stopped, not killed, so it moved its partition leaders to other brokers first.',
+      down,
+    );
+  }
   return { kind: 'offTrack', text, undo: startBroker(l10n, down) };
 }
 

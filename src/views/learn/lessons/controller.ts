@@ -109,12 +109,9 @@ function startAgain(l10n: Localizer): LessonStep {
       // The metadata can be older than the election, and a second election can follow.
       const isUnchanged = (snapshot: LessonSnapshot): boolean =>
         downBrokers(snapshot).length === 0 && activeControllerId(snapshot) === controllerId;
-      if (
-        controllerId < 0 ||
-        now.reading.withoutMajority ||
-        !findSteadyStart(history, noElectionMs, isUnchanged)
-      )
+      if (controllerId < 0 || now.reading.withoutMajority)
         return { kind: 'waiting', missing: l10n.t('No controller is elected yet.') };
+      if (!findSteadyStart(history, noElectionMs, isUnchanged)) return { kind: 'waiting' };
       const text = l10n.t(
         'The majority elected broker {0}. Unlike a leader, the controller does not return to a restarted broker: only an election changes it.',
         controllerId,

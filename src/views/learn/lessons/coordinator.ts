@@ -58,7 +58,8 @@ function leaveGroup(l10n: Localizer): LessonStep {
       );
       const isReadAfterLeave = leaveEvent !== undefined && history.now.reading.at >= leaveEvent.at;
       if (!isReadAfterLeave || members === undefined || members.length === 0) {
-        const missing = l10n.t('Members of the group: {0}. No member has left yet.', members?.length ?? 0);
+        const count = findLessonGroup(history.now)?.members.length ?? 0;
+        const missing = l10n.t('Members of the group: {0}. This step ends when you stop a member.', count);
         return { kind: 'waiting', ...(leaveEvent === undefined && { missing }) };
       }
       const text = l10n.t(
@@ -80,15 +81,19 @@ function killCoordinator(l10n: Localizer): LessonStep {
     action: (history) => killBroker(l10n, history.now, coordinatorId(findStateBeforeKill(history))),
     check: (history): StepStatus => {
       const [previous, next] = [coordinatorId(findStateBeforeKill(history)), coordinatorId(history.now)];
-      if (findKillTime(history, previous) !== undefined) {
-        return next >= 0 &&
-          next !== previous &&
-          stableMembers(history.now) !== undefined &&
-          hasAllOffsets(history)
-          ? { kind: 'completed', text: l10n.t('Broker {0} took over the group, with all its offsets.', next) }
-          : { kind: 'waiting', missing: l10n.t('The group has no new coordinator yet.') };
+      if (findKillTime(history, previous) === undefined) return statusBeforeKill(history, previous, l10n);
+      if (next < 0 || next === previous) {
+        return { kind: 'waiting', missing: l10n.t('The group has no new coordinator yet.') };
       }
-      return statusBeforeKill(history, previous, l10n);
+      const state = findLessonGroup(history.now)?.state;
+      if (state !== 'Stable' && state !== 'Empty') {
+        return { kind: 'waiting', missing: l10n.t('The group is not stable yet.') };
+      }
+      if (!hasAllOffsets(history)) return { kind: 'waiting' };
+      return {
+        kind: 'completed',
+        text: l10n.t('Broker {0} took over the group, with all its offsets.', next),
+      };
     },
   };
 }

@@ -43,14 +43,16 @@ function sameKey(l10n: Localizer): LessonStep {
       run: (tools) => tools.publish(orderEvents(firstKey, messageCount)),
     }),
     check: (history): StepStatus => {
-      const written = writtenSince(history.before, history.now).filter(({ key }) => key === firstKey);
+      const withKey = writtenSince(history.before, history.now).filter(({ key }) => key === firstKey);
+      // An earlier message to another partition must not block the step.
+      const written = withKey.slice(-messageCount);
       const [first] = written;
       if (first === undefined || written.length < messageCount) {
         const missing = l10n.t('Messages with this key: {0} of {1}.', written.length, messageCount);
         return { kind: 'waiting', missing };
       }
       if (written.some(({ partition }) => partition !== first.partition)) {
-        const missing = l10n.t('They are in different partitions because a partition was selected manually.');
+        const missing = l10n.t('The last 3 messages with this key are in different partitions.');
         return { kind: 'waiting', missing };
       }
       const offsets = written.map(({ offset }) => offset).join(', ');
@@ -72,7 +74,11 @@ function otherKey(l10n: Localizer): LessonStep {
       run: (tools) => tools.publish(ordersWithKeys([keyForOtherPartition(before)])),
     }),
     check: ({ before, now }): StepStatus => {
-      const firstKeyPartition = partitionForKey(Buffer.from(firstKey), topicPartitions(now).length);
+      const partitionCount = topicPartitions(now).length;
+      if (partitionCount < 2) {
+        return { kind: 'waiting', missing: l10n.t('The topic has too few partitions: {0}.', partitionCount) };
+      }
+      const firstKeyPartition = partitionForKey(Buffer.from(firstKey), partitionCount);
       const written = writtenSince(before, now);
       const message = written.find(({ partition }) => partition !== firstKeyPartition);
       if (message !== undefined) {
@@ -83,7 +89,7 @@ function otherKey(l10n: Localizer): LessonStep {
         return { kind: 'completed', text };
       }
       const last = written.at(-1);
-      if (last === undefined) return { kind: 'waiting', missing: l10n.t('No message arrived.') };
+      if (last === undefined) return { kind: 'waiting', missing: l10n.t('No message from you has arrived.') };
       return {
         kind: 'waiting',
         missing: l10n.t('It is in partition {0}, too. Use another key.', firstKeyPartition),
@@ -114,9 +120,11 @@ function ownKey(l10n: Localizer): LessonStep {
         );
         return { kind: 'completed', text };
       }
-      const missing = written.some(({ key }) => key === null || key === '')
-        ? l10n.t('The message has no key. Enter one.')
-        : l10n.t('No message with a new key arrived.');
+      const last = written.at(-1);
+      if (last === undefined) return { kind: 'waiting', missing: l10n.t('No message from you has arrived.') };
+      const missing = last.key
+        ? l10n.t('The lessons use keys such as {0}. Enter a different kind of key.', last.key)
+        : l10n.t('The message has no key. Enter one.');
       return { kind: 'waiting', missing };
     },
   };

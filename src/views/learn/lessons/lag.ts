@@ -22,6 +22,7 @@ import {
 } from '../snapshotQueries.ts';
 
 const slowRate = 10;
+const fastRate = 50;
 /** The period over which rates are measured. */
 const rateWindowMs = 4_000;
 const minMessagesPerSecond = 20;
@@ -61,6 +62,7 @@ function traffic(l10n: Localizer): LessonStep {
         rateWindowMs,
         (now) => newMessageCounts({ ...history, now }).length > 0,
       );
+      if (earlier === undefined && newMessageCounts(history).length > 0) return { kind: 'waiting' };
       const arrived = sum(
         newMessageCounts({ ...history, before: earlier ?? history.now }).map(({ count }) => count),
       );
@@ -94,12 +96,18 @@ function slowConsumer(l10n: Localizer): LessonStep {
       const [from, to] = [earlier && totalLag(earlier), totalLag(history.now)];
       if (earlier === undefined || from === undefined || to === undefined) return { kind: 'waiting' };
       const seconds = secondsBetween(earlier, history.now);
-      return to - from >= seconds && to > highLag
-        ? {
-            kind: 'completed',
-            text: l10n.t('The lag grew from {0} to {1} in {2} s.', from, to, seconds),
-          }
-        : { kind: 'waiting', missing: l10n.t('The lag is {0} and is barely growing.', to) };
+      if (to - from >= seconds && to > highLag) {
+        return {
+          kind: 'completed',
+          text: l10n.t('The lag grew from {0} to {1} in {2} s.', from, to, seconds),
+        };
+      }
+      const missing = l10n.t(
+        'The lag went from {0} to {1}. It grows while messages arrive faster than they are read.',
+        from,
+        to,
+      );
+      return { kind: 'waiting', missing };
     },
   };
 }
@@ -115,14 +123,22 @@ function fastConsumer(l10n: Localizer): LessonStep {
     check: (history): StepStatus => {
       const highest = findPeakLag(history);
       const current = totalLag(history.now);
-      if (current === undefined || current >= lowLag || highest.lag <= highLag) {
-        const missing = l10n.t('The lag is {0}. Raise the speed of the practice consumer.', current ?? '?');
-        return { kind: 'waiting', missing };
-      }
+      if (current === undefined) return { kind: 'waiting' };
+      if (current > lowLag) return { kind: 'waiting', missing: explainLag(history.now, current, l10n) };
       const seconds = secondsBetween(highest.snapshot, history.now);
       return { kind: 'completed', text: l10n.t('The consumer caught up in {0} s.', seconds) };
     },
   };
+}
+
+function explainLag(now: LessonSnapshot, lag: number, l10n: Localizer): string {
+  if (findLessonGroup(now)?.state === 'Empty') {
+    return l10n.t('Members of the group {0}: {1}. One is needed.', learnGroup, 0);
+  }
+  if (now.consumers.some(({ isKilled }) => !isKilled) && sum(now.consumerRates) < fastRate) {
+    return l10n.t('The lag is {0}. Raise the speed of the practice consumer.', lag);
+  }
+  return l10n.t('The lag is {0}. This step ends at {1}.', lag, lowLag);
 }
 
 function openGroups(l10n: Localizer): LessonAction {

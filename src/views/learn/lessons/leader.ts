@@ -84,7 +84,8 @@ function publishOne(l10n: Localizer): LessonStep {
     check: (history): StepStatus => {
       const [arrived] = writtenSince(history.before, history.now);
       const target = topicPartitions(history.now).find(({ partition }) => partition === arrived?.partition);
-      if (target === undefined) return { kind: 'waiting', missing: l10n.t('No message arrived.') };
+      if (target === undefined)
+        return { kind: 'waiting', missing: l10n.t('No message from you has arrived.') };
       const text = l10n.t(
         'It arrived in partition {0}, while {1} of {2} replicas were in sync.',
         target.partition,

@@ -64,8 +64,8 @@ function goodName(l10n: Localizer, rules: TopicNameRules): LessonStep {
       const [poor] = created;
       const missing =
         poor === undefined
-          ? l10n.t('The topic does not exist yet.')
-          : l10n.t('The name {0} does not follow the naming convention either.', poor);
+          ? l10n.t('No new topic has been created yet.')
+          : l10n.t('The name {0} does not follow the naming convention.', poor);
       return { kind: 'waiting', missing };
     },
   };

@@ -71,15 +71,12 @@ function runAgain(l10n: Localizer): LessonStep {
     task: () => l10n.t('Run 1 consumer again.'),
     action: () => runOne(l10n),
     check: ({ before, now }): StepStatus => {
-      const committed = committedOffsets(before);
       const read = now.consumers.filter(({ isKilled }) => !isKilled).flatMap((consumer) => consumer.read);
       // The previous result names the first partition.
-      const resumed = read.find(({ partition }) => partition === [...committed.keys()][0]);
-      if (resumed === undefined) {
-        return { kind: 'waiting', missing: l10n.t('No consumer has read a message yet.') };
-      }
-      const { partition, first } = resumed;
-      const text = l10n.t('It continued at offset {0} of partition {1}.', String(first), partition);
+      const [partition = 0] = committedOffsets(before).keys();
+      const resumed = read.find((range) => range.partition === partition);
+      if (resumed === undefined) return waitForRead(partition, l10n);
+      const text = l10n.t('It continued at offset {0} of partition {1}.', String(resumed.first), partition);
       return { kind: 'completed', text };
     },
   };
@@ -99,13 +96,21 @@ function killAndRun(l10n: Localizer): LessonStep {
       if (killed === undefined) return { kind: 'waiting' };
       const next = history.now.consumers.find(({ isKilled }) => !isKilled);
       if (next === undefined) {
-        return { kind: 'waiting', missing: l10n.t('No other consumer is running yet.') };
+        return { kind: 'waiting', missing: l10n.t('No other practice consumer is running yet.') };
       }
       const overlaps = killed.read.flatMap((range) => {
         const after = next.read.find(({ partition }) => partition === range.partition);
         return after === undefined ? [] : [Math.max(0, range.next - after.first)];
       });
-      if (overlaps.length < killed.read.length) {
+      const unread = killed.read.find(
+        (range) => !next.read.some(({ partition }) => partition === range.partition),
+      );
+      if (unread !== undefined) {
+        // After the session timeout, the next consumer can get the name of the killed one.
+        const isMember = findLessonGroup(history.now)?.members.some(
+          ({ clientId }) => clientId === killed.name,
+        );
+        if (!isMember || next.name === killed.name) return waitForRead(unread.partition, l10n);
         const missing = l10n.t(
           'The group waits up to 10 s for {0}, then {1} continues.',
           killed.name,
@@ -123,6 +128,11 @@ function killAndRun(l10n: Localizer): LessonStep {
       };
     },
   };
+}
+
+function waitForRead(partition: number, l10n: Localizer): StepStatus {
+  const missing = l10n.t('No running practice consumer has read from partition {0} yet.', partition);
+  return { kind: 'waiting', missing };
 }
 
 function runOne(l10n: Localizer): LessonAction {

@@ -117,14 +117,15 @@ function runConsumers(
     action: ({ now }) => (stableMembers(now)?.length === count ? undefined : setConsumers(l10n, count, now)),
     check: (history): StepStatus => {
       const { now } = history;
-      const members = stableMembers(now);
-      if (members === undefined) {
-        return { kind: 'waiting', missing: l10n.t('The group is not stable yet.') };
+      const memberCount = findLessonGroup(now)?.members.length ?? 0;
+      if (memberCount !== count) {
+        const missing = l10n.t('Members of the group: {0}. This step needs {1}.', memberCount, count);
+        return { kind: 'waiting', missing };
       }
-      const assigned = members.flatMap(({ partitions }) => partitions).length;
-      return members.length === count && assigned === topicPartitions(now).length
+      const assigned = stableMembers(now)?.flatMap(({ partitions }) => partitions).length;
+      return assigned === topicPartitions(now).length
         ? checkEffect(history)
-        : { kind: 'waiting', missing: l10n.t('Members of the group: {0} of {1}.', members.length, count) };
+        : { kind: 'waiting', missing: l10n.t('The group is not stable yet.') };
     },
   };
 }
@@ -192,8 +193,11 @@ function checkHandOver(history: StepHistory, l10n: Localizer): StepStatus {
 
 /** Detects a member that was removed from the group and has rejoined because it is still running. */
 function checkRejoin({ before, now }: StepHistory, l10n: Localizer): StepStatus {
-  const ids = new Set(findLessonGroup(before)?.members.map(({ memberId }) => memberId));
-  const rejoinedMember = findLessonGroup(now)?.members.find(({ memberId }) => !ids.has(memberId));
+  const earlier = findLessonGroup(before)?.members ?? [];
+  const ids = new Set(earlier.map(({ memberId }) => memberId));
+  const rejoinedMember = findLessonGroup(now)?.members.find(
+    ({ memberId, clientId }) => !ids.has(memberId) && earlier.some((member) => member.clientId === clientId),
+  );
   if (rejoinedMember === undefined) return { kind: 'waiting' };
   const missing = l10n.t(
     '{0} rejoined the group because it is still running. Kill it.',

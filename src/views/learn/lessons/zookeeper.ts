@@ -39,15 +39,17 @@ function openComparison(l10n: Localizer): LessonStep {
     action: () => openCluster(l10n),
     check: ({ now }): StepStatus =>
       now.shown.comparedPartitions === undefined
-        ? {
-            kind: 'waiting',
-            missing: l10n.t('The Cluster view does not show ZooKeeper. Select it below the brokers.'),
-          }
+        ? waitForComparison(l10n)
         : {
             kind: 'completed',
             text: l10n.t('It compares this cluster with a model of Kafka 3.9 and ZooKeeper.'),
           },
   };
+}
+
+function waitForComparison(l10n: Localizer): StepStatus {
+  const missing = l10n.t('The Cluster view does not show ZooKeeper. Select it below the brokers.');
+  return { kind: 'waiting', missing };
 }
 
 function killAndCompare(l10n: Localizer): LessonStep {
@@ -74,15 +76,17 @@ function choosePartitions(l10n: Localizer): LessonStep {
   return {
     task: () => l10n.t('In the row for a large cluster, select 100,000 partitions.'),
     action: () => open,
-    check: ({ now }): StepStatus =>
-      (now.shown.comparedPartitions ?? 0) < manyPartitions
+    check: ({ now }): StepStatus => {
+      if (now.shown.comparedPartitions === undefined) return waitForComparison(l10n);
+      return now.shown.comparedPartitions < manyPartitions
         ? { kind: 'waiting', missing: l10n.t('Fewer partitions are selected.') }
         : {
             kind: 'completed',
             text: l10n.t(
               'With ZooKeeper, a new controller would read for many seconds. With KRaft, it reads nothing.',
             ),
-          },
+          };
+    },
   };
 }
 

@@ -60,7 +60,7 @@ describe('lesson checks', () => {
     const lesson = leaderLesson(englishLocalizer);
     assert.equal(
       runCheck(lesson, 2, createHistory([{}, { ends: [4, 5, 6] }])),
-      'waiting: No message arrived.',
+      'waiting: No message from you has arrived.',
     );
     const written = [{ key: null, partition: 1, offset: 4 }];
     assert.equal(
@@ -186,10 +186,6 @@ describe('lesson checks', () => {
       members: { a: [0] },
     });
     assert.equal(
-      runCheck(lesson, 1, createHistory([at(0, 0, 0), at(2, 60, 0)])),
-      'waiting: Messages arriving per second: 0.',
-    );
-    assert.equal(
       runCheck(lesson, 1, createHistory([at(0, 0, 0), at(1, 6, 0), at(5, 126, 0)])),
       'completed: 120 messages arrived in 4 s.',
     );
@@ -197,7 +193,7 @@ describe('lesson checks', () => {
       runCheck(lesson, 2, createHistory([at(0, 0, 0), at(4, 120, 40)])),
       'completed: The lag grew from 0 to 80 in 4 s.',
     );
-    assert.match(runCheck(lesson, 2, createHistory([at(0, 80, 0), at(4, 200, 120)])), /barely growing/);
+    assert.match(runCheck(lesson, 2, createHistory([at(0, 80, 0), at(4, 200, 120)])), /went from 80 to 80/);
     assert.match(runCheck(lesson, 1, createHistory([at(0, 0, 0), at(1, 0, 0), at(5, 90, 0)])), /^waiting/);
     const beforeJoin = { ...at(0, 0, 0), members: {} };
     assert.equal(runCheck(lesson, 2, createHistory([beforeJoin, at(4, 470, 6)])), 'waiting: ');
@@ -268,10 +264,9 @@ describe('lesson checks', () => {
     const next = (...ranges: ReturnType<typeof read>[]) => ({ name: 'b', isKilled: false, read: ranges });
     const earlierKill = { consumers: [first, next(read(0, 20, 21))] };
     assert.equal(runCheck(lesson, 3, createHistory([earlierKill, earlierKill])), 'waiting: ');
-    assert.match(runCheck(lesson, 3, createHistory([{}, { consumers: [first] }])), /No other consumer/);
     assert.match(
-      runCheck(lesson, 3, createHistory([{}, { consumers: [first, next()] }])),
-      /waits up to 10 s for a/,
+      runCheck(lesson, 3, createHistory([{}, { consumers: [first] }])),
+      /No other practice consumer/,
     );
     assert.match(
       runCheck(lesson, 3, createHistory([{}, { consumers: [first, next(read(0, 20, 21))] }])),

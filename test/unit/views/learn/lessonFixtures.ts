@@ -30,6 +30,7 @@ export interface SnapshotOptions {
   readonly withoutMajority?: boolean;
   readonly nodes?: readonly NodeState[];
   readonly consumers?: LessonSnapshot['consumers'];
+  readonly consumerRates?: readonly number[];
   readonly written?: LessonSnapshot['written'];
   readonly shown?: LessonSnapshot['shown'];
   readonly otherTopics?: readonly string[];
@@ -69,6 +70,7 @@ export function createSnapshot(options: SnapshotOptions): LessonSnapshot {
     },
     nodes: nodes.map((state, index) => ({ nodeId: index + 1, port: index + 1, state })),
     consumers: options.consumers ?? [],
+    consumerRates: options.consumerRates ?? [],
     clients: [],
     written: options.written ?? [],
     shown: options.shown ?? {},
