@@ -85,7 +85,12 @@ describe('lessons', function () {
 
   it('completes the lesson on keys', async () => {
     await openNextLesson(2);
-    await runSteps(2);
+    await runSteps(1);
+    assert.match(
+      await learn.locator('.parts').innerText(),
+      /^Key\norder-17\nValue\n\{"orderId":"order-17","event":"created",.*\nHeaders\nsource: checkout$/,
+    );
+    await runSteps(1, 1);
     await clickStepButton('Open Publish');
     const dashboard = dashboardFrame(page);
     await dashboard.getByRole('textbox', { name: 'Key', exact: true }).fill('anna');
@@ -98,6 +103,10 @@ describe('lessons', function () {
     await runSteps(2);
     await clickStepButton('Open Groups');
     const dashboard = dashboardFrame(page);
+    await currentStep().getByText('Raise the speed').waitFor();
+    await dashboard.getByRole('combobox', { name: 'Messages per second' }).first().click();
+    await dashboard.getByRole('option', { name: /^50\b/ }).click();
+    await currentStep().getByText('This step ends at 30.').waitFor();
     await dashboard.getByRole('combobox', { name: 'Messages per second' }).first().click();
     await dashboard.getByRole('option', { name: '200' }).click();
     await waitForSteps(3);
@@ -272,7 +281,8 @@ describe('lessons', function () {
 
 /** Runs in the webview. After the last step, the button for the next lesson takes the place of the step. */
 function isLessonInView(main: Element): boolean {
-  const lastResult = [...main.querySelectorAll('.steps .done .result')].slice(-1);
+  const lastResult =
+    [...main.querySelectorAll('.steps .done')].at(-1)?.querySelectorAll('.result, .parts') ?? [];
   const parts = [...main.querySelectorAll('h1, .steps .open, .foot'), ...lastResult];
   return parts.every((part) => {
     const { top, bottom } = part.getBoundingClientRect();

@@ -13,6 +13,7 @@ import type {
   LearnRequest,
   LessonList,
   OpenLesson,
+  ResultPart,
 } from '../../src/views/learn/learnProtocol.ts';
 import { icon } from '../controls/icons.ts';
 import { pageLifetime } from '../page/lifetime.ts';
@@ -65,9 +66,9 @@ function renderLesson({
       ${warning === null ? nothing : html`<p class="rest">${warning}</p>`}
       <ol class="steps">
         ${done.map(
-          ({ task, result, link }) => html`<li class="done">
+          ({ task, result, parts, link }) => html`<li class="done">
             ${icon('pass', 'ok')}
-            <div><p>${task}</p><p class="result">${result} ${renderLink(link)}</p></div>
+            <div><p>${task}</p><p class="result">${result} ${renderLink(link)}</p>${renderParts(parts)}</div>
           </li>`,
         )}
         ${step === null ? nothing : renderOpenStep(step)}
@@ -77,6 +78,11 @@ function renderLesson({
     ${next === null ? nothing : html`<div class="foot">${renderButton(next, 'primary')}</div>`}
     <p class="heard" role="status">${done.at(-1)?.result ?? ''} ${step?.hint?.text ?? ''}</p>
   `;
+}
+
+function renderParts(parts: readonly ResultPart[]): TemplateResult | typeof nothing {
+  if (parts.length === 0) return nothing;
+  return html`<dl class="parts">${parts.map(({ label, text }) => html`<dt>${label}</dt><dd>${text}</dd>`)}</dl>`;
 }
 
 function renderOpenStep({

@@ -55,9 +55,10 @@ function buildLessonPage(state: LearnState, run: LessonRun, l10n: Localizer): Op
     progress: l10n.t('{0} of {1}', Math.min(done.length + 1, count), count),
     notice: buildNotice(state),
     warning: buildWarning(state, lesson, l10n),
-    done: done.map(({ task, result, linksToChart }) => ({
+    done: done.map(({ task, result, parts, linksToChart }) => ({
       task,
       result,
+      parts,
       link: linksToChart ? actionButton('chart', showChart(l10n)) : null,
     })),
     step: currentStep === undefined ? null : buildStep(run, currentStep),

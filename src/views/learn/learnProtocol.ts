@@ -62,12 +62,20 @@ export interface OpenLesson {
   readonly done: readonly {
     readonly task: string;
     readonly result: string;
+    readonly parts: readonly ResultPart[];
     readonly link: LearnButton | null;
   }[];
   /** Null when all steps are done. */
   readonly step: OpenStep | null;
   readonly why: LearnNotice & { readonly question: string };
   readonly next: LearnButton | null;
+}
+
+/** One row of the table below a result, such as the key of a message or a segment of a name. */
+export interface ResultPart {
+  readonly label: string;
+  /** It can have several lines. */
+  readonly text: string;
 }
 
 interface OpenStep {

@@ -4,11 +4,13 @@
  */
 
 import type { ClusterEvent, NodeStatus } from '../../cluster/server/control.ts';
+import type { RecordHeader } from '../../formats/protocol/records.ts';
 import type { ClusterSnapshot } from '../../services/clusters/live/clusterSnapshot.ts';
 import type { CommandId } from '../commands/table.ts';
 import type { DashboardViewId } from '../dashboard/dashboardProtocol.ts';
 import type { DashboardViewState } from '../dashboard/dashboardViewState.ts';
 import type { ConsumerProgress } from '../dashboard/groups/practicePool.ts';
+import type { ResultPart } from './learnProtocol.ts';
 
 /** Lessons write only to this topic and read only with this group. */
 export const learnTopic = 'learn.order.event.created.v1';
@@ -48,6 +50,10 @@ export interface WrittenMessage {
   readonly offset: number;
   /** Null if the message has no key. */
   readonly key: string | null;
+  /** The start of the value. Null for a tombstone. */
+  readonly value: string | null;
+  /** The start of the headers, with one line for each. */
+  readonly headers: string;
 }
 
 /** The cluster's history from the start of a step (`before`) until `now`. */
@@ -78,6 +84,7 @@ export type StepStatus =
       readonly kind: 'completed';
       /** It stays on the screen, so it reports what happened or states something that remains true. */
       readonly text: string;
+      readonly parts?: readonly ResultPart[];
       /** A topic that the user created in this step. It is deleted with the other lesson data. */
       readonly createdTopic?: string;
       readonly linksToChart?: true;
@@ -141,6 +148,7 @@ export interface LessonOperations {
 export interface OrderEvent {
   readonly key: string;
   readonly event: string;
+  readonly headers?: readonly RecordHeader[];
 }
 
 export interface DashboardTarget {

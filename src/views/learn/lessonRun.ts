@@ -3,6 +3,7 @@
  * the snapshots that it is given, and has no side effects.
  */
 import type { ClusterEvent } from '../../cluster/server/control.ts';
+import type { ResultPart } from './learnProtocol.ts';
 import type { Lesson, LessonAction, LessonSnapshot, StepHistory, StepStatus } from './lesson.ts';
 
 /** The delay between a button press and the hint that explains why the step is not complete yet. */
@@ -17,6 +18,7 @@ const maxSnapshots = 600;
 export interface CompletedStep {
   readonly task: string;
   readonly result: string;
+  readonly parts: readonly ResultPart[];
   readonly linksToChart?: true;
 }
 
@@ -79,8 +81,8 @@ export class LessonRun {
     this.#status = step.check(this.#history);
     if (this.#status.kind !== 'completed') return undefined;
     const completed = this.#status;
-    const { text: result, linksToChart } = completed;
-    const done = { task: step.task(this.#history), result };
+    const { text: result, parts = [], linksToChart } = completed;
+    const done = { task: step.task(this.#history), result, parts };
     this.#done = [...this.#done, linksToChart ? { ...done, linksToChart } : done];
     this.#snapshots = [snapshot];
     this.#events = [];

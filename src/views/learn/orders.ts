@@ -12,9 +12,14 @@ export function ordersWithKeys(keys: readonly string[]): readonly OrderEvent[] {
   return keys.map((key) => ({ key, event: 'created' }));
 }
 
-/** Returns consecutive events of one order. */
+/** Returns consecutive events of one order, each with a header. */
 export function orderEvents(key: string, count: number): readonly OrderEvent[] {
-  return Array.from({ length: count }, (_, index) => ({ key, event: events[index % events.length] ?? '' }));
+  const headers = [{ key: 'source', value: Buffer.from('checkout') }];
+  return Array.from({ length: count }, (_, index) => ({
+    key,
+    event: events[index % events.length] ?? '',
+    headers,
+  }));
 }
 
 /** @throws {KafkaError} if an order is not acknowledged */
@@ -27,14 +32,14 @@ export async function publishOrders(service: ClusterService, orders: readonly Or
     keepsPartition: false,
     comparesShape: false,
     produceOptions: {},
-    // The orders have no timestamps, headers or schemas that could cause a warning.
+    // The orders have no timestamps or schemas that could cause a warning.
     onWarning: () => {},
   });
   const { failure } = await pipeline.send(() => [orders.map(toMessage)]);
   if (failure !== undefined) throw failure.error;
 }
 
-function toMessage({ key, event }: OrderEvent, index: number): LineMessage {
+function toMessage({ key, event, headers }: OrderEvent, index: number): LineMessage {
   const value = JSON.stringify({ orderId: key, event, at: new Date().toISOString() });
-  return { line: index + 1, key: Buffer.from(key), value: Buffer.from(value) };
+  return { line: index + 1, key: Buffer.from(key), value: Buffer.from(value), headers };
 }

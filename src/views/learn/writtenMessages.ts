@@ -1,10 +1,13 @@
-/** Collects the key, partition and offset of new messages in the lesson topic, from any producer. */
+/** Collects the new messages in the lesson topic, from any producer. */
+import { truncateToWidth } from '../../base/textWidth.ts';
 import type { ClusterService, Reading } from '../../client/clusterService.ts';
 import { inBackground } from '../../client/connection/inBackground.ts';
 import { learnTopic, type WrittenMessage } from './lesson.ts';
 
 /** More than any lesson needs. */
 const maxMessages = 1_000;
+/** About three lines of the side bar. */
+const maxPreviewColumns = 100;
 
 export class WrittenMessages {
   #all: readonly WrittenMessage[] = [];
@@ -52,10 +55,15 @@ export class WrittenMessages {
       { ranges },
       {
         onRecords: (records) => {
-          const written = records.map(({ partition, offset, key }) => ({
+          const written = records.map(({ partition, offset, key, value, headers }) => ({
             partition,
             offset,
             key: key === null ? null : Buffer.from(key).toString('utf8'),
+            value: value && preview(value),
+            headers: truncateToWidth(
+              headers.map((header) => `${header.key}: ${header.value && preview(header.value)}`).join('\n'),
+              maxPreviewColumns,
+            ),
           }));
           const others = written.filter(({ key }) => !this.#ignoredKeys.delete(key ?? ''));
           this.#all = [...this.#all, ...others].slice(0, maxMessages);
@@ -72,4 +80,10 @@ export class WrittenMessages {
     this.#all = [];
     this.#ignoredKeys.clear();
   }
+}
+
+/** Decodes only the start, because a value can be large. A character has at most 4 bytes. */
+function preview(bytes: Uint8Array): string {
+  const start = Buffer.from(bytes.subarray(0, 4 * maxPreviewColumns));
+  return truncateToWidth(start.toString('utf8'), maxPreviewColumns);
 }

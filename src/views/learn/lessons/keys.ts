@@ -57,11 +57,16 @@ function sameKey(l10n: Localizer): LessonStep {
       }
       const offsets = written.map(({ offset }) => offset).join(', ');
       const text = l10n.t(
-        'All of them are in partition {0}, in this order: offsets {1}.',
+        'All of them are in partition {0}, in this order: offsets {1}. The first message has these parts:',
         first.partition,
         offsets,
       );
-      return { kind: 'completed', text };
+      const parts = [
+        { label: l10n.t('Key'), text: String(first.key) },
+        { label: l10n.t('Value'), text: first.value ?? l10n.t('tombstone') },
+        { label: l10n.t('Headers'), text: first.headers || l10n.t('none') },
+      ];
+      return { kind: 'completed', text, parts };
     },
   };
 }

@@ -147,6 +147,16 @@ describe('lesson checks', () => {
     );
   });
 
+  it('shows the parts of the message that was read, also without a value or headers', () => {
+    const written = [0, 1, 2].map((offset) => ({ key: 'order-17', partition: 0, offset, value: null }));
+    const status = keysLesson(englishLocalizer).steps[0]?.check(createHistory([{}, { written }]));
+    assert.deepEqual(status?.kind === 'completed' && status.parts, [
+      { label: 'Key', text: 'order-17' },
+      { label: 'Value', text: 'tombstone' },
+      { label: 'Headers', text: 'none' },
+    ]);
+  });
+
   it("reports a key's own partition, also if the user selected another one", () => {
     for (const partition of [0, 1, 2]) {
       const history = createHistory([{}, { written: [{ key: 'anna', partition, offset: 0 }] }]);

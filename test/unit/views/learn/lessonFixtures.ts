@@ -10,6 +10,7 @@ import {
   learnGroup,
   learnTopic,
   type StepHistory,
+  type WrittenMessage,
 } from '../../../../src/views/learn/lesson.ts';
 import { withProgress } from '../dashboard/withProgress.ts';
 
@@ -31,7 +32,7 @@ export interface SnapshotOptions {
   readonly nodes?: readonly NodeState[];
   readonly consumers?: LessonSnapshot['consumers'];
   readonly consumerRates?: readonly number[];
-  readonly written?: LessonSnapshot['written'];
+  readonly written?: readonly (Omit<WrittenMessage, 'value' | 'headers'> & Partial<WrittenMessage>)[];
   readonly shown?: LessonSnapshot['shown'];
   readonly otherTopics?: readonly string[];
 }
@@ -72,7 +73,7 @@ export function createSnapshot(options: SnapshotOptions): LessonSnapshot {
     consumers: options.consumers ?? [],
     consumerRates: options.consumerRates ?? [],
     clients: [],
-    written: options.written ?? [],
+    written: (options.written ?? []).map((message) => ({ value: '', headers: '', ...message })),
     shown: options.shown ?? {},
   };
 }

@@ -41,8 +41,8 @@ describe('LessonRun', () => {
     assert.equal(run.update(snapshotAt(3, 18), []), undefined);
     run.update(snapshotAt(4, 19), []);
     assert.deepEqual(run.done, [
-      { task: 'Send 3.', result: '4 came.' },
-      { task: 'Send 5.', result: '5 came.' },
+      { task: 'Send 3.', result: '4 came.', parts: [] },
+      { task: 'Send 5.', result: '5 came.', parts: [] },
     ]);
     assert.equal(run.currentStep, undefined);
     assert.equal(run.update(snapshotAt(5, 99), []), undefined);
