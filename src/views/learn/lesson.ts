@@ -4,7 +4,7 @@
  */
 
 import type { ClusterEvent, NodeStatus } from '../../cluster/server/control.ts';
-import type { RecordHeader } from '../../formats/protocol/records.ts';
+import type { MessageToSend } from '../../formats/messages/message.ts';
 import type { ClusterSnapshot } from '../../services/clusters/live/clusterSnapshot.ts';
 import type { CommandId } from '../commands/table.ts';
 import type { DashboardViewId } from '../dashboard/dashboardProtocol.ts';
@@ -148,7 +148,7 @@ export interface LessonOperations {
 export interface OrderEvent {
   readonly key: string;
   readonly event: string;
-  readonly headers?: readonly RecordHeader[];
+  readonly headers?: MessageToSend['headers'];
 }
 
 export interface DashboardTarget {

@@ -1,7 +1,7 @@
 /** Tests the collected messages, and that a closed lesson leaves no reader behind. */
 import assert from 'node:assert/strict';
 import type { ClusterService, Reading } from '../../../../src/client/clusterService.ts';
-import type { StoredRecord } from '../../../../src/client/model.ts';
+import type { StoredRecord } from '../../../../src/formats/messages/message.ts';
 import { WrittenMessages } from '../../../../src/views/learn/writtenMessages.ts';
 
 describe('WrittenMessages', () => {
