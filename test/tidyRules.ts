@@ -130,6 +130,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'client',
     'cluster/diagnosis',
     'formats/messages',
+    'formats/naming',
   ],
   package: [
     'services/project',

@@ -105,7 +105,7 @@ describe('lessons', function () {
     const dashboard = dashboardFrame(page);
     await currentStep().getByText('Raise the speed').waitFor();
     await dashboard.getByRole('combobox', { name: 'Messages per second' }).first().click();
-    await dashboard.getByRole('option', { name: /^50\b/ }).click();
+    await dashboard.getByRole('option', { name: /\b50\b/ }).click();
     await currentStep().getByText('This step ends at 30.').waitFor();
     await dashboard.getByRole('combobox', { name: 'Messages per second' }).first().click();
     await dashboard.getByRole('option', { name: '200' }).click();
@@ -185,9 +185,16 @@ describe('lessons', function () {
     await page.keyboard.type('accepted');
     await acceptTopic();
     await waitForSteps(2);
+    const name = (await learn.getByRole('term').allInnerTexts()).join('.');
+    assert.match(name, /^\w+\.\w+\.event\.accepted\.v1$/);
+    await learn.getByText('cmd: a request to act').waitFor();
+    await assertAccessible(learn, 'the segments of a name');
     await click(currentStep().getByRole('button'));
     await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
     await waitForSteps(3);
+    await learn
+      .locator('.result', { hasText: `For prod.${name}, the linter would report: "prod" is` })
+      .waitFor();
   });
 
   it('expands a collapsed lesson with the command that opens the lessons', async () => {

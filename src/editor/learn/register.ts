@@ -6,8 +6,8 @@ import type { Activities } from '../../services/clusters/live/activities.ts';
 import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
 import type { DashboardViewState } from '../../views/dashboard/dashboardViewState.ts';
 import type { PracticePool } from '../../views/dashboard/groups/practicePool.ts';
-import type { TopicNameRules } from '../../views/dashboard/publish/inspectDraft.ts';
 import { LessonController } from '../../views/learn/lessonController.ts';
+import type { LessonNameRules } from '../../views/learn/lessons/names.ts';
 import { allLessons } from '../../views/learn/lessons.ts';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
 import { runCommand } from '../commands/runCommand.ts';
@@ -19,7 +19,7 @@ export interface LearnDependencies {
   readonly practice: PracticePool;
   readonly activities: Activities;
   readonly dashboardState: DashboardViewState;
-  readonly rules: TopicNameRules;
+  readonly rules: LessonNameRules;
   topicsChanged(): Promise<unknown>;
 }
 

@@ -11,6 +11,7 @@ import { clusterUsesConvention } from '../../formats/naming/conventionUse.ts';
 import { withQualifier } from '../../formats/naming/suggestionIndex.ts';
 import type { TopicNameProblem } from '../../views/dashboard/dashboardProtocol.ts';
 import type { TopicNameRules } from '../../views/dashboard/publish/inspectDraft.ts';
+import type { LessonNameRules } from '../../views/learn/lessons/names.ts';
 import type { NameRules } from '../../views/sidebar/nameChoices.ts';
 import { NamingWarningCache } from '../../views/sidebar/namingWarningCache.ts';
 import type { NamingWarning } from '../../views/sidebar/topicItems.ts';
@@ -70,8 +71,9 @@ export class TopicNaming implements TopicNameRules, vscode.Disposable {
   }
 
   /** The lesson teaches the convention, also in a project that does not follow it. */
-  getLessonRules(): TopicNameRules {
+  getLessonRules(): LessonNameRules {
     return {
+      getConvention: () => this.#conventions.get(),
       check: (name, existing) => this.#summarize(name, existing, this.#conventions.check(name, existing)),
       validateCreation: (name, existing) => this.validateCreation(name, existing),
     };

@@ -1,6 +1,8 @@
 /** Lesson 10: a topic name should show who owns the topic and what it contains. */
 import type { Localizer } from '../../../base/localizer.ts';
+import type { NamingConvention } from '../../../formats/naming/convention.ts';
 import type { TopicNameRules } from '../../dashboard/publish/inspectDraft.ts';
+import { explainEnvironment, explainSegments } from '../explainName.ts';
 import {
   type Lesson,
   type LessonAction,
@@ -11,13 +13,17 @@ import {
   type StepStatus,
 } from '../lesson.ts';
 
-export function namesLesson(l10n: Localizer, rules: TopicNameRules): Lesson {
+export interface LessonNameRules extends TopicNameRules {
+  getConvention(): NamingConvention;
+}
+
+export function namesLesson(l10n: Localizer, rules: LessonNameRules): Lesson {
   return {
     id: 'names',
     title: l10n.t('Topic names'),
     minutes: 2,
     view: lessonViews.cluster,
-    steps: [poorName(l10n, rules), goodName(l10n, rules), deletePoorlyNamed(l10n)],
+    steps: [poorName(l10n, rules), goodName(l10n, rules), deletePoorlyNamed(l10n, rules)],
     why: {
       question: l10n.t('Why does a name end with a version?'),
       answer: l10n.t('Messages in a new format can then go to a new topic while the old topic stays in use.'),
@@ -29,7 +35,7 @@ export function namesLesson(l10n: Localizer, rules: TopicNameRules): Lesson {
   };
 }
 
-function poorName(l10n: Localizer, rules: TopicNameRules): LessonStep {
+function poorName(l10n: Localizer, rules: LessonNameRules): LessonStep {
   return {
     task: ({ start }) => l10n.t('Create a topic with the name {0}.', unusedPoorName(start)),
     action: ({ start }) => createTopicAction(l10n, unusedPoorName(start)),
@@ -46,7 +52,7 @@ function poorName(l10n: Localizer, rules: TopicNameRules): LessonStep {
   };
 }
 
-function goodName(l10n: Localizer, rules: TopicNameRules): LessonStep {
+function goodName(l10n: Localizer, rules: LessonNameRules): LessonStep {
   return {
     task: () => l10n.t('Create another topic with the suggested name.'),
     action: ({ before }) =>
@@ -55,11 +61,12 @@ function goodName(l10n: Localizer, rules: TopicNameRules): LessonStep {
         rules.check(poorTopic, topicNames(before))?.suggestion ?? 'shop.payment.event.created.v1',
       ),
     check: (history): StepStatus => {
-      const created = topicNames(history.now).filter((name) => !topicNames(history.before).includes(name));
+      const created = listCreated(history.before, history.now);
       const good = created.find((name) => rules.check(name, []) === null);
       if (good !== undefined) {
-        const text = l10n.t('The name {0} shows who owns the topic and what it contains.', good);
-        return { kind: 'completed', text, createdTopic: good };
+        const text = l10n.t('The name shows who owns the topic and what it contains.');
+        const parts = explainSegments(good, rules.getConvention(), l10n);
+        return { kind: 'completed', text, parts, createdTopic: good };
       }
       const [poor] = created;
       const missing =
@@ -71,7 +78,7 @@ function goodName(l10n: Localizer, rules: TopicNameRules): LessonStep {
   };
 }
 
-function deletePoorlyNamed(l10n: Localizer): LessonStep {
+function deletePoorlyNamed(l10n: Localizer, rules: LessonNameRules): LessonStep {
   return {
     task: (history) => l10n.t('Delete the topic {0}.', poorlyNamedTopic(history) ?? poorTopic),
     action: (history) => ({
@@ -80,9 +87,15 @@ function deletePoorlyNamed(l10n: Localizer): LessonStep {
     }),
     check: (history): StepStatus => {
       const name = poorlyNamedTopic(history);
-      return name === undefined || !topicNames(history.now).includes(name)
-        ? { kind: 'completed', text: l10n.t('Kafka cannot rename a topic, so start with a good name.') }
-        : { kind: 'waiting', missing: l10n.t('The topic {0} still exists.', name) };
+      if (name !== undefined && topicNames(history.now).includes(name)) {
+        return { kind: 'waiting', missing: l10n.t('The topic {0} still exists.', name) };
+      }
+      const good = listCreated(history.start, history.before).find(
+        (topic) => rules.check(topic, []) === null,
+      );
+      const environment = good && explainEnvironment(good, rules.getConvention(), l10n);
+      const text = l10n.t('Kafka cannot rename a topic, so start with a good name.');
+      return { kind: 'completed', text: environment ? `${text} ${environment}` : text };
     },
   };
 }
@@ -105,6 +118,11 @@ function unusedPoorName(snapshot: LessonSnapshot): string {
     if (!taken.includes(name)) return name;
     name = `${poorTopic}${number}`;
   }
+}
+
+function listCreated(earlier: LessonSnapshot, later: LessonSnapshot): readonly string[] {
+  const existing = new Set(topicNames(earlier));
+  return topicNames(later).filter((name) => !existing.has(name));
 }
 
 function topicNames({ reading }: LessonSnapshot): readonly string[] {

@@ -11,16 +11,15 @@ import { Activities } from '../../../../src/services/clusters/live/activities.ts
 import { LiveCluster } from '../../../../src/services/clusters/live/liveCluster.ts';
 import { DashboardViewState } from '../../../../src/views/dashboard/dashboardViewState.ts';
 import { PracticePool } from '../../../../src/views/dashboard/groups/practicePool.ts';
-import type { TopicNameRules } from '../../../../src/views/dashboard/publish/inspectDraft.ts';
 import { learnGroup, learnTopic } from '../../../../src/views/learn/lesson.ts';
 import { LessonController } from '../../../../src/views/learn/lessonController.ts';
 import { allLessons } from '../../../../src/views/learn/lessons.ts';
 import { eventually } from '../../../conformance/support.ts';
+import { lenientRules } from '../../../unit/views/learn/lessonFixtures.ts';
 import { createInlineWorker } from '../../services/clusters/embedded/testWindow.ts';
 
 const stepTimeoutMs = 60_000;
 const checkIntervalMs = 1_000;
-const rules: TopicNameRules = { check: () => null, validateCreation: () => undefined };
 
 export class Learner {
   readonly service: ClusterClient;
@@ -82,7 +81,7 @@ export class Learner {
         }),
       topicsChanged: () => this.#live.refresh(),
       l10n: englishLocalizer,
-      lessons: allLessons(englishLocalizer, rules),
+      lessons: allLessons(englishLocalizer, lenientRules),
       globalState: storage,
       workspaceState: storage,
       connection: () => connection,

@@ -342,7 +342,8 @@ async function names(learner: Learner): Promise<void> {
   await service.createTopic({ name: 'payments', partitions: 1, replicationFactor: 1 });
   await learner.result(1, /accepts this name/);
   await service.createTopic({ name: goodName, partitions: 1, replicationFactor: 1 });
-  await learner.result(2, new RegExp(goodName));
+  await learner.result(2, /who owns the topic/);
+  assert.equal(learner.controller.run?.done[1]?.parts.map(({ label }) => label).join('.'), goodName);
   await deletePracticeTopics(service, ['payments']);
   await learner.result(3, /cannot rename/);
   await delay(laterMs);

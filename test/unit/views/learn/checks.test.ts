@@ -15,7 +15,13 @@ import { namesLesson } from '../../../../src/views/learn/lessons/names.ts';
 import { partitionsLesson } from '../../../../src/views/learn/lessons/partitions.ts';
 import { resumingLesson } from '../../../../src/views/learn/lessons/resuming.ts';
 import { sharingLesson } from '../../../../src/views/learn/lessons/sharing.ts';
-import { createHistory, createSnapshot, runCheck, type SnapshotOptions } from './lessonFixtures.ts';
+import {
+  createHistory,
+  createSnapshot,
+  lenientRules,
+  runCheck,
+  type SnapshotOptions,
+} from './lessonFixtures.ts';
 
 const killed = (nodeId: number, at: number) =>
   ({ type: 'nodeAction', at, request: { type: 'killNode', nodeId } }) as const;
@@ -399,8 +405,7 @@ describe('lesson checks', () => {
   });
 
   it('never tells the user to delete a topic that existed before the lesson', () => {
-    const rules = { check: () => null, validateCreation: () => undefined };
-    const lesson = namesLesson(englishLocalizer, rules);
+    const lesson = namesLesson(englishLocalizer, lenientRules);
     const start = createHistory([{ otherTopics: ['payments'] }]);
     assert.equal(lesson.steps[0]?.task(start), 'Create a topic with the name payments2.');
     const later = { ...createHistory([{ otherTopics: ['payments', 'payments2'] }]), start: start.now };

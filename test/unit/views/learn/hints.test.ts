@@ -3,9 +3,9 @@ import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { learnTopic } from '../../../../src/views/learn/lesson.ts';
 import { allLessons } from '../../../../src/views/learn/lessons.ts';
-import { createHistory, runCheck, type SnapshotOptions } from './lessonFixtures.ts';
+import { createHistory, lenientRules, runCheck, type SnapshotOptions } from './lessonFixtures.ts';
 
-const lessons = allLessons(englishLocalizer, { check: () => null, validateCreation: () => undefined });
+const lessons = allLessons(englishLocalizer, lenientRules);
 const one = { a: [0] };
 
 function check(lesson: number, step: number, ...states: readonly SnapshotOptions[]): string {

@@ -4,6 +4,7 @@
  */
 import type { GroupDetail } from '../../../../src/client/model.ts';
 import type { ClusterEvent, NodeState } from '../../../../src/cluster/server/control.ts';
+import { defaultConvention } from '../../../../src/formats/naming/convention.ts';
 import {
   type Lesson,
   type LessonSnapshot,
@@ -12,6 +13,7 @@ import {
   type StepHistory,
   type WrittenMessage,
 } from '../../../../src/views/learn/lesson.ts';
+import type { LessonNameRules } from '../../../../src/views/learn/lessons/names.ts';
 import { withProgress } from '../dashboard/withProgress.ts';
 
 export interface SnapshotOptions {
@@ -36,6 +38,13 @@ export interface SnapshotOptions {
   readonly shown?: LessonSnapshot['shown'];
   readonly otherTopics?: readonly string[];
 }
+
+/** Rules that accept every name. */
+export const lenientRules: LessonNameRules = {
+  check: () => null,
+  validateCreation: () => undefined,
+  getConvention: () => defaultConvention,
+};
 
 const brokers = [1, 2, 3];
 
