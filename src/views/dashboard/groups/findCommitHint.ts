@@ -35,9 +35,10 @@ export function findCommitHint(
   return describeHint({ family: batch.family, clientId: owner?.clientId, groupId }, l10n);
 }
 
-/** More commits do not help a group that fails or is paused. */
+/** More commits do not help a group that fails, is paused or has lost its coordinator. */
 function mayBeWorking(progress: GroupProgress): boolean {
   if (needsAttention(progress) || isPaused(progress)) return false;
+  if (progress.fact?.type === 'notReconnected') return false;
   return progress.status === 'reading' || progress.status === 'not-committing';
 }
 

@@ -34,6 +34,10 @@ describe('findCommitHint', () => {
     assert.equal(findHint({}, { committed: [0, 1] }), undefined);
   });
 
+  it('has no hint while the consumer has not reconnected after the failure of a broker', () => {
+    assert.equal(findHint({ isFine: false, fact: { type: 'notReconnected' } }), undefined);
+  });
+
   it('has no hint without a received batch', () => {
     assert.equal(findHint({}, { received: [1, 0] }), undefined);
     assert.equal(findHint({}, { received: undefined }), undefined);
