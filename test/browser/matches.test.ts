@@ -69,6 +69,30 @@ describe('the matches of a search in Messages', () => {
     }
   });
 
+  it('selects only the value with Select All, and copies the lines that are not rendered too', async () => {
+    const { page } = cluster;
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+    const code = page.locator('.code');
+    const isOnlyValueSelected = () =>
+      code.evaluate((element) => {
+        const range = getSelection()?.getRangeAt(0);
+        return range?.collapsed === false && element.contains(range.commonAncestorContainer);
+      });
+    await code.press('ControlOrMeta+a');
+    await waitForEqual(isOnlyValueSelected, true);
+    // VS Code's menu and key binding run this command.
+    await page.evaluate(() => document.execCommand('selectAll'));
+    await waitForEqual(isOnlyValueSelected, true);
+    await code.press('Home');
+    await code.getByText('stops').waitFor();
+    await code.press('ControlOrMeta+c');
+    const readClipboard = () => page.evaluate(() => navigator.clipboard.readText());
+    await waitForEqual(async () => (await readClipboard()).match(/"depot"/g)?.length, 30_000);
+    await code.getByText('central').first().selectText();
+    await code.press('ControlOrMeta+c');
+    await waitForEqual(readClipboard, '"central"');
+  });
+
   it('searches only the open message with Ctrl+F, until Escape', async () => {
     const { page } = cluster;
     await page.locator('.code').press('Control+f');

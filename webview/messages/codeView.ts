@@ -49,6 +49,8 @@ interface CodeInput {
   readonly label: string;
   readonly count: number;
   readonly line: (index: number) => TemplateResult;
+  /** Copies the whole value. The browser would copy only the rendered lines. */
+  readonly copyAll: () => void;
 }
 
 export class CodeView {
@@ -59,11 +61,12 @@ export class CodeView {
   readonly #firstVisibleIndex: Signal<number> = signal(0);
   readonly #visibleCount: Signal<number> = signal(40);
   readonly #element: Ref<HTMLElement> = createRef();
+  readonly #content: Ref<HTMLElement> = createRef();
   #resizeObserver: ResizeObserver | undefined;
   #revealedIndex: number | undefined;
   #heightPx = 0;
 
-  template({ label, count, line }: CodeInput): TemplateResult {
+  template({ label, count, line, copyAll }: CodeInput): TemplateResult {
     const first = Math.max(0, Math.min(this.#firstVisibleIndex.value, count - 1) - overscanLines);
     const last = Math.min(count, this.#firstVisibleIndex.value + this.#visibleCount.value + overscanLines);
     const renderedLines = Array.from({ length: Math.max(0, last - first) }, (_, index) =>
@@ -77,9 +80,10 @@ export class CodeView {
       ${ref(this.#element)}
       ${ref((element) => this.#observe(element))}
       @scroll=${() => this.#measure()}
+      @copy=${(event: Event) => this.#onCopy(event, copyAll)}
     >
       <div class="character-ruler" ${ref(this.#ruler)}></div>
-      <div class="all" ${inlineStyle({ height: `${count * lineHeight}px` })}>
+      <div class="all" ${ref(this.#content)} ${inlineStyle({ height: `${count * lineHeight}px` })}>
         <div class="part" ${inlineStyle({ transform: `translateY(${first * lineHeight}px)` })}>${renderedLines}</div>
       </div>
     </div>`;
@@ -98,6 +102,25 @@ export class CodeView {
   reveal(index: number): void {
     this.#revealedIndex = index;
     requestAnimationFrame(() => this.#scrollToRevealed());
+  }
+
+  /** Select All starts a selection on the body, whether it comes from the key or from VS Code's menu. */
+  readonly #onSelectStart = (event: Event): void => {
+    const content = this.#content.value;
+    if (event.target !== document.body || content === undefined) return;
+    if (!this.#element.value?.contains(document.activeElement)) return;
+    event.preventDefault();
+    // The lines are replaced during scrolling. A selection of their container remains.
+    getSelection()?.selectAllChildren(content);
+  };
+
+  #onCopy(event: Event, copyAll: () => void): void {
+    const selection = getSelection();
+    const content = this.#content.value;
+    if (selection?.type !== 'Range' || selection.anchorNode !== content || selection.focusNode !== content)
+      return;
+    event.preventDefault();
+    copyAll();
   }
 
   #scrollToRevealed(): void {
@@ -126,9 +149,11 @@ export class CodeView {
     if (element === undefined) {
       this.#resizeObserver?.disconnect();
       this.#resizeObserver = undefined;
+      document.removeEventListener('selectstart', this.#onSelectStart);
     } else if (this.#resizeObserver === undefined) {
       this.#resizeObserver = new ResizeObserver(() => this.#onResize(element));
       this.#resizeObserver.observe(element);
+      document.addEventListener('selectstart', this.#onSelectStart);
     }
   }
 

@@ -10,7 +10,7 @@ import { countHexLines, fitBytesPerLine, formatHexLine } from './hexLines.ts';
 import { locateTokens } from './locateTokens.ts';
 import { markFields } from './markFields.ts';
 import { listMatches, type MarkedText, markText } from './matchMarks.ts';
-import { addColumn } from './messagesActions.ts';
+import { addColumn, copySelected } from './messagesActions.ts';
 import { currentMatch, matchStep, type ValueFormat } from './messagesState.ts';
 import { createOffsetRestorer, movePayloadFirst } from './movePayloadFirst.ts';
 import { getUnitLength, type Token } from './token.ts';
@@ -19,6 +19,7 @@ import { prettyLines, rawLines, type ValueLine } from './valueLines.ts';
 import { wrapLines } from './wrapLines.ts';
 
 const codeView = new CodeView();
+const copyAll = (): void => copySelected('value');
 
 interface PreparedValue {
   readonly detail: RecordDetail;
@@ -77,6 +78,7 @@ export function renderValueView(
       label: l10n.t('Value'),
       count: countHexLines(bytes, bytesPerLine),
       line: (index) => renderHexLine(bytes, index, bytesPerLine),
+      copyAll,
     });
   }
   const { lines, count } = current.lineBuffer;
@@ -86,6 +88,7 @@ export function renderValueView(
     label: l10n.t('Value'),
     count: count.value,
     line: (index) => renderLine(lines[index], text, matches),
+    copyAll,
   });
 }
 
