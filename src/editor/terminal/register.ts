@@ -1,4 +1,4 @@
-/** Provides the `eddy` command in the editor's terminals and tasks, and keeps its launchers up to date. */
+/** Provides the `eddy` command in terminals and shell tasks, and keeps its launchers up to date. */
 import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import * as vscode from 'vscode';
