@@ -80,6 +80,8 @@ let running:
 
 /** Runs synchronously, unless the window has just become a workspace. */
 export async function activate(context: vscode.ExtensionContext): Promise<void> {
+  // The log is never disposed of. VS Code disposes of the subscriptions while `deactivate` still runs, and a
+  // write to a closed channel throws. The channel ends with the extension host.
   const log = vscode.window.createOutputChannel('Eddy', { log: true });
   const storage = createWindowStorage(context, log);
   const previousFiles = storage.open();
@@ -149,10 +151,11 @@ function createServices(context: vscode.ExtensionContext, files: WindowFiles, lo
     flowCode,
     l10n: vsCodeDialogs.l10n,
   });
-  const disposables = { log, local, clusters, live, findings, topics, conventions, names, naming, explorer };
+  const disposables = { local, clusters, live, findings, topics, conventions, names, naming, explorer };
   context.subscriptions.push(lensPacer, liveFlow, sendFollower, ...Object.values(disposables));
   return {
     ...disposables,
+    log,
     files,
     lensPacer,
     treePanes,

@@ -32,8 +32,9 @@ exports.activate = async ({ subscriptions, storageUri }) => {
   const code = vscode.Uri.joinPath(folder, openFile);
   await vscode.window.showTextDocument(code, { viewColumn: vscode.ViewColumn.One, preview: false });
   await vscode.commands.executeCommand('eddy.cluster.start');
+  // The log is never disposed of, because a service still writes to it while it stops.
   const log = vscode.window.createOutputChannel('Eddy Sample');
-  subscriptions.push(log, ...services.map((service) => runService(service, log)));
+  subscriptions.push(...services.map((service) => runService(service, log)));
   if (topic !== undefined) await vscode.commands.executeCommand('eddy.topic.reveal', topic);
   await vscode.commands.executeCommand('eddy.panel.open', { view: 'flow' });
 };

@@ -98,6 +98,8 @@ function needsConnection(type: TargetType | undefined): type is ConnectedTarget 
 }
 
 async function showFailure({ clusters: { remote }, log }: CommandHost, error: unknown): Promise<void> {
+  // When the window closes, VS Code rejects its pending calls, such as an open dialog, with this error.
+  if (error instanceof Error && error.name === 'Canceled') return;
   const { name, message } = toKafkaError(error);
   const cannotConnect =
     error instanceof RegistryError && ['unreachable', 'unauthorized'].includes(error.failure);

@@ -78,6 +78,7 @@ export const window = withStubs({
   activeTextEditor: undefined,
   visibleTextEditors: [],
   tabGroups: withStubs({ all: [] }),
+  createOutputChannel: (): object => stub,
   createTreeView(id: string, options: { readonly treeDataProvider: TreeProvider }) {
     treeProviders.set(id, options.treeDataProvider);
     return withStubs({ visible: user.hasSideBarOpen });

@@ -15,6 +15,7 @@ import {
   resetUser,
   stub,
   user,
+  window,
   withStubs,
   workspace,
 } from '../fakeVscode.ts';
@@ -42,6 +43,7 @@ function selectCluster(overrides: object = {}, readOnly = false): void {
 
 describe('commands of the extension', () => {
   const subscriptions: Disposable[] = [];
+  const log = withStubs({ dispose() {} });
   let storage: string;
 
   before(async () => {
@@ -49,6 +51,7 @@ describe('commands of the extension', () => {
     const state = withStubs({ get: (_key: string, fallback: unknown) => fallback });
     const storageUri = { fsPath: storage };
     const context = { subscriptions, storageUri, globalStorageUri: storageUri, secrets: stub };
+    mock.method(window, 'createOutputChannel', () => log);
     await activate(withStubs({ ...context, workspaceState: state, globalState: state }) as never);
   });
 
@@ -59,6 +62,11 @@ describe('commands of the extension', () => {
     await deactivate();
     for (const subscription of subscriptions) subscription.dispose();
     rmSync(storage, { recursive: true });
+  });
+
+  // VS Code disposes of the subscriptions while `deactivate` still runs, and a closed channel throws.
+  it('keeps the log open while the cluster stops', () => {
+    assert.ok(!subscriptions.includes(log));
   });
 
   it('registers exactly the commands of the table', () => {
@@ -174,6 +182,15 @@ describe('commands of the extension', () => {
     await commands.executeCommand('eddy.group.delete', { group: 'billing' });
     assert.deepEqual(user.messages, ['error: No coordinator. (NETWORK)']);
     assert.equal(refresh.mock.callCount(), 1);
+  });
+
+  it('reports no error if the window closes while a dialog is open', async () => {
+    const cancellation = Object.assign(new Error('Canceled'), { name: 'Canceled' });
+    mock.method(window, 'showWarningMessage', () => Promise.reject(cancellation));
+    mock.method(Explorer.prototype, 'refresh', async () => {});
+    selectCluster();
+    await commands.executeCommand('eddy.topic.delete', { topic: 'orders' });
+    assert.deepEqual(user.messages, []);
   });
 
   it('warns if the cluster has no schema registry', async () => {
