@@ -1,4 +1,5 @@
 /** The result of executing a plan, and its text for the user. */
+import { formatLimitedList } from '../base/formatLimitedList.ts';
 import { englishLocalizer, type LocalizableText, type Localizer } from '../base/localizer.ts';
 import type { TopicPartition } from '../base/topicPartition.ts';
 import { formatPartition } from '../cluster/diagnosis/clusterState.ts';
@@ -35,9 +36,6 @@ export class LeaderlessError extends KafkaError {
     this.text = text;
   }
 }
-
-/** Further names are only counted. */
-const maxListedNames = 10;
 
 export function toActionResult(
   completed: readonly string[],
@@ -98,7 +96,5 @@ export function formatNameList(
 ): string {
   const { compare } = new Intl.Collator('en', { numeric: true });
   const sorted = names.toSorted((a, b) => Number(isListedLast(a)) - Number(isListedLast(b)) || compare(a, b));
-  const listed = sorted.slice(0, maxListedNames).join(', ');
-  if (names.length <= maxListedNames) return listed;
-  return l10n.t('{0} and {1} more', listed, names.length - maxListedNames);
+  return formatLimitedList(sorted, l10n);
 }

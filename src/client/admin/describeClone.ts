@@ -1,4 +1,5 @@
 /** The texts for the plan and the result of cloning a topic. */
+import { formatLimitedList } from '../../base/formatLimitedList.ts';
 import { formatSize } from '../../base/formatSize.ts';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { SpaceShortage } from './cloneSpace.ts';
@@ -15,7 +16,11 @@ export function describeClonePlan(plan: ClonePlan, l10n: FormattingLocalizer): r
   if (failure !== undefined) {
     const partitions = plan.unavailable.map(({ partition }) => partition).sort((left, right) => left - right);
     paragraphs.push(
-      l10n.t('Partitions that cannot be copied: {0}. {1}', formatList(partitions), failure.error.message),
+      l10n.t(
+        'Partitions that cannot be copied: {0}. {1}',
+        formatList(partitions, l10n),
+        failure.error.message,
+      ),
     );
   }
   if (plan.keptIds !== undefined) {
@@ -25,6 +30,7 @@ export function describeClonePlan(plan: ClonePlan, l10n: FormattingLocalizer): r
   if (plan.missingSchemas.length > 0) {
     const subjects = formatList(
       plan.missingSchemas.flatMap(({ referenceSubjects, subject }) => [...referenceSubjects, subject]),
+      l10n,
     );
     paragraphs.push(
       l10n.t('Eddy registers the missing schemas in {0}. They remain if you delete the copy.', subjects),
@@ -53,9 +59,9 @@ function describeShortage(shortage: SpaceShortage, l10n: FormattingLocalizer): s
 function* describeConfigs(plan: ClonePlan, l10n: FormattingLocalizer): Generator<string> {
   if (!plan.hasSourceConfigs)
     yield l10n.t('Eddy cannot copy the configs without the DescribeConfigs permission on the source topic.');
-  const omitted = formatConfigs(plan.omittedConfigs);
+  const omitted = formatConfigs(plan.omittedConfigs, l10n);
   if (omitted !== '') yield l10n.t('The target rejects these configs, so the copy omits them: {0}.', omitted);
-  const changed = formatConfigs(plan.changedConfigs);
+  const changed = formatConfigs(plan.changedConfigs, l10n);
   if (changed !== '')
     yield l10n.t('The copy gets {0}. Otherwise, it could delete or reject copied messages.', changed);
 }
@@ -67,7 +73,7 @@ export function describeCloneResult(
 ): { readonly severity: 'status' | 'info' | 'warning'; readonly text: string } {
   const sentences = [describeOutcome(result, topic, l10n)];
   if (result.registeredSubjects.length > 0)
-    sentences.push(l10n.t('Schemas were registered in {0}.', formatList(result.registeredSubjects)));
+    sentences.push(l10n.t('Schemas were registered in {0}.', formatList(result.registeredSubjects, l10n)));
   if (result.kind === 'notCreated') return { severity: 'warning', text: sentences.join(' ') };
   const hasProblem = result.kind === 'partial' || result.warnings.length > 0;
   if (hasProblem) return { severity: 'warning', text: [...sentences, ...result.warnings].join(' ') };
@@ -81,7 +87,7 @@ function describeOutcome(result: CloneResult, topic: string, l10n: FormattingLoc
   const sentences = [l10n.t('The copy is incomplete.'), count];
   if (result.kind !== 'partial') return sentences.join(' ');
   if (result.incompletePartitions.length > 0)
-    sentences.push(l10n.t('Incomplete partitions: {0}.', formatList(result.incompletePartitions)));
+    sentences.push(l10n.t('Incomplete partitions: {0}.', formatList(result.incompletePartitions, l10n)));
   return [...sentences, ...result.reasons].join(' ');
 }
 
@@ -96,12 +102,13 @@ function describeKeptIds(reason: NonNullable<ClonePlan['keptIds']>, l10n: Format
   }
 }
 
-function formatConfigs(configs: Readonly<Record<string, string>>): string {
-  return formatList(Object.entries(configs).map(([name, value]) => `${name}=${value}`));
+function formatConfigs(configs: Readonly<Record<string, string>>, l10n: FormattingLocalizer): string {
+  return formatList(
+    Object.entries(configs).map(([name, value]) => `${name}=${value}`),
+    l10n,
+  );
 }
 
-function formatList(items: readonly (string | number)[]): string {
-  const distinct = [...new Set(items)];
-  const listed = distinct.slice(0, maxListedItems).join(', ');
-  return distinct.length > maxListedItems ? `${listed} (+${distinct.length - maxListedItems})` : listed;
+function formatList(items: readonly (string | number)[], l10n: FormattingLocalizer): string {
+  return formatLimitedList([...new Set(items)], l10n, { maxItems: maxListedItems });
 }

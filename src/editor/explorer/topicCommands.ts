@@ -5,6 +5,7 @@
 
 import * as vscode from 'vscode';
 import type { WorkspaceModel } from '../../analysis/workspace/model/workspaceModel.ts';
+import { formatLimitedList } from '../../base/formatLimitedList.ts';
 import { createFormattingLocalizer, type FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { describeClusterResult, prefixRemoteName } from '../../client/remoteName.ts';
 import { executeTopicDeletion, planTopicDeletion } from '../../services/admin/topicDeletion.ts';
@@ -118,7 +119,7 @@ async function deleteTopics(
   const question =
     others.length === 0 ? l10n.t('Delete topic {0}?', first) : l10n.t('Delete {0} topics?', names.length);
   const detail = [
-    ...(others.length === 0 ? [] : [names.join('\n')]),
+    ...(others.length === 0 ? [] : [formatLimitedList(names, l10n, { separator: '\n' })]),
     l10n.t('All messages are deleted as well. This cannot be undone.'),
   ].join('\n\n');
   const isConfirmed = isEmbedded

@@ -1,6 +1,8 @@
 /** The prompts between the plan of a rename and its edit. */
+
 import * as vscode from 'vscode';
 import { uniquePathSuffixes } from '../../analysis/workspace/model/services.ts';
+import { formatLimitedList } from '../../base/formatLimitedList.ts';
 import {
   describeEditGroup,
   describeOtherEnd,
@@ -25,14 +27,13 @@ const maxLineLength = 160;
 /** Returns false if the user cancels. */
 export async function confirmWarnings(warnings: readonly RenameWarning[]): Promise<boolean> {
   if (warnings.length === 0) return true;
-  const lines = warnings
-    .slice(0, maxListedWarnings)
-    .map((warning) => `${formatPlace(warning)}: ${describeWarning(warning, vscode.l10n)}`);
-  if (warnings.length > lines.length)
-    lines.push(vscode.l10n.t('Other places: {0}', warnings.length - lines.length));
+  const lines = warnings.map(
+    (warning) => `${formatPlace(warning)}: ${describeWarning(warning, vscode.l10n)}`,
+  );
+  const detail = formatLimitedList(lines, vscode.l10n, { separator: '\n', maxItems: maxListedWarnings });
   const choice = await vscode.window.showWarningMessage(
     vscode.l10n.t('These places may still use the old name after the rename. Check them yourself.'),
-    { modal: true, detail: lines.join('\n') },
+    { modal: true, detail },
     vscode.l10n.t('Preview the Changes'),
   );
   return choice !== undefined;

@@ -1,5 +1,7 @@
 /** The Apply Cluster File command. It lists the pending changes, and applies them after confirmation. */
+
 import * as vscode from 'vscode';
+import { formatLimitedList } from '../../base/formatLimitedList.ts';
 import { applyComparison } from '../../services/clusters/embedded/applyComparison.ts';
 import {
   compareClusterFile,
@@ -65,7 +67,10 @@ async function offerSeeds(
   const { seed = [] } = file.content;
   if (seed.length === 0) return;
   const question = vscode.l10n.t("Run this project's seed files on the attached cluster?");
-  const detail = vscode.l10n.t('Each run publishes the messages of {0} again.', seed.join(', '));
+  const detail = vscode.l10n.t(
+    'Each run publishes the messages of {0} again.',
+    formatLimitedList(seed, vscode.l10n),
+  );
   const run = vscode.l10n.t('Run Seed Files');
   if ((await vscode.window.showInformationMessage(question, { modal: true, detail }, run)) !== run) return;
   const { seedCluster } = await import('../../services/project/seedCluster.ts');

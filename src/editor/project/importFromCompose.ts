@@ -1,9 +1,12 @@
 /** The Import from Docker Compose command, which is the editor's form of `eddy init`. */
+
 import { relative } from 'node:path';
 import * as vscode from 'vscode';
+import { formatLimitedList } from '../../base/formatLimitedList.ts';
 import type { ImportReport } from '../../services/project/compose/describeImport.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
+import { showTextDocument } from '../common/openEditor.ts';
 import { withViewProgress } from '../common/progress.ts';
 import { loadForPrompt, pick } from '../common/quickInputs.ts';
 import { copyWithStatus, showNotice } from '../common/showNotice.ts';
@@ -86,7 +89,7 @@ async function notifyNoComposeFile(): Promise<void> {
 function confirmReplace(paths: readonly string[]): Promise<boolean> {
   return confirmDeletion(
     vscode.l10n.t('Replace the files of the existing project cluster?'),
-    vscode.l10n.t('Your changes to these files will be lost: {0}', paths.join(', ')),
+    vscode.l10n.t('Your changes to these files will be lost: {0}', formatLimitedList(paths, vscode.l10n)),
     vscode.l10n.t('Replace'),
   );
 }
@@ -94,7 +97,7 @@ function confirmReplace(paths: readonly string[]): Promise<boolean> {
 /** VS Code shows `[text](command:…)` as a link, and the texts contain names from the project. */
 const joinSentences = (sentences: readonly string[]) => sentences.join(' ').replaceAll('](', '] (');
 
-/** A notification is too small for a list, so it has the first warning, and a dialog has all of them. */
+/** The notification has only the first warning. An editor shows all, because a dialog does not scroll. */
 async function notifyImported({ summary, instructions, command, warnings }: ImportReport): Promise<void> {
   const sentences = [summary, ...instructions];
   const title = vscode.l10n.t('Warnings from the import ({0}):', warnings.length);
@@ -102,16 +105,14 @@ async function notifyImported({ summary, instructions, command, warnings }: Impo
   const actions = command === undefined ? [] : [copy];
   const [warning] = warnings;
   if (warning !== undefined) sentences.push(title, warning);
-  if (command !== undefined) sentences.push(vscode.l10n.t('Start your services with: {0}', command));
+  const nextSteps = command === undefined ? [] : [vscode.l10n.t('Start your services with: {0}', command)];
   const severity = warning === undefined ? 'info' : 'warning';
   const buttons = warnings.length > 1 ? [showAll, ...actions] : actions;
-  let choice = await showNotice(severity, joinSentences(sentences), ...buttons);
-  if (choice === showAll)
-    choice = await vscode.window.showWarningMessage(
-      title,
-      { modal: true, detail: warnings.join('\n\n') },
-      ...actions,
-    );
+  const choice = await showNotice(severity, joinSentences([...sentences, ...nextSteps]), ...buttons);
+  if (choice === showAll) {
+    const content = [title, ...warnings, ...nextSteps].join('\n\n');
+    await showTextDocument(await vscode.workspace.openTextDocument({ language: 'plaintext', content }));
+  }
   if (choice === copy && command !== undefined) await copyWithStatus(command);
 }
 

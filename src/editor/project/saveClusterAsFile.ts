@@ -1,6 +1,8 @@
 /** The Save Cluster as Project File command. It writes the topics and schemas of the selected cluster. */
+
 import { join } from 'node:path';
 import * as vscode from 'vscode';
+import { formatLimitedList } from '../../base/formatLimitedList.ts';
 import { clusterFilePath } from '../../services/project/clusterFile.ts';
 import type { TargetCluster } from '../../services/project/clusterPlan.ts';
 import type { ClusterDescription } from '../../services/project/describeAsClusterFile.ts';
@@ -9,8 +11,6 @@ import { withViewProgress } from '../common/progress.ts';
 import { pick } from '../common/quickInputs.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { findClusterFileFolder, requireProjectFolders, showClusterFile } from './projectFolders.ts';
-
-const maxListedFiles = 5;
 
 export async function saveClusterAsFile(cluster: TargetCluster): Promise<void> {
   const folder = findClusterFileFolder() ?? (await pickFolder());
@@ -52,11 +52,8 @@ async function pickFolder(): Promise<vscode.WorkspaceFolder | undefined> {
 async function promptForExistingFiles(paths: readonly string[]): Promise<'merge' | 'replace' | undefined> {
   const [merge, replace] = [vscode.l10n.t('Merge'), vscode.l10n.t('Replace')];
   const canMerge = paths.includes(clusterFilePath);
-  const listed = [
-    ...paths.toSorted().slice(0, maxListedFiles),
-    ...(paths.length > maxListedFiles ? ['…'] : []),
-  ];
-  const lines = [vscode.l10n.t('These files already exist: {0}', listed.join(', '))];
+  const listed = formatLimitedList(paths.toSorted(), vscode.l10n);
+  const lines = [vscode.l10n.t('These files already exist: {0}', listed)];
   if (canMerge)
     lines.push(
       vscode.l10n.t(

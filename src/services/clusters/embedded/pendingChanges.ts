@@ -1,5 +1,7 @@
 /** The differences between the cluster file and the embedded cluster, as the user reviews them. */
+
 import { isDeepStrictEqual } from 'node:util';
+import { formatLimitedList } from '../../../base/formatLimitedList.ts';
 import type { Localizer } from '../../../base/localizer.ts';
 import { findDeletingBrokerConfigs } from '../../admin/deletingConfigs.ts';
 import type { ClusterFile } from '../../project/clusterFile.ts';
@@ -20,7 +22,9 @@ export interface PendingChanges {
   readonly skippedSubjectCount?: number;
 }
 
-const maxListedLines = 12;
+/** Three lists must fit in one dialog. */
+const maxFirstListLines = 12;
+const maxOtherListLines = 5;
 const keysWithoutRestart = ['seed', 'terminalVariables'] as const;
 const keysWithRestart = [
   'schemaRegistry',
@@ -78,20 +82,19 @@ export function hasDeletingChange({ changes }: Pick<PendingChanges, 'changes'>):
 /** Returns paragraphs for a dialog or a tooltip. The changes that can delete messages come first. */
 export function formatPendingChanges(pending: PendingChanges, l10n: Localizer): string {
   const { changes, notes, skippedSubjectCount = 0 } = pending;
-  const formatList = (heading: string, lines: readonly string[]): readonly string[] => {
-    if (lines.length === 0) return [];
-    const listed = lines.slice(0, maxListedLines).map((line) => `• ${line}`);
-    if (lines.length > listed.length) listed.push(l10n.t('and {0} more', lines.length - listed.length));
-    return [[heading, ...listed].join('\n')];
-  };
   const select = (canDelete: boolean): readonly string[] =>
     changes.filter(({ canDeleteMessages }) => canDeleteMessages === canDelete).map(({ text }) => text);
   const othersHeading = hasDeletingChange({ changes }) ? l10n.t('Other changes:') : l10n.t('Changes:');
-  const paragraphs = [
-    ...formatList(l10n.t('These changes can delete messages permanently:'), select(true)),
-    ...formatList(othersHeading, select(false)),
-    ...formatList(l10n.t('Cannot be applied:'), notes),
-  ];
+  const lists = [
+    { heading: l10n.t('These changes can delete messages permanently:'), lines: select(true) },
+    { heading: othersHeading, lines: select(false) },
+    { heading: l10n.t('Cannot be applied:'), lines: notes },
+  ].filter(({ lines }) => lines.length > 0);
+  const paragraphs = lists.map(({ heading, lines }, index) => {
+    const bullets = lines.map((line) => `• ${line}`);
+    const maxItems = index === 0 ? maxFirstListLines : maxOtherListLines;
+    return `${heading}\n${formatLimitedList(bullets, l10n, { separator: '\n', maxItems })}`;
+  });
   if (skippedSubjectCount > 0)
     paragraphs.push(
       l10n.t(

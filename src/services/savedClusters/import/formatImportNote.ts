@@ -1,4 +1,5 @@
 /** Formats import notes as messages with a suggested fix. */
+import { formatLimitedList } from '../../../base/formatLimitedList.ts';
 import type { Localizer } from '../../../base/localizer.ts';
 import type { ImportNote } from './clientProperties.ts';
 
@@ -57,9 +58,9 @@ function formatNoteMessage(note: ImportNote, l10n: Localizer): string {
         note.platform,
       );
     case 'unsupported':
-      return l10n.t('Not imported: {0}', note.keys.join(', '));
+      return l10n.t('Not imported: {0}', formatLimitedList(note.keys, l10n, { maxItems: 20 }));
     case 'notConnection':
-      return l10n.t('Not needed to connect: {0}', note.keys.join(', '));
+      return l10n.t('Not needed to connect: {0}', formatLimitedList(note.keys, l10n));
   }
 }
 

@@ -1,12 +1,11 @@
 /** The dialogs of the Flow view: the confirmation of new topics, and the choice of the code to open. */
+import { formatLimitedList } from '../../../base/formatLimitedList.ts';
 import type { NewTopic } from '../../../client/model.ts';
 import type { ProjectFlowCode } from '../dashboardInputs.ts';
 import type { ClusterChoices } from '../dashboardProtocol.ts';
 import type { DashboardHost, HostDialogs } from '../host/dashboardHost.ts';
 import { requireMember } from '../host/requireMember.ts';
 import type { FlowCodeSource } from './flowCode.ts';
-
-const maxListedTopics = 20;
 
 /**
  * Does not prompt for the embedded cluster. Other people may use any other, and partitions cannot be removed.
@@ -19,16 +18,13 @@ export async function confirmNewTopics(
   if (choices.selected === 'embedded') return true;
   const { l10n } = host;
   const cluster = choices.all.find(({ id }) => id === choices.selected)?.name ?? '';
-  const lines = topics
-    .slice(0, maxListedTopics)
-    .map(({ name, partitions }) =>
-      partitions < 0 ? name : l10n.t('{0} (partitions: {1})', name, partitions),
-    );
-  if (topics.length > maxListedTopics) lines.push('…');
+  const lines = topics.map(({ name, partitions }) =>
+    partitions < 0 ? name : l10n.t('{0} (partitions: {1})', name, partitions),
+  );
   const action = await host.confirm({
     severity: 'warning',
     message: l10n.t('Create the missing topics ({0}) on {1}?', topics.length, cluster),
-    detail: lines.join('\n'),
+    detail: formatLimitedList(lines, l10n, { separator: '\n' }),
     actions: [l10n.t('Create')],
   });
   return action !== undefined;

@@ -1,7 +1,9 @@
 /**
  * Registers a schema file with its references, and prompts first if other people or subjects are affected.
  */
+
 import { basename } from 'node:path';
+import { formatLimitedList } from '../../../base/formatLimitedList.ts';
 import type { ClusterProfile } from '../../../client/model.ts';
 import { prefixRemoteName } from '../../../client/remoteName.ts';
 import { linkSource, registerSource } from '../../../client/schemas/registerSource.ts';
@@ -29,7 +31,7 @@ export async function registerSchemaFile(
   if (profile?.isRemote || missing.length > 0) {
     const lines = [l10n.t('Schema registry: {0}', registry.url)];
     if (missing.length > 0)
-      lines.push(l10n.t('These references are registered first: {0}', missing.join(', ')));
+      lines.push(l10n.t('These references are registered first: {0}', formatLimitedList(missing, l10n)));
     const message = prefixRemoteName(l10n.t('Register {0} in {1}?', name, subject), profile);
     const actions = [l10n.t('Register')];
     if (!(await host.confirm({ severity: 'info', message, detail: lines.join('\n'), actions }))) return false;

@@ -75,6 +75,21 @@ describe('commands of the extension', () => {
     assert.deepEqual([...registeredCommands.keys()].sort(), expected.sort());
   });
 
+  it('limits the names in the dialog that deletes topics, and keeps the count and the warning', async () => {
+    const rows = Array.from({ length: 45 }, (_, index) => ({ topic: `tmp-${index}` }));
+    const topics = rows.map(({ topic }) => ({ name: topic, internal: false, partitions: [] }));
+    selectCluster({ metadata: async () => ({ brokers: [], topics }) });
+    const showWarning = mock.method(window, 'showWarningMessage');
+    await commands.executeCommand('eddy.topic.delete', rows[0], rows);
+    const names = rows.slice(0, 10).map(({ topic }) => topic);
+    const detail = `${names.join('\n')}\nand 35 more\n\nAll messages are deleted as well. This cannot be undone.`;
+    assert.deepEqual(showWarning.mock.calls[0]?.arguments, [
+      'Delete 45 topics?',
+      { modal: true, detail },
+      'Delete',
+    ]);
+  });
+
   it('prompts for the topic, runs the handler and refreshes', async () => {
     const createPartitions = mock.fn();
     const refresh = mock.method(Explorer.prototype, 'refresh', async () => {});

@@ -100,6 +100,17 @@ describe('the project commands', () => {
       assert.match(user.messages.at(-1) ?? '', /^warning: .*\(1\): Makefile runs Compose with -p\./);
     });
 
+    it('shows all warnings in an editor, because a dialog does not scroll', async () => {
+      writeFileSync(join(root, 'Makefile'), 'up:\n\tdocker compose -p shop up');
+      writeFileSync(join(root, 'compose.prod.yaml'), kafkaService);
+      rmSync(join(root, 'compose.yaml'));
+      const open = mock.method(workspace, 'openTextDocument');
+      user.selects = 'Show All';
+      await run();
+      const opened = JSON.stringify(open.mock.calls.at(-1)?.arguments);
+      assert.match(opened, /\(2\):.*for production.*Makefile runs Compose.*Start your services with/);
+    });
+
     it('rejects an untrusted workspace', async () => {
       Object.assign(workspace, { isTrusted: false });
       await assert.rejects(run(), /trust it first/);

@@ -1,4 +1,5 @@
 /** The dialogs of Send Back to Original Topic: topic selection, confirmation, progress and result. */
+import { formatLimitedList } from '../../../../base/formatLimitedList.ts';
 import type { FormattingLocalizer } from '../../../../base/formattingLocalizer.ts';
 import type { ClusterProfile } from '../../../../client/model.ts';
 import { prefixRemoteName } from '../../../../client/remoteName.ts';
@@ -59,8 +60,9 @@ async function confirmSendBack(
   const question = isResend
     ? l10n.t('Already sent back. Send again on {0}?', cluster)
     : l10n.t('Send messages back to their original topics on {0}?', cluster);
+  const routeTexts = routes.map((route) => routeText(route, l10n));
   const detail = [
-    routes.map((route) => routeText(route, l10n)).join('\n'),
+    formatLimitedList(routeTexts, l10n, { separator: '\n' }),
     ...(skipReasons.length > 0 ? [skipReasons.join('\n')] : []),
     ...(plan.isPartial ? [l10n.t('Only messages in the list are sent. The topic can contain more.')] : []),
     ...(hasErrorHeaders ? [l10n.t('The headers about the error are removed unless you keep them.')] : []),
@@ -73,20 +75,10 @@ async function confirmSendBack(
 }
 
 /** Returns one sentence for each reason why messages are skipped. */
-function describeSkipped(
-  { missing, completeness, unknownOriginCount, alreadySentCount, isResend }: SendBackPlan,
-  l10n: FormattingLocalizer,
-): readonly string[] {
+function describeSkipped(plan: SendBackPlan, l10n: FormattingLocalizer): readonly string[] {
+  const { missing, unknownOriginCount, alreadySentCount, isResend } = plan;
   return [
-    ...missing.map(({ topic, count }) =>
-      completeness === 'complete'
-        ? l10n.t('Skipped: {0}. Topic {1} does not exist. Create it first.', l10n.count(count), topic)
-        : l10n.t(
-            'Skipped: {0}. Topic {1} does not exist, or you have no Describe permission on it.',
-            l10n.count(count),
-            topic,
-          ),
-    ),
+    ...(missing.length > 0 ? [describeMissingTopics(plan, l10n)] : []),
     ...(unknownOriginCount > 0
       ? [l10n.t('Skipped: {0}. No header names the original topic.', l10n.count(unknownOriginCount))]
       : []),
@@ -94,6 +86,27 @@ function describeSkipped(
       ? [l10n.t('Skipped: {0}. Already sent back.', l10n.count(alreadySentCount))]
       : []),
   ];
+}
+
+function describeMissingTopics({ missing, completeness }: SendBackPlan, l10n: FormattingLocalizer): string {
+  const count = l10n.count(missing.reduce((sum, route) => sum + route.count, 0));
+  const topics = missing.map(({ topic }) => topic);
+  const names = formatLimitedList(topics, l10n);
+  if (completeness === 'complete')
+    return topics.length === 1
+      ? l10n.t('Skipped: {0}. Topic {1} does not exist. Create it first.', count, names)
+      : l10n.t('Skipped: {0}. These topics do not exist: {1}. Create them first.', count, names);
+  return topics.length === 1
+    ? l10n.t(
+        'Skipped: {0}. Topic {1} does not exist, or you have no Describe permission on it.',
+        count,
+        names,
+      )
+    : l10n.t(
+        'Skipped: {0}. These topics do not exist, or you have no Describe permission on them: {1}.',
+        count,
+        names,
+      );
 }
 
 function routeText({ topic, count }: SendBackRoute, l10n: FormattingLocalizer): string {

@@ -19,6 +19,12 @@ describe('the dialogs of Flow', () => {
     assert.equal(host.confirmations[0]?.message, 'Create the missing topics (1) on Staging?');
   });
 
+  it('counts the new topics that it does not list', async () => {
+    const host = new ScriptedHost();
+    await confirmNewTopics(host, Array(45).fill(topics[0]), { selected: 'staging', all });
+    assert.equal(host.confirmations[0]?.detail, `${'orders (partitions: 3)\n'.repeat(10)}and 35 more`);
+  });
+
   it("opens a service's code, or reports that there is none", async () => {
     const lines = [{ file: '/shop/Billing.java', line: 4 }];
     const opened: (readonly FileLine[])[] = [];
