@@ -2,7 +2,7 @@
  * Creates self-signed X.509 certificates for tests (RFC 5280). These certificates cannot sign other
  * certificates, so a client that trusts one of them does not trust any other certificate as a result.
  */
-import { generateKeyPairSync, randomBytes, sign } from 'node:crypto';
+import { createHash, generateKeyPairSync, randomBytes, sign } from 'node:crypto';
 
 /** A certificate and its private key, as PEM text. */
 export interface CertificatePair {
@@ -24,6 +24,7 @@ export function createCertificate({ name, hosts, from, to }: CertificateRequest)
   const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   const algorithm = sequence(objectId(ecdsaWithSha256));
   const subject = sequence(der(tags.set, sequence(objectId(commonName), text(name))));
+  const publicKeyInfo = publicKey.export({ type: 'spki', format: 'der' });
   const serial = randomBytes(16);
   // Makes the serial number positive, without a leading zero byte.
   serial[0] = 0x40 | ((serial[0] ?? 0) & 0x3f);
@@ -34,8 +35,8 @@ export function createCertificate({ name, hosts, from, to }: CertificateRequest)
     subject,
     sequence(time(from), time(to)),
     subject,
-    publicKey.export({ type: 'spki', format: 'der' }),
-    der(tags.extensions, sequence(...extensions(hosts))),
+    publicKeyInfo,
+    der(tags.extensions, sequence(...extensions(hosts), ...keyIdentifiers(publicKeyInfo))),
   );
   const signature = sign('sha256', content, privateKey);
   const certificate = sequence(content, algorithm, der(tags.bitString, Buffer.from([0]), signature));
@@ -56,6 +57,7 @@ const tags = {
   /** Context-specific tags of X.509. */
   version: 0xa0,
   extensions: 0xa3,
+  keyIdentifier: 0x80,
   dnsName: 0x82,
   ipAddress: 0x87,
 } as const;
@@ -65,6 +67,8 @@ const ecdsaWithSha256 = '2a8648ce3d040302';
 const commonName = '550403';
 const basicConstraints = '551d13';
 const subjectAltName = '551d11';
+const subjectKeyIdentifier = '551d0e';
+const authorityKeyIdentifier = '551d23';
 const extendedKeyUsage = '551d25';
 const serverAuth = '2b06010505070301';
 const clientAuth = '2b06010505070302';
@@ -83,6 +87,18 @@ function extensions(hosts: readonly string[]): readonly Buffer[] {
     extension(basicConstraints, true, sequence()),
     extension(extendedKeyUsage, false, sequence(objectId(serverAuth), objectId(clientAuth))),
     ...(names.length === 0 ? [] : [extension(subjectAltName, false, sequence(...names))]),
+  ];
+}
+
+/**
+ * TLS libraries look up a trusted certificate by its subject, and ignore the case. Without both identifiers,
+ * they try only one of the certificates of two editors, or of the users `app` and `App`.
+ */
+function keyIdentifiers(publicKeyInfo: Buffer): readonly Buffer[] {
+  const id = createHash('sha256').update(publicKeyInfo).digest().subarray(0, 20);
+  return [
+    extension(subjectKeyIdentifier, false, der(tags.octetString, id)),
+    extension(authorityKeyIdentifier, false, sequence(der(tags.keyIdentifier, id))),
   ];
 }
 

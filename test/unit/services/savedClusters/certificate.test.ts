@@ -5,7 +5,10 @@ import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { connect, createServer } from 'node:tls';
-import { createCertificate } from '../../../../src/services/savedClusters/certificate.ts';
+import {
+  type CertificatePair,
+  createCertificate,
+} from '../../../../src/services/savedClusters/certificate.ts';
 
 const [from, to] = [Date.parse('2020-01-02T03:04:05Z'), Date.parse('2060-01-02T03:04:05Z')];
 
@@ -28,16 +31,37 @@ describe('createCertificate', () => {
   });
 
   it('supports mutual TLS and fails with an unrelated CA', async () => {
-    const listener = createServer({ ...server, ca: client.cert, requestCert: true }, (socket) =>
-      socket.on('error', () => undefined).end(socket.getPeerX509Certificate()?.subject ?? ''),
-    );
-    await once(listener.listen(0, '127.0.0.1'), 'listening');
-    const { port } = listener.address() as AddressInfo;
-    const handshake = (ca: string): Promise<string> =>
-      text(connect({ port, host: '127.0.0.1', ca, ...client })).catch((error: Error) => error.message);
-    const results = await Promise.all([handshake(server.cert), handshake(client.cert)]);
-    listener.close();
-    assert.match(results[0] ?? '', /^CN=anna/);
-    assert.match(results[1] ?? '', /self-signed certificate/);
+    assert.match(await handshake(server, client, server.cert, client.cert), /^CN=anna/);
+    assert.equal(await handshake(server, client, client.cert, client.cert), 'DEPTH_ZERO_SELF_SIGNED_CERT');
+  });
+
+  it('is trusted among other certificates with the same subject', async () => {
+    const servers = [server, createCertificate({ name: 'Eddy', hosts: ['127.0.0.1'], from, to })];
+    const ca = servers.map(({ cert }) => cert).join('');
+    for (const pair of servers) assert.match(await handshake(pair, client, ca, client.cert), /^CN=anna/);
+  });
+
+  it('identifies clients whose names differ only in case', async () => {
+    const users = ['eddy', 'Eddy'].map((name) => createCertificate({ name, hosts: [], from, to }));
+    const clientCa = users.map(({ cert }) => cert).join('');
+    const subjects = await Promise.all(users.map((user) => handshake(server, user, server.cert, clientCa)));
+    assert.deepEqual(subjects, ['CN=eddy', 'CN=Eddy']);
   });
 });
+
+/** Returns the client's subject as the server received it, or the client's error code. */
+async function handshake(
+  server: CertificatePair,
+  client: CertificatePair,
+  ca: string,
+  clientCa: string,
+): Promise<string> {
+  const listener = createServer({ ...server, ca: clientCa, requestCert: true }, (socket) =>
+    socket.on('error', () => undefined).end(socket.getPeerX509Certificate()?.subject ?? ''),
+  );
+  await once(listener.listen(0, '127.0.0.1'), 'listening');
+  const { port } = listener.address() as AddressInfo;
+  return await text(connect({ port, host: '127.0.0.1', ca, ...client }))
+    .catch((error: NodeJS.ErrnoException) => String(error.code))
+    .finally(() => listener.close());
+}
