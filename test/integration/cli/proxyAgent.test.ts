@@ -186,7 +186,7 @@ describe('a registry behind a proxy', () => {
       installProxyAgent({ proxy: '${host}:${await listen(server)}', noProxy: '', warn() {} });
       console.log(await sendRegistryRequest(${JSON.stringify(profile)}, 'GET', '/').then(({ text }) => text, String));`;
     const folder = mkdtempSync(join(tmpdir(), 'eddy-proxy-'));
-    const env = { SSL_CERT_FILE: join(folder, 'ca.pem') };
+    const env = { SSL_CERT_FILE: join(folder, 'ca.pem'), ELECTRON_RUN_AS_NODE: '1' };
     writeFileSync(env.SSL_CERT_FILE, access.ca);
     const running = promisify(execFile)(process.execPath, ['--input-type=module', '-e', script], { env });
     const { stdout } = await running.finally(() => rmSync(folder, { recursive: true }));

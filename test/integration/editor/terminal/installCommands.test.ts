@@ -15,6 +15,7 @@ import { join } from 'node:path';
 import { LauncherFolder } from '../../../../src/editor/terminal/launcherFolder.ts';
 import { createLauncherScripts } from '../../../../src/editor/terminal/launcherScript.ts';
 import { eventually } from '../../../conformance/support.ts';
+import { nodePath } from '../../../nodePath.ts';
 import { env, resetUser, user } from '../../../unit/editor/fakeVscode.ts';
 
 const { installCommands } = await import('../../../../src/editor/terminal/installCommands.ts');
@@ -63,7 +64,7 @@ describe('the installed eddy command', () => {
     for (const { name, text } of createLauncherScripts(bin, target, 'win32'))
       writeFileSync(join(bin, name), text);
     assert.deepEqual(JSON.parse(run(['a b'], 'input').stdout), [['a b'], 'input', '1']);
-    symlinkSync(process.execPath, join(bin, 'node.exe'));
+    symlinkSync(nodePath, join(bin, 'node.exe'));
     assert.deepEqual(JSON.parse(run(['a b'], 'input').stdout), [['a b'], 'input', null]);
   });
 

@@ -11,6 +11,7 @@ import {
   getSocketKey,
   type ProcessSource,
 } from '../../../../../src/cluster/server/processes/processSource.ts';
+import { nodePath } from '../../../../nodePath.ts';
 
 export function itFindsProcesses(source: ProcessSource): void {
   it('finds the process, program and folder of a connection, and nothing after its exit', async () => {
@@ -19,7 +20,7 @@ export function itFindsProcesses(source: ProcessSource): void {
     await once(server, 'listening');
     const brokerPort = (server.address() as AddressInfo).port;
     await writeFile(join(folder, 'worker.cjs'), `require('node:net').connect(${brokerPort}, '127.0.0.1');`);
-    const child = spawn(process.execPath, ['--import', 'node:os', 'worker.cjs', 'secret'], { cwd: folder });
+    const child = spawn(nodePath, ['--import', 'node:os', 'worker.cjs', 'secret'], { cwd: folder });
     try {
       const [socket] = await once(server, 'connection');
       const ports = { clientPort: socket.remotePort, brokerPort };
