@@ -66,6 +66,7 @@ async function runProcess(job: Job, reportFile: string): Promise<{ status: unkno
   // An editor's terminal can set these variables, and the tests must not use its cluster.
   for (const name of [serversVariable, registryVariable]) delete env[name];
   if (job.suite === 'soak') env.EDDY_SOAK = '1';
+  if (job.electron !== undefined) env.ELECTRON_RUN_AS_NODE = '1';
   const runsAllCases = job.suite === 'full' || env.EDDY_SEED !== undefined;
   env.EDDY_SHORT = runsAllCases ? '0' : '1';
   // TypeScript's compiler is a Go program. It collects garbage less often, and then uses about 1.5 GB.
@@ -81,7 +82,7 @@ async function runProcess(job: Job, reportFile: string): Promise<{ status: unkno
   return { status: code ?? signal, output };
 }
 
-function toCommand({ script, files, kind, suite }: Job): [string, readonly string[]] {
+function toCommand({ script, files, kind, suite, electron }: Job): [string, readonly string[]] {
   if (script !== undefined) return ['npm', ['run', '--silent', ...script.split(' ')]];
   const args = ['node_modules/mocha/bin/mocha.js', '--reporter', join(root, 'test/reporter.cjs'), ...files];
   // The tests of an end-to-end file depend on each other, so the file stops at its first failure.
@@ -89,5 +90,5 @@ function toCommand({ script, files, kind, suite }: Job): [string, readonly strin
   // V8 needs longer to optimise the WebAssembly of the grammars than the unit tests need to run it.
   // The scenarios need the same flags to share the compile cache.
   if (suite === 'unit' || suite === 'scenarios') args.unshift('--liftoff-only');
-  return [process.execPath, args];
+  return [electron ?? process.execPath, args];
 }

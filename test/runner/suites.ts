@@ -15,6 +15,8 @@ export interface Job {
   readonly kind: 'computing' | 'waiting' | 'browser' | 'workbench';
   readonly script?: string;
   readonly files: readonly string[];
+  /** The Electron executable that runs mocha, instead of Node. */
+  readonly electron?: string;
 }
 
 export type Suite =
@@ -104,6 +106,22 @@ export function selectFileJobs(selected: readonly string[], edited: readonly str
   const wineFiles = selected.filter((file) => file.startsWith('test/wine/'));
   if (wineFiles.length === 0) return jobs;
   return [...jobs, scriptJob('wine', `test:wine -- ${wineFiles.join(' ')}`)];
+}
+
+/**
+ * Returns the jobs that test the broker, its clients, TLS, key stores and compression in an Electron
+ * executable. Electron has its own builds of V8 and zlib, and BoringSSL instead of OpenSSL.
+ */
+export function selectElectronJobs(electron: string): readonly Job[] {
+  const files = findTests([
+    'unit/{client,cluster/broker,cluster/server,formats/protocol,services/savedClusters}/**/*',
+    'unit/services/clusters/embedded/keyStore',
+    'integration/{client,cluster,editor/terminal}/**/*',
+    'integration/cli/proxyAgent',
+    'conformance/{kafkajs,platformatic,raw}/*',
+    'conformance/eddy/{oauthBearer,security}',
+  ]);
+  return selectFileJobs(files, []).map((job) => ({ ...job, electron }));
 }
 
 /** Returns true if the file has the comment that moves it from `npm test` to the suite `full`. */
