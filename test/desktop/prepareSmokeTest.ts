@@ -11,26 +11,8 @@ import { offlineSettings, quietSettings } from '../../scripts/workbenchSettings.
  * VS Code's user data must be in `root/user-data`.
  */
 export async function prepareSmokeTest(root: string) {
-  const extensionDevelopmentPath = join(root, 'smoke');
+  const extensionDevelopmentPath = await buildTestExtension(root, 'smoke', []);
   const extensionTestsPath = join(extensionDevelopmentPath, 'smoke.cjs');
-  await build({
-    entryPoints: [join(import.meta.dirname, 'smoke.ts')],
-    outfile: extensionTestsPath,
-    bundle: true,
-    platform: 'node',
-    external: ['vscode'],
-  });
-  const { engines, version } = manifest;
-  const extension = {
-    name: 'smoke',
-    publisher: 'test',
-    version,
-    engines,
-    main: 'smoke.cjs',
-    activationEvents: [],
-  };
-  writeFileSync(join(extensionDevelopmentPath, 'package.json'), JSON.stringify(extension));
-
   const workspace = join(root, 'workspace');
   mkdirSync(workspace);
   return {
@@ -44,4 +26,25 @@ export async function prepareSmokeTest(root: string) {
       'eddy.cluster.schemaRegistry.port': 0,
     },
   };
+}
+
+/** Bundles `NAME.ts` as an extension in `root/NAME`, and returns that folder. */
+export async function buildTestExtension(
+  root: string,
+  name: string,
+  activationEvents: readonly string[],
+): Promise<string> {
+  const folder = join(root, name);
+  const main = `${name}.cjs`;
+  await build({
+    entryPoints: [join(import.meta.dirname, `${name}.ts`)],
+    outfile: join(folder, main),
+    bundle: true,
+    platform: 'node',
+    external: ['vscode'],
+  });
+  const { engines, version } = manifest;
+  const extension = { name, publisher: 'test', version, engines, main, activationEvents };
+  writeFileSync(join(folder, 'package.json'), JSON.stringify(extension));
+  return folder;
 }

@@ -21,10 +21,7 @@ const host = '127.0.0.1';
 
 /** VS Code calls this function. The test fails if it rejects. */
 export async function run(): Promise<void> {
-  const extension = vscode.extensions.getExtension(extensionId);
-  assert.ok(extension, 'Eddy is not installed');
-  await extension.activate();
-  await executeCommand('eddy.cluster.start');
+  await startCluster();
   for (const check of [checkMessage, checkLinter, checkLauncher, checkDisk, checkTls, checkDashboard]) {
     try {
       await check();
@@ -33,6 +30,13 @@ export async function run(): Promise<void> {
     }
   }
   await executeCommand('eddy.cluster.saveAndStop');
+}
+
+export async function startCluster(): Promise<void> {
+  const extension = vscode.extensions.getExtension(extensionId);
+  assert.ok(extension, 'Eddy is not installed');
+  await extension.activate();
+  await executeCommand('eddy.cluster.start');
 }
 
 async function checkMessage(): Promise<void> {
@@ -98,13 +102,12 @@ async function checkDashboard(): Promise<void> {
 }
 
 /** Returns the unique value of the new message. */
-async function publish(): Promise<string> {
-  const value = randomUUID();
+export async function publish(value: string = randomUUID()): Promise<string> {
   await runBlock(`PRODUCER smoke\ntopic: ${topic}\n${value}\n`);
   return value;
 }
 
-async function consume(value: string): Promise<void> {
+export async function consume(value: string): Promise<void> {
   await runBlock(`CONSUMER ${randomUUID()}\ntopic: ${topic}\nfrom: earliest\n`);
   const { scheme } = getFolder().uri;
   const findOutput = () =>
