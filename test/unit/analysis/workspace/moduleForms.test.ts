@@ -410,6 +410,36 @@ describe('the export and import forms of JavaScript', () => {
     assert.deepEqual(arrows, ['shop/app/a.ts reads paid']);
   });
 
+  /** Each row has the fields of a package's manifest, a subpath, and the file with the right name. */
+  const entryPoints: readonly (readonly [object, string, string])[] = [
+    [{ main: 'lib/main.js' }, '', 'lib/main.js'],
+    [{ main: 'dist/main.js', types: 'index.d.ts' }, '', 'src/main.js'],
+    [{ main: 'dist/bundle.js' }, '', 'src/index.js'],
+    [{ main: 'index.js', exports: './lib/main.js' }, '', 'lib/main.js'],
+    [{ exports: { browser: './index.js', node: { require: './lib/main.js' } } }, '', 'lib/main.js'],
+    [{ exports: { '.': [{ types: './index.js', import: './dist/main.js' }] } }, '', 'src/main.js'],
+    [{ exports: { '.': './index.js', './client': './src/index.js' } }, '/client', 'src/index.js'],
+    [{ exports: { './client.js': { default: './lib/main.js' } } }, '/client.js', 'lib/main.js'],
+    [{ exports: './index.js' }, '/client', 'client.js'],
+    [{ exports: { './*': './dist/*.js', './client': null } }, '/client', 'src/client.js'],
+  ];
+  for (const [fields, subpath, path] of entryPoints) {
+    it(`reads '@shop/names${subpath}' from ${path} with ${JSON.stringify(fields)}`, async () => {
+      const specifier = `'@shop/names${subpath}'`;
+      for (const statement of ["export const NAME = 'paid';", "module.exports = { NAME: 'paid' };"]) {
+        const modules = {
+          'bus/package.json': JSON.stringify({ name: '@shop/names', ...fields }),
+          'bus/index.js': statement.replace('paid', 'decoy'),
+          [`bus/${path}`]: statement,
+        };
+        await checkImports(modules, [
+          [`import { NAME } from ${specifier};`, 'NAME'],
+          [`const lib = require(${specifier});`, 'lib.NAME'],
+        ]);
+      }
+    });
+  }
+
   it('searches only the last modules of a very large barrel', async () => {
     const stems = Array.from({ length: 100 }, (_, index) => `m${index}`);
     const arrows = await listArrows({

@@ -9,6 +9,8 @@ const suffixes = ['.ts', '.tsx', '.d.ts', '.mts', '.cts', '/index.ts', '/index.d
 const configNames = ['tsconfig.json', 'tsconfig.base.json', 'jsconfig.json'];
 const maxExtendedConfigs = 5;
 const maxPackages = 200;
+const usualConditions: readonly string[] = ['node', 'import', 'require', 'default'];
+const maxConditionDepth = 5;
 
 type JsonObject = Readonly<Record<string, unknown>>;
 
@@ -27,7 +29,7 @@ export class TypescriptModules {
     if (specifier.startsWith('.')) return this.#findFile([joinPath(importer, `../${specifier}`)]);
     return (
       this.#findFile(this.expandAlias(specifier, importer)) ??
-      this.#findFile(this.findInPackages(specifier, importer))
+      this.#findFile(this.findInPackages(specifier, importer, { prefersTypes: true }))
     );
   }
 
@@ -83,19 +85,26 @@ export class TypescriptModules {
     return [...targets.map((target) => joinPath(base, target)), ...inherited];
   }
 
-  /** The entry point of a package is usually build output, so the usual source folders are tried too. */
-  findInPackages(specifier: string, importer: string): readonly string[] {
+  /**
+   * Returns the paths from `exports`, then from `main`, and then the conventional ones. The entry point of a
+   * package is usually build output, so the usual source folders are tried too.
+   */
+  findInPackages(specifier: string, importer: string, { prefersTypes = false } = {}): readonly string[] {
     const manifests = this.#files.findFiles(importer, /(?:^|\/)package\.json$/).slice(0, maxPackages);
     const packages = manifests.flatMap((path) => {
-      const { name, types, main } = this.#readJson(path) ?? {};
+      const { name, types, main, exports } = this.#readJson(path) ?? {};
       const isMatch = typeof name === 'string' && `${specifier}/`.startsWith(`${name}/`);
-      return isMatch ? [{ path, name, types, main }] : [];
+      return isMatch ? [{ path, name, types, main, exports }] : [];
     });
     const [nearest] = nearestFiles(importer, packages);
     if (nearest === undefined) return [];
     const subpath = specifier.slice(nearest.name.length + 1);
-    const entries = subpath === '' ? ['index', ...toStrings([nearest.types, nearest.main])] : [subpath];
-    return entries
+    const { types, main, exports } = nearest;
+    const conditions = prefersTypes ? ['types', ...usualConditions] : usualConditions;
+    const exported = listTargets(selectExport(exports, subpath), conditions);
+    const rootEntries = toStrings(prefersTypes ? [types, main, 'index'] : [main, 'index', types]);
+    return [...exported, ...(subpath === '' ? rootEntries : [subpath])]
+      .map((entry) => (prefersTypes ? entry.replace(/\.d\.ts$/, '') : entry))
       .flatMap((entry) => [`src/${entry.replace(/^(?:\.\/)?(?:dist|build|lib)\//, '')}`, entry])
       .map((entry) => joinPath(nearest.path, `../${entry}`));
   }
@@ -107,6 +116,23 @@ export class TypescriptModules {
     }
     return this.#configs.get(path);
   }
+}
+
+/** Returns the entry of `exports` for a subpath. Patterns such as `./*` are not expanded. */
+function selectExport(exports: unknown, subpath: string): unknown {
+  const entries = toObject(exports);
+  if (subpath === '') return entries['.'] ?? exports;
+  // The linter removes the extension from a specifier.
+  return entries[`./${subpath}`] ?? entries[`./${subpath}.js`];
+}
+
+/** Returns the paths of an entry of `exports`. As in Node, the order of its keys is their priority. */
+function listTargets(entry: unknown, conditions: readonly string[], depth = 0): readonly string[] {
+  if (typeof entry === 'string') return [entry];
+  if (depth > maxConditionDepth) return [];
+  return Object.entries(toObject(entry))
+    .filter(([key]) => Array.isArray(entry) || conditions.includes(key))
+    .flatMap(([, target]) => listTargets(target, conditions, depth + 1));
 }
 
 function toObject(value: unknown): JsonObject {

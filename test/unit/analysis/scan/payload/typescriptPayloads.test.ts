@@ -133,6 +133,20 @@ describe('payloads in TypeScript', () => {
       );
     });
 
+    for (const fields of [
+      { exports: { types: './dist/orders.d.ts', default: './dist/server.js' } },
+      { types: 'dist/orders.d.ts', main: 'dist/server.js' },
+    ]) {
+      it(`prefers the types of a package to its program, with ${JSON.stringify(fields)}`, async () => {
+        const files = {
+          'shared/package.json': JSON.stringify({ name: '@shop/contracts', ...fields }),
+          'shared/src/server.ts': 'export const port = 80;',
+          'shared/src/orders.ts': declaration,
+        };
+        assert.equal(await readType("import { Order } from '@shop/contracts';", files), order);
+      });
+    }
+
     it('does not take a type of the same name for one from a library', async () => {
       assert.equal(
         await readType("import { Order } from 'order';", decoy),

@@ -430,6 +430,23 @@ class Post { @KafkaListener(topics = "\${post.in-tray}") void on(String letter) 
     assert.deepEqual(await scanNames(), []);
   });
 
+  it('updates the names when the entry point of a package changes', async () => {
+    folder.write({
+      'send.ts': `${producerTs}import { A } from '@shop/names';\n${sendTs('A')}`,
+      'bus/index.ts': "export const A = 'a';\n",
+      'bus/main.ts': "export const A = 'letters';\n",
+      'bus/client.ts': "export const A = 'parcels';\n",
+    });
+    for (const [fields, expected] of [
+      [{}, 'bus/index.ts:1 a'],
+      [{ main: 'main.ts' }, 'bus/main.ts:1 letters'],
+      [{ main: 'main.ts', exports: './client.ts' }, 'bus/client.ts:1 parcels'],
+    ] as const) {
+      folder.write({ 'bus/package.json': JSON.stringify({ name: '@shop/names', ...fields }) });
+      assert.deepEqual(await scanNames(), [expected]);
+    }
+  });
+
   it('finds a constant in unsaved text', async () => {
     folder.write({
       'send.ts': `${producerTs}import { A } from './topics';\n${sendTs('A')}`,
