@@ -12,6 +12,7 @@ import { type ClusterFile, clusterFilePath } from '../../services/project/cluste
 import { readCommandFiles } from '../../services/project/compose/composeCommand.ts';
 import { overridePath } from '../../services/project/compose/composeOverride.ts';
 import { describeImport, type ImportReport } from '../../services/project/compose/describeImport.ts';
+import { describeUnreadValues } from '../../services/project/compose/describeUnreadValues.ts';
 import { addTopics, type CodeTopics, findCodeTopics } from '../../services/project/compose/findCodeTopics.ts';
 import { describeComposeSearch, findComposeFiles } from '../../services/project/compose/findComposeFiles.ts';
 import { type ComposeImport, importCompose } from '../../services/project/compose/importCompose.ts';
@@ -92,7 +93,7 @@ export async function initFolder(
   if (existing !== undefined && !force)
     throw new UsageError(`${existing} already exists. Use --force to replace it.`);
   if (imported === undefined) return await writeStarter(root, hasAddTopics, dependencies);
-  const { topics, hints, warnings } = await offerTopics(imported.content, hasAddTopics, dependencies);
+  const { topics, hints, warnings } = await offerTopics(root, imported.content, hasAddTopics, dependencies);
   const result = addTopics(imported, topics);
   writeProjectFiles(root, formatProjectFiles(result));
   const report = describeImport(root, result);
@@ -121,6 +122,7 @@ async function writeStarter(
   dependencies: InitDependencies,
 ): Promise<string> {
   const { topics, hints, warnings } = await offerTopics(
+    root,
     starterContent,
     hasAddTopics,
     hasAddTopics ? dependencies : {},
@@ -159,6 +161,7 @@ async function selectFile(
 
 /** Returns the topics to add, and the lines for the output. */
 async function offerTopics(
+  root: string,
   content: ClusterFile,
   hasAddTopics: boolean | undefined,
   { code, terminal, note }: InitDependencies,
@@ -179,6 +182,8 @@ async function offerTopics(
   if (topics.size === 0)
     return { ...none, hints: notes.length > 0 ? notes : ['Found no further topics in your code.'] };
   const names = shorten([...topics.keys()]).join(', ');
+  const unreadValues = describeUnreadValues(root, references, topics);
+  if (unreadValues !== undefined && (hasAddTopics || terminal !== undefined)) note?.(unreadValues);
   if (hasAddTopics) return { ...none, topics, hints: [`Added topics from your code: ${names}.`, ...notes] };
   const fact = `Your code uses topics that the Compose file does not create: ${names}.`;
   if (terminal === undefined)

@@ -22,9 +22,14 @@ export async function pickCodeTopics(
     references: references.filter(isInFolder),
     declaredTopics: declaredTopics.filter(isInFolder),
   };
-  const { findCodeTopics, configChecks } = await import('../../services/threads/projectBundle.ts');
+  const { findCodeTopics, describeUnreadValues, configChecks } = await import(
+    '../../services/threads/projectBundle.ts'
+  );
   const { topics, notes } = findCodeTopics(code, content, configChecks.topic, vscode.l10n);
-  const sentences = notes.concat(describeScanGap(unanalyzedPaths, vscode.l10n) ?? []);
+  const sentences = notes.concat(
+    describeUnreadValues(folder.uri.fsPath, code.references, topics, vscode.l10n) ?? [],
+    describeScanGap(unanalyzedPaths, vscode.l10n) ?? [],
+  );
   if (sentences.length > 0) void showNotice('info', sentences.join(' '));
   if (topics.size === 0) return topics;
   const items = [...topics].map(([label, topic]) => ({

@@ -13,6 +13,7 @@ import { type LoadedClusterFile, loadClusterFile } from '../project/loadClusterF
 export { configRules } from '../../cluster/server/configRules.ts';
 export { checkClusterFile } from '../project/checkClusterFile.ts';
 export { describeImport } from '../project/compose/describeImport.ts';
+export { describeUnreadValues } from '../project/compose/describeUnreadValues.ts';
 export { addTopics, findCodeTopics } from '../project/compose/findCodeTopics.ts';
 export { describeComposeSearch, findComposeFiles } from '../project/compose/findComposeFiles.ts';
 export { importCompose } from '../project/compose/importCompose.ts';
