@@ -16,7 +16,7 @@ import { addTo } from '../../base/multimap.ts';
 
 /** Returns the file text with the missing strings added to the list at `key`. */
 export function addToConfigList(text: string, key: string, newItems: readonly string[]): string {
-  const list = findList(text, key);
+  const list = findConfigList(text, key);
   const elements = list?.children ?? [];
   const missingItems = [...new Set(newItems)]
     .filter((item) => !elements.some(({ value }) => value === item))
@@ -49,7 +49,7 @@ export function addToConfigList(text: string, key: string, newItems: readonly st
 /** Returns the file text without the strings in the list at `key`. */
 export function removeFromConfigList(text: string, key: string, items: readonly string[]): string {
   const removedItems = new Set(items);
-  const elements = findList(text, key)?.children ?? [];
+  const elements = findConfigList(text, key)?.children ?? [];
   const lastRetained = elements.findLast(({ value }) => !removedItems.has(value));
   const last = elements.at(-1);
   const hasTrailingComma = last !== undefined && findCommaAfter(text, last) !== undefined;
@@ -68,7 +68,7 @@ export function removeFromConfigList(text: string, key: string, items: readonly 
     .replaceAll(/\0[ \0]*/g, '');
 }
 
-function findList(text: string, key: string): Node | undefined {
+export function findConfigList(text: string, key: string): Node | undefined {
   const root = parseTree(text, [], { allowTrailingComma: true });
   return root === undefined ? undefined : findNodeAtLocation(root, [key]);
 }

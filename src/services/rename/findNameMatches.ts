@@ -2,8 +2,10 @@
 import { LineIndex } from '../../base/lineIndex.ts';
 import { keptMessagesPath } from '../../base/projectPaths.ts';
 import { indexKeptTopics } from '../../formats/messages/shape/keptMessage.ts';
+import { findConfigList } from '../../formats/naming/configList.ts';
 import { removeFailureSuffix } from '../../formats/naming/derivedTopics.ts';
 import { hasDeadLetterWord } from '../../formats/naming/nameHint.ts';
+import { teamConfigPath } from '../../formats/naming/teamConfig.ts';
 import {
   type RenameEdit,
   type RenameFolder,
@@ -46,9 +48,13 @@ export function findNameMatches<File extends RenameText>(
     const lines = new LineIndex(file.text);
     const keptTopics =
       file.path.split('/').at(-1) === keptMessagesPath ? indexKeptTopics(file.text) : undefined;
+    const isTeamConfig = `/${file.path}`.endsWith(`/${teamConfigPath}`);
+    const baseline = isTeamConfig ? findConfigList(file.text, 'baseline') : undefined;
     let regionAt: ((offset: number) => TextRegion) | undefined;
     let dispatchesByTopic: boolean | undefined;
     for (const { 0: oldName, index: offset } of file.text.matchAll(pattern)) {
+      // The baseline lists old names on purpose. `eddy lint` reports the entries that are no longer used.
+      if (baseline && offset > baseline.offset && offset < baseline.offset + baseline.length) continue;
       const { line, column } = lines.positionAt(offset);
       const edit = { file, offset, line, column, oldName, newName: renames.get(oldName) ?? oldName };
       const knownName = keptTopics?.get(offset) ?? knownNames.get(`${toFileKey(file)}:${line}:${column}`);

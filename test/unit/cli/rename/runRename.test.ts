@@ -50,6 +50,27 @@ describe('eddy rename', () => {
     assert.equal(read('application.properties'), setting(newName));
   });
 
+  it('neither lists nor changes an entry of the baseline', async () => {
+    const config = JSON.stringify({ baseline: [oldName, `${oldName}.DLT`, `old.${oldName}`] });
+    write('application.properties', setting(oldName));
+    write('.eddy/naming.json', config);
+    write('billing/.eddy/naming.json', `// Old names\n${config}`);
+    const { code, stdout } = await rename(oldName, newName, '--yes');
+    assert.doesNotMatch(stdout, /naming\.json/);
+    assert.deepEqual([code, read('.eddy/naming.json')], [0, config]);
+  });
+
+  it('lists the name in other keys of the naming file, and in the baseline of another tool', async () => {
+    write('application.properties', setting(oldName));
+    write('.eddy/naming.json', `{ "baseline": ["${oldName}"],\n"ignore": ["${oldName}"] }`);
+    write('naming.json', JSON.stringify({ baseline: [oldName] }));
+    const { code, stdout } = await rename(oldName, newName);
+    assert.deepEqual(
+      [code, stdout.match(/\S*naming\.json:\d/g)],
+      [1, ['.eddy/naming.json:2', 'naming.json:1']],
+    );
+  });
+
   it('prefers --service to the configured service', async () => {
     write('application.properties', setting(oldName));
     write('.eddy/naming.json', '{ "service": "acme" }');
