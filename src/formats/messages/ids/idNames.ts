@@ -20,7 +20,7 @@ export interface NamedPlace extends Place {
 }
 
 const messageSubjects =
-  /^(?:event|message|msg|command|request|correlation|trace|transaction|idempotency|outbox|meta|metadata|headers?)$/;
+  /^(?:event|message|msg|command|request|correlation|causation|trace|transaction|idempotency|outbox|meta|metadata|headers?)$/;
 const processSubjects = /^(?:saga|workflow|process|orchestration|execution|conversation)(?:instance|run)?$/;
 const aliasSubjects = /^(?:aggregate|entity|partition|data|payload|body|after)$/;
 const creatingActions = /^(?:created?|register(?:ed)?|placed|posted|uploaded|joined|signup|new)$/;

@@ -335,6 +335,26 @@ describe('a topic with several types', () => {
     assert.deepEqual(readExample(shape), { aggregateId: key, payload: { orderId: key } });
   });
 
+  for (const [relation, offsetOfCause] of [
+    ['equals', 0],
+    ['differs from', 5],
+  ] as const) {
+    it(`renews the event ID and a causation ID that ${relation} it`, async () => {
+      const createUuid = (digit: number): string => `6d1c0b52-7e3a-4f19-9b64-2a8e5c7d0f3${digit}`;
+      const shape = await load(
+        [0, 1, 2].map((offset) =>
+          event(offset, 'Pot', {
+            eventId: createUuid(offset),
+            causationId: createUuid(offset + offsetOfCause),
+          }),
+        ),
+      );
+      const { eventId, causationId } = readExample(shape);
+      assert.doesNotMatch(`${eventId} ${causationId}`, /6d1c0b52/);
+      assert.equal(eventId === causationId, offsetOfCause === 0);
+    });
+  }
+
   it('keeps an ID whose field repeats', async () => {
     const shape = await load(
       [7, 7, 8].map((potId, offset) => event(offset, 'Pot', { potId, eventId: offset })),
