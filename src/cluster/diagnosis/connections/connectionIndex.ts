@@ -196,7 +196,7 @@ export class ConnectionIndex {
     if (previous === connection || previous?.processState !== undefined) return;
     this.#members.set(memberId, connection);
     // With the consumer protocol, the group's state names the member with its client ID as a prefix.
-    if (!memberId.startsWith(client.clientId))
+    if (!memberId.startsWith(`${client.clientId}-`))
       this.#members.set(`${client.clientId}-${memberId}`, connection);
   }
 

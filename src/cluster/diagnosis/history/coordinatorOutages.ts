@@ -68,7 +68,7 @@ export class CoordinatorOutages {
     const { at, client, groupId, memberId } = request;
     this.#members.set(client.connectionId, request);
     this.#connectionIds.set(memberId, client.connectionId);
-    if (!memberId.startsWith(client.clientId))
+    if (!memberId.startsWith(`${client.clientId}-`))
       this.#idsByPrefixedId.set(`${client.clientId}-${memberId}`, memberId);
     const outage = this.#outages.get(groupId);
     if (outage?.until !== Infinity) return;

@@ -39,7 +39,7 @@ export class Handovers {
     const member = { joinedAt: known?.joinedAt ?? at, isStatic, removal: undefined };
     this.#members.set(memberId, member);
     // With the consumer protocol, a removal names the member with its client ID as a prefix.
-    if (!memberId.startsWith(clientId)) this.#members.set(`${clientId}-${memberId}`, member);
+    if (!memberId.startsWith(`${clientId}-`)) this.#members.set(`${clientId}-${memberId}`, member);
     this.#newest.set(`${groupId} ${clientId}`, member);
   }
 

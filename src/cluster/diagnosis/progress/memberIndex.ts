@@ -354,7 +354,7 @@ export class MemberIndex {
       this.#byConnection.set(client.connectionId, consumer);
       this.#byMemberId.set(memberId, consumer);
       // With the consumer protocol, a removal names the member with its client ID as a prefix.
-      if (!memberId.startsWith(client.clientId))
+      if (!memberId.startsWith(`${client.clientId}-`))
         this.#byMemberId.set(`${client.clientId}-${memberId}`, consumer);
     }
     const { removal } = consumer;

@@ -172,8 +172,8 @@ export class ProgressModel {
     const history = group.partitions.get(formatPartition(activity));
     if (history === undefined) return;
     history.commits.add(offset, at, committer);
-    // KafkaJS commits a negative offset for a deliberate seek or reset to the end.
-    if (offset < 0) {
+    // KafkaJS commits -1 for a deliberate seek or reset to the end.
+    if (offset === -1) {
       history.firstStart = undefined;
       history.uncommittedReadAt = undefined;
     }

@@ -171,9 +171,15 @@ describe('CoordinatorOutages', () => {
 
   it('ends an outage when a member of the consumer protocol is removed', () => {
     const outages = new CoordinatorOutages();
-    outages.observe({ type: 'memberActive', ...member(1), memberId: 'Zx9', at: 0 });
+    outages.observe({ type: 'memberActive', ...member(1), memberId: 'appZx9', at: 0 });
     outages.observe({ type: 'disconnected', ...member(1), isBrokerDown: true, at: 1 });
-    outages.observe({ type: 'memberRemoved', groupId, memberId: 'app-Zx9', cause: 'sessionTimeout', at: 2 });
+    outages.observe({
+      type: 'memberRemoved',
+      groupId,
+      memberId: 'app-appZx9',
+      cause: 'sessionTimeout',
+      at: 2,
+    });
     assert.equal(outages.find([groupId], 'app', 2)?.until, 2);
   });
 

@@ -88,9 +88,9 @@ class Service {
   }
 
   /** For a seek or a reset to the end, KafkaJS commits -1. Its consumer then requests the offset again. */
-  clearOffset(partition: number): this {
+  clearOffset(partition: number, offset = -1): this {
     const request = { client: this.#client, groupId: this.#groupId, topic: this.#topic, partition };
-    this.cluster.observe({ type: 'commitSent', ...request, offset: -1 });
+    this.cluster.observe({ type: 'commitSent', ...request, offset });
     if (this.#memberId === undefined) return this;
     this.cluster.observe({ type: 'offsetRead', ...request, offset: undefined });
     return this.seekToEnd(partition);
@@ -201,6 +201,10 @@ describe('A restart at the end of partitions without a commit', () => {
   it('is not reported after a seek or a reset to the end in KafkaJS', () => {
     assertNothingReported(new Service().start().receive(0).commit(0).publish(0, 3).clearOffset(1));
     assertNothingReported(stopAndPublish().clearOffset(1).clearOffset(2).start());
+  });
+
+  it('is reported if the consumer starts at the end after a reset to the earliest offset', () => {
+    assert.match(stopAndPublish().clearOffset(1, -2).start().listFindings().join(), /messages: 7\./);
   });
 
   it('is not reported for a group that had no commit', () => {
