@@ -30,9 +30,10 @@ export function describeHeadline(
   const risk = quorum?.severity === 'warn' ? quorum.text : (describeRisk(picture) ?? quorum?.text);
   const offer = describeSuccessor(picture);
   if (risk === undefined && offer === undefined) return describeReaders(picture);
-  const warning = joinParts(risk, describeWarning(picture.group)?.text);
-  if (warning === '') return offer;
-  return { ...offer, text: joinParts(warning, offer?.text), severity: 'warn' };
+  const warning = describeWarning(picture.group);
+  if (risk === undefined && warning === undefined) return offer;
+  // The warning of a stopped group only repeats that it has stopped.
+  return { ...offer, text: joinParts(risk, (offer ?? warning)?.text), severity: 'warn' };
 }
 
 /** Returns undefined if the voters are unknown. */
@@ -92,6 +93,8 @@ function describeReaders({ group, partitionCount }: TopicPicture): ClusterSenten
   }
   const warning = describeWarning(group);
   if (warning !== undefined && group.consumers.some(({ isKilled }) => isKilled)) return warning;
+  if (group.isStopped && group.ownerCount > 0)
+    return { ...warning, text: l10n.t('The group has stopped, but its session has not expired yet') };
   // The assignment already describes a rebalance and a stopped group.
   const status = group.state === 'stable' && group.ownerCount > 0 ? group.notableStatus : undefined;
   const assignment = describeAssignment(group, partitionCount);

@@ -26,6 +26,7 @@ export function buildPictureGroup(
     coordinator: snapshot.coordinator,
     state: isRebalancing(snapshot.state) ? 'rebalancing' : 'stable',
     isShare: snapshot.kind === 'share',
+    isStopped: partitions.length > 0 && partitions.every(({ progress }) => progress?.status === 'stopped'),
     lag,
     isApproximate,
     trend: snapshot.trend.kind,

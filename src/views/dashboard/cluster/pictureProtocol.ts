@@ -54,6 +54,8 @@ export interface PictureGroup extends LagCount {
   readonly coordinator: number;
   readonly state: 'stable' | 'rebalancing' | 'stale';
   readonly isShare: boolean;
+  /** True if all partitions of the topic have the status stopped. The group can still have members. */
+  readonly isStopped: boolean;
   readonly trend: LagTrend['kind'];
   readonly publishedPerSecond: number | null;
   /** The localized status in this topic, if it needs attention. */

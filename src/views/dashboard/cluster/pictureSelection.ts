@@ -6,6 +6,7 @@ import { isUserTopic } from '../../../formats/naming/derivedTopics.ts';
 import type { ClusterSnapshot, PolledGroup } from '../../../services/clusters/live/clusterSnapshot.ts';
 import { rankGroups } from '../groups/rankGroups.ts';
 import type { PictureTarget } from './clusterRequests.ts';
+import { SuccessorFinder } from './successorFinder.ts';
 
 export interface SelectedPicture {
   readonly topic: TopicInfo;
@@ -20,8 +21,7 @@ export class PictureSelection {
   /** Empty while the default has no traffic, so that the first topic with traffic replaces it. */
   #retainedTopic = '';
   #group = '';
-  /** The groups that may have run together with the shown one, or when that was first shown. */
-  #peers: { readonly shownKey: string; readonly groupIds: Set<string> } | undefined;
+  readonly #successors = new SuccessorFinder();
 
   /** A default replaces a topic that does not exist, or a group that does not read the topic. */
   select(target: PictureTarget, snapshot: ClusterSnapshot, clients: ClientList): SelectedPicture | undefined {
@@ -43,39 +43,9 @@ export class PictureSelection {
     const group = readers.find(({ groupId }) => groupId === target.group) ?? previous ?? readers[0];
     // A leftover group is replaced when an application starts.
     if (group !== undefined && group.members.length > 0) this.#group = group.groupId;
-    const successor = group && this.#findSuccessor(topic.name, group, readers, snapshot);
+    const successor = group && this.#successors.find(topic.name, group, readers, snapshot);
     return { topic, group, groups: readers.map(({ groupId }) => groupId), successor };
   }
-
-  #findSuccessor(
-    topic: string,
-    shown: PolledGroup,
-    readers: readonly PolledGroup[],
-    { groups }: ClusterSnapshot,
-  ): string | undefined {
-    const shownKey = JSON.stringify([topic, shown.groupId]);
-    if (this.#peers?.shownKey !== shownKey || !hasStopped(shown)) {
-      const peers = groups.filter((group) => !hasStopped(group));
-      this.#peers = { shownKey, groupIds: new Set(peers.map(({ groupId }) => groupId)) };
-    }
-    const { groupIds } = this.#peers;
-    for (const { groupId } of readers.filter(hasStopped)) groupIds.delete(groupId);
-    return readers.find((group) => !groupIds.has(group.groupId) && isConnected(group))?.groupId;
-  }
-}
-
-function hasStopped(group: PolledGroup): boolean {
-  return group.failure === undefined && group.lastKnown !== true && !isConnected(group);
-}
-
-/**
- * A consumer that assigns its own partitions is no member. A killed consumer remains a member until its
- * session expires, and its successor can start before that.
- */
-function isConnected({ members, progress }: PolledGroup): boolean {
-  const statuses = progress?.partitions.map(({ status }) => status) ?? [];
-  if (statuses.some((status) => status !== 'stopped' && status !== 'unassigned')) return true;
-  return members.length > 0 && !statuses.includes('stopped');
 }
 
 /**

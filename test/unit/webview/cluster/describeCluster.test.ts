@@ -142,10 +142,10 @@ describe('describeHeadline', () => {
       '[warn] Under-replicated partitions: 2 of 3',
     ],
     [
-      'the warning of a stopped group that has a successor',
+      'the successor with the severity of the stopped group',
       {},
-      createPicture({ successor: 'audit' }, stuck),
-      '[warn] P0: stuck · This group has stopped, and audit now reads the topic',
+      createPicture({ successor: 'audit' }, { warning: 'stopped' }),
+      '[warn] This group has stopped, and audit now reads the topic',
     ],
   ];
   for (const [name, change, picture, expected] of cases) {
@@ -202,6 +202,11 @@ describe('describeHeadline on a healthy cluster', () => {
         { state: 'stale', consumers: [killed] },
         '[warn] The group coordinator is not responding. This is the last known state.',
       ],
+      [
+        { isStopped: true, warning: 'stopped' },
+        '[warn] The group has stopped, but its session has not expired yet',
+      ],
+      [{ isStopped: true, ownerCount: 0 }, 'No member of the group reads this topic'],
       [{ backlogPartition: 0 }, 'Each consumer reads one partition · most of the lag is in P0'],
       [
         { backlogPartition: 2, warning: 'falling behind' },

@@ -239,6 +239,8 @@ describe('PictureSession on a local cluster', () => {
     const stopped = withProgress(createGroup({ state: 'Empty' }), { status: 'stopped' });
     const killed = withProgress(billing, { status: 'stopped' });
     const manual = withProgress(stopped, { status: 'retrying' });
+    const closeAt = (at: number) =>
+      withProgress(billing, { status: 'stopped', fact: { type: 'disconnected', at } });
     const other = { ...billing, groupId: 'other' };
     const unread = { ...stopped, groupId: 'other', failure: { name: '', message: '', retriable: true } };
     const elsewhere = createGroup(
@@ -277,6 +279,21 @@ describe('PictureSession on a local cluster', () => {
         ],
       ],
       ['no group while a manual consumer is stuck', [[manual], [manual, other]]],
+      [
+        'a group that starts before the kill is reported',
+        [
+          [billing, other],
+          [closeAt(1_500), other],
+        ],
+        'other',
+      ],
+      [
+        'no group that has started before the kill',
+        [
+          [billing, other],
+          [closeAt(2_500), other],
+        ],
+      ],
       ['no group of another topic', [[stopped], [stopped, elsewhere]]],
       [
         'no group that has stopped too',
@@ -301,6 +318,21 @@ describe('PictureSession on a local cluster', () => {
         assert.deepEqual([picture?.group?.name, picture?.successor], ['billing', expected]);
       });
     }
+  });
+
+  it('offers no group that was running when the stopped one was selected', async () => {
+    const stopped = withProgress(createGroup({ state: 'Empty' }), { status: 'stopped' });
+    const groups = [stopped, { ...billing, groupId: 'other' }];
+    await page.show({ groups });
+    await page.session.receive({
+      type: 'selectPicture',
+      target: { topic: 'orders', group: 'billing', partition: 0 },
+    });
+    const picture = await page.show({ groups });
+    assert.deepEqual(
+      [picture?.group?.name, picture?.group?.isStopped, picture?.successor],
+      ['billing', true, undefined],
+    );
   });
 
   it('stays on a group without commits during a rebalance', async () => {
