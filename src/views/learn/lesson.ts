@@ -155,4 +155,5 @@ export interface DashboardTarget {
   readonly view: DashboardViewId;
   readonly topic?: string;
   readonly group?: string;
+  readonly preserveFocus?: true;
 }

@@ -13,7 +13,14 @@ import { isEddyClientId } from '../../cluster/diagnosis/clientFamily.ts';
 import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
 import type { DashboardViewState } from '../dashboard/dashboardViewState.ts';
 import type { LearnRequest } from './learnProtocol.ts';
-import { type Lesson, type LessonAction, type LessonSnapshot, learnGroup, learnTopic } from './lesson.ts';
+import {
+  type Lesson,
+  type LessonAction,
+  type LessonSnapshot,
+  learnGroup,
+  learnTopic,
+  lessonViews,
+} from './lesson.ts';
 import { LessonRun } from './lessonRun.ts';
 import { startTraffic } from './lessons/lag.ts';
 import { showChart } from './lessons/sharing.ts';
@@ -140,7 +147,14 @@ export class LessonController {
     const action = this.#findAction(button);
     if (action === undefined) return;
     if (button === 'step') this.#run?.recordPress(this.#deps.now());
-    await this.#runAndReport(() => action.run(this.#tools));
+    const showsPicture =
+      this.#run?.lesson.view === lessonViews.picture && this.#deps.shown.view === 'cluster';
+    await this.#runAndReport(async () => {
+      // The user may have scrolled to the timeline, and would miss the effect of the step.
+      if (button === 'step' && showsPicture)
+        await this.#tools.show({ ...lessonViews.picture, preserveFocus: true });
+      await action.run(this.#tools);
+    });
     this.#checkStep();
   }
 

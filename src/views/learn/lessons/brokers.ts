@@ -1,6 +1,7 @@
 /** Broker actions and checks that several lessons share. */
 import type { Localizer } from '../../../base/localizer.ts';
 import {
+  type DashboardTarget,
   type LessonAction,
   type LessonSnapshot,
   type LessonStep,
@@ -13,8 +14,8 @@ import { findSteadyStart, nodeActions } from '../snapshotQueries.ts';
 /** Eddy returns leaders to their preferred brokers every 5 s, but the user's configs can turn that off. */
 const returnTimeoutMs = 20_000;
 
-export function openCluster(l10n: Localizer): LessonAction {
-  return { label: l10n.t('Open Cluster'), run: (tools) => tools.show(lessonViews.cluster) };
+export function openCluster(l10n: Localizer, target: DashboardTarget = lessonViews.picture): LessonAction {
+  return { label: l10n.t('Open Cluster'), run: (tools) => tools.show(target) };
 }
 
 export function startBroker(l10n: Localizer, nodeId: number): LessonAction {

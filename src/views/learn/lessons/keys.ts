@@ -85,7 +85,9 @@ function otherKey(l10n: Localizer): LessonStep {
       }
       const firstKeyPartition = partitionForKey(Buffer.from(firstKey), partitionCount);
       const written = writtenSince(before, now);
-      const message = written.find(({ partition }) => partition !== firstKeyPartition);
+      const message = written.find(
+        ({ key, partition }) => key !== firstKey && partition !== firstKeyPartition,
+      );
       if (message !== undefined) {
         const text = l10n.t(
           'It is in partition {0}. Kafka keeps no order between partitions.',
@@ -95,6 +97,8 @@ function otherKey(l10n: Localizer): LessonStep {
       }
       const last = written.at(-1);
       if (last === undefined) return { kind: 'waiting', missing: l10n.t('No message from you has arrived.') };
+      if (last.partition !== firstKeyPartition)
+        return { kind: 'waiting', missing: l10n.t('It has the key {0}, too. Use another key.', firstKey) };
       return {
         kind: 'waiting',
         missing: l10n.t('It is in partition {0}, too. Use another key.', firstKeyPartition),

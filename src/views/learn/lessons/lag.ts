@@ -124,7 +124,9 @@ function fastConsumer(l10n: Localizer): LessonStep {
       const highest = findPeakLag(history);
       const current = totalLag(history.now);
       if (current === undefined) return { kind: 'waiting' };
-      if (current > lowLag) return { kind: 'waiting', missing: explainLag(history.now, current, l10n) };
+      // An offset reset can remove the lag without a consumer.
+      if (current > lowLag || findLessonGroup(history.now)?.state === 'Empty')
+        return { kind: 'waiting', missing: explainLag(history.now, current, l10n) };
       const seconds = secondsBetween(highest.snapshot, history.now);
       return { kind: 'completed', text: l10n.t('The consumer caught up in {0} s.', seconds) };
     },

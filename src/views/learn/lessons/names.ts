@@ -54,7 +54,7 @@ function poorName(l10n: Localizer, rules: LessonNameRules): LessonStep {
 
 function goodName(l10n: Localizer, rules: LessonNameRules): LessonStep {
   return {
-    task: () => l10n.t('Create another topic with the suggested name.'),
+    task: () => l10n.t('Create another topic. Complete the suggested name, for example with "paid".'),
     action: ({ before }) =>
       createTopicAction(
         l10n,

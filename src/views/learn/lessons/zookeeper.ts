@@ -28,7 +28,7 @@ export function zookeeperLesson(l10n: Localizer): Lesson {
       answer: l10n.t(
         'It was a second system to run, and each new controller had to read all metadata from it.',
       ),
-      action: openCluster(l10n),
+      action: openCluster(l10n, lessonViews.cluster),
     },
   };
 }
@@ -36,7 +36,7 @@ export function zookeeperLesson(l10n: Localizer): Lesson {
 function openComparison(l10n: Localizer): LessonStep {
   return {
     task: () => l10n.t('Open the Cluster view, and select ZooKeeper there.'),
-    action: () => openCluster(l10n),
+    action: () => openCluster(l10n, lessonViews.cluster),
     check: ({ now }): StepStatus =>
       now.shown.comparedPartitions === undefined
         ? waitForComparison(l10n)
@@ -72,7 +72,7 @@ function killAndCompare(l10n: Localizer): LessonStep {
 }
 
 function choosePartitions(l10n: Localizer): LessonStep {
-  const open: LessonAction = openCluster(l10n);
+  const open: LessonAction = openCluster(l10n, lessonViews.cluster);
   return {
     task: () => l10n.t('In the row for a large cluster, select 100,000 partitions.'),
     action: () => open,

@@ -32,6 +32,18 @@ describe('lesson hints', () => {
     assert.equal(check(2, 2, { leaders: [1] }, now), 'waiting: The topic has too few partitions: 1.');
   });
 
+  it('does not accept the first key in another partition as another key', () => {
+    const written = [{ key: 'order-17', partition: 1, offset: 0 }];
+    assert.equal(check(2, 2, {}, { written }), 'waiting: It has the key order-17, too. Use another key.');
+  });
+
+  it('does not report that a consumer has caught up after an offset reset without one', () => {
+    assert.match(
+      check(3, 3, withLag(0, 800), { ...withLag(9, 0), members: {} }),
+      /^waiting: .* One is needed/,
+    );
+  });
+
   it('describes the key of the last message', () => {
     assert.match(check(2, 3, {}, withKeys(null, 'order-99')), /^waiting: .* keys such as order-99\./);
     assert.match(check(2, 3, {}, withKeys('order-99', null)), /has no key/);

@@ -5,7 +5,7 @@ import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { Activities } from '../../../../src/services/clusters/live/activities.ts';
 import { DashboardViewState } from '../../../../src/views/dashboard/dashboardViewState.ts';
 import { PracticePool } from '../../../../src/views/dashboard/groups/practicePool.ts';
-import type { DashboardTarget, Lesson } from '../../../../src/views/learn/lesson.ts';
+import { type DashboardTarget, type Lesson, lessonViews } from '../../../../src/views/learn/lesson.ts';
 import { LessonController } from '../../../../src/views/learn/lessonController.ts';
 import { createSnapshot } from './lessonFixtures.ts';
 
@@ -25,10 +25,12 @@ describe('LessonController', () => {
   let activities: Activities;
   let controller: LessonController;
   let shownViews: DashboardTarget[];
+  let shown: DashboardViewState;
 
   beforeEach(() => {
     activities = new Activities();
     shownViews = [];
+    shown = new DashboardViewState();
     const { reading: snapshot, nodes } = createSnapshot({});
     const subscription = { dispose: () => undefined };
     const globalState = { get: () => undefined, update: noop };
@@ -51,7 +53,7 @@ describe('LessonController', () => {
       globalState,
       workspaceState: globalState,
       l10n: englishLocalizer,
-      shown: new DashboardViewState(),
+      shown,
       now: () => 0,
       connection: () => undefined,
       embeddedCluster: () => ({ nodes, events: events as never, clients: [], ...changes }),
@@ -69,6 +71,15 @@ describe('LessonController', () => {
     const slow = createLesson('slow', () => new Promise((resolve) => setTimeout(resolve, 5)));
     await Promise.all([controller.open(slow), controller.open(createLesson('fast', noop))]);
     assert.equal(controller.run?.lesson.id, 'fast');
+  });
+
+  it('brings the picture into view for a step, unless the user has opened another view', async () => {
+    await controller.open({ ...createLesson('leader', noop), view: lessonViews.picture });
+    for (const view of ['groups', 'cluster'] as const) {
+      shown.view = view;
+      await controller.press('step');
+    }
+    assert.deepEqual(shownViews, [lessonViews.picture, { ...lessonViews.picture, preserveFocus: true }]);
   });
 
   it("opens the lesson's view after the setup has created what it shows", async () => {
