@@ -310,6 +310,8 @@ export class Broker {
   }
 
   #applyChanges(changes: readonly MetadataChange[]): void {
+    const removedIds = changes.flatMap((change) => (change.type === 'topicRemoved' ? change.topic.id : []));
+    this.#options.disk.prepareDeletion(new Set(removedIds));
     this.purgatory.batch(() => {
       if (this.#joined) for (const change of changes) this.#applyChange(change);
       else {
@@ -319,8 +321,6 @@ export class Broker {
         this.#joinIfRegistered();
       }
       if (changes.some(({ type }) => type === 'broker')) this.replicas.brokersChanged();
-      // After a crash, a new topic with the same name would inherit the offsets in the old checkpoint.
-      if (changes.some(({ type }) => type === 'topicRemoved')) this.replicas.checkpointAll();
     });
     this.replicas.restartFetchers();
     this.#lifecycle.retryNow();

@@ -14,9 +14,13 @@ import { partitionKey } from './partitionKey.ts';
 import type { ElectionState } from './quorum/quorumState.ts';
 import type { Snapshot } from './quorum/snapshot.ts';
 import { SnapshotStore } from './quorum/snapshotStore.ts';
-import type { OffsetCheckpointEntry } from './storage/checkpointFile.ts';
 import type { LogRecoveryResult } from './storage/logRecovery.ts';
-import { directoryName, NodeDirectory, type PartitionName } from './storage/nodeDirectory.ts';
+import {
+  directoryName,
+  NodeDirectory,
+  type PartitionName,
+  type RecoveredDirectory,
+} from './storage/nodeDirectory.ts';
 import { type EpochRange, OwnRangeJournal } from './storage/ownRangeJournal.ts';
 import type { PartitionDirectory } from './storage/partitionDirectory.ts';
 import { type NodeReader, PartitionSource } from './storage/partitionSource.ts';
@@ -55,15 +59,11 @@ interface DiskFiles {
   readonly recovered?: RecoveredDisk;
 }
 
-interface RecoveredDisk {
+interface RecoveredDisk extends RecoveredDirectory {
   readonly metadataLog: LogRecoveryResult;
   readonly metadataSnapshots: readonly Snapshot[];
   readonly quorumState: ElectionState | undefined;
   readonly cleanShutdownEpoch: number | undefined;
-  /** The log start offset checkpoint. It lists only logs that start in the middle of a segment. */
-  readonly logStarts: readonly OffsetCheckpointEntry[];
-  /** The names of all entries in the node's directory. */
-  readonly names: Iterable<string>;
 }
 
 export interface RecoveredPartition extends PartitionName {
@@ -184,6 +184,17 @@ export class Disk {
     this.#directory?.removePartition(stored);
   }
 
+  /** Removes the checkpoint entries of these topics together, so that `deleteLog` rewrites no file. */
+  prepareDeletion(topicIds: ReadonlySet<string>): void {
+    if (topicIds.size === 0) return;
+    const logs = [...this.#logs.values()].filter(({ topicId }) => topicIds.has(topicId));
+    this.removeCheckpointEntries(logs.map(directoryName));
+  }
+
+  removeCheckpointEntries(directories: readonly string[]): void {
+    this.#directory?.removeCheckpointEntries(directories);
+  }
+
   /**
    * Unloads the logs of partitions that are not assigned to this node. Their directories are renamed instead
    * of deleted, because a topic can be missing from the metadata even though it was never deleted.
@@ -191,8 +202,9 @@ export class Disk {
    */
   moveStrayLogs(isAssigned: (name: PartitionName) => boolean): readonly string[] {
     const directories: string[] = [];
-    for (const stored of [...this.#logs.values()]) {
-      if (isAssigned(stored)) continue;
+    const strays = [...this.#logs.values()].filter((stored) => !isAssigned(stored));
+    this.removeCheckpointEntries(strays.map(directoryName));
+    for (const stored of strays) {
       this.#unload(stored);
       if (this.#directory !== undefined) directories.push(this.#directory.moveToStray(stored));
     }

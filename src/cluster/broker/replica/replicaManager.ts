@@ -196,7 +196,7 @@ export class ReplicaManager {
     this.#fetchersToRestart.clear();
   }
 
-  /** Writes the high watermark checkpoint. Called periodically, after a deletion, and on a clean shutdown. */
+  /** Writes the high watermark checkpoint. Called periodically, and on a clean shutdown. */
   checkpointAll(): void {
     const { disk } = this.#host;
     if (this.#notCheckpointed.size === 0 && !this.#isCheckpointDue) return;
@@ -246,7 +246,6 @@ export class ReplicaManager {
     this.#byTopic.get(topic.id)?.delete(index);
     this.#compacted.delete(partition);
     this.#notCheckpointed.delete(partition);
-    // Rewrite the checkpoint, so that a new topic with the same name does not inherit the old high watermark.
     this.#isCheckpointDue = true;
     partition.role = 'none';
     this.#host.roleChanged(partition, true);

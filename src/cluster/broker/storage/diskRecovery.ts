@@ -7,7 +7,7 @@ import type { MetadataImage } from '../controller/metadataImage.ts';
 import { Disk } from '../disk.ts';
 import { formatMessagesWere } from './logRepair.ts';
 import { type RecoveredMetadata, recoverSnapshots, syncMetadataLogs } from './metadataRecovery.ts';
-import { formatDirectory, metadataDirectory } from './nodeDirectory.ts';
+import { directoryName, formatDirectory, metadataDirectory } from './nodeDirectory.ts';
 import { metaPropertiesName, quorumStateName, readMetaProperties, readQuorumState } from './nodeFiles.ts';
 import { restoreOrphanedTopics } from './orphanedTopics.ts';
 import { recoverDirectory, restoreLogs } from './partitionRecovery.ts';
@@ -44,6 +44,7 @@ export function* recoverDisksInSteps(
   skipLostOffsets(nodes, disks, image, (nodeId, name, count) =>
     reports.get(nodeId)?.(`${name}: the last ${formatMessagesWere(count)} lost on all brokers`, 'lost'),
   );
+  for (const node of nodes) removeOrphanedCheckpointEntries(node, disks.get(node.recovery.nodeId));
   yield* syncReplicaLogs(disks, image, (nodeId, name, count) =>
     reports.get(nodeId)?.(`${name} was missing: ${formatMessagesWere(count)} restored from other brokers`),
   );
@@ -86,10 +87,22 @@ function openDisk(node: StoredNode, others: readonly StoredNode[]): Disk {
     metadataSnapshots: recoverSnapshots(node, others),
     quorumState: readQuorumState(files.get(`${metadataDirectory}/${quorumStateName}`)?.bytes),
     cleanShutdownEpoch: node.cleanShutdownEpoch,
-    logStarts: [...node.logStarts].filter(([name]) => node.directories.has(name)).map(([, entry]) => entry),
+    highWatermarks: [...node.highWatermarks].map(([directory, entry]) => ({
+      ...entry,
+      offset: node.checkpointedHighWatermark(directory),
+    })),
+    logStarts: [...node.logStarts.values()],
     names: node.directories.keys(),
   };
   return new Disk({ ...options, files: { path, storage, voters, reader, recovered } });
+}
+
+/** Removes the entries that have no log, so that no later topic with the same name inherits them. */
+function removeOrphanedCheckpointEntries(node: StoredNode, disk: Disk | undefined): void {
+  if (disk === undefined) return;
+  const directories = new Set(Array.from(disk.partitions, directoryName));
+  const listed = [...node.highWatermarks.keys(), ...node.logStarts.keys()];
+  disk.removeCheckpointEntries(listed.filter((directory) => !directories.has(directory)));
 }
 
 /**

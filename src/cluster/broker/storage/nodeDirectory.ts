@@ -40,6 +40,14 @@ export interface PartitionName {
   readonly partition: number;
 }
 
+/** The contents of a broker's directory at startup. */
+export interface RecoveredDirectory {
+  readonly highWatermarks: readonly OffsetCheckpointEntry[];
+  readonly logStarts: readonly OffsetCheckpointEntry[];
+  /** The names of all entries in the directory. */
+  readonly names: Iterable<string>;
+}
+
 export class NodeDirectory implements SnapshotFiles {
   readonly #storage: Storage;
   readonly #voters: readonly number[];
@@ -50,17 +58,15 @@ export class NodeDirectory implements SnapshotFiles {
   readonly #logStarts = new Map<string, OffsetCheckpointEntry>();
   /** The directory names that existed at startup, and the names that `moveToStray` has created since. */
   readonly #usedNames: Set<string>;
-  #highWatermarks: Buffer | undefined;
+  /** The entries of the high watermark checkpoint, except those with offset 0. */
+  #highWatermarks: Map<string, OffsetCheckpointEntry>;
+  #highWatermarkBytes: Buffer | undefined;
 
-  /** @param recovered the existing log start offset checkpoint and directory names */
-  constructor(
-    storage: Storage,
-    voters: readonly number[],
-    recovered?: { readonly logStarts: readonly OffsetCheckpointEntry[]; readonly names: Iterable<string> },
-  ) {
+  constructor(storage: Storage, voters: readonly number[], recovered?: RecoveredDirectory) {
     this.#storage = storage;
     this.#voters = voters;
     this.#usedNames = new Set(recovered?.names);
+    this.#highWatermarks = mapNonZeroOffsets(recovered?.highWatermarks ?? []);
     for (const entry of recovered?.logStarts ?? []) this.#logStarts.set(directoryName(entry), entry);
   }
 
@@ -85,9 +91,21 @@ export class NodeDirectory implements SnapshotFiles {
   removePartition(name: PartitionName): void {
     const directory = directoryName(name);
     const pendingDelete = deletedName(directory, name.topicId);
+    this.removeCheckpointEntries([directory]);
     this.#storage.rename(directory, pendingDelete);
     this.#storage.remove(pendingDelete);
-    if (this.#logStarts.delete(directory)) this.#writeLogStarts();
+  }
+
+  /**
+   * Must precede the removal of the directories. The checkpoints have no topic IDs, so after a crash, a new
+   * topic with the same name would inherit the offsets. Each call can rewrite both checkpoints, so remove
+   * the entries of many directories together.
+   */
+  removeCheckpointEntries(directories: readonly string[]): void {
+    if (directories.filter((directory) => this.#highWatermarks.delete(directory)).length > 0)
+      this.#writeHighWatermarks([...this.#highWatermarks.values()]);
+    if (directories.filter((directory) => this.#logStarts.delete(directory)).length > 0)
+      this.#writeLogStarts();
   }
 
   /**
@@ -98,8 +116,8 @@ export class NodeDirectory implements SnapshotFiles {
     const directory = directoryName(name);
     const strayName = unusedStrayName(directory, this.#usedNames);
     this.#usedNames.add(strayName);
+    this.removeCheckpointEntries([directory]);
     this.#storage.rename(directory, strayName);
-    if (this.#logStarts.delete(directory)) this.#writeLogStarts();
     return strayName;
   }
 
@@ -132,9 +150,14 @@ export class NodeDirectory implements SnapshotFiles {
   }
 
   saveHighWatermarks(entries: readonly OffsetCheckpointEntry[]): void {
+    this.#highWatermarks = mapNonZeroOffsets(entries);
+    this.#writeHighWatermarks(entries);
+  }
+
+  #writeHighWatermarks(entries: readonly OffsetCheckpointEntry[]): void {
     const bytes = encodeOffsetCheckpoint(entries);
-    if (this.#highWatermarks?.equals(bytes) === true) return;
-    this.#highWatermarks = bytes;
+    if (this.#highWatermarkBytes?.equals(bytes) === true) return;
+    this.#highWatermarkBytes = bytes;
     this.#storage.replace(highWatermarkCheckpointName, bytes);
   }
 
@@ -161,6 +184,10 @@ export class NodeDirectory implements SnapshotFiles {
   #writeLogStarts(): void {
     this.#storage.replace(logStartCheckpointName, encodeOffsetCheckpoint([...this.#logStarts.values()]));
   }
+}
+
+function mapNonZeroOffsets(entries: readonly OffsetCheckpointEntry[]): Map<string, OffsetCheckpointEntry> {
+  return new Map(entries.filter(({ offset }) => offset > 0).map((entry) => [directoryName(entry), entry]));
 }
 
 /** Only the start of such a log needs a checkpoint. Otherwise the first segment's name has the offset. */

@@ -24,17 +24,22 @@ export function skipLostOffsets(
   onLost: (nodeId: number, directory: string, count: number) => void,
 ): void {
   for (const topic of image.topicsById.values()) {
-    topic.partitions.forEach(({ replicas }, index) => {
+    topic.partitions.forEach(({ replicas, isr }, index) => {
       const [firstReplica = -1] = replicas;
       const disk = disks.get(firstReplica);
       // A replica that is already running may still have the records.
       if (disk === undefined || !replicas.every((nodeId) => disks.has(nodeId))) return;
       const directory = directoryName({ topic: topic.name, partition: index });
       const stored = { directory, topic: topic.name, partition: index };
+      const hasInSyncLog = isr.some((nodeId) => disks.get(nodeId)?.log(topic.id, index) !== undefined);
+      // Releases up to 0.11 removed a deleted topic's directory before its checkpoint entries. Without the
+      // directory, the entries have no topic ID, so the in-sync replicas take precedence.
+      const mayBeOutdated = ({ directories, recovery }: StoredNode): boolean =>
+        hasInSyncLog && !isr.includes(recovery.nodeId) && !directories.has(directory);
       const recordedOffsets = nodes
         .filter(({ recovery }) => replicas.includes(recovery.nodeId))
         // A broker that was down can have the offsets of a deleted topic with the same name.
-        .filter((node) => resolveTopicId(node, stored, image) === topic.id)
+        .filter((node) => resolveTopicId(node, stored, image) === topic.id && !mayBeOutdated(node))
         .map((node) => node.getRecordedOffsets(directory));
       const writtenUpTo = confirmedOffset(recordedOffsets.map((end) => end.writtenUpTo));
       const deletedUpTo = confirmedOffset(recordedOffsets.map((end) => end.deletedUpTo));

@@ -23,6 +23,9 @@ function runWorkload(storage: RecordedStorage): { readonly value: string; readon
   const acknowledged: { value: string; operations: number }[] = [];
   test.createTopic('orders', [[1, 2, 3]], { 'segment.bytes': '1048576' });
   test.createTopic('doomed', [[3, 1, 2]]);
+  test.createTopic('recreated', [[1, 2, 3]]);
+  produce(test, 'recreated', 'old');
+  test.advance(6_000);
   for (let round = 0; round < 12; round++) {
     const value = `order-${round}`;
     const leader = test.running[0]?.image.topicsByName.get('orders')?.partitions[0]?.leader ?? -1;
@@ -35,6 +38,8 @@ function runWorkload(storage: RecordedStorage): { readonly value: string; readon
         'another broker leads',
         () => test.running[0]?.image.topicsByName.get('orders')?.partitions[0]?.leader !== leader,
       );
+      deleteTopic(test, 'recreated');
+      test.createTopicOn(test.controllerId, 'recreated', [[1, 2, 3]]);
       test.cluster.startNode(leader);
       test.until('the broker is back', () => test.cluster.isReady);
     }
@@ -53,7 +58,9 @@ describe('recovery of a cluster', () => {
     for (let crash = 0; crash < 40; crash++) {
       const count = Math.floor(random() * (storage.length + 1));
       const files = storage.files(count, Math.floor(random() * storage.operationSize(count)));
-      const test = startOnDisks(recoverTestDisks(new RecordedStorage(files), files), 100 + crash);
+      const reports: string[] = [];
+      const test = startOnDisks(recoverTestDisks(new RecordedStorage(files), files, reports), 100 + crash);
+      assert.doesNotMatch(reports.join(), /lost on all brokers/, `after ${count} operations`);
       const expected = acknowledged.filter(({ operations }) => operations <= count).map(({ value }) => value);
       const recovered = expected.length === 0 ? [] : readValues(test, 'orders');
       assert.deepEqual(recovered.slice(0, expected.length), expected, `after ${count} operations`);
