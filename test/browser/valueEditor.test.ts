@@ -27,6 +27,14 @@ describe('the value editor', () => {
     await pressKeys(acceptKey);
   }
 
+  function isScrolledToEnd(): Promise<boolean> {
+    return page.locator('.cm-scroller').evaluate(async (scroller) => {
+      // The editor scrolls and measures its layout in the next frames.
+      for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
+      return scroller.scrollHeight - scroller.scrollTop - scroller.clientHeight < 50;
+    });
+  }
+
   before('start the cluster', async () => {
     cluster = await bed.startCluster(
       '--topic',
@@ -78,6 +86,24 @@ describe('the value editor', () => {
     assert.equal(await readValue(page), value);
     await pressKeys(process.platform === 'linux' ? 'Control+Shift+I' : 'Shift+Alt+F');
     assert.equal(await readValue(page), formatted);
+  });
+
+  it('formats a long line with little memory, and returns to the cursor after Undo', async () => {
+    const item = { productId: 1000, name: 'Cotton shirt 100', price: 12900, quantity: 2, gift: false };
+    const items = new Array<typeof item>(1500).fill(item);
+    await fillValue(page, JSON.stringify(items));
+    await button(page, 'Format').click();
+    assert.equal(await readValue(page), JSON.stringify(items, null, 2));
+    const devtools = await page.context().newCDPSession(page);
+    await devtools.send('HeapProfiler.collectGarbage');
+    const { usedSize } = await devtools.send('Runtime.getHeapUsage');
+    await devtools.detach();
+    assert.ok(usedSize < 100e6, `The page uses ${usedSize} bytes.`);
+    await waitForEqual(isScrolledToEnd, true);
+    await pressKeys('ControlOrMeta+z');
+    assert.equal(await readValue(page), JSON.stringify(items));
+    // If the layout does not converge, the page is busy for seconds and never reaches the cursor.
+    await waitForEqual(isScrolledToEnd, true);
   });
 
   it('folds, searches, and underlines an error after a template', async () => {

@@ -17,10 +17,13 @@ import { editorKeys, takeOverHostCommands } from './editorKeys.ts';
 import { editorTheme } from './editorTheme.ts';
 import { findDiagnostics } from './findDiagnostics.ts';
 import { createExactState, findFirstDifference, readExactValue, replaceExactValue } from './lineEndings.ts';
+import { mergeManyChanges } from './mergeManyChanges.ts';
 import { underlineIds } from './underlineIds.ts';
 import { valueLanguage } from './valueLanguage.ts';
 
 const lintDebounceMs = 400;
+/** CodeMirror renders only a part of a line of this length. */
+const minLongLineLength = 20_000;
 const settings = new Compartment();
 const undoHistory = new Compartment();
 const separateStep = { annotations: isolateHistory.of('full') };
@@ -130,6 +133,7 @@ export class CodeMirrorEditor implements ValueEditor {
   }
 
   #apply(transactions: readonly Transaction[]): void {
+    if (transactions.some(joinsManyLines)) this.#scrollToTop();
     this.#view.update(transactions);
     if (!transactions.some(({ docChanged }) => docChanged)) return;
     for (const transaction of transactions) this.#saveUndoStep(transaction);
@@ -137,6 +141,17 @@ export class CodeMirrorEditor implements ValueEditor {
     if (value === this.#options.value) return;
     this.#options = { ...this.#options, value };
     this.#options.onInput(value);
+  }
+
+  /**
+   * If the scroll position is far below the end of a new long line, CodeMirror's layout does not converge.
+   * It then renders most of that line repeatedly, which takes seconds.
+   */
+  #scrollToTop(): void {
+    this.#view.scrollDOM.scrollTop = 0;
+    this.#view.requestMeasure();
+    // Reading the layout runs the measurement immediately.
+    this.#view.lineBlockAtHeight(0);
   }
 
   /** CodeMirror can serialize its history, but that would lose the line endings. */
@@ -180,6 +195,7 @@ export class CodeMirrorEditor implements ValueEditor {
       foldGutter(),
       highlightSpecialChars(),
       undoHistory.of(history()),
+      mergeManyChanges,
       indentOnInput(),
       bracketMatching(),
       closeBrackets(),
@@ -215,6 +231,11 @@ export class CodeMirrorEditor implements ValueEditor {
       placeholder(this.#options.placeholder),
     ];
   }
+}
+
+/** Detects edits such as the Undo of Format, or a long line that is pasted over a formatted value. */
+function joinsManyLines({ startState, newDoc }: Transaction): boolean {
+  return newDoc.length >= minLongLineLength && newDoc.lines < startState.doc.lines / 2;
 }
 
 /** Returns an empty list unless the two values differ only in their IDs. */
