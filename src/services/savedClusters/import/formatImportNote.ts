@@ -1,5 +1,4 @@
 /** Formats import notes as messages with a suggested fix. */
-import { formatLimitedList } from '../../../base/formatLimitedList.ts';
 import type { Localizer } from '../../../base/localizer.ts';
 import type { ImportNote } from './clientProperties.ts';
 
@@ -58,9 +57,9 @@ function formatNoteMessage(note: ImportNote, l10n: Localizer): string {
         note.platform,
       );
     case 'unsupported':
-      return l10n.t('Not imported: {0}', formatLimitedList(note.keys, l10n, { maxItems: 20 }));
+      return l10n.t('Not imported: {0}', note.keys.join(', '));
     case 'notConnection':
-      return l10n.t('Not needed to connect: {0}', formatLimitedList(note.keys, l10n));
+      return l10n.t('Not needed to connect: {0}', note.keys.join(', '));
   }
 }
 

@@ -415,6 +415,7 @@ describe('the export and import forms of JavaScript', () => {
     [{ main: 'lib/main.js' }, '', 'lib/main.js'],
     [{ main: 'dist/main.js', types: 'index.d.ts' }, '', 'src/main.js'],
     [{ main: 'dist/bundle.js' }, '', 'src/index.js'],
+    [{ main: './src/main.js' }, '', 'src/main.js'],
     [{ main: 'index.js', exports: './lib/main.js' }, '', 'lib/main.js'],
     [{ exports: { browser: './index.js', node: { require: './lib/main.js' } } }, '', 'lib/main.js'],
     [{ exports: { '.': [{ types: './index.js', import: './dist/main.js' }] } }, '', 'src/main.js'],
@@ -437,6 +438,21 @@ describe('the export and import forms of JavaScript', () => {
           [`const lib = require(${specifier});`, 'lib.NAME'],
         ]);
       }
+    });
+  }
+
+  for (const [output, source] of [
+    ['lib/cjs/index.js', 'src/index.ts'],
+    ['out/names.js', 'src/index.js'],
+    ['lib/index.js', 'index.ts'],
+  ] as const) {
+    it(`prefers the source ${source} to the entry point ${output}`, async () => {
+      const modules = {
+        'bus/package.json': JSON.stringify({ name: '@shop/names', main: output }),
+        [`bus/${output}`]: "export const NAME = 'stale';",
+        [`bus/${source}`]: "export const NAME = 'paid';",
+      };
+      await checkImports(modules, [["import { NAME } from '@shop/names';", 'NAME']]);
     });
   }
 

@@ -87,7 +87,7 @@ export class TypescriptModules {
 
   /**
    * Returns the paths from `exports`, then from `main`, and then the conventional ones. The entry point of a
-   * package is usually build output, so the usual source folders are tried too.
+   * package is usually build output, so all candidates in `src` come first.
    */
   findInPackages(specifier: string, importer: string, { prefersTypes = false } = {}): readonly string[] {
     const manifests = this.#files.findFiles(importer, /(?:^|\/)package\.json$/).slice(0, maxPackages);
@@ -102,11 +102,22 @@ export class TypescriptModules {
     const { types, main, exports } = nearest;
     const conditions = prefersTypes ? ['types', ...usualConditions] : usualConditions;
     const exported = listTargets(selectExport(exports, subpath), conditions);
-    const rootEntries = toStrings(prefersTypes ? [types, main, 'index'] : [main, 'index', types]);
-    return [...exported, ...(subpath === '' ? rootEntries : [subpath])]
-      .map((entry) => (prefersTypes ? entry.replace(/\.d\.ts$/, '') : entry))
-      .flatMap((entry) => [`src/${entry.replace(/^(?:\.\/)?(?:dist|build|lib)\//, '')}`, entry])
-      .map((entry) => joinPath(nearest.path, `../${entry}`));
+    const toPath = (entry: string): string => joinPath(nearest.path, `../${entry}`);
+    const conventional = subpath || 'index';
+    const fields = subpath === '' ? toStrings(prefersTypes ? [types, main] : [main]) : [];
+    const declared = [...exported, ...fields];
+    // The search for a type takes the first file that exists, and an index usually exports all types.
+    if (prefersTypes)
+      return [conventional, ...declared]
+        .map((entry) => entry.replace(/\.d\.ts$/, ''))
+        .flatMap((entry) => [toSourceEntry(entry), entry].map(toPath));
+    const sources = [...declared, conventional].map(toSourceEntry);
+    const isCompiled = this.#files.read(toPath(`${conventional}.ts`)) !== undefined;
+    const isOutput = (entry: string): boolean => isCompiled && /\.[cm]?js$/.test(entry);
+    const programs = declared.filter((entry) => !isOutput(entry));
+    const typeEntries =
+      subpath === '' ? toStrings(types).flatMap((entry) => [toSourceEntry(entry), entry]) : [];
+    return [...sources, ...programs, conventional, ...declared.filter(isOutput), ...typeEntries].map(toPath);
   }
 
   #readJson(path: string): JsonObject | undefined {
@@ -116,6 +127,10 @@ export class TypescriptModules {
     }
     return this.#configs.get(path);
   }
+}
+
+function toSourceEntry(entry: string): string {
+  return `src/${entry.replace(/^(?:\.\/)?(?:(?:dist|build|lib|src)\/)?/, '')}`;
 }
 
 /** Returns the entry of `exports` for a subpath. Patterns such as `./*` are not expanded. */

@@ -147,6 +147,15 @@ describe('payloads in TypeScript', () => {
       });
     }
 
+    it('prefers the source index of a package to a folder that is named like its output', async () => {
+      const files = {
+        'shared/package.json': JSON.stringify({ name: '@shop/contracts', types: 'dist/types/index.d.ts' }),
+        'shared/src/types/index.ts': 'export type Id = string;',
+        'shared/src/index.ts': declaration,
+      };
+      assert.equal(await readType("import { Order } from '@shop/contracts';", files), order);
+    });
+
     it('does not take a type of the same name for one from a library', async () => {
       assert.equal(
         await readType("import { Order } from 'order';", decoy),
