@@ -8,6 +8,7 @@ import { clusterFilePath } from '../../services/project/clusterFile.ts';
 import { describeIgnoredFiles } from '../../services/project/describeIgnoredFiles.ts';
 import type { LoadedClusterFile } from '../../services/project/loadClusterFile.ts';
 import type { UnusedClusterFile } from '../../views/sidebar/unusedClusterFileNodes.ts';
+import { isCanceled } from '../common/isCanceled.ts';
 import { showTextDocument } from '../common/openEditor.ts';
 import { showNotice } from '../common/showNotice.ts';
 
@@ -69,6 +70,7 @@ export async function notifyFileError(
   log: vscode.LogOutputChannel,
   describe: (reason: string) => string,
 ): Promise<void> {
+  if (isCanceled(error)) return;
   log.error(errorMessage(error));
   const root = dirname(dirname(clusterFile));
   const [reason = ''] = errorMessage(error).split('\n');

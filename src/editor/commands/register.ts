@@ -11,6 +11,7 @@ import { RegistryError } from '../../client/schemas/registryService.ts';
 import type { SavedCluster } from '../../services/savedClusters/savedCluster.ts';
 import type { CommandEntry, ConnectedTarget, TargetType } from '../../views/commands/entry.ts';
 import { type CommandId, commandTable } from '../../views/commands/table.ts';
+import { isCanceled } from '../common/isCanceled.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { checkWritable } from './checkWritable.ts';
 import { type DisplayedRow, hasLostRow, restoreLostRows } from './restoreLostRows.ts';
@@ -98,8 +99,7 @@ function needsConnection(type: TargetType | undefined): type is ConnectedTarget 
 }
 
 async function showFailure({ clusters: { remote }, log }: CommandHost, error: unknown): Promise<void> {
-  // When the window closes, VS Code rejects its pending calls, such as an open dialog, with this error.
-  if (error instanceof Error && error.name === 'Canceled') return;
+  if (isCanceled(error)) return;
   const { name, message } = toKafkaError(error);
   const cannotConnect =
     error instanceof RegistryError && ['unreachable', 'unauthorized'].includes(error.failure);

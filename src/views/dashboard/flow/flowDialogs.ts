@@ -24,7 +24,7 @@ export async function confirmNewTopics(
   const action = await host.confirm({
     severity: 'warning',
     message: l10n.t('Create the missing topics ({0}) on {1}?', topics.length, cluster),
-    detail: formatLimitedList(lines, l10n, { separator: '\n' }),
+    detail: formatLimitedList(lines, l10n, { separator: '\n', maxItems: 20 }),
     actions: [l10n.t('Create')],
   });
   return action !== undefined;

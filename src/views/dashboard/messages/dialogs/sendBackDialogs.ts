@@ -62,7 +62,7 @@ async function confirmSendBack(
     : l10n.t('Send messages back to their original topics on {0}?', cluster);
   const routeTexts = routes.map((route) => routeText(route, l10n));
   const detail = [
-    formatLimitedList(routeTexts, l10n, { separator: '\n' }),
+    formatLimitedList(routeTexts, l10n, { separator: '\n', maxItems: 20 }),
     ...(skipReasons.length > 0 ? [skipReasons.join('\n')] : []),
     ...(plan.isPartial ? [l10n.t('Only messages in the list are sent. The topic can contain more.')] : []),
     ...(hasErrorHeaders ? [l10n.t('The headers about the error are removed unless you keep them.')] : []),

@@ -22,7 +22,7 @@ describe('the dialogs of Flow', () => {
   it('counts the new topics that it does not list', async () => {
     const host = new ScriptedHost();
     await confirmNewTopics(host, Array(45).fill(topics[0]), { selected: 'staging', all });
-    assert.equal(host.confirmations[0]?.detail, `${'orders (partitions: 3)\n'.repeat(10)}and 35 more`);
+    assert.equal(host.confirmations[0]?.detail, `${'orders (partitions: 3)\n'.repeat(20)}and 25 more`);
   });
 
   it("opens a service's code, or reports that there is none", async () => {

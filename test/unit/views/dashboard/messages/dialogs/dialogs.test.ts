@@ -139,9 +139,9 @@ describe('the dialogs of Send Back', () => {
     const host = new ScriptedHost();
     const routes = Array.from({ length: 45 }, (_, index) => ({ topic: `t${index}`, count: 2 }));
     await dialogs(host).confirmSendBack({ ...plan, routes, missing: routes, unknownOriginCount: 7 });
-    assert.deepEqual(host.confirmations[0]?.detail?.split('\n').slice(9, 14), [
-      '2 to t9',
-      'and 35 more',
+    assert.deepEqual(host.confirmations[0]?.detail?.split('\n').slice(19, 24), [
+      '2 to t19',
+      'and 25 more',
       '',
       'Skipped: 90. These topics do not exist: t0, t1, t2, t3, t4, t5, t6, t7, t8, t9 and 35 more. Create them first.',
       'Skipped: 7. No header names the original topic.',
