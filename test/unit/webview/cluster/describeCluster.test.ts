@@ -207,6 +207,8 @@ describe('describeHeadline on a healthy cluster', () => {
         '[warn] The group has stopped, but its session has not expired yet',
       ],
       [{ isStopped: true, ownerCount: 0 }, 'No member of the group reads this topic'],
+      [{ backlogPartition: 0, state: 'rebalancing' }, 'The group is rebalancing'],
+      [{ ownerCount: 0, notableStatus: 'stopped' }, 'No member of the group reads this topic'],
       [{ backlogPartition: 0 }, 'Each consumer reads one partition · most of the lag is in P0'],
       [
         { backlogPartition: 2, warning: 'falling behind' },

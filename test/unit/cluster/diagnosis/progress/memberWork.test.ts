@@ -284,6 +284,16 @@ describe('An uneven burst for three consumers', () => {
     assert.doesNotMatch(showPace(backlog.wait(0)), /orders-0/);
   });
 
+  it('names the partition whose offset was reset', () => {
+    const backlog = new Backlog([500, 500, 500], { reportsFetches: false });
+    backlog.assign({ a: [0], b: [1], c: [2] });
+    for (const partition of [0, 1, 2]) backlog.process(partition, 500, 1);
+    backlog.wait(5);
+    backlog.process(1, -400, 1);
+    for (let step = 0; step < 5; step++) backlog.process(1, 10, 4);
+    assert.match(showPace(backlog.wait(0)), /Most of the lag is in orders-1/);
+  });
+
   it('counts a partition that has finished its share as busy', () => {
     assert.match(advise([300, 300, 100]), /or add partitions/);
   });

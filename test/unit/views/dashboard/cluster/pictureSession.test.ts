@@ -294,6 +294,10 @@ describe('PictureSession on a local cluster', () => {
           [closeAt(2_500), other],
         ],
       ],
+      [
+        'no group that only has offsets',
+        [[stopped], [stopped, { ...stopped, groupId: 'other', progress: undefined }]],
+      ],
       ['no group of another topic', [[stopped], [stopped, elsewhere]]],
       [
         'no group that has stopped too',
