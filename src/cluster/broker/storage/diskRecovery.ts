@@ -44,7 +44,7 @@ export function* recoverDisksInSteps(
   skipLostOffsets(nodes, disks, image, (nodeId, name, count) =>
     reports.get(nodeId)?.(`${name}: the last ${formatMessagesWere(count)} lost on all brokers`, 'lost'),
   );
-  for (const node of nodes) removeOrphanedCheckpointEntries(node, disks.get(node.recovery.nodeId));
+  for (const node of nodes) removeOrphanedCheckpointEntries(node, disks);
   yield* syncReplicaLogs(disks, image, (nodeId, name, count) =>
     reports.get(nodeId)?.(`${name} was missing: ${formatMessagesWere(count)} restored from other brokers`),
   );
@@ -98,8 +98,11 @@ function openDisk(node: StoredNode, others: readonly StoredNode[]): Disk {
 }
 
 /** Removes the entries that have no log, so that no later topic with the same name inherits them. */
-function removeOrphanedCheckpointEntries(node: StoredNode, disk: Disk | undefined): void {
-  if (disk === undefined) return;
+function removeOrphanedCheckpointEntries(node: StoredNode, disks: ReadonlyMap<number, Disk>): void {
+  const { nodeId, voters } = node.recovery;
+  const disk = disks.get(nodeId);
+  // An entry can prove a loss, which `skipLostOffsets` checks only if all replicas recover together.
+  if (disk === undefined || !voters.every((id) => disks.has(id))) return;
   const directories = new Set(Array.from(disk.partitions, directoryName));
   const listed = [...node.highWatermarks.keys(), ...node.logStarts.keys()];
   disk.removeCheckpointEntries(listed.filter((directory) => !directories.has(directory)));
