@@ -220,6 +220,10 @@ describe('PictureSession on a local cluster', () => {
     assert.deepEqual(page.session.getDemand(), { openedTopics: ['payments'] });
   });
 
+  it('does not report a reading group as stopped', async () => {
+    assert.equal((await page.show({ groups: [billing] }))?.group?.isStopped, false);
+  });
+
   it('stays on its group when another one has more lag', async () => {
     await page.show({ groups: [billing] });
     const slow = createGroup({ groupId: 'archive', members: billing.members }, { orders: [99, 99, 99] });
