@@ -16,6 +16,15 @@ type JsonObject = Readonly<Record<string, unknown>>;
 
 type ProjectFiles = Pick<SourceWorkspace, 'read' | 'findFiles'>;
 
+/** The entries of a workspace package for one specifier. `main` and `types` are empty for a subpath. */
+interface PackageTarget {
+  readonly conventional: string;
+  readonly exported: unknown;
+  readonly main: readonly string[];
+  readonly types: readonly string[];
+  readonly toPath: (entry: string) => string;
+}
+
 export class TypescriptModules {
   readonly #files: ProjectFiles;
   readonly #configs = new Map<string, JsonObject | undefined>();
@@ -29,7 +38,7 @@ export class TypescriptModules {
     if (specifier.startsWith('.')) return this.#findFile([joinPath(importer, `../${specifier}`)]);
     return (
       this.#findFile(this.expandAlias(specifier, importer)) ??
-      this.#findFile(this.findInPackages(specifier, importer, { prefersTypes: true }))
+      this.#findFile(this.#findTypesInPackages(specifier, importer))
     );
   }
 
@@ -89,7 +98,30 @@ export class TypescriptModules {
    * Returns the paths from `exports`, then from `main`, and then the conventional ones. The entry point of a
    * package is usually build output, so all candidates in `src` come first.
    */
-  findInPackages(specifier: string, importer: string, { prefersTypes = false } = {}): readonly string[] {
+  findInPackages(specifier: string, importer: string): readonly string[] {
+    const target = this.#findPackage(specifier, importer);
+    if (target === undefined) return [];
+    const { conventional, exported, main, types, toPath } = target;
+    const declared = [...listTargets(exported, usualConditions), ...main];
+    const sources = [...declared, conventional].map(toSourceEntry);
+    const isCompiled = this.#files.read(toPath(`${conventional}.ts`)) !== undefined;
+    const isOutput = (entry: string): boolean => isCompiled && /\.[cm]?js$/.test(entry);
+    const programs = declared.filter((entry) => !isOutput(entry));
+    const typeEntries = types.flatMap((entry) => [toSourceEntry(entry), entry]);
+    return [...sources, ...programs, conventional, ...declared.filter(isOutput), ...typeEntries].map(toPath);
+  }
+
+  /** The search for a type takes the first file that exists, and an index usually exports all types. */
+  #findTypesInPackages(specifier: string, importer: string): readonly string[] {
+    const target = this.#findPackage(specifier, importer);
+    if (target === undefined) return [];
+    const { conventional, exported, main, types, toPath } = target;
+    return [conventional, ...listTargets(exported, ['types', ...usualConditions]), ...types, ...main]
+      .map((entry) => entry.replace(/\.d\.ts$/, ''))
+      .flatMap((entry) => [toSourceEntry(entry), entry].map(toPath));
+  }
+
+  #findPackage(specifier: string, importer: string): PackageTarget | undefined {
     const manifests = this.#files.findFiles(importer, /(?:^|\/)package\.json$/).slice(0, maxPackages);
     const packages = manifests.flatMap((path) => {
       const { name, types, main, exports } = this.#readJson(path) ?? {};
@@ -97,27 +129,15 @@ export class TypescriptModules {
       return isMatch ? [{ path, name, types, main, exports }] : [];
     });
     const [nearest] = nearestFiles(importer, packages);
-    if (nearest === undefined) return [];
+    if (nearest === undefined) return undefined;
     const subpath = specifier.slice(nearest.name.length + 1);
-    const { types, main, exports } = nearest;
-    const conditions = prefersTypes ? ['types', ...usualConditions] : usualConditions;
-    const exported = listTargets(selectExport(exports, subpath), conditions);
-    const toPath = (entry: string): string => joinPath(nearest.path, `../${entry}`);
-    const conventional = subpath || 'index';
-    const fields = subpath === '' ? toStrings(prefersTypes ? [types, main] : [main]) : [];
-    const declared = [...exported, ...fields];
-    // The search for a type takes the first file that exists, and an index usually exports all types.
-    if (prefersTypes)
-      return [conventional, ...declared]
-        .map((entry) => entry.replace(/\.d\.ts$/, ''))
-        .flatMap((entry) => [toSourceEntry(entry), entry].map(toPath));
-    const sources = [...declared, conventional].map(toSourceEntry);
-    const isCompiled = this.#files.read(toPath(`${conventional}.ts`)) !== undefined;
-    const isOutput = (entry: string): boolean => isCompiled && /\.[cm]?js$/.test(entry);
-    const programs = declared.filter((entry) => !isOutput(entry));
-    const typeEntries =
-      subpath === '' ? toStrings(types).flatMap((entry) => [toSourceEntry(entry), entry]) : [];
-    return [...sources, ...programs, conventional, ...declared.filter(isOutput), ...typeEntries].map(toPath);
+    return {
+      conventional: subpath || 'index',
+      exported: selectExport(nearest.exports, subpath),
+      main: subpath === '' ? toStrings(nearest.main) : [],
+      types: subpath === '' ? toStrings(nearest.types) : [],
+      toPath: (entry) => joinPath(nearest.path, `../${entry}`),
+    };
   }
 
   #readJson(path: string): JsonObject | undefined {
