@@ -7,6 +7,7 @@ import { formatMember } from '../../cluster/diagnosis/clusterState.ts';
 import type { ClientProcess } from '../../cluster/diagnosis/connections/clientProcess.ts';
 import type { GroupProgress, Progress } from '../../cluster/diagnosis/progress/groupProgress.ts';
 import type { Finding } from '../../cluster/diagnosis/rule.ts';
+import { toPrefixedMemberId } from '../../cluster/diagnosis/toPrefixedMemberId.ts';
 import { CodeIndex } from './codeIndex.ts';
 import { findClientConnector } from './connectorIndex.ts';
 import type { FlowGroup, FlowInput } from './flowInput.ts';
@@ -141,7 +142,7 @@ export class ProgramNames {
       if (memberId === undefined || isEddyClientId(clientId)) continue;
       const assigned = findAssigned(assignment[0]?.topic);
       // Except in classic groups, the cluster's events and processes prefix a member ID with the client ID.
-      const prefixedId = memberId.startsWith(`${clientId}-`) ? memberId : `${clientId}-${memberId}`;
+      const prefixedId = toPrefixedMemberId(memberId, clientId);
       const process = processesByMember.get(memberId) ?? processesByMember.get(prefixedId);
       const program = assigned?.name ?? findClientProgram(code, clientId, process);
       const member = { groupId, clientId, program, process };

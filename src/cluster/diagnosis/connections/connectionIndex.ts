@@ -9,6 +9,7 @@ import { BoundedMap } from '../../../base/boundedMap.ts';
 import { ClosureIndex } from '../../../base/closureIndex.ts';
 import type { GroupState } from '../clusterState.ts';
 import type { ClientActivity, Disconnected, MemberActive, ObservedClient } from '../events.ts';
+import { toPrefixedMemberId } from '../toPrefixedMemberId.ts';
 import type { ClientProcess, MemberProcess } from './clientProcess.ts';
 import { Connection, type GroupEvidence, type ProcessState } from './connection.ts';
 
@@ -195,9 +196,7 @@ export class ConnectionIndex {
     // A member stays in its process when it reconnects.
     if (previous === connection || previous?.processState !== undefined) return;
     this.#members.set(memberId, connection);
-    // With the consumer protocol, the group's state names the member with its client ID as a prefix.
-    if (!memberId.startsWith(`${client.clientId}-`))
-      this.#members.set(`${client.clientId}-${memberId}`, connection);
+    this.#members.set(toPrefixedMemberId(memberId, client.clientId), connection);
   }
 
   #addGroupRequest(connection: Connection, groupId: string): void {

@@ -4,6 +4,7 @@
  */
 import { BoundedMap } from '../../../base/boundedMap.ts';
 import type { ClientActivity, Disconnected, MemberActive } from '../events.ts';
+import { toPrefixedMemberId } from '../toPrefixedMemberId.ts';
 
 export interface Outage {
   readonly brokerId: number;
@@ -68,8 +69,7 @@ export class CoordinatorOutages {
     const { at, client, groupId, memberId } = request;
     this.#members.set(client.connectionId, request);
     this.#connectionIds.set(memberId, client.connectionId);
-    if (!memberId.startsWith(`${client.clientId}-`))
-      this.#idsByPrefixedId.set(`${client.clientId}-${memberId}`, memberId);
+    this.#idsByPrefixedId.set(toPrefixedMemberId(memberId, client.clientId), memberId);
     const outage = this.#outages.get(groupId);
     if (outage?.until !== Infinity) return;
     outage.returnedAt ??= at;

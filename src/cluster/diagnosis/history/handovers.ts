@@ -1,6 +1,7 @@
 /** Explains why a consumer starts a partition again at the group's committed offset. */
 import { BoundedMap } from '../../../base/boundedMap.ts';
 import type { CommitSent, MemberActive, MemberRemoved, OffsetRead } from '../events.ts';
+import { toPrefixedMemberId } from '../toPrefixedMemberId.ts';
 import type { RepeatReason } from './messageHistory.ts';
 
 /** One member, from its first request to its removal. */
@@ -38,8 +39,7 @@ export class Handovers {
     if (known !== undefined && known.removal === undefined && !known.isDropped) return;
     const member = { joinedAt: known?.joinedAt ?? at, isStatic, removal: undefined };
     this.#members.set(memberId, member);
-    // With the consumer protocol, a removal names the member with its client ID as a prefix.
-    if (!memberId.startsWith(`${clientId}-`)) this.#members.set(`${clientId}-${memberId}`, member);
+    this.#members.set(toPrefixedMemberId(memberId, clientId), member);
     this.#newest.set(`${groupId} ${clientId}`, member);
   }
 

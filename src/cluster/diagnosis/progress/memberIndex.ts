@@ -8,6 +8,7 @@ import type { Connection } from '../connections/connection.ts';
 import type { ConnectionIndex } from '../connections/connectionIndex.ts';
 import type { ClientActivity, LeaveSent, MemberActive, MemberRemoved, ObservedClient } from '../events.ts';
 import { isPollTimeout } from '../history/handovers.ts';
+import { toPrefixedMemberId } from '../toPrefixedMemberId.ts';
 import { DebuggerPauses, getOverlapMs, type Period, resumeGraceMs } from './debuggerPauses.ts';
 import type { DepartureFact, HoldReason } from './groupProgress.ts';
 import { HoldIndex, maxHeartbeatAgeMs } from './holdIndex.ts';
@@ -353,9 +354,7 @@ export class MemberIndex {
     if (this.#byMemberId.get(memberId) !== consumer || !isKnown) {
       this.#byConnection.set(client.connectionId, consumer);
       this.#byMemberId.set(memberId, consumer);
-      // With the consumer protocol, a removal names the member with its client ID as a prefix.
-      if (!memberId.startsWith(`${client.clientId}-`))
-        this.#byMemberId.set(`${client.clientId}-${memberId}`, consumer);
+      this.#byMemberId.set(toPrefixedMemberId(memberId, client.clientId), consumer);
     }
     const { removal } = consumer;
     const isResubscription = removal?.cause === 'left' && at - removal.at < minAbsenceMs;
