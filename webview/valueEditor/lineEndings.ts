@@ -49,7 +49,8 @@ export function replaceExactValue(state: EditorState, value: string): Transactio
 
 /** Returns an effect that sets the line endings that the transaction would produce. */
 export function createEndingsEffect(transaction: Transaction): StateEffect<Endings> {
-  return setEndings.of(updateEndings(transaction.startState.field(endingsField), transaction));
+  // Undo restores the endings only if the array has changed, so unchanged endings need a copy.
+  return setEndings.of([...updateEndings(transaction.startState.field(endingsField), transaction)]);
 }
 
 /** Returns the position at which the document starts to differ from a value. */

@@ -50,6 +50,19 @@ describe('merging the changes of the value editor', () => {
     assert.deepEqual(texts.slice(1), [value, texts[0]]);
   });
 
+  it('restores mixed line endings with the Undo of an edit that changes no line break', () => {
+    let state = createExactState(value, [history(), mergeManyChanges]);
+    const dispatch = (transaction: Transaction): void => {
+      ({ state } = transaction);
+    };
+    const matches = [...state.doc.toString().matchAll(/a/g)];
+    dispatch(state.update({ changes: matches.map(({ index }) => ({ from: index, insert: 'b' })) }));
+    undo({ state, dispatch });
+    assert.equal(readExactValue(state), value);
+    redo({ state, dispatch });
+    assert.equal(readExactValue(state), value.replaceAll('a', 'ba'));
+  });
+
   it('leaves a few changes separate', () => {
     assert.equal(countChanges(format(createExactState('[1,2]', mergeManyChanges))), 3);
   });
