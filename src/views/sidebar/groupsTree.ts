@@ -89,5 +89,11 @@ function countStatuses(groups: readonly PolledGroup[], l10n: FormattingLocalizer
     const status = describeNotableStatus(progress, l10n);
     if (status !== undefined) counts.set(status, (counts.get(status) ?? 0) + 1);
   }
-  return [...counts].map(([status, count]) => `${l10n.count(count)} ${status}`);
+  return [...counts].map(([status, count]) => formatStatusCount(status, l10n.count(count), l10n));
+}
+
+function formatStatusCount(status: string, count: string, l10n: FormattingLocalizer): string {
+  // "2 skipped messages" would read as a number of messages.
+  if (status === l10n.t('skipped messages')) return l10n.t('{0} with skipped messages', count);
+  return l10n.t('{0} {1}', count, status);
 }

@@ -100,6 +100,15 @@ describe('groups tree', () => {
     assert.equal(buildTree({ snapshot: createSnapshot({ groups }) }).description, '1 retrying · 1 group');
   });
 
+  it('does not present the number of groups as a number of skipped messages', () => {
+    const fact = { type: 'startedLate', offset: 26, count: 26, isAfterRestart: true } as const;
+    const groups = createGroups({ isFine: false, fact });
+    assert.equal(
+      buildTree({ snapshot: createSnapshot({ groups }) }).description,
+      '1 with skipped messages · 1 group',
+    );
+  });
+
   it('links a failing group to its next message and its listener', () => {
     const links = (change: Parameters<typeof createGroups>[0]) =>
       node('group billing', { groups: createGroups(change) }).children.flatMap(
