@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { mock } from 'node:test';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { SnapshotStore } from '../../../../src/services/clusters/embedded/snapshotStore.ts';
-import { commands, resetUser, stub, user, workspace } from '../fakeVscode.ts';
+import { commands, resetUser, stub, user, window, workspace } from '../fakeVscode.ts';
 
 const { clusterDataCommands } = await import('../../../../src/editor/project/clusterDataCommands.ts');
 const { importFromCompose } = await import('../../../../src/editor/project/importFromCompose.ts');
@@ -33,6 +33,7 @@ describe('the project commands', () => {
   afterEach(() => {
     mock.restoreAll();
     Object.assign(workspace, { isTrusted: stub, workspaceFolders: undefined });
+    Object.assign(window, { showTextDocument: stub });
     rmSync(root, { recursive: true });
   });
 
@@ -104,9 +105,12 @@ describe('the project commands', () => {
       writeFileSync(join(root, 'Makefile'), 'up:\n\tdocker compose -p shop up');
       writeFileSync(join(root, 'compose.prod.yaml'), kafkaService);
       rmSync(join(root, 'compose.yaml'));
-      const open = mock.method(workspace, 'openTextDocument');
+      const open = mock.method(workspace, 'openTextDocument', async () => ({ uri: 'untitled:1' }));
+      const show = mock.fn((_uri: unknown) => {});
+      Object.assign(window, { showTextDocument: show });
       user.selects = 'Show All';
       await run();
+      assert.equal(show.mock.calls.at(-1)?.arguments[0], 'untitled:1');
       const opened = JSON.stringify(open.mock.calls.at(-1)?.arguments);
       assert.match(opened, /\(2\):.*for production.*Makefile runs Compose.*Start your services with/);
     });
