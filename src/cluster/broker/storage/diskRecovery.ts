@@ -103,7 +103,7 @@ function removeOrphanedCheckpointEntries(node: StoredNode, disks: ReadonlyMap<nu
   const disk = disks.get(nodeId);
   // An entry can prove a loss, which `skipLostOffsets` checks only if all replicas recover together.
   if (disk === undefined || !voters.every((id) => disks.has(id))) return;
-  const directories = new Set(Array.from(disk.partitions, directoryName));
+  const directories = new Set([metadataDirectory, ...Array.from(disk.partitions, directoryName)]);
   const listed = [...node.highWatermarks.keys(), ...node.logStarts.keys()];
   disk.removeCheckpointEntries(listed.filter((directory) => !directories.has(directory)));
 }

@@ -73,6 +73,15 @@ describe('the state after recovery', () => {
     ]);
   });
 
+  it('retains the start offset of the metadata log for the next start', () => {
+    const storage = new RecordedStorage(secondRun);
+    const { metadataLog, metadataSnapshots } = recoverTestDisks(storage, secondRun).get(1) ?? assert.fail();
+    const { offset } = metadataSnapshots.latest ?? assert.fail();
+    metadataLog.advanceLogStartOffset(offset);
+    for (let start = 1; start <= 2; start++)
+      assert.equal(recoverTestDisks(storage, storage.files()).get(1)?.metadataLog.logStartOffset, offset);
+  });
+
   it('continues the leader epochs of a topic that is restored from its directories', () => {
     const disks = recover(omitFiles(secondRun, /__cluster_metadata/));
     const [stored] = disks.get(1)?.partitions ?? [];
