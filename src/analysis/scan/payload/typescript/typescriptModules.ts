@@ -28,6 +28,8 @@ interface PackageTarget {
 export class TypescriptModules {
   readonly #files: ProjectFiles;
   readonly #configs = new Map<string, JsonObject | undefined>();
+  /** The results of `#hasSource`. Each import needs one, and a read loads the whole file from disk. */
+  readonly #hasSourceByPath = new Map<string, boolean>();
 
   constructor(files: ProjectFiles) {
     this.#files = files;
@@ -104,11 +106,18 @@ export class TypescriptModules {
     const { conventional, exported, main, types, toPath } = target;
     const declared = [...listTargets(exported, usualConditions), ...main];
     const sources = [...declared, conventional].map(toSourceEntry);
-    const isCompiled = this.#files.read(toPath(`${conventional}.ts`)) !== undefined;
+    const isCompiled = this.#hasSource(toPath(conventional));
     const isOutput = (entry: string): boolean => isCompiled && /\.[cm]?js$/.test(entry);
     const programs = declared.filter((entry) => !isOutput(entry));
     const typeEntries = types.flatMap((entry) => [toSourceEntry(entry), entry]);
     return [...sources, ...programs, conventional, ...declared.filter(isOutput), ...typeEntries].map(toPath);
+  }
+
+  /** Returns true if the module at `path`, which has no extension, is written in TypeScript. */
+  #hasSource(path: string): boolean {
+    const hasSource = this.#hasSourceByPath.get(path) ?? this.#files.read(`${path}.ts`) !== undefined;
+    this.#hasSourceByPath.set(path, hasSource);
+    return hasSource;
   }
 
   /** The search for a type takes the first file that exists, and an index usually exports all types. */
