@@ -445,6 +445,7 @@ describe('the export and import forms of JavaScript', () => {
     ['lib/cjs/index.js', 'src/index.ts'],
     ['out/names.js', 'src/index.js'],
     ['lib/index.js', 'index.ts'],
+    ['lib/index.js', 'index.tsx'],
   ] as const) {
     it(`prefers the source ${source} to the entry point ${output}`, async () => {
       const modules = {
@@ -455,6 +456,16 @@ describe('the export and import forms of JavaScript', () => {
       await checkImports(modules, [["import { NAME } from '@shop/names';", 'NAME']]);
     });
   }
+
+  it("prefers a subpath's source folder to its entry point", async () => {
+    const exports = { './topics': './lib/topics/index.js' };
+    const modules = {
+      'bus/package.json': JSON.stringify({ name: '@shop/names', exports }),
+      'bus/lib/topics/index.js': "export const NAME = 'stale';",
+      'bus/topics/index.ts': "export const NAME = 'paid';",
+    };
+    await checkImports(modules, [["import { NAME } from '@shop/names/topics';", 'NAME']]);
+  });
 
   it('searches only the last modules of a very large barrel', async () => {
     const stems = Array.from({ length: 100 }, (_, index) => `m${index}`);

@@ -6,6 +6,7 @@ import { joinPath, listFolders } from '../dynamic/sources.ts';
 import type { SourceWorkspace } from '../payloadType.ts';
 
 const suffixes = ['.ts', '.tsx', '.d.ts', '.mts', '.cts', '/index.ts', '/index.d.ts'];
+const sourceSuffixes = suffixes.filter((suffix) => !suffix.endsWith('.d.ts'));
 const configNames = ['tsconfig.json', 'tsconfig.base.json', 'jsconfig.json'];
 const maxExtendedConfigs = 5;
 const maxPackages = 200;
@@ -115,7 +116,9 @@ export class TypescriptModules {
 
   /** Returns true if the module at `path`, which has no extension, is written in TypeScript. */
   #hasSource(path: string): boolean {
-    const hasSource = this.#hasSourceByPath.get(path) ?? this.#files.read(`${path}.ts`) !== undefined;
+    const hasSource =
+      this.#hasSourceByPath.get(path) ??
+      sourceSuffixes.some((suffix) => this.#files.read(path + suffix) !== undefined);
     this.#hasSourceByPath.set(path, hasSource);
     return hasSource;
   }
