@@ -84,9 +84,14 @@ export class ScalingAdvisor {
     const [busiest] = inTopic.filter(countWaiting).toSorted((a, b) => countWaiting(b) - countWaiting(a));
     if (busiest === undefined) return undefined;
     const minLoad = maxIdleShare * countRoundLoad(busiest);
-    const busyCount = inTopic.filter((partition) => countRoundLoad(partition) >= minLoad).length;
-    if (busyCount === inTopic.length) return undefined;
-    return { type: busyCount === 1 ? 'hotPartition' : 'idlePartitions', ...this.#toHotPartition(busiest) };
+    const small = inTopic.filter((partition) => countRoundLoad(partition) < minLoad);
+    const lag = inTopic.reduce((sum, partition) => sum + countWaiting(partition), 0);
+    // The loads include finished messages, so the lags must confirm the advice.
+    if (small.length > 0 && small.length === inTopic.length - 1 && countWaiting(busiest) > lag / 2)
+      return { type: 'hotPartition', ...this.#toHotPartition(busiest) };
+    if (!small.some((partition) => countWaiting(partition) < maxIdleShare * countWaiting(busiest)))
+      return undefined;
+    return { type: 'idlePartitions', ...this.#toHotPartition(busiest) };
   }
 
   #toHotPartition(measured: MeasuredPartition): HotPartition {

@@ -284,6 +284,22 @@ describe('An uneven burst for three consumers', () => {
     assert.doesNotMatch(showPace(backlog.wait(0)), /orders-0/);
   });
 
+  it('names no partition if all have a similar lag, although one has received most messages', () => {
+    const backlog = new Backlog([190, 2_000, 190], { reportsFetches: false });
+    backlog.assign({ a: [0], b: [1], c: [2] });
+    for (let step = 0; step < 30; step++) backlog.process(step % 3, step % 3 === 1 ? 180 : 2, 1);
+    assert.match(showPace(backlog.wait(0)), /or add partitions/);
+  });
+
+  it('does not claim most of the lag for a partition if many small ones have more together', () => {
+    const counts = [1_000, ...new Array<number>(15).fill(95)];
+    const backlog = new Backlog(counts, { reportsFetches: false });
+    backlog.assign(Object.fromEntries(counts.map((_, partition) => [`app-${partition}`, [partition]])));
+    for (let step = 0; step < 8; step++)
+      for (const partition of counts.keys()) backlog.process(partition, 2, partition === 0 ? 3 : 0);
+    assert.match(showPace(backlog.wait(0)), /orders-0 has a backlog, while some partitions/);
+  });
+
   it('names the partition whose offset was reset', () => {
     const backlog = new Backlog([500, 500, 500], { reportsFetches: false });
     backlog.assign({ a: [0], b: [1], c: [2] });
