@@ -1,5 +1,6 @@
 /** Reports the Kubernetes and Terraform resources of topics. The linter reads only their names. */
 import type { TopicLocation } from '../../../analysis/workspace/model/topicMap.ts';
+import { formatLimitedList } from '../../../base/formatLimitedList.ts';
 import { englishLocalizer, type Localizer } from '../../../base/localizer.ts';
 import { isTestPath } from '../../../base/projectPaths.ts';
 import type { CodeTopics } from './findCodeTopics.ts';
@@ -26,6 +27,6 @@ export function describeUnreadValues(
   return l10n.t(
     'Eddy did not read the partitions and configs in {0}. If you need them, copy them to the cluster file.',
     // A notification would show `[text](command:…)` in a path as a link.
-    paths.sort().join(', ').replaceAll('](', '] ('),
+    formatLimitedList(paths.sort(), l10n).replaceAll('](', '] ('),
   );
 }

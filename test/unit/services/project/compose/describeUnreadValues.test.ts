@@ -63,6 +63,15 @@ describe('the note about the values of topic resources', () => {
     assert.deepEqual([topics, notes], [{ loans: {} }, []]);
   });
 
+  it('names at most ten files', async () => {
+    const files = [...'abcdefghijkl'].flatMap((name) => [
+      [`${name}.tf`, terraform(`loans-${name}`)],
+      [`${name}.js`, producerSource(`loans-${name}`)],
+    ]);
+    const { notes } = await init(Object.fromEntries(files), ['--add-topics']);
+    assert.match(notes.join('\n'), /, j\.tf and 2 more\. /);
+  });
+
   it('is absent if no topic is added', async () => {
     assert.deepEqual((await init({ 'stock.yaml': strimzi }, [])).notes, []);
   });
