@@ -19,7 +19,7 @@ import {
   directoryName,
   NodeDirectory,
   type PartitionName,
-  type RecoveredDirectory,
+  type RecoveredEntries,
 } from './storage/nodeDirectory.ts';
 import { type EpochRange, OwnRangeJournal } from './storage/ownRangeJournal.ts';
 import type { PartitionDirectory } from './storage/partitionDirectory.ts';
@@ -59,7 +59,7 @@ interface DiskFiles {
   readonly recovered?: RecoveredDisk;
 }
 
-interface RecoveredDisk extends RecoveredDirectory {
+interface RecoveredDisk extends RecoveredEntries {
   readonly metadataLog: LogRecoveryResult;
   readonly metadataSnapshots: readonly Snapshot[];
   readonly quorumState: ElectionState | undefined;

@@ -41,7 +41,7 @@ export interface PartitionName {
 }
 
 /** The contents of a broker's directory at startup. */
-export interface RecoveredDirectory {
+export interface RecoveredEntries {
   readonly highWatermarks: readonly OffsetCheckpointEntry[];
   readonly logStarts: readonly OffsetCheckpointEntry[];
   /** The names of all entries in the directory. */
@@ -62,7 +62,7 @@ export class NodeDirectory implements SnapshotFiles {
   #highWatermarks: Map<string, OffsetCheckpointEntry>;
   #highWatermarkBytes: Buffer | undefined;
 
-  constructor(storage: Storage, voters: readonly number[], recovered?: RecoveredDirectory) {
+  constructor(storage: Storage, voters: readonly number[], recovered?: RecoveredEntries) {
     this.#storage = storage;
     this.#voters = voters;
     this.#usedNames = new Set(recovered?.names);
