@@ -9,11 +9,13 @@ import { showNotice } from '../common/showNotice.ts';
 
 export class TopicRecreationNotice implements vscode.Disposable {
   readonly #live: LiveCluster;
+  readonly #clusters: ClusterAccess;
   readonly #detector = new RecreatedTopicDetector();
   readonly #disposables = new DisposableStore();
 
   constructor(live: LiveCluster, clusters: ClusterAccess) {
     this.#live = live;
+    this.#clusters = clusters;
     this.#disposables.addAll(
       clusters.onDidChange(() => this.#detector.clear()),
       live.onDidChange(() => {
@@ -38,7 +40,8 @@ export class TopicRecreationNotice implements vscode.Disposable {
 
   /** Must be called before the topics are deleted. */
   trackDeletion(names: readonly string[]): void {
-    this.#detector.recordDeleted(names, this.#live.cluster?.topics ?? []);
+    const events = this.#clusters.embedded?.events.events;
+    this.#detector.recordDeleted(names, this.#live.cluster?.topics ?? [], events);
   }
 
   dispose(): void {

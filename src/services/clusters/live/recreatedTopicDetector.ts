@@ -11,18 +11,29 @@ export interface RecreatedTopic {
   readonly client: string | undefined;
 }
 
-export class RecreatedTopicDetector {
-  /** The IDs of the deleted topics, by name. */
-  readonly #deletedIds = new Map<string, string | undefined>();
+interface DeletedTopic {
+  readonly id: string | undefined;
+  readonly createdAt: number | undefined;
+}
 
-  /** @param topics the cluster's topics before the deletion */
-  recordDeleted(names: readonly string[], topics: readonly TopicInfo[]): void {
-    for (const name of names) this.#deletedIds.set(name, topics.find((topic) => topic.name === name)?.id);
+export class RecreatedTopicDetector {
+  readonly #deletedByName = new Map<string, DeletedTopic>();
+
+  /** Takes the cluster's topics and events before the deletion. */
+  recordDeleted(
+    names: readonly string[],
+    topics: readonly TopicInfo[],
+    events: readonly ClusterEvent[] = [],
+  ): void {
+    for (const name of names) {
+      const id = topics.find((topic) => topic.name === name)?.id;
+      this.#deletedByName.set(name, { id, createdAt: findCreationEvent(name, events)?.at });
+    }
   }
 
   /** Clears the state when another cluster is selected. */
   clear(): void {
-    this.#deletedIds.clear();
+    this.#deletedByName.clear();
   }
 
   /**
@@ -35,15 +46,15 @@ export class RecreatedTopicDetector {
     topicsCreatedByWindow: ReadonlySet<string>,
     events: readonly ClusterEvent[] | undefined,
   ): readonly RecreatedTopic[] {
-    if (this.#deletedIds.size === 0) return [];
+    if (this.#deletedByName.size === 0) return [];
     const recreated: RecreatedTopic[] = [];
     for (const { name, id } of topics) {
-      const deletedId = this.#deletedIds.get(name);
-      if (deletedId === undefined || deletedId === id) continue;
+      const deleted = this.#deletedByName.get(name);
+      if (deleted?.id === undefined || deleted.id === id) continue;
       const creation = events && findCreationEvent(name, events);
-      // The metadata can arrive before the event, so wait for the event.
-      if (events !== undefined && creation === undefined) continue;
-      this.#deletedIds.delete(name);
+      // The metadata can arrive before the events, so wait for the event of the new creation.
+      if (events !== undefined && (creation === undefined || creation.at === deleted.createdAt)) continue;
+      this.#deletedByName.delete(name);
       const client = creation?.client;
       const isCreatedElsewhere =
         events === undefined ? !topicsCreatedByWindow.has(name) : client !== undefined;

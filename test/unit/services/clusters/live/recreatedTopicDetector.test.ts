@@ -33,6 +33,14 @@ describe('RecreatedTopicDetector', () => {
     assert.deepEqual(check([after], events), []);
   });
 
+  it('waits if the new metadata arrives even before the event of the deletion', () => {
+    const first: ClusterEvent = { type: 'topic', at: 0, change: 'created', topic: 'orders' };
+    detector.recordDeleted(['orders'], [before], [first]);
+    assert.deepEqual(check([after], [first]), []);
+    const events = [first, deleted, { ...created, client: 'shop-1' }];
+    assert.deepEqual(check([after], events), [{ topic: 'orders', client: 'shop-1' }]);
+  });
+
   it('waits for the creation event and ignores older ones', () => {
     const older = [{ ...created, at: 0, client: 'old' }, deleted];
     assert.deepEqual(check([after], older), []);
