@@ -10,7 +10,7 @@ import type { WindowClusters } from '../clusters/windowClusters.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { withViewProgress } from '../common/progress.ts';
-import { showStatus } from '../common/showNotice.ts';
+import { showNotice } from '../common/showNotice.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 
 export function exampleCommands(example: Example, clusters: WindowClusters) {
@@ -32,5 +32,5 @@ async function start(example: Example, clusters: WindowClusters): Promise<void> 
 }
 
 async function remove(example: Example): Promise<void> {
-  showStatus(await removeExample(example, vscode.l10n));
+  void showNotice(...(await removeExample(example, vscode.l10n)));
 }

@@ -44,6 +44,9 @@ export interface ExampleDependencies {
   topicsChanged(): Promise<unknown>;
 }
 
+/** `withoutTopic`: the topic that the example created no longer exists, but its name may be in use again. */
+type ExampleRemoval = 'all' | 'withoutTopic' | 'nothing';
+
 const topicKey = 'eddy.example.topic';
 const activityId = 'example';
 const topicDefaults = { partitions: 3, replicationFactor: 3 };
@@ -105,25 +108,26 @@ export class Example {
 
   /**
    * Stops the example and deletes its topic and group.
-   * @returns false if there was nothing to delete.
    * @throws {KafkaError}
    */
-  async remove(): Promise<boolean> {
+  async remove(): Promise<ExampleRemoval> {
     await this.#pendingStart?.catch(() => undefined);
     this.stop();
     const connection = this.#connection;
-    if (connection === undefined) return false;
+    if (connection === undefined) return 'nothing';
     // Wait for the last send. If it arrived after the deletion, it would auto-create the topic again.
     await this.#pendingSend;
     if (this.#deps.practice.view.group === exampleGroup) await this.#deps.practice.closeAll();
     const hadGroup = await deletePracticeGroup(connection.service, exampleGroup);
     const topic = await this.#findTopic(connection.service);
     if (topic !== undefined) await deletePracticeTopics(connection.service, [topic]);
+    const hadExample = hadGroup || this.view !== null;
     await this.#deps.workspaceState.update(topicKey, undefined);
     this.#traffic = undefined;
     this.#fireChange();
     await this.#deps.topicsChanged();
-    return hadGroup || topic !== undefined;
+    if (topic !== undefined) return 'all';
+    return hadExample ? 'withoutTopic' : 'nothing';
   }
 
   async #start(): Promise<ExampleView | null> {

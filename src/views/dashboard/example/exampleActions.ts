@@ -2,7 +2,7 @@
 
 import type { Localizer } from '../../../base/localizer.ts';
 import type { ActionInputs } from '../actionInputs.ts';
-import type { HostDialogs } from '../host/dashboardHost.ts';
+import type { HostDialogs, NoticeSeverity } from '../host/dashboardHost.ts';
 import type { Example } from './example.ts';
 import type { ExampleAction, ExampleView } from './exampleProtocol.ts';
 
@@ -30,7 +30,7 @@ export async function runExampleAction(
     case 'stop':
       return example?.stop();
     case 'remove':
-      return example && void host.notify('status', await removeExample(example, host.l10n));
+      return example && void host.notify(...(await removeExample(example, host.l10n)));
     case 'connect': {
       const servers = access.current?.service.profile.bootstrapServers.join(',');
       if (servers === undefined) return undefined;
@@ -60,8 +60,22 @@ export async function startExample(
   await openGroups(await example.start());
 }
 
-/** Returns the message for the user. */
-export async function removeExample(example: Pick<Example, 'remove'>, l10n: Localizer): Promise<string> {
-  if (await example.remove()) return l10n.t('The example was removed: its topic, its group and its traffic.');
-  return l10n.t('There is no example to remove.');
+/** Returns the notice for the user. */
+export async function removeExample(
+  example: Pick<Example, 'remove'>,
+  l10n: Localizer,
+): Promise<readonly [NoticeSeverity, string]> {
+  switch (await example.remove()) {
+    case 'all':
+      return ['status', l10n.t('The example was removed: its topic, its group and its traffic.')];
+    case 'withoutTopic':
+      return [
+        'info',
+        l10n.t(
+          "The example's group and traffic were removed. Its topic had already been deleted. If a topic with that name was created again, it remains.",
+        ),
+      ];
+    case 'nothing':
+      return ['status', l10n.t('There is no example to remove.')];
+  }
 }

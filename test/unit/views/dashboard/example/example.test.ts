@@ -1,10 +1,12 @@
 import assert from 'node:assert/strict';
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import { englishLocalizer } from '../../../../../src/base/localizer.ts';
 import type { ClusterInfo, NewTopic } from '../../../../../src/client/model.ts';
 import type { RecordToSend } from '../../../../../src/formats/messages/message.ts';
 import { Activities } from '../../../../../src/services/clusters/live/activities.ts';
 import { TemplateFunctionLoader } from '../../../../../src/services/run/templates.ts';
 import { Example, type ExampleConnection } from '../../../../../src/views/dashboard/example/example.ts';
+import { removeExample } from '../../../../../src/views/dashboard/example/exampleActions.ts';
 import { PracticePool } from '../../../../../src/views/dashboard/groups/practicePool.ts';
 import { partialService } from '../../../client/partialService.ts';
 import { useFakeClock } from '../../../fakeClock.ts';
@@ -35,6 +37,8 @@ describe('Example', () => {
     practice = new PracticePool(activities, { snapshot: undefined });
     example = createExample();
   });
+
+  const remove = () => removeExample(example, englishLocalizer);
 
   function createExample(): Example {
     return new Example({
@@ -98,8 +102,9 @@ describe('Example', () => {
         admin: {
           removeMembers: async () => [],
           deleteGroups: async (ids) => {
+            const missing = ids.filter((id) => !groups.includes(id));
             groups = groups.filter((group) => !ids.includes(group));
-            return new Map();
+            return new Map(missing.map((id) => [id, { name: 'GROUP_ID_NOT_FOUND' } as never]));
           },
         },
       }),
@@ -133,10 +138,26 @@ describe('Example', () => {
   it('removes only its own topic and group, even with a send in flight', async () => {
     topics.push({ name, id: 'of a person' });
     assert.equal((await example.start())?.topic, 'ecommerce.order.event.created.v2');
-    assert.equal(await example.remove(), true);
+    assert.deepEqual(await remove(), [
+      'status',
+      'The example was removed: its topic, its group and its traffic.',
+    ]);
     assert.deepEqual(topics, [{ name, id: 'of a person' }]);
     assert.deepEqual([groups, ticks, example.view], [[], [], null]);
     assert.equal(consumers[0]?.state.phase, 'closed');
+  });
+
+  it('does not claim to have removed a topic that was deleted and created again', async () => {
+    await example.start();
+    topics = [{ name, id: 'created again' }];
+    const [severity, text] = await remove();
+    assert.equal(severity, 'info');
+    assert.match(text, /Its topic had already been deleted/);
+    assert.deepEqual([topics.length, groups, ticks], [1, [], []]);
+  });
+
+  it('says if there is nothing to remove', async () => {
+    assert.deepEqual(await remove(), ['status', 'There is no example to remove.']);
   });
 
   it('stops when its cluster is replaced, and does not start without one', async () => {
