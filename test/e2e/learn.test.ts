@@ -193,7 +193,7 @@ describe('lessons', function () {
     await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
     await waitForSteps(3);
     await learn
-      .locator('.result', { hasText: `For prod.${name}, the linter would report: "prod" is` })
+      .locator('.result', { hasText: `For prod.${name}, the linter would report: “"prod" is` })
       .waitFor();
   });
 

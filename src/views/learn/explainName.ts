@@ -49,7 +49,7 @@ export function explainEnvironment(
   )?.sentence;
   if (sentence === undefined) return undefined;
   return l10n.t(
-    'For {0}, the linter would report: {1}',
+    'For {0}, the linter would report: “{1}”',
     withEnvironment,
     l10n.t(sentence.template, ...sentence.values),
   );
