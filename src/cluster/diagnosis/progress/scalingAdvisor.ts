@@ -47,7 +47,9 @@ export class ScalingAdvisor {
     const largest = work.partitions.reduce((a, b) => (work.countLoad(b) > work.countLoad(a) ? b : a));
     const { source, group, history } = largest.view;
     const { topic, partition } = history;
-    const share = largest.measurement.waiting?.count ? work.countLoad(largest) / total : 0;
+    // The load includes finished messages, so the lag must confirm it.
+    const hasMostLag = (largest.measurement.waiting?.count ?? 0) > work.lag / 2;
+    const share = hasMostLag ? work.countLoad(largest) / total : 0;
     if (share >= minHotKeyShare && share * this.#getSample(largest).share >= minHotKeyShare)
       return { type: 'hotKey', topic, partition };
     const partitionCount = source.countPartitions(topic) || countAssigned(largest);

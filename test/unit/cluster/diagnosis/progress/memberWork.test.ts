@@ -291,6 +291,13 @@ describe('An uneven burst for three consumers', () => {
     assert.match(showPace(backlog.wait(0)), /or add partitions/);
   });
 
+  it('does not claim most of the lag for a partition that the only consumer has almost finished', () => {
+    const backlog = new Backlog([190, 2_000, 190], { reportsFetches: false });
+    backlog.assign({ a: [0, 1, 2] });
+    for (let step = 0; step < 30; step++) backlog.process(step % 3, step % 3 === 1 ? 190 : 2, 5);
+    assert.match(showPace(backlog.wait(0)), /More consumers would help/);
+  });
+
   it('does not claim most of the lag for a partition if many small ones have more together', () => {
     const counts = [1_000, ...new Array<number>(15).fill(95)];
     const backlog = new Backlog(counts, { reportsFetches: false });
