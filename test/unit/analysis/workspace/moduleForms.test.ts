@@ -457,15 +457,17 @@ describe('the export and import forms of JavaScript', () => {
     });
   }
 
-  it("prefers a subpath's source folder to its entry point", async () => {
-    const exports = { './topics': './lib/topics/index.js' };
-    const modules = {
-      'bus/package.json': JSON.stringify({ name: '@shop/names', exports }),
-      'bus/lib/topics/index.js': "export const NAME = 'stale';",
-      'bus/topics/index.ts': "export const NAME = 'paid';",
-    };
-    await checkImports(modules, [["import { NAME } from '@shop/names/topics';", 'NAME']]);
-  });
+  for (const source of ['topics/index.ts', 'topics/index.tsx', 'topics/index.mts', 'topics.cts']) {
+    it(`prefers the source ${source} to the entry point of a subpath`, async () => {
+      const exports = { './topics': './lib/topics/index.js' };
+      const modules = {
+        'bus/package.json': JSON.stringify({ name: '@shop/names', exports }),
+        'bus/lib/topics/index.js': "export const NAME = 'stale';",
+        [`bus/${source}`]: "export const NAME = 'paid';",
+      };
+      await checkImports(modules, [["import { NAME } from '@shop/names/topics';", 'NAME']]);
+    });
+  }
 
   it('searches only the last modules of a very large barrel', async () => {
     const stems = Array.from({ length: 100 }, (_, index) => `m${index}`);

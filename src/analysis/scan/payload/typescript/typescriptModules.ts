@@ -6,7 +6,7 @@ import { joinPath, listFolders } from '../dynamic/sources.ts';
 import type { SourceWorkspace } from '../payloadType.ts';
 
 const suffixes = ['.ts', '.tsx', '.d.ts', '.mts', '.cts', '/index.ts', '/index.d.ts'];
-const sourceSuffixes = suffixes.filter((suffix) => !suffix.endsWith('.d.ts'));
+const sourceSuffixes = ['.ts', '.tsx', '.mts', '.cts'].flatMap((suffix) => [suffix, `/index${suffix}`]);
 const configNames = ['tsconfig.json', 'tsconfig.base.json', 'jsconfig.json'];
 const maxExtendedConfigs = 5;
 const maxPackages = 200;
