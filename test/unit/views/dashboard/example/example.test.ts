@@ -157,7 +157,10 @@ describe('Example', () => {
   });
 
   it('says if there is nothing to remove', async () => {
-    assert.deepEqual(await remove(), ['status', 'There is no example to remove.']);
+    const nothing = ['status', 'There is no example to remove.'];
+    assert.deepEqual(await remove(), nothing);
+    connection = undefined;
+    assert.deepEqual(await remove(), nothing);
   });
 
   it('stops when its cluster is replaced, and does not start without one', async () => {
