@@ -23,6 +23,8 @@ export interface GroupLoad {
   readonly partitions: readonly MeasuredPartition[];
   /** The sum of `countLoad` in all partitions. */
   readonly total: number;
+  /** The waiting messages of all members. */
+  readonly lag: number;
   /** The number of partitions that have a load, by topic. */
   readonly loadedCounts: ReadonlyMap<string, number>;
 }
@@ -43,12 +45,12 @@ export class ScalingAdvisor {
   readonly #samples = new WeakMap<PartitionHistory, KeySample>();
 
   /** Compares loads instead of lags, because the last partition of a member has all of its lag. */
-  advise(work: MemberWork, { partitions, total, loadedCounts }: GroupLoad): ScalingAdvice {
+  advise(work: MemberWork, { partitions, total, lag, loadedCounts }: GroupLoad): ScalingAdvice {
     const largest = work.partitions.reduce((a, b) => (work.countLoad(b) > work.countLoad(a) ? b : a));
     const { source, group, history } = largest.view;
     const { topic, partition } = history;
     // The load includes finished messages, so the lag must confirm it.
-    const hasMostLag = (largest.measurement.waiting?.count ?? 0) > work.lag / 2;
+    const hasMostLag = (largest.measurement.waiting?.count ?? 0) > lag / 2;
     const share = hasMostLag ? work.countLoad(largest) / total : 0;
     if (share >= minHotKeyShare && share * this.#getSample(largest).share >= minHotKeyShare)
       return { type: 'hotKey', topic, partition };

@@ -298,6 +298,20 @@ describe('An uneven burst for three consumers', () => {
     assert.match(showPace(backlog.wait(0)), /More consumers would help/);
   });
 
+  for (const [name, keyCount, assignment, expected] of [
+    ['a partition', 50, { a: [0, 1], b: [2] }, /More consumers would help/],
+    ['a key', 1, { a: [0], b: [1], c: [2] }, /too few keys/],
+  ] as const)
+    it(`does not claim most of the lag for ${name} if another consumer has more`, () => {
+      const backlog = new Backlog([140, 8_000, 1_600], { keyCount, reportsFetches: false });
+      backlog.assign(assignment);
+      for (const counts of [...new Array(10).fill([2, 700, 20]), ...new Array(20).fill([2, 10, 20])])
+        for (const [partition, count] of counts.entries()) backlog.process(partition, count, 2);
+      const advice = showPace(backlog.wait(0));
+      assert.doesNotMatch(advice, /most of the lag/i);
+      assert.match(advice, expected);
+    });
+
   it('does not claim most of the lag for a partition if many small ones have more together', () => {
     const counts = [1_000, ...new Array<number>(15).fill(95)];
     const backlog = new Backlog(counts, { reportsFetches: false });
