@@ -28,8 +28,7 @@ export class GroupWork {
     for (const [memberId, owned] of byMember) this.#updateMember(memberId, owned, now);
     const members = [...this.#members.values()];
     const total = members.reduce((sum, work) => sum + countTotalLoad(work), 0);
-    const lag = members.reduce((sum, work) => sum + work.lag, 0);
-    const load = { partitions, total, lag, loadedCounts: countLoadedPartitions(members) };
+    const load = { partitions, total, loadedCounts: countLoadedPartitions(members) };
     for (const work of members) this.#addPace(work, load);
   }
 

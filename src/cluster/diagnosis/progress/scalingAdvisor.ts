@@ -23,8 +23,6 @@ export interface GroupLoad {
   readonly partitions: readonly MeasuredPartition[];
   /** The sum of `countLoad` in all partitions. */
   readonly total: number;
-  /** The waiting messages of all members. */
-  readonly lag: number;
   /** The number of partitions that have a load, by topic. */
   readonly loadedCounts: ReadonlyMap<string, number>;
 }
@@ -45,15 +43,15 @@ export class ScalingAdvisor {
   readonly #samples = new WeakMap<PartitionHistory, KeySample>();
 
   /** Compares loads instead of lags, because the last partition of a member has all of its lag. */
-  advise(work: MemberWork, { partitions, total, lag, loadedCounts }: GroupLoad): ScalingAdvice {
+  advise(work: MemberWork, { partitions, total, loadedCounts }: GroupLoad): ScalingAdvice {
     const largest = work.partitions.reduce((a, b) => (work.countLoad(b) > work.countLoad(a) ? b : a));
     const { source, group, history } = largest.view;
     const { topic, partition } = history;
     // The load includes finished messages, so the lag must confirm it.
-    const hasMostLag = (largest.measurement.waiting?.count ?? 0) > lag / 2;
-    const share = hasMostLag ? work.countLoad(largest) / total : 0;
+    const share = countWaiting(largest) > work.lag / 2 ? work.countLoad(largest) / total : 0;
+    const isHot = hasMostLagOfTopic(largest, partitions);
     if (share >= minHotKeyShare && share * this.#getSample(largest).share >= minHotKeyShare)
-      return { type: 'hotKey', topic, partition };
+      return isHot ? { type: 'hotKey', topic, partition } : { type: 'fewKeys', hot: undefined };
     const partitionCount = source.countPartitions(topic) || countAssigned(largest);
     const owned = work.partitions.filter(({ view }) => view.history.topic === topic);
     const loaded = owned.filter((item) => work.countLoad(item) > 0);
@@ -70,7 +68,10 @@ export class ScalingAdvisor {
       const isLastEmpty = source.getRange({ topic, partition: partitionCount - 1 })?.end === 0;
       return isLastEmpty ? { type: 'emptyPartitions', hot } : (imbalance ?? { type: 'addPartitions' });
     }
-    if (share >= minHotPartitionShare) return { type: 'hotPartition', ...this.#toHotPartition(largest) };
+    if (share >= minHotPartitionShare) {
+      if (isHot) return { type: 'hotPartition', ...this.#toHotPartition(largest) };
+      if (imbalance !== undefined) return imbalance;
+    }
     // An assignor ignores the load, so one consumer per loaded partition does not always separate them.
     const consumers = group.members.filter(({ assignment }) =>
       assignment.some((item) => item.topic === topic),
@@ -84,14 +85,12 @@ export class ScalingAdvisor {
     const inTopic = partitions.filter(
       ({ view, measurement }) => view.history.topic === topic && measurement.range,
     );
-    const countWaiting = ({ measurement }: MeasuredPartition): number => measurement.waiting?.count ?? 0;
     const [busiest] = inTopic.filter(countWaiting).toSorted((a, b) => countWaiting(b) - countWaiting(a));
     if (busiest === undefined) return undefined;
     const minLoad = maxIdleShare * countRoundLoad(busiest);
     const small = inTopic.filter((partition) => countRoundLoad(partition) < minLoad);
-    const lag = inTopic.reduce((sum, partition) => sum + countWaiting(partition), 0);
     // The loads include finished messages, so the lags must confirm the advice.
-    if (small.length > 0 && small.length === inTopic.length - 1 && countWaiting(busiest) > lag / 2)
+    if (small.length > 0 && small.length === inTopic.length - 1 && hasMostLagOfTopic(busiest, inTopic))
       return { type: 'hotPartition', ...this.#toHotPartition(busiest) };
     if (!small.some((partition) => countWaiting(partition) < maxIdleShare * countWaiting(busiest)))
       return undefined;
@@ -117,6 +116,16 @@ export class ScalingAdvisor {
     this.#samples.set(history, sample);
     return sample;
   }
+}
+
+function countWaiting({ measurement }: MeasuredPartition): number {
+  return measurement.waiting?.count ?? 0;
+}
+
+function hasMostLagOfTopic(candidate: MeasuredPartition, partitions: readonly MeasuredPartition[]): boolean {
+  const inTopic = partitions.filter(({ view }) => view.history.topic === candidate.view.history.topic);
+  const lag = inTopic.reduce((sum, partition) => sum + countWaiting(partition), 0);
+  return countWaiting(candidate) > lag / 2;
 }
 
 /** A polled cluster may not have read the topic yet. */

@@ -37,6 +37,16 @@ class Backlog {
     this.cluster.groups = [fakeGroup('billing', members, this.#offsets)];
   }
 
+  /** Adds a member with a backlog in another topic. */
+  addAuditor(lag: number): void {
+    const audit = { topic: 'audit', partition: 0 };
+    const { members } = this.cluster.groups[0] ?? assert.fail();
+    this.cluster.createTopic(audit.topic, 1);
+    for (let index = 0; index < lag; index++) this.cluster.append(audit, {});
+    this.#offsets.push({ ...audit, offset: 0 });
+    this.cluster.groups = [fakeGroup('billing', [...members, fakeMember('auditor', audit)], this.#offsets)];
+  }
+
   replaceMember(memberId: string, family: ClientFamily): this {
     const member = { ...fakeMember('app', ...this.#offsets), memberId, family };
     this.cluster.groups = [fakeGroup('billing', [member], this.#offsets)];
@@ -292,14 +302,14 @@ describe('An uneven burst for three consumers', () => {
   });
 
   it('does not claim most of the lag for a partition that the only consumer has almost finished', () => {
-    const backlog = new Backlog([190, 2_000, 190], { reportsFetches: false });
+    const backlog = new Backlog([190, 2_000, 190], { keyCount: 1, reportsFetches: false });
     backlog.assign({ a: [0, 1, 2] });
     for (let step = 0; step < 30; step++) backlog.process(step % 3, step % 3 === 1 ? 190 : 2, 5);
     assert.match(showPace(backlog.wait(0)), /More consumers would help/);
   });
 
   for (const [name, keyCount, assignment, expected] of [
-    ['a partition', 50, { a: [0, 1], b: [2] }, /More consumers would help/],
+    ['a partition', 50, { a: [0, 1], b: [2] }, /orders-2 has a backlog.* more evenly/],
     ['a key', 1, { a: [0], b: [1], c: [2] }, /too few keys/],
   ] as const)
     it(`does not claim most of the lag for ${name} if another consumer has more`, () => {
@@ -311,6 +321,14 @@ describe('An uneven burst for three consumers', () => {
       assert.doesNotMatch(advice, /most of the lag/i);
       assert.match(advice, expected);
     });
+
+  it('names the key with most of the lag of its topic, although another topic has more', () => {
+    const backlog = new Backlog([0, 8_000], { keyCount: 1, reportsFetches: false });
+    backlog.addAuditor(1_000);
+    for (const count of [...new Array(10).fill(700), ...new Array(20).fill(2)]) backlog.process(1, count, 6);
+    const hot = backlog.wait(0).partitions.find((item) => item.topic === topic && item.partition === 1);
+    assert.partialDeepStrictEqual(hot?.pace?.advice, { type: 'hotKey', partition: 1 });
+  });
 
   it('does not claim most of the lag for a partition if many small ones have more together', () => {
     const counts = [1_000, ...new Array<number>(15).fill(95)];
@@ -381,6 +399,7 @@ describe('A backlog', () => {
     ['two keys and one consumer', [300, 0, 300, 0], 1, { a: [0, 1, 2, 3] }, /would help, up to 2,/],
     ['two keys at one of two consumers', [300, 300, 0, 0], 1, { a: [0, 1], b: [2, 3] }, /up to 4,/],
     ['two keys in every partition', [300, 300], 2, { a: [0], b: [1] }, /add partitions/],
+    ['one large partition', [110, 1_000, 110], 50, { a: [0, 1, 2] }, /Most of the lag is in orders-1/],
     ['many keys', [300, 300], 50, { a: [0], b: [1] }, /add partitions/],
     ['unassigned new partitions', [300, 0], 50, { a: [0] }, /next metadata refresh/],
     ['assigned new partitions', [300, 0], 50, { a: [0], b: [1] }, /has empty partitions/],
