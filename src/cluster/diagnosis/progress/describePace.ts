@@ -63,7 +63,7 @@ export function describeScalingAdvice(advice: ScalingAdvice, l10n: Localizer): s
     }
     case 'hotKey':
       return l10n.t(
-        'One key in {0} has most of the lag, so more consumers or partitions would not help. Make the consumer faster, or use more distinct keys.',
+        "One key in {0} has most of that partition's lag, so more consumers or partitions would not help. Make the consumer faster, or use more distinct keys.",
         formatPartition(advice),
       );
     case 'hotPartition':
@@ -80,10 +80,10 @@ export function describeScalingAdvice(advice: ScalingAdvice, l10n: Localizer): s
 
 function addHotPartition(advice: string, hot: HotPartition | undefined, l10n: Localizer): string {
   if (hot === undefined) return advice;
-  const problem = l10n.t(
-    'Most of the lag is in {0}, which only one consumer can read.',
-    formatPartition(hot),
-  );
+  const name = formatPartition(hot);
+  const problem = hot.isOnlyInMember
+    ? l10n.t("{0} has most of its consumer's lag, and no other consumer can read it.", name)
+    : l10n.t('Most of the lag is in {0}, which only one consumer can read.', name);
   return `${problem} ${addMissingKeys(advice, hot, l10n)}`;
 }
 

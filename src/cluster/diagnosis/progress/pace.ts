@@ -6,7 +6,7 @@ export type ScalingAdvice =
   | { readonly type: 'addPartitions' | 'awaitMetadata' }
   /** `hot` is set if one partition has most of the lag. */
   | { readonly type: 'fewKeys' | 'emptyPartitions'; readonly hot?: HotPartition | undefined }
-  /** One key, or one partition with other or unknown keys, has most of the lag. */
+  /** One key, or one partition with other or unknown keys, causes the backlog. */
   | ({ readonly type: 'hotKey' | 'hotPartition' } & HotPartition)
   /** Several partitions share the backlog, and others have almost none of it. */
   | ({ readonly type: 'idlePartitions' } & HotPartition);
@@ -14,6 +14,8 @@ export type ScalingAdvice =
 export interface HotPartition extends TopicPartition {
   /** True if no sampled message has a key. */
   readonly isKeyless?: boolean;
+  /** True if the partition has most of the lag of its member, but not of its topic. */
+  readonly isOnlyInMember?: boolean;
 }
 
 /** Rates belong to a member. Each of its partitions has a share by lag, so that the rates can be added up. */

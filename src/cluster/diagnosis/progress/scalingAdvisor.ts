@@ -49,9 +49,8 @@ export class ScalingAdvisor {
     const { topic, partition } = history;
     // The load includes finished messages, so the lag must confirm it.
     const share = countWaiting(largest) > work.lag / 2 ? work.countLoad(largest) / total : 0;
-    const isHot = hasMostLagOfTopic(largest, partitions);
     if (share >= minHotKeyShare && share * this.#getSample(largest).share >= minHotKeyShare)
-      return isHot ? { type: 'hotKey', topic, partition } : { type: 'fewKeys', hot: undefined };
+      return { type: 'hotKey', topic, partition };
     const partitionCount = source.countPartitions(topic) || countAssigned(largest);
     const owned = work.partitions.filter(({ view }) => view.history.topic === topic);
     const loaded = owned.filter((item) => work.countLoad(item) > 0);
@@ -69,8 +68,8 @@ export class ScalingAdvisor {
       return isLastEmpty ? { type: 'emptyPartitions', hot } : (imbalance ?? { type: 'addPartitions' });
     }
     if (share >= minHotPartitionShare) {
-      if (isHot) return { type: 'hotPartition', ...this.#toHotPartition(largest) };
-      if (imbalance !== undefined) return imbalance;
+      const isOnlyInMember = !hasMostLagOfTopic(largest, partitions);
+      return { type: 'hotPartition', ...this.#toHotPartition(largest), isOnlyInMember };
     }
     // An assignor ignores the load, so one consumer per loaded partition does not always separate them.
     const consumers = group.members.filter(({ assignment }) =>

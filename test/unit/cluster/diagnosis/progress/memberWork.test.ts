@@ -309,8 +309,8 @@ describe('An uneven burst for three consumers', () => {
   });
 
   for (const [name, keyCount, assignment, expected] of [
-    ['a partition', 50, { a: [0, 1], b: [2] }, /orders-2 has a backlog.* more evenly/],
-    ['a key', 1, { a: [0], b: [1], c: [2] }, /too few keys/],
+    ['a partition', 50, { a: [0, 1], b: [2] }, /orders-1 has most of its consumer's lag.* more evenly/],
+    ['a key', 1, { a: [0], b: [1], c: [2] }, /One key in orders-1 has most of that partition's lag/],
   ] as const)
     it(`does not claim most of the lag for ${name} if another consumer has more`, () => {
       const backlog = new Backlog([140, 8_000, 1_600], { keyCount, reportsFetches: false });
@@ -322,12 +322,15 @@ describe('An uneven burst for three consumers', () => {
       assert.match(advice, expected);
     });
 
-  it('names the key with most of the lag of its topic, although another topic has more', () => {
-    const backlog = new Backlog([0, 8_000], { keyCount: 1, reportsFetches: false });
+  it('names the partition with most of the lag of its topic, although another topic has more', () => {
+    const backlog = new Backlog([0, 8_000], { reportsFetches: false });
     backlog.addAuditor(1_000);
     for (const count of [...new Array(10).fill(700), ...new Array(20).fill(2)]) backlog.process(1, count, 6);
     const hot = backlog.wait(0).partitions.find((item) => item.topic === topic && item.partition === 1);
-    assert.partialDeepStrictEqual(hot?.pace?.advice, { type: 'hotKey', partition: 1 });
+    assert.match(
+      describePace(hot?.pace ?? assert.fail(), englishFormatter),
+      /Most of the lag is in orders-1/,
+    );
   });
 
   it('does not claim most of the lag for a partition if many small ones have more together', () => {
