@@ -203,6 +203,8 @@ describe('the Publish view', function () {
     await button(page, 'New IDs').click();
     await waitForIdAbove(id);
     await assertSendsShown();
+    // The next test needs an ID that has not been sent.
+    await waitForIdAbove(id + 1);
   });
 
   it('replaces an ID that was already sent when it restores a draft', async () => {
