@@ -29,6 +29,7 @@ import { listOffsets } from './consume/offsets.ts';
 import { TopicReader } from './consume/topicReader.ts';
 import { type EddyControl, EddyControlClient } from './eddyControl.ts';
 import { type KafkaError, localError } from './errors.ts';
+import { coordinatorErrors } from './groups/coordinator.ts';
 import { withCoordinator } from './groups/groupAdmin.ts';
 import { parseGroupKind } from './groups/groupKinds.ts';
 import {
@@ -172,12 +173,18 @@ export class ClusterClient implements ClusterService {
   async describeGroup(groupId: string): Promise<GroupDetail> {
     const open = this.#open();
     const { pool } = open;
-    const address = await withCoordinator(pool, groupId, 'Describe', (coordinator) => coordinator.find());
-    const listed = await pool.request(listGroupsApi, address, {});
-    pool.check(listed.errorCode);
-    const type = parseGroupKind(listed.groups.find((group) => group.groupId === groupId)?.groupType ?? '');
-    const described = await describeAtCoordinator(pool, address, address.id, [{ groupId, type }], (error) => {
-      throw error;
+    const { address, described } = await withCoordinator(pool, groupId, 'Describe', async (coordinator) => {
+      const listed = await coordinator.request(listGroupsApi, {});
+      coordinator.check(listed.errorCode);
+      const type = parseGroupKind(listed.groups.find((group) => group.groupId === groupId)?.groupType ?? '');
+      const address = await coordinator.find();
+      const fail = (error: KafkaError): never => {
+        // The check also discards the address, so that the next attempt finds the new coordinator.
+        if (coordinatorErrors.has(error.name)) coordinator.check(error.code);
+        throw error;
+      };
+      const described = await describeAtCoordinator(pool, address, address.id, [{ groupId, type }], fail);
+      return { address, described };
     });
     const [group] = await withOffsets(open, described);
     return group ?? deadGroup(groupId, address.id);

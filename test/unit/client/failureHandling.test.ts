@@ -271,6 +271,23 @@ describe('ClusterClient failure handling', () => {
     assert.deepEqual([(await client.describeGroup('g')).state, lookups], ['Dead', 2]);
   });
 
+  it('finds the coordinator again if it moves while a group is described', async () => {
+    let lookups = 0;
+    await connect(
+      handleApi(findCoordinatorApi, 2, () => {
+        lookups++;
+        return coordinator();
+      }),
+      handleApi(listGroupsApi, 5, () => ({ errorCode: 0, groups: [] })),
+      handleApi(describeGroupsApi, 5, () => ({ groups: [] })),
+      handleApi(offsetFetchApi, 9, () => {
+        const errorCode = lookups === 1 ? errorCodes.NOT_COORDINATOR : 0;
+        return { groups: [{ groupId: 'g', topics: [], errorCode }] };
+      }),
+    );
+    assert.deepEqual([(await client.describeGroup('g')).state, lookups], ['Dead', 2]);
+  });
+
   it('finds the coordinator again if it moves during an offset reset', async () => {
     let lookups = 0;
     await connect(
