@@ -28,8 +28,8 @@ import { GroupReader } from './consume/groupReader.ts';
 import { listOffsets } from './consume/offsets.ts';
 import { TopicReader } from './consume/topicReader.ts';
 import { type EddyControl, EddyControlClient } from './eddyControl.ts';
-import { type KafkaError, localError } from './errors.ts';
-import { coordinatorErrors } from './groups/coordinator.ts';
+import { type KafkaError, localError, toKafkaError } from './errors.ts';
+import { type CoordinatorAddress, coordinatorErrors } from './groups/coordinator.ts';
 import { withCoordinator } from './groups/groupAdmin.ts';
 import { parseGroupKind } from './groups/groupKinds.ts';
 import {
@@ -172,21 +172,20 @@ export class ClusterClient implements ClusterService {
 
   async describeGroup(groupId: string): Promise<GroupDetail> {
     const open = this.#open();
-    const { pool } = open;
-    const { address, described } = await withCoordinator(pool, groupId, 'Describe', async (coordinator) => {
-      const listed = await coordinator.request(listGroupsApi, {});
-      coordinator.check(listed.errorCode);
-      const type = parseGroupKind(listed.groups.find((group) => group.groupId === groupId)?.groupType ?? '');
-      const address = await coordinator.find();
-      const fail = (error: KafkaError): never => {
-        // The check also discards the address, so that the next attempt finds the new coordinator.
-        if (coordinatorErrors.has(error.name)) coordinator.check(error.code);
-        throw error;
-      };
-      const described = await describeAtCoordinator(pool, address, address.id, [{ groupId, type }], fail);
-      return { address, described };
-    });
-    const [group] = await withOffsets(open, described);
+    const { address, described } = await withCoordinator(
+      open.pool,
+      groupId,
+      'Describe',
+      async (coordinator) => {
+        const address = await coordinator.find();
+        const described = describeOneGroup(open.pool, address, groupId);
+        // Other errors are thrown after the retries, because each failed connection can take a whole timeout.
+        const error = await described.then(() => undefined, toKafkaError);
+        if (error !== undefined && coordinatorErrors.has(error.name)) coordinator.check(error.code);
+        return { address, described };
+      },
+    );
+    const [group] = await withOffsets(open, await described);
     return group ?? deadGroup(groupId, address.id);
   }
 
@@ -274,6 +273,19 @@ async function withOffsets(
   const findRange = ({ topic, partition }: TopicPartition) =>
     rangesByKey.get(partitionKey(topic, partition)) ?? [];
   return groups.map((group) => withLag(group, listGroupPartitions(group).flatMap(findRange)));
+}
+
+async function describeOneGroup(
+  pool: ConnectionPool,
+  address: CoordinatorAddress,
+  groupId: string,
+): Promise<readonly GroupState[]> {
+  const listed = await pool.request(listGroupsApi, address, {});
+  pool.check(listed.errorCode);
+  const type = parseGroupKind(listed.groups.find((group) => group.groupId === groupId)?.groupType ?? '');
+  return await describeAtCoordinator(pool, address, address.id, [{ groupId, type }], (error) => {
+    throw error;
+  });
 }
 
 function deadGroup(groupId: string, coordinator: number): GroupDetail {

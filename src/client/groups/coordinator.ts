@@ -16,7 +16,7 @@ export const coordinatorErrors: ReadonlySet<string> = new Set([
   'COORDINATOR_LOAD_IN_PROGRESS',
 ]);
 
-interface CoordinatorAddress extends BrokerAddress {
+export interface CoordinatorAddress extends BrokerAddress {
   readonly id: number;
 }
 

@@ -288,6 +288,19 @@ describe('ClusterClient failure handling', () => {
     assert.deepEqual([(await client.describeGroup('g')).state, lookups], ['Dead', 2]);
   });
 
+  it('does not describe a group again if the connection to its coordinator fails', async () => {
+    let attempts = 0;
+    await connect(
+      handleApi(findCoordinatorApi, 2, coordinator),
+      handleApi(listGroupsApi, 5, () => {
+        attempts++;
+        throw new Error('hangs up');
+      }),
+    );
+    await assert.rejects(client.describeGroup('g'), { name: 'NETWORK' });
+    assert.equal(attempts, 1);
+  });
+
   it('finds the coordinator again if it moves during an offset reset', async () => {
     let lookups = 0;
     await connect(
