@@ -161,6 +161,8 @@ describe('the Publish view', function () {
   }
 
   async function assertSendsShown(): Promise<void> {
+    // The toolkit's text field takes over a new key in the next animation frame.
+    await waitForEqual(() => field('Key').inputValue(), String((await readLoan()).id));
     const shown = [await field('Key').inputValue(), await readValue(page)];
     await button(page, 'Publish').click();
     await waitForPublish(page);
