@@ -302,10 +302,12 @@ describe('An uneven burst for three consumers', () => {
   });
 
   it('does not claim most of the lag for a partition that the only consumer has almost finished', () => {
-    const backlog = new Backlog([190, 2_000, 190], { keyCount: 1, reportsFetches: false });
-    backlog.assign({ a: [0, 1, 2] });
-    for (let step = 0; step < 30; step++) backlog.process(step % 3, step % 3 === 1 ? 190 : 2, 5);
-    assert.match(showPace(backlog.wait(0)), /More consumers would help/);
+    for (const keyCount of [1, 50]) {
+      const backlog = new Backlog([190, 2_000, 190], { keyCount, reportsFetches: false });
+      backlog.assign({ a: [0, 1, 2] });
+      for (let step = 0; step < 30; step++) backlog.process(step % 3, step % 3 === 1 ? 190 : 2, 5);
+      assert.match(showPace(backlog.wait(0)), /More consumers would help/);
+    }
   });
 
   for (const [name, keyCount, assignment, expected] of [
