@@ -78,6 +78,12 @@ describe('the command line on Windows', () => {
     assert.equal(code, 7);
   });
 
+  it('runs a wrapper script whose path has slashes, without --', async () => {
+    const folder = createFolder({ 'tools/gradlew.bat': '@echo %*\r\n' });
+    const output = await runEddy(folder, 'exec', '--brokers', '1', './tools/gradlew', './...', '--help');
+    assert.equal(output, './... --help\r\n');
+  });
+
   it('writes the code cache once, and uses it for the next start', async () => {
     const folder = createFolder({
       'start.cjs': `const fs = require('node:fs');

@@ -32,8 +32,8 @@ import {
   parseSchema,
   parseStartArguments,
   type StartArguments,
-  sharedStartOptions,
 } from '../launch/startArguments.ts';
+import { sharedStartOptions } from '../launch/startOptions.ts';
 import {
   announceUi,
   parseUiOrigin,

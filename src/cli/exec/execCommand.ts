@@ -11,24 +11,24 @@ import { getClusterVariables, registryVariable } from '../../services/project/cl
 import { findProjectFolder } from '../../services/project/findProjectFolder.ts';
 import { countOf } from '../admin/subcommands.ts';
 import { ignoreBrokenPipe, printError, printErrorLines } from '../common/output.ts';
-import { type RunCluster, startOptions, startRunCluster } from '../launch/runCluster.ts';
+import { type RunCluster, startRunCluster } from '../launch/runCluster.ts';
+import { execOptions, splitExecArguments } from './execArguments.ts';
+import { formatCmdLine } from './formatCmdLine.ts';
 
 /** These exit codes follow the conventions of POSIX shells. */
 const notExecutableExitCode = 126;
 const notFoundExitCode = 127;
 const signalExitCodeBase = 128;
 
-const options = { ...startOptions, 'fail-on-findings': { type: 'boolean', default: false } } as const;
-
 const isWindows = process.platform === 'win32';
 
 export async function execCommand(args: readonly string[]): Promise<number> {
-  const separator = args.indexOf('--');
-  const [program, ...programArgs] = separator < 0 ? [] : args.slice(separator + 1);
+  const { optionArgs, command } = splitExecArguments(args);
+  const { values } = parseOptions({ args: [...optionArgs], options: execOptions });
+  const [program, ...programArgs] = command;
   if (program === undefined || program === '')
-    throw new UsageError('missing command. Write it after --, as in "eddy exec -- mvn test"');
+    throw new UsageError('missing command. Write it after the options, as in "eddy exec -- mvn test"');
   ignoreBrokenPipe();
-  const { values } = parseOptions({ args: args.slice(0, separator), options });
   const cluster = await startRunCluster(values);
   let exitCode: number;
   let history: FindingHistory;
@@ -128,9 +128,7 @@ async function runProgram(program: string, args: readonly string[], env: NodeJS.
 function spawnProgram(program: string, args: readonly string[], env: NodeJS.ProcessEnv): ChildProcess {
   if (!isWindows) return spawn(program, args, { env, stdio: 'inherit' });
   // On Windows, tools such as mvn and npm are batch files, which only the shell can run.
-  const quote = (word: string): string =>
-    /^[\w.:=/\\-]+$/.test(word) ? word : `"${word.replaceAll('"', '""')}"`;
-  return spawn([program, ...args].map(quote).join(' '), { env, stdio: 'inherit', shell: true });
+  return spawn(formatCmdLine(program, args), { env, stdio: 'inherit', shell: true });
 }
 
 /**

@@ -15,11 +15,14 @@ export const temporaryClusterOptions = `  --file FILE               cluster file
 
 export const execHelp: CommandHelp = {
   summary: 'run a command, such as your tests, with a temporary cluster',
-  usage: '[options] -- COMMAND...',
+  usage: '[options] [--] COMMAND...',
   text: `Starts a temporary cluster with a schema registry, runs the command, and then stops the cluster. The command
 gets the addresses in KAFKA_BOOTSTRAP_SERVERS and SCHEMA_REGISTRY_URL, and in the variables that Spring Boot,
 Quarkus, Micronaut and Eddy's own commands read. Afterwards, standard error lists the findings of the whole run,
 or reports that no client connected.
+
+The command starts after --, or at the first argument that is neither an option nor its value. All later
+arguments belong to the command.
 
   --fail-on-findings        exit with 1 if the command succeeds, but there were findings
 ${temporaryClusterOptions}

@@ -9,15 +9,7 @@ import { applyNodeRequest } from '../../cluster/server/requests/nodeRequests.ts'
 import type { BrokerControl } from '../../services/run/faults.ts';
 import { printError, printErrorLines } from '../common/output.ts';
 import { launchCluster, mergeArguments, selectClusterFile } from './launchCluster.ts';
-import {
-  parsePort,
-  parseSchema,
-  parseStartArguments,
-  type StartArguments,
-  sharedStartOptions,
-} from './startArguments.ts';
-
-export const startOptions = { ...sharedStartOptions, 'schema-registry-port': { type: 'string' } } as const;
+import { parsePort, parseSchema, parseStartArguments, type StartArguments } from './startArguments.ts';
 
 export interface StartOptionValues extends StartArguments {
   readonly 'schema-registry-port'?: string | undefined;

@@ -8,19 +8,6 @@ import type { InitialSchema } from './initialSchemas.ts';
 const maxBrokers = 9;
 const maxPort = 65_535;
 
-/** The options have no defaults, because only those that the user has set override the cluster file. */
-export const sharedStartOptions = {
-  file: { type: 'string' },
-  'no-file': { type: 'boolean' },
-  port: { type: 'string' },
-  brokers: { type: 'string' },
-  topic: { type: 'string', multiple: true },
-  schema: { type: 'string', multiple: true },
-  set: { type: 'string', multiple: true },
-  'fast-rejoin': { type: 'boolean' },
-  'no-process-lookup': { type: 'boolean' },
-} as const;
-
 export interface FileArguments {
   readonly file?: string | undefined;
   readonly 'no-file'?: boolean | undefined;

@@ -30,7 +30,8 @@ import {
   writeStyled,
 } from '../common/output.ts';
 import { parseSendChoices, printSendWarning, sendOptions } from '../common/sendOptions.ts';
-import { startOptions, startRunCluster } from '../launch/runCluster.ts';
+import { startRunCluster } from '../launch/runCluster.ts';
+import { startOptions } from '../launch/startOptions.ts';
 import { readInputs } from './runInputs.ts';
 
 const options = {

@@ -42,8 +42,7 @@ async function captureParserConfig(command: Command): Promise<ParseArgsConfig> {
   ];
   syncBuiltinESMExports();
   try {
-    // `exec` requires a program before it parses its options.
-    await command(['--unknown-option', '--', 'program']);
+    await command(['--unknown-option']);
   } catch (error) {
     if (captured === undefined) throw error;
   } finally {
