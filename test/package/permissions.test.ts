@@ -59,7 +59,7 @@ describe('a user with few permissions', () => {
     const args = [cliPath, ...command.split(' '), '--config', 'anna.properties'];
     return new Promise((resolve) => {
       execFile(process.execPath, args, { cwd: folder }, (error, stdout, stderr) =>
-        resolve({ code: error?.code ?? 0, stdout, stderr }),
+        resolve({ code: error === null ? 0 : (error.code ?? error.signal), stdout, stderr }),
       );
     });
   }

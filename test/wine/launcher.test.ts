@@ -11,27 +11,38 @@ const files = {
 const input = require('node:fs').readFileSync(0, 'utf8');
 console.log(JSON.stringify([process.argv.slice(2), input, process.env.ELECTRON_RUN_AS_NODE ?? null]));
 process.exitCode = 7;`,
+  // A process that has not started or was killed has the status null, which `process.exitCode` treats as 0.
+  'runToExit.cjs': `
+module.exports = (...args) => {
+  const result = require('node:child_process').spawnSync(...args);
+  if (result.error) throw result.error;
+  if (result.status === null) throw new Error(args[0] + ' was ended by ' + result.signal);
+  return result;
+};`,
   'shell.cjs': `
 process.env.PATH = require('node:path').resolve('bin') + ';' + process.env.SystemRoot + '\\\\system32';
 const line = require('node:fs').readFileSync('line.txt', 'utf8');
-process.exitCode = require('node:child_process').spawnSync(line, { shell: true, stdio: 'inherit' }).status;`,
+process.exitCode = require('./runToExit.cjs')(line, { shell: true, stdio: 'inherit' }).status;`,
   'new.cjs': `require('node:tls').getCACertificates ??= () => [];`,
   'old.cjs': `delete require('node:tls').getCACertificates;`,
   'electron.cjs': `process.versions.electron = '35.0.0';`,
-  'codePage.cjs': `require('node:child_process').spawnSync('chcp.com', { stdio: 'inherit' }); process.exitCode = 7;`,
+  'codePage.cjs': `require('./runToExit.cjs')('chcp.com', { stdio: 'inherit' }); process.exitCode = 7;`,
   // `windowsHide` gives the shell a console of its own.
   'console.cjs': `
-const { stdout, stderr } = require('node:child_process').spawnSync('pages.cmd', { shell: true, windowsHide: true });
+const { stdout, stderr } = require('./runToExit.cjs')('pages.cmd', { shell: true, windowsHide: true });
 process.stdout.write(stdout + stderr);`,
   'pages.cmd':
     '@echo off\r\nset PATH=%SystemRoot%\\system32\r\nchcp 850 >nul\r\ncmd /c bin\\eddy\r\necho %errorlevel%\r\nchcp\r\n',
   // Electron opens the console only for writing, so Node.js does not detect a terminal.
   'writeOnlyConsole.cjs': `
 const { openSync, writeSync } = require('node:fs');
-const { spawnSync } = require('node:child_process');
+const runToExit = require('./runToExit.cjs');
 const [step, ...args] = process.argv.slice(2);
-if (step === 'start') writeSync(1, spawnSync(process.execPath, [__filename, 'run', ...args], { windowsHide: true }).stderr);
-else spawnSync(process.execPath, args, { stdio: ['ignore', openSync('//./CONOUT$', 1), 'inherit'] });`,
+const { status, stderr } = step === 'start'
+  ? runToExit(process.execPath, [__filename, 'run', ...args], { windowsHide: true })
+  : runToExit(process.execPath, args, { stdio: ['ignore', openSync('//./CONOUT$', 1), 'inherit'] });
+if (stderr) writeSync(1, stderr);
+process.exitCode = status;`,
   'copyOutput.cjs': `process.stdout.write = (...args) => process.stderr.write(...args);`,
 };
 const echoPath = 'Code (x86) & more\\echo.cjs';
@@ -50,6 +61,19 @@ async function install(cli: string) {
   };
   return { folder, runtime, run };
 }
+
+describe('the shell of these tests', () => {
+  it('fails if cmd cannot start', async () => {
+    const folder = createFolder({
+      ...files,
+      'line.txt': 'exit 0',
+      'missingShell.cjs': `process.env.ComSpec = 'missing.exe';`,
+    });
+    const { code, stderr } = await startNode(folder, ['-r', './missingShell.cjs', 'shell.cjs']).exited;
+    assert.equal(code, 1, stderr);
+    assert.match(stderr, /missing\.exe ENOENT/);
+  });
+});
 
 describe('the launcher for cmd', () => {
   it('passes the arguments, the standard input and the exit code', async () => {
