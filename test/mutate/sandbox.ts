@@ -15,6 +15,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { registryVariable, serversVariable } from '../../src/services/project/clusterVariables.ts';
+import { toMochaArguments } from '../runner/toMochaArguments.ts';
 import type { TestCoverage } from './coverageReporter.ts';
 import { applyMutant, type Mutant } from './findMutants.ts';
 
@@ -62,9 +63,9 @@ export class Sandbox {
     const reportPath = join(this.root, 'coverage.json');
     rmSync(reportPath, { force: true });
     writeFileSync(join(this.root, 'mutants.json'), JSON.stringify(mutants));
-    const args = ['--reporter', join(import.meta.dirname, 'coverageReporter.ts'), ...tests];
+    const args = ['--reporter', join(import.meta.dirname, 'coverageReporter.ts')];
     // Cached code has no counters for its blocks.
-    const { errorOutput } = await this.#runMocha(args, coverageTimeoutMs, {
+    const { errorOutput } = await this.#runMocha(tests, args, coverageTimeoutMs, {
       NODE_DISABLE_COMPILE_CACHE: '1',
     });
     if (!existsSync(reportPath))
@@ -80,8 +81,8 @@ export class Sandbox {
     const usualMs = tests.reduce((sum, test) => sum + test.durationMs, 0);
     const source = this.read(mutant.file);
     writeFileSync(join(this.root, mutant.file), applyMutant(source, mutant));
-    const args = ['--bail', '--reporter', 'tap', ...files];
-    const result = await this.#runMocha(args, startupTimeoutMs + maxSlowdown * usualMs, {
+    const args = ['--bail', '--reporter', 'tap'];
+    const result = await this.#runMocha(files, args, startupTimeoutMs + maxSlowdown * usualMs, {
       NODE_COMPILE_CACHE: join(this.root, '.cache/node'),
     });
     writeFileSync(join(this.root, mutant.file), source);
@@ -97,13 +98,15 @@ export class Sandbox {
   }
 
   async #runMocha(
+    files: readonly string[],
     args: readonly string[],
     timeoutMs: number,
     variables: NodeJS.ProcessEnv,
   ): Promise<MochaResult> {
     // An editor's terminal can name a cluster, which the tests must not use.
     const env = { ...process.env, ...variables, [serversVariable]: undefined, [registryVariable]: undefined };
-    const mocha = spawn(process.execPath, [heapLimit, 'node_modules/mocha/bin/mocha.js', ...args], {
+    const mochaArgs = toMochaArguments(files, join(this.root, 'testFiles.json'));
+    const mocha = spawn(process.execPath, [heapLimit, ...mochaArgs, ...args], {
       cwd: this.root,
       env,
       stdio: ['ignore', 'pipe', 'pipe'],

@@ -7,6 +7,7 @@ import { shellCommand } from '../../scripts/shellCommand.ts';
 import { registryVariable, serversVariable } from '../../src/services/project/clusterVariables.ts';
 import type { Job } from './suites.ts';
 import type { SkippedTest } from './summarize.ts';
+import { toMochaArguments } from './toMochaArguments.ts';
 
 /** The content of the file that `writeReport.cjs` writes. */
 export interface JobReport {
@@ -72,7 +73,11 @@ async function runProcess(job: Job, reportFile: string): Promise<{ status: unkno
   // TypeScript's compiler is a Go program. It collects garbage less often, and then uses about 1.5 GB.
   if (job.suite === 'types') env.GOGC ??= '400';
   const stdio: ['ignore', 'pipe', 'pipe'] = ['ignore', 'pipe', 'pipe'];
-  const child = spawn(...shellCommand(...toCommand(job), { cwd: root, stdio, env }));
+  const options = { cwd: root, stdio, env };
+  const child =
+    job.script === undefined
+      ? spawn(job.electron ?? process.execPath, prepareMocha(job, `${reportFile}.mocharc.json`), options)
+      : spawn(...shellCommand('npm', ['run', '--silent', ...job.script.split(' ')], options));
   let output = '';
   for (const stream of [child.stdout, child.stderr])
     stream.setEncoding('utf8').on('data', (text: string) => {
@@ -82,13 +87,13 @@ async function runProcess(job: Job, reportFile: string): Promise<{ status: unkno
   return { status: code ?? signal, output };
 }
 
-function toCommand({ script, files, kind, suite, electron }: Job): [string, readonly string[]] {
-  if (script !== undefined) return ['npm', ['run', '--silent', ...script.split(' ')]];
-  const args = ['node_modules/mocha/bin/mocha.js', '--reporter', join(root, 'test/reporter.cjs'), ...files];
+/** Returns the arguments of Node. */
+function prepareMocha({ files, kind, suite }: Job, configFile: string): readonly string[] {
+  const args = [...toMochaArguments(files, configFile), '--reporter', join(root, 'test/reporter.cjs')];
   // The tests of an end-to-end file depend on each other, so the file stops at its first failure.
   if (kind === 'workbench') args.push('--bail', '--timeout', String(workbenchTimeoutMs));
   // V8 needs longer to optimise the WebAssembly of the grammars than the unit tests need to run it.
   // The scenarios need the same flags to share the compile cache.
   if (suite === 'unit' || suite === 'scenarios') args.unshift('--liftoff-only');
-  return [electron ?? process.execPath, args];
+  return args;
 }

@@ -8,6 +8,8 @@ export interface SkippedTest {
   readonly fullTitle: string;
   /** The value of `EDDY_CLUSTER`. */
   readonly cluster: string;
+  /** Set if `requireFeature` has skipped the test. A strict run still requires an entry in the list. */
+  readonly reason?: string;
 }
 
 export interface TestTotals {
@@ -63,8 +65,8 @@ function findAllowedSkip(test: SkippedTest): AllowedSkip | undefined {
 }
 
 function describeSkip(test: SkippedTest): string {
-  const allowed = findAllowedSkip(test);
-  return allowed === undefined ? test.file : `${test.file}: ${allowed.reason}`;
+  const reason = test.reason ?? findAllowedSkip(test)?.reason;
+  return reason === undefined ? test.file : `${test.file}: ${reason}`;
 }
 
 function formatEntry({ file, title, cluster }: SkippedTest): string {

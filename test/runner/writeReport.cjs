@@ -20,7 +20,8 @@ module.exports = function writeReport({ runner, failures }) {
     writeFileSync(report, JSON.stringify(content));
   };
   runner.on('pending', (test) => {
-    skipped.push({ file: toProjectPath(test.file), title: test.title, fullTitle: test.fullTitle(), cluster });
+    const { title, skipReason: reason } = test;
+    skipped.push({ file: toProjectPath(test.file), title, fullTitle: test.fullTitle(), cluster, reason });
   });
   runner.on('suite', (suite) => {
     if (suite.parent?.root) startMs = process.uptime() * 1000;
