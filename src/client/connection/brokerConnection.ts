@@ -136,6 +136,8 @@ export class BrokerConnection {
   /** True if the connection is open or opening, has not been idle too long, and no new login is due. */
   get isUsable(): boolean {
     const usableUntilMs = Math.min(this.#sessionExpiresAtMs, this.#lastRequestAtMs + maxIdleMs);
+    // On Windows, `close` is emitted several turns of the event loop after the broker has ended the stream.
+    if (this.#socket.readableEnded) return false;
     return this.#closeReason === undefined && monotonicNow() < usableUntilMs;
   }
 

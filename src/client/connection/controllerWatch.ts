@@ -82,6 +82,9 @@ export class ControllerWatch {
   resetSilence(): void {
     this.#firstQueryAtMs = undefined;
     this.#noLeaderSinceMs = undefined;
+    // The broker may return with another version.
+    for (const [server, leader] of this.#leaderByServer)
+      if (leader === 'unsupported') this.#leaderByServer.delete(server);
   }
 
   /** Returns the bootstrap servers, plus all brokers if none of those servers is reachable. */

@@ -129,7 +129,11 @@ describe('ClusterClient with different broker versions', () => {
       topicName: '__cluster_metadata',
       partitions: [{ ...noError, ...leader, partitionIndex: 0 }],
     };
-    const quorum = handleApi(describeQuorumApi, 0, () => ({ ...noError, topics: [topic] }));
+    const quorum = handleApi(describeQuorumApi, 0, () => {
+      // Blocks the thread, as a busy machine does, for longer than a refresh waits for a known controller.
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 400);
+      return { ...noError, topics: [topic] };
+    });
     await connect();
     const seen = [(await client.metadata()).controllerId];
     const port = Number(broker.address.split(':')[1]);
