@@ -304,7 +304,7 @@ describe('Biome reports an error', () => {
   ];
   const toFilePath = (path: string, index: number) => (path.endsWith('.ts') ? path : `${path}/${index}.ts`);
   let directory: string;
-  let diagnostics: readonly { severity: string; category: string; location: { path: string } }[];
+  let diagnostics: readonly { severity: string; check_name: string; location: { path: string } }[];
 
   before(() => {
     directory = mkdtempSync(join(tmpdir(), 'eddy-tidy-'));
@@ -318,7 +318,8 @@ describe('Biome reports an error', () => {
     const options = [
       '--config-path=.config/lint.json',
       '--vcs-enabled=false',
-      '--reporter=json',
+      // The reporter `json` does not escape the backslashes in Windows paths.
+      '--reporter=gitlab',
       '--max-diagnostics=none',
     ];
     const { stdout, stderr } = spawnSync(process.execPath, [biome, 'lint', ...options], {
@@ -326,7 +327,7 @@ describe('Biome reports an error', () => {
       encoding: 'utf8',
     });
     assert.notEqual(stdout, '', stderr);
-    diagnostics = JSON.parse(stdout).diagnostics;
+    diagnostics = JSON.parse(stdout);
   });
 
   after(() => rmSync(directory, { recursive: true }));
@@ -336,9 +337,9 @@ describe('Biome reports an error', () => {
       const reported = diagnostics
         .filter(
           ({ severity, location }) =>
-            severity === 'error' && basename(location.path) === basename(toFilePath(folder, index)),
+            severity === 'critical' && basename(location.path) === basename(toFilePath(folder, index)),
         )
-        .map(({ category }) => basename(category));
+        .map((diagnostic) => basename(diagnostic.check_name));
       assert.ok(reported.includes(rule), `The reported rules are [${reported}].`);
     });
   }

@@ -6,6 +6,7 @@ import { mkdirSync, renameSync, rmdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
+import { requireFeature } from '../requireFeature.ts';
 import { temporaryDirectory } from '../unit/cluster/server/storage/temporaryDirectory.ts';
 
 const cliPath = join(import.meta.dirname, '../../dist/cli.cjs');
@@ -14,8 +15,7 @@ describe('broker with a relative --data-dir', () => {
   const directory = temporaryDirectory();
 
   it('exits with an error if its working directory was deleted', async function () {
-    // Windows cannot delete a working directory.
-    if (process.platform === 'win32') this.skip();
+    requireFeature(this, 'deletedWorkingDirectory');
     const cwd = join(directory(), 'project');
     mkdirSync(cwd);
     const args = [cliPath, 'broker', '--port=0', '--brokers=1', '--no-file', '--data-dir=data'];

@@ -5,6 +5,7 @@ import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
+import { requireFeature } from '../../requireFeature.ts';
 import { type CleanUp, cleanUp, eventually } from '../support.ts';
 import { bytes, createTestTopic, openClient } from './clients.ts';
 import { outputLines, run, start } from './terminal.ts';
@@ -105,7 +106,8 @@ describe('the command line', () => {
     assert.equal(outputLines(await run(['read', topic])).length, 1);
   });
 
-  it('prints the number of sent messages on Ctrl+C', async () => {
+  it('prints the number of sent messages on Ctrl+C', async function () {
+    requireFeature(this, 'signals');
     const topic = await createTestTopic(clean, client, 1);
     const child = start('publish', topic);
     assert.ok(child.stdout !== null && child.stderr !== null);

@@ -8,6 +8,7 @@ import type { GrammarName, SyntaxTree } from '../../../../src/analysis/scan/synt
 import { Grammars } from '../../../../src/analysis/workspace/analysis/grammars.ts';
 import { locateNames } from '../../../../src/analysis/workspace/analysis/locatedName.ts';
 import { FolderScan, type ScanProgress } from '../../../../src/analysis/workspace/folderScan.ts';
+import { requireFeature } from '../../../requireFeature.ts';
 import { installedGrammarFile } from './analysis/installedGrammars.ts';
 import { producerSource, TestFolder, whileUnreadable } from './testFolder.ts';
 
@@ -155,7 +156,8 @@ describe('FolderScan', () => {
     );
   });
 
-  it('reports a file in an inaccessible folder as unreadable', async () => {
+  it('reports a file in an inaccessible folder as unreadable', async function () {
+    requireFeature(this, 'fileModes');
     folder.write({ 'closed/a.ts': producerSource('a') });
     const paths = ['closed/a.ts'];
     const { skipped } = await whileUnreadable(join(folder.root, 'closed'), () => scan.scan({ paths }));

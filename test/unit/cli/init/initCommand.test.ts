@@ -7,6 +7,7 @@ import { checkOverride } from '../../../../src/services/project/compose/checkOve
 import { writeProjectFiles } from '../../../../src/services/project/compose/initProject.ts';
 import { loadClusterFile } from '../../../../src/services/project/loadClusterFile.ts';
 import { parseClusterFile } from '../../../../src/services/project/parseClusterFile.ts';
+import { requireFeature } from '../../../requireFeature.ts';
 import { oneBroker, useTemporaryProjects } from '../../services/project/compose/temporaryProject.ts';
 
 describe('eddy init', () => {
@@ -76,10 +77,15 @@ describe('eddy init', () => {
     await assert.rejects(initFolder(root, ['--override-only']), /has no "containers"/);
   });
 
-  it('writes into new subfolders, but not into a linked one', () => {
-    const root = createProject({ '../other/file': '' });
+  it('writes into new subfolders', () => {
+    const root = createProject({ 'compose.yaml': oneBroker });
     writeProjectFiles(root, new Map([['.eddy/a/b/c.proto', 'text']]));
     assert.equal(readFileSync(join(root, '.eddy/a/b/c.proto'), 'utf8'), 'text');
+  });
+
+  it('does not write into a linked subfolder', function () {
+    requireFeature(this, 'folderLinks');
+    const root = createProject({ '../other/file': '', '.eddy/cluster.json': '{}' });
     symlinkSync(join(root, '../other'), join(root, '.eddy/link'), 'junction');
     assert.throws(
       () => writeProjectFiles(root, new Map([['.eddy/link/b/c.proto', '']])),
@@ -87,7 +93,8 @@ describe('eddy init', () => {
     );
   });
 
-  it('does not write through a symbolic link', async () => {
+  it('does not write through a symbolic link', async function () {
+    requireFeature(this, 'folderLinks');
     const root = createProject({ '../other/cluster.json': '{}' });
     symlinkSync(join(root, '../other'), join(root, '.eddy'), 'junction');
     await assert.rejects(initFolder(root, ['--force']), /\.eddy is a symbolic link/);

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { readSchemaFile, type SchemaFileOptions } from '../../../../src/client/schemas/schemaFile.ts';
 import { parseSchemaOrigin } from '../../../../src/formats/schema/origin.ts';
+import { requireFeature } from '../../../requireFeature.ts';
 
 describe('readSchemaFile', () => {
   let folder: string;
@@ -119,6 +120,13 @@ describe('readSchemaFile', () => {
       await read({ 'inner/a.json': '{"$ref": "../outer/b.json"}', 'outer/b.json': '{}' }, { root }),
       'JSON',
     );
+    await assert.rejects(readSchemaFile(join(folder, 'outer/b.json'), { root }), /is outside/);
+  });
+
+  it('reads nothing outside the root through a link', async function () {
+    requireFeature(this, 'folderLinks');
+    const root = join(folder, 'inner');
+    await read({ 'inner/a.json': '{}', 'outer/b.json': '{}' }, { root });
     symlinkSync(join(folder, 'outer'), join(root, 'link'), 'junction');
     await assert.rejects(readSchemaFile(join(root, 'link/b.json'), { root }), /is outside/);
   });

@@ -1,9 +1,10 @@
 /** Tests `eddy lint`: its output formats, config lookup and exit codes. */
 import assert from 'node:assert/strict';
 import { symlinkSync } from 'node:fs';
-import { basename, join, relative } from 'node:path';
+import { basename, join, relative, sep } from 'node:path';
 import { runLintCommand } from '../../../../src/services/lint/command.ts';
 import type { TerminalInfo } from '../../../../src/services/lint/report/terminalReport.ts';
+import { requireFeature } from '../../../requireFeature.ts';
 import { scannerInThisThread } from '../../analysis/workspace/analysis/installedGrammars.ts';
 import { producerSource, TestFolder, whileUnreadable } from '../../analysis/workspace/testFolder.ts';
 
@@ -38,6 +39,8 @@ const conforming = 'shop.order.event.created.v1';
 describe('eddy lint', () => {
   const folder = new TestFolder();
   const pathTo = (path: string): string => join(folder.root, path);
+  /** The output has slashes on every platform. */
+  const toOutputPath = (path: string): string => pathTo(path).replaceAll(sep, '/');
   beforeEach(() => folder.create());
   afterEach(() => folder.remove());
 
@@ -46,12 +49,12 @@ describe('eddy lint', () => {
     folder.write({
       'a.ts': `${producerSource(conforming)}${chain}producer.send({ topic: t0, messages: [] });\n`,
     });
-    const warning = `eddy: topic names may be missing, because the analysis reached a limit: ${pathTo('a.ts')}\n`;
+    const warning = `eddy: topic names may be missing, because the analysis reached a limit: ${toOutputPath('a.ts')}\n`;
     const text = await lint(folder.root);
     assert.deepEqual([text.code, text.stderr], [0, warning]);
     const json = await lint('--format=json', '--all', folder.root);
     const { names, incomplete } = JSON.parse(json.stdout);
-    assert.deepEqual([names.length, incomplete, json.stderr], [1, [pathTo('a.ts')], warning]);
+    assert.deepEqual([names.length, incomplete, json.stderr], [1, [toOutputPath('a.ts')], warning]);
   });
 
   it('checks the current folder, and lists its topics on a terminal until it has a convention', async () => {
@@ -98,7 +101,7 @@ class A { @KafkaListener(topics = {"orders", "users"}) void on(String text) {} }
       folder.write({ 'src/a.ts': producerSource('orders', conforming), 'b.ts': 'export {};\n' });
       const { code, stdout, stderr } = await lint(folder.root);
       assert.deepEqual(stdout.split('\n'), [
-        `${pathTo('src/a.ts')}:3:31: warning: "orders" is missing service, type, description, version. Expected format: {service}.{domain}.{type}.{description}.{version}. Suggested name: shop.orders.event.changed.v1 [missing-segment]`,
+        `${toOutputPath('src/a.ts')}:3:31: warning: "orders" is missing service, type, description, version. Expected format: {service}.{domain}.{type}.{description}.{version}. Suggested name: shop.orders.event.changed.v1 [missing-segment]`,
         '2 topic names in 1 of 2 files: 1 warning',
         '',
       ]);
@@ -110,8 +113,8 @@ class A { @KafkaListener(topics = {"orders", "users"}) void on(String text) {} }
       folder.write({ 'a.ts': producerSource(conforming, 'orders-dlt') });
       const { code, stdout } = await lint('--all', folder.root);
       assert.deepEqual(stdout.split('\n'), [
-        `${pathTo('a.ts')}:3:31: conforming: ${conforming}`,
-        `${pathTo('a.ts')}:4:31: ignored: orders-dlt`,
+        `${toOutputPath('a.ts')}:3:31: conforming: ${conforming}`,
+        `${toOutputPath('a.ts')}:4:31: ignored: orders-dlt`,
         '2 topic names in 1 of 1 files: no problems',
         '',
       ]);
@@ -169,7 +172,7 @@ class A { @KafkaListener(topics = {"orders", "users"}) void on(String text) {} }
       const location = (line: number) => ({
         service: basename(folder.root),
         serviceFolder: '.',
-        file: pathTo('a.ts'),
+        file: toOutputPath('a.ts'),
         line,
       });
       folder.write({ 'a.ts': producerSource('Order.created', conforming, 'or ders') });
@@ -177,7 +180,7 @@ class A { @KafkaListener(topics = {"orders", "users"}) void on(String text) {} }
       assert.deepEqual(JSON.parse(stdout), {
         names: [
           {
-            file: pathTo('a.ts'),
+            file: toOutputPath('a.ts'),
             line: 3,
             column: 31,
             name: 'Order.created',
@@ -186,7 +189,7 @@ class A { @KafkaListener(topics = {"orders", "users"}) void on(String text) {} }
             suggestion: 'shop.order.event.created_<qualifier>.v1',
           },
           {
-            file: pathTo('a.ts'),
+            file: toOutputPath('a.ts'),
             line: 5,
             column: 31,
             name: 'or ders',
@@ -210,13 +213,13 @@ class A { @KafkaListener(topics = {"orders", "users"}) void on(String text) {} }
       });
       const { topics, unknownTopics } = JSON.parse((await lint('--format=json', folder.root)).stdout);
       const setting = [
-        { service: 'shop', serviceFolder: 'shop', file: pathTo('shop/application.yml'), line: 2 },
+        { service: 'shop', serviceFolder: 'shop', file: toOutputPath('shop/application.yml'), line: 2 },
       ];
       assert.deepEqual(topics, [
         { name: 'orders', writes: [], reads: [], named: setting, unknownDirection: setting },
       ]);
       assert.deepEqual(unknownTopics, {
-        writes: [{ service: 'shop', serviceFolder: 'shop', file: pathTo('shop/a.ts'), line: 3 }],
+        writes: [{ service: 'shop', serviceFolder: 'shop', file: toOutputPath('shop/a.ts'), line: 3 }],
         reads: [],
       });
     });
@@ -233,27 +236,29 @@ class A { @KafkaListener(topics = {"orders", "users"}) void on(String text) {} }
         'web/b.ts': `${client}new Kafka({}).consumer().subscribe({ topic: ORDERS });\n`,
       });
       const all = JSON.parse((await lint('--format=json', '--all', folder.root)).stdout);
-      assert.deepEqual(all.names[0].through, { name: 'ORDERS', file: pathTo('web/b.ts') });
+      assert.deepEqual(all.names[0].through, { name: 'ORDERS', file: toOutputPath('web/b.ts') });
       assert.deepEqual(all.topics, [
         {
           name: 'orders',
-          writes: [{ service: 'shop', serviceFolder: 'shop', file: pathTo('shop/a.ts'), line: 3 }],
+          writes: [{ service: 'shop', serviceFolder: 'shop', file: toOutputPath('shop/a.ts'), line: 3 }],
           reads: [
             {
               service: 'web',
               serviceFolder: 'web',
-              file: pathTo('web/b.ts'),
+              file: toOutputPath('web/b.ts'),
               line: 3,
               groupId: { kind: 'unknown' },
             },
           ],
-          named: [{ service: basename(folder.root), serviceFolder: '.', file: pathTo('topics.ts'), line: 1 }],
+          named: [
+            { service: basename(folder.root), serviceFolder: '.', file: toOutputPath('topics.ts'), line: 1 },
+          ],
         },
       ]);
       folder.write({ 'shop/src/a.ts': producerSource('parcels') });
       const below = JSON.parse((await lint('--format=json', pathTo('shop/src'), pathTo('shop'))).stdout);
       assert.deepEqual(below.topics.at(-1).writes, [
-        { service: 'shop', serviceFolder: '.', file: pathTo('shop/src/a.ts'), line: 3 },
+        { service: 'shop', serviceFolder: '.', file: toOutputPath('shop/src/a.ts'), line: 3 },
       ]);
     });
 
@@ -261,7 +266,7 @@ class A { @KafkaListener(topics = {"orders", "users"}) void on(String text) {} }
       folder.write({ 'a.ts': producerSource(conforming), 'b.ts': Buffer.from('\0') });
       const { stdout, stderr } = await lint('--format', 'json', '--all', folder.root);
       assert.deepEqual(JSON.parse(stdout).names, [
-        { file: pathTo('a.ts'), line: 3, column: 31, name: conforming, verdict: 'conforming' },
+        { file: toOutputPath('a.ts'), line: 3, column: 31, name: conforming, verdict: 'conforming' },
       ]);
       assert.match(stderr, /^eddy: skipped, binary: .*b\.ts\n$/);
     });
@@ -373,15 +378,16 @@ class A { @KafkaListener(topics = {"orders", "users"}) void on(String text) {} }
       });
     }
 
-    it('is 2 for a broken symbolic link', async () => {
-      symlinkSync(pathTo('gone'), pathTo('link'));
+    it('is 2 for a broken symbolic link', async function () {
+      requireFeature(this, 'folderLinks');
+      symlinkSync(pathTo('gone'), pathTo('link'), 'junction');
       const { code, stderr } = await lint(pathTo('link'));
       assert.equal(code, 2);
       assert.match(stderr, /the link .*link is broken/);
     });
 
     it('is 3 for an unreadable path argument, which is reported in every format', async function () {
-      if (process.platform === 'win32') this.skip();
+      requireFeature(this, 'fileModes');
       folder.write({ 'closed/a.properties': 'kafka.topic=orders', 'b.properties': 'kafka.topic=orders' });
       for (const path of [pathTo('closed'), pathTo('b.properties')]) {
         for (const format of ['text', 'json', 'sarif']) {
@@ -396,7 +402,7 @@ class A { @KafkaListener(topics = {"orders", "users"}) void on(String text) {} }
     });
 
     it('depends on the other files if a subfolder is unreadable, which is reported', async function () {
-      if (process.platform === 'win32') this.skip();
+      requireFeature(this, 'fileModes');
       folder.write({ 'closed/c.properties': '' });
       const { code, stdout } = await whileUnreadable(pathTo('closed'), () =>
         lint('--fail-on=hint', folder.root),

@@ -10,6 +10,7 @@ import {
   loadClusterFile,
 } from '../../../../src/services/project/loadClusterFile.ts';
 import { parseClusterFile } from '../../../../src/services/project/parseClusterFile.ts';
+import { requireFeature } from '../../../requireFeature.ts';
 import { completeClusterFile, invalidClusterFiles } from './clusterFileSamples.ts';
 
 describe('parseClusterFile', () => {
@@ -94,16 +95,19 @@ describe('loadClusterFile', () => {
 
   it('rejects missing files, folders and files outside the project', async () => {
     await writeFile(join(folder, 'other.kafka'), '');
-    await symlink(folder, join(root, 'link'), 'junction');
-    await writeFile(
-      path,
-      '{ "schemas": { "a": "a.avsc" }, "seed": [\n".eddy",\n"../other.kafka",\n"link/other.kafka"] }',
-    );
+    await writeFile(path, '{ "schemas": { "a": "a.avsc" }, "seed": [\n".eddy",\n"../other.kafka"] }');
     await assert.rejects(loadClusterFile(path), {
       name: 'ClusterFileError',
-      message:
-        /:1: a.avsc does not exist.*\n.*:2: .eddy is not a file.*\n.*:3: .* is outside.*\n.*:4: .* is outside/,
+      message: /:1: a.avsc does not exist.*\n.*:2: .eddy is not a file.*\n.*:3: .* is outside/,
     });
+  });
+
+  it('rejects a file that a link leads to outside the project', async function () {
+    requireFeature(this, 'folderLinks');
+    await writeFile(join(folder, 'other.kafka'), '');
+    await symlink(folder, join(root, 'link'), 'junction');
+    await writeFile(path, '{ "seed": [\n"link/other.kafka"] }');
+    await assert.rejects(loadClusterFile(path), { name: 'ClusterFileError', message: /:2: .* is outside/ });
   });
 
   for (const name of ['cluster.yaml', 'cluster.yml', 'cluster.jsonc', 'clusters.json', 'cluster.json.txt']) {

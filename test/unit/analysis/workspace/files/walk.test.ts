@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { type SkippedFile, walkFiles } from '../../../../../src/analysis/workspace/files/walk.ts';
+import { requireFeature } from '../../../../requireFeature.ts';
 import { TestFolder, whileUnreadable } from '../testFolder.ts';
 
 describe('walkFiles', () => {
@@ -102,14 +103,15 @@ describe('walkFiles', () => {
     ]);
   });
 
-  it('does not follow symbolic links, which could form a cycle', async () => {
+  it('does not follow symbolic links, which could form a cycle', async function () {
+    requireFeature(this, 'folderLinks');
     folder.write({ 'a/a.ts': '' });
-    symlinkSync(folder.root, join(folder.root, 'a', 'again'));
+    symlinkSync(folder.root, join(folder.root, 'a', 'again'), 'junction');
     assert.deepEqual((await walk()).paths, ['a/a.ts']);
   });
 
   it('reports an unreadable folder and continues', async function () {
-    if (process.platform === 'win32') this.skip();
+    requireFeature(this, 'fileModes');
     folder.write({ 'closed/a.ts': '', 'open/a.ts': '' });
     const { paths, skipped } = await whileUnreadable(join(folder.root, 'closed'), () => walk());
     assert.deepEqual(paths, ['open/a.ts']);

@@ -65,7 +65,9 @@ for (const flush of ['os', 'always'] as const) {
       storage.replace('vouches', Buffer.from('v'));
       const syncedPaths = await captureSyncsBefore(join(directory(), 'node-1/vouches'), () => files.close());
       assert.equal(failure, undefined);
-      for (const path of ['t-0/0.log', 'meta', 't-0', '.'])
+      // Windows cannot flush a directory.
+      const directories = process.platform === 'win32' ? [] : ['t-0', '.'];
+      for (const path of ['t-0/0.log', 'meta', ...directories])
         assert.ok(
           syncedPaths.has(join(directory(), 'node-1', path)),
           `${path} is not among ${[...syncedPaths]}`,

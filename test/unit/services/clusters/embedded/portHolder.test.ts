@@ -6,6 +6,7 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { findPortHolder } from '../../../../../src/services/clusters/embedded/portHolder.ts';
+import { requireFeature } from '../../../../requireFeature.ts';
 
 const header =
   '  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode\n';
@@ -36,23 +37,27 @@ describe('findPortHolder', () => {
     await rm(proc, { recursive: true });
   });
 
-  it('finds the listening process and ignores connected ones', async () => {
+  it('finds the listening process and ignores connected ones', async function () {
+    requireFeature(this, 'procfs');
     await addProcess(100, ['/usr/bin/curl', 'x'], 11);
     await addProcess(200, ['/usr/lib/jvm/bin/java', 'kafka.Kafka'], 22);
     assert.deepEqual(await findPortHolder(9092, proc), { pid: 200, kind: 'process', command: 'java' });
   });
 
-  it('finds IPv6 listeners', async () => {
+  it('finds IPv6 listeners', async function () {
+    requireFeature(this, 'procfs');
     await addProcess(300, ['redpanda'], 33);
     assert.equal((await findPortHolder(9093, proc))?.command, 'redpanda');
   });
 
-  it('recognizes an extension host', async () => {
+  it('recognizes an extension host', async function () {
+    requireFeature(this, 'procfs');
     await addProcess(200, ['/opt/code/node', '/opt/code/out/bootstrap-fork', '--type=extensionHost'], 22);
     assert.equal((await findPortHolder(9092, proc))?.kind, 'extensionHost');
   });
 
-  it('recognizes a desktop extension host by its executable, and ignores other Electron apps', async () => {
+  it('recognizes a desktop extension host by its executable, and ignores other Electron apps', async function () {
+    requireFeature(this, 'procfs');
     // Chromium rewrites its command line in /proc as a single string.
     const utility = (program: string) => [
       `${program} --type=utility --utility-sub-type=node.mojom.NodeService --lang=en-US`,
@@ -76,9 +81,7 @@ describe('findPortHolder', () => {
   });
 
   it('finds the current process on Linux', async function () {
-    if (process.platform !== 'linux') {
-      this.skip();
-    }
+    requireFeature(this, 'procfs');
     const server = createServer().listen(0, '127.0.0.1');
     await once(server, 'listening');
     const address = server.address();

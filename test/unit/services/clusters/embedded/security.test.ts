@@ -12,6 +12,7 @@ import {
   sanitizeSecuritySettings,
 } from '../../../../../src/services/clusters/embedded/embeddedSecurity.ts';
 import { KeyStore } from '../../../../../src/services/clusters/embedded/keyStore.ts';
+import { requireFeature } from '../../../../requireFeature.ts';
 
 describe('embedded cluster security', () => {
   let directory = '';
@@ -53,10 +54,15 @@ describe('embedded cluster security', () => {
     );
     assert.deepEqual(second.listener.sasl?.users.slice(0, 2), sasl?.users);
     assert.equal(await readFile(join(directory, 'ca.pem'), 'utf8'), first.internalClient.tls?.ca);
-    assert.equal((await stat(join(directory, 'cluster.pem'))).mode & 0o077, 0);
     const { sasl: own } = first.internalClient;
     assert.ok(own?.mechanism === 'PLAIN' && own.username === 'eddy' && own.password.length >= 16);
     assert.equal((await readdir(directory)).includes('clients'), false);
+  });
+
+  it('lets only the owner read the private key', async function () {
+    requireFeature(this, 'fileModes');
+    await loadSecurity({ protocol: 'SASL_SSL', mechanisms: ['PLAIN'], users: ['app'] });
+    assert.equal((await stat(join(directory, 'cluster.pem'))).mode & 0o077, 0);
   });
 
   it('stores the password of a user that is added later', async () => {

@@ -1,6 +1,6 @@
 /** Tests resolving the file paths in an imported configuration. */
 import assert from 'node:assert/strict';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { ImportedCluster } from '../../../../../src/services/savedClusters/import/clientProperties.ts';
 import { locateFiles } from '../../../../../src/services/savedClusters/import/locateFiles.ts';
@@ -35,7 +35,7 @@ describe('locateFiles', () => {
   });
 
   it('keeps an absolute path and reports a missing file once', async () => {
-    const absolute = join('/', 'etc', 'ca.pem');
+    const absolute = resolve('/etc/ca.pem');
     assert.deepEqual(await locate(clusterWithFiles(absolute), absolute), [absolute, []]);
     assert.deepEqual(await locate(clusterWithFiles(absolute)), [
       absolute,

@@ -14,6 +14,7 @@ import { toProducerText } from '../../../../../src/formats/messages/producerForm
 import { createTypeSample } from '../../../../../src/formats/messages/shape/createTypeSample.ts';
 import { createTopicSample } from '../../../../../src/services/run/topicSample.ts';
 import { TestMessageActions } from '../../../../../src/views/dashboard/publish/testMessageActions.ts';
+import { requireFeature } from '../../../../requireFeature.ts';
 import { installedGrammars } from '../../../analysis/workspace/analysis/installedGrammars.ts';
 import { TestFolder } from '../../../analysis/workspace/testFolder.ts';
 
@@ -93,7 +94,8 @@ describe('TestMessageActions', () => {
       }
     });
 
-  it('does not write through a symbolic link', async () => {
+  it('does not write through a symbolic link', async function () {
+    requireFeature(this, 'fileLinks');
     folder.write({ 'other.txt': '' });
     symlinkSync(join(folder.root, 'other.txt'), getFile());
     assert.match(await keep(order), /must be a regular file/);
