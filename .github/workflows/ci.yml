@@ -52,7 +52,7 @@ jobs:
           sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
           npm run test:slow
 
-      # The other unit tests depend on /proc, POSIX programs, file modes or path separators.
+      # The job `quick` runs all of `npm test` on these systems.
       - name: Run the checks, the portable unit tests and the simulation
         if: runner.os != 'Linux'
         run: |
@@ -83,6 +83,23 @@ jobs:
             dist/vsix/*.vsix
             eddy-kafka-*.tgz
           if-no-files-found: error
+
+  # A separate job, so that its failure does not stop the packages.
+  quick:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-latest, macos-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+          cache: npm
+      - run: npm ci --no-audit --no-fund
+      - run: npm test
 
   release:
     if: inputs.release
