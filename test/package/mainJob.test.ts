@@ -5,12 +5,12 @@
  */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Kafka, logLevel, Partitioners } from 'kafkajs';
 import { cleanUp, eventually } from '../conformance/support.ts';
+import { temporaryDirectory } from '../unit/cluster/server/storage/temporaryDirectory.ts';
 import {
   commands,
   env,
@@ -27,13 +27,9 @@ const root = join(import.meta.dirname, '..', '..');
 const topic = 'shop.order.event.created.v1';
 
 describe('the main job', () => {
+  // The hooks run in this order, so the extension is deactivated before its folder is deleted.
   const clean = cleanUp();
-  let folder = '';
-
-  beforeEach(() => {
-    folder = mkdtempSync(join(tmpdir(), 'eddy-main-job-'));
-    clean.defer(async () => rmSync(folder, { recursive: true, force: true }));
-  });
+  const folder = temporaryDirectory();
 
   it('activates the bundle, which registers every command of the manifest', () => {
     activate();
@@ -112,9 +108,9 @@ describe('the main job', () => {
         @KafkaListener(topics = "${topic}") void onCreated(String order) {}
         @KafkaListener(topics = "NewOrders") void onNew(String order) {}
       }`;
-    writeFileSync(join(folder, 'Orders.java'), source);
+    writeFileSync(join(folder(), 'Orders.java'), source);
     const args = [join(root, 'dist', 'cli.cjs'), 'lint', '.'];
-    const { status, stdout } = spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' });
+    const { status, stdout } = spawnSync(process.execPath, args, { cwd: folder(), encoding: 'utf8' });
     assert.match(stdout, /Orders\.java:4:.*NewOrders/);
     assert.doesNotMatch(stdout, /Orders\.java:3:/);
     assert.equal(status, 1);
@@ -124,7 +120,7 @@ describe('the main job', () => {
     user.settings = { 'eddy.cluster.port': 0, 'eddy.cluster.schemaRegistry.port': 0 };
     user.hasSideBarOpen = true;
     const state = withStubs({ get: (_key: string, fallback: unknown) => fallback });
-    const storageUri = { fsPath: folder };
+    const storageUri = { fsPath: folder() };
     const subscriptions: { dispose(): unknown }[] = [];
     const locations = { extensionUri: { fsPath: root }, storageUri, globalStorageUri: storageUri };
     const extension = createRequire(import.meta.url)(join(root, 'dist', 'extension.cjs'));

@@ -9,6 +9,7 @@ export function temporaryDirectory(): () => string {
   beforeEach(async () => {
     path = await mkdtemp(join(tmpdir(), 'eddy-unit-'));
   });
-  afterEach(() => rm(path, { recursive: true, force: true }));
+  // Windows cannot remove a directory until its deleted files are closed, and a write may still be running.
+  afterEach(() => rm(path, { recursive: true, force: true, maxRetries: 5 }));
   return () => path;
 }
