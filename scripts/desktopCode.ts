@@ -3,8 +3,9 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import manifest from '../package.json' with { type: 'json' };
-import { errorCode, errorMessage } from '../src/base/errors.ts';
+import { errorMessage } from '../src/base/errors.ts';
 import { type DisplayLanguage, prepareLanguage } from './displayLanguage.ts';
+import { findCodeCommand } from './findCodeCommand.ts';
 import { runQuietly } from './runQuietly.ts';
 import { runStep, type StepOutput } from './runStep.ts';
 import { shellCommand } from './shellCommand.ts';
@@ -32,9 +33,11 @@ interface DesktopOptions {
 export async function tryOpenDesktop(options: DesktopOptions): Promise<boolean> {
   try {
     checkEnvironment(options.env);
-    checkCommand(options);
-    await runStep('Installing the extension', () => createProfile(options), options.output);
-    await runStep('Starting VS Code', async () => openWindow(options), options.output);
+    const code = findCodeCommand(options.env);
+    if (code === undefined) throw new Error('the "code" command was not found.');
+    checkCommand(code, options);
+    await runStep('Installing the extension', () => createProfile(code, options), options.output);
+    await runStep('Starting VS Code', async () => openWindow(code, options), options.output);
     return true;
   } catch (error) {
     options.output.write(`Using the browser instead of desktop VS Code: ${errorMessage(error).trim()}\n`);
@@ -51,12 +54,11 @@ function checkEnvironment(env: NodeJS.ProcessEnv): void {
     throw new Error('this terminal has no display.');
 }
 
-function checkCommand({ profile, env }: DesktopOptions): void {
+function checkCommand(code: string, { profile, env }: DesktopOptions): void {
   const args = [...getProfileArguments(profile), '--version'];
   const { error, status, stdout, stderr } = spawnSync(
-    ...shellCommand('code', args, { env, encoding: 'utf8', timeout: commandTimeoutMs }),
+    ...shellCommand(code, args, { env, encoding: 'utf8', timeout: commandTimeoutMs }),
   );
-  if (errorCode(error) === 'ENOENT') throw new Error('the "code" command was not found.');
   if (status !== 0) throw new Error(`"code --version" failed.\n${error?.message ?? stdout + stderr}`);
   if (remoteCommandPattern.test(stdout + stderr))
     throw new Error('"code" belongs to a remote window, and cannot use a temporary profile.');
@@ -66,24 +68,24 @@ function checkCommand({ profile, env }: DesktopOptions): void {
     throw new Error(`"code" has version ${version}, and Eddy needs ${minVersion} or later.`);
 }
 
-async function createProfile({ profile, vsixFiles, env }: DesktopOptions): Promise<void> {
+async function createProfile(code: string, { profile, vsixFiles, env }: DesktopOptions): Promise<void> {
   const settings = { ...offlineSettings, ...quietSettings };
   mkdirSync(join(profile, 'User'), { recursive: true });
   writeFileSync(join(profile, 'User', 'settings.json'), JSON.stringify(settings));
   for (const vsix of vsixFiles) {
     const args = [...getProfileArguments(profile), '--install-extension', vsix, '--force'];
-    await runQuietly(...shellCommand('code', args, { env, timeout: commandTimeoutMs }));
+    await runQuietly(...shellCommand(code, args, { env, timeout: commandTimeoutMs }));
   }
 }
 
-function openWindow({ profile, workspace, language, env, output }: DesktopOptions): void {
+function openWindow(code: string, { profile, workspace, language, env, output }: DesktopOptions): void {
   // Without `--skip-welcome`, a sign-in wizard covers the first window of a new profile.
   const flags = ['--skip-welcome', '--disable-workspace-trust', '--new-window'];
   // The desktop's `argv.json` is outside the profile, so only this option may set the language.
   flags.push('--locale', prepareLanguage(profile, language, output));
   const args = [...getProfileArguments(profile), ...flags, workspace];
   // The window can inherit the output streams and keep them open, so they must not be pipes.
-  execFileSync(...shellCommand('code', args, { env, stdio: 'inherit' }));
+  execFileSync(...shellCommand(code, args, { env, stdio: 'inherit' }));
 }
 
 function getProfileArguments(profile: string): string[] {

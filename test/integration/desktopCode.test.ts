@@ -2,15 +2,17 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { tryOpenDesktop } from '../../scripts/desktopCode.ts';
 import type { DisplayLanguage } from '../../scripts/displayLanguage.ts';
 import { offlineSettings, quietSettings } from '../../scripts/workbenchSettings.ts';
+import { useFileSystemDoubles } from '../unit/fileSystemDoubles.ts';
 
 const printVersion = (version: string): string => `[ "$5" != --version ] || echo ${version}`;
 const failAt = (flag: string): string => `[ "$5" != ${flag} ] || exit 3`;
 
 describe('desktop VS Code in npm start', () => {
+  const { setPlatform } = useFileSystemDoubles();
   let profile: string;
 
   before(function () {
@@ -66,6 +68,36 @@ describe('desktop VS Code in npm start', () => {
     assert.equal(isOpen, true);
     assert.match(calls.at(-1) ?? '', /--locale en shop$/);
     assert.match(output, /Using English/);
+  });
+
+  describe('on macOS', () => {
+    beforeEach(() => {
+      setPlatform('darwin');
+      const command = join(profile, 'Applications/Visual Studio Code.app/Contents/Resources/app/bin/code');
+      mkdirSync(dirname(command), { recursive: true });
+      writeFileSync(command, `#!/bin/sh\necho "application $5" >> "${profile}/calls"\n`, { mode: 0o755 });
+    });
+
+    it('uses the command in the application if code is not on the PATH', async () => {
+      const { isOpen, calls } = await open('', { PATH: import.meta.dirname, HOME: profile });
+      assert.equal(isOpen, true);
+      assert.deepEqual(calls, [
+        'application --version',
+        'application --install-extension',
+        'application --skip-welcome',
+      ]);
+    });
+
+    it('prefers the command on the PATH', async () => {
+      const { calls } = await open('', { HOME: profile });
+      assert.match(calls.at(-1) ?? '', /^--user-data-dir .* shop$/);
+    });
+
+    it('uses the browser if the application is missing too', async () => {
+      const { isOpen, output } = await open('', { PATH: import.meta.dirname, HOME: import.meta.dirname });
+      assert.equal(isOpen, false);
+      assert.match(output, /the "code" command was not found/);
+    });
   });
 
   it('accepts Wayland and an Insiders version', async () => {
