@@ -3,7 +3,7 @@
  * folder outside the checkout, because it takes 600 MB and is not shipped with Eddy. It is installed on first
  * use and whenever the pinned version changes.
  */
-import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import {
   copyFileSync,
   existsSync,
@@ -12,18 +12,20 @@ import {
   openSync,
   readdirSync,
   readFileSync,
-  renameSync,
   rmSync,
   writeFileSync,
 } from 'node:fs';
 import { createServer } from 'node:net';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
+import { errorMessage } from '../src/base/errors.ts';
 import { isOwnProcess } from '../src/base/processState.ts';
+import { rename, rm } from '../src/base/retryingFs.ts';
 import { type DisplayLanguage, prepareLanguage } from './displayLanguage.ts';
-import { installLogWriter } from './installLogWriter.ts';
+import { replaceNativeModules } from './replaceNativeModules.ts';
 import { runQuietly } from './runQuietly.ts';
 import { shellCommand } from './shellCommand.ts';
+import { waitForWorkbench } from './waitForWorkbench.ts';
 import { offlineSettings } from './workbenchSettings.ts';
 
 /**
@@ -36,6 +38,7 @@ export const codeServerCache = join(
   'eddy-workbench',
 );
 const progressIntervalMs = 3_000;
+const startTimeoutMs = 120_000;
 
 export interface CodeServer {
   readonly url: string;
@@ -94,13 +97,14 @@ export async function installCodeServer(onProgress?: (sizeBytes: number) => void
   const timer = onProgress && setInterval(() => onProgress(measureFolder(partial)), progressIntervalMs);
   try {
     await downloadCodeServer(partial);
-    renameSync(partial, home);
+    // On Windows, the rename fails while a virus scanner reads one of the new files.
+    await rename(partial, home);
   } catch (error) {
     // Another run may have completed the installation in the meantime.
     if (!hasCodeServer()) throw error;
   } finally {
     clearInterval(timer);
-    rmSync(partial, { recursive: true, force: true });
+    await rm(partial, { recursive: true, force: true });
   }
 }
 
@@ -120,7 +124,7 @@ async function downloadCodeServer(folder: string): Promise<void> {
   mkdirSync(server, { recursive: true });
   await runNpm(server, 'pack', `code-server@${getVersion()}`);
   await runQuietly('tar', ['-xzf', archive, '--strip-components=1'], { cwd: server });
-  rmSync(join(server, archive));
+  await rm(join(server, archive));
   // Earlier versions of argon2 have no binary unless their install script runs.
   const replacements = usesOldestWorkbench() ? ['argon2@0.44.0'] : [];
   await installShrinkwrap(server, ...replacements);
@@ -135,7 +139,7 @@ export async function installShrinkwrap(folder: string, ...replacements: string[
   await runNpm(folder, 'install', '--omit=dev', '--no-audit', '--no-fund', ...replacements);
 }
 
-/** Skips install scripts, which need a compiler. The keychain is unused, and the log writer is replaced. */
+/** Skips install scripts, which need a compiler. `replaceNativeModules` replaces the required modules. */
 function runNpm(cwd: string, ...args: string[]): Promise<void> {
   const options = { cwd, env: npmEnvironment() };
   return runQuietly(...shellCommand('npm', [...args, '--ignore-scripts', '--loglevel=error'], options));
@@ -184,7 +188,7 @@ function prepareArguments(root: string, sessionKey?: string): string[] {
 export async function startCodeServer(options: CodeServerOptions): Promise<CodeServer> {
   const { root, builtinExtensions, trustWorkspace, language } = options;
   await installCodeServer();
-  await installLogWriter(getCodeServerFolder());
+  await replaceNativeModules(getCodeServerFolder());
   const userData = join(root, 'user-data');
   mkdirSync(join(userData, 'User'), { recursive: true });
   let settings: Readonly<Record<string, unknown>> = {};
@@ -206,15 +210,29 @@ export async function startCodeServer(options: CodeServerOptions): Promise<CodeS
   const child = spawn(process.execPath, [...prepareArguments(root, options.sessionKey), ...flags], {
     cwd: getCodeServerFolder(),
     // Use a separate process group. The extension host outlives its parent, so `stop` signals the whole
-    // group.
-    detached: true,
+    // group. On Windows, a detached process has no console, so each of its children would open a window.
+    detached: process.platform !== 'win32',
     stdio: ['ignore', output, output],
     env: { ...codeServerEnvironment(), EXTENSIONS_GALLERY: '{}', ...options.environment },
   });
   const log = (): string => readFileSync(logFile, 'utf8');
   const url = `http://127.0.0.1:${port}`;
-  await waitUntilHealthy(url, child, log);
+  try {
+    const headers = getSessionHeaders(options.sessionKey);
+    await waitForWorkbench(url, { child, headers, timeoutMs: startTimeoutMs });
+  } catch (error) {
+    await stop(child);
+    throw new Error(
+      `VS Code for the browser did not start. ${errorMessage(error)}\n\nIts log:\n${log()}\n` +
+        `To download it again, delete ${getHome()} and repeat the command.`,
+    );
+  }
   return { url, log, changeSettings, stop: () => stop(child) };
+}
+
+/** Returns the headers that a request needs if the workbench has a session key. */
+export function getSessionHeaders(sessionKey: string | undefined): Record<string, string> {
+  return sessionKey === undefined ? {} : { cookie: `code-server-session=${sessionKey}` };
 }
 
 /** Resolves when nothing listens on the port. */
@@ -250,37 +268,34 @@ function listenOnce(port: number): Promise<number> {
   });
 }
 
-async function waitUntilHealthy(url: string, child: ChildProcess, log: () => string): Promise<void> {
-  const deadline = Date.now() + 60_000;
-  while (Date.now() < deadline && child.exitCode === null) {
-    const healthy = await fetch(`${url}/healthz`).then(
-      (response) => response.ok,
-      () => false,
-    );
-    if (healthy) return;
-    await new Promise((resolve) => setTimeout(resolve, 50));
-  }
-  await stop(child);
-  throw new Error(`the workbench did not start:\n${log()}`);
-}
-
 async function stop(child: ChildProcess): Promise<void> {
   const exited = new Promise<void>((resolve) => child.once('exit', () => resolve()));
   signalGroup(child, 'SIGTERM');
-  if (child.exitCode === null && child.signalCode === null) await exited;
+  if (isRunning(child)) await exited;
   signalGroup(child, 'SIGKILL');
 }
 
+const isRunning = (child: ChildProcess): boolean => child.exitCode === null && child.signalCode === null;
+
 function signalGroup(child: ChildProcess, signal: NodeJS.Signals): void {
   if (child.pid === undefined) return;
+  if (process.platform === 'win32') {
+    killWindowsTree(child);
+    return;
+  }
   try {
-    // Windows has no process groups, but can end a process with its descendants.
-    if (process.platform !== 'win32') process.kill(-child.pid, signal);
-    else if (child.exitCode === null)
-      execFileSync('taskkill', ['/pid', `${child.pid}`, '/t', '/f'], { stdio: 'ignore' });
+    process.kill(-child.pid, signal);
   } catch {
     // All processes in the group have already exited.
   }
+}
+
+/** Windows has no process groups, but can end a process with its descendants. */
+function killWindowsTree(child: ChildProcess): void {
+  if (!isRunning(child)) return;
+  const { status } = spawnSync('taskkill', ['/pid', `${child.pid}`, '/t', '/f'], { stdio: 'ignore' });
+  // On Windows, the end of a Node.js process also ends its children, unless they are detached.
+  if (status !== 0) child.kill();
 }
 
 /**

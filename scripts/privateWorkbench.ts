@@ -10,8 +10,9 @@ import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse, request as sendRequest } from 'node:http';
 import { type AddressInfo, connect } from 'node:net';
 import { type Duplex, pipeline } from 'node:stream';
+import { pathToFileURL } from 'node:url';
 import { isSameToken } from '../src/cli/ui/accessToken.ts';
-import { type CodeServer, type CodeServerOptions, startCodeServer } from './codeServer.ts';
+import { type CodeServer, type CodeServerOptions, getSessionHeaders, startCodeServer } from './codeServer.ts';
 
 const host = '127.0.0.1';
 
@@ -42,8 +43,13 @@ export async function startPrivateWorkbench(
     const [, received, path] = /^\/(\w+)(\/.*)$/.exec(url) ?? [];
     if (received === undefined || path === undefined || !isSameToken(received, secret)) return undefined;
     // `Host` is unchanged. The workbench derives its address from it, which differs behind a forwarded port.
-    const cookie = `code-server-session=${sessionKey}`;
-    return { host, port: upstreamPort, path, method, headers: { ...headers, cookie } };
+    return {
+      host,
+      port: upstreamPort,
+      path,
+      method,
+      headers: { ...headers, ...getSessionHeaders(sessionKey) },
+    };
   };
   const proxy = createServer((request, response) => {
     const target = authorize(request);
@@ -68,6 +74,13 @@ export async function startPrivateWorkbench(
   }
   const address = proxy.address() as AddressInfo;
   return { url: `http://${host}:${address.port}/${secret}`, upstreamUrl: upstream.url, stop };
+}
+
+/** Returns the address that opens the folder. */
+export function getFolderUrl({ url }: PrivateWorkbench, folder: string): string {
+  // The path of a file URL is encoded, and has forward slashes on Windows too. A query must also encode & and +.
+  const path = pathToFileURL(folder).pathname.replaceAll(/[&+]/g, encodeURIComponent);
+  return `${url}/?folder=${path}`;
 }
 
 function rejectRequest(response: ServerResponse): void {

@@ -3,16 +3,16 @@
  * services run. It uses desktop VS Code if that can open a temporary profile, and otherwise the browser.
  * With `--used`, it opens the used scene of the tests. `--locale` overrides the system's language.
  */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { rm } from '../src/base/retryingFs.ts';
 import { createUsedWorkspace } from '../test/browser/usedScene/createUsedWorkspace.ts';
 import { codeServerCache, hasCodeServer, installCodeServer, installExtension, isFree } from './codeServer.ts';
 import { tryOpenDesktop } from './desktopCode.ts';
 import { chooseLanguage } from './displayLanguage.ts';
 import { packagedVsix } from './package.ts';
-import { startPrivateWorkbench } from './privateWorkbench.ts';
+import { getFolderUrl, startPrivateWorkbench } from './privateWorkbench.ts';
 import { createWorkspace, packageLauncher } from './runningSample/prepare.ts';
 import { runQuietly } from './runQuietly.ts';
 import { runStep } from './runStep.ts';
@@ -39,7 +39,7 @@ try {
   );
 } catch (error) {
   process.stderr.write(`\n${error instanceof Error ? error.message : error}\n`);
-  rmSync(root, { recursive: true, force: true });
+  await rm(root, { recursive: true, force: true });
   process.exitCode = 1;
 }
 
@@ -79,11 +79,9 @@ async function openInBrowser(extensions: readonly string[]): Promise<void> {
   );
   const shutDown = async (): Promise<void> => {
     await host.stop();
-    rmSync(root, { recursive: true, force: true });
+    await rm(root, { recursive: true, force: true });
     process.exit(0);
   };
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(signal, shutDown);
-  // The path of a file URL is encoded, and has forward slashes on Windows too.
-  const folder = pathToFileURL(workspace).pathname;
-  log(`\nOpen this page in your browser. Press Ctrl+C here to stop.\n\n  ${host.url}/?folder=${folder}\n`);
+  log(`\nOpen this page in your browser. Press Ctrl+C here to stop.\n\n  ${getFolderUrl(host, workspace)}\n`);
 }
