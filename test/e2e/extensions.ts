@@ -25,6 +25,11 @@ const taskContributions = { problemMatchers: [], problemPatterns: [], taskDefini
 /** Creates the folders `extensions`, with Eddy, and `builtin` in `folder`. */
 export async function prepareExtensions(folder: string, vsix: string): Promise<void> {
   await installExtension(folder, vsix);
+  prepareBuiltins(folder);
+}
+
+/** Creates the folder `builtin` in `folder`. The workbench must be installed. */
+export function prepareBuiltins(folder: string): void {
   const builtins = findBuiltins();
   for (const manifest of globSync('*/package.json', { cwd: builtins })) {
     const id = dirname(manifest);

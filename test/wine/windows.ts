@@ -43,7 +43,12 @@ export function createFolder(files: Readonly<Record<string, string | Uint8Array>
   return folder;
 }
 
-/** Starts Node.js in the folder. Paths in the arguments must be relative. */
+/** Converts an absolute path of this machine. Wine's drive Z: is the root of Linux. */
+export function getWindowsPath(path: string): string {
+  return windowsNode === undefined ? path : `Z:${path.replaceAll('/', '\\')}`;
+}
+
+/** Starts Node.js in the folder. Paths in the arguments must be relative, or come from `getWindowsPath`. */
 export function startNode(folder: string, args: readonly string[], input = ''): WindowsProcess {
   // Under Wine, Node.js cannot use the pipes of Linux, so all three streams are files.
   const streams = mkdtempSync(join(project, 'streams-'));
