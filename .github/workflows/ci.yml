@@ -61,7 +61,7 @@ jobs:
           npm run test:simulation
       - name: Test the command line and the npm package on Windows
         if: runner.os == 'Windows'
-        run: npm run test:wine
+        run: npm run test:wine -- test/wine/{commandLine,launcher,npmPackage,processLookup,scripts,storage}.test.ts
       - name: Test the command line and the npm package on macOS
         if: runner.os == 'macOS'
         run: npm test -- package
@@ -100,6 +100,9 @@ jobs:
           cache: npm
       - run: npm ci --no-audit --no-fund
       - run: npm test
+      - name: Test the browser workbench of npm start on Windows
+        if: runner.os == 'Windows'
+        run: npm run test:wine -- test/wine/extension.test.ts
 
   release:
     if: inputs.release
