@@ -21,6 +21,7 @@ describe('exec without --', () => {
   for (const [args, message] of [
     [['--brokrs', '1', 'mvn'], /Did you mean --brokers\?/],
     [['--brokers', '1'], /missing command/],
+    [['--fail-on-findings', 'true', '--', 'mvn'], /--fail-on-findings takes no value/],
   ] as const) {
     it(`rejects "${args.join(' ')}"`, () => {
       const { status, stderr } = exec(...args);

@@ -20,17 +20,6 @@ const { startCluster: open } = loadEntry(entry);
 const createKafka = (cluster: Cluster): Kafka =>
   new Kafka({ brokers: cluster.brokers, logLevel: logLevel.NOTHING });
 
-/**
- * Uses a new client. An older one may not have read the end of its connection to a stopped broker yet, and
- * KafkaJS does not retry that request.
- */
-async function countBrokers(cluster: Cluster): Promise<number> {
-  const admin = createKafka(cluster).admin();
-  await admin.connect();
-  const { brokers } = await admin.describeCluster().finally(() => admin.disconnect());
-  return brokers.length;
-}
-
 describe('startCluster', () => {
   const directory = temporaryDirectory();
 
@@ -72,13 +61,17 @@ describe('startCluster', () => {
 
   it('kills, stops and restarts brokers, and waits until they are ready', async () => {
     await using cluster = await open({ brokers: 3 });
+    const admin = createKafka(cluster).admin();
+    await admin.connect();
+    const brokerCount = async (): Promise<number> => (await admin.describeCluster()).brokers.length;
     await cluster.kill(2);
     await cluster.start(2);
-    assert.equal(await countBrokers(cluster), 3);
+    assert.equal(await brokerCount(), 3);
     await cluster.stop(3);
-    assert.equal(await countBrokers(cluster), 2);
+    assert.equal(await brokerCount(), 2);
     await cluster.start(3);
-    assert.equal(await countBrokers(cluster), 3);
+    assert.equal(await brokerCount(), 3);
+    await admin.disconnect();
     await assert.rejects(cluster.kill(4), /no broker 4/);
   });
 
@@ -99,7 +92,10 @@ describe('startCluster', () => {
     await using cluster = await open({ brokers: 3 });
     for (const broker of [1, 2, 3]) await cluster.kill(broker);
     for (const broker of [1, 2, 3]) await cluster.start(broker);
-    assert.equal(await countBrokers(cluster), 3);
+    const admin = createKafka(cluster).admin();
+    await admin.connect();
+    assert.equal((await admin.describeCluster()).brokers.length, 3);
+    await admin.disconnect();
   });
 
   it('isolates a broker until it is healed, and slows down another one', async () => {
