@@ -45,6 +45,7 @@ const features = {
       return (statSync(folder).mode & 0o777) === 0o750;
     },
   },
+  procLinks: { skipReason: 'Windows has no links to sockets, as /proc has.', isAvailable: () => isPosix },
   procfs: { skipReason: 'This system has no /proc.', isAvailable: () => existsSync('/proc/net/tcp') },
   signals: { skipReason: 'Windows has no POSIX signals.', isAvailable: () => isPosix },
   deletedWorkingDirectory: {

@@ -63,7 +63,11 @@ describe('startCluster', () => {
     await using cluster = await open({ brokers: 3 });
     const admin = createKafka(cluster).admin();
     await admin.connect();
-    const brokerCount = async (): Promise<number> => (await admin.describeCluster()).brokers.length;
+    const brokerCount = async (): Promise<number> => {
+      // Windows can report a closed connection only at the next request, which KafkaJS does not repeat.
+      if (process.platform === 'win32') await admin.disconnect().then(() => admin.connect());
+      return (await admin.describeCluster()).brokers.length;
+    };
     await cluster.kill(2);
     await cluster.start(2);
     assert.equal(await brokerCount(), 3);

@@ -1,7 +1,10 @@
 /** Tests broken connections, API version negotiation and throttling. */
 import assert from 'node:assert/strict';
-import { type AddressInfo, createServer } from 'node:net';
+import { type AddressInfo, createServer, Socket } from 'node:net';
+import { mock } from 'node:test';
 import { ClusterClient } from '../../../../src/client/clusterClient.ts';
+import { BrokerConnection } from '../../../../src/client/connection/brokerConnection.ts';
+import { parseBrokerAddress } from '../../../../src/client/connection/connectionPool.ts';
 import { KafkaError } from '../../../../src/client/errors.ts';
 import { zeroUuid } from '../../../../src/formats/protocol/bytes.ts';
 import { errorCodes } from '../../../../src/formats/protocol/errors.ts';
@@ -33,6 +36,23 @@ describe('broker connection', () => {
       await client.close();
       server.close();
     }
+  });
+
+  it('is not usable after the broker has ended it, even before the socket closes', async () => {
+    const broker = await FakeBroker.start();
+    const connect = mock.method(Socket.prototype, 'connect');
+    const options = { clientId: 'x', security: undefined, requestTimeoutMs: 60_000 };
+    const connection = new BrokerConnection(parseBrokerAddress(broker.address), options);
+    const socket = connect.mock.calls[0]?.this as Socket;
+    connect.mock.restore();
+    await connection.opened;
+    assert.equal(connection.isUsable, true);
+    const isUsableAtEnd = new Promise((resolve) => {
+      // Windows can report a reset instead of the end.
+      for (const event of ['end', 'error']) socket.once(event, () => resolve(connection.isUsable));
+    });
+    broker.close();
+    assert.equal(await isUsableAtEnd, false);
   });
 });
 

@@ -38,26 +38,26 @@ describe('findPortHolder', () => {
   });
 
   it('finds the listening process and ignores connected ones', async function () {
-    requireFeature(this, 'procfs');
+    requireFeature(this, 'procLinks');
     await addProcess(100, ['/usr/bin/curl', 'x'], 11);
     await addProcess(200, ['/usr/lib/jvm/bin/java', 'kafka.Kafka'], 22);
     assert.deepEqual(await findPortHolder(9092, proc), { pid: 200, kind: 'process', command: 'java' });
   });
 
   it('finds IPv6 listeners', async function () {
-    requireFeature(this, 'procfs');
+    requireFeature(this, 'procLinks');
     await addProcess(300, ['redpanda'], 33);
     assert.equal((await findPortHolder(9093, proc))?.command, 'redpanda');
   });
 
   it('recognizes an extension host', async function () {
-    requireFeature(this, 'procfs');
+    requireFeature(this, 'procLinks');
     await addProcess(200, ['/opt/code/node', '/opt/code/out/bootstrap-fork', '--type=extensionHost'], 22);
     assert.equal((await findPortHolder(9092, proc))?.kind, 'extensionHost');
   });
 
   it('recognizes a desktop extension host by its executable, and ignores other Electron apps', async function () {
-    requireFeature(this, 'procfs');
+    requireFeature(this, 'procLinks');
     // Chromium rewrites its command line in /proc as a single string.
     const utility = (program: string) => [
       `${program} --type=utility --utility-sub-type=node.mojom.NodeService --lang=en-US`,
