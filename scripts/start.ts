@@ -59,7 +59,8 @@ async function openSample(vsixFiles: readonly string[]): Promise<void> {
   };
   const isOpen = !process.argv.includes('--browser') && (await tryOpenDesktop(options));
   // `code` exits before its window appears, so it cannot report a later failure.
-  if (isOpen) log('\nVS Code is opening the sample. If no window appears, run "npm start -- --browser".');
+  // PowerShell removes an unquoted `--` from the arguments of npm.
+  if (isOpen) log('\nVS Code is opening the sample. If no window appears, run: npm start "--" --browser');
   else await openInBrowser(vsixFiles);
 }
 

@@ -59,9 +59,6 @@ jobs:
           npm run check
           npx mocha --reporter dot test/unit/{base,formats,cluster/{broker,diagnosis,registry},analysis/scan} test/integration/base --recursive --extension .test.ts
           npm run test:simulation
-      - name: Test the command line and the npm package on Windows
-        if: runner.os == 'Windows'
-        run: npm run test:wine -- test/wine/{commandLine,launcher,npmPackage,processLookup,scripts,storage}.test.ts
       - name: Test the command line and the npm package on macOS
         if: runner.os == 'macOS'
         run: npm test -- package
@@ -100,9 +97,9 @@ jobs:
           cache: npm
       - run: npm ci --no-audit --no-fund
       - run: npm test
-      - name: Test the browser workbench of npm start on Windows
-        if: runner.os == 'Windows'
-        run: npm run test:wine -- test/wine/extension.test.ts
+      - name: Test the command line, the npm package and the extension on Windows
+        if: ${{ !cancelled() && runner.os == 'Windows' }}
+        run: npm run test:wine
 
   release:
     if: inputs.release
