@@ -27,11 +27,14 @@ const lightweightSettings = {
 
 const maxAttempts = 10;
 
-interface WorkbenchOptions extends Partial<Pick<CodeServerOptions, 'trustWorkspace' | 'graceSeconds'>> {
+export interface WorkbenchOptions
+  extends Partial<Pick<CodeServerOptions, 'trustWorkspace' | 'graceSeconds'>> {
   /** The texts of additional files in the workspace, by relative path. */
   readonly files?: Readonly<Record<string, string>>;
   /** If true, the workbench has VS Code's JavaScript debugger. */
   readonly hasDebugger?: boolean;
+  /** Additional variables of the extension host, such as `HOME`. */
+  readonly environment?: Readonly<Record<string, string>>;
 }
 
 export interface Workbench {
@@ -48,7 +51,7 @@ export interface Workbench {
 export async function openWorkbench(
   settings: Readonly<Record<string, unknown>>,
   openFile: string,
-  { files = {}, hasDebugger = false, ...options }: WorkbenchOptions = {},
+  { files = {}, hasDebugger = false, environment, ...options }: WorkbenchOptions = {},
 ): Promise<Workbench> {
   const { root, workspace } = await createFolders(files);
   const defaultSettings = { 'workbench.colorTheme': 'Dark Modern', 'eddy.cluster.schemaRegistry.port': 0 };
@@ -60,6 +63,7 @@ export async function openWorkbench(
     environment: {
       NODE_COMPILE_CACHE: join(prepared ?? root, 'compile-cache'),
       EDDY_STATE_DIR: join(root, 'state'),
+      ...environment,
     },
     settings: { ...lightweightSettings, ...defaultSettings, ...settings },
     trustWorkspace: true,
@@ -236,7 +240,11 @@ export async function stopCluster(page: Page): Promise<void> {
  * Runs an entry of a tree row's context menu, once. The menu is opened again if the workbench closes it
  * before that.
  */
-export async function runContextMenuItem(page: Page, row: string, ...path: readonly string[]): Promise<void> {
+export async function runContextMenuItem(
+  page: Page,
+  row: string | RegExp,
+  ...path: readonly string[]
+): Promise<void> {
   const treeItem = page.getByRole('treeitem', { name: row });
   await treeItem.waitFor();
   await repeatUntil(
