@@ -61,11 +61,15 @@ describe('startCluster', () => {
 
   it('kills, stops and restarts brokers, and waits until they are ready', async () => {
     await using cluster = await open({ brokers: 3 });
-    const admin = createKafka(cluster).admin();
+    let admin = createKafka(cluster).admin();
     await admin.connect();
     const brokerCount = async (): Promise<number> => {
       // Windows can report a closed connection only at the next request, which KafkaJS does not repeat.
-      if (process.platform === 'win32') await admin.disconnect().then(() => admin.connect());
+      if (process.platform === 'win32') {
+        await admin.disconnect();
+        admin = createKafka(cluster).admin();
+        await admin.connect();
+      }
       return (await admin.describeCluster()).brokers.length;
     };
     await cluster.kill(2);
