@@ -64,7 +64,10 @@ function summarize({ id, copies }: PublishResult): ReturnType<typeof summarizeSe
 }
 
 /** Omits the name of an error that comes from Eddy's own client, because it is not a Kafka error. */
-function describeError({ name, message, isrShortage }: PublishError): string {
+function describeError({ name, message, isrShortage, possiblyStored }: PublishError): string {
+  // Another attempt could duplicate a message that is possibly stored.
+  if (name === 'NO_MAJORITY' && possiblyStored)
+    return l10n.t('No majority: no leader can be elected. Start a stopped broker.');
   if (name === 'NO_MAJORITY')
     return l10n.t('No majority: no leader can be elected. Start a stopped broker, then try again.');
   if (name === 'CANCELLED')

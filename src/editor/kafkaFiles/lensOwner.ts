@@ -4,6 +4,7 @@
  * settings are never modified.
  */
 import * as vscode from 'vscode';
+import { showNotice } from '../common/showNotice.ts';
 
 const otherExtension = 'jeppeandersen.vscode-kafka';
 const storageKey = 'eddy.kafkaFile.lensOwner';
@@ -41,6 +42,13 @@ export class LensOwner implements vscode.Disposable {
   async prompt(): Promise<void> {
     const eddyLabel = vscode.l10n.t('Eddy');
     const otherLabel = vscode.l10n.t('Tools for Apache Kafka');
+    if (!this.#hasOtherExtension) {
+      const message = vscode.l10n.t(
+        'Eddy shows the actions in .kafka files. There is no other choice, because {0} is not installed or is disabled.',
+        otherLabel,
+      );
+      return void showNotice('info', message);
+    }
     const question = vscode.l10n.t(
       'Eddy and Tools for Apache Kafka both show actions above the blocks of .kafka files. Which extension do you want to use?',
     );
@@ -48,7 +56,7 @@ export class LensOwner implements vscode.Disposable {
     // Dismissing the prompt counts as a choice, so that it is shown only once.
     await this.#globalState.update(storageKey, choice === eddyLabel ? 'eddy' : 'other');
     this.#changed.fire();
-    if (choice === eddyLabel && this.#hasOtherExtension) {
+    if (choice === eddyLabel) {
       await this.#explainHowToDisable(otherLabel);
     }
   }

@@ -69,13 +69,19 @@ export class ClientSetups implements vscode.TextDocumentContentProvider, vscode.
    * @param user The user to configure. If omitted and there are several users, the command prompts for one.
    */
   async show(user?: string): Promise<void> {
-    await this.#clusters.select('embedded');
-    const connection = await this.#clusters.ensureConnection();
-    if (connection === undefined) return;
-    const { security } = this.#clusters.local;
-    if (hasUsers(security.settings) && security.settings.users.length === 0) return void notifyNoUsers();
-    const selected = await promptForSetup(security, user);
-    if (selected === undefined) return;
+    const clusters = this.#clusters;
+    const previousId = clusters.selected;
+    // Only the selected cluster offers to start.
+    const isStopped = clusters.local.connection === undefined;
+    if (isStopped) await clusters.select('embedded');
+    const connection = isStopped ? await clusters.ensureConnection() : clusters.local.connection;
+    const { security } = clusters.local;
+    const selected = connection && (await promptForSetup(security, user));
+    if (connection === undefined || selected === undefined) {
+      if (isStopped && clusters.selected === 'embedded') await clusters.select(previousId);
+      return;
+    }
+    await clusters.select('embedded');
     const { bootstrapServers } = connection.service.profile;
     const paths = { caFile: this.#keys.caFile, clientFile: this.#keys.clientFile(selected.user) };
     const text = generateClientSetup(selected.format, {
@@ -105,6 +111,7 @@ async function promptForSetup(
   user: string | undefined,
 ): Promise<SetupSelection | undefined> {
   const { users, mechanisms } = settings;
+  if (hasUsers(settings) && users.length === 0) return void notifyNoUsers();
   const [firstUser = ''] = users;
   const [strongestMechanism = 'PLAIN'] = mechanisms;
   const steps: readonly WizardStep<SetupSelection>[] = [

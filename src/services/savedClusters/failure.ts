@@ -5,6 +5,7 @@
 
 import type { Localizer } from '../../base/localizer.ts';
 import type { KafkaError } from '../../client/errors.ts';
+import { countInDoubt } from '../../client/produce/send/sendError.ts';
 
 /** The quick action to offer with the message. */
 export type FailureRemedy = 'createTopic' | 'cluster' | 'none';
@@ -38,6 +39,12 @@ export function describeKafkaError(error: KafkaError, topic: string, l10n: Local
         remedy: 'cluster',
       };
     case 'NO_MAJORITY':
+      // Another attempt could duplicate a message that is possibly stored.
+      if (countInDoubt(error) > 0)
+        return {
+          message: l10n.t('No majority: no leader can be elected. Start a stopped broker.'),
+          remedy: 'cluster',
+        };
       return {
         message: l10n.t('No majority: no leader can be elected. Start a stopped broker, then try again.'),
         remedy: 'cluster',

@@ -95,19 +95,22 @@ async function confirmReset(
 ): Promise<readonly ResetRow[] | undefined> {
   const { l10n } = host;
   const items = rows.map((row) => {
-    const difference = row.to - (row.from ?? row.to);
-    const sign = difference > 0 ? '+' : '';
     // The preview counts offsets, which can include transaction markers.
     const lag = row.lag === 0 ? l10n.t('lag {0}', 0) : l10n.t('lag up to {0}', l10n.count(row.lag));
     return {
       label: l10n.t('Partition {0}', row.partition),
-      description: `${row.from === undefined ? l10n.t('none') : String(row.from)} → ${row.to}   ${
-        difference === 0 ? l10n.t('no change') : `${sign}${difference}`
-      }   ${lag}`,
+      description: `${describeMove(host, row)}   ${lag}`,
       ...(row.clamped ? { detail: l10n.t('Limited to the offsets available in this partition') } : {}),
       isSelected: row.from !== row.to,
       value: row,
     };
   });
   return await host.pickMany(items, prompt);
+}
+
+/** Without a commit, the group's position depends on its client, so the difference is unknown. */
+function describeMove({ l10n }: HostDialogs, { from, to }: ResetRow): string {
+  if (from === undefined) return `${l10n.t('none')} → ${to}`;
+  if (from === to) return `${from} → ${to}   ${l10n.t('no change')}`;
+  return `${from} → ${to}   ${to > from ? '+' : ''}${to - from}`;
 }

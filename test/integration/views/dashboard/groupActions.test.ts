@@ -128,6 +128,19 @@ describe('group actions', () => {
     assert.match(titles.join(), /write 2026-12-30.*Messages skipped: up to 3/);
   });
 
+  it('shows a difference in the preview only for a partition with a commit', async () => {
+    const { service, target } = await start();
+    await service.admin.alterGroupOffsets(group, [at(0), { ...at(1), offset: 1 }]);
+    const host: HostDialogs = new ScriptedHost('Earliest');
+    let descriptions: readonly unknown[] = [];
+    host.pickMany = async (items) => {
+      descriptions = items.map(({ description }) => description?.replace(/ +lag .*/, ''));
+      return undefined;
+    };
+    await resetOffsets(host, target);
+    assert.deepEqual(descriptions, ['0 → 0   no change', '1 → 0   -1', 'none → 0']);
+  });
+
   it('explains why a time that is typed into the list of positions cannot be selected', async () => {
     const host: HostDialogs = new ScriptedHost();
     let items: readonly PickItem<unknown>[] = [];

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { KafkaError } from '../../../../src/client/errors.ts';
+import { SendError } from '../../../../src/client/produce/send/sendError.ts';
 import { parseKafkaFile } from '../../../../src/formats/kafkaFile/parse.ts';
 import { type ConsumerPlan, planConsumer } from '../../../../src/formats/kafkaFile/plan.ts';
 import {
@@ -132,6 +133,14 @@ describe('describeKafkaError', () => {
       'orders',
       englishLocalizer,
     );
+
+  it('suggests another attempt without a majority, unless a message is possibly stored', () => {
+    const reason = new KafkaError({ code: 1, name: 'NO_MAJORITY', retriable: true, message: 'why' });
+    const describeSend = (...inDoubt: readonly number[]): string =>
+      describeKafkaError(new SendError(reason, 0, [], new Set(inDoubt)), 'orders', englishLocalizer).message;
+    assert.match(describeSend(), /Start a stopped broker, then try again\.$/);
+    assert.match(describeSend(0), /Start a stopped broker\.$/);
+  });
 
   it('suggests a remedy', () => {
     assert.deepEqual(failure('UNKNOWN_TOPIC_OR_PARTITION'), {

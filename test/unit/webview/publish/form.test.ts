@@ -152,6 +152,14 @@ describe('publish result descriptions', () => {
     assert.equal(line('NETWORK'), 'NETWORK: as the client says it');
   });
 
+  it('does not suggest another attempt if the message is possibly stored', () => {
+    const error = { name: 'NO_MAJORITY', message: '', retriable: true, possiblyStored: 1 };
+    assert.equal(
+      describePublishResult({ ...single, partitions: [], error }, numbers),
+      'No majority: no leader can be elected. Start a stopped broker. Acknowledged: 0. Possibly stored: 1. Not sent: 0.',
+    );
+  });
+
   it('shows the ISR size and retries', () => {
     assert.deepEqual(listSendDetails(single, numbers), ['4 ms · ISR 2 of 3', 'partition 0: offset 20288']);
     const retried = { ...single, retries: { count: 2, reasons: ['NOT_LEADER_OR_FOLLOWER'] } };
