@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import { type Admin, Kafka, logLevel } from 'kafkajs';
 import type { Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
+import { registryVariable, serversVariable } from '../../src/services/project/clusterVariables.ts';
 import { type CliResult, waitForResult } from '../conformance/eddy/waitForResult.ts';
 import {
   captureTestEnd,
@@ -67,9 +68,14 @@ export class CommandWorkbench {
     return await work(admin).finally(() => admin.disconnect());
   }
 
-  /** Runs the command line in the workspace, where it finds the editor's cluster. */
+  /** Runs the command line in the workspace, with the addresses of the editor's cluster. */
   runCli(args: readonly string[], input = ''): Promise<CliResult> {
-    const env = { ...process.env, EDDY_STATE_DIR: join(this.workbench.root, 'state') };
+    const env = {
+      ...process.env,
+      EDDY_STATE_DIR: join(this.workbench.root, 'state'),
+      [serversVariable]: [0, 1, 2].map((index) => `127.0.0.1:${this.port + index}`).join(),
+      [registryVariable]: this.registryUrl,
+    };
     const child = spawn(process.execPath, [cliPath, ...args], { cwd: this.workbench.workspace, env });
     child.stdin.end(input);
     return waitForResult(child);
