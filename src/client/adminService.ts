@@ -190,6 +190,11 @@ export interface PartitionResults<Item extends TopicPartition> {
 }
 
 export interface DescribeConfigsOptions {
+  /**
+   * If true, adds the synonyms that Kafka omits, such as `log.retention.hours` for `retention.ms`. The overrides
+   * of topics can need one more request.
+   */
+  readonly allSynonyms?: boolean;
   /** The configs to return. Defaults to all. */
   readonly names?: readonly string[] | undefined;
   /** Whether to include Kafka's English documentation. Defaults to false, because it is long. */
@@ -257,6 +262,8 @@ export interface ConfigEntry {
   readonly type: ConfigType;
   /** The values from all sources, in order of precedence. */
   readonly synonyms: readonly ConfigSynonym[];
+  /** The reason why `allSynonyms` could not read the broker's configs. */
+  readonly synonymsError?: KafkaError;
   readonly documentation: string | undefined;
 }
 

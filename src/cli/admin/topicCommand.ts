@@ -13,6 +13,7 @@ import { explainDeniedTopics } from '../../client/explainDeniedTopics.ts';
 import { describeMetadataDelay } from '../../cluster/diagnosis/progress/addedPartitions.ts';
 import { planConfigChange } from '../../services/admin/configChange.ts';
 import { readResourceConfigs } from '../../services/admin/configResource.ts';
+import { explainUnknownDefault } from '../../services/admin/inheritedValue.ts';
 import { identifyTopic, type PlannedTopic } from '../../services/admin/plannedTopics.ts';
 import {
   countPurgedOffsets,
@@ -141,6 +142,10 @@ async function alterTopic(service: ClusterService, request: TopicArguments): Pro
   const plan = { topic: info, partitionCount: partitions, configs };
   // Validating both requests first prevents a partial change, and a prompt for an invalid one.
   await validateTopicChange(service, plan);
+  for (const entry of entries.filter(({ name }) => unset.includes(name))) {
+    const reason = explainUnknownDefault(entry, englishLocalizer);
+    if (reason !== undefined) printError(`note: ${reason}`);
+  }
   const warnings: string[] = [];
   if (changes.some(({ name }) => confirmedConfigs.test(name)))
     warnings.push('The new configs can make the brokers delete messages.\n');

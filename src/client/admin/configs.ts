@@ -14,8 +14,9 @@ import type {
 } from '../adminService.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
 import type { ConnectionPool } from '../connection/connectionPool.ts';
-import { type KafkaError, localError, toKafkaError } from '../errors.ts';
+import { KafkaError, localError, toKafkaError } from '../errors.ts';
 import type { OpenCluster } from '../openCluster.ts';
+import { addOmittedSynonyms, listOmittedSynonyms } from './omittedSynonyms.ts';
 
 /** The maximum time to wait until a change is visible on the brokers. */
 const propagationTimeoutMs = 1_000;
@@ -78,7 +79,42 @@ export async function describeTopicConfigs(
       break;
     }
   }
-  return { values, errors };
+  return { values: options.allSynonyms ? await completeOverrides(open, values) : values, errors };
+}
+
+/** Adds the omitted synonyms to the overrides of topics. Reads a broker's configs only if some are omitted. */
+async function completeOverrides(
+  open: OpenCluster,
+  topics: ReadonlyMap<string, readonly ConfigEntry[]>,
+): Promise<ReadonlyMap<string, readonly ConfigEntry[]>> {
+  const isIncomplete = (entry: ConfigEntry): boolean =>
+    entry.source === 'dynamic-topic' && listOmittedSynonyms(entry).length > 0;
+  const names = new Set([...topics.values()].flat().filter(isIncomplete).flatMap(listOmittedSynonyms));
+  if (names.size === 0) return topics;
+  const result = await describeAnyBroker(open, [...names]).catch(toKafkaError);
+  const complete = (entry: ConfigEntry): ConfigEntry => {
+    if (!isIncomplete(entry)) return entry;
+    return result instanceof KafkaError
+      ? { ...entry, synonymsError: result }
+      : addOmittedSynonyms(entry, result);
+  };
+  return new Map([...topics].map(([topic, entries]) => [topic, entries.map(complete)]));
+}
+
+/** Tries two brokers, because the metadata can still list one that has just failed. */
+async function describeAnyBroker(
+  open: OpenCluster,
+  names: readonly string[],
+): Promise<readonly ConfigEntry[]> {
+  const { brokers } = await open.cachedMetadata([]);
+  let error: KafkaError | undefined;
+  for (const { id } of brokers.slice(0, 2)) {
+    const { values, errors } = await describeBrokerConfigs(open, [id], { names });
+    const entries = values.get(id);
+    if (entries !== undefined) return entries;
+    error = errors.get(id);
+  }
+  throw error ?? localError('NETWORK', 'No broker is running.');
 }
 
 export async function describeBrokerConfigs(
@@ -95,7 +131,11 @@ export async function describeBrokerConfigs(
         const [result] = await describe(open.pool, address, resourceTypes.broker, [`${id}`], options);
         const permission = { operation: 'DescribeConfigs' } as const;
         open.pool.check(result?.errorCode ?? -1, result?.errorMessage, permission);
-        values.set(id, toConfigEntries(result?.configs ?? []));
+        const entries = toConfigEntries(result?.configs ?? []);
+        values.set(
+          id,
+          options.allSynonyms ? entries.map((entry) => addOmittedSynonyms(entry, entries)) : entries,
+        );
       } catch (error) {
         errors.set(id, toKafkaError(error));
       }

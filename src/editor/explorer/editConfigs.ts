@@ -13,8 +13,10 @@ import {
   planConfigChange,
   validateConfigChange,
 } from '../../services/admin/configChange.ts';
+import { explainUnknownDefault } from '../../services/admin/inheritedValue.ts';
 import type { PickEntry, PickItem } from '../../views/dashboard/host/dashboardHost.ts';
 import type { ConfigOwner } from '../../views/sidebar/configOwner.ts';
+import { describeConfig, describeDefault } from '../../views/sidebar/describeConfig.ts';
 import { loadForPrompt, pick } from '../common/quickInputs.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { promptChoice, promptText } from '../common/wizard.ts';
@@ -36,11 +38,9 @@ export async function editConfigs(
     const change = await promptForChange(admin, owner, selected, l10n);
     if (change === undefined) continue;
     const plan = planConfigChange(owner.resource, entries, change);
-    if (
-      plan.canDeleteMessages &&
-      !(await confirmDeletion(appendRemoteName(selected.name, profile, l10n), l10n))
-    )
-      continue;
+    const reason = change.delete === undefined ? undefined : explainUnknownDefault(selected, l10n);
+    const name = appendRemoteName(selected.name, profile, l10n);
+    if (plan.canDeleteMessages && !(await confirmDeletion(name, reason, l10n))) continue;
     await runAndShowError(async () => {
       void showNotice(...describeClusterResult(await executeConfigChange(admin, plan), profile, l10n));
     });
@@ -72,28 +72,13 @@ function pickConfig(
 function toItem(entry: ConfigEntry, owner: ConfigOwner, l10n: FormattingLocalizer): PickItem<ConfigEntry> {
   const isChanged = owner.overrideSources.includes(entry.source);
   const icon = entry.readOnly ? 'lock' : isChanged ? 'circle-filled' : 'circle-outline';
-  const value = entry.sensitive ? l10n.t('hidden') : (entry.value ?? '');
   return {
     label: entry.name,
     icon,
-    description: isChanged
-      ? l10n.t('{0} (default: {1})', value, defaultValue(entry, owner) ?? l10n.t('none'))
-      : value,
-    detail: firstSentence(entry),
+    description: describeConfig(entry, owner.overrideSources, l10n),
+    detail: explainUnknownDefault(entry, l10n) ?? firstSentence(entry),
     value: entry,
   };
-}
-
-function defaultValue(entry: ConfigEntry, owner: ConfigOwner): string | undefined {
-  return entry.synonyms.find(({ source }) => !owner.overrideSources.includes(source))?.value;
-}
-
-/**
- * Returns the value that applies after the override is deleted from the topic, the broker or the cluster-wide
- * defaults.
- */
-function valueAfterReset(entry: ConfigEntry, owner: ConfigOwner): string | undefined {
-  return entry.synonyms.find(({ source }) => source !== owner.resource.source)?.value;
 }
 
 /** Returns undefined if the user cancels. */
@@ -111,7 +96,7 @@ async function promptForChange(
   if (entry.source === owner.resource.source) {
     const choices = [
       { label: l10n.t('Change value…'), value: false },
-      { label: l10n.t('Reset to default: {0}', valueAfterReset(entry, owner) ?? ''), value: true },
+      { label: l10n.t('Reset to default: {0}', describeDefault(entry, [entry.source], l10n)), value: true },
     ];
     const reset = await promptChoice(entry.value ?? '', choices, false, position);
     if (reset.kind !== 'next') return undefined;
@@ -121,11 +106,14 @@ async function promptForChange(
   return value === undefined ? undefined : { set: { [entry.name]: value } };
 }
 
-async function confirmDeletion(name: string, l10n: FormattingLocalizer): Promise<boolean> {
+async function confirmDeletion(
+  name: string,
+  detail: string | undefined,
+  l10n: FormattingLocalizer,
+): Promise<boolean> {
   const question = l10n.t('This change of {0} can delete messages permanently.', name);
-  return (
-    (await vscode.window.showWarningMessage(question, { modal: true }, l10n.t('Apply Anyway'))) !== undefined
-  );
+  const options = detail === undefined ? { modal: true } : { modal: true, detail };
+  return (await vscode.window.showWarningMessage(question, options, l10n.t('Apply Anyway'))) !== undefined;
 }
 
 async function promptForValue(

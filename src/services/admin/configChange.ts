@@ -3,7 +3,8 @@
 import { type ActionResult, formatNameList } from '../../client/actionResult.ts';
 import type { AdminService, ConfigChange, ConfigEntry, ConfigSynonym } from '../../client/adminService.ts';
 import { type ConfigResource, readResourceConfigs } from './configResource.ts';
-import { canTopicConfigsDelete, findDeletingBrokerConfigs, getInheritedValue } from './deletingConfigs.ts';
+import { canTopicConfigsDelete, findDeletingBrokerConfigs } from './deletingConfigs.ts';
+import { getInheritedValue } from './inheritedValue.ts';
 
 export interface ConfigPlan {
   readonly resource: ConfigResource;
@@ -12,7 +13,7 @@ export interface ConfigPlan {
   readonly canDeleteMessages: boolean;
 }
 
-/** @param entries the current configs of the resource */
+/** @param entries the current configs of the resource, read with `allSynonyms` */
 export function planConfigChange(
   resource: ConfigResource,
   entries: readonly ConfigEntry[],
@@ -27,8 +28,15 @@ export function planConfigChange(
     return { resource, change, canDeleteMessages };
   }
   const before = Object.fromEntries(entries.map(({ name, value }) => [name, value]));
+  // The reset of a config without an override changes nothing.
+  const effective = changed.filter(
+    ({ name, source }) => source === resource.source || change.set?.[name] !== undefined,
+  );
   const after = Object.fromEntries(
-    changed.map((entry) => [entry.name, change.set?.[entry.name] ?? getInheritedValue(entry)]),
+    effective.map((entry) => [
+      entry.name,
+      change.set?.[entry.name] ?? getInheritedValue(entry, [resource.source]),
+    ]),
   );
   return { resource, change, canDeleteMessages: canTopicConfigsDelete(before, after) };
 }

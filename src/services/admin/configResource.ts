@@ -6,6 +6,7 @@ import type {
   PartialResult,
 } from '../../client/adminService.ts';
 import { localError } from '../../client/errors.ts';
+import { getInheritedValue } from './inheritedValue.ts';
 
 /** `source` is the config source whose values a change sets and deletes. */
 export type ConfigResource =
@@ -18,8 +19,9 @@ export type ConfigResource =
 export async function readResourceConfigs(
   admin: AdminService,
   resource: ConfigResource,
-  options?: DescribeConfigsOptions,
+  requested?: DescribeConfigsOptions,
 ): Promise<readonly ConfigEntry[]> {
+  const options = { ...requested, allSynonyms: true };
   if (resource.source === 'dynamic-topic')
     return getConfigEntries(await admin.describeTopicConfigs([resource.topic], options), resource.topic);
   const { source, broker } = resource;
@@ -31,7 +33,8 @@ export async function readResourceConfigs(
 function withoutBrokerOverride(entry: ConfigEntry): ConfigEntry {
   const synonyms = entry.synonyms.filter(({ source }) => source !== 'dynamic-broker');
   if (entry.source !== 'dynamic-broker') return { ...entry, synonyms };
-  const { value, source = 'default' } = synonyms[0] ?? {};
+  const source = synonyms[0]?.source ?? 'default';
+  const value = getInheritedValue(entry, ['dynamic-broker']);
   return { ...entry, value, source, isDefault: source === 'default', synonyms };
 }
 

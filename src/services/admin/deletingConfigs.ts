@@ -2,7 +2,7 @@
  * Finds the config changes that can make brokers delete more messages, or delete them sooner.
  * The check compares only configs, because messages can arrive between the check and the change.
  */
-import type { ConfigEntry } from '../../client/adminService.ts';
+import { convertUnit } from './inheritedValue.ts';
 
 type ConfigValues = Readonly<Record<string, string | number | boolean>>;
 type Configs = Readonly<Record<string, string | undefined>>;
@@ -17,9 +17,7 @@ interface DeletionRule {
   canDelete(before: string, after: string): boolean;
 }
 
-const minuteMs = 60_000;
-const hourMs = 60 * minuteMs;
-const dayMs = 24 * hourMs;
+const dayMs = 86_400_000;
 
 /** By topic config. */
 export const deletionRules: Readonly<Record<string, DeletionRule>> = {
@@ -57,14 +55,15 @@ export const deletionRules: Readonly<Record<string, DeletionRule>> = {
 
 /**
  * @param before the effective configs of the topic
- * @param changed the new effective values of the configs that change
+ * @param changed the new effective values of the configs that change. An unknown value is undefined, and can
+ * delete messages.
  */
 export function canTopicConfigsDelete(before: Configs, changed: Configs): boolean {
   const policies = splitList(changed['cleanup.policy'] ?? before['cleanup.policy'] ?? 'delete');
   return Object.entries(deletionRules).some(([name, { policy, fallback, canDelete }]) => {
     const after = changed[name];
-    if (after === undefined || (policy !== undefined && !policies.includes(policy))) return false;
-    return canDelete(before[name] ?? fallback, after);
+    if (!(name in changed) || (policy !== undefined && !policies.includes(policy))) return false;
+    return after === undefined || canDelete(before[name] ?? fallback, after);
   });
 }
 
@@ -82,13 +81,6 @@ export function findDeletingBrokerConfigs(
     .filter((name) => String(before[name]) !== String(after[name]));
 }
 
-/** Returns the value that a topic config has after its override is removed. */
-export function getInheritedValue({ name, synonyms }: ConfigEntry): string | undefined {
-  const inherited = synonyms.find(({ source }) => source !== 'dynamic-topic');
-  if (inherited?.value === undefined) return deletionRules[name]?.fallback;
-  return toTopicUnit(inherited.name, inherited.value);
-}
-
 /** A limit that deletes more as it gets lower. A negative value is unlimited. */
 function limit(
   policy: 'delete' | 'compact',
@@ -102,12 +94,7 @@ function limit(
 
 function resolveDefault({ brokerConfigs, fallback }: DeletionRule, configs: ConfigValues): string {
   const name = brokerConfigs.find((candidate) => configs[candidate] !== undefined);
-  return name === undefined ? fallback : toTopicUnit(name, String(configs[name]));
-}
-
-function toTopicUnit(brokerConfig: string, value: string): string {
-  if (brokerConfig.endsWith('.hours')) return String(Number(value) * hourMs);
-  return brokerConfig.endsWith('.minutes') ? String(Number(value) * minuteMs) : value;
+  return name === undefined ? fallback : convertUnit(String(configs[name]), name, brokerConfigs[0] ?? name);
 }
 
 function splitList(value: string): readonly string[] {

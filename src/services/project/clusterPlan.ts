@@ -44,6 +44,8 @@ export type ClusterChange =
       readonly configs: Readonly<Record<string, string>>;
       /** The configs that return to their defaults. */
       readonly removed: readonly string[];
+      /** The removed configs whose defaults could not be read. */
+      readonly unknownDefaults?: readonly string[];
       readonly previous: Readonly<Record<string, string | undefined>>;
       readonly canDeleteMessages: boolean;
     }
@@ -86,9 +88,10 @@ export function localizeChange(change: ClusterChange, l10n: Localizer): string {
       return l10n.t('add partitions to topic {0} ({1} -> {2})', change.topic, change.from, change.to);
     case 'setTopicConfigs': {
       const { topic, configs, removed, previous } = change;
-      const details = [...Object.keys(configs), ...removed].map((name) =>
-        formatConfigChange(name, previous[name], configs[name], l10n),
-      );
+      const details = [...Object.keys(configs), ...removed].map((name) => {
+        const after = change.unknownDefaults?.includes(name) ? l10n.t('unknown default') : configs[name];
+        return formatConfigChange(name, previous[name], after, l10n);
+      });
       return l10n.t('set configs of topic {0} ({1})', topic, details.join(', '));
     }
     case 'setCompatibility': {

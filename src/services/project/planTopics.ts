@@ -3,6 +3,7 @@ import type { Localizer } from '../../base/localizer.ts';
 import type { ConfigEntry } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { planConfigChange } from '../admin/configChange.ts';
+import { isDefaultUnknown } from '../admin/inheritedValue.ts';
 import type { PlannedTopic } from '../admin/plannedTopics.ts';
 import type { ClusterFile, ClusterFileTopic, ConfigValues } from './clusterFile.ts';
 import type { ClusterChange, ClusterPlan } from './clusterPlan.ts';
@@ -17,7 +18,13 @@ export async function planTopics(
   const cluster = await service.metadata();
   const existing = new Map(cluster.topics.map((topic) => [topic.name, topic]));
   const names = Object.keys(topics).filter((name) => existing.has(name));
-  const { values, errors } = await service.admin.describeTopicConfigs(names);
+  // Only the reset of a config needs its default.
+  const allSynonyms = names.some((name) =>
+    Object.keys(applied?.topics?.[name]?.configs ?? {}).some(
+      (config) => topics[name]?.configs?.[config] === undefined,
+    ),
+  );
+  const { values, errors } = await service.admin.describeTopicConfigs(names, { allSynonyms });
   // A topic without configs in the file must not require the permission DescribeConfigs.
   for (const [name, error] of errors) if (topics[name]?.configs !== undefined) throw error;
   return Object.entries(topics).flatMap(([name, topic]): ClusterPlan | ClusterPlan[] => {
@@ -92,10 +99,11 @@ function planConfigs(
     set: configs,
     delete: removed,
   });
-  return {
-    changes: [{ kind: 'setTopicConfigs', topic, configs, removed, previous, canDeleteMessages }],
-    notes,
-  };
+  const change = { kind: 'setTopicConfigs', topic, configs, removed, previous, canDeleteMessages } as const;
+  const unknownDefaults = entries
+    .filter((entry) => removed.includes(entry.name) && isDefaultUnknown(entry))
+    .map(({ name }) => name);
+  return { changes: [unknownDefaults.length === 0 ? change : { ...change, unknownDefaults }], notes };
 }
 
 function describeUndeclared(topic: string, { name, value }: ConfigEntry): string {

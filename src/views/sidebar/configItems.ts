@@ -5,7 +5,9 @@
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { ConfigEntry } from '../../client/adminService.ts';
 import { KafkaError } from '../../client/errors.ts';
+import { explainUnknownDefault } from '../../services/admin/inheritedValue.ts';
 import type { ConfigOwner } from './configOwner.ts';
+import { describeConfig } from './describeConfig.ts';
 import { joinLabels } from './labels.ts';
 import type { TreeNode } from './tree.ts';
 
@@ -61,15 +63,15 @@ function contextValue({ target }: ConfigOwner): string {
 
 function configNode(owner: ConfigOwner, entry: ConfigEntry, l10n: FormattingLocalizer): TreeNode {
   const isChanged = owner.overrideSources.includes(entry.source);
-  const defaultValue = entry.synonyms.find(({ source }) => !owner.overrideSources.includes(source))?.value;
-  const value = entry.sensitive ? l10n.t('hidden') : (entry.value ?? '');
-  const description = isChanged ? l10n.t('{0} (default: {1})', value, defaultValue ?? l10n.t('none')) : value;
+  const description = describeConfig(entry, owner.overrideSources, l10n);
+  const tooltip = explainUnknownDefault(entry, l10n);
   return {
     id: `config ${owner.id} ${entry.name}`,
     target: owner.target,
     view: {
       label: entry.name,
       description,
+      ...(tooltip === undefined ? {} : { tooltip }),
       icon: isChanged ? 'circle-filled' : 'circle-outline',
       context: contextValue(owner),
       collapsible: 'none',
