@@ -28,10 +28,12 @@ import {
   type RestartReason,
   type StartPlan,
   type StartSources,
+  startsRegistry,
   usesDefaultRegistryPort,
 } from '../../services/clusters/embedded/startPlan.ts';
 import { readStoredAppliedFile } from '../../services/clusters/embedded/storedData.ts';
 import { writeAppliedFile } from '../../services/project/appliedFile.ts';
+import type { ClusterFile } from '../../services/project/clusterFile.ts';
 import type { LoadedClusterFile } from '../../services/project/loadClusterFile.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { showNotice } from '../common/showNotice.ts';
@@ -96,6 +98,14 @@ export class ClusterProject {
   /** Returns the reason why the running cluster must restart to match the file, if it must. */
   findRestartReason(file: LoadedClusterFile | undefined): RestartReason | undefined {
     return this.#sources && findRestartReason(this.#sources, file);
+  }
+
+  /** Returns whether a start with this content and the current settings has a schema registry. */
+  startsRegistry(content: ClusterFile): boolean {
+    return startsRegistry(content, {
+      settings: readClusterSettings(),
+      explicitSettings: listExplicitSettings(),
+    });
   }
 
   /** Makes the starts within `restart` use this file, whose changes the user has confirmed. */

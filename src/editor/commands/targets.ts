@@ -40,7 +40,7 @@ export class NoRegistryError extends Error {}
  * one.
  */
 export const connectedResolvers = {
-  cluster: (row, { service }, l10n) => ({ ...row, service, l10n }),
+  cluster: (row, { service, registry }, l10n) => ({ ...row, service, registry, l10n }),
   async topic(row, { service }, l10n) {
     const topic = row.topic ?? (await pickTopic(service));
     return topic === undefined ? undefined : { ...row, service, l10n, topic };

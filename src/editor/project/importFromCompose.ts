@@ -4,6 +4,7 @@ import { relative } from 'node:path';
 import * as vscode from 'vscode';
 import { formatLimitedList } from '../../base/formatLimitedList.ts';
 import type { ImportReport } from '../../services/project/compose/describeImport.ts';
+import type { LocalCluster } from '../clusters/localCluster.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { showTextDocument } from '../common/openEditor.ts';
@@ -18,6 +19,7 @@ import {
   requireProjectFolders,
   showClusterFile,
 } from './projectFolders.ts';
+import { warnOfRegistryLoss } from './warnOfRegistryLoss.ts';
 
 interface ComposeFile {
   readonly folder: vscode.WorkspaceFolder;
@@ -35,7 +37,11 @@ export async function listComposeFiles(): Promise<readonly ComposeFile[]> {
 }
 
 /** @param resource the file that was clicked in the Explorer */
-export async function importFromCompose(names: WorkspaceNames, resource: unknown): Promise<void> {
+export async function importFromCompose(
+  names: WorkspaceNames,
+  local: LocalCluster,
+  resource: unknown,
+): Promise<void> {
   requireProjectFolders();
   const source = toComposeFile(resource) ?? (await pickComposeFile());
   if (source === undefined) return;
@@ -49,6 +55,7 @@ export async function importFromCompose(names: WorkspaceNames, resource: unknown
   await showClusterFile(source.folder);
   const report = project.describeImport(root, result, vscode.l10n);
   void notifyImported(report);
+  warnOfRegistryLoss(local, source.folder, result.content);
   await startCluster(source.folder);
 }
 

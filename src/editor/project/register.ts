@@ -47,8 +47,8 @@ export function registerProject(
   const terminal = registerTerminalCommand(context, log);
   const snapshots = new SnapshotStore(clusters.local.storagePaths.snapshotDirectory, vscode.l10n);
   return {
-    'eddy.project.importCompose': (resource) => importFromCompose(names, resource),
-    'eddy.project.saveCluster': saveClusterAsFile,
+    'eddy.project.importCompose': (resource) => importFromCompose(names, clusters.local, resource),
+    'eddy.project.saveCluster': (cluster) => saveClusterAsFile(cluster, clusters.local),
     'eddy.project.apply': () => applyPendingChanges(clusters.local, log).finally(() => tracker.schedule()),
     ...clusterDataCommands(clusters, snapshots),
     'eddy.mcp.copyConfiguration': () => copyMcpConfiguration(terminal.launchers),

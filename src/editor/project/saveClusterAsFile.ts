@@ -4,15 +4,17 @@ import { join } from 'node:path';
 import * as vscode from 'vscode';
 import { formatLimitedList } from '../../base/formatLimitedList.ts';
 import { clusterFilePath } from '../../services/project/clusterFile.ts';
-import type { TargetCluster } from '../../services/project/clusterPlan.ts';
-import type { ClusterDescription } from '../../services/project/describeAsClusterFile.ts';
+import type { ClusterDescription, DescribedCluster } from '../../services/project/describeAsClusterFile.ts';
 import { mergeDescription } from '../../services/project/mergeDescription.ts';
+import type { LocalCluster } from '../clusters/localCluster.ts';
 import { withViewProgress } from '../common/progress.ts';
 import { pick } from '../common/quickInputs.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { findClusterFileFolder, requireProjectFolders, showClusterFile } from './projectFolders.ts';
+import { warnOfRegistryLoss } from './warnOfRegistryLoss.ts';
 
-export async function saveClusterAsFile(cluster: TargetCluster): Promise<void> {
+/** @param local uses the file, even if the saved cluster is another one */
+export async function saveClusterAsFile(cluster: DescribedCluster, local: LocalCluster): Promise<void> {
   const folder = findClusterFileFolder() ?? (await pickFolder());
   if (folder === undefined) return;
   const project = await import('../../services/threads/projectBundle.ts');
@@ -39,6 +41,7 @@ export async function saveClusterAsFile(cluster: TargetCluster): Promise<void> {
       Object.keys(schemas).length,
     ),
   );
+  warnOfRegistryLoss(local, folder, description.content);
 }
 
 async function pickFolder(): Promise<vscode.WorkspaceFolder | undefined> {

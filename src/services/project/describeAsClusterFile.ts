@@ -7,7 +7,12 @@ import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
 import type { SchemaSource } from '../../formats/schema/schema.ts';
 import type { ClusterFile, ClusterFileTopic } from './clusterFile.ts';
 import { maxBrokers, maxPartitions } from './clusterFileRule.ts';
-import type { TargetCluster } from './clusterPlan.ts';
+
+export interface DescribedCluster {
+  readonly service: ClusterService;
+  /** The key is required, so that a caller cannot omit the schemas by accident. */
+  readonly registry: RegistryAdmin | undefined;
+}
 
 export interface ClusterDescription {
   readonly content: ClusterFile;
@@ -27,7 +32,7 @@ const safePath = /^[\w-][\w.-]*(?:\/[\w-][\w.-]*)*$/;
 export async function describeAsClusterFile({
   service,
   registry,
-}: TargetCluster): Promise<ClusterDescription> {
+}: DescribedCluster): Promise<ClusterDescription> {
   const notes: string[] = [];
   const content = await describeTopics(service, notes);
   if (registry === undefined) return { content, files: new Map(), notes };

@@ -18,15 +18,16 @@ export function mergeDescription(existing: ClusterFile, description: ClusterDesc
     ([subject]) => !Object.hasOwn(existing.schemas ?? {}, subject),
   );
   const folders = newSchemas.flatMap(([, paths]) => paths).map((path) => `${posix.dirname(path)}/`);
+  let schemaRegistry = existing.schemaRegistry ?? content.schemaRegistry;
+  // A file with schemas must not turn the registry off.
+  if (newSchemas.length > 0) schemaRegistry ||= content.schemaRegistry ?? true;
   return {
     content: {
       brokers,
       ...existing,
       topics: { ...existing.topics, ...Object.fromEntries(topics) },
-      ...(newSchemas.length > 0 && {
-        schemaRegistry: existing.schemaRegistry || (content.schemaRegistry ?? true),
-        schemas: { ...existing.schemas, ...Object.fromEntries(newSchemas) },
-      }),
+      ...(schemaRegistry !== undefined && { schemaRegistry }),
+      ...(newSchemas.length > 0 && { schemas: { ...existing.schemas, ...Object.fromEntries(newSchemas) } }),
     },
     files: new Map([...files].filter(([path]) => folders.some((folder) => path.startsWith(folder)))),
     notes,

@@ -29,7 +29,13 @@ export async function planAcls(
   return { changes, notes: [] };
 }
 
-function toAclTarget({ user, topic, group, transactionalId, deny = false }: ClusterFileAcl): AclTarget {
+export function toAclTarget({
+  user,
+  topic,
+  group,
+  transactionalId,
+  deny = false,
+}: ClusterFileAcl): AclTarget {
   const resources = [
     ['topic', topic],
     ['group', group],

@@ -36,13 +36,14 @@ export async function planTopics(
         planConfigs(name, topic, values.get(name) ?? [], appliedConfigs),
       ];
     }
-    const { partitions, replicationFactor } = topic;
-    const configs = Object.fromEntries(listConfigs(topic.configs));
-    return {
-      changes: [{ kind: 'createTopic', topic: name, partitions, replicationFactor, configs }],
-      notes: [],
-    };
+    return { changes: [planTopicCreation(name, topic)], notes: [] };
   });
+}
+
+export function planTopicCreation(name: string, topic: ClusterFileTopic): ClusterChange {
+  const { partitions, replicationFactor } = topic;
+  const configs = Object.fromEntries(listConfigs(topic.configs));
+  return { kind: 'createTopic', topic: name, partitions, replicationFactor, configs };
 }
 
 function planPartitions(

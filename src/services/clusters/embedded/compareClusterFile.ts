@@ -1,5 +1,6 @@
 /** Compares a cluster file with the embedded cluster or an attached Eddy cluster. It changes nothing. */
 import type { Localizer } from '../../../base/localizer.ts';
+import type { ClusterFile } from '../../project/clusterFile.ts';
 import {
   type ClusterPlan,
   canDeleteMessages,
@@ -21,6 +22,7 @@ export interface ComparedCluster {
     /** The cluster file as it was last applied. */
     readonly file: LoadedClusterFile | undefined;
     findRestartReason(file: LoadedClusterFile | undefined): RestartReason | undefined;
+    startsRegistry(content: ClusterFile): boolean;
   };
 }
 
@@ -42,14 +44,19 @@ export async function compareClusterFile(
   const restart = embedded && project.findRestartReason(file);
   const applied = embedded && (project.file?.content ?? {});
   let plan: ClusterPlan = { changes: [], notes: [] };
-  // A cluster with another number of brokers starts empty, and gets the whole file.
-  if (file !== undefined && restart !== 'brokers') {
+  let creations: readonly string[] = [];
+  if (file !== undefined && restart === 'brokers') {
+    // A cluster with another number of brokers starts empty, and its start applies the whole file.
+    const { listCreations } = await import('./listCreations.ts');
+    creations = listCreations(file.content, project.startsRegistry(file.content), l10n);
+  } else if (file !== undefined) {
     const { planForRunningCluster } = await import('./planForRunningCluster.ts');
     const target = { service: connection.service, registry: connection.registry, l10n };
     plan = await planForRunningCluster(file, target, applied, control.nodes.length);
   }
   const changes = [
     ...(applied === undefined ? [] : listSettingChanges(applied, file?.content ?? {}, restart, l10n)),
+    ...creations.map((text) => ({ text, canDeleteMessages: false })),
     ...plan.changes.map((change) => ({
       text: localizeChange(change, l10n),
       canDeleteMessages: canDeleteMessages(change),

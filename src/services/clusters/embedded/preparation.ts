@@ -38,7 +38,9 @@ export function planPreparation(
   const previous = isRestored || isOnDisk ? stored?.applied.content : undefined;
   const content = isRestored ? { ...file.content, seed: [] } : file.content;
   // A start applies no topics, so the configs that were removed from them must remain known.
-  const contentToStore = previous ? { ...file.content, topics: previous.topics ?? {} } : file.content;
+  // The key is never added, because a file with only `disabledRules` would lose its registry.
+  const contentToStore =
+    previous && file.content.topics ? { ...file.content, topics: previous.topics ?? {} } : file.content;
   return {
     file: { ...file, content },
     fileToStore: { ...file, content: contentToStore },

@@ -9,7 +9,7 @@ import { addFileListeners } from '../../project/addFileListeners.ts';
 import type { ClusterFile } from '../../project/clusterFile.ts';
 import { addInternalUser } from '../../project/internalUser.ts';
 import type { LoadedClusterFile } from '../../project/loadClusterFile.ts';
-import { mergeServerOptions } from '../../project/mergeServerOptions.ts';
+import { getRegistryPort, mergeServerOptions } from '../../project/mergeServerOptions.ts';
 import { usesSasl, usesTls } from '../../savedClusters/savedCluster.ts';
 import { type EmbeddedSecurity, mechanismsByStrength } from './embeddedSecurity.ts';
 import { type ClusterSettings, toServerOptions } from './serverOptions.ts';
@@ -56,6 +56,27 @@ export function planStart(sources: StartSources, previous?: ServerOptions): Star
   };
 }
 
+/** Returns whether a cluster that starts with this content has a schema registry. */
+export function startsRegistry(
+  content: ClusterFile,
+  { settings, explicitSettings }: Pick<StartSources, 'settings' | 'explicitSettings'>,
+): boolean {
+  if (!usesRegistrySetting(content, explicitSettings)) return getRegistryPort(content) !== undefined;
+  return toServerOptions(settings, '').schemaRegistryPort !== undefined;
+}
+
+/** A file with only `disabledRules` describes no cluster, so it leaves the registry to the settings. */
+function usesRegistrySetting(
+  content: ClusterFile,
+  explicitSettings: StartSources['explicitSettings'],
+): boolean {
+  return explicitSettings.has('schemaRegistryPort') || hasOnlyDisabledRules(content);
+}
+
+function hasOnlyDisabledRules(content: ClusterFile): boolean {
+  return isDeepStrictEqual(Object.keys(content), ['disabledRules']);
+}
+
 /** Returns true if neither the user nor the file has set the registry's port. */
 export function usesDefaultRegistryPort({ file, explicitSettings }: StartSources): boolean {
   const registry = file?.content.schemaRegistry;
@@ -89,6 +110,9 @@ export function findRestartReason(
   if (before.ports[0] !== after.ports[0]) return 'ports';
   // A rule that is turned off needs no restart, because the editor and `doctor` hide its findings.
   if (before.disabledRules?.some((rule) => !after.disabledRules?.includes(rule))) return 'options';
+  // The first rule in an empty file also adds the registry, which can wait for the next start.
+  if (isDeepStrictEqual(sources.file?.content, {}) && file && hasOnlyDisabledRules(file.content))
+    return undefined;
   // A running registry that the file does not mention does no harm.
   const ignoresRegistry = after.schemaRegistryPort === undefined && file?.content.schemaRegistry !== false;
   const select = ({
@@ -134,8 +158,8 @@ function resolveOptions(sources: StartSources, previous?: ServerOptions): Server
   const merged = mergeServerOptions(file.content, {
     brokers,
     port: ifSet('port', firstPort),
-    schemaRegistry: ifSet('schemaRegistryPort', schemaRegistryPort !== undefined),
-    schemaRegistryPort: ifSet('schemaRegistryPort', schemaRegistryPort),
+    schemaRegistry: startsRegistry(file.content, sources),
+    schemaRegistryPort: usesRegistrySetting(file.content, explicitSettings) ? schemaRegistryPort : undefined,
     autoCreateTopics: ifSet('autoCreateTopics', configured.autoCreateTopics),
     fastRejoin: ifSet('fastRejoin', fastRejoin),
     defaultPartitions: ifSet('defaultPartitions', configured.defaultPartitions),

@@ -6,14 +6,29 @@ import { join } from 'node:path';
 import { mock } from 'node:test';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { SnapshotStore } from '../../../../src/services/clusters/embedded/snapshotStore.ts';
+import { startsRegistry } from '../../../../src/services/clusters/embedded/startPlan.ts';
+import type { ClusterFile } from '../../../../src/services/project/clusterFile.ts';
+import { createStartSources } from '../../services/clusters/embedded/createStartSources.ts';
 import { commands, resetUser, stub, user, window, workspace } from '../fakeVscode.ts';
 
+const { connectedResolvers } = await import('../../../../src/editor/commands/targets.ts');
 const { clusterDataCommands } = await import('../../../../src/editor/project/clusterDataCommands.ts');
 const { importFromCompose } = await import('../../../../src/editor/project/importFromCompose.ts');
 const { saveClusterAsFile } = await import('../../../../src/editor/project/saveClusterAsFile.ts');
 
 const kafkaService =
   'services:\n  kafka:\n    image: apache/kafka\n    ports: ["9092:9092"]\n  app: { image: shop }\n';
+
+const stopped = {};
+const withRegistry = {
+  embedded: {},
+  connection: { registry: {} },
+  project: {
+    startsRegistry: (content: ClusterFile) => startsRegistry(content, createStartSources(undefined)),
+  },
+};
+const hasRegistryWarning = (): boolean =>
+  user.messages.some((message) => message.startsWith('warning: The schema registry will be off'));
 
 describe('the project commands', () => {
   let root: string;
@@ -38,14 +53,14 @@ describe('the project commands', () => {
   });
 
   describe('Import from Docker Compose', () => {
-    const run = (topicReferences: readonly object[] = []) => {
+    const run = (topicReferences: readonly object[] = [], local: object = stopped) => {
       const names = {
         scan: async () => {},
         index: {
           model: { references: topicReferences, unanalyzedPaths: [], declaredTopics: [] },
         },
       };
-      return importFromCompose(names as never, undefined);
+      return importFromCompose(names as never, local as never, undefined);
     };
     beforeEach(() => writeFileSync(join(root, 'compose.yaml'), kafkaService));
 
@@ -115,6 +130,17 @@ describe('the project commands', () => {
       assert.match(opened, /\(2\):.*for production.*Makefile runs Compose.*Start your services with/);
     });
 
+    for (const [title, local, isWarned] of [
+      ['warns that the file will turn off the running registry', withRegistry, true],
+      ['does not warn without a running registry', { ...withRegistry, connection: {} }, false],
+      ["does not warn of an attached cluster's registry", { ...withRegistry, embedded: undefined }, false],
+    ] as const) {
+      it(title, async () => {
+        await run([], local);
+        assert.equal(hasRegistryWarning(), isWarned);
+      });
+    }
+
     it('rejects an untrusted workspace', async () => {
       Object.assign(workspace, { isTrusted: false });
       await assert.rejects(run(), /trust it first/);
@@ -129,6 +155,27 @@ describe('the project commands', () => {
       }),
       admin: { describeTopicConfigs: async () => ({ values: new Map(), errors: new Map() }) },
     } as never;
+    const emptyRegistry = { level: async () => undefined, subjects: async () => [] };
+    /** Passes the cluster through the command's target, as the editor does. */
+    const save = (registry: object | undefined, local: object = stopped) => {
+      const target = connectedResolvers.cluster({}, { service, registry: registry as never }, {} as never);
+      return saveClusterAsFile(target, local as never);
+    };
+
+    for (const choice of ['Merge', 'Replace']) {
+      it(`keeps an empty registry after ${choice}`, async () => {
+        writeClusterFile('{ "disabledRules": ["skipped-messages"] }');
+        user.selects = choice;
+        await save(emptyRegistry, withRegistry);
+        assert.equal(JSON.parse(readClusterFile()).schemaRegistry, true);
+        assert.equal(hasRegistryWarning(), false);
+      });
+    }
+
+    it("warns if a cluster without a registry will turn off the embedded cluster's", async () => {
+      await save(undefined, withRegistry);
+      assert.equal(hasRegistryWarning(), true);
+    });
 
     it('writes the topics and the schema files', async () => {
       const source = { kind: 'AVRO', text: '"string"', references: [] };
@@ -137,8 +184,8 @@ describe('the project commands', () => {
         subjects: async () => ['orders-value'],
         version: async () => ({}),
         loadSource: async () => source,
-      } as never;
-      await saveClusterAsFile({ service, registry });
+      };
+      await save(registry);
       const { topics, schemas } = JSON.parse(readClusterFile());
       assert.deepEqual(topics, { orders: { partitions: 1, replicationFactor: 1 } });
       assert.equal(readFileSync(join(root, schemas['orders-value']), 'utf8'), source.text);
@@ -152,7 +199,7 @@ describe('the project commands', () => {
       it(`leaves ${keys.join(', ')} in an existing file after ${choice ?? 'Cancel'}`, async () => {
         writeClusterFile('{ "port": 9094 }');
         user.selects = choice;
-        await saveClusterAsFile({ service });
+        await save(undefined);
         assert.deepEqual(Object.keys(JSON.parse(readClusterFile())), keys);
       });
     }

@@ -29,6 +29,12 @@ describe('merging a description into a cluster file', () => {
     });
   });
 
+  it('turns on a registry that the file has turned off only to add schemas', () => {
+    const empty = { content: { schemaRegistry: true }, files: new Map(), notes: [] };
+    assert.equal(mergeDescription({ schemaRegistry: false }, empty).content.schemaRegistry, false);
+    assert.equal(mergeDescription({ schemaRegistry: false }, description).content.schemaRegistry, true);
+  });
+
   it('writes no schema file for a subject that the file already lists', () => {
     const { content, files } = mergeDescription({ schemas: { ab: ['v1.avsc', 'v2.avsc'] } }, description);
     assert.deepEqual(content.schemas, { a, ab: ['v1.avsc', 'v2.avsc'] });

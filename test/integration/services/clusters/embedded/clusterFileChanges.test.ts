@@ -90,7 +90,7 @@ describe('a changed cluster file', () => {
 
   it('stays pending in the side bar while an attached cluster has no registry for its schemas', async () => {
     const listRows = async (content: ClusterFile) => {
-      const project = { file: undefined, findRestartReason: () => undefined };
+      const project = { file: undefined, findRestartReason: () => undefined, startsRegistry: () => false };
       const attached = { connection: { service }, embedded: undefined, control: server, project };
       const comparison = await compareClusterFile(attached, toFile(content), englishLocalizer);
       // The lens and the dialog count the notes, so the advice must not be one.
@@ -102,6 +102,33 @@ describe('a changed cluster file', () => {
     assert.match(String(row?.tooltip), /owner.*"schemaRegistry": true.*--schema-registry/);
     // The other project's topic configs are no reason for a row.
     assert.deepEqual(await listRows({ topics: { orders: {} } }), []);
+  });
+
+  it('lists everything that a cluster with another number of brokers creates', async () => {
+    const file = toFile({
+      brokers: 2,
+      topics: { orders: { partitions: 4 } },
+      schemas: { 'orders-value': ['v1.avsc', 'v2.avsc'] },
+      acls: [{ user: 'shop', topic: 'orders', operations: ['READ'] }],
+    });
+    const listChanges = async (hasRegistry: boolean) => {
+      const project = {
+        file: undefined,
+        findRestartReason: () => 'brokers' as const,
+        startsRegistry: () => hasRegistry,
+      };
+      const cluster = { connection: { service }, embedded: server, project };
+      return (await compareClusterFile(cluster, file, englishLocalizer))?.changes.map(({ text }) => text);
+    };
+    const changes = [
+      'set brokers: not set -> 2',
+      'create topic orders (partitions: 4)',
+      'register v1.avsc in subject orders-value',
+      'register v2.avsc in subject orders-value',
+      'allow READ on topic orders for User:shop',
+    ];
+    assert.deepEqual(await listChanges(true), changes);
+    assert.deepEqual(await listChanges(false), changes.toSpliced(2, 2));
   });
 
   describe('applyComparison', () => {
@@ -131,6 +158,7 @@ describe('a changed cluster file', () => {
         project: {
           file: toFile(withRetention(600_000)),
           findRestartReason: () => restartReason,
+          startsRegistry: () => false,
           startWith: (_file, restart) => restart(),
           markApplied: async () => void calls.push('markApplied'),
         },

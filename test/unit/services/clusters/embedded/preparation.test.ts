@@ -37,6 +37,18 @@ describe('planPreparation', () => {
     assert.equal(plan.canLoseSeed, false);
   });
 
+  it('keeps the registry of a file with only disabledRules after a start with data', () => {
+    const rules = { disabledRules: ['skipped-messages'] };
+    const applied = { content: rules };
+    const { fileToStore } = planPreparation(
+      { ...file, content: rules },
+      inMemory,
+      { applied, topics: [] },
+      true,
+    );
+    assert.equal(planStart(createStartSources(fileToStore.content)).options.schemaRegistryPort, 8081);
+  });
+
   it('treats a cluster whose save was not restored as new, and creates the topics that its start omitted', () => {
     const plan = planPreparation(file, { ...inMemory, topics: [] }, stored, false);
     assert.equal(plan.previous, undefined);

@@ -86,6 +86,18 @@ describe('planStart', () => {
     assert.equal(options.containers?.listeners[0]?.brokers.length, 1);
   });
 
+  it('leaves the registry to the settings if the file has only disabledRules', () => {
+    const rules = { disabledRules: ['skipped-messages'] };
+    const starts = [
+      sources(rules),
+      sources({ disabledRules: [] }, { port: 0 }),
+      sources(rules, { schemaRegistryPort: 0 }),
+      sources({ ...rules, topics: {} }),
+    ];
+    const ports = starts.map((start) => planStart(start).options.schemaRegistryPort);
+    assert.deepEqual(ports, [8081, 8081, undefined, undefined]);
+  });
+
   it("limits the settings' replication factor by the file's number of brokers", () => {
     const { options } = planStart(sources({ brokers: 5 }, { defaultReplicationFactor: 7 }));
     assert.equal(options.defaultReplicationFactor, 5);
