@@ -20,7 +20,7 @@ export interface DisplayedRow {
 /** A row's menu passes the clicked row and the selection. */
 export function hasLostRow({ target, menus = [] }: CommandEntry, args: readonly unknown[]): boolean {
   // A title bar passes the same arguments if no row has the focus. Its commands need no row.
-  const isRowCommand = menus.length > 0 && !menus.some(({ menu }) => menu === 'view/title');
+  const isRowCommand = listRowContexts(menus).length > 0 && !menus.some(({ menu }) => menu === 'view/title');
   const [row, selection = []] = args;
   if (target === undefined || !isRowCommand || args.length !== 2 || !Array.isArray(selection)) return false;
   return row === undefined || (target === 'topics' && selection.includes(undefined));
@@ -49,9 +49,15 @@ export async function restoreLostRows(
 }
 
 function isOffered(menus: readonly MenuItem[], context: string): boolean {
-  return menus.some(({ menu, rowContext }) => {
+  return listRowContexts(menus).some((rowContext) =>
+    rowContext instanceof RegExp ? rowContext.test(context) : rowContext === context,
+  );
+}
+
+/** Returns the context values of the rows that have these menu items, also in a submenu. */
+function listRowContexts(menus: readonly MenuItem[]): readonly (string | RegExp)[] {
+  return menus.flatMap(({ menu, rowContext }) => {
     const submenu = Object.entries(submenuTable).find(([id]) => id === menu)?.[1];
-    if (submenu !== undefined) return isOffered(submenu.menus, context);
-    return rowContext instanceof RegExp ? rowContext.test(context) : rowContext === context;
+    return submenu === undefined ? (rowContext ?? []) : listRowContexts(submenu.menus);
   });
 }

@@ -185,6 +185,13 @@ describe('commands of the extension', () => {
     assert.equal(await env.clipboard.readText(), '_schemas');
   });
 
+  it('needs no row for a command that only an editor has in its menu', async () => {
+    selectCluster();
+    // Register Schema passes these arguments on the Schemas row, which has neither a file nor a subject.
+    await commands.executeCommand('eddy.schemas.registerFile', undefined, undefined);
+    assert.deepEqual(user.messages, ['warning: This cluster has no schema registry.']);
+  });
+
   it("runs a command of the view's title bar without a row", async () => {
     selectCluster({ metadata: () => Promise.reject(localError('NETWORK', 'No broker is reachable.')) });
     await commands.executeCommand('eddy.topic.create', undefined, undefined);
