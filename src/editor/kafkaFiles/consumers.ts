@@ -117,12 +117,12 @@ export class Consumers implements vscode.Disposable {
     );
   }
 
-  /** Stops the block's consumer. A group member leaves its group. */
+  /** Stops the block's consumer, even if it is still starting. A group member leaves its group. */
   async stop(reference: BlockReference): Promise<void> {
     const running = this.#running.get(blockId(reference));
     if (running === undefined)
       return void showNotice('info', vscode.l10n.t('This block has no running consumer.'));
-    if (running.state !== 'running') return;
+    if (running.state === 'stopping') return;
     this.#track({ ...running, state: 'stopping' });
     await running.consumption?.close().catch(() => undefined);
     this.#finish(running, vscode.l10n.t('Stopped. Messages received: {0}.', running.output.receivedCount));
@@ -187,7 +187,8 @@ export class Consumers implements vscode.Disposable {
     for (const problem of workspaceChoices.problems) output.appendLine(problem);
     await output.show();
     const effectivePlan = lookup.exists ? plan : await this.#awaitTopic(starting, plan, lookup.isCurrent);
-    if (effectivePlan === undefined) return;
+    const isStillStarting = (): boolean => this.#running.get(blockId(reference)) === starting;
+    if (effectivePlan === undefined || !isStillStarting()) return;
     try {
       const offsets = usesManualAssignment(effectivePlan) ? await service.offsets([topic]) : [];
       const consumption = await service.consume(toConsumeOptions(effectivePlan, offsets), {
@@ -198,12 +199,14 @@ export class Consumers implements vscode.Disposable {
           this.#onError(reference, error);
         },
       });
-      if (this.#running.get(blockId(reference)) === starting) {
+      if (isStillStarting()) {
         this.#track({ ...starting, state: 'running', consumption });
       } else {
         await consumption.close();
       }
     } catch (error) {
+      // The block may have a new consumer by now.
+      if (!isStillStarting()) return;
       const failure = toKafkaError(error);
       this.#finish(starting, vscode.l10n.t('Could not start: {0}', failure.message));
       void this.#failures.showError(failure, topic, () => void this.start(reference));

@@ -1,5 +1,6 @@
 /** Tests that a block reports a missing topic only after the cluster has responded. */
 import assert from 'node:assert/strict';
+import { mock } from 'node:test';
 import { localError } from '../../../../src/client/errors.ts';
 import { createRunVariables } from '../../../../src/services/run/variables.ts';
 import { EventEmitter, resetUser, stub, Uri, user, withStubs, workspace } from '../fakeVscode.ts';
@@ -21,6 +22,7 @@ interface Scenario {
   readonly refreshTopics?: () => Promise<void>;
   readonly metadata?: () => Promise<object>;
   readonly listDeniedTopics?: () => Promise<readonly string[]>;
+  readonly consume?: () => Promise<object>;
 }
 
 function createArguments(scenario: Scenario, onLine: (line: string) => void) {
@@ -29,7 +31,7 @@ function createArguments(scenario: Scenario, onLine: (line: string) => void) {
   const live = withStubs({ cluster: cached, refreshTopics, onDidChange: changed.event });
   const topics = new KnownTopics(live as never);
   changed.fire();
-  const consume = async () => onLine('consuming');
+  const { consume = async () => onLine('consuming') } = scenario;
   const service = { profile: { name: 'local' }, metadata, admin: { listDeniedTopics }, consume };
   const current = { service };
   const clusters = withStubs({ current, ensureConnection: async () => current });
@@ -92,6 +94,21 @@ describe('a block whose topic is not in the cached metadata', () => {
     assert.equal(await readFirstLine({ metadata, listDeniedTopics: async () => [] }), missingText);
     assert.match(await readFirstLine({ metadata, listDeniedTopics: async () => ['orders'] }), /^No Describe/);
     assert.deepEqual(user.messages, [`information: ${missingText}`]);
+  });
+
+  it('stops a consumer that is still connecting', async () => {
+    const reference = { uri: 'orders.kafka', key: 'consumer billing 1' };
+    const metadata = async () => ({ topics: [{ name: 'orders', partitions: [{ leader: 1 }] }] });
+    const close = mock.fn(async () => {});
+    const consume = async () => {
+      await consumers.stopAll();
+      return { close };
+    };
+    const consumers: InstanceType<typeof Consumers> = new Consumers(
+      ...createArguments({ metadata, consume }, stub),
+    );
+    await consumers.start(reference);
+    assert.deepEqual([consumers.state(reference), close.mock.callCount()], ['stopped', 1]);
   });
 
   it('rejects a producer only if the metadata is current', async () => {
