@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
 import { eventually } from '../conformance/support.ts';
+import { runCommand } from './workbench.ts';
 
 const effectTimeoutMs = 60_000;
 
@@ -45,4 +46,36 @@ export async function readRows(page: Page): Promise<string> {
 /** Selects the item of the open quick pick that has exactly this label. */
 export async function pickLabel(page: Page, label: string): Promise<void> {
   await page.locator('.quick-input-widget:visible .label-name').getByText(label, { exact: true }).click();
+}
+
+/** Returns the visible lines of the editor whose tab contains `title` and is the active one of its group. */
+export async function readEditor(page: Page, title: string): Promise<string> {
+  const group = page.locator('.editor-group-container', {
+    has: page.locator('.tab.active', { hasText: title }),
+  });
+  // The editor replaces the elements of lines at any time, and they are in any order.
+  const lines = await group.evaluateAll((groups) =>
+    groups
+      .flatMap((element) => [...element.querySelectorAll('.view-line')])
+      .sort((a, b) => a.getBoundingClientRect().top - b.getBoundingClientRect().top)
+      .map((line) => line.textContent),
+  );
+  return lines.join('\n').replaceAll('\u00a0', ' ');
+}
+
+/** Completes the dialog that prompts for the path of a new file. */
+export async function saveAs(page: Page, path: string): Promise<void> {
+  const dialog = page.locator('.quick-input-widget');
+  // The dialog overwrites its input until it has listed the folder.
+  await dialog.locator('.label-name').getByText('..', { exact: true }).waitFor();
+  await dialog.locator('input[type="text"]').fill(path);
+  await dialog.getByRole('button', { name: 'OK', exact: true }).click();
+}
+
+/** Opens a file of the workspace with Go to File. */
+export async function openFile(page: Page, name: string): Promise<void> {
+  await runCommand(page, 'Go to File...');
+  await page.locator('.quick-input-widget input[placeholder^="Search files by name"]').fill(name);
+  await pickLabel(page, name);
+  await page.locator('.tab.active', { hasText: name }).waitFor();
 }

@@ -284,7 +284,7 @@ export async function clickViewAction(page: Page, view: string, name: string): P
   await header.getByRole('button', { name }).click();
 }
 
-async function selectMenuItems(page: Page, path: readonly string[]): Promise<void> {
+export async function selectMenuItems(page: Page, path: readonly string[]): Promise<void> {
   for (const name of path) {
     const item = page.getByRole('menuitem', { name });
     // A menu ignores clicks just after it opens, but it accepts keys.
