@@ -17,9 +17,12 @@ import {
 } from './workbench.ts';
 
 export const cliPath = join(import.meta.dirname, '../../dist/cli.cjs');
+const registryPortSetting = 'eddy.cluster.schemaRegistry.port';
 
 interface CommandWorkbenchOptions extends WorkbenchOptions {
   readonly settings?: Readonly<Record<string, unknown>>;
+  /** If true, the registry's free port is the default of its setting, so a cluster file can override it. */
+  readonly usesDefaultRegistryPort?: boolean;
 }
 
 export class CommandWorkbench {
@@ -28,12 +31,17 @@ export class CommandWorkbench {
   port = 0;
 
   /** Call it inside a `describe`. The window opens with Eddy's side bar, and without a running cluster. */
-  constructor({ settings, ...options }: CommandWorkbenchOptions = {}) {
+  constructor({ settings, usesDefaultRegistryPort = false, ...options }: CommandWorkbenchOptions = {}) {
     const takeScreenshot = (test: Mocha.Test | undefined) => captureTestEnd(this.#workbench, test);
     before('open the workbench', async () => {
       this.port = await findFreePortRange(4);
-      const ports = { 'eddy.cluster.port': this.port, 'eddy.cluster.schemaRegistry.port': this.port + 3 };
-      this.#workbench = await openWorkbench({ ...ports, ...settings }, 'orders.kafka', options);
+      const registryPort = usesDefaultRegistryPort ? undefined : this.port + 3;
+      const ports = { 'eddy.cluster.port': this.port, [registryPortSetting]: registryPort };
+      const defaults = usesDefaultRegistryPort ? { [registryPortSetting]: this.port + 3 } : undefined;
+      this.#workbench = await openWorkbench({ ...ports, ...settings }, 'orders.kafka', {
+        defaults,
+        ...options,
+      });
       await this.page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
       await showAllRows(this.page);
       await openEddy(this.page);

@@ -12,6 +12,7 @@ import { packageExtension } from '../../scripts/package.ts';
 import { quietSettings } from '../../scripts/workbenchSettings.ts';
 import { openBrowser } from './browser.ts';
 import { copyWithDebugger, prepareExtensions } from './extensions.ts';
+import { installDefaults } from './installDefaults.ts';
 
 export const screenshotDir = join(import.meta.dirname, '..', '..', 'test-results');
 
@@ -35,6 +36,8 @@ export interface WorkbenchOptions
   readonly hasDebugger?: boolean;
   /** Additional variables of the extension host, such as `HOME`. */
   readonly environment?: Readonly<Record<string, string>>;
+  /** Other defaults of settings, which Eddy does not treat as set by the user. */
+  readonly defaults?: Readonly<Record<string, unknown>> | undefined;
 }
 
 export interface Workbench {
@@ -51,9 +54,10 @@ export interface Workbench {
 export async function openWorkbench(
   settings: Readonly<Record<string, unknown>>,
   openFile: string,
-  { files = {}, hasDebugger = false, environment, ...options }: WorkbenchOptions = {},
+  { files = {}, hasDebugger = false, environment, defaults, ...options }: WorkbenchOptions = {},
 ): Promise<Workbench> {
   const { root, workspace } = await createFolders(files);
+  if (defaults !== undefined) await installDefaults(root, defaults);
   const defaultSettings = { 'workbench.colorTheme': 'Dark Modern', 'eddy.cluster.schemaRegistry.port': 0 };
   const prepared = process.env.EDDY_TEST_EXTENSIONS;
   const builtins = join(prepared ?? root, 'builtin');
