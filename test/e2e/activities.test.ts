@@ -9,6 +9,7 @@ import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { waitForEqual } from '../browser/reach.ts';
 import { fillValue, readValue, valueEditor } from '../browser/valueEditor.ts';
 import { cleanUp, eventually } from '../conformance/support.ts';
+import { closeDialog } from './commandEffects.ts';
 import { startConsumerAtEnd } from './startConsumerAtEnd.ts';
 import {
   captureTestEnd,
@@ -58,6 +59,12 @@ describe('closing the dashboard', function () {
   function countScheduledMessages(): number {
     const args = [cli, 'read', topic, '--bootstrap-servers', `127.0.0.1:${port}`];
     return execFileSync(process.execPath, args, { encoding: 'utf8' }).match(/kept/g)?.length ?? 0;
+  }
+
+  function sumCommittedOffsets(groupId: string): number {
+    const args = [cli, 'groups', groupId, '--format', 'json', '--bootstrap-servers', `127.0.0.1:${port}`];
+    const lines = execFileSync(process.execPath, args, { encoding: 'utf8' }).trim().split('\n');
+    return lines.reduce((sum, line) => sum + JSON.parse(line).committed, 0);
   }
 
   /** A new dashboard opens on Flow, because the cluster has topics. */
@@ -121,6 +128,7 @@ describe('closing the dashboard', function () {
     await waitForEqual(() => readValue(dashboard), 'kept');
   });
 
+  // @checks eddy.activity.stop eddy.activity.choose
   it('allows stopping activities from the tree and the status bar', async () => {
     await runCommand(page, 'View: Close All Editors');
     const schedule = row(`Publishing every 1 s · ${topic}`);
@@ -172,6 +180,7 @@ describe('closing the dashboard', function () {
     await progress('stock').getByText('skipped it').waitFor();
   });
 
+  // @checks eddy.finding.skipMessage
   it('shows a stuck consumer in the tree, the Groups view and Problems, until its message is skipped', async () => {
     const code = `const consumer = kafka.consumer({ groupId: 'invoices' });\nconsumer.subscribe({ topic: '${topic}' });\n`;
     writeFileSync(join(workbench?.workspace ?? '', 'invoices.js'), `import 'kafkajs';\n${code}`);
@@ -200,9 +209,13 @@ describe('closing the dashboard', function () {
     assert.equal(await row(/^stuck on a message/).count(), 1);
     await finding.click();
     await dashboard.getByRole('button', { name: 'Skip message…' }).click();
-    await page.getByRole('dialog').getByRole('button', { name: 'Skip This Message' }).click();
+    await closeDialog(page, 'Cancel');
+    await dashboard.getByRole('button', { name: 'Skip message…' }).click();
+    await closeDialog(page, 'Skip This Message');
+    const committedBefore = sumCommittedOffsets('invoices');
     await consumer.disconnect();
     await finding.waitFor({ state: 'detached' });
     await page.getByText('The message was skipped in').first().waitFor();
+    assert.equal(sumCommittedOffsets('invoices'), committedBefore + 1);
   });
 });

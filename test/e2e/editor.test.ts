@@ -153,6 +153,7 @@ describe('editor integration', function () {
     await page.locator('.tab.dirty').waitFor({ state: 'detached' });
   });
 
+  // @checks eddy.topic.newKafkaFile
   it('starts a .kafka file from a topic, and fixes a block that differs from the topic', async () => {
     const topic = 'shop.parcel.event.weighed.v1';
     const line = (text: string) => page.locator('.view-line', { hasText: text });

@@ -52,6 +52,7 @@ describe('first-run experience', function () {
     await captureTestEnd(workbench, this.currentTest);
   });
 
+  // @checks eddy.example.start
   it('shows changing lag after two clicks', async () => {
     const clicks = await countClicks(page);
     await openEddy(page);
@@ -65,6 +66,7 @@ describe('first-run experience', function () {
     await assertAccessible(dashboard, 'Groups with the example');
   });
 
+  // @checks eddy.example.stop eddy.example.remove
   it("stops the example traffic and removes the example's topic and group", async () => {
     const dashboard = dashboardFrame(page);
     const strip = dashboard.getByRole('region', { name: 'Example' });
@@ -86,6 +88,7 @@ describe('first-run experience', function () {
     await next.waitFor({ state: 'detached' });
   });
 
+  // @checks eddy.explorer.viewAsList eddy.explorer.viewAsTree
   it('keeps the topic selected in the list and in the tree', async () => {
     const row = page.getByRole('treeitem', { name: topic, selected: true });
     // `runCommand` presses Escape, which would clear the selection.

@@ -47,6 +47,7 @@ describe('the Flow view in the workbench', function () {
     await captureTestEnd(workbench, this.currentTest);
   });
 
+  // @checks eddy.panel.openFlow
   it('draws the code dashed before anything runs', async () => {
     await headline(/The cluster is not running/).waitFor();
     await row(/^orders-service only in the code/).waitFor();

@@ -49,6 +49,7 @@ describe('the keyboard in the workbench', function () {
     await captureTestEnd(workbench, this.currentTest);
   });
 
+  // @checks eddy.topic.publish
   it('starts the cluster and publishes, with a visit to the editor while typing', async () => {
     await runCommand(page, 'Eddy: Start Cluster');
     await page.locator('.statusbar-item', { hasText: 'Kafka: 3 brokers' }).waitFor();
@@ -73,6 +74,7 @@ describe('the keyboard in the workbench', function () {
     assert.deepEqual(await client.read(topic), ['0:row 7', '1:row 7']);
   });
 
+  // @checks eddy.topic.messages eddy.group.watch
   it('opens the messages, the lag and the flow in their main controls', async () => {
     await client.commit(groupId, topic, 0);
     await openView('View Messages', '#records', topic);

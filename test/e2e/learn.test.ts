@@ -75,6 +75,7 @@ describe('lessons', function () {
     await assertAccessible(learn, 'a lesson that is done');
   });
 
+  // @checks eddy.learn.showAll
   it('returns the room to the trees without a lesson', async () => {
     const learnPane = page.locator('.sidebar .pane').last();
     const heightDuringLesson = await learnPane.evaluate((pane) => pane.clientHeight);
@@ -197,6 +198,7 @@ describe('lessons', function () {
       .waitFor();
   });
 
+  // @checks eddy.learn.open
   it('expands a collapsed lesson with the command that opens the lessons', async () => {
     await page.getByRole('button', { name: 'Learn Section', expanded: true }).click();
     await runCommand(page, 'Eddy: Open Lessons');

@@ -70,6 +70,7 @@ describe('lifecycle of the embedded cluster', function () {
     await captureTestEnd(workbench, this.currentTest);
   });
 
+  // @checks eddy.cluster.saveAndStop
   it('shows the saved data after Stop, and continues with it after Start', async () => {
     await stopCluster(page);
     await row(`Saved · 1 topic · ${application.messageCount} messages`).waitFor();
@@ -78,6 +79,7 @@ describe('lifecycle of the embedded cluster', function () {
     await assertContinues();
   });
 
+  // @checks eddy.cluster.saveAndRestart
   it('keeps the data in a Restart', async () => {
     await waitForStop(() => runCommand(page, 'Eddy: Restart Cluster'));
     await assertContinues();
@@ -146,6 +148,7 @@ describe('lifecycle of the embedded cluster', function () {
     await assertContinues();
   });
 
+  // @checks eddy.cluster.deleteData
   it('deletes the stored data on request', async () => {
     await application.stop();
     await stopCluster(page);

@@ -69,6 +69,7 @@ describe('MCP server in the editor', function () {
     assert.match(await accepted.innerText(), new RegExp(`^${toolCount}\\stools`));
   });
 
+  // @checks eddy.mcp.copyConfiguration
   it('starts in another client, from the copied configuration', async () => {
     const { page } = workbench;
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);

@@ -55,6 +55,7 @@ describe('topic name linter in the workbench', function () {
   const problem = (text: string, position: string) =>
     page.locator('.markers-panel .monaco-list-row', { hasText: text }).filter({ hasText: position });
 
+  // @checks eddy.naming.checkWorkspace
   it('reports each occurrence of a name in code and configuration', async () => {
     await runCommand(page, 'Eddy: Check Topic Names in Workspace');
     for (const position of ['Ln 10, Col 40', 'Ln 7, Col 13', 'Ln 9, Col 33']) {
@@ -74,6 +75,7 @@ describe('topic name linter in the workbench', function () {
     await page.locator('.tab', { hasText: 'OrderEvents.java' }).click();
   });
 
+  // @checks eddy.naming.renameEverywhere
   it('renames a topic in all files after a preview', async () => {
     const line = page.locator('.view-line', { hasText: 'ORDER_CREATED = "orderCreated"' });
     await line.getByText('"orderCreated"').first().click();
@@ -96,6 +98,7 @@ describe('topic name linter in the workbench', function () {
     await runCommand(page, 'Notifications: Clear All Notifications');
   });
 
+  // @checks eddy.naming.adopt
   it('baselines existing names when the convention is adopted, and reports new ones', async () => {
     await runCommand(page, 'Eddy: Adopt Naming Convention');
     await pickItem(page, 'Some names do not follow the convention', 'Keep the existing names');
@@ -134,6 +137,7 @@ describe('topic name linter in the workbench', function () {
     }
   });
 
+  // @checks eddy.topic.findInCode
   it("shows a topic's consumer groups in code, and navigates to the topic and back", async () => {
     await page.locator('.tab', { hasText: 'OrderEvents.java' }).click();
     const link = (text: string) => page.locator('.codelens-decoration a', { hasText: text });
@@ -211,6 +215,7 @@ describe('topic name linter in the workbench', function () {
     await page.locator('.tab.active', { hasText: file }).waitFor();
   }
 
+  // @checks eddy.produceFile eddy.produceFileAgain
   it('publishes an open JSON file with the key from its field, and again with one click', async () => {
     const topic = 'early';
     const producer = kafka().producer();

@@ -63,6 +63,7 @@ describe('packaged extension', function () {
     await captureTestEnd(workbench, this.currentTest);
   });
 
+  // @checks eddy.cluster.start
   it('starts three brokers from the welcome view', async () => {
     await openEddy(page);
     await startEmptyButton(page).click({ timeout: 60_000 });
@@ -71,6 +72,7 @@ describe('packaged extension', function () {
     await waitForEqual(() => page.getByRole('treeitem', { name: /Broker \d.*controller/ }).count(), 1);
   });
 
+  // @checks eddy.topic.create
   it('creates a topic in the wizard and suggests a name that follows the convention', async () => {
     await runCommand(page, 'Eddy: Create Topic');
     const input = page.locator('.quick-input-widget input[type="text"]');
@@ -81,6 +83,7 @@ describe('packaged extension', function () {
     await createTopic(page, topic);
   });
 
+  // @checks eddy.kafkaFile.produce
   it('publishes a message from a CodeLens in a .kafka file', async () => {
     await clickLens(page, firstBlock, 'Publish message');
     const partition = page.getByRole('treeitem', { name: /Partition \d.* · 1 message/ }).first();
@@ -88,6 +91,7 @@ describe('packaged extension', function () {
     await partition.waitFor();
   });
 
+  // @checks eddy.panel.open
   it('shows messages as they arrive, filters them and shows their details', async () => {
     await page.getByRole('treeitem', { name: topic }).click();
     await joinEditorGroups(page);
@@ -163,6 +167,7 @@ describe('packaged extension', function () {
     consumer.kill('SIGKILL');
   });
 
+  // @checks eddy.broker.injectFault
   it('shows a fault and an election in the Cluster view', async () => {
     const dashboard = dashboardFrame(page);
     await dashboard.getByRole('tab', { name: 'Cluster' }).click();
@@ -203,6 +208,7 @@ describe('packaged extension', function () {
     await dashboard.getByRole('tab', { name: 'Groups' }).click();
   });
 
+  // @checks eddy.broker.kill eddy.broker.start
   it("shows the new controller after the old one is killed, and keeps the killed broker's row", async () => {
     const controller = await findBrokerId(page, 'controller');
     await killBroker(page, controller);
@@ -224,6 +230,7 @@ describe('packaged extension', function () {
       .waitFor({ state: 'detached' });
   });
 
+  // @checks eddy.broker.isolate eddy.broker.slow eddy.cluster.healAll
   it('isolates one broker, adds latency to another, and clears both faults', async () => {
     const controller = await findBrokerId(page, 'controller');
     const other = (controller % 3) + 1;

@@ -111,6 +111,7 @@ describe('remote cluster', function () {
     await page.getByRole('treeitem', { name: /^staging/ }).waitFor();
   });
 
+  // @checks eddy.explorer.editFocus
   it('narrows the tree to the patterns of the focus', async () => {
     await runViewMenuItem(page, 'Edit Focus');
     await fillInputBox(page, 'Add topics and groups', 'ecommerce.payment.*');
@@ -158,6 +159,7 @@ describe('remote cluster', function () {
     await waitForPublish(dashboard);
   });
 
+  // @checks eddy.cluster.edit
   it('marks a read-only cluster and rejects changes to it', async () => {
     await runContextMenuItem(page, 'staging', 'Edit Cluster…');
     const title = 'Edit Cluster staging';
@@ -185,6 +187,7 @@ describe('remote cluster', function () {
     await runCommand(page, 'Notifications: Clear All Notifications');
   });
 
+  // @checks eddy.cluster.import
   it('imports client.properties without changing the file', async () => {
     const file = join(workbench?.workspace ?? '', 'client.properties');
     const text = clientProperties(server, join(certificates, 'broker.pem'));
@@ -203,6 +206,7 @@ describe('remote cluster', function () {
     assert.equal(readFileSync(file, 'utf8'), text);
   });
 
+  // @checks eddy.cluster.add
   it('connects with a trust store and a key store from the file pickers', async () => {
     const pem = fixture('broker.pem');
     const address = await startBroker('0', '--tls', `${pem},${pem}`, '--tls-client-ca', fixture('root.pem'));

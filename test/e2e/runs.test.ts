@@ -76,6 +76,7 @@ describe('running a .kafka file', function () {
     );
   });
 
+  // @checks eddy.kafkaFile.debugFile
   it('steps through the blocks in the debugger and shows variables and block results', async () => {
     await runCommand(page, 'Eddy: Debug File');
     await row(/Stack Frame PRODUCER paid/).waitFor();

@@ -79,6 +79,7 @@ describe('schemas in the workbench', function () {
     await captureTestEnd(workbench, this.currentTest);
   });
 
+  // @checks eddy.kafkaFile.runBlock eddy.schemas.registerFile
   it('publishes Avro from a .kafka file after the user registers its schema', async () => {
     const error = page.locator('.squiggly-error').first();
     await error.waitFor();
@@ -154,6 +155,7 @@ describe('schemas in the workbench', function () {
     await dashboard.locator('.records .rows .tr', { hasText: 'KRW' }).waitFor();
   });
 
+  // @checks eddy.schemas.open eddy.schemas.comparePrevious
   it('opens a version from the tree and compares two versions', async () => {
     const row = (name: RegExp | string): Locator => page.getByRole('treeitem', { name });
     await showAllRows(page);

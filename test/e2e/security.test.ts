@@ -39,6 +39,7 @@ describe('embedded cluster security', function () {
     await captureTestEnd(workbench, this.currentTest);
   });
 
+  // @checks eddy.acl.create eddy.cluster.showClientSetup
   it('keeps all messages when enabled, and generates a working client configuration', async () => {
     const port = await findFreePortRange(1);
     workbench = await openWorkbench(

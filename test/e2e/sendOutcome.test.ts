@@ -60,6 +60,7 @@ describe('the outcome of a send in the workbench', function () {
     await captureTestEnd(workbench, this.currentTest);
   });
 
+  // @checks eddy.produceSelection
   it('shows the failure of a lens, a file and a selection without a dashboard', async () => {
     await page.locator('.codelens-decoration a', { hasText: 'Publish' }).first().click();
     await waitForFailure(1);

@@ -56,6 +56,7 @@ describe('smoke test of the packaged extension', function () {
     assert.ok(result === 'passed', result);
   });
 
+  // @checks eddy.cluster.showLog
   it('shows the log that a bug report needs', async () => {
     assert.ok(workbench);
     await runCommand(workbench.page, 'Eddy Kafka: Show Log');

@@ -98,6 +98,7 @@ describe('stock workbench', function () {
     await lens(new RegExp(`lag ${length}\\b`)).waitFor();
   });
 
+  // @checks eddy.topic.renameInCode
   it('renames a topic from its row while the tree updates, and changes no other file', async () => {
     git('switch', '--create', 'rename');
     const title = page.locator('.quick-input-title');

@@ -1,8 +1,10 @@
 /** Tests the packaged extension on a cluster that has been used for days. */
+import assert from 'node:assert/strict';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { used } from '../browser/usedScene/names.ts';
 import { installPast } from '../browser/usedScene/recordPast.ts';
 import { UsedScene } from '../browser/usedScene/usedScene.ts';
+import { closeDialog } from './commandEffects.ts';
 import {
   captureTestEnd,
   dashboardFrame,
@@ -50,6 +52,7 @@ describe('a used cluster in the editor', function () {
     });
   }
 
+  // @checks eddy.group.deleteTemporary
   it('folds the temporary groups in the picker, and deletes them from their row', async () => {
     const { page } = workbench;
     const label = '60 stopped temporary groups';
@@ -61,12 +64,14 @@ describe('a used cluster in the editor', function () {
     const groupRow = page.getByRole('treeitem', { name: /^group / });
     await page.getByRole('tree').filter({ has: groupRow }).press('End');
     const row = page.getByRole('treeitem', { name: /stopped temporary group/ });
-    await row.hover();
-    await row.getByRole('button', { name: 'Delete Temporary Groups…' }).click();
-    const list = page.locator('.quick-input-widget', { hasText: '60 Selected' });
-    await list.getByRole('button', { name: 'OK' }).click();
-    await page.getByRole('dialog').getByText(`Delete ${label}?`).waitFor();
-    await page.getByRole('dialog').getByRole('button', { name: 'Delete', exact: true }).click();
+    // The second list still has all groups, so Cancel has deleted none.
+    for (const button of ['Cancel', 'Delete']) {
+      await row.hover();
+      await row.getByRole('button', { name: 'Delete Temporary Groups…' }).click();
+      const list = page.locator('.quick-input-widget', { hasText: '60 Selected' });
+      await list.getByRole('button', { name: 'OK' }).click();
+      assert.match(await closeDialog(page, button), new RegExp(`Delete ${label}\\?`));
+    }
     await row.waitFor({ state: 'detached' });
   });
 });

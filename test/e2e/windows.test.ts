@@ -125,6 +125,7 @@ describe('VS Code window', function () {
     }
   });
 
+  // @checks eddy.manual.open
   it('opens the manual, and ignores project settings and files until the folder is trusted', async () => {
     const port = await findFreePortRange(2);
     const settings = {
