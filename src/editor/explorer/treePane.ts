@@ -177,7 +177,10 @@ export class TreePane implements vscode.TreeDataProvider<RowHandle>, vscode.Disp
     // The loaded data can itself start a refresh.
     const loaded = loading.then(() => setImmediate(true));
     const isCurrent = await Promise.race([cancelled, loaded]).finally(() => this.#waiting.delete(path));
-    return isCurrent ? this.#listChildren(handle) : [];
+    if (isCurrent) return this.#listChildren(handle);
+    // VS Code caches the empty result if it arrives after the refresh, and then does not repeat the request.
+    void loaded.then(() => this.#changed.fire([handle]));
+    return [];
   }
 
   #update(): void {

@@ -110,6 +110,14 @@ describe('TreePane', () => {
       assert.deepEqual(await outdated, []);
       assert.deepEqual(pane.getChildren(parent), [{ id: 'notice child' }]);
     });
+
+    it('refreshes the row again after an empty result, which VS Code may have cached', async () => {
+      const outdated = pane.getChildren(parent);
+      pane.getTreeItem(parent);
+      await outdated;
+      const rows = await new Promise((resolve) => pane.onDidChangeTreeData(resolve));
+      assert.deepEqual(rows, [parent]);
+    });
   });
 
   describe('with a load that does not end', () => {
