@@ -64,14 +64,15 @@ function contextValue({ target }: ConfigOwner): string {
 function configNode(owner: ConfigOwner, entry: ConfigEntry, l10n: FormattingLocalizer): TreeNode {
   const isChanged = owner.overrideSources.includes(entry.source);
   const description = describeConfig(entry, owner.overrideSources, l10n);
-  const tooltip = explainUnknownDefault(entry, l10n);
+  // The side bar is usually too narrow for the default.
+  const tooltip = explainUnknownDefault(entry, l10n) ?? joinLabels([entry.name, description]);
   return {
     id: `config ${owner.id} ${entry.name}`,
     target: owner.target,
     view: {
       label: entry.name,
       description,
-      ...(tooltip === undefined ? {} : { tooltip }),
+      tooltip,
       icon: isChanged ? 'circle-filled' : 'circle-outline',
       context: contextValue(owner),
       collapsible: 'none',

@@ -1,5 +1,7 @@
 /** Tests the shown defaults and the warnings of a reset, on brokers whose defaults have other units. */
 import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { join } from 'node:path';
 import { mock } from 'node:test';
 import { ClusterClient } from '../../../../src/client/clusterClient.ts';
 import { ConnectionPool } from '../../../../src/client/connection/connectionPool.ts';
@@ -15,9 +17,11 @@ import {
   clusterConfigOwner,
   topicConfigOwner,
 } from '../../../../src/views/sidebar/configOwner.ts';
+import { waitForResult } from '../../../conformance/eddy/waitForResult.ts';
 import { eventually } from '../../../conformance/support.ts';
 import { l10n } from '../../../unit/views/sidebar/support.ts';
 
+const cliPath = join(import.meta.dirname, '../../../../src/cli/cli.ts');
 const topics = {
   long: { 'retention.ms': '259200000', 'segment.ms': '5', 'segment.jitter.ms': '1', 'flush.ms': '1' },
   short: { 'retention.ms': '3600000' },
@@ -107,6 +111,11 @@ describe('inherited config values', () => {
     const change = await planReset('short');
     assert.equal(canDeleteMessages(change), true);
     assert.match(formatChange(change), /3600000 -> unknown default/);
+    const servers = client.profile.bootstrapServers.join();
+    const args = ['topic', 'alter', 'long', '--unset', 'segment.ms', '--bootstrap-servers', servers];
+    const { code, stderr } = await waitForResult(spawn(process.execPath, [cliPath, ...args]));
+    assert.equal(code, 0, stderr);
+    assert.match(stderr, /note: The default of segment\.ms is unknown/);
   });
 
   it('does not read the broker configs for a cluster file that resets nothing', async () => {
