@@ -191,8 +191,8 @@ export interface PartitionResults<Item extends TopicPartition> {
 
 export interface DescribeConfigsOptions {
   /**
-   * If true, adds the synonyms that Kafka omits, such as `log.retention.hours` for `retention.ms`. The overrides
-   * of topics can need one more request.
+   * If true, adds the synonyms that Kafka omits, such as `log.retention.hours` for `retention.ms`.
+   * The overrides of topics can need one more request.
    */
   readonly allSynonyms?: boolean;
   /** The configs to return. Defaults to all. */

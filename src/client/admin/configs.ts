@@ -82,7 +82,7 @@ export async function describeTopicConfigs(
   return { values: options.allSynonyms ? await completeOverrides(open, values) : values, errors };
 }
 
-/** Adds the omitted synonyms to the overrides of topics. Reads a broker's configs only if some are omitted. */
+/** Adds the omitted synonyms to the overrides of topics. Sends a request only if some are omitted. */
 async function completeOverrides(
   open: OpenCluster,
   topics: ReadonlyMap<string, readonly ConfigEntry[]>,
