@@ -86,11 +86,11 @@ export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.D
   }
 
   async #check(document: vscode.TextDocument): Promise<void> {
+    void this.#lensOwner.promptOnce();
     if (!this.#lensOwner.isEddy) {
       this.#collection.delete(document.uri);
       return;
     }
-    void this.#lensOwner.promptOnce();
     void this.#dependencies.topics.refresh();
     const file = parseDocument(document);
     if (this.#templates.loaded === undefined && callsFunctions(file)) {
