@@ -116,11 +116,19 @@ async function addPartitions({ service, topic, l10n }: TopicTarget): Promise<voi
   void showNotice(severity === 'status' ? 'info' : severity, text);
 }
 
-async function readDefinition({ service, topic }: TopicTarget): Promise<TopicDefinition> {
-  const [partitions, { values }] = await Promise.all([
+async function readDefinition({ service, topic, l10n }: TopicTarget): Promise<TopicDefinition> {
+  const [partitions, { values, errors }] = await Promise.all([
     readPartitions(service, topic),
     service.admin.describeTopicConfigs([topic]),
   ]);
+  const error = errors.get(topic);
+  if (error !== undefined) {
+    if (partitions.length === 0) throw error;
+    void showNotice(
+      'warning',
+      l10n.t('The copy omits the configs of {0}, because Eddy cannot read them. {1}', topic, error.message),
+    );
+  }
   const overrides = (values.get(topic) ?? []).filter(({ source }) => source === 'dynamic-topic');
   return {
     name: topic,

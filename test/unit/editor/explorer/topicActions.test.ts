@@ -1,8 +1,8 @@
-/** Tests the confirmation of Delete Messages. */
+/** Tests the confirmation of Delete Messages, and copying a topic's definition. */
 import assert from 'node:assert/strict';
 import { createFormattingLocalizer } from '../../../../src/base/formattingLocalizer.ts';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
-import { resetUser, stub, user } from '../fakeVscode.ts';
+import { env, resetUser, stub, user } from '../fakeVscode.ts';
 
 const { topicActions } = await import('../../../../src/editor/explorer/topicActions.ts');
 
@@ -69,5 +69,29 @@ describe('Delete Messages', () => {
 
   it('deletes nothing if the user cancels', async () => {
     assert.deepEqual(await deleteMessages(undefined), []);
+  });
+});
+
+describe('Copy as Terraform', () => {
+  afterEach(resetUser);
+
+  async function copyWithoutConfigs(topics: readonly object[]): Promise<void> {
+    const errors = new Map([['orders', new Error('The reason.')]]);
+    const service = {
+      metadata: async () => ({ topics }),
+      admin: { describeTopicConfigs: async () => ({ values: new Map(), errors }) },
+    };
+    const target = { service, topic: 'orders', l10n: createFormattingLocalizer(englishLocalizer, 'en') };
+    await topicActions(stub, stub, stub, stub, stub)['eddy.topic.copyAsTerraform'](target as never);
+  }
+
+  it('warns if the copy lacks the configs', async () => {
+    await copyWithoutConfigs([{ name: 'orders', partitions: [{ replicas: [1, 2] }] }]);
+    assert.match(await env.clipboard.readText(), /replication_factor += 2/);
+    assert.match(user.messages.join(), /warning: The copy omits the configs of orders, .* The reason\./);
+  });
+
+  it('fails if the topic was deleted', async () => {
+    await assert.rejects(copyWithoutConfigs([]), /The reason\./);
   });
 });
