@@ -122,7 +122,7 @@ describe('the commands for .kafka files, names and workspace topics', function (
     assert.equal(await waitForStoppedSchedule(), await countMessages(ticks));
   });
 
-  // @checks eddy.kafkaFile.stopConsumer
+  // @checks eddy.kafkaFile.startConsumer eddy.kafkaFile.stopConsumer
   it('removes a stopped consumer from its group', async () => {
     await startConsumer();
     await runFileMenuItem('CONSUMER billing', 'Stop Consumer at Cursor');

@@ -134,7 +134,7 @@ describe('group actions', () => {
     const host: HostDialogs = new ScriptedHost('Earliest');
     let descriptions: readonly unknown[] = [];
     host.pickMany = async (items) => {
-      descriptions = items.map(({ description }) => description?.replace(/ +lag .*/, ''));
+      descriptions = items.map((item) => 'description' in item && item.description?.replace(/ +lag .*/, ''));
       return undefined;
     };
     await resetOffsets(host, target);
