@@ -30,7 +30,9 @@ export async function waitForWorkbench(url: string, options: WaitOptions): Promi
     // `ew` requests an empty window, so a redirect can only lead to the login page.
     const page = await requestPage(`${url}/?ew=true`, { headers, signal }).catch(() => undefined);
     if (page?.status === 200) return;
-    if (page !== undefined) throw new Error(`Its page returned HTTP ${page.status}: ${page.body}`);
+    // code-server listens before it has registered its routes.
+    if (page !== undefined && page.status !== 404)
+      throw new Error(`Its page returned HTTP ${page.status}: ${page.body}`);
     await delay(pollIntervalMs);
   }
   throw new Error(`It served no page within ${timeoutMs / 1000} seconds.`);

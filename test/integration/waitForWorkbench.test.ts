@@ -36,6 +36,13 @@ describe('the start of the browser workbench', () => {
     assert.deepEqual(cookies, ['session=1', 'session=1']);
   });
 
+  it('waits until the server has registered its routes', async () => {
+    const statuses = [404, 404, 200];
+    const url = await serve((_request, response) => response.writeHead(statuses.shift() ?? 500).end());
+    await waitForWorkbench(url, options);
+    assert.deepEqual(statuses, []);
+  });
+
   it("fails with the page's error", async () => {
     const url = await serve((_request, response) => response.writeHead(500).end('Cannot find module'));
     await assert.rejects(waitForWorkbench(url, options), /returned HTTP 500: Cannot find module/);
