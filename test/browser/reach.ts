@@ -13,12 +13,18 @@ export async function reach(description: string, check: () => Promise<void>): Pr
   await eventually(description, () => check().then(() => true), timeoutMs);
 }
 
-export async function waitForEqual(read: () => Promise<unknown>, expected: unknown): Promise<void> {
+export async function waitForEqual(read: () => unknown, expected: unknown): Promise<void> {
   await reach(`${JSON.stringify(expected)} from ${read}`, async () =>
     assert.deepEqual(await read(), expected),
   );
 }
 
-export async function waitForMatch(read: () => Promise<string>, pattern: RegExp): Promise<void> {
-  await reach(`${pattern} from ${read}`, async () => assert.match(await read(), pattern));
+/** Returns the text that has matched. */
+export async function waitForMatch(read: () => Promise<string> | string, pattern: RegExp): Promise<string> {
+  let text = '';
+  await reach(`${pattern} from ${read}`, async () => {
+    text = await read();
+    assert.match(text, pattern);
+  });
+  return text;
 }

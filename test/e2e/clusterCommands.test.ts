@@ -11,7 +11,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { Partitioners } from 'kafkajs';
-import { closeDialog, pickLabel, readRows, waitForEqual, waitForMatch } from './commandEffects.ts';
+import { waitForEqual, waitForMatch } from '../browser/reach.ts';
+import { closeDialog, pickLabel, readRows } from './commandEffects.ts';
 import { CommandWorkbench, cliPath } from './commandWorkbench.ts';
 import {
   clickViewAction,

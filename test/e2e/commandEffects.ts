@@ -1,10 +1,6 @@
-/** Closes dialogs, and waits for the effects of commands. */
-import assert from 'node:assert/strict';
+/** Completes the prompts of commands, and reads their effects in the workbench. */
 import type { Page } from 'playwright-core';
-import { eventually } from '../conformance/support.ts';
 import { runCommand } from './workbench.ts';
-
-const effectTimeoutMs = 60_000;
 
 /** Clicks a button of the modal dialog, and returns the dialog's text. */
 export async function closeDialog(page: Page, button: string): Promise<string> {
@@ -13,28 +9,6 @@ export async function closeDialog(page: Page, button: string): Promise<string> {
   await page.locator('.monaco-dialog-box').getByRole('button', { name: button, exact: true }).click();
   await dialog.waitForElementState('hidden');
   return text;
-}
-
-/** Repeats `read` until its text matches, and returns that text. */
-export function waitForMatch(read: () => Promise<string> | string, pattern: RegExp): Promise<string> {
-  const check = async (): Promise<string> => {
-    const text = await read();
-    assert.match(text, pattern);
-    return text;
-  };
-  return eventually(`a match of ${pattern}`, check, effectTimeoutMs);
-}
-
-/** Repeats `read` until its result is deeply equal to `expected`. */
-export async function waitForEqual<Value>(
-  read: () => Promise<Value> | Value,
-  expected: Value,
-): Promise<void> {
-  const check = async (): Promise<true> => {
-    assert.deepEqual(await read(), expected);
-    return true;
-  };
-  await eventually(JSON.stringify(expected), check, effectTimeoutMs);
 }
 
 /** Returns the labels and descriptions of the side bar's visible rows, one row per line. */

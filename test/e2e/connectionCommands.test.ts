@@ -5,7 +5,8 @@ import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';
 import kafkajs, { type Admin, Kafka, logLevel } from 'kafkajs';
 import type * as Eddy from '../../src/package/index.d.cts';
-import { closeDialog, pickLabel, readRows, waitForEqual, waitForMatch } from './commandEffects.ts';
+import { waitForEqual, waitForMatch } from '../browser/reach.ts';
+import { closeDialog, pickLabel, readRows } from './commandEffects.ts';
 import { CommandWorkbench } from './commandWorkbench.ts';
 import {
   clickViewAction,

@@ -3,7 +3,8 @@
  * change a topic. The tests depend on each other.
  */
 import assert from 'node:assert/strict';
-import { closeDialog, pickLabel, waitForEqual, waitForMatch } from './commandEffects.ts';
+import { waitForEqual, waitForMatch } from '../browser/reach.ts';
+import { closeDialog, pickLabel } from './commandEffects.ts';
 import { CommandWorkbench } from './commandWorkbench.ts';
 import {
   fillInputBox,

@@ -9,15 +9,8 @@ import { createVSIX } from '@vscode/vsce';
 import type { Locator } from 'playwright-core';
 import { parse as parseYaml } from 'yaml';
 import { installExtension } from '../../scripts/codeServer.ts';
-import {
-  openFile,
-  pickLabel,
-  readEditor,
-  readRows,
-  saveAs,
-  waitForEqual,
-  waitForMatch,
-} from './commandEffects.ts';
+import { waitForEqual, waitForMatch } from '../browser/reach.ts';
+import { openFile, pickLabel, readEditor, readRows, saveAs } from './commandEffects.ts';
 import { CommandWorkbench } from './commandWorkbench.ts';
 import {
   fillInputBox,
@@ -124,7 +117,9 @@ describe('the commands for .kafka files, names and workspace topics', function (
 
   // @checks eddy.kafkaFile.startConsumer eddy.kafkaFile.stopConsumer
   it('removes a stopped consumer from its group', async () => {
-    await startConsumer();
+    await lens('Start consumer').click();
+    await waitForEqual(countMembers, 1);
+    await lens('Stop consumer').waitFor();
     await runFileMenuItem('CONSUMER billing', 'Stop Consumer at Cursor');
     await waitForEqual(countMembers, 0);
     await lens('Start consumer').waitFor();

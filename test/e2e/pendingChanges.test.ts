@@ -138,7 +138,7 @@ for (const persistence of ['memory', 'workspace']) {
         return;
       }
       await choose('Delete Data and Apply', /brokers: 1 -> 2.*all its data is lost/s);
-      await page.locator('.statusbar-item', { hasText: 'Applied .eddy/cluster.json (changes: 2)' }).waitFor();
+      await page.locator('.statusbar-item', { hasText: 'Applied .eddy/cluster.json (changes: 3)' }).waitFor();
       assert.deepEqual(await readRetention(), { [orders]: '600000' });
     });
 

@@ -2,16 +2,8 @@
 import assert from 'node:assert/strict';
 import type { Locator } from 'playwright-core';
 import { startCluster } from '../../src/cluster/server/startCluster.ts';
-import {
-  closeDialog,
-  openFile,
-  pickLabel,
-  readEditor,
-  readRows,
-  saveAs,
-  waitForEqual,
-  waitForMatch,
-} from './commandEffects.ts';
+import { waitForEqual, waitForMatch } from '../browser/reach.ts';
+import { closeDialog, openFile, pickLabel, readEditor, readRows, saveAs } from './commandEffects.ts';
 import { CommandWorkbench } from './commandWorkbench.ts';
 import {
   expand,

@@ -1,7 +1,8 @@
 /** Runs the commands of topics, brokers and transactions, and checks their effects. */
 import assert from 'node:assert/strict';
 import { Partitioners } from 'kafkajs';
-import { closeDialog, pickLabel, readRows, waitForEqual, waitForMatch } from './commandEffects.ts';
+import { waitForEqual, waitForMatch } from '../browser/reach.ts';
+import { closeDialog, pickLabel, readRows } from './commandEffects.ts';
 import { CommandWorkbench } from './commandWorkbench.ts';
 import {
   expand,

@@ -6,6 +6,7 @@ import { extensions, resetUser, user } from '../fakeVscode.ts';
 const { LensOwner } = await import('../../../../src/editor/kafkaFiles/lensOwner.ts');
 
 describe('LensOwner', () => {
+  beforeEach(resetUser);
   afterEach(() => {
     mock.restoreAll();
     resetUser();
