@@ -14,15 +14,19 @@ const brokerConfig = {
   synonyms: [{ name: 'log.retention.hours', value: '1', source: 'static-broker' }],
 };
 
-/** Selects the config once, enters the value, and returns the number of applied changes. */
-async function edit(entry: object, source: string, value: string): Promise<number> {
-  const selections = [{ value: entry }];
+/**
+ * Selects the config once, enters the value, and returns the number of applied changes.
+ * @param value undefined resets the config
+ */
+async function edit(entry: object, source: string, value: string | undefined): Promise<number> {
+  const selections: object[] = [{ value: entry }];
+  if (value === undefined) selections.push({ value: { value: true } });
   const createQuickPick = () =>
     withStubs({
       value: '',
       busy: false,
       items: [],
-      selectedItems: selections.splice(0),
+      selectedItems: selections.splice(0, 1),
       onDidAccept: queueMicrotask,
       onDidHide(listener: () => void): void {
         if (!this.busy) queueMicrotask(listener);
@@ -61,4 +65,17 @@ describe('editConfigs', () => {
       assert.equal(await edit(entry, source, '6'), 1);
     });
   }
+
+  it('explains the warning of a reset whose default is unknown', async () => {
+    const entry = { ...topicConfig, source: 'dynamic-topic', synonymsError: new Error('The reason.') };
+    const { showWarningMessage } = window;
+    const showWarning = mock.fn(async (_message: string, _options: { detail?: string }) => undefined);
+    Object.assign(window, { showWarningMessage: showWarning });
+    try {
+      assert.equal(await edit(entry, 'dynamic-topic', undefined), 0);
+    } finally {
+      Object.assign(window, { showWarningMessage });
+    }
+    assert.match(showWarning.mock.calls[0]?.arguments[1].detail ?? '', /is unknown.*The reason\./);
+  });
 });
