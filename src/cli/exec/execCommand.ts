@@ -29,8 +29,8 @@ export async function execCommand(args: readonly string[]): Promise<number> {
   if (program === undefined || program === '')
     throw new UsageError('missing command. Write it after the options, as in "eddy exec -- mvn test"');
   // The program `true` would ignore the real command, and succeed.
-  const lastOption = optionArgs.at(-1);
-  if (args[optionArgs.length] === 'true' && programArgs.length > 0 && lastOption?.startsWith('--'))
+  const lastOption = optionArgs.at(-1) ?? '';
+  if (args[optionArgs.length] === 'true' && programArgs.length > 0 && /^--[^=]+$/.test(lastOption))
     throw new UsageError(`${lastOption} takes no value. Remove "true"`);
   ignoreBrokenPipe();
   const cluster = await startRunCluster(values);

@@ -189,17 +189,24 @@ export class Consumers implements vscode.Disposable {
     const effectivePlan = lookup.exists ? plan : await this.#awaitTopic(starting, plan, lookup.isCurrent);
     const isStillStarting = (): boolean => this.#running.get(blockId(reference)) === starting;
     if (effectivePlan === undefined || !isStillStarting()) return;
+    let hasStarted = false;
+    // An attempt that was stopped while it connected must not affect the block's next consumer.
+    const isAbandoned = (): boolean => !hasStarted && !isStillStarting();
     try {
       const offsets = usesManualAssignment(effectivePlan) ? await service.offsets([topic]) : [];
       const consumption = await service.consume(toConsumeOptions(effectivePlan, offsets), {
-        onRecord: (record) => output.appendRecord(record),
+        onRecord: (record) => {
+          if (!isAbandoned()) output.appendRecord(record);
+        },
         onError: (error) => {
+          if (isAbandoned()) return;
           // After a cluster restart, the same IDs may refer to different schemas.
           decoder.forgetSchemas();
           this.#onError(reference, error);
         },
       });
-      if (isStillStarting()) {
+      hasStarted = isStillStarting();
+      if (hasStarted) {
         this.#track({ ...starting, state: 'running', consumption });
       } else {
         await consumption.close();

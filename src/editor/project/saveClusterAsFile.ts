@@ -32,15 +32,18 @@ export async function saveClusterAsFile(cluster: DescribedCluster, local: LocalC
   project.writeProjectFiles(root, toFiles(description), vscode.l10n);
   await showClusterFile(folder);
   const { topics = {}, schemas = {} } = description.content;
-  void showNotice(
-    'info',
-    vscode.l10n.t(
-      'Saved {0} (topics: {1}, schemas: {2}). Messages, broker configs, users, and ACLs were not copied.',
-      clusterFilePath,
-      Object.keys(topics).length,
-      Object.keys(schemas).length,
-    ),
+  const summary = vscode.l10n.t(
+    'Saved {0} (topics: {1}, schemas: {2}). Messages, broker configs, users, and ACLs were not copied.',
+    clusterFilePath,
+    Object.keys(topics).length,
+    Object.keys(schemas).length,
   );
+  if (description.notes.length === 0) void showNotice('info', summary);
+  else
+    void showNotice(
+      'warning',
+      `${summary} ${vscode.l10n.t('The file is incomplete. The comments at its top list the omissions.')}`,
+    );
   warnOfRegistryLoss(local, folder, description.content);
 }
 

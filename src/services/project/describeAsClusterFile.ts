@@ -2,6 +2,8 @@
  * Describes the topics and schemas of a running cluster as a cluster file. Broker configs, users and ACLs are
  * omitted: they depend on the cluster's environment, and passwords cannot be read.
  */
+
+import { errorMessage } from '../../base/errors.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
 import type { SchemaSource } from '../../formats/schema/schema.ts';
@@ -36,10 +38,14 @@ export async function describeAsClusterFile({
   const notes: string[] = [];
   const content = await describeTopics(service, notes);
   if (registry === undefined) return { content, files: new Map(), notes };
-  const compatibility = await registry.level();
+  const omit = (description: string, error: unknown): undefined =>
+    void notes.push(`${description} omitted: ${errorMessage(error)}`);
+  const compatibility = await registry.level().catch((error) => omit('The compatibility level was', error));
   const schemaRegistry =
     compatibility === undefined || compatibility === 'BACKWARD' ? true : { compatibility };
-  const { schemas, files } = await describeSchemas(registry, notes);
+  const described = await describeSchemas(registry, notes).catch((error) => omit('The schemas were', error));
+  if (described === undefined) return { content: { ...content, schemaRegistry }, files: new Map(), notes };
+  const { schemas, files } = described;
   return { content: { ...content, schemaRegistry, ...(files.size > 0 && { schemas }) }, files, notes };
 }
 

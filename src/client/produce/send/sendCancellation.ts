@@ -99,7 +99,8 @@ export function cancelledError(): KafkaError {
 }
 
 function noMajorityError(): KafkaError {
+  // The message may be stored, so another attempt could duplicate it.
   const message =
-    'No majority: no leader can be elected, so the message cannot be acknowledged. Start a stopped broker, then try again.';
+    'No majority: no leader can be elected, so the message cannot be acknowledged. Start a stopped broker.';
   return localError('NO_MAJORITY', message);
 }

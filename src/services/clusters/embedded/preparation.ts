@@ -7,6 +7,7 @@ import type { AppliedFile } from '../../project/appliedFile.ts';
 import type { ClusterFile } from '../../project/clusterFile.ts';
 import type { TargetCluster } from '../../project/clusterPlan.ts';
 import type { LoadedClusterFile } from '../../project/loadClusterFile.ts';
+import { hasOnlyDisabledRules } from './startPlan.ts';
 
 /** The applied file that a start has found with the data, and the topics that the start did not create. */
 export interface StoredStart {
@@ -38,9 +39,11 @@ export function planPreparation(
   const previous = isRestored || isOnDisk ? stored?.applied.content : undefined;
   const content = isRestored ? { ...file.content, seed: [] } : file.content;
   // A start applies no topics, so the configs that were removed from them must remain known.
-  // The key is never added, because a file with only `disabledRules` would lose its registry.
+  // A file with only `disabledRules` would lose its registry through another key.
   const contentToStore =
-    previous && file.content.topics ? { ...file.content, topics: previous.topics ?? {} } : file.content;
+    previous && !hasOnlyDisabledRules(file.content)
+      ? { ...file.content, topics: previous.topics ?? {} }
+      : file.content;
   return {
     file: { ...file, content },
     fileToStore: { ...file, content: contentToStore },

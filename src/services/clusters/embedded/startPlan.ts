@@ -73,7 +73,12 @@ function usesRegistrySetting(
   return explicitSettings.has('schemaRegistryPort') || hasOnlyDisabledRules(content);
 }
 
-function hasOnlyDisabledRules(content: ClusterFile): boolean {
+/** The stored copy of a file can have empty `topics` that the file lacks. */
+function isEmptyFile({ disabledRules: _rules, topics = {}, ...others }: ClusterFile): boolean {
+  return Object.keys({ ...topics, ...others }).length === 0;
+}
+
+export function hasOnlyDisabledRules(content: ClusterFile): boolean {
   return isDeepStrictEqual(Object.keys(content), ['disabledRules']);
 }
 
@@ -111,7 +116,7 @@ export function findRestartReason(
   // A rule that is turned off needs no restart, because the editor and `doctor` hide its findings.
   if (before.disabledRules?.some((rule) => !after.disabledRules?.includes(rule))) return 'options';
   // The first rule in an empty file also adds the registry, which can wait for the next start.
-  if (isDeepStrictEqual(sources.file?.content, {}) && file && hasOnlyDisabledRules(file.content))
+  if (sources.file && isEmptyFile(sources.file.content) && file && hasOnlyDisabledRules(file.content))
     return undefined;
   // A running registry that the file does not mention does no harm.
   const ignoresRegistry = after.schemaRegistryPort === undefined && file?.content.schemaRegistry !== false;

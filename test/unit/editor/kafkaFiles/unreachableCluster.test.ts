@@ -22,7 +22,7 @@ interface Scenario {
   readonly refreshTopics?: () => Promise<void>;
   readonly metadata?: () => Promise<object>;
   readonly listDeniedTopics?: () => Promise<readonly string[]>;
-  readonly consume?: () => Promise<object>;
+  readonly consume?: (...args: never[]) => Promise<object>;
 }
 
 function createArguments(scenario: Scenario, onLine: (line: string) => void) {
@@ -109,6 +109,25 @@ describe('a block whose topic is not in the cached metadata', () => {
     );
     await consumers.start(reference);
     assert.deepEqual([consumers.state(reference), close.mock.callCount()], ['stopped', 1]);
+  });
+
+  it('ignores a late error of a stopped attempt after the block has started again', async () => {
+    const reference = { uri: 'orders.kafka', key: 'consumer billing 1' };
+    const metadata = async () => ({ topics: [{ name: 'orders', partitions: [{ leader: 1 }] }] });
+    let attemptCount = 0;
+    const consume = async (_options: unknown, { onError }: { onError(error: Error): void }) => {
+      if (++attemptCount === 1) {
+        await consumers.stopAll();
+        await consumers.start(reference);
+        onError(localError('CLOSED', 'The connection was closed.'));
+      }
+      return { close: async () => {} };
+    };
+    const consumers: InstanceType<typeof Consumers> = new Consumers(
+      ...createArguments({ metadata, consume }, stub),
+    );
+    await consumers.start(reference);
+    assert.equal(consumers.state(reference), 'running');
   });
 
   it('rejects a producer only if the metadata is current', async () => {

@@ -172,6 +172,19 @@ describe('the project commands', () => {
       });
     }
 
+    for (const [method, omission] of [
+      ['level', /compatibility level was omitted: Denied/],
+      ['subjects', /schemas were omitted: Denied/],
+    ] as const) {
+      it(`saves the topics with a warning if the registry fails in ${method}()`, async () => {
+        await save({ ...emptyRegistry, [method]: () => Promise.reject(new Error('Denied.')) });
+        assert.match(readClusterFile(), omission);
+        assert.match(readClusterFile(), /"schemaRegistry": true/);
+        assert.match(readClusterFile(), /"topics"/);
+        assert.match(user.messages.join(), /warning: Saved .* The file is incomplete/);
+      });
+    }
+
     it("warns if a cluster without a registry will turn off the embedded cluster's", async () => {
       await save(undefined, withRegistry);
       assert.equal(hasRegistryWarning(), true);

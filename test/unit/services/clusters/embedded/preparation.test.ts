@@ -37,6 +37,13 @@ describe('planPreparation', () => {
     assert.equal(plan.canLoseSeed, false);
   });
 
+  it('remembers the applied topics while the file has none', () => {
+    const topics = { orders: { configs: { 'retention.ms': 1 } } };
+    const stored = { applied: { content: { topics } }, topics: [] };
+    const { fileToStore } = planPreparation({ ...file, content: { brokers: 3 } }, inMemory, stored, true);
+    assert.deepEqual(fileToStore.content.topics, topics);
+  });
+
   it('keeps the registry of a file with only disabledRules after a start with data', () => {
     const rules = { disabledRules: ['skipped-messages'] };
     const applied = { content: rules };

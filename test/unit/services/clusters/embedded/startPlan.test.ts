@@ -86,6 +86,11 @@ describe('planStart', () => {
     assert.equal(options.containers?.listeners[0]?.brokers.length, 1);
   });
 
+  it('needs no restart for a file with only disabledRules that 0.12.0 has stored with empty topics', () => {
+    const rules = { disabledRules: ['skipped-messages'] };
+    assert.equal(findRestartReason(sources({ ...rules, topics: {} }), sources(rules).file), undefined);
+  });
+
   it('leaves the registry to the settings if the file has only disabledRules', () => {
     const rules = { disabledRules: ['skipped-messages'] };
     const starts = [
