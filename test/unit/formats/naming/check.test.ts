@@ -110,6 +110,7 @@ describe('the convention', () => {
     ['ecommerce.order.event.item.created.v1', ['wrong-segment description item.created']],
     ['ecommerce.order.event.created.V1', ['wrong-segment version V1']],
     ['ecommerce.order.event.created.v0', ['wrong-segment version v0']],
+    ['ecommerce.order.event.created.v01', ['wrong-segment version v01']],
     ['ecommerce.order.event.created.1', ['wrong-segment version 1']],
     ['com.acme.order.event.created.v1', ['wrong-segment service com.acme']],
     ['dev.ecommerce.order.event.created.v1', ['environment environment dev']],

@@ -27,6 +27,12 @@ describe('message counts', () => {
     assert.equal(messagesText(total(0), l10n), '4 messages');
   });
 
+  it('omits the deleted offsets from an upper bound', () => {
+    const total = (low: number) => sumMessages(addMessageCounts([{ ...first, low }]));
+    assert.equal(messagesText(total(4), l10n), 'up to 3 messages');
+    assert.deepEqual(total(7), { count: 0, isApproximate: false });
+  });
+
   it('rounds a short count down to at most four characters', () => {
     const texts = [0, 999, 1_299, 12_900, 999_999, 2_300_000].map((count) =>
       shortCountText({ count, isApproximate: false }),

@@ -137,6 +137,18 @@ describe('the ISR', () => {
     assert.deepEqual(leader.proposals, [[1, 2, 3]]);
   });
 
+  it("does not add a follower that has reached the high watermark, but not the epoch's start", () => {
+    const leader = new TestLeader([1, 2]);
+    leader.append(2);
+    leader.recordFetch(2, 1);
+    // The previous leader may have committed the second record without this leader's knowledge.
+    leader.apply({ leaderEpoch: 2 });
+    leader.recordFetch(3, 1);
+    assert.deepEqual([leader.highWatermark, leader.proposals], [1, []]);
+    leader.recordFetch(3, 2);
+    assert.deepEqual(leader.proposals, [[1, 2, 3]]);
+  });
+
   it('does not add a broker that is fenced or shutting down', () => {
     const leader = new TestLeader([1, 2]);
     leader.ineligible.add(3);
