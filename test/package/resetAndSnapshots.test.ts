@@ -92,6 +92,29 @@ describe('reset', () => {
     }
   });
 
+  it('does not count the new seeds as skipped when a group starts again', async () => {
+    const file = writeProject(directory());
+    writeFileSync(file, JSON.stringify({ topics: { orders: {}, payments: {} }, seed: project.seed }));
+    await using cluster = await startCluster({ file });
+    for (const value of ['first', 'second']) {
+      await cluster.reset();
+      const consumer = createKafka(cluster).consumer({ groupId: 'billing', maxWaitTimeInMs: 50 });
+      try {
+        await consumer.subscribe({ topics: ['orders', 'payments'] });
+        await consumer.run({ eachMessage: async () => {} });
+        await cluster.waitForGroup('billing');
+        // The group commits only in the topic without seeds.
+        await publish(cluster, 'payments', value);
+        await cluster.waitForGroup('billing', { lag: 0 });
+        // A skip becomes a finding after 10 seconds.
+        if (value === 'second') await cluster.advance('11s');
+        assert.deepEqual(await cluster.findings(), []);
+      } finally {
+        await consumer.disconnect();
+      }
+    }
+  });
+
   it('lasts after the restart of a stored cluster, and removes nothing if a seed file is invalid', async () => {
     const options = { file: writeProject(directory()), dataDirectory: join(directory(), 'data') };
     {

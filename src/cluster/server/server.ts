@@ -346,6 +346,7 @@ export class KafkaServer {
   /** Empties the user topics, and waits until that is persisted. Returns the retained topics of Connect. */
   async resetMessages(): Promise<readonly string[]> {
     const keptTopics = emptyUserTopics(this.#cluster, this.#host, (action) => this.#run(action));
+    this.monitor.groups.forgetStarts();
     this.monitor.restart();
     await this.#persistence?.written();
     return keptTopics;

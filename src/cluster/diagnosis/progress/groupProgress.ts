@@ -50,6 +50,8 @@ export interface Skip {
 export interface LateStart extends Omit<Skip, 'committed'>, SkipCause {
   /** The first skipped offset. Without it, the skip begins at the log start offset. */
   readonly firstOffset?: number | undefined;
+  /** The partition's latest consumer. It remains after that consumer has closed. */
+  readonly client?: { readonly clientId: string; readonly family: ClientFamily } | undefined;
 }
 
 /** At most one field is set. Without one, the partition was added. */

@@ -129,6 +129,12 @@ export class PartitionHistory implements TopicPartition {
     this.wait = undefined;
   }
 
+  /** The next start without a commit then counts as the group's first. */
+  forgetStart(): void {
+    this.firstStart = undefined;
+    this.uncommittedReadAt = undefined;
+  }
+
   addTimeout(timeout: Timeout): void {
     const { wait, consumer } = this;
     if (consumer?.memberId !== timeout.memberId || wait?.receivedAt === undefined || wait.pausedMs > 0)

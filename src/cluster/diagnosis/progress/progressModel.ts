@@ -145,6 +145,12 @@ export class ProgressModel {
       for (const history of partitions.values()) history.wait = undefined;
   }
 
+  /** Call it after a reset of the cluster. Otherwise the new seed messages would count as skipped. */
+  forgetStarts(): void {
+    for (const { partitions } of this.#groups.values())
+      for (const history of partitions.values()) history.forgetStart();
+  }
+
   /** Excludes the time between the last update and the next one from all waits. */
   suspendWaits(): void {
     for (const { partitions } of this.#groups.values())
@@ -173,10 +179,7 @@ export class ProgressModel {
     if (history === undefined) return;
     history.commits.add(offset, at, committer);
     // KafkaJS commits -1 for a deliberate seek or reset to the end.
-    if (offset === -1) {
-      history.firstStart = undefined;
-      history.uncommittedReadAt = undefined;
-    }
+    if (offset === -1) history.forgetStart();
     if (this.members.findMemberId(client, groupId) !== undefined) return;
     history.nonMemberCommitAt = at;
     history.resumeOffset = undefined;

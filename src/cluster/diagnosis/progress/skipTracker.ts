@@ -134,13 +134,15 @@ function getCause({ isAfterRemoval, isAfterRestart }: LateStart) {
 
 function recount(view: PartitionView, range: PartitionRange, known: LateStart): LateStart {
   if (known.count === 0) return known;
-  const { committed = -1 } = view.history;
+  const { committed = -1, consumer } = view.history;
   // After an offset reset, the messages are waiting again.
   const offset = committed < range.start ? known.offset : Math.min(known.offset, committed);
   const start = Math.max(range.start, known.firstOffset ?? 0);
   // The history drops old deliveries, which must not raise the count.
   const count = Math.min(countBefore(view, { start }, offset), known.count);
-  return { ...known, offset, count, firstOffset: known.firstOffset === undefined ? undefined : start };
+  const firstOffset = known.firstOffset === undefined ? undefined : start;
+  const client = consumer && { clientId: consumer.clientId, family: consumer.family };
+  return { ...known, offset, count, firstOffset, client: client ?? known.client };
 }
 
 function countBefore(view: PartitionView, { start }: Pick<PartitionRange, 'start'>, offset: number): number {

@@ -5,7 +5,7 @@
  */
 import { BoundedMap } from '../../../base/boundedMap.ts';
 import type { Localizer } from '../../../base/localizer.ts';
-import { type ClusterState, formatPartition, type GroupState } from '../clusterState.ts';
+import { type ClusterState, formatPartition, type GroupState, type MemberState } from '../clusterState.ts';
 import type { Consumers } from '../consumers/stalls.ts';
 import type { ClientActivity } from '../events.ts';
 import { isSkipIntended } from '../isSkipIntended.ts';
@@ -84,7 +84,7 @@ class SkippedMessagesCheck implements Check<Evidence> {
       return [...topics].flatMap((topic) => {
         const skippedCount = this.#countSkipped(state, consumers, group, topic);
         if (skippedCount === 0) return [];
-        return toProblem(groupId, members, topic, { skippedCount });
+        return toProblem(groupId, findOwner(members, topic), topic, { skippedCount });
       });
     });
   }
@@ -127,23 +127,25 @@ function findTrackedSkips(
   const { members = [] } = state.groups.find((group) => group.groupId === groupId) ?? {};
   return [...new Set(affected.map(({ topic }) => topic))].flatMap((topic) => {
     const inTopic = partitions.filter((item) => item.topic === topic && item.skipped !== undefined);
+    const client =
+      findOwner(members, topic) ?? inTopic.find(({ skipped }) => skipped?.client)?.skipped?.client;
     const outOfRange = listSkipping(inTopic, { isAfterRemoval: true });
     // A group that resumes from a commit is not temporary, even if its ID looks generated.
     if (outOfRange.length > 0) {
       const evidence = { skippedCount: countSkipped(outOfRange), outOfRangePartitions: listIds(outOfRange) };
-      return toProblem(groupId, members, topic, evidence);
+      return toProblem(groupId, client, topic, evidence);
     }
     if (isSkipIntended(groupId, topic)) return [];
     const added = listSkipping(inTopic, {});
     if (added.length > 0)
-      return toProblem(groupId, members, topic, {
+      return toProblem(groupId, client, topic, {
         skippedCount: countSkipped(added),
         addedPartitions: listIds(added),
       });
     const restartedPartitions = inTopic
       .map(({ partition, skipped }) => ({ partition, offset: skipped?.firstOffset ?? 0 }))
       .sort((a, b) => a.partition - b.partition);
-    return toProblem(groupId, members, topic, { skippedCount: countSkipped(inTopic), restartedPartitions });
+    return toProblem(groupId, client, topic, { skippedCount: countSkipped(inTopic), restartedPartitions });
   });
 }
 
@@ -151,14 +153,17 @@ function listIds(partitions: GroupProgress['partitions']): readonly number[] {
   return partitions.map(({ partition }) => partition).sort((a, b) => a - b);
 }
 
+function findOwner(members: GroupState['members'], topic: string): MemberState | undefined {
+  return members.find(({ assignment }) => assignment.some((item) => item.topic === topic));
+}
+
 function toProblem(
   groupId: string,
-  members: GroupState['members'],
+  client: Pick<MemberState, 'clientId' | 'family'> | undefined,
   topic: string,
   evidence: Evidence,
 ): Problem<Evidence> {
-  const { clientId, family } =
-    members.find(({ assignment }) => assignment.some((item) => item.topic === topic)) ?? {};
+  const { clientId, family } = client ?? {};
   const subject = { role: 'consumer', groupId, topic, clientId, family } as const;
   return { key: `${groupId} ${topic}`, subject, evidence };
 }
@@ -214,6 +219,9 @@ function explainRestart({ subject, evidence }: Problem<Evidence>, l10n: Localize
     'To receive the skipped messages, reset the group to these offsets: {0}.',
     offsets.join(', '),
   );
+  const exception = l10n.t(
+    'If the consumer seeks to the end on purpose, commit that offset or turn this rule off.',
+  );
   return {
     label: l10n.t('skipped messages'),
     message: l10n.t(
@@ -222,7 +230,7 @@ function explainRestart({ subject, evidence }: Problem<Evidence>, l10n: Localize
       topic,
       skippedCount,
     ),
-    fix: `${describeSetting(subject, l10n)} ${reset}`,
+    fix: `${describeSetting(subject, l10n)} ${reset} ${exception}`,
   };
 }
 

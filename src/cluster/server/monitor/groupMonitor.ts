@@ -100,6 +100,10 @@ export class GroupMonitor {
     this.#model.restartWaits();
   }
 
+  forgetStarts(): void {
+    this.#model.forgetStarts();
+  }
+
   /** Returns true if results that were computed from the update at this time can be used again. */
   canReuse(at: number): boolean {
     return this.#reusable?.at === at && this.#host.now() - at < maxReuseMs;

@@ -31,6 +31,8 @@ export class FakeCluster<Evidence> implements ClusterState, ProgressSource {
   openTransactions: TransactionState[] = [];
   /** Overrides the ranges that follow from the messages, by names such as `orders-0`. */
   readonly ranges = new Map<string, PartitionRange>();
+  /** The log start offsets that are not 0, by names such as `orders-0`. */
+  readonly starts = new Map<string, number>();
   readonly #messages = new Map<string, SampledMessage[]>();
   readonly #rule: Rule<Evidence>;
   readonly #check: Check<Evidence>;
@@ -61,7 +63,8 @@ export class FakeCluster<Evidence> implements ClusterState, ProgressSource {
   getRange(partition: TopicPartition): PartitionRange | undefined {
     if (partition.partition >= this.countPartitions(partition.topic)) return undefined;
     const end = (this.#listMessages(partition).at(-1)?.offset ?? -1) + 1;
-    return this.ranges.get(formatPartition(partition)) ?? { start: 0, end, lastStable: end };
+    const start = this.starts.get(formatPartition(partition)) ?? 0;
+    return this.ranges.get(formatPartition(partition)) ?? { start, end, lastStable: end };
   }
 
   readMessages(partition: TopicPartition, from: number, maxCount: number): readonly SampledMessage[] {

@@ -96,6 +96,17 @@ class Service {
     return this.seekToEnd(partition);
   }
 
+  /** Removes all messages, and publishes two seed messages to each partition. */
+  resetCluster(): this {
+    for (const partition of partitions) {
+      const start = this.#getEnd(partition);
+      this.cluster.starts.set(`${this.#topic}-${partition}`, start);
+      if (this.#commits.has(partition)) this.#commits.set(partition, start);
+    }
+    this.cluster.progress.forgetStarts();
+    return this.publish(2, 2, 2);
+  }
+
   deleteOffset(partition: number): this {
     this.#commits.delete(partition);
     return this.wait(1);
@@ -106,7 +117,7 @@ class Service {
     const member = fakeMember('app', ...partitions.map((partition) => ({ topic, partition })));
     const offsets = [...this.#commits].map(([partition, offset]) => ({ topic, partition, offset }));
     this.cluster.groups = [
-      fakeGroup(groupId, memberId === undefined ? [] : [{ ...member, memberId }], offsets),
+      fakeGroup(groupId, memberId === undefined ? [] : [{ ...member, memberId, family: 'kafkajs' }], offsets),
     ];
     this.cluster.now += seconds * 1_000;
     if (memberId !== undefined)
@@ -149,13 +160,35 @@ describe('A restart at the end of partitions without a commit', () => {
     assert.match(service.findWarning() ?? '', /^After a restart .* Skipped messages: 7\.$/);
     assert.match(
       service.listFindings().join(),
-      /^After a restart .* group shipping .* messages: 7\. Set auto.offset.reset to earliest.* orders-1@2, orders-2@2\.$/,
+      /^After a restart .* group shipping .* messages: 7\. Subscribe with fromBeginning.* orders-1@2, orders-2@2\. /,
     );
+  });
+
+  it("uses the client's term after the consumer has closed", () => {
+    assert.match(stopAndPublish().start().stop().listFindings().join(), /fromBeginning: true/);
+  });
+
+  it('explains how to avoid the finding after a deliberate seek', () => {
+    assert.match(
+      stopAndPublish().start().listFindings().join(),
+      /on purpose, commit that offset or turn this rule off\.$/,
+    );
+  });
+
+  it('is not reported for the seed messages of a cluster reset', () => {
+    assertNothingReported(stopAndPublish().resetCluster().start());
+    assertNothingReported(stopAndPublish().resetCluster().wait(1).start().stop().start());
+    assertNothingReported(stopAndPublish().start().resetCluster().stop().start());
+  });
+
+  it('reports only the messages since the first start after a cluster reset', () => {
+    const service = stopAndPublish().resetCluster().start().stop().publish(0, 3).start();
+    assert.match(service.listFindings().join(), /messages: 3\. .* offsets: orders-1@7\. /);
   });
 
   it('omits the messages that the previous consumer has received', () => {
     const service = new Service().start().receive(0).commit(0).receive(1).stop().publish(0, 3).start();
-    assert.match(service.listFindings().join(), /messages: 3\. .* offsets: orders-1@3\.$/);
+    assert.match(service.listFindings().join(), /messages: 3\. .* offsets: orders-1@3\. /);
   });
 
   it('remains after the group has committed later messages', () => {
@@ -165,12 +198,12 @@ describe('A restart at the end of partitions without a commit', () => {
 
   it('adds the messages of a second restart', () => {
     const service = stopAndPublish().start().stop().publish(0, 2).start();
-    assert.match(service.listFindings().join(), /messages: 9\. .* orders-1@2, orders-2@2\.$/);
+    assert.match(service.listFindings().join(), /messages: 9\. .* orders-1@2, orders-2@2\. /);
   });
 
   it('ends with a reset to the named offsets', () => {
     const service = stopAndPublish().start().stop().commit(1, 2);
-    assert.match(service.listFindings().join(), /messages: 4\. .* offsets: orders-2@2\.$/);
+    assert.match(service.listFindings().join(), /messages: 4\. .* offsets: orders-2@2\. /);
     assert.deepEqual(service.commit(2, 2).listFindings(), []);
   });
 
