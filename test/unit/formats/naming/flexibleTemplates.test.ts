@@ -32,6 +32,15 @@ describe('a template with optional or open-ended segments', () => {
       assertVerdicts(createConvention(template), accepted, rejected));
   }
 
+  it('does not take a number with a leading zero for the version', () => {
+    const convention = createConvention('{domain}.{event}.{version}');
+    const version = getNameTemplate(convention)?.segments.at(-1);
+    assert.deepEqual(
+      ['v1', 'v10', 'v01', 'v0'].filter((text) => version?.allows(text)),
+      ['v1', 'v10'],
+    );
+  });
+
   it('applies the allowed values to each part of an open-ended segment', () => {
     const convention = createConvention('{zone+}.{name}', { zone: { values: ['eu', 'west'] } });
     assertVerdicts(convention, 'eu.vans eu.west.vans', 'eu.north.vans');
