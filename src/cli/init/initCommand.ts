@@ -8,7 +8,7 @@ import { quoteArgument } from '../../base/quoteArgument.ts';
 import { configRules } from '../../cluster/server/configRules.ts';
 import { validateTopicConfig } from '../../cluster/server/validateConfigs.ts';
 import { getFolderIndex } from '../../services/lint/folderIndexes.ts';
-import { type ClusterFile, clusterFilePath } from '../../services/project/clusterFile.ts';
+import { clusterFilePath } from '../../services/project/clusterFile.ts';
 import { readCommandFiles } from '../../services/project/compose/composeCommand.ts';
 import { overridePath } from '../../services/project/compose/composeOverride.ts';
 import { describeImport, type ImportReport } from '../../services/project/compose/describeImport.ts';
@@ -93,7 +93,7 @@ export async function initFolder(
   if (existing !== undefined && !force)
     throw new UsageError(`${existing} already exists. Use --force to replace it.`);
   if (imported === undefined) return await writeStarter(root, hasAddTopics, dependencies);
-  const { topics, hints, warnings } = await offerTopics(root, imported.content, hasAddTopics, dependencies);
+  const { topics, hints, warnings } = await offerTopics(root, imported, hasAddTopics, dependencies);
   const result = addTopics(imported, topics);
   writeProjectFiles(root, formatProjectFiles(result));
   const report = describeImport(root, result);
@@ -123,7 +123,7 @@ async function writeStarter(
 ): Promise<string> {
   const { topics, hints, warnings } = await offerTopics(
     root,
-    starterContent,
+    { content: starterContent, scriptWarning: undefined },
     hasAddTopics,
     hasAddTopics ? dependencies : {},
   );
@@ -162,7 +162,7 @@ async function selectFile(
 /** Returns the topics to add, and the lines for the output. */
 async function offerTopics(
   root: string,
-  content: ClusterFile,
+  { content, scriptWarning }: Pick<ComposeImport, 'content' | 'scriptWarning'>,
   hasAddTopics: boolean | undefined,
   { code, terminal, note }: InitDependencies,
 ): Promise<{ topics: CodeTopics; hints: readonly string[]; warnings: readonly string[] }> {
@@ -184,13 +184,18 @@ async function offerTopics(
   const names = shorten([...topics.keys()]).join(', ');
   const unreadValues = describeUnreadValues(root, references, topics);
   if (unreadValues !== undefined && (hasAddTopics || terminal !== undefined)) note?.(unreadValues);
+  if (hasAddTopics && scriptWarning !== undefined) note?.(scriptWarning);
   if (hasAddTopics) return { ...none, topics, hints: [`Added topics from your code: ${names}.`, ...notes] };
-  const fact = `Your code uses topics that the Compose file does not create: ${names}.`;
+  const isComplete = scriptWarning === undefined;
+  const fact = isComplete
+    ? `Your code uses topics that the Compose file does not create: ${names}.`
+    : `${scriptWarning}\nYour code uses topics that Eddy did not import: ${names}.`;
   if (terminal === undefined)
     return { ...none, hints: formatSection(`${fact} To add them:`, ['eddy init --add-topics']) };
-  terminal.output.write(`${fact}\n`);
-  const reply = await prompt('Add them to the cluster file? [Y/n]', terminal);
-  return reply !== undefined && /^(?:y|yes)?$/i.test(reply) ? { ...none, topics, hints: notes } : none;
+  terminal.output.write(escapeControls(`${fact}\n`));
+  const reply = await prompt(`Add them to the cluster file? ${isComplete ? '[Y/n]' : '[y/N]'}`, terminal);
+  const isAccepted = reply === '' ? isComplete : /^(?:y|yes)$/i.test(reply ?? '');
+  return isAccepted ? { ...none, topics, hints: notes } : none;
 }
 
 /** Writes the override for the existing cluster file, and returns the output. */

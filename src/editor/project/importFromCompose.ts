@@ -50,7 +50,7 @@ export async function importFromCompose(
   const imported = await project.importCompose(root, [source.path], project.configRules, vscode.l10n);
   const existing = project.findExistingFiles(root, project.formatProjectFiles(imported));
   if (existing.length > 0 && !(await confirmReplace(existing))) return;
-  const result = project.addTopics(imported, await pickCodeTopics(names, source.folder, imported.content));
+  const result = project.addTopics(imported, await pickCodeTopics(names, source.folder, imported));
   project.writeProjectFiles(root, project.formatProjectFiles(result, vscode.l10n), vscode.l10n);
   await showClusterFile(source.folder);
   const report = project.describeImport(root, result, vscode.l10n);

@@ -2,8 +2,8 @@
 import * as vscode from 'vscode';
 import { describeScanGap } from '../../analysis/workspace/model/scanGap.ts';
 import { errorMessage } from '../../base/errors.ts';
-import type { ClusterFile } from '../../services/project/clusterFile.ts';
 import type { CodeTopics } from '../../services/project/compose/findCodeTopics.ts';
+import type { ComposeImport } from '../../services/project/compose/importCompose.ts';
 import { withProgress } from '../common/progress.ts';
 import { pickMany } from '../common/quickInputs.ts';
 import { showNotice } from '../common/showNotice.ts';
@@ -13,7 +13,7 @@ import type { WorkspaceNames } from '../naming/workspaceNames.ts';
 export async function pickCodeTopics(
   names: WorkspaceNames,
   folder: vscode.WorkspaceFolder,
-  content: ClusterFile,
+  { content, scriptWarning }: ComposeImport,
 ): Promise<CodeTopics> {
   await scanFolder(names, folder);
   const { references, declaredTopics, unanalyzedPaths } = names.index.model;
@@ -32,11 +32,12 @@ export async function pickCodeTopics(
   );
   if (sentences.length > 0) void showNotice('info', sentences.join(' '));
   if (topics.size === 0) return topics;
+  if (scriptWarning !== undefined) void showNotice('warning', scriptWarning);
   const items = [...topics].map(([label, topic]) => ({
     label,
     value: [label, topic] as const,
     description: topic.partitions === undefined ? '' : vscode.l10n.t('Partitions: {0}', topic.partitions),
-    isSelected: true,
+    isSelected: scriptWarning === undefined,
   }));
   const selected = await pickMany(items, {
     title: vscode.l10n.t('Add the topics that your code uses?'),

@@ -9,6 +9,7 @@ import { parseClusterFile } from '../parseClusterFile.ts';
 import { type ConfigRules, convertBrokerConfigs, convertTopics } from './clusterSettings.ts';
 import { formatComposeCommand } from './composeCommand.ts';
 import { formatOverride } from './composeOverride.ts';
+import { describeUnreadScripts } from './describeUnreadScripts.ts';
 import { isHarmless } from './harmless.ts';
 import { loadServices } from './loadServices.ts';
 import { needsContainers } from './needsContainers.ts';
@@ -27,6 +28,8 @@ export interface ComposeImport {
   readonly notImported: readonly string[];
   /** The differences that require no action. */
   readonly harmlessNotes: readonly string[];
+  /** The warning for an offer of further topics, if a script creates topics that `content` may lack. */
+  readonly scriptWarning: string | undefined;
   /** False if the project has only Kafka, ZooKeeper, the registry, set-up jobs and a Kafka UI. */
   readonly needsContainers: boolean;
   /** The text of `.eddy/compose.override.yaml`. */
@@ -108,6 +111,7 @@ async function convertProject(
     content,
     notImported: translate([...notes].filter((note) => !isHarmless(note))),
     harmlessNotes: translate([...notes].filter(isHarmless)),
+    scriptWarning: describeUnreadScripts(ownServices, root, l10n),
     needsContainers: needsContainers(services.filter(({ name }) => !forwarders.has(name))),
     override: formatOverrideFor(content),
     formatOverrideFor,

@@ -40,7 +40,7 @@ export function listCommands(
   project: ProjectFolder,
   notes: ImportNotes,
   budget: ScriptBudget,
-): readonly Command[] {
+): { readonly commands: readonly Command[]; readonly followedScripts: ReadonlySet<string> } {
   const reader = new ScriptReader(service, project, notes, budget);
   const variables = new Map([...service.environment].map(([name, value]) => [name, [value]]));
   const main = [...(service.entrypoint ?? []), ...(service.command ?? [])];
@@ -50,8 +50,9 @@ export function listCommands(
     if (!(error instanceof ComposeError)) throw error;
     notes.add(describeLongScript(service));
     reader.commands.push([unknownText]);
+    reader.followedScripts.clear();
   }
-  return reader.commands;
+  return reader;
 }
 
 export function describeLongScript({ name }: ComposeService): LocalizableText {
@@ -75,6 +76,7 @@ export function findMountedFile({ mounts }: ComposeService, path: string): strin
 
 class ScriptReader {
   readonly commands: Command[] = [];
+  readonly followedScripts = new Set<string>();
   readonly functions = new Map<string, ShellBlock>();
   readonly #flow: ShellFlow = new ShellFlow(this);
   readonly #service: ComposeService;
@@ -271,9 +273,9 @@ class ScriptReader {
   #loadScript(path: string): ShellBlock | undefined {
     this.spend(this.#service.mounts.size);
     const file = findMountedFile(this.#service, path);
-    return file === undefined
-      ? undefined
-      : this.#parse(this.#project.tryRead(file, this.#notes) ?? unknownText);
+    if (file === undefined) return undefined;
+    this.followedScripts.add(file);
+    return this.#parse(this.#project.tryRead(file, this.#notes) ?? unknownText);
   }
 
   #parse(script: string): ShellBlock {

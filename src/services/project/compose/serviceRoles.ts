@@ -13,6 +13,8 @@ export interface ClassifiedService extends ConfigSource {
   readonly role: 'broker' | 'coordinator' | 'registry' | undefined;
   /** True for a tool that only displays or manages a cluster. It is a client, so it has no `role`. */
   readonly isKafkaUi: boolean;
+  /** The host paths of the scripts whose commands are in `commands`. */
+  readonly followedScripts: ReadonlySet<string>;
   /**
    * The settings of a broker or controller by Kafka's config names, such as `listeners`,
    * `advertised.listeners`, `listener.security.protocol.map`, `controller.quorum.voters` and
@@ -64,7 +66,8 @@ function classifyService(
   let { command } = built;
   if (built.entrypoint === undefined && command?.length)
     command = conventions.expandCommand?.(command) ?? command;
-  const commands = listCommands({ ...built, command }, project, isRelevant ? notes : new Set(), budget);
+  const scriptNotes: ImportNotes = isRelevant ? notes : new Set();
+  const { commands, followedScripts } = listCommands({ ...built, command }, project, scriptNotes, budget);
   const source = { ...built, conventions, commands };
   const configNotes: ImportNotes = new Set();
   const declared = readBrokerConfigs(source, project, configNotes);
@@ -72,7 +75,7 @@ function classifyService(
   if (role === 'broker') for (const note of configNotes) notes.add(note);
   const configs = role === undefined ? declared : addDefaults(source, declared);
   const isKafkaUi = uiImage.test(imageName(service)) || /redpandadata\/console\b/.test(service.image ?? '');
-  return { ...service, image: built.image, conventions, commands, configs, isKafkaUi, role };
+  return { ...service, image: built.image, conventions, commands, followedScripts, configs, isKafkaUi, role };
 }
 
 function hasBrokerImage({ image = '', conventions }: ConfigSource): boolean {

@@ -110,6 +110,23 @@ describe('the project commands', () => {
       assert.match(readClusterFile(), /"topics": \{\s+"orders": \{\}\s+\}/);
     });
 
+    it('names a script that it cannot follow, and then preselects no topic', async () => {
+      const references = [{ name: 'orders', root, act: 'reads', path: 'app.js', line: 0, service: 'shop' }];
+      const setup = '  setup: { image: tools, volumes: ["./a.sh:/a.sh"], command: sh -c "sh < /a.sh" }';
+      writeFileSync(join(root, 'compose.yaml'), kafkaService + setup);
+      for (const [script, isUnread] of [
+        ['kafka-topics --list', false],
+        ['kafka-topics --create --topic orders', true],
+      ] as const) {
+        resetUser();
+        rmSync(join(root, '.eddy'), { recursive: true, force: true });
+        writeFileSync(join(root, 'a.sh'), script);
+        await run(references);
+        assert.partialDeepStrictEqual(user.quickPicks[0], [{ label: 'orders', picked: !isUnread }]);
+        assert.equal(/^warning: .* created by a\.sh\./.test(user.messages[0] ?? ''), isUnread);
+      }
+    });
+
     it('shows warnings last, in a message of their own', async () => {
       writeFileSync(join(root, 'Makefile'), 'up:\n\tdocker compose -p shop up');
       await run();
