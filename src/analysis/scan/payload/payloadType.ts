@@ -116,6 +116,8 @@ export interface PayloadSite {
   readonly discriminator?: Discriminator | undefined;
   /** True if the listener certainly throws for a type that has no handler. */
   readonly failsOnOtherTypes?: boolean | undefined;
+  /** True if the listener tests for this subtype, and false if it tests only for others. */
+  readonly isTested?: boolean;
 }
 
 /** Stores the parts as they are declared, unless an earlier step has stored them. */

@@ -3,7 +3,7 @@ import type { ShapeText } from './compareShape.ts';
 import { createKnownSample } from './createKnownSample.ts';
 import type { CodeLocation, DeclaredPayload, SavedMessage, TopicPayloads } from './declaredPayload.ts';
 import { getFileName, listGeneralListeners, listRejecters, measureDistance } from './listeners.ts';
-import { listMessageTypes, type MessageType, outranksGuess } from './messageTypes.ts';
+import { isUntestedType, listMessageTypes, type MessageType, outranksGuess } from './messageTypes.ts';
 import type { PayloadSample } from './payloadSample.ts';
 import { describeMissingHandler } from './sampleNotes.ts';
 import type { TopicShape } from './topicShape.ts';
@@ -80,9 +80,11 @@ function findHandledType(
   if (minDistance === Number.MAX_SAFE_INTEGER) return undefined;
   const nearest = payloads.filter((_, index) => distances[index] === minDistance);
   const receivesAll = listGeneralListeners(payloads).some((listener) => nearest.includes(listener));
+  const tested = nearest.filter((payload) => !isUntestedType([payload], payloads));
+  const listHandlers = ({ saved }: MessageType) => (saved ? nearest : tested);
   return types.find(
     (type) =>
       (receivesAll && type.origin !== 'code') ||
-      nearest.some((payload) => type.payloads.includes(payload) || outranksGuess(type, payload, types)),
+      listHandlers(type).some((item) => type.payloads.includes(item) || outranksGuess(type, item, types)),
   );
 }

@@ -126,6 +126,8 @@ export interface DeclaredPayload {
   readonly discriminator?: Discriminator | undefined;
   /** True if the listener certainly throws for a type that has no handler. */
   readonly failsOnOtherTypes?: boolean | undefined;
+  /** True if the listener tests for this subtype, and false if it tests only for others. */
+  readonly isTested?: boolean;
   /** True if the listener reads several topics, and no publisher or branch links this type to this one. */
   readonly isTopicUncertain?: boolean;
 }

@@ -23,7 +23,7 @@ export function listGeneralListeners(payloads: readonly DeclaredPayload[]): read
   return groupByListener(payloads)
     .filter((handlers) => handlers.length === 1)
     .flat()
-    .filter(({ discriminator, failsOnOtherTypes }) => discriminator === undefined && !failsOnOtherTypes);
+    .filter((item) => item.discriminator === undefined && !item.failsOnOtherTypes && !item.isTested);
 }
 
 /**

@@ -60,11 +60,21 @@ export function listMessageTypes(
   for (const message of saved) if (isUnnamedTest(message)) addSaved(message);
   const rank = (type: MessageType): number => {
     if (type.saved?.kind === 'test') return 2;
+    if (type.saved === undefined && isUntestedType(type.payloads, payloads)) return 1;
     if (type.saved !== undefined || general.length > 0) return 0;
     if (payloads.some((handler) => outranksGuess(type, handler, traffic))) return 0;
     return type.payloads.some(({ role }) => role === 'reads') ? 0 : 1;
   };
   return [...types.values()].sort((a, b) => rank(a) - rank(b));
+}
+
+/** Returns true if a listener tests only for other subtypes than `own`, and no listener needs this one. */
+export function isUntestedType(own: readonly DeclaredPayload[], all: readonly DeclaredPayload[]): boolean {
+  const general = listGeneralListeners(all);
+  if (own.some((item) => item.isTested || item.failsOnOtherTypes || general.includes(item))) return false;
+  // A tested subtype that may belong to another topic does not outrank one that is published to this topic.
+  const hasCertainTest = all.some(({ isTested, isTopicUncertain }) => isTested && !isTopicUncertain);
+  return own.some((item) => item.isTested === false && (hasCertainTest || item.isTopicUncertain));
 }
 
 /** Returns true if recent messages are better evidence for a handler than its guessed discriminator. */

@@ -35,6 +35,8 @@ interface MessageClass extends Pick<MessagePart, 'parser'> {
   readonly type: JvmType;
 }
 
+type Sites = readonly PayloadSite[];
+
 /** Returns one site for each class and branch. */
 export function describeListener(listener: Listener, config: ServiceConfig): readonly PayloadSite[] {
   const { index } = config;
@@ -86,13 +88,18 @@ export function describeListener(listener: Listener, config: ServiceConfig): rea
     const common = describeVariant({ ...variant, fixed: [], uses });
     return createUnion(common.map((site) => applyConversions(site.value, uses, config)));
   };
-  const sites = listVariants(listener, config).flatMap((variant) => {
+  const variants = listVariants(listener, config);
+  const sites = variants.flatMap((variant) => {
     const unbranchedValue = variant.fixed.length > 0 ? describeUnbranched(variant) : undefined;
     return describeVariant(variant).flatMap((site) =>
       applyVariant({ ...site, unbranchedValue }, variant, config),
     );
   });
-  if (sites.length > 0) return removeDuplicates(sites);
+  const allUses = new Set(variants.flatMap(({ uses }) => uses));
+  const tested = [...allUses].flatMap(({ isTested, path, type, parser }) =>
+    isTested && path.length === 0 && type && type.name !== value?.name ? [describe({ type, parser })] : [],
+  );
+  if (sites.length > 0) return markTested(removeDuplicates(sites), tested, method);
   if (value !== undefined && !isUntyped(value)) return describe({ type: value });
   if (!usesSpringJson(properties, 'deserializer') || value?.name === 'String') return [];
   const defaultClass = index.findClass(getTypeSettings(properties).defaultTypes[0] ?? '');
@@ -120,6 +127,18 @@ function listClasses({ uses }: Variant, declared: JvmType | undefined): readonly
     if (type !== undefined && !isUntyped(type) && !classes.has(formatType(type)))
       classes.set(formatType(type), { type, parser });
   return [...classes.values()];
+}
+
+/** @param tested the sites of each class that the listener tests for */
+function markTested(sites: Sites, tested: readonly Sites[], { body }: JvmMethod): Sites {
+  // A test for a class with several subclasses often only precedes the tests for them.
+  const exact = tested.filter(({ length }) => length === 1);
+  const names = new Set((exact.length > 0 ? exact : tested).flat().map(({ typeName }) => typeName));
+  if (!sites.some(({ typeName }) => names.has(typeName))) return sites;
+  // A listener of one class ignores other classes only if the header selects them, and it does not throw.
+  const canThrow = body?.descendants(['throw_statement', 'throw_expression']).length !== 0;
+  if (sites.length === 1 && (canThrow || !sites[0]?.typeId?.isRequired)) return sites;
+  return sites.map((site) => ({ ...site, isTested: names.has(site.typeName) }));
 }
 
 function removeDuplicates(sites: readonly PayloadSite[]): readonly PayloadSite[] {

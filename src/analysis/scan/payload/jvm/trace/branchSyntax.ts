@@ -51,9 +51,29 @@ function readCases(block: SyntaxNode | undefined): readonly BranchSyntax[] {
 /** Returns true for a statement that does nothing with a value that none of its cases names. */
 export function skipsOtherValues(node: SyntaxNode, branches: Choice['branches']): boolean {
   if (!/^(?:block|function_body)$/.test(node.parent?.type ?? '')) return false;
+  if (branches.some(({ labels }) => labels.some(({ text }) => text.startsWith('!is ')))) return false;
   const following = namedChildren(node.parent).filter(({ id }) => id > node.id);
   const defaults = branches.filter(({ labels }) => labels.length === 0).flatMap(({ body }) => body);
   return !doesWork([...defaults, ...following]);
+}
+
+/** Returns true if a test for a type leads to code that handles this type, instead of skipping it. */
+export function selectsType(test: SyntaxNode, ancestors: readonly SyntaxNode[]): boolean {
+  if (test.type === 'as_expression') return test.children[1]?.text === 'as?';
+  const choiceNode = ancestors.findLast(readChoice);
+  const branches = (choiceNode && readChoice(choiceNode)?.branches) ?? [];
+  const contains = (node: SyntaxNode) => node.startIndex <= test.startIndex && test.endIndex <= node.endIndex;
+  const own = branches.find(({ labels }) => labels.some(contains));
+  if (own === undefined || choiceNode === undefined) return false;
+  let isNegated = test.children.some(({ text }) => text === '!is');
+  for (let node = test.parent; node !== undefined && node.id !== choiceNode.id; node = node.parent)
+    if (isNegation(node)) isNegated = !isNegated;
+  const others = branches.filter((branch) => branch !== own).flatMap(({ body }) => body);
+  const following = namedChildren(choiceNode.parent).filter(({ id }) => id > choiceNode.id);
+  if (isNegated) return !doesWork(own.body) || doesWork(endsWithExit(own.body) ? following : others);
+  // A branch that only logs is the handler if no other code does more.
+  const onlyLogs = own.body.flatMap(listCalls).length > 0 && !endsWithExit(own.body);
+  return doesWork(own.body) || (onlyLogs && !doesWork([...others, ...following]));
 }
 
 /** Returns true for a switch that returns a constant for every value, and thus accepts all of them. */

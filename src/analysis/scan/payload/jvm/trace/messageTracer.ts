@@ -20,6 +20,7 @@ import {
   isOptionalCode,
   isOptionalReturn,
   readChoice,
+  selectsType,
   skipsOtherValues,
 } from './branchSyntax.ts';
 import {
@@ -174,12 +175,12 @@ export class MessageTracer {
       case 'cast_expression':
         return this.recorder.cast(this.#visit(second, frame), first?.text, frame);
       case 'as_expression':
-        return this.recorder.cast(this.#visit(first, frame), second?.text, frame);
       case 'instanceof_expression':
       case 'is_expression': {
-        const value = this.recorder.cast(this.#visit(first, frame), second?.text, frame);
+        const isTested = selectsType(node, this.#ancestors);
+        const value = this.recorder.cast(this.#visit(first, frame), second?.text, frame, isTested);
         if (third !== undefined) frame.variables.set(third.text, value);
-        return undefined;
+        return node.type === 'as_expression' ? value : undefined;
       }
       case 'binary_expression':
       case 'in_expression':
@@ -254,7 +255,8 @@ export class MessageTracer {
   #matchLabel(label: SyntaxNode, subject: TraceResult, frame: TraceFrame): Outcomes {
     const [pattern] = label.descendants(['type_pattern', 'record_pattern', 'type_test']);
     if (pattern === undefined) return this.#compare([undefined, label], [subject], frame);
-    frame.variables.set(textAt(pattern, 1), this.recorder.cast(subject, textAt(pattern, 0), frame));
+    const isTested = selectsType(pattern, this.#ancestors);
+    frame.variables.set(textAt(pattern, 1), this.recorder.cast(subject, textAt(pattern, 0), frame, isTested));
     return unknownOutcomes;
   }
 

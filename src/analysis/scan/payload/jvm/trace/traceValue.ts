@@ -62,6 +62,8 @@ export interface PartUse extends MessagePart {
   readonly isJsonText?: boolean;
   /** True if a top-level field is read by its name, from a tree or a map. */
   readonly isLookup?: boolean;
+  /** True if the code tests for the type in order to handle it, as with `instanceof`. */
+  readonly isTested?: boolean;
   /** True if code that the trace cannot read decides which content is accepted. */
   readonly isUnresolved?: boolean;
 }

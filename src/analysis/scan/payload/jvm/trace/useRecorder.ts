@@ -201,13 +201,14 @@ export class UseRecorder {
     return type === undefined ? [] : [{ type, tests: [] }];
   }
 
-  cast(value: TraceResult, typeName: string | undefined, frame: TraceFrame): TraceResult {
+  cast(value: TraceResult, typeName: string | undefined, frame: TraceFrame, isTested = false): TraceResult {
     const type = parseType(typeName, frame.method.owner);
     if (value?.kind !== 'field' || type === undefined || isTypeVariable(type)) return value;
     if (isUntyped(type) && !isUntypedPart(value)) return value;
     // A parameter of the type `Object` receives the whole record.
     if (unwrapMessage(type, this.#config.index).value !== type) return { kind: 'record', value };
-    return this.#record({ ...value, type }, frame);
+    this.uses.push({ ...value, type, tests: frame.tests ?? [], isTested });
+    return { ...value, type };
   }
 
   #record(part: MessagePart, { tests = [] }: TraceFrame, isJsonText = false): MessagePart {

@@ -1,0 +1,179 @@
+/** The suggestion for a listener that takes a base class and tests for a subtype. */
+// @slow
+import assert from 'node:assert/strict';
+import { FolderScan } from '../../../../../../src/analysis/workspace/folderScan.ts';
+import { createTypeSample } from '../../../../../../src/formats/messages/shape/createTypeSample.ts';
+import type { TopicPayloads } from '../../../../../../src/formats/messages/shape/declaredPayload.ts';
+import { installedGrammars } from '../../../workspace/analysis/installedGrammars.ts';
+import { TestFolder } from '../../../workspace/testFolder.ts';
+import { java, kotlin, listener, resources, springJson } from './jvmProject.ts';
+
+type Files = Record<string, string>;
+
+/** Without a test for a subtype, `Placed` is the suggestion, because it has the most fields. */
+const project = {
+  [`${resources}/application.properties`]: [
+    `spring.kafka.consumer.value-deserializer=${springJson}`,
+    'spring.kafka.consumer.properties.spring.json.trusted.packages=shop',
+  ].join('\n'),
+  ...java(
+    'interface Event {}',
+    'record Placed(String item, int count, int cents) implements Event {}',
+    'record Paid(int cents, String card) implements Event {}',
+    'record Sent(String carrier) implements Event {}',
+    'record Closed() implements Event {}',
+  ),
+};
+const allTypes = ['Closed', 'Paid', 'Placed', 'Sent'];
+const anyRecord = 'ConsumerRecord<String, Object> record';
+
+const inJava = (body: string): Files => java(listener('Event event', body));
+const inKotlin = (body: string): Files =>
+  kotlin(
+    'Orders',
+    `class Orders {\n@KafkaListener(topics = ["orders"])\nfun on(event: Event) {\n${body}\n}\n}`,
+  );
+const audit = (parameter: string, body: string): Files =>
+  java(listener(parameter, body).replace('Orders', 'Audit'));
+const publisher = (type: string): Files =>
+  java(`class Shop { KafkaTemplate<String, ${type}> kafka;
+    void publish(${type} event) { kafka.send("orders", event); } }`);
+const testsSent = inJava('if (event instanceof Sent sent) track(sent);');
+const testsSentOnTwoTopics = java(
+  listener('Event event', 'if (event instanceof Sent sent) track(sent);').replace(
+    '"orders"',
+    '{"orders", "parcels"}',
+  ),
+);
+
+const suggestions: Record<string, readonly [files: Files, expected: string]> = {
+  instanceof: [testsSent, 'Sent'],
+  'instanceof with a cast': [inJava('if (event instanceof Sent) { track((Sent) event); }'), 'Sent'],
+  'a branch that only prints': [inJava('if (event instanceof Sent s) System.out.println(s);'), 'Sent'],
+  'a chain of tests': [
+    inJava('if (event instanceof Sent s) track(s); else if (event instanceof Paid p) book(p);'),
+    'Paid',
+  ],
+  'a subtype without fields': [inJava('if (event instanceof Closed) archive();'), 'Closed'],
+  'a negated test that returns': [inJava('if (!(event instanceof Sent s)) return; track(s);'), 'Sent'],
+  'a negated test that throws': [
+    inJava('if (event == null || !(event instanceof Sent)) throw new IllegalStateException(); track(event);'),
+    'Sent',
+  ],
+  'a switch that also handles the rest': [
+    inJava('switch (event) { case Sent s -> track(s); default -> store(event); }'),
+    'Sent',
+  ],
+  'a switch with an empty case': [
+    inJava('switch (event) { case Placed p -> {} case Sent s -> track(s); default -> {} }'),
+    'Sent',
+  ],
+  'a test for the base class, and then for a subtype': [
+    java(
+      listener(anyRecord, 'if (record.value() instanceof Event e) { if (e instanceof Sent s) track(s); }'),
+    ),
+    'Sent',
+  ],
+  'a test in a delegate': [
+    {
+      ...inJava('Router.route(event);'),
+      ...java('class Router { static void route(Event e) { if (e instanceof Sent s) track(s); } }'),
+    },
+    'Sent',
+  ],
+  'a parsed base class with @JsonSubTypes': [
+    java(
+      `@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
+      @JsonSubTypes({@Type(value = Placed.class, name = "placed"), @Type(value = Sent.class, name = "sent")})
+      interface Event {}`,
+      listener(
+        'byte[] data',
+        'Event e = mapper.readValue(data, Event.class); if (e instanceof Sent s) track(s);',
+      ),
+    ),
+    'Sent',
+  ],
+  'is in Kotlin': [inKotlin('if (event is Sent) track(event)'), 'Sent'],
+  '!is that returns': [inKotlin('if (event !is Sent) return\ntrack(event)'), 'Sent'],
+  'as? that returns': [inKotlin('val sent = event as? Sent ?: return\ntrack(sent)'), 'Sent'],
+  when: [inKotlin('when (event) {\nis Sent -> track(event)\nelse -> store(event)\n}'), 'Sent'],
+  'when without a subject': [inKotlin('when {\nevent is Sent -> track(event)\n}'), 'Sent'],
+  'a publisher of another subtype': [{ ...testsSent, ...publisher('Placed') }, 'Sent'],
+  'a second listener of the base class': [{ ...testsSent, ...audit('Event event', 'store(event);') }, 'Sent'],
+  'a second listener with another test': [
+    { ...testsSent, ...audit('Event event', 'if (event instanceof Paid p) book(p);') },
+    'Paid',
+  ],
+  'a listener of two topics': [testsSentOnTwoTopics, 'Sent'],
+
+  'no test': [inJava('store(event);'), 'Placed'],
+  'a test that returns': [inJava('if (event instanceof Sent) return; store(event);'), 'Placed'],
+  'a test that throws': [inJava('if (event instanceof Sent) throw new IllegalStateException();'), 'Placed'],
+  'a test that logs instead of working': [
+    inJava('if (event instanceof Sent) log.debug("skipped"); else store(event);'),
+    'Placed',
+  ],
+  'a negated test that works': [inJava('if (!(event instanceof Sent)) store(event);'), 'Placed'],
+  'a case that skips': [inJava('switch (event) { case Sent s -> {} default -> store(event); }'), 'Placed'],
+  'a test of another object': [inJava('if (previous instanceof Sent) store(event);'), 'Placed'],
+  'is that returns': [inKotlin('if (event is Sent) return\nstore(event)'), 'Placed'],
+  '!is that works': [inKotlin('if (event !is Sent) store(event)'), 'Placed'],
+  'when with !is': [inKotlin('when (event) {\n!is Sent -> store(event)\nelse -> {}\n}'), 'Placed'],
+  'when that skips': [inKotlin('when (event) {\nis Sent -> Unit\nelse -> store(event)\n}'), 'Placed'],
+  'a second listener that needs another subtype': [
+    { ...testsSent, ...audit('Placed placed', 'store(placed);') },
+    'Placed',
+  ],
+  'a listener of two topics, and a publisher on this one': [
+    { ...testsSentOnTwoTopics, ...publisher('Paid') },
+    'Paid',
+  ],
+};
+
+describe('a listener that tests for a subtype', () => {
+  const folder = new TestFolder();
+  beforeEach(() => folder.create());
+  afterEach(() => folder.remove());
+
+  async function scanOrders(files: Files): Promise<TopicPayloads> {
+    folder.write({ ...project, ...files });
+    const scan = new FolderScan(folder.root, installedGrammars);
+    await scan.scan();
+    return scan.findTopicPayloads('orders');
+  }
+
+  for (const [title, [files, expected]] of Object.entries(suggestions))
+    it(`suggests ${expected} for ${title}`, async () => {
+      const { type } = createTypeSample('orders', await scanOrders(files), undefined, { now: 0 });
+      assert.equal(type?.name, expected);
+    });
+
+  it('keeps every subtype in the menu', async () => {
+    const { types } = createTypeSample('orders', await scanOrders(testsSent), undefined, { now: 0 });
+    assert.deepEqual(types.map(({ name }) => name).sort(), allTypes);
+  });
+
+  it('suggests the subtype of the listener under the lens', async () => {
+    const found = await scanOrders({
+      ...testsSent,
+      ...audit('Event event', 'if (event instanceof Paid p) book(p);'),
+    });
+    const preferred = { path: 'src/main/java/shop/Orders.java', line: 2 };
+    assert.equal(createTypeSample('orders', found, undefined, { now: 0, preferred }).type?.name, 'Sent');
+  });
+
+  for (const [title, body, objects] of [
+    ['ignores other classes', 'if (record.value() instanceof Paid p) book(p);', false],
+    ['casts every value', 'book((Paid) record.value());', true],
+    [
+      'throws for other classes',
+      'if (!(record.value() instanceof Paid p)) throw new Error(); book(p);',
+      true,
+    ],
+  ] as const)
+    it(`${objects ? 'notes' : 'does not note'} a listener of Object that ${title}`, async () => {
+      const found = await scanOrders({ ...testsSent, ...audit(anyRecord, body) });
+      const { noted } = createTypeSample('orders', found, undefined, { now: 0, typeName: 'Sent' });
+      assert.equal(noted.length > 0, objects);
+    });
+});
