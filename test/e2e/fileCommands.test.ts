@@ -288,7 +288,8 @@ describe('the commands for .kafka files, names and workspace topics', function (
 
   /** Returns the number of messages that the log reports for the schedule that stopped last. */
   async function waitForStoppedSchedule(): Promise<number> {
-    await lens('Start scheduled producer').waitFor();
+    const readLenses = async () => (await lens('').allTextContents()).join(' | ');
+    await waitForMatch(readLenses, /Start\sscheduled\sproducer/);
     await runCommand(editor.page, 'Eddy: Show Published Messages');
     const lastLine = /stopped, (\d+) sent\s*$/;
     const log = await waitForMatch(() => readEditor(editor.page, 'Published messages'), lastLine);
