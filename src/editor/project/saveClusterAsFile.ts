@@ -13,6 +13,8 @@ import { showNotice } from '../common/showNotice.ts';
 import { findClusterFileFolder, requireProjectFolders, showClusterFile } from './projectFolders.ts';
 import { warnOfRegistryLoss } from './warnOfRegistryLoss.ts';
 
+const maxListedOmissions = 2;
+
 /** @param local uses the file, even if the saved cluster is another one */
 export async function saveClusterAsFile(cluster: DescribedCluster, local: LocalCluster): Promise<void> {
   const folder = findClusterFileFolder() ?? (await pickFolder());
@@ -23,7 +25,8 @@ export async function saveClusterAsFile(cluster: DescribedCluster, local: LocalC
     new Map([...files, [clusterFilePath, project.formatClusterFile(content, notes)]]);
   let description = await withViewProgress(() => project.describeAsClusterFile(cluster));
   const existing = project.findExistingFiles(root, toFiles(description));
-  const choice = existing.length === 0 ? 'replace' : await promptForExistingFiles(existing);
+  const choice =
+    existing.length === 0 ? 'replace' : await promptForExistingFiles(existing, description.notes);
   if (choice === undefined) return;
   if (choice === 'merge') {
     const { content } = await project.loadCheckedFile(join(root, clusterFilePath), vscode.l10n);
@@ -55,11 +58,16 @@ async function pickFolder(): Promise<vscode.WorkspaceFolder | undefined> {
   return await pick(items, { placeholder });
 }
 
-async function promptForExistingFiles(paths: readonly string[]): Promise<'merge' | 'replace' | undefined> {
+async function promptForExistingFiles(
+  paths: readonly string[],
+  omissions: readonly string[],
+): Promise<'merge' | 'replace' | undefined> {
   const [merge, replace] = [vscode.l10n.t('Merge'), vscode.l10n.t('Replace')];
   const canMerge = paths.includes(clusterFilePath);
   const listed = formatLimitedList(paths.toSorted(), vscode.l10n);
   const lines = [vscode.l10n.t('These files already exist: {0}', listed)];
+  // The notes of the schemas are last, and a replacement loses most through them.
+  lines.push(...omissions.slice(-maxListedOmissions));
   if (canMerge)
     lines.push(
       vscode.l10n.t(

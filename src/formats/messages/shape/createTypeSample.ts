@@ -81,7 +81,7 @@ function findHandledType(
   const nearest = payloads.filter((_, index) => distances[index] === minDistance);
   const receivesAll = listGeneralListeners(payloads).some((listener) => nearest.includes(listener));
   const tested = nearest.filter((payload) => !isUntestedType([payload], payloads));
-  const listHandlers = ({ saved }: MessageType) => (saved ? nearest : tested);
+  const listHandlers = ({ origin }: MessageType) => (origin === 'code' ? tested : nearest);
   return types.find(
     (type) =>
       (receivesAll && type.origin !== 'code') ||

@@ -60,7 +60,7 @@ export function listMessageTypes(
   for (const message of saved) if (isUnnamedTest(message)) addSaved(message);
   const rank = (type: MessageType): number => {
     if (type.saved?.kind === 'test') return 2;
-    if (type.saved === undefined && isUntestedType(type.payloads, payloads)) return 1;
+    if (type.origin === 'code' && isUntestedType(type.payloads, payloads)) return 1;
     if (type.saved !== undefined || general.length > 0) return 0;
     if (payloads.some((handler) => outranksGuess(type, handler, traffic))) return 0;
     return type.payloads.some(({ role }) => role === 'reads') ? 0 : 1;

@@ -107,6 +107,8 @@ function describeSource(
 ): ShapeText {
   if (source !== undefined) {
     const values = [source.typeName, getFileName(source)];
+    // The listener tests only for other subtypes, so it may ignore this one.
+    if (source.isTested === false) return { template: 'Suggested from {0}', values: [source.typeName] };
     if (source.role === 'reads') return { template: 'Suggested from {0}, which {1} reads', values };
     return { template: 'Suggested from {0}, which {1} publishes', values };
   }

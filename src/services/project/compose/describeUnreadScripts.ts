@@ -10,6 +10,9 @@ import { findTopics } from './findTopics.ts';
 import { ProjectFolder } from './projectFolder.ts';
 import type { ClassifiedService } from './serviceRoles.ts';
 
+type MountedFile = readonly [containerPath: string, hostPath: string];
+type FolderListings = Map<string, readonly string[]>;
+
 const searchOptions = { maxDepth: 3, maxFolders: 200 };
 const maxScriptsPerService = 50;
 /** Bitnami's image runs the scripts in this folder without a command. */
@@ -23,7 +26,9 @@ export function describeUnreadScripts(
 ): string | undefined {
   // These files have their own read limit, so that they cannot make the import fail.
   const project = new ProjectFolder(root);
-  const names = new Set(services.flatMap((service) => findInService(service, project, l10n)));
+  // Many services can mount the same large folder.
+  const listings: FolderListings = new Map();
+  const names = new Set(services.flatMap((service) => findInService(service, project, listings, l10n)));
   if (names.size === 0) return undefined;
   return l10n.t(
     "Eddy could not read all topics created by {0}. If you add such a topic, it does not get the script's partitions and configs. Leave it out, or copy these values to the cluster file.",
@@ -32,13 +37,18 @@ export function describeUnreadScripts(
   );
 }
 
-function findInService(service: ClassifiedService, project: ProjectFolder, l10n: Localizer): string[] {
+function findInService(
+  service: ClassifiedService,
+  project: ProjectFolder,
+  listings: FolderListings,
+  l10n: Localizer,
+): string[] {
   const built = applyDockerfile(service, project);
   const command = [built.entrypoint ?? [], built.command ?? [], ...built.hooks].flat().join(' ');
   const topics = findTopics(service, new Set());
   const hasUnknownName = topics.some(({ name }) => validateTopicName(name) !== undefined);
   const isIncomplete = hasUnknownName || topics.length === 0;
-  const paths = [...readUsedFiles(built, command, project)]
+  const paths = [...readUsedFiles(listMountedFiles(built, project, listings), command, project)]
     .filter(([path, text]) => createsTopics(text) && (isIncomplete || !service.followedScripts.has(path)))
     .map(([path]) => project.relative(path));
   const isUnread = hasUnknownName || (isIncomplete && createsTopics(command));
@@ -47,12 +57,11 @@ function findInService(service: ClassifiedService, project: ProjectFolder, l10n:
 
 /** Returns the texts of the mounted files that the command names, directly or through another such file. */
 function readUsedFiles(
-  service: ComposeService,
+  mounted: readonly MountedFile[],
   command: string,
   project: ProjectFolder,
 ): Map<string, string> {
   const used = new Map<string, string>();
-  const mounted = listMountedFiles(service, project);
   const texts = [`${command} ${initScripts}`];
   for (const text of texts) {
     const words = new Set(text.split(/[^\p{L}\p{N}_.-]+/u));
@@ -67,11 +76,16 @@ function readUsedFiles(
   return used;
 }
 
-/** Returns pairs of a container path and a host path. Of a folder, it returns only possible shell scripts. */
-function listMountedFiles({ mounts }: ComposeService, project: ProjectFolder): (readonly [string, string])[] {
+/** Of a folder, it returns only possible shell scripts. */
+function listMountedFiles(
+  { mounts }: ComposeService,
+  project: ProjectFolder,
+  listings: FolderListings,
+): MountedFile[] {
   return [...mounts].flatMap(([target, source]) => {
     if (/^\.\.(?:\/|$)/.test(project.relative(source))) return [];
-    const files = listFiles(source, searchOptions);
+    const files = listings.get(source) ?? listFiles(source, searchOptions);
+    listings.set(source, files);
     // A mount of a single file has no entries.
     if (files.length === 0) return [[target, source] as const];
     return files

@@ -202,6 +202,14 @@ describe('the project commands', () => {
       });
     }
 
+    it('lists the omissions before it overwrites a file', async () => {
+      writeClusterFile('{}');
+      const showWarning = mock.method(window, 'showWarningMessage');
+      await save({ ...emptyRegistry, subjects: () => Promise.reject(new Error('Denied.')) });
+      showWarning.mock.restore();
+      assert.match(JSON.stringify(showWarning.mock.calls[0]?.arguments), /schemas were omitted: Denied/);
+    });
+
     it("warns if a cluster without a registry will turn off the embedded cluster's", async () => {
       await save(undefined, withRegistry);
       assert.equal(hasRegistryWarning(), true);

@@ -71,6 +71,9 @@ export function selectsType(test: SyntaxNode, ancestors: readonly SyntaxNode[]):
   const others = branches.filter((branch) => branch !== own).flatMap(({ body }) => body);
   const following = namedChildren(choiceNode.parent).filter(({ id }) => id > choiceNode.id);
   if (isNegated) return !doesWork(own.body) || doesWork(endsWithExit(own.body) ? following : others);
+  // The branch diverts its type from the main handler, which follows it.
+  if (endsWithExit(own.body) && doesWork(following.filter((node) => readChoice(node) === undefined)))
+    return false;
   // A branch that only logs is the handler if no other code does more.
   const onlyLogs = own.body.flatMap(listCalls).length > 0 && !endsWithExit(own.body);
   return doesWork(own.body) || (onlyLogs && !doesWork([...others, ...following]));

@@ -55,6 +55,20 @@ const suggestions: Record<string, readonly [files: Files, expected: string]> = {
     'Paid',
   ],
   'a subtype without fields': [inJava('if (event instanceof Closed) archive();'), 'Closed'],
+  'tests that each return': [
+    inJava(
+      'if (event instanceof Sent s) { track(s); return; } if (event instanceof Paid p) { book(p); return; }',
+    ),
+    'Paid',
+  ],
+  'a test that returns before a log': [
+    inJava('if (event instanceof Sent s) { track(s); return; } log.warn("ignored");'),
+    'Sent',
+  ],
+  'a test that returns before an exception': [
+    inJava('if (event instanceof Sent s) { track(s); return; } throw new IllegalStateException();'),
+    'Sent',
+  ],
   'a negated test that returns': [inJava('if (!(event instanceof Sent s)) return; track(s);'), 'Sent'],
   'a negated test that throws': [
     inJava('if (event == null || !(event instanceof Sent)) throw new IllegalStateException(); track(event);'),
@@ -108,6 +122,10 @@ const suggestions: Record<string, readonly [files: Files, expected: string]> = {
 
   'no test': [inJava('store(event);'), 'Placed'],
   'a test that returns': [inJava('if (event instanceof Sent) return; store(event);'), 'Placed'],
+  'a test that diverts the subtype': [
+    inJava('if (event instanceof Closed) { deadLetters.add(event); return; } store(event);'),
+    'Placed',
+  ],
   'a test that throws': [inJava('if (event instanceof Sent) throw new IllegalStateException();'), 'Placed'],
   'a test that logs instead of working': [
     inJava('if (event instanceof Sent) log.debug("skipped"); else store(event);'),
@@ -151,6 +169,29 @@ describe('a listener that tests for a subtype', () => {
   it('keeps every subtype in the menu', async () => {
     const { types } = createTypeSample('orders', await scanOrders(testsSent), undefined, { now: 0 });
     assert.deepEqual(types.map(({ name }) => name).sort(), allTypes);
+  });
+
+  it('prefers the recent messages of another subtype, which the listener may handle too', async () => {
+    const found = await scanOrders(inJava('store(event); if (event instanceof Closed) cache.evict();'));
+    const value = '{"item":"tea","count":1,"cents":2}';
+    const example = { value, headers: [{ key: '__TypeId__', value: 'shop.Placed' }] };
+    const record = {
+      value: Buffer.from(value),
+      headers: [{ key: '__TypeId__', value: Buffer.from('shop.Placed') }],
+    };
+    const shape = { example, types: [{ name: 'Placed', shape: { example }, record }] };
+    const { type } = createTypeSample('orders', found, shape as never, { now: 0 });
+    assert.equal(type?.name, 'Placed');
+  });
+
+  it('does not state that the listener reads a subtype for which it has no test', async () => {
+    const found = await scanOrders(testsSent);
+    const getLabel = (typeName: string): string | undefined => {
+      const suggestion = createTypeSample('orders', found, undefined, { now: 0, typeName });
+      return 'sample' in suggestion ? suggestion.sample.label.template : undefined;
+    };
+    assert.equal(getLabel('Sent'), 'Suggested from {0}, which {1} reads');
+    assert.equal(getLabel('Placed'), 'Suggested from {0}');
   });
 
   it('suggests the subtype of the listener under the lens', async () => {
