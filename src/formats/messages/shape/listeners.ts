@@ -23,7 +23,7 @@ export function listGeneralListeners(payloads: readonly DeclaredPayload[]): read
   return groupByListener(payloads)
     .filter((handlers) => handlers.length === 1)
     .flat()
-    .filter((item) => item.discriminator === undefined && !item.failsOnOtherTypes && !item.isTested);
+    .filter(({ discriminator, failsOnOtherTypes }) => discriminator === undefined && !failsOnOtherTypes);
 }
 
 /**
@@ -34,7 +34,8 @@ export function selectReceivers(
   payloads: readonly DeclaredPayload[],
   own: readonly DeclaredPayload[],
 ): readonly (readonly DeclaredPayload[])[] {
-  const general = listGeneralListeners(payloads);
+  // A listener that tests for its type does not read other messages as that type.
+  const general = listGeneralListeners(payloads).filter(({ isTested }) => !isTested);
   return groupByListener(payloads.filter((payload) => own.includes(payload) || general.includes(payload)));
 }
 

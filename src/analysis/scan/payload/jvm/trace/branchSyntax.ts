@@ -72,11 +72,15 @@ export function selectsType(test: SyntaxNode, ancestors: readonly SyntaxNode[]):
   const following = namedChildren(choiceNode.parent).filter(({ id }) => id > choiceNode.id);
   if (isNegated) return !doesWork(own.body) || doesWork(endsWithExit(own.body) ? following : others);
   // The branch diverts its type from the main handler, which follows it.
-  if (endsWithExit(own.body) && doesWork(following.filter((node) => readChoice(node) === undefined)))
-    return false;
+  if (endsWithExit(own.body) && doesWork(following.filter((node) => !testsType(node)))) return false;
   // A branch that only logs is the handler if no other code does more.
   const onlyLogs = own.body.flatMap(listCalls).length > 0 && !endsWithExit(own.body);
   return doesWork(own.body) || (onlyLogs && !doesWork([...others, ...following]));
+}
+
+function testsType(node: SyntaxNode): boolean {
+  const tests = ['instanceof_expression', 'is_expression', 'type_pattern', 'record_pattern', 'type_test'];
+  return node.descendants(tests).length > 0;
 }
 
 /** Returns true for a switch that returns a constant for every value, and thus accepts all of them. */

@@ -126,6 +126,10 @@ const suggestions: Record<string, readonly [files: Files, expected: string]> = {
     inJava('if (event instanceof Closed) { deadLetters.add(event); return; } store(event);'),
     'Placed',
   ],
+  'a test that diverts the subtype before a conditional handler': [
+    inJava('if (event instanceof Closed) { deadLetters.add(event); return; } if (isOpen()) store(event);'),
+    'Placed',
+  ],
   'a test that throws': [inJava('if (event instanceof Sent) throw new IllegalStateException();'), 'Placed'],
   'a test that logs instead of working': [
     inJava('if (event instanceof Sent) log.debug("skipped"); else store(event);'),
@@ -171,18 +175,27 @@ describe('a listener that tests for a subtype', () => {
     assert.deepEqual(types.map(({ name }) => name).sort(), allTypes);
   });
 
-  it('prefers the recent messages of another subtype, which the listener may handle too', async () => {
-    const found = await scanOrders(inJava('store(event); if (event instanceof Closed) cache.evict();'));
-    const value = '{"item":"tea","count":1,"cents":2}';
-    const example = { value, headers: [{ key: '__TypeId__', value: 'shop.Placed' }] };
-    const record = {
-      value: Buffer.from(value),
-      headers: [{ key: '__TypeId__', value: Buffer.from('shop.Placed') }],
-    };
-    const shape = { example, types: [{ name: 'Placed', shape: { example }, record }] };
-    const { type } = createTypeSample('orders', found, shape as never, { now: 0 });
-    assert.equal(type?.name, 'Placed');
-  });
+  for (const [title, files] of Object.entries({
+    'the base class': inJava('store(event); if (event instanceof Closed) cache.evict();'),
+    Object: {
+      ...java(
+        listener(anyRecord, 'store(record.value()); if (record.value() instanceof Closed) cache.evict();'),
+      ),
+      ...publisher('Placed'),
+    },
+  }))
+    it(`prefers recent messages of another subtype, which a listener of ${title} may handle too`, async () => {
+      const found = await scanOrders(files);
+      const value = '{"item":"tea","count":1,"cents":2}';
+      const example = { value, headers: [{ key: '__TypeId__', value: 'shop.Placed' }] };
+      const record = {
+        value: Buffer.from(value),
+        headers: [{ key: '__TypeId__', value: Buffer.from('shop.Placed') }],
+      };
+      const shape = { example, types: [{ name: 'Placed', shape: { example }, record }] };
+      const { type } = createTypeSample('orders', found, shape as never, { now: 0 });
+      assert.equal(type?.name, 'Placed');
+    });
 
   it('does not state that the listener reads a subtype for which it has no test', async () => {
     const found = await scanOrders(testsSent);
