@@ -23,10 +23,18 @@ interface Registration {
   version: number;
 }
 
+/** The providers that VS Code has called in one request, with their lenses once they have responded. */
+type LensRequest = Map<Registration, readonly vscode.CodeLens[] | undefined>;
+
 interface DocumentState {
   readonly timer: LensTimer;
-  /** The providers that VS Code has called in its last request. A repeated call starts the next request. */
-  readonly called: Set<Registration>;
+  /** A repeated call of a provider starts the next request. */
+  lastRequest: LensRequest;
+  /**
+   * An earlier request whose lens was resolved after the last request. VS Code can then keep the earlier
+   * commands for the whole line (`updateCommands` in `codelensWidget.ts`).
+   */
+  lateRequest?: LensRequest | undefined;
 }
 
 const checkIntervalMs = 100;
@@ -104,35 +112,43 @@ export class LensPacer implements vscode.Disposable {
     document: vscode.TextDocument,
     token: vscode.CancellationToken,
   ): Promise<vscode.CodeLens[]> {
-    // Output channels have editors too. They change constantly, and must not delay the events.
-    if (document.uri.scheme === 'file' || this.#documents.has(document))
-      this.#recordCall(registration, document);
+    const request = this.#recordCall(registration, document);
     const { version } = registration;
     const response = await registration.source.provideCodeLenses(document);
     if (token.isCancellationRequested) return [];
     registration.responses.set(document, response);
+    request.set(registration, response);
     if (registration.version !== version) this.#schedule(registration);
     const lenses = response.map((lens) => this.#commands.bind(lens));
     // A lens appears later if it must be resolved. At the end of its line, it then moves no other lens.
     const lastByLine = new Map(lenses.map((lens) => [lens.range.start.line, lens]));
     const deferred = new Set(lenses.filter(hasNumber).map(({ range }) => lastByLine.get(range.start.line)));
-    return lenses.map((lens) => (deferred.has(lens) ? this.#defer(lens, document) : lens));
+    return lenses.map((lens) => (deferred.has(lens) ? this.#defer(lens, document, request) : lens));
   }
 
-  #recordCall(registration: Registration, document: vscode.TextDocument): void {
-    const { timer, called } = this.#getState(document);
-    if (called.has(registration)) called.clear();
-    if (called.size === 0) timer.recordRequest(performance.now());
-    called.add(registration);
+  #recordCall(registration: Registration, document: vscode.TextDocument): LensRequest {
+    // Output channels have editors too. They change constantly, and must not delay the events.
+    if (document.uri.scheme !== 'file' && !this.#documents.has(document)) return new Map();
+    const state = this.#getState(document);
+    if (state.lastRequest.size === 0 || state.lastRequest.has(registration)) {
+      state.lastRequest = new Map();
+      state.lateRequest = undefined;
+      state.timer.recordRequest(performance.now());
+    }
+    return state.lastRequest.set(registration, undefined);
   }
 
   /** Returns the lens without its command. The request for that command shows that the lens is displayed. */
-  #defer(lens: vscode.CodeLens, document: vscode.TextDocument): vscode.CodeLens {
-    const { timer } = this.#getState(document);
-    if (isInViewport(lens, document)) timer.expectDisplay(performance.now());
+  #defer(lens: vscode.CodeLens, document: vscode.TextDocument, request: LensRequest): vscode.CodeLens {
+    const state = this.#getState(document);
+    if (isInViewport(lens, document)) state.timer.expectDisplay(performance.now());
     const unresolved = new vscode.CodeLens(lens.range);
     this.#resolvers.set(unresolved, () => {
-      timer.recordDisplay(performance.now());
+      state.timer.recordDisplay(performance.now());
+      if (request !== state.lastRequest) {
+        state.lateRequest = request;
+        this.#schedule(...request.keys());
+      }
       return lens;
     });
     return unresolved;
@@ -181,23 +197,26 @@ export class LensPacer implements vscode.Disposable {
   }
 
   async #findChange(
-    { source, responses }: Registration,
+    registration: Registration,
     documents: readonly vscode.TextDocument[],
   ): Promise<'numbers' | 'text' | undefined> {
     let change: 'numbers' | 'text' | undefined;
     for (const document of documents) {
-      const current = await source.provideCodeLenses(document);
-      const previous = responses.get(document) ?? [];
-      if (JSON.stringify(current) === JSON.stringify(previous)) continue;
-      if (this.#getState(document).timer.isIgnored) continue;
-      if (maskNumbers(current) === maskNumbers(previous)) change ??= 'numbers';
-      else change = 'text';
+      const current = await registration.source.provideCodeLenses(document);
+      const last = registration.responses.get(document) ?? [];
+      const late = this.#documents.get(document)?.lateRequest?.get(registration) ?? last;
+      for (const displayed of new Set([last, late])) {
+        if (JSON.stringify(current) === JSON.stringify(displayed)) continue;
+        if (this.#getState(document).timer.isIgnored) continue;
+        if (maskNumbers(current) === maskNumbers(displayed)) change ??= 'numbers';
+        else change = 'text';
+      }
     }
     return change;
   }
 
   #getState(document: vscode.TextDocument): DocumentState {
-    const state = this.#documents.get(document) ?? { timer: new LensTimer(), called: new Set() };
+    const state = this.#documents.get(document) ?? { timer: new LensTimer(), lastRequest: new Map() };
     this.#documents.set(document, state);
     return state;
   }

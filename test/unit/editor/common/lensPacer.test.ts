@@ -74,11 +74,11 @@ class ModelEditor {
     if (token.isCancellationRequested) return;
     this.#responseTimer = setTimeout(() => {
       this.#responseTimes.push(this.neighbourMs);
-      setTimeout(() => this.#display(responses), minDelayMs);
+      setTimeout(() => this.display(responses), minDelayMs);
     }, this.neighbourMs);
   }
 
-  #display(responses: readonly CodeLens[][]): void {
+  display(responses: readonly CodeLens[][]): void {
     this.displayTimes.push(Date.now());
     const lenses = this.#providers.flatMap((provider, index) =>
       (responses[index] ?? []).map((lens) => (lens.command ? lens : provider.resolveCodeLens(lens))),
@@ -214,6 +214,50 @@ describe('LensPacer', () => {
     const [first, deferred] = (await provider?.provideCodeLenses(editor.document, {})) ?? [];
     for (const lens of [first, deferred && provider?.resolveCodeLens(deferred)])
       assert.deepEqual(Object.keys(lens?.command ?? {}), ['title', 'command']);
+  });
+
+  describe('if the editor resolves a lens of the previous response', () => {
+    async function request(): Promise<CodeLens[][]> {
+      return await Promise.all(providers.map((provider) => provider.provideCodeLenses(editor.document, {})));
+    }
+
+    /** VS Code then copies the previous commands of the whole line into the new lenses. */
+    async function resolveLate(change: () => void): Promise<void> {
+      await settle();
+      const previous = await request();
+      change();
+      await request();
+      editor.display(previous);
+      await advance(5_000);
+    }
+
+    it('replaces the previous text', async () => {
+      await resolveLate(() => show('stopped'));
+      assert.deepEqual([editor.text, editor.events], ['stopped', 1]);
+    });
+
+    it('replaces the previous number', async () => {
+      await resolveLate(() => show('lag 7'));
+      assert.deepEqual([editor.text, editor.events], ['lag 7', 1]);
+    });
+
+    it('replaces the previous lens of another provider', async () => {
+      let otherTitle = 'Pause';
+      const provideCodeLenses = () => [new CodeLens({ start: { line: 5 } }, { title: otherTitle }) as never];
+      pacer.add('*', { onDidChange: changed.event, provideCodeLenses });
+      editor = new ModelEditor(providers);
+      showEditors(editor);
+      await resolveLate(() => {
+        otherTitle = 'Resume';
+        changed.fire();
+      });
+      assert.equal(editor.text, 'lag 0,Resume');
+    });
+
+    it('fires no event for equal lenses, as in a split editor', async () => {
+      await resolveLate(() => show(title));
+      assert.equal(editor.events, 0);
+    });
   });
 
   it('leaves the request after a tab switch to the editor', async () => {
