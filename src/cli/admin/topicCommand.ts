@@ -147,16 +147,19 @@ async function alterTopic(service: ClusterService, request: TopicArguments): Pro
     if (reason !== undefined) printError(`note: ${reason}`);
   }
   const warnings: string[] = [];
-  if (changes.some(({ name }) => confirmedConfigs.test(name)))
-    warnings.push('The new configs can make the brokers delete messages.\n');
-  else if (configs?.canDeleteMessages) printError('warning: this change can delete messages');
+  const hasConfirmedConfig = changes.some(({ name }) => confirmedConfigs.test(name));
+  if (configs?.canDeleteMessages) {
+    if (hasConfirmedConfig) warnings.push('The new configs can make the brokers delete messages.\n');
+    else printError('warning: this change can delete messages');
+  }
   if (partitions !== currentCount) {
     changes.push({ name: 'partitions', from: String(currentCount), to: String(partitions) });
     warnings.push('Partitions cannot be removed later, and existing keys may map to other partitions.\n');
   }
   const lines = changes.map(({ name, from, to }) => `${name}: ${from ?? 'none'} -> ${to ?? 'default'}\n`);
   printPreview([...lines, ...warnings].join(''));
-  if (warnings.length > 0 && !(await confirm(`Alter the topic ${topic}?`, request.yes))) return 1;
+  const needsConfirmation = hasConfirmedConfig || partitions !== currentCount;
+  if (needsConfirmation && !(await confirm(`Alter the topic ${topic}?`, request.yes))) return 1;
   requireDone(await executeTopicChange(service, plan));
   if (partitions !== currentCount) printError(`note: ${describeMetadataDelay(englishLocalizer)}`);
   const text = changes.length > 0 ? `Altered the topic ${topic}.` : `${topic} already has these settings.`;

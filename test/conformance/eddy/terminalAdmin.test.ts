@@ -60,6 +60,18 @@ describe('administration on the command line', () => {
     await eventually('the topic to disappear', async () => !(await exists()) || undefined);
   });
 
+  it('confirms every change of the retention, and warns only of one that can delete messages', async () => {
+    const client = openClient(clean);
+    const topic = await createTestTopic(clean, client, 1);
+    const alter = (retentionMs: number) =>
+      run(['topic', 'alter', topic, '--set', `retention.ms=${retentionMs}`]);
+    const [longer, shorter] = await Promise.all([alter(9_000_000_000), alter(60_000)]);
+    for (const { code, stdout } of [longer, shorter]) assert.deepEqual([code, stdout], [2, '']);
+    assert.match(longer.stderr, /-> 9000000000\n.*Add --yes/s);
+    assert.doesNotMatch(longer.stderr, /delete/);
+    assert.match(shorter.stderr, /can make the brokers delete messages.*Add --yes/s);
+  });
+
   it('purges a topic only with --yes, and neither in read-only mode nor if it is compacted', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 2);
