@@ -8,7 +8,7 @@ import {
 } from './registryService.ts';
 import { inheritContext } from './subjectContext.ts';
 
-type VersionFinder = (subject: string, version: number) => Promise<SubjectVersion | undefined>;
+export type VersionFinder = (subject: string, version: number) => Promise<SubjectVersion | undefined>;
 
 const maxReferences = 1_000;
 

@@ -23,14 +23,15 @@ export async function saveClusterAsFile(cluster: DescribedCluster, local: LocalC
   const root = folder.uri.fsPath;
   const toFiles = ({ content, files, notes }: ClusterDescription) =>
     new Map([...files, [clusterFilePath, project.formatClusterFile(content, notes)]]);
-  let description = await withViewProgress(() => project.describeAsClusterFile(cluster));
+  let description = await withViewProgress(() => project.describeAsClusterFile(cluster, vscode.l10n));
   const existing = project.findExistingFiles(root, toFiles(description));
   const choice =
     existing.length === 0 ? 'replace' : await promptForExistingFiles(existing, description.notes);
   if (choice === undefined) return;
   if (choice === 'merge') {
-    const { content } = await project.loadCheckedFile(join(root, clusterFilePath), vscode.l10n);
-    description = mergeDescription(content, description);
+    const file = await project.loadCheckedFile(join(root, clusterFilePath), vscode.l10n);
+    const merged = mergeDescription(file.content, description);
+    description = await withViewProgress(() => project.verifySchemas(merged, vscode.l10n, file));
   }
   project.writeProjectFiles(root, toFiles(description), vscode.l10n);
   await showClusterFile(folder);

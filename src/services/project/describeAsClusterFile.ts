@@ -4,11 +4,15 @@
  */
 
 import { errorMessage } from '../../base/errors.ts';
+import { englishLocalizer, type Localizer } from '../../base/localizer.ts';
+import { addTo } from '../../base/multimap.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
 import type { SchemaSource } from '../../formats/schema/schema.ts';
 import type { ClusterFile, ClusterFileTopic } from './clusterFile.ts';
 import { maxBrokers, maxPartitions } from './clusterFileRule.ts';
+import { readSubjects, type SavedVersion } from './readSubjects.ts';
+import { verifySchemas } from './verifySchemas.ts';
 
 export interface DescribedCluster {
   readonly service: ClusterService;
@@ -31,10 +35,10 @@ const infrastructureTopic = /^(?:__|_schemas$|_confluent)/;
 /** Matches a relative path in which no segment starts with a dot. Reference names come from the registry. */
 const safePath = /^[\w-][\w.-]*(?:\/[\w-][\w.-]*)*$/;
 
-export async function describeAsClusterFile({
-  service,
-  registry,
-}: DescribedCluster): Promise<ClusterDescription> {
+export async function describeAsClusterFile(
+  { service, registry }: DescribedCluster,
+  l10n: Localizer = englishLocalizer,
+): Promise<ClusterDescription> {
   const notes: string[] = [];
   const content = await describeTopics(service, notes);
   if (registry === undefined) return { content, files: new Map(), notes };
@@ -43,10 +47,18 @@ export async function describeAsClusterFile({
   const compatibility = await registry.level().catch((error) => omit('The compatibility level was', error));
   const schemaRegistry =
     compatibility === undefined || compatibility === 'BACKWARD' ? true : { compatibility };
-  const described = await describeSchemas(registry, notes).catch((error) => omit('The schemas were', error));
-  if (described === undefined) return { content: { ...content, schemaRegistry }, files: new Map(), notes };
-  const { schemas, files } = described;
-  return { content: { ...content, schemaRegistry, ...(files.size > 0 && { schemas }) }, files, notes };
+  try {
+    const { schemas, files } = await describeSchemas(registry, notes, l10n);
+    // A login may be allowed to read the schemas, but not their configs.
+    await noteOwnLevels(registry, Object.keys(schemas), compatibility, notes, l10n).catch((error) =>
+      notes.push(l10n.t('Cannot read the compatibility levels of the subjects: {0}', errorMessage(error))),
+    );
+    const described = { ...content, schemaRegistry, schemas };
+    return await verifySchemas({ content: described, files, notes }, l10n);
+  } catch (error) {
+    omit('The schemas were', error);
+    return { content: { ...content, schemaRegistry }, files: new Map(), notes };
+  }
 }
 
 async function describeTopics(service: ClusterService, notes: string[]): Promise<ClusterFile> {
@@ -85,49 +97,82 @@ async function describeTopics(service: ClusterService, notes: string[]): Promise
   return { brokers, topics: Object.fromEntries(entries) };
 }
 
-/**
- * Describes the latest version of each subject. A subject has its own folder, which also holds its
- * references.
- */
-async function describeSchemas(registry: RegistryAdmin, notes: string[]) {
+/** Each version has its own folder, which also holds its references. */
+async function describeSchemas(registry: RegistryAdmin, notes: string[], l10n: Localizer) {
   const subjects = (await registry.subjects()).toSorted();
   if (subjects.length > maxSubjects)
     notes.push(`Only the first ${maxSubjects} of ${subjects.length} subjects were included.`);
-  const paths = new Map<string, string>();
-  const files = new Map<string, string>();
+  const saved = await readSubjects(registry, subjects.slice(0, maxSubjects));
   const usedNames = new Set<string>();
-  for (const subject of subjects.slice(0, maxSubjects)) {
-    const latest = await registry.version(subject, 'latest');
-    if (latest === undefined) continue;
-    const source = await registry.loadSource(latest);
-    const references = source.references.map(({ name, text }) => ({
-      path: toReferencePath(source, name),
-      text,
-    }));
-    if (references.some(({ path }) => path === undefined)) {
-      notes.push(`Subject ${subject} was omitted, because the name of a reference is not a plain file name.`);
-      continue;
+  // The folders are named in alphabetical order, so that a new reference does not rename them.
+  const names = new Map(
+    [...saved.keys()].sort().map((subject) => [subject, reserveFileName(subject, usedNames)]),
+  );
+  const paths = new Map<string, string[]>();
+  const files = new Map<string, string>();
+  for (const [subject, versions] of saved) {
+    const name = names.get(subject) ?? '';
+    for (const version of versions) {
+      const isLatest = version === versions.at(-1);
+      const problem = findLayoutProblem(version, l10n);
+      if (problem === undefined) {
+        const folder = isLatest ? name : `${name}.v${version.version}`;
+        addTo(paths, subject, addFiles(files, `.eddy/schemas/${folder}`, name, version.source));
+      } else if (isLatest) {
+        notes.push(l10n.t('Subject {0} was omitted. {1}', subject, problem));
+        // `verifySchemas` then omits the subjects that would give it an older schema.
+        paths.set(subject, []);
+      }
     }
-    const name = reserveFileName(subject, usedNames);
-    const folder = `.eddy/schemas/${name}`;
-    // The main file must not overwrite a reference.
-    const fileName = reserveFileName(
-      name,
-      new Set(references.map(({ path = '' }) => path.toLowerCase())),
-      extensions[source.kind],
-    );
-    paths.set(subject, `${folder}/${fileName}`);
-    for (const { path, text } of [{ path: fileName, text: source.text }, ...references])
-      files.set(`${folder}/${path}`, text);
   }
   return { schemas: Object.fromEntries(paths), files };
 }
 
-/** Returns the path at which `readSchemaFile` finds a reference, or undefined if there is no safe one. */
-function toReferencePath({ kind }: SchemaSource, name: string): string | undefined {
+/** Returns the reason why one folder cannot hold the references of a version. */
+function findLayoutProblem({ source, references }: SavedVersion, l10n: Localizer): string | undefined {
+  const names = new Set<string>();
+  for (const { name } of references) {
+    if (!isSafeReferenceName(source, name))
+      return l10n.t('The name of its reference {0} is not a plain file name.', name);
+    if (names.has(name)) return l10n.t('It refers to several versions of {0}.', name);
+    names.add(name);
+  }
+  return undefined;
+}
+
+/** Adds a schema and its references, where `readSchemaFile` finds them. Returns the path of the schema. */
+function addFiles(files: Map<string, string>, folder: string, name: string, source: SchemaSource): string {
+  // The main file must not overwrite a reference.
+  const usedNames = new Set<string>();
+  for (const reference of source.references) {
+    const path = source.kind === 'AVRO' ? `${reference.name}.avsc` : reference.name;
+    usedNames.add(path.toLowerCase());
+    files.set(`${folder}/${path}`, reference.text);
+  }
+  const mainPath = `${folder}/${reserveFileName(name, usedNames, extensions[source.kind])}`;
+  files.set(mainPath, source.text);
+  return mainPath;
+}
+
+async function noteOwnLevels(
+  registry: RegistryAdmin,
+  subjects: readonly string[],
+  defaultLevel: string | undefined,
+  notes: string[],
+  l10n: Localizer,
+): Promise<void> {
+  for (const subject of subjects) {
+    const level = await registry.level(subject);
+    if (level === undefined || level === (defaultLevel ?? 'BACKWARD')) continue;
+    notes.push(
+      l10n.t('Subject {0} has its own compatibility level {1}, which this file cannot hold.', subject, level),
+    );
+  }
+}
+
+function isSafeReferenceName({ kind }: SchemaSource, name: string): boolean {
   // A JSON reference is relative to the file that contains it, so all files must be in one folder.
-  if (!safePath.test(name) || (kind !== 'PROTOBUF' && name.includes('/'))) return undefined;
-  return kind === 'AVRO' ? `${name}.avsc` : name;
+  return safePath.test(name) && (kind === 'PROTOBUF' || !name.includes('/'));
 }
 
 /** Returns an unused name. Names are compared in lowercase, because many file systems ignore case. */
