@@ -153,6 +153,11 @@ export class ClassIndex {
   }
 }
 
+/** Returns true for a type of the JDK or a framework, which has no ancestor in the workspace. */
+export function isLibraryType({ name, scope }: JvmType): boolean {
+  return libraryPattern.test(scope.file.imports.get(name) ?? name);
+}
+
 function findNested(outer: JvmClass, names: readonly string[]): JvmClass | undefined {
   let found: JvmClass | undefined = outer;
   for (const name of names) found = found?.classes.find((inner) => inner.name === name);

@@ -2,6 +2,7 @@
 import type { SyntaxNode } from '../../../code/syntax/syntaxNode.ts';
 import { UnknownGuards } from '../../unknownGuards.ts';
 import { findScalarType, listPattern } from '../builtinTypes.ts';
+import { compareClasses } from '../compareClasses.ts';
 import { evaluateText } from '../evaluateText.ts';
 import type { JvmCall } from '../expressions.ts';
 import type { JvmMethod } from '../jvmClass.ts';
@@ -182,7 +183,7 @@ export class UseRecorder {
     const isText = part.path.length > 0 && part.type?.name === 'String';
     // Other calls with a class, such as a query by ID, do not parse their argument.
     if (name === 'send' || (isText && !textParserPattern.test(name))) return undefined;
-    if (name === 'cast') return this.#record({ ...part, type: options[0]?.type }, frame);
+    if (name === 'cast') return this.#narrow(part, options[0]?.type, frame);
     const isWhole = part.path.length === 0;
     if (isWhole && !isUntypedPart(part)) return undefined;
     const converted = options.map(({ type: written, tests }) => {
@@ -207,8 +208,19 @@ export class UseRecorder {
     if (isUntyped(type) && !isUntypedPart(value)) return value;
     // A parameter of the type `Object` receives the whole record.
     if (unwrapMessage(type, this.#config.index).value !== type) return { kind: 'record', value };
-    this.uses.push({ ...value, type, tests: frame.tests ?? [], isTested });
-    return { ...value, type };
+    return this.#narrow(value, type, frame, isTested);
+  }
+
+  /** A helper of several listeners also tests for the classes of the others, which cannot occur here. */
+  #narrow(part: MessagePart, type: JvmType | undefined, frame: TraceFrame, isTested = false): TraceResult {
+    // A parser can return several classes, of which the trace has only one.
+    if (part.parser === undefined && type !== undefined) {
+      const relation = compareClasses(part.type, type, this.#config.index);
+      if (relation === 'unrelated') return undefined;
+      if (relation === 'supertype') return part;
+    }
+    this.uses.push({ ...part, type, tests: frame.tests ?? [], isTested });
+    return { ...part, type };
   }
 
   #record(part: MessagePart, { tests = [] }: TraceFrame, isJsonText = false): MessagePart {

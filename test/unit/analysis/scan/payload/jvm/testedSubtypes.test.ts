@@ -6,7 +6,7 @@ import { createTypeSample } from '../../../../../../src/formats/messages/shape/c
 import type { TopicPayloads } from '../../../../../../src/formats/messages/shape/declaredPayload.ts';
 import { installedGrammars } from '../../../workspace/analysis/installedGrammars.ts';
 import { TestFolder } from '../../../workspace/testFolder.ts';
-import { java, kotlin, listener, resources, springJson } from './jvmProject.ts';
+import { java, kotlin, listener, resources, scanShapes, springJson } from './jvmProject.ts';
 
 type Files = Record<string, string>;
 
@@ -45,6 +45,23 @@ const testsSentOnTwoTopics = java(
     '{"orders", "parcels"}',
   ),
 );
+
+/** The helper of several listeners. It tests for `Placed`, which has more fields than `Sent`. */
+const sharedHelper = java(`class Fees { static void charge(Object event) {
+  if (event instanceof Placed p) book(p.item()); else if (event instanceof Sent s) track(s.carrier()); } }`);
+const withHelper = (parameter: string, body: string, ...declarations: string[]): Files => ({
+  ...sharedHelper,
+  ...java(listener(parameter, body), ...declarations),
+});
+const withKotlinHelper = (parameter: string, helperBody: string, declarations = ''): Files =>
+  kotlin(
+    'Orders',
+    `${declarations}\nclass Orders {\n@KafkaListener(topics = ["orders"])\nfun on(event: ${parameter}) {\ncharge(event)\n}
+    fun charge(event: Any) {\n${helperBody}\n}\n}`,
+  );
+const chargesEvent = 'Fees.charge(event);';
+const kotlinWhen = 'when (event) {\nis Placed -> book(event.item)\nis Sent -> track(event.carrier)\n}';
+const envelope = 'record Envelope<T>(String id, T payload) {}';
 
 const suggestions: Record<string, readonly [files: Files, expected: string]> = {
   instanceof: [testsSent, 'Sent'],
@@ -150,6 +167,127 @@ const suggestions: Record<string, readonly [files: Files, expected: string]> = {
     { ...testsSentOnTwoTopics, ...publisher('Paid') },
     'Paid',
   ],
+
+  'a shared helper that tests for another class': [withHelper('Sent event', chargesEvent), 'Sent'],
+  'a shared helper that tests only for other classes': [withHelper('Paid event', chargesEvent), 'Paid'],
+  'a shared helper and a ConsumerRecord': [
+    withHelper('ConsumerRecord<String, Sent> record', 'Fees.charge(record.value());'),
+    'Sent',
+  ],
+  'a shared helper and a Message': [
+    withHelper('Message<Sent> message', 'Fees.charge(message.getPayload());'),
+    'Sent',
+  ],
+  'a shared helper and a batch': [
+    withHelper('List<ConsumerRecord<String, Sent>> all', 'for (var r : all) Fees.charge(r.value());'),
+    'Sent',
+  ],
+  'a shared helper and classes with a superclass': [
+    withHelper(
+      'Sent event',
+      chargesEvent,
+      'abstract class Base implements Traced { public String id; }',
+      'class Sent extends Base { public String carrier; }',
+      'class Placed extends Base { public String item; public int count; }',
+    ),
+    'Sent',
+  ],
+  'a shared helper and another interface': [
+    withHelper(
+      'Parcel event',
+      chargesEvent,
+      'interface Parcel {}',
+      'record Lost(String story, int cents) implements Parcel {}',
+      'record Sent(String carrier) implements Parcel {}',
+      'record Placed(String item, int count, int cents) implements Event, java.io.Serializable {}',
+    ),
+    'Sent',
+  ],
+  'a switch over other classes': [
+    java(
+      listener('Sent event', 'Fees.charge(event);'),
+      'class Fees { static void charge(Event e) { switch (e) { case Placed p -> book(p); default -> store(e); } } }',
+    ),
+    'Sent',
+  ],
+  'a cast to another class': [
+    java(listener('Sent event', 'Object e = event; if (isNew()) book(Placed.class.cast(e), (Paid) e);')),
+    'Sent',
+  ],
+  'a test for the interface of the parameter': [
+    java(
+      listener('Sent event', 'Object o = event; if (o instanceof Event e && e instanceof Placed p) book(p);'),
+    ),
+    'Sent',
+  ],
+  'a test for an interface of other classes': [
+    java(
+      listener('Sent event', 'Object o = event; if (o instanceof Urgent u) call(u);'),
+      'interface Urgent {}',
+      'record Alarm(String text, int level) implements Urgent {}',
+    ),
+    'Sent',
+  ],
+  'a shared helper with when': [withKotlinHelper('Sent', kotlinWhen), 'Sent'],
+  'a shared helper with as?': [withKotlinHelper('Sent', 'book(event as? Placed ?: return)'), 'Sent'],
+  'a shared helper and a sealed class': [
+    withKotlinHelper(
+      'Parcel.Lost',
+      'if (event is Parcel.Found) book(event)',
+      `sealed class Parcel {
+        data class Lost(val id: String) : Parcel()
+        data class Found(val id: String, val place: String) : Parcel()
+      }`,
+    ),
+    'Parcel.Lost',
+  ],
+
+  'a shared helper and the interface': [withHelper('Event event', chargesEvent), 'Placed'],
+  'a shared helper and Object': [withHelper(anyRecord, 'Fees.charge(record.value());'), 'Placed'],
+  'a shared helper and a type alias': [
+    withKotlinHelper('Incoming', 'if (event is Sent) track(event)', 'typealias Incoming = Event'),
+    'Sent',
+  ],
+  'a shared helper and an envelope': [
+    withHelper('Envelope<Event> event', 'Fees.charge(event.payload());', envelope),
+    'Envelope<Event>',
+  ],
+  'a subclass of a concrete class': [
+    java(
+      listener('Parcel event', 'if (event instanceof Urgent u) call(u);'),
+      'interface Urgent {}',
+      'class Parcel { public String id; }',
+      'class Express extends Parcel implements Urgent { public int hours; }',
+    ),
+    'Express',
+  ],
+  'a parsed String': [
+    withHelper('String text', 'Fees.charge(mapper.readValue(text, Event.class));'),
+    'Placed',
+  ],
+  'parsed bytes': [withHelper('byte[] data', 'Fees.charge(mapper.readValue(data, Sent.class));'), 'Placed'],
+  'a converted JsonNode': [
+    withHelper('JsonNode tree', 'Fees.charge(mapper.treeToValue(tree, Event.class));'),
+    'Placed',
+  ],
+  'a parameter whose class is in a library': [withHelper('DomainEvent event', chargesEvent), 'Placed'],
+  'a class whose superclass is in a library': [
+    withHelper(
+      'Parcel event',
+      chargesEvent,
+      'class Parcel { public String id; }',
+      'class Placed extends TracedParcel { public String item; public int count; }',
+    ),
+    'Placed',
+  ],
+  'a class whose interface is in a library': [
+    withHelper(
+      'Event event',
+      chargesEvent,
+      'record Placed(String item, int count, int cents) implements TracedEvent {}',
+    ),
+    'Placed',
+  ],
 };
 
 describe('a listener that tests for a subtype', () => {
@@ -168,6 +306,28 @@ describe('a listener that tests for a subtype', () => {
     it(`suggests ${expected} for ${title}`, async () => {
       const { type } = createTypeSample('orders', await scanOrders(files), undefined, { now: 0 });
       assert.equal(type?.name, expected);
+    });
+
+  for (const [title, files] of Object.entries({
+    'the payload of an envelope': withHelper(
+      'Envelope<Sent> event',
+      'Fees.charge(event.payload());',
+      envelope,
+    ),
+    'a payload that is an interface': withHelper(
+      'Envelope<Parcel> event',
+      'Fees.charge(event.payload());',
+      envelope,
+      '@JsonTypeInfo(use = JsonTypeInfo.Id.CLASS) interface Parcel {}',
+      'record Lost(String story) implements Parcel {}',
+      'record Sent(String carrier) implements Parcel {}',
+    ),
+    'the elements of a list': withHelper('List<Sent> events', 'for (Sent e : events) Fees.charge(e);'),
+  }))
+    it(`keeps the declared class of ${title}`, async () => {
+      const shapes = await scanShapes({ ...project, ...files });
+      assert.match(shapes.join(), /carrier/);
+      assert.doesNotMatch(shapes.join(), /item/);
     });
 
   it('keeps every subtype in the menu', async () => {
