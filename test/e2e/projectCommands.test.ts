@@ -211,6 +211,9 @@ describe('the commands of findings and of the cluster file', function () {
     assert.equal(editor.readFile(clusterFilePath), rules);
     await closeDialog(page, 'Replace');
     await page.locator('.quick-input-title', { hasText: 'Add the topics that your code uses?' }).waitFor();
+    await page
+      .locator('.quick-input-list .monaco-list-row', { hasText: /orderCreated.*Partitions: 1/ })
+      .waitFor();
     await page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).click();
     await waitForMatch(
       () => editor.readFile(clusterFilePath),

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { describeScanGap } from '../../analysis/workspace/model/scanGap.ts';
 import { longScanTimeoutMs, type WorkspaceIndex } from '../../analysis/workspace/workspaceIndex.ts';
 import { UsageError } from '../../base/errors.ts';
+import { addTo } from '../../base/multimap.ts';
 import { parseOptions } from '../../base/parseOptions.ts';
 import { quoteArgument } from '../../base/quoteArgument.ts';
 import { configRules } from '../../cluster/server/configRules.ts';
@@ -13,7 +14,12 @@ import { readCommandFiles } from '../../services/project/compose/composeCommand.
 import { overridePath } from '../../services/project/compose/composeOverride.ts';
 import { describeImport, type ImportReport } from '../../services/project/compose/describeImport.ts';
 import { describeUnreadValues } from '../../services/project/compose/describeUnreadValues.ts';
-import { addTopics, type CodeTopics, findCodeTopics } from '../../services/project/compose/findCodeTopics.ts';
+import {
+  addTopics,
+  type CodeTopics,
+  findCodeTopics,
+  getDefaultPartitions,
+} from '../../services/project/compose/findCodeTopics.ts';
 import { describeComposeSearch, findComposeFiles } from '../../services/project/compose/findComposeFiles.ts';
 import { type ComposeImport, importCompose } from '../../services/project/compose/importCompose.ts';
 import {
@@ -96,6 +102,7 @@ export async function initFolder(
   const { topics, hints, warnings } = await offerTopics(root, imported, hasAddTopics, dependencies);
   const result = addTopics(imported, topics);
   writeProjectFiles(root, formatProjectFiles(result));
+  if (imported.unservedWarning !== undefined) dependencies.note?.(imported.unservedWarning);
   const report = describeImport(root, result);
   const shellWarnings =
     values.from === undefined && dependencies.environment?.COMPOSE_FILE ? [shellFileWarning] : [];
@@ -185,6 +192,8 @@ async function offerTopics(
   const unreadValues = describeUnreadValues(root, references, topics);
   if (unreadValues !== undefined && (hasAddTopics || terminal !== undefined)) note?.(unreadValues);
   if (hasAddTopics && scriptWarning !== undefined) note?.(scriptWarning);
+  const partitions = describePartitions(topics, getDefaultPartitions(content));
+  if (hasAddTopics || terminal === undefined) note?.(partitions);
   if (hasAddTopics) return { ...none, topics, hints: [`Added topics from your code: ${names}.`, ...notes] };
   const isComplete = scriptWarning === undefined;
   const fact = isComplete
@@ -192,10 +201,21 @@ async function offerTopics(
     : `${scriptWarning}\nYour code uses topics that Eddy did not import: ${names}.`;
   if (terminal === undefined)
     return { ...none, hints: formatSection(`${fact} To add them:`, ['eddy init --add-topics']) };
-  terminal.output.write(escapeControls(`${fact}\n`));
+  terminal.output.write(escapeControls(formatLines([fact, partitions])));
   const reply = await prompt(`Add them to the cluster file? ${isComplete ? '[Y/n]' : '[y/N]'}`, terminal);
   const isAccepted = reply === '' ? isComplete : /^(?:y|yes)$/i.test(reply ?? '');
   return isAccepted ? { ...none, topics, hints: notes } : none;
+}
+
+function describePartitions(topics: CodeTopics, defaultPartitions: number): string {
+  const namesByCount = new Map<number, string[]>();
+  for (const [name, { partitions = defaultPartitions }] of topics) addTo(namesByCount, partitions, name);
+  if (namesByCount.size === 1) {
+    const [count] = namesByCount.keys();
+    return `Topics added from your code get ${count} ${count === 1 ? 'partition' : 'partitions'} each.`;
+  }
+  const groups = [...namesByCount].map(([count, names]) => `${count} for ${shorten(names).join(', ')}`);
+  return `Topics added from your code get these partition counts: ${groups.join('; ')}.`;
 }
 
 /** Writes the override for the existing cluster file, and returns the output. */

@@ -54,7 +54,7 @@ export async function importFromCompose(
   project.writeProjectFiles(root, project.formatProjectFiles(result, vscode.l10n), vscode.l10n);
   await showClusterFile(source.folder);
   const report = project.describeImport(root, result, vscode.l10n);
-  void notifyImported(report);
+  void notifyImported({ ...report, warnings: report.warnings.concat(imported.unservedWarning ?? []) });
   warnOfRegistryLoss(local, source.folder, result.content);
   await startCluster(source.folder);
 }

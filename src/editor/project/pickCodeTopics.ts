@@ -4,6 +4,7 @@ import { describeScanGap } from '../../analysis/workspace/model/scanGap.ts';
 import { errorMessage } from '../../base/errors.ts';
 import type { CodeTopics } from '../../services/project/compose/findCodeTopics.ts';
 import type { ComposeImport } from '../../services/project/compose/importCompose.ts';
+import { listExplicitSettings, readClusterSettings } from '../clusters/settings.ts';
 import { withProgress } from '../common/progress.ts';
 import { pickMany } from '../common/quickInputs.ts';
 import { showNotice } from '../common/showNotice.ts';
@@ -22,7 +23,7 @@ export async function pickCodeTopics(
     references: references.filter(isInFolder),
     declaredTopics: declaredTopics.filter(isInFolder),
   };
-  const { findCodeTopics, describeUnreadValues, configChecks } = await import(
+  const { findCodeTopics, getDefaultPartitions, describeUnreadValues, configChecks } = await import(
     '../../services/threads/projectBundle.ts'
   );
   const { topics, notes } = findCodeTopics(code, content, configChecks.topic, vscode.l10n);
@@ -33,10 +34,13 @@ export async function pickCodeTopics(
   if (sentences.length > 0) void showNotice('info', sentences.join(' '));
   if (topics.size === 0) return topics;
   if (scriptWarning !== undefined) void showNotice('warning', scriptWarning);
+  const defaultPartitions = listExplicitSettings().has('defaultPartitions')
+    ? readClusterSettings().defaultPartitions
+    : getDefaultPartitions(content);
   const items = [...topics].map(([label, topic]) => ({
     label,
     value: [label, topic] as const,
-    description: topic.partitions === undefined ? '' : vscode.l10n.t('Partitions: {0}', topic.partitions),
+    description: vscode.l10n.t('Partitions: {0}', topic.partitions ?? defaultPartitions),
     isSelected: scriptWarning === undefined,
   }));
   const selected = await pickMany(items, {

@@ -11,6 +11,7 @@ import { findCollidingName } from '../../../formats/naming/validity.ts';
 import type { ConfigChecks } from '../checkFileConfigs.ts';
 import type { ClusterFile, ClusterFileTopic } from '../clusterFile.ts';
 import { maxPartitions } from '../clusterFileRule.ts';
+import { defaultPartitionCount } from '../mergeServerOptions.ts';
 import type { ComposeImport } from './importCompose.ts';
 
 export type CodeTopics = ReadonlyMap<string, ClusterFileTopic>;
@@ -71,6 +72,11 @@ function validateTopic(
   return Object.entries(configs)
     .map(([name, value]) => checkConfig(name, String(value), l10n))
     .find(Boolean);
+}
+
+/** Returns the partition count of a topic that declares none. */
+export function getDefaultPartitions({ configs }: ClusterFile): number {
+  return Number(configs?.['num.partitions'] ?? defaultPartitionCount);
 }
 
 export function addTopics(imported: ComposeImport, topics: CodeTopics): ComposeImport {

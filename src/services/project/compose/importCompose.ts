@@ -10,6 +10,7 @@ import { type ConfigRules, convertBrokerConfigs, convertTopics } from './cluster
 import { formatComposeCommand } from './composeCommand.ts';
 import { formatOverride } from './composeOverride.ts';
 import { describeUnreadScripts } from './describeUnreadScripts.ts';
+import { describeUnservedAddresses } from './describeUnservedAddresses.ts';
 import { isHarmless } from './harmless.ts';
 import { loadServices } from './loadServices.ts';
 import { needsContainers } from './needsContainers.ts';
@@ -30,6 +31,8 @@ export interface ComposeImport {
   readonly harmlessNotes: readonly string[];
   /** The warning for an offer of further topics, if a script creates topics that `content` may lack. */
   readonly scriptWarning: string | undefined;
+  /** The warning for the advertised loopback addresses on which `content` has no listener. */
+  readonly unservedWarning: string | undefined;
   /** False if the project has only Kafka, ZooKeeper, the registry, set-up jobs and a Kafka UI. */
   readonly needsContainers: boolean;
   /** The text of `.eddy/compose.override.yaml`. */
@@ -112,6 +115,7 @@ async function convertProject(
     notImported: translate([...notes].filter((note) => !isHarmless(note))),
     harmlessNotes: translate([...notes].filter(isHarmless)),
     scriptWarning: describeUnreadScripts(ownServices, root, l10n),
+    unservedWarning: describeUnservedAddresses(brokers, content, l10n),
     needsContainers: needsContainers(services.filter(({ name }) => !forwarders.has(name))),
     override: formatOverrideFor(content),
     formatOverrideFor,

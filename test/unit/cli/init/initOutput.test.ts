@@ -102,6 +102,15 @@ describe('the prompts and output of eddy init', () => {
     assert.match(await initFolder(root, ['--force']), /^Imported \.devcontainer\/compose\.yaml \(/);
   });
 
+  it('names an unserved address on standard error', async () => {
+    const compose = `${oneBroker}    environment: { KAFKA_ADVERTISED_LISTENERS: "A://kafka:9092,B://localhost:29092" }`;
+    const notes: string[] = [];
+    const note = (text: string) => notes.push(text);
+    const output = await initFolder(createProject({ 'compose.yaml': compose }), [], { note });
+    assert.match(notes.join(), /localhost:29092/);
+    assert.doesNotMatch(output, /29092/);
+  });
+
   describe('with topics in the code', () => {
     function createProjectWithCode() {
       const root = createProject({ 'compose.yaml': withApp, 'App.java': 'new NewTopic("orders", 6, 1);' });
@@ -134,6 +143,26 @@ describe('the prompts and output of eddy init', () => {
       );
       assert.equal(readTopics(root), undefined);
       await initFolder(root, ['--add-topics'], { code });
+      assert.deepEqual(readTopics(root), expected);
+    });
+
+    for (const args of [[], ['--add-topics']])
+      it(`states the partitions on standard error for ${['init', ...args].join(' ')}`, async () => {
+        const { root, code } = createProjectWithCode();
+        const notes: string[] = [];
+        const output = await initFolder(root, args, { code, note: (text) => notes.push(text) });
+        assert.deepEqual(notes, [
+          'Topics added from your code get these partition counts: 6 for orders; 1 for pay.ments.',
+        ]);
+        assert.doesNotMatch(output, /partition/);
+      });
+
+    it("states the Compose file's default partition count before the prompt", async () => {
+      const { root, code } = createProjectWithCode();
+      writeFileSync(join(root, 'compose.yaml'), `${oneBroker}    environment: { KAFKA_NUM_PARTITIONS: 6 }`);
+      const terminal = reply('\n');
+      await initFolder(root, [], { code, terminal });
+      assert.match(String(terminal.output.read()), / get 6 partitions each\.\nAdd them/);
       assert.deepEqual(readTopics(root), expected);
     });
 

@@ -67,6 +67,47 @@ describe('the addresses that an import serves', () => {
     assert.equal(warnings, '');
   });
 
+  it('names an advertised localhost address that it does not serve, and keeps the default port', async () => {
+    const { content, unservedWarning, warnings } = await importServices({
+      kafka: broker('IN://kafka:9092,OUT://localhost:29092'),
+    });
+    assert.match(unservedWarning ?? '', /localhost:29092\. .*add \{ "port": 29092 \} to "listeners"/);
+    assert.deepEqual([content.port, content.listeners, warnings], [undefined, undefined, '']);
+  });
+
+  it('names an advertised address whose port is published under another number', async () => {
+    const { unservedWarning } = await importServices({ kafka: { ...kafka, ports: ['9094:9092'] } });
+    assert.match(unservedWarning ?? '', /localhost:9092\./);
+  });
+
+  it('suggests one port per broker, and no port that the cluster opens for containers', async () => {
+    const { unservedWarning } = await importServices({
+      a: broker('IN://a:9092,OUT://127.0.0.1:29092'),
+      b: broker('IN://b:9092,OUT://127.0.0.1:39092'),
+    });
+    assert.match(unservedWarning ?? '', /127\.0\.0\.1:29092, 127\.0\.0\.1:39092\. .*\[29092, 39092\]/);
+    const taken = await importServices({ kafka: broker('IN://kafka:9092,OUT://localhost:19092') });
+    assert.match(taken.unservedWarning ?? '', /localhost:19092\. .*publish/);
+    assert.doesNotMatch(taken.unservedWarning ?? '', /"listeners"/);
+  });
+
+  for (const [title, services] of Object.entries({
+    'a published port': { kafka },
+    'the default port': { kafka: broker(twoListeners) },
+    "the host's network": { kafka: broker('OUT://localhost:9094', { network_mode: 'host' }) },
+    'a proxy': {
+      kafka: broker('IN://kafka:9092,SLOW://localhost:8666'),
+      toxiproxy: { image: 'toxiproxy', ports: ['8666:8666'] },
+    },
+    'a shared network namespace': {
+      kafka: broker('IN://kafka:9092,OUT://localhost:29092'),
+      app: app('localhost:29092', { network_mode: 'service:kafka' }),
+    },
+  }))
+    it(`does not name a localhost address that is served through ${title}`, async () => {
+      assert.equal((await importServices(services)).unservedWarning, undefined);
+    });
+
   it("forwards nothing in the host's network", async () => {
     const { content, override, warnings } = await importServices({
       kafka: broker('PLAINTEXT://localhost:9094', { network_mode: 'host' }),
