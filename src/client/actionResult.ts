@@ -5,7 +5,7 @@ import type { TopicPartition } from '../base/topicPartition.ts';
 import { formatPartition } from '../cluster/diagnosis/clusterState.ts';
 import { errorCodes } from '../formats/protocol/errors.ts';
 import type { PartitionResults } from './adminService.ts';
-import { brokerError, KafkaError, localError } from './errors.ts';
+import { appendErrorName, brokerError, KafkaError, localError } from './errors.ts';
 
 /** Only `done` has a summary, so a caller must check the status before it can report a success. */
 export type ActionResult =
@@ -76,7 +76,7 @@ export function describeActionResult(
   const namesByReason = new Map<string, string[]>();
   for (const { name, error } of result.failures) {
     const message = error instanceof LeaderlessError ? error.text(l10n) : error.message;
-    const reason = `${message} (${error.name})`;
+    const reason = appendErrorName(message, error.name);
     const names = namesByReason.get(reason) ?? [];
     names.push(name);
     namesByReason.set(reason, names);

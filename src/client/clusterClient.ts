@@ -28,7 +28,7 @@ import { GroupReader } from './consume/groupReader.ts';
 import { listOffsets } from './consume/offsets.ts';
 import { TopicReader } from './consume/topicReader.ts';
 import { type EddyControl, EddyControlClient } from './eddyControl.ts';
-import { type KafkaError, localError, toKafkaError } from './errors.ts';
+import { localError, toKafkaError } from './errors.ts';
 import { type CoordinatorAddress, coordinatorErrors } from './groups/coordinator.ts';
 import { withCoordinator } from './groups/groupAdmin.ts';
 import { parseGroupKind } from './groups/groupKinds.ts';
@@ -58,6 +58,8 @@ interface ClusterClientOptions extends OpenClusterOptions {
   readonly profile: ClusterProfile;
   /** The client ID that brokers log. Defaults to `eddy`. */
   readonly clientId?: string;
+  /** The error message for a request after `close`. */
+  readonly closedReason?: string | undefined;
 }
 
 export class ClusterClient implements ClusterService {
@@ -65,7 +67,7 @@ export class ClusterClient implements ClusterService {
   readonly admin: AdminService = createAdminService(() => this.#open());
   readonly polling: PollingService = createPollingService(() => this.#open());
   readonly #clientId: string;
-  readonly #options: OpenClusterOptions;
+  readonly #options: ClusterClientOptions;
   readonly #consumptions = new Set<Consumption>();
   readonly #ownTopics = new Set<string>();
   readonly #sentRanges = new SentRanges();
@@ -202,9 +204,14 @@ export class ClusterClient implements ClusterService {
   }
 
   async eddy(): Promise<EddyControl | undefined> {
-    if (this.#closed) throw closedError();
+    this.requireOpen();
     this.#control ??= new EddyControlClient(this.profile);
     return (await this.#control.isSupported()) ? this.#control : undefined;
+  }
+
+  /** @throws {KafkaError} `CLOSED` */
+  requireOpen(): void {
+    if (this.#closed) throw localError('CLOSED', this.#options.closedReason ?? 'The connection was closed.');
   }
 
   async close(): Promise<void> {
@@ -224,17 +231,15 @@ export class ClusterClient implements ClusterService {
       this.#consumptions.delete(consumption);
       await close();
     };
-    if (this.#closed) {
-      void consumption.close();
-      throw closedError();
-    }
+    if (this.#closed) void consumption.close();
+    this.requireOpen();
     this.#consumptions.add(consumption);
     return consumption;
   }
 
   /** @throws {KafkaError} `CLOSED` */
   #createPool(): ConnectionPool {
-    if (this.#closed) throw closedError();
+    this.requireOpen();
     return new ConnectionPool(this.profile, { clientId: this.#clientId });
   }
 
@@ -247,14 +252,10 @@ export class ClusterClient implements ClusterService {
 
   /** @throws {KafkaError} `CLOSED` */
   #open(): OpenCluster {
-    if (this.#closed) throw closedError();
+    this.requireOpen();
     this.#opened ??= new OpenCluster(this.profile, this.#clientId, this.#options);
     return this.#opened;
   }
-}
-
-function closedError(): KafkaError {
-  return localError('CLOSED', 'The connection was closed.');
 }
 
 /** Adds offsets and lag. Only the partitions that the groups use are queried. */

@@ -103,6 +103,11 @@ export function isLoginFailure({ name }: Pick<KafkaErrorFields, 'name'>): boolea
   return name === 'AUTHENTICATION' || name.includes('SASL');
 }
 
+/** Appends the name by which users can look up the error. The message of `CLOSED` is the whole reason. */
+export function appendErrorName(message: string, name: string): string {
+  return name === 'CLOSED' ? message : `${message} (${name})`;
+}
+
 /** Converts any thrown value to a `KafkaError`. */
 export function toKafkaError(error: unknown): KafkaError {
   if (error instanceof KafkaError) {

@@ -47,9 +47,13 @@ export class RegistryClient implements RegistryAdmin {
   readonly #profile: RegistryProfile;
   readonly #nativeProfile: RegistryProfile;
   readonly #readOnlyReason: string | undefined;
+  readonly #requireOpen: (() => void) | undefined;
 
-  /** @param readOnlyReason if set, every change is rejected with this message */
-  constructor(profile: RegistryProfile, readOnlyReason?: string) {
+  /**
+   * @param readOnlyReason if set, every change is rejected with this message
+   * @param requireOpen called before every change. It throws if the cluster's connection has ended.
+   */
+  constructor(profile: RegistryProfile, readOnlyReason?: string, requireOpen?: () => void) {
     this.url = profile.url;
     this.idBytes = profile.idBytes ?? 4;
     const isApicurio = apicurioPath.test(profile.url);
@@ -59,6 +63,7 @@ export class RegistryClient implements RegistryAdmin {
     this.#profile = profile;
     this.#nativeProfile = { ...profile, url: profile.url.replace(apicurioPath, '/apis/registry/v2') };
     this.#readOnlyReason = readOnlyReason;
+    this.#requireOpen = requireOpen;
   }
 
   async subjects(withDeleted = false): Promise<readonly string[]> {
@@ -307,6 +312,7 @@ export class RegistryClient implements RegistryAdmin {
 
   async #change(method: Method, path: string, body?: object): Promise<RegistryResponse> {
     if (this.#readOnlyReason !== undefined) throw new RegistryError('readOnly', this.#readOnlyReason);
+    this.#requireOpen?.();
     const response = await this.#send(method, path, body);
     return this.#read(response, () => response);
   }

@@ -9,6 +9,7 @@ import type { PracticePool } from '../../views/dashboard/groups/practicePool.ts'
 import { activityLabels } from '../../views/sidebar/activityLabels.ts';
 import { joinLabels } from '../../views/sidebar/labels.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
+import { checkSameCluster } from '../commands/checkSameCluster.ts';
 import { runCommand } from '../commands/runCommand.ts';
 
 type PracticeActivity = Extract<Activity, { readonly kind: 'practice' }>;
@@ -33,9 +34,11 @@ export async function notifyStoppedActivities(
     ...(stoppedActivities.some(({ kind }) => kind === 'schedule') ? [openPublish] : []),
   ];
   const text = t('Stopped when the window was closed or reloaded: {0}', texts.join(', '));
+  const clusterId = clusters.choices.selected;
   const selected = await vscode.window.showInformationMessage(text, ...actions);
   if (selected === openPublish) await runCommand('eddy.panel.open', { view: 'publish' });
-  if (selected === startAgain && practiceActivity !== undefined)
+  if (selected !== startAgain || practiceActivity === undefined) return;
+  if (checkSameCluster(clusterId, clusters.choices.selected))
     await restartPracticeConsumers(practiceActivity, clusters, practicePool);
 }
 

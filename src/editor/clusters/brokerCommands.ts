@@ -5,6 +5,7 @@ import { errorMessage } from '../../base/errors.ts';
 import type { NodeRequest } from '../../cluster/server/control.ts';
 import { defaultSlowDelayMs, validateDelayInput } from '../../services/clusters/embedded/delay.ts';
 import { promptForFault } from '../../views/dashboard/cluster/faultWizard.ts';
+import { checkSameConnection } from '../commands/checkSameCluster.ts';
 import type { Handlers } from '../commands/register.ts';
 import type { Row } from '../commands/targets.ts';
 import { input, pick, toInputError } from '../common/quickInputs.ts';
@@ -14,21 +15,26 @@ import type { WindowClusters } from './windowClusters.ts';
 
 type BrokerChoice = 'running' | 'down';
 
+/** Returns undefined if the user cancels. */
+type CreateRequest = (nodeId: number) => NodeRequest | Promise<NodeRequest | undefined>;
+
 export function brokerCommands(clusters: WindowClusters) {
-  const withBroker = (offered: BrokerChoice, run: (nodeId: number) => Promise<void>) => async (row: Row) => {
+  const withBroker = (offered: BrokerChoice, createRequest: CreateRequest) => async (row: Row) => {
+    const { connection } = clusters.local;
     const nodeId = row.broker ?? (await pickBroker(clusters, offered));
-    if (nodeId !== undefined) await run(nodeId);
+    if (nodeId === undefined) return;
+    const request = await createRequest(nodeId);
+    if (request === undefined || !checkSameConnection(connection, clusters.local.connection)) return;
+    await changeNode(clusters, request);
   };
   return {
-    'eddy.broker.kill': withBroker('running', (nodeId) => changeNode(clusters, { type: 'killNode', nodeId })),
-    'eddy.broker.stop': withBroker('running', (nodeId) => changeNode(clusters, { type: 'stopNode', nodeId })),
-    'eddy.broker.start': withBroker('down', (nodeId) => changeNode(clusters, { type: 'startNode', nodeId })),
-    'eddy.broker.isolate': withBroker('running', (nodeId) =>
-      changeNode(clusters, { type: 'isolateNode', nodeId }),
-    ),
-    'eddy.broker.heal': withBroker('running', (nodeId) => changeNode(clusters, { type: 'healNode', nodeId })),
-    'eddy.broker.slow': withBroker('running', (nodeId) => addLatency(clusters, nodeId)),
-    'eddy.broker.injectFault': withBroker('running', (nodeId) => injectFault(clusters, nodeId)),
+    'eddy.broker.kill': withBroker('running', (nodeId) => ({ type: 'killNode', nodeId })),
+    'eddy.broker.stop': withBroker('running', (nodeId) => ({ type: 'stopNode', nodeId })),
+    'eddy.broker.start': withBroker('down', (nodeId) => ({ type: 'startNode', nodeId })),
+    'eddy.broker.isolate': withBroker('running', (nodeId) => ({ type: 'isolateNode', nodeId })),
+    'eddy.broker.heal': withBroker('running', (nodeId) => ({ type: 'healNode', nodeId })),
+    'eddy.broker.slow': withBroker('running', promptForLatency),
+    'eddy.broker.injectFault': withBroker('running', (nodeId) => promptForFault(vsCodeDialogs, nodeId)),
     'eddy.cluster.failRegistry': () => changeNode(clusters, { type: 'failRegistry' }),
     'eddy.cluster.healAll': () => changeNode(clusters, { type: 'healAll' }),
   } satisfies Handlers;
@@ -43,7 +49,7 @@ async function pickBroker({ control }: WindowClusters, offered: BrokerChoice): P
   return await pick(items, { title: vscode.l10n.t('Select a broker') });
 }
 
-async function addLatency(clusters: WindowClusters, nodeId: number): Promise<void> {
+async function promptForLatency(nodeId: number): Promise<NodeRequest | undefined> {
   const entered = await input({
     title: vscode.l10n.t('Add Network Latency to Broker {0}', nodeId),
     prompt: vscode.l10n.t(
@@ -52,14 +58,7 @@ async function addLatency(clusters: WindowClusters, nodeId: number): Promise<voi
     value: String(defaultSlowDelayMs),
     validate: (text) => toInputError(validateDelayInput(text, vscode.l10n)),
   });
-  if (entered !== undefined) {
-    await changeNode(clusters, { type: 'slowNode', nodeId, delayMs: Number(entered) });
-  }
-}
-
-async function injectFault(clusters: WindowClusters, nodeId: number): Promise<void> {
-  const request = await promptForFault(vsCodeDialogs, nodeId);
-  if (request !== undefined) await changeNode(clusters, request);
+  return entered === undefined ? undefined : { type: 'slowNode', nodeId, delayMs: Number(entered) };
 }
 
 async function changeNode(clusters: WindowClusters, request: NodeRequest): Promise<void> {

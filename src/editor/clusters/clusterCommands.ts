@@ -13,11 +13,10 @@ import type { CommandId } from '../../views/commands/table.ts';
 import { abortTransaction } from '../../views/dashboard/cluster/abortTransaction.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
-import type { TargetOf } from '../commands/targets.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { withViewProgress } from '../common/progress.ts';
 import { pick } from '../common/quickInputs.ts';
-import { copyWithStatus } from '../common/showNotice.ts';
+import { copyWithStatus, showNotice } from '../common/showNotice.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import { brokerCommands } from './brokerCommands.ts';
 import { clusterSection, readConfiguredPlace } from './settings.ts';
@@ -47,7 +46,7 @@ export function registerClusterCommands(
     'eddy.cluster.openPortSetting': () =>
       vscode.commands.executeCommand('workbench.action.openSettings', `${clusterSection}.port`),
     'eddy.cluster.menu': () => showMenu(clusters),
-    'eddy.cluster.copyBootstrapServers': copyBootstrapServers,
+    'eddy.cluster.copyBootstrapServers': ({ id }) => copyBootstrapServers(clusters, id),
     'eddy.cluster.openSettings': () =>
       vscode.commands.executeCommand('workbench.action.openSettings', clusterSection),
     'eddy.cluster.showLog': () => log.show(),
@@ -158,9 +157,12 @@ async function showMenu(clusters: WindowClusters): Promise<void> {
   if (command !== undefined) await runCommand(command);
 }
 
-async function copyBootstrapServers({ service }: TargetOf<'cluster'>): Promise<void> {
-  const servers = service.profile.bootstrapServers.join(',');
-  await copyWithStatus(servers);
+/** Without an ID, copies the addresses of the selected cluster. */
+async function copyBootstrapServers(clusters: WindowClusters, id: string | undefined): Promise<void> {
+  if (id === undefined && (await clusters.ensureConnection()) === undefined) return;
+  const servers = clusters.getBootstrapServers(id ?? clusters.selected);
+  if (servers === undefined) return void showNotice('info', vscode.l10n.t('This row no longer exists.'));
+  await copyWithStatus(servers.join(','));
 }
 
 /**

@@ -3,6 +3,7 @@ import * as vscode from 'vscode';
 import type { ClusterProfile, ClusterSecurity } from '../../client/model.ts';
 import type { ClusterStatus } from '../../services/clusters/embedded/clusterStatus.ts';
 import { openConnection } from '../../services/clusters/openConnection.ts';
+import { closedReason } from '../commands/checkSameCluster.ts';
 import { readOnlyReason } from '../commands/checkWritable.ts';
 import type { ClusterConnection } from './clusterAccess.ts';
 
@@ -10,6 +11,7 @@ export function createConnection(profile: ClusterProfile, hasMajority?: () => bo
   const reasons = {
     write: readOnlyReason(profile.name),
     join: vscode.l10n.t('{0} is read-only, so you cannot join its consumer groups.', profile.name),
+    closed: closedReason(profile),
   };
   return openConnection(profile, { reasons, hasMajority });
 }

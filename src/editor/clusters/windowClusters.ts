@@ -118,6 +118,12 @@ export class WindowClusters implements ClusterAccess, vscode.Disposable {
     return { selected: connectingId ?? this.selected, all: [embedded, ...savedClusters] };
   }
 
+  /** Does not connect. Returns undefined for an unknown ID, and for a local cluster that is not running. */
+  getBootstrapServers(id: string): readonly string[] | undefined {
+    const cluster = id === embeddedId ? this.local.connection?.service.profile : this.#remotes.get(id);
+    return cluster?.bootstrapServers;
+  }
+
   async borrow(id: string): Promise<BorrowedService | undefined> {
     const saved = this.#remotes.get(id);
     if (saved !== undefined) {

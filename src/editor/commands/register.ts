@@ -1,18 +1,20 @@
 /**
  * Registers every command in `commandTable`. A shared wrapper rejects writes to a read-only cluster, resolves
- * the command's target, shows errors and refreshes the tree.
+ * the command's target, shows errors and refreshes the tree. It does not run the handler if the cluster
+ * changed during the prompt for the target.
  */
 
 import * as vscode from 'vscode';
 import { errorStack } from '../../base/errors.ts';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import { toKafkaError } from '../../client/errors.ts';
+import { appendErrorName, toKafkaError } from '../../client/errors.ts';
 import { RegistryError } from '../../client/schemas/registryService.ts';
 import type { SavedCluster } from '../../services/savedClusters/savedCluster.ts';
 import type { CommandEntry, ConnectedTarget, TargetType } from '../../views/commands/entry.ts';
 import { type CommandId, commandTable } from '../../views/commands/table.ts';
 import { isCanceled } from '../common/isCanceled.ts';
 import { showNotice } from '../common/showNotice.ts';
+import { checkSameConnection } from './checkSameCluster.ts';
 import { checkWritable } from './checkWritable.ts';
 import { type DisplayedRow, hasLostRow, restoreLostRows } from './restoreLostRows.ts';
 import {
@@ -64,8 +66,10 @@ async function invoke(
   args: readonly unknown[],
 ): Promise<unknown> {
   if (hasLostRow(entry, args)) {
+    const initial = host.clusters.current;
     const restored = await restoreLostRows(entry, args, host.treePanes.listRows());
-    return restored && (await invoke(host, entry, handler, restored));
+    if (restored === undefined || !checkSameConnection(initial, host.clusters.current)) return undefined;
+    return await invoke(host, entry, handler, restored);
   }
   const { target: type, writes, refreshes = writes } = entry;
   const connection = needsConnection(type) ? await host.clusters.ensureConnection() : host.clusters.current;
@@ -82,6 +86,7 @@ async function invoke(
         )
       : argumentResolvers[type](args, host.remotes.list));
     if (target === undefined) return undefined;
+    if (needsConnection(type) && !checkSameConnection(connection, host.clusters.current)) return undefined;
   }
   try {
     return await (type === undefined ? handler(...args) : handler(target, ...args));
@@ -121,5 +126,5 @@ async function showFailure({ clusters: { remote }, log }: CommandHost, error: un
     return;
   }
   if (name === 'UNKNOWN' && !(error instanceof RegistryError)) log.error(errorStack(error));
-  await showNotice('error', name === 'UNKNOWN' ? message : `${message} (${name})`);
+  await showNotice('error', name === 'UNKNOWN' ? message : appendErrorName(message, name));
 }

@@ -6,7 +6,7 @@ import * as vscode from 'vscode';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { AdminService, ConfigChange, ConfigEntry } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
-import { toKafkaError } from '../../client/errors.ts';
+import { appendErrorName, toKafkaError } from '../../client/errors.ts';
 import { appendRemoteName, describeClusterResult } from '../../client/remoteName.ts';
 import {
   executeConfigChange,
@@ -151,6 +151,6 @@ function firstSentence({ documentation = '' }: ConfigEntry): string {
 async function runAndShowError(work: () => Promise<void>): Promise<void> {
   await work().catch((error: unknown) => {
     const { name, message } = toKafkaError(error);
-    void showNotice('error', `${message} (${name})`);
+    void showNotice('error', appendErrorName(message, name));
   });
 }

@@ -12,6 +12,7 @@ import { executeTopicDeletion, planTopicDeletion } from '../../services/admin/to
 import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
 import { promptForTopic } from '../../views/dashboard/topics/promptForTopic.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
+import { checkSameConnection } from '../commands/checkSameCluster.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { pickTopic, type TargetOf } from '../commands/targets.ts';
@@ -100,7 +101,8 @@ async function pickAndDeleteTopic(
 ): Promise<void> {
   const connection = await dependencies.clusters.ensureConnection();
   const topic = connection && (await pickTopic(connection.service));
-  if (topic !== undefined) await deleteTopics(dependencies, [topic], l10n);
+  if (topic === undefined || !checkSameConnection(connection, dependencies.clusters.current)) return;
+  await deleteTopics(dependencies, [topic], l10n);
 }
 
 async function deleteTopics(

@@ -8,6 +8,7 @@ import type { LiveFlow } from '../../views/dashboard/flow/liveFlow.ts';
 import { confirmAndSkip } from '../../views/dashboard/groups/skipDialogs.ts';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
 import { goToCode } from '../code/findInCode.ts';
+import { checkSameConnection } from '../commands/checkSameCluster.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import type { Row } from '../commands/targets.ts';
@@ -59,7 +60,7 @@ export function registerFindings(
       const { groupId, topic } = find(row).subject;
       return runCommand('eddy.group.resetOffsets', { group: groupId, topic });
     },
-    'eddy.finding.createTopics': (row) => createTopics(find(row).subject.missingTopics ?? []),
+    'eddy.finding.createTopics': (row) => createTopics(clusters, find(row).subject.missingTopics ?? []),
     'eddy.finding.goToCode': (row) => goToCode(find(row).subject, sources, liveFlow),
     'eddy.finding.disableRule': (row) => disabledRules.add(find(row).rule),
     'eddy.finding.openRule': (row) => runCommand('eddy.manual.open', `diagnosis.md#${find(row).rule}`),
@@ -67,7 +68,11 @@ export function registerFindings(
 }
 
 /** Prompts for the partitions of each topic, until the user cancels. */
-async function createTopics(names: readonly string[]): Promise<void> {
+async function createTopics(clusters: WindowClusters, names: readonly string[]): Promise<void> {
   const command: CommandId = 'eddy.topic.create';
-  for (const name of names) if ((await vscode.commands.executeCommand(command, name)) === undefined) return;
+  const initial = clusters.current;
+  for (const name of names) {
+    if (!checkSameConnection(initial, clusters.current)) return;
+    if ((await vscode.commands.executeCommand(command, name)) === undefined) return;
+  }
 }

@@ -24,6 +24,7 @@ import { createBlockDecoder } from '../../services/run/consumerChoices.ts';
 import { checkPartitionsExist } from '../../services/run/preconditions.ts';
 import { describeKafkaError } from '../../services/savedClusters/failure.ts';
 import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
+import { checkSameConnection } from '../commands/checkSameCluster.ts';
 import { type BlockReference, blockId } from '../common/blocks.ts';
 import { type OpenBlock, openBlock } from '../common/openBlock.ts';
 import { readWorkspaceSchemaChoices } from '../common/schemaChoices.ts';
@@ -100,6 +101,7 @@ export class Consumers implements vscode.Disposable {
       return;
     }
     const isCurrent = await this.#topics.refresh(true);
+    if (!checkSameConnection(connection, this.#clusters.current)) return;
     const topic = this.#topics.topic(plan.topic.text);
     const partitionError = checkPartitionsExist(plan.partitions, topic, vscode.l10n);
     if (partitionError !== undefined) {
@@ -107,7 +109,8 @@ export class Consumers implements vscode.Disposable {
       return;
     }
     if (!(await confirmJoin(plan, connection))) return;
-    if (this.#clusters.current !== connection || this.#running.has(blockId(reference))) return;
+    if (!checkSameConnection(connection, this.#clusters.current) || this.#running.has(blockId(reference)))
+      return;
     await this.#run(
       reference,
       plan,

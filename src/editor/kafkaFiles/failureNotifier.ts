@@ -5,12 +5,13 @@
 
 import * as vscode from 'vscode';
 import { type KafkaError, toKafkaError } from '../../client/errors.ts';
-import { appendRemoteName, getRemoteName } from '../../client/remoteName.ts';
+import { appendRemoteName } from '../../client/remoteName.ts';
 import type { EncoderFailure } from '../../client/schemas/encoder.ts';
 import type { KafkaFileBlock, KafkaFileProblem } from '../../formats/kafkaFile/syntax.ts';
 import { localizeProblem } from '../../services/run/formatRecord.ts';
 import { type ClusterFailure, describeKafkaError } from '../../services/savedClusters/failure.ts';
-import type { ClusterAccess } from '../clusters/clusterAccess.ts';
+import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
+import { checkSameCluster } from '../commands/checkSameCluster.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { type OpenBlock, revealProblem } from '../common/openBlock.ts';
 import { showNotice } from '../common/showNotice.ts';
@@ -52,15 +53,18 @@ export class FailureNotifier {
     await this.#offerCreation('info', message, topic);
   }
 
-  /** Returns true if the topic was created. The notification can outlast the selection of its cluster. */
+  /** Returns true if the topic was created. */
   async #offerCreation(severity: 'info' | 'error', message: string, topic: string): Promise<boolean> {
     const profile = this.#clusters.current?.service.profile;
     const create = appendRemoteName(vscode.l10n.t('Create Topic'), profile, vscode.l10n);
-    if ((await showNotice(severity, message, create)) !== create) return false;
-    const selected = this.#clusters.current?.service.profile;
-    if (getRemoteName(selected) === getRemoteName(profile)) return await this.createTopic(topic);
-    void showNotice('warning', vscode.l10n.t('The topic was not created, because you switched the cluster.'));
-    return false;
+    return (await this.#offer(severity, message, create)) && (await this.createTopic(topic));
+  }
+
+  /** Returns true if the user selects the action, and has not switched the cluster in the meantime. */
+  async #offer(severity: 'info' | 'error', message: string, action: string): Promise<boolean> {
+    const { selected } = this.#clusters.choices;
+    if ((await showNotice(severity, message, action)) !== action) return false;
+    return checkSameCluster(selected, this.#clusters.choices.selected);
   }
 
   /** @param outcomes reports which messages are stored, so that the user can decide whether to retry */
@@ -84,28 +88,33 @@ export class FailureNotifier {
    * block.
    */
   async showSchemaFailure({ message, toRegister }: EncoderFailure): Promise<void> {
-    const actions = toRegister === undefined ? [] : [registerSchemaTitle(toRegister)];
-    if (await showNotice('error', message, ...actions)) await runCommand(registerSchemaCommand, toRegister);
+    if (toRegister === undefined) await showNotice('error', message);
+    else if (await this.#offer('error', message, registerSchemaTitle(toRegister)))
+      await runCommand(registerSchemaCommand, toRegister);
   }
 
-  /**
-   * Creates a topic with the default partitions and replication factor. Returns false if the name is rejected
-   * or the request fails.
-   */
+  /** Like `createTopicOn`, for the selected cluster. */
   async createTopic(name: string): Promise<boolean> {
     const connection = await this.#clusters.ensureConnection();
-    if (connection === undefined) {
-      return false;
-    }
-    await this.#topics.refresh(true);
-    const nameError = this.#conventions.validateNewName(name, this.#topics.current);
-    if (nameError !== undefined) {
-      void showNotice('error', nameError);
-      return false;
-    }
+    return (
+      connection !== undefined && (await this.createTopicOn(connection, name, this.#clusters.topicDefaults))
+    );
+  }
+
+  /** Returns false if the name is rejected or the request fails. */
+  async createTopicOn(
+    connection: ClusterConnection,
+    name: string,
+    defaults: ClusterAccess['topicDefaults'],
+  ): Promise<boolean> {
     try {
-      const { brokers } = await connection.service.metadata();
-      const defaults = this.#clusters.topicDefaults;
+      const { brokers, topics } = await connection.service.metadata();
+      const existingNames = topics.map((topic) => topic.name);
+      const nameError = this.#conventions.validateNewName(name, existingNames);
+      if (nameError !== undefined) {
+        void showNotice('error', nameError);
+        return false;
+      }
       const replicationFactor = Math.max(1, Math.min(defaults.replicationFactor, brokers.length));
       await connection.service.createTopic({ name, partitions: defaults.partitions, replicationFactor });
       await this.#topics.refresh(true);

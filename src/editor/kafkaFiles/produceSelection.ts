@@ -5,6 +5,7 @@ import * as vscode from 'vscode';
 import type { FileDialogTarget } from '../../views/dashboard/publish/publishFile.ts';
 import { publishText } from '../../views/dashboard/publish/publishText.ts';
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
+import { checkSameConnection } from '../commands/checkSameCluster.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import { createWorkspaceScope } from '../schemas/encoders.ts';
@@ -57,12 +58,17 @@ export async function produceFile(
 async function publishEditorText(services: PublishServices, source: EditorText): Promise<void> {
   const { fileTargets } = services;
   const { document, selections, repeats } = source;
+  const initial = services.clusters.current;
   const isWholeFile = selections.length === 0;
   await publishText(vsCodeDialogs, {
     name: isWholeFile ? posix.basename(document.uri.path) : vscode.l10n.t('Selected text'),
     texts: isWholeFile ? [document.getText()] : selections.map((range) => document.getText(range)),
     last: repeats ? fileTargets.get(document.uri) : undefined,
-    chooseTarget: () => chooseTarget(services, source),
+    async chooseTarget() {
+      // A prompt for the layout of the text can come first.
+      if (!checkSameConnection(initial, services.clusters.current)) return undefined;
+      return await chooseTarget(services, source);
+    },
     async saveChoices(choices) {
       if (isWholeFile) await fileTargets.set(document.uri, choices);
     },
@@ -90,17 +96,19 @@ async function chooseTarget(
 
 /** Only the embedded cluster is written without the picker, whose title names the cluster. */
 async function chooseTopic(
-  { topics, conventions, failures, fileTargets }: PublishServices,
+  { clusters, topics, conventions, failures, fileTargets }: PublishServices,
   connection: ClusterConnection,
   source: EditorText,
 ): Promise<string | undefined> {
+  const { topicDefaults } = clusters;
   const lastTopic = fileTargets.get(source.document.uri)?.topic;
   if (source.repeats && lastTopic !== undefined && connection.service.profile.id === 'embedded') {
     await topics.refresh(true);
     if (topics.current.includes(lastTopic)) return lastTopic;
   }
   const picked = await pickTopic(topics, conventions, pickerTitle(source, connection), lastTopic);
-  if (picked?.isNew && !(await failures.createTopic(picked.topic))) return undefined;
+  if (picked?.isNew && !(await failures.createTopicOn(connection, picked.topic, topicDefaults)))
+    return undefined;
   return picked?.topic;
 }
 

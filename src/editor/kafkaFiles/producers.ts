@@ -31,6 +31,7 @@ import { createCountReporter } from '../../views/dashboard/host/progress.ts';
 import { confirmMany } from '../../views/dashboard/publish/confirmMany.ts';
 import type { PublishHistory } from '../../views/dashboard/publish/publishHistory.ts';
 import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
+import { checkSameConnection } from '../commands/checkSameCluster.ts';
 import { checkWritable } from '../commands/checkWritable.ts';
 import { type BlockReference, blockId } from '../common/blocks.ts';
 import { type OpenBlock, openBlock, revealProblem } from '../common/openBlock.ts';
@@ -127,6 +128,7 @@ export class Producers implements vscode.Disposable {
     if (prepared === undefined) return;
     const count = typeof times === 'number' ? times : await times();
     if (count === undefined || !(await confirmBlock(prepared, count))) return;
+    if (!checkSameConnection(prepared.connection, this.#clusters.current)) return;
     if (this.state(reference).sending) return;
     const topic = prepared.plan.topic.text;
     this.#updateState(reference, { sending: true, lastResult: undefined, messagesLocation: undefined });
@@ -144,12 +146,7 @@ export class Producers implements vscode.Disposable {
         },
       );
       if (failure !== undefined) {
-        void this.#showFailure(
-          failure,
-          prepared.openedBlock,
-          topic,
-          () => void this.produce(reference, count),
-        );
+        void this.#showFailure(failure, prepared, topic, () => void this.produce(reference, count));
         return;
       }
       for (const problem of findAccidentalContent(prepared.openedBlock.block))
@@ -171,6 +168,7 @@ export class Producers implements vscode.Disposable {
     if (findProperty(openedBlock.block, 'every') === undefined) return void showNotice('info', hint);
     const prepared = await this.#prepare(reference, () => void this.startSchedule(reference));
     if (prepared === undefined || !(await confirmBlock(prepared, Number.POSITIVE_INFINITY))) return;
+    if (!checkSameConnection(prepared.connection, this.#clusters.current)) return;
     const interval = prepared.plan.intervalMs;
     if (interval === undefined || this.#schedules.has(blockId(reference))) {
       return;
@@ -240,12 +238,8 @@ export class Producers implements vscode.Disposable {
     this.#updateState(reference, { scheduledCount: scheduledCount + sent.count });
     if (failure === undefined) return { error: null };
     if (failure.error?.retriable) return { error: failure.error };
-    void this.#showFailure(
-      failure,
-      prepared.openedBlock,
-      prepared.plan.topic.text,
-      () => void this.startSchedule(reference),
-    );
+    const retry = (): void => void this.startSchedule(reference);
+    void this.#showFailure(failure, prepared, prepared.plan.topic.text, retry);
     return undefined;
   }
 
@@ -281,8 +275,11 @@ export class Producers implements vscode.Disposable {
     );
     vscode.window.setStatusBarMessage(`$(sync~spin) ${vscode.l10n.t('Publishing…')}`, loading);
     const prepared = await loading;
+    // The following checks and their buttons use the selected cluster.
+    if (!checkSameConnection(connection, this.#clusters.current)) return undefined;
     if ('failure' in prepared) {
-      void this.#showFailure(prepared.failure, openedBlock, planResult.plan.topic.text, retry);
+      const topic = planResult.plan.topic.text;
+      void this.#showFailure(prepared.failure, { openedBlock, connection }, topic, retry);
       return undefined;
     }
     if (!(await this.#checkTopic(prepared.plan, retry))) return undefined;
@@ -323,13 +320,15 @@ export class Producers implements vscode.Disposable {
 
   async #showFailure(
     failure: PublishFailure,
-    openedBlock: OpenBlock<ProducerBlock>,
+    { openedBlock, connection }: Pick<PreparedBlock, 'openedBlock' | 'connection'>,
     topic: string,
     retry: () => void,
   ): Promise<void> {
     const { message, problem, schema, error } = failure;
     if (problem !== undefined)
       await this.#failures.showProblem({ ...problem, template: '{0}', values: [message] }, openedBlock);
+    // After a switch, a button would change the other cluster.
+    else if (connection !== this.#clusters.current) await showNotice('error', message);
     else if (schema !== undefined) await this.#failures.showSchemaFailure(schema);
     else if (error !== undefined) await this.#failures.showError(error, topic, retry, failure.outcomes);
     else if (failure.isCancelled) await showNotice('info', message);

@@ -16,6 +16,7 @@ import type { RunContext } from '../../services/run/runContext.ts';
 import { notRunResult, runFile } from '../../services/run/runFile.ts';
 import { filesToRun, planFile } from '../../services/run/testPlan.ts';
 import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
+import { checkSameConnection } from '../commands/checkSameCluster.ts';
 import { parseDocument } from '../common/blocks.ts';
 import { readWorkspaceSchemaChoices } from '../common/schemaChoices.ts';
 import { timeZoneOptions } from '../common/timeZone.ts';
@@ -96,7 +97,7 @@ export class TestRuns {
       : l10n.t('Run .kafka files on "{0}"? Their messages are published to this cluster.', name);
     if (!(await window.showWarningMessage(question, { modal: true }, l10n.t('Run file')))) return false;
     this.#confirmedConnections.add(connection);
-    return clusters.current === connection;
+    return checkSameConnection(connection, clusters.current);
   }
 
   async #runFile(item: vscode.TestItem, session: Session): Promise<void> {

@@ -13,8 +13,8 @@ export interface OpenConnection {
 }
 
 interface OpenConnectionOptions {
-  /** The error messages for a rejected write, and for a rejected practice consumer. */
-  readonly reasons: { readonly write: string; readonly join: string };
+  /** The error messages for a rejected write, a rejected practice consumer, and a closed connection. */
+  readonly reasons: { readonly write: string; readonly join: string; readonly closed?: string };
   /** If set, the registry rejects changes with this message, even if the cluster accepts them. */
   readonly registryReadOnlyReason?: string | undefined;
   readonly hasMajority?: (() => boolean) | undefined;
@@ -25,9 +25,15 @@ export function openConnection(
   { reasons, registryReadOnlyReason, hasMajority }: OpenConnectionOptions,
 ): OpenConnection {
   const clientProfile = profile.readOnly ? { ...profile, readOnlyReason: reasons.write } : profile;
-  const service = new ClusterClient({ profile: clientProfile, ...(hasMajority && { hasMajority }) });
+  const service = new ClusterClient({
+    profile: clientProfile,
+    closedReason: reasons.closed,
+    ...(hasMajority && { hasMajority }),
+  });
   const registryReason = profile.readOnly ? reasons.write : registryReadOnlyReason;
-  const registry = profile.schemaRegistry && new RegistryClient(profile.schemaRegistry, registryReason);
+  const registry =
+    profile.schemaRegistry &&
+    new RegistryClient(profile.schemaRegistry, registryReason, () => service.requireOpen());
   if (!profile.readOnly) return { service, registry, startPracticeConsumer };
   return {
     service,

@@ -19,8 +19,9 @@ export function describeKafkaError(error: KafkaError, topic: string, l10n: Local
   switch (error.name) {
     case 'UNKNOWN_TOPIC_OR_PARTITION':
       return unknownTopicFailure(topic, l10n);
-    case 'NETWORK':
     case 'CLOSED':
+      return { message: error.message, remedy: 'cluster' };
+    case 'NETWORK':
     case 'BROKER_NOT_AVAILABLE':
       return { message: l10n.t('The cluster is not responding: {0}', error.message), remedy: 'cluster' };
     case 'LEADER_NOT_AVAILABLE':

@@ -99,9 +99,9 @@ export const commandTable = {
     palette: `${embedded} && ${inMemory}`,
     menus: [onlyIf(inMemory, submenuItem('eddy.cluster.data', '9_reset@3'))] },
   'eddy.cluster.menu': { title: 'Open Cluster Menu', icon: 'server' },
-  'eddy.cluster.copyBootstrapServers': { title: 'Copy Bootstrap Servers', icon: 'copy', target: 'cluster',
-    palette: connected,
-    menus: [toolbarItem('explorer', '1_cluster@1', connected), rowItem(/^cluster/, 'inline@1', '1_cluster@1')] },
+  // Not in the title bar, because it passes the focused row, which may be a cluster that is not selected.
+  'eddy.cluster.copyBootstrapServers': { title: 'Copy Bootstrap Servers', icon: 'copy', target: 'clusterId',
+    palette: connected, menus: [rowItem(/^cluster\.(?!stopped)/, 'inline@1', '1_cluster@1')] },
   'eddy.cluster.start': { title: 'Start Cluster', icon: 'play',
     enablement: `${state} != running && ${state} != attached && ${state} != starting`,
     palette: true, menus: [rowItem(/^cluster\.stopped/, 'inline@1')] },

@@ -1,0 +1,183 @@
+/**
+ * Checks that a command acts only on its own cluster. Both clusters have the topic `orders`. The tests depend
+ * on each other.
+ */
+import assert from 'node:assert/strict';
+import { createRequire } from 'node:module';
+import { type Admin, Kafka, logLevel } from 'kafkajs';
+import type { Locator } from 'playwright-core';
+import type * as Eddy from '../../src/package/index.d.cts';
+import { waitForEqual } from '../browser/reach.ts';
+import { closeDialog, openFile, pickLabel } from './commandEffects.ts';
+import { CommandWorkbench } from './commandWorkbench.ts';
+import {
+  fillInputBox,
+  pickItem,
+  repeatUntil,
+  runCommand,
+  runContextMenuItem,
+  startEmptyButton,
+} from './workbench.ts';
+
+const { startCluster }: typeof Eddy = createRequire(import.meta.url)('eddy-kafka');
+
+const embedded = 'Embedded cluster';
+type ClusterName = typeof embedded | 'staging';
+
+describe('commands with two clusters', () => {
+  let staging: Eddy.Cluster;
+  let stagingAdmin: Admin;
+  const editor = new CommandWorkbench({ settings: { 'eddy.cluster.brokers': 1 } });
+
+  before('start both clusters', async () => {
+    const { page } = editor;
+    await startEmptyButton(page).click();
+    staging = await startCluster({ brokers: 1, topics: { orders: { partitions: 1 } } });
+    stagingAdmin = new Kafka({ brokers: staging.brokers, logLevel: logLevel.NOTHING }).admin();
+    await stagingAdmin.connect();
+    await page.getByRole('treeitem', { name: /^Brokers/ }).waitFor();
+    await editor.withAdmin((admin) =>
+      admin.createTopics({ topics: [{ topic: 'orders', numPartitions: 1 }] }),
+    );
+    editor.writeFile('loan.json', '{"title":"Emma"}');
+    editor.writeFile('client.properties', `bootstrap.servers=${staging.bootstrapServers}\n`);
+    await runCommand(page, 'Eddy: Import Cluster from File');
+    await pickItem(page, 'Import Cluster', 'client.properties');
+    await fillInputBox(page, 'Display name of the cluster', 'staging');
+    await pickItem(page, 'Access mode', 'Read and write');
+    await waitForSelection('staging');
+  });
+
+  afterEach(() => editor.page.keyboard.press('Escape'));
+
+  after('stop the remote cluster', async () => {
+    await stagingAdmin?.disconnect();
+    await staging?.stop();
+  });
+
+  it("runs each menu entry of the embedded cluster's row on that cluster", async () => {
+    assert.deepEqual(await listMenuEntries(embedded), ['Switch Cluster', 'Copy Bootstrap Servers']);
+    await runEntry(embedded, 'Copy Bootstrap Servers');
+    await waitForEqual(() => editor.readClipboard(), `127.0.0.1:${editor.port}`);
+    await waitForSelection('staging');
+    await runEntry(embedded, 'Switch Cluster');
+    await waitForSelection(embedded);
+  });
+
+  it("runs each menu entry of a saved cluster's row on that cluster", async () => {
+    const { page } = editor;
+    await switchTo(embedded);
+    assert.deepEqual(await listMenuEntries('staging'), [
+      'Switch Cluster',
+      'Copy Bootstrap Servers',
+      'Test Connection',
+      'Edit Cluster…',
+      'Edit Schema Registry…',
+      'Remove Cluster…',
+    ]);
+    await runEntry('staging', 'Copy Bootstrap Servers');
+    await waitForEqual(() => editor.readClipboard(), staging.bootstrapServers);
+    await runEntry('staging', 'Test Connection');
+    await page.locator('.notification-toast, .statusbar-item', { hasText: 'staging: ' }).first().waitFor();
+    await runEntry('staging', 'Edit Cluster');
+    await waitForEqual(() => page.locator('.quick-input-box input').inputValue(), staging.bootstrapServers);
+    await page.keyboard.press('Escape');
+    await runEntry('staging', 'Edit Schema Registry');
+    await page.locator('.quick-input-message:visible', { hasText: 'Schema registry URL' }).waitFor();
+    await waitForPrompt('staging');
+    await page.keyboard.press('Escape');
+    await runEntry('staging', 'Remove Cluster');
+    assert.match(await closeDialog(page, 'Cancel'), /Remove staging from the list\?/);
+    await waitForSelection(embedded);
+    await runEntry('staging', 'Switch Cluster');
+    await waitForSelection('staging');
+  });
+
+  it('creates the topic of Publish File only on the cluster that the picker names', async () => {
+    const { page } = editor;
+    await switchTo(embedded);
+    await openFile(page, 'loan.json');
+    await runCommand(page, 'Eddy: Publish File to Topic');
+    await waitForPrompt(`Publish the whole file to a topic on ${embedded}`);
+    await switchTo('staging');
+    await page.locator('.quick-input-box input').fill('loans');
+    await pickItem(page, 'Publish the whole file', 'Create topic loans');
+    await waitForPrompt(`Publish to loans on ${embedded}`);
+    await fillInputBox(page, 'Message key', '');
+    await waitForEqual(async () => /Emma/.test((await editor.runCli(['read', 'loans'])).stdout), true);
+    assert.deepEqual(await stagingAdmin.listTopics(), ['orders']);
+  });
+
+  for (const [initial, other] of [
+    [embedded, 'staging'],
+    ['staging', embedded],
+  ] as const) {
+    it(`deletes no topic after a switch from ${initial} in the picker of Delete Topic`, async () => {
+      await switchTo(initial);
+      await runCommand(editor.page, 'Notifications: Clear All Notifications');
+      await runCommand(editor.page, 'Eddy: Delete Topic');
+      await waitForPrompt('Select a topic');
+      await switchTo(other);
+      await pickLabel(editor.page, 'orders');
+      await findNotification('Nothing was changed, because you switched the cluster.').waitFor();
+      await assertBothHaveOrders();
+    });
+  }
+
+  it('reports why the connection ended during the confirmation of Delete Topic', async () => {
+    const { page } = editor;
+    await switchTo('staging');
+    await runCommand(page, 'Eddy: Delete Topic');
+    await pickItem(page, 'Select a topic', 'orders');
+    await waitForPrompt('staging: Delete topic orders?');
+    await switchTo(embedded);
+    await fillInputBox(page, 'Type orders to confirm', 'orders');
+    const notification = findNotification('The connection to staging ended, because you switched');
+    assert.doesNotMatch(await notification.innerText(), /CLOSED/);
+    await assertBothHaveOrders();
+  });
+
+  function findNotification(text: string): Locator {
+    return editor.page.locator('.notification-toast', { hasText: text });
+  }
+
+  function findRow(name: ClusterName): Locator {
+    return editor.page.getByRole('treeitem', { name: new RegExp(`^${name}`) });
+  }
+
+  async function waitForPrompt(title: string): Promise<void> {
+    await editor.page.locator('.quick-input-title:visible', { hasText: title }).waitFor();
+  }
+
+  /** Only the row of the selected cluster is expanded. */
+  async function waitForSelection(name: ClusterName): Promise<void> {
+    await findRow(name).and(editor.page.locator('[aria-expanded="true"]')).waitFor();
+  }
+
+  /** Clicks the left end of the row, which an open prompt does not cover. The prompt stays open. */
+  async function switchTo(name: ClusterName): Promise<void> {
+    if ((await findRow(name).getAttribute('aria-expanded')) === 'true') return;
+    await findRow(name).click({ position: { x: 40, y: 10 } });
+    await waitForSelection(name);
+  }
+
+  async function listMenuEntries(name: ClusterName): Promise<string[]> {
+    const { page } = editor;
+    const entries = page.locator('.monaco-menu').getByRole('menuitem');
+    await repeatUntil(
+      page,
+      () => findRow(name).click({ button: 'right' }),
+      () => entries.first().waitFor({ timeout: 5_000 }),
+    );
+    return (await entries.allInnerTexts()).map((text) => text.trim());
+  }
+
+  function runEntry(name: ClusterName, entry: string): Promise<void> {
+    return runContextMenuItem(editor.page, new RegExp(`^${name}`), entry);
+  }
+
+  async function assertBothHaveOrders(): Promise<void> {
+    assert.ok((await stagingAdmin.listTopics()).includes('orders'));
+    assert.ok((await editor.withAdmin((admin) => admin.listTopics())).includes('orders'));
+  }
+});
