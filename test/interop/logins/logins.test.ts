@@ -31,9 +31,7 @@ describe("authentication of Eddy's client with Apache Kafka", () => {
     it(`${mechanism} accepts a user name with a comma and an equals sign`, async () => {
       const user = { username: 'a,b=c', password: 'secret,with=signs' };
       await createScramUser(mechanism, user.username, user.password);
-      // The controller responds before the broker has applied the credential.
-      const logIn = () => createClient(clean, { mechanism, ...user }).metadata();
-      assert.equal((await eventually('the new credential', logIn)).brokers.length, 1);
+      assert.equal((await createClient(clean, { mechanism, ...user }).metadata()).brokers.length, 1);
       const { name, message } = await getLoginError({ mechanism, ...user, password: 'wrong' });
       assert.equal(name, 'SASL_AUTHENTICATION_FAILED');
       assert.match(message, /invalid credentials/);

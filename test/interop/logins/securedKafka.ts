@@ -15,14 +15,14 @@ import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import { ConnectionPool } from '../../../src/client/connection/connectionPool.ts';
 import type { SaslOptions } from '../../../src/client/model.ts';
 import { alterUserScramCredentialsApi } from '../../../src/formats/protocol/messages/alterUserScramCredentials.ts';
-import type { CleanUp } from '../../conformance/support.ts';
+import { type CleanUp, eventually } from '../../conformance/support.ts';
 import { type ApacheKafka, startApacheKafka } from '../apacheKafka.ts';
 
 /** The broker requires re-authentication after this time. */
 export const sessionLifetimeMs = 3_000;
 
 /** The users of the PLAIN mechanism. Each password equals the user name. */
-const plainUsers = ['master', 'reader', 'writer', 'observer', 'nobody'];
+const plainUsers = ['master', 'reader', 'writer', 'observer', 'operator', 'nobody'];
 
 const mechanisms = ['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512', 'OAUTHBEARER'];
 const security = 'org.apache.kafka.common.security';
@@ -95,7 +95,7 @@ export async function allow(
   }
 }
 
-/** Creates SCRAM credentials for a user. */
+/** Creates SCRAM credentials for a user, and resolves when the broker accepts them. */
 export async function createScramUser(
   mechanism: 'SCRAM-SHA-256' | 'SCRAM-SHA-512',
   name: string,
@@ -111,6 +111,11 @@ export async function createScramUser(
   const { results } = await pool.request(alterUserScramCredentialsApi, 'any', { deletions: [], upsertions });
   pool.check(results[0]?.errorCode ?? -1, results[0]?.errorMessage);
   await pool.close();
+  // The controller responds before the broker has applied the credential.
+  await eventually('the new credential', async () => {
+    const client = new ClusterClient({ profile: createProfile({ mechanism, username: name, password }) });
+    return await client.metadata().finally(() => client.close());
+  });
 }
 
 /** Returns the `host:port` of the SASL listener. */
