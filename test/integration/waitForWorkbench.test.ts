@@ -14,7 +14,7 @@ const options = {
 describe('the start of the browser workbench', () => {
   let server: Server;
 
-  /** As in code-server, the health check passes whatever happens to the page. */
+  /** As in code-server, the health check passes even if the request for the page fails. */
   async function serve(servePage: RequestListener): Promise<string> {
     server = createServer((request, response) => {
       if (request.url === '/healthz') response.end();

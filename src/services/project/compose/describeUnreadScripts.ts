@@ -76,7 +76,7 @@ function readUsedFiles(
   return used;
 }
 
-/** Of a folder, it returns only possible shell scripts. */
+/** Returns each mounted file, and the files of mounted folders that can be shell scripts. */
 function listMountedFiles(
   { mounts }: ComposeService,
   project: ProjectFolder,
