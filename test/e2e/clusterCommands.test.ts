@@ -103,6 +103,19 @@ describe('commands for the embedded cluster', function () {
     await waitForEqual(readOffsets, ['orders-0: 3', 'payments-0: 0', 'payments-1: 0']);
   });
 
+  // @checks eddy.group.resetOffsets
+  it('resets the offsets of all topics after one preview', async () => {
+    const { page } = editor;
+    await commit('payments', 8);
+    await runCommand(page, 'Eddy: Reset Offsets');
+    for (const label of ['archive', 'All topics', 'Earliest']) await pickLabel(page, label);
+    const preview = page.locator('.quick-input-list .monaco-list-row');
+    await preview.filter({ hasText: /orders.*replays up to 3\s+lag up to 4/ }).waitFor();
+    await preview.filter({ hasText: /payments.*replays up to 8\s+lag up to 10/ }).waitFor();
+    await page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).click();
+    await waitForEqual(readOffsets, ['orders-0: 0', 'orders-1: 0', 'payments-0: 0', 'payments-1: 0']);
+  });
+
   // @checks eddy.group.deleteOffsets
   it('deletes the offsets of one topic, but not after Cancel', async () => {
     const { page } = editor;
@@ -111,10 +124,10 @@ describe('commands for the embedded cluster', function () {
       await pickLabel(page, 'archive');
       await pickLabel(page, 'payments');
       await page.getByRole('dialog').getByText('offsets of archive for topic payments?').waitFor();
-      assert.deepEqual(await readOffsets(), ['orders-0: 3', 'payments-0: 0', 'payments-1: 0']);
+      assert.deepEqual(await readOffsets(), ['orders-0: 0', 'orders-1: 0', 'payments-0: 0', 'payments-1: 0']);
       await closeDialog(page, button);
     }
-    await waitForEqual(readOffsets, ['orders-0: 3']);
+    await waitForEqual(readOffsets, ['orders-0: 0', 'orders-1: 0']);
   });
 
   // @checks eddy.group.removeMember

@@ -11,13 +11,13 @@ import { ProgressReader } from '../../client/diagnosis/progressReader.ts';
 import { executeGroupDeletion, planGroupDeletion } from '../../client/groups/deleteGroup.ts';
 import { executeOffsetDeletion, planOffsetDeletion } from '../../client/groups/deleteOffsets.ts';
 import type { ResetTarget } from '../../client/groups/offsetReset.ts';
-import { executeOffsetReset } from '../../client/groups/resetOffsets.ts';
+import { allTopics, executeOffsetReset, type ResetPlan } from '../../client/groups/resetOffsets.ts';
 import type { GroupDetail, GroupMember } from '../../client/model.ts';
 import { isSamePartition } from '../../cluster/diagnosis/clusterState.ts';
 import { parseClusterArguments, withCluster } from '../common/clusterCommand.ts';
 import { confirm } from '../common/confirm.ts';
 import { parseFormat } from '../common/formats.ts';
-import { getTerminal, type TerminalInfo } from '../common/output.ts';
+import { getTerminal, printError, type TerminalInfo } from '../common/output.ts';
 import { readDeadLetterNotes } from '../common/readDeadLetterNotes.ts';
 import { formatTable } from '../common/table.ts';
 import { joinNegativeValues, parsePartitions } from '../read/readArguments.ts';
@@ -43,6 +43,7 @@ import { requireTopic } from './topicCommand.ts';
 interface GroupRequest {
   readonly group: string;
   readonly topic?: string | undefined;
+  readonly 'all-topics'?: boolean | undefined;
   readonly to?: string | undefined;
   readonly shift?: string | undefined;
   readonly partition?: readonly string[] | undefined;
@@ -50,17 +51,23 @@ interface GroupRequest {
   readonly format: OutputFormat;
 }
 
-const resetUsage = 'group reset needs --topic TOPIC, and --to earliest|latest|TIME|OFFSET or --shift N';
+const resetUsage =
+  'group reset needs --topic TOPIC or --all-topics, and --to earliest|latest|TIME|OFFSET or --shift N';
 
 const subcommands = {
   describe: { run: describeGroup, operands: ['NAME'], options: [] },
-  reset: { run: resetOffsets, operands: ['NAME'], options: ['topic', 'partition', 'to', 'shift', 'yes'] },
+  reset: {
+    run: resetOffsets,
+    operands: ['NAME'],
+    options: ['topic', 'all-topics', 'partition', 'to', 'shift', 'yes'],
+  },
   delete: { run: deleteGroup, operands: ['NAME'], options: ['topic', 'yes'] },
 };
 
 export async function groupCommand(args: readonly string[]): Promise<number> {
   const parsed = parseClusterArguments(joinNegativeValues(args), {
     topic: { type: 'string', multiple: true },
+    'all-topics': { type: 'boolean' },
     partition: { type: 'string', multiple: true },
     to: { type: 'string' },
     shift: { type: 'string' },
@@ -71,7 +78,8 @@ export async function groupCommand(args: readonly string[]): Promise<number> {
   const { subcommand, operands } = selectSubcommand('group', subcommands, parsed, hint);
   const { values } = parsed;
   const [topic, ...otherTopics] = values.topic ?? [];
-  if (otherTopics.length > 0) throw new UsageError('group takes one --topic. Run it once per topic');
+  if (otherTopics.length > 0)
+    throw new UsageError('group takes one --topic. Run it once per topic, or reset with --all-topics');
   const format = parseFormat(values.format, ['text', 'json']);
   const request = { ...values, group: operands[0] ?? '', topic, format };
   const isChange = subcommand !== subcommands.describe;
@@ -128,10 +136,9 @@ async function describeGroup(service: ClusterService, { group, format }: GroupRe
 
 async function resetOffsets(service: ClusterService, request: GroupRequest): Promise<number> {
   const { group, topic, partition } = request;
-  if (topic === undefined) throw new UsageError(resetUsage);
   const target = selectTarget(request);
   const partitions = partition && parsePartitions(partition.join(','));
-  const info = await requireTopic(service, topic);
+  const info = topic === undefined ? allTopics : await requireTopic(service, topic);
   const detail = await service.describeGroup(group);
   const plan = await planGroupReset(service, detail, { topic: info, partitions, target });
   const { rows } = plan;
@@ -140,24 +147,59 @@ async function resetOffsets(service: ClusterService, request: GroupRequest): Pro
     printPreview(`Partitions without a committed offset are not shifted: ${plan.uncommitted.join(', ')}.\n`);
   if (detail.state === 'Dead')
     printPreview(`The group ${escapeUnprintable(group)} does not exist. The reset creates it.\n`);
-  for (const row of rows) {
-    const note = row.clamped ? ' (limited to the available offsets)' : '';
-    printPreview(`${topic}-${row.partition}: ${row.from ?? 'none'} -> ${row.to}${note}, lag ${row.lag}\n`);
-  }
-  const endWarning = plan.describeWarning(englishLocalizer);
-  if (endWarning !== undefined) printPreview(`${endWarning}\n`);
+  if (info === allTopics) previewTopics(plan);
+  else previewPartitions(plan);
   if (!(await confirm(`Reset the offsets of ${group}?`, request.yes))) return 1;
-  requireDone(await executeOffsetReset(service, plan));
+  const result = await executeOffsetReset(service, plan);
+  // The error of `requireDone` names only the first partitions.
+  if (info === allTopics && result.status === 'incomplete')
+    printError(`not reset: ${result.failures.map(({ name }) => name).join(', ')}`);
+  requireDone(result);
+  const scope = `${countOf(rows.length, 'partition')} of ${topic ?? countOf(plan.topics.length, 'topic')}`;
   await printResult(
     request.format,
     rows.map((row) => ({ group, ...row, from: row.from ?? null })),
-    `Reset the offsets of ${escapeUnprintable(group)} in ${countOf(rows.length, 'partition')} of ${topic}.\n`,
+    `Reset the offsets of ${escapeUnprintable(group)} in ${scope}.\n`,
   );
   return 0;
 }
 
-/** @throws {UsageError} */
-function selectTarget({ to, shift }: GroupRequest): ResetTarget {
+function previewPartitions({ rows, describeWarning }: ResetPlan): void {
+  for (const { topic, partition, from, to, lag, clamped } of rows) {
+    const note = clamped ? ' (limited to the available offsets)' : '';
+    printPreview(`${topic}-${partition}: ${from ?? 'none'} -> ${to}${note}, lag ${lag}\n`);
+  }
+  const endWarning = describeWarning(englishLocalizer);
+  if (endWarning !== undefined) printPreview(`${endWarning}\n`);
+}
+
+function previewTopics({ summaries, describeWarning, describeGap }: ResetPlan): void {
+  const table = formatTable(
+    ['topic', 'partitions', 'replayed', 'skipped', 'lag'],
+    summaries.map(({ topic, rows, replayed, skipped, lag }) => [topic, rows.length, replayed, skipped, lag]),
+    // A shortened name would not identify its topic.
+    { columns: Number.POSITIVE_INFINITY, isColoured: false },
+  );
+  const skips = summaries
+    .filter(({ skipped }) => skipped > 0)
+    .map(({ topic, describeSkip }) => `${topic}: ${describeSkip(englishLocalizer)}`);
+  const warnings = skips.length > 0 ? skips : [describeWarning(englishLocalizer)];
+  printPreview(table);
+  for (const warning of [...warnings, describeGap(englishLocalizer)].filter(Boolean))
+    printPreview(`${warning}\n`);
+}
+
+/** @throws {UsageError} also unless exactly one of `--topic` and `--all-topics` is given */
+function selectTarget(request: GroupRequest): ResetTarget {
+  const { topic, to, shift } = request;
+  if (request['all-topics']) {
+    const conflict = (['topic', 'partition', 'shift'] as const).find((name) => request[name] !== undefined);
+    if (conflict !== undefined) throw new UsageError(`--all-topics cannot be combined with --${conflict}`);
+    const target = to === undefined ? undefined : parseResetTarget(to, '--to', Date.now());
+    if (target !== undefined && target.kind !== 'offset') return target;
+    throw new UsageError('--all-topics needs --to earliest|latest|TIME. To reset to an offset, use --topic');
+  }
+  if (topic === undefined) throw new UsageError(resetUsage);
   if (to !== undefined && shift !== undefined) throw new UsageError('--to cannot be combined with --shift');
   if (to !== undefined) return parseResetTarget(to, '--to', Date.now());
   if (shift === undefined) throw new UsageError(resetUsage);

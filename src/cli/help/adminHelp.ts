@@ -37,6 +37,7 @@ export const groupHelp: CommandHelp = {
 active members, and confirmation after a preview.
 
   --topic TOPIC             reset: the topic whose offsets are reset; delete: delete only this topic's offsets
+  --all-topics              reset: every topic in which the group has an offset, to earliest, latest or a time
   --partition 0,2-3         reset: only these partitions; default: all
   --to earliest|latest|TIME|OFFSET
                             reset: the new position of the group
@@ -50,6 +51,7 @@ ${exitCodes}`,
   examples: [
     'describe billing',
     'reset billing --topic orders --to earliest',
+    'reset billing --all-topics --to 09:00',
     'reset billing --topic orders --partition 2 --shift 1',
   ],
 };

@@ -1,11 +1,13 @@
 /** The checks of group actions for the command line and the MCP server, which do not wait for a group. */
 import { UsageError } from '../../base/errors.ts';
+import { englishLocalizer } from '../../base/localizer.ts';
 import { errorCodes } from '../../formats/protocol/errors.ts';
 import type { ClusterService } from '../clusterService.ts';
+import { groupByTopic } from '../connection/metadata.ts';
 import { createPositionError, parseReadPosition, rejectEpochSeconds } from '../consume/readPosition.ts';
 import { brokerError } from '../errors.ts';
 import type { ResetTarget } from '../groups/offsetReset.ts';
-import { planOffsetReset, type ResetPlan, type ResetRequest } from '../groups/resetOffsets.ts';
+import { allTopics, planOffsetReset, type ResetPlan, type ResetRequest } from '../groups/resetOffsets.ts';
 import type { GroupDetail } from '../model.ts';
 
 /** @throws {UsageError} */
@@ -35,16 +37,26 @@ export async function planGroupReset(
   group: GroupDetail,
   request: ResetRequest,
 ): Promise<ResetPlan> {
-  const { partitions, target } = request;
-  const { name, partitions: existing } = request.topic;
-  const missing = [...(partitions ?? [])].find((partition) => partition >= existing.length);
-  if (missing !== undefined)
-    throw new UsageError(`${name} has no partition ${missing} (partition count: ${existing.length})`);
+  const { topic, partitions, target } = request;
+  if (topic !== allTopics) {
+    const { name, partitions: existing } = topic;
+    const missing = [...(partitions ?? [])].find((partition) => partition >= existing.length);
+    if (missing !== undefined)
+      throw new UsageError(`${name} has no partition ${missing} (partition count: ${existing.length})`);
+  }
   requireNoMembers(group, 'reset offsets');
   const plan = await planOffsetReset(service, group, request);
   const { rows, leaderless } = plan;
+  const name = plan.topics[0]?.name;
+  if (name === undefined) {
+    const advice = plan.describeGap(englishLocalizer) ?? 'Check its name, or use --topic to create offsets.';
+    throw new UsageError(`${group.groupId} has no offsets to reset. ${advice}`);
+  }
   if (leaderless.length > 0) {
-    const message = `Some partitions of ${name} have no leader: ${leaderless.join(', ')}. Nothing was changed. Try again when their brokers are running.`;
+    const reasons = groupByTopic(leaderless).map(({ topic: offline, items }) => {
+      return `Some partitions of ${offline} have no leader: ${items.map(({ partition }) => partition).join(', ')}.`;
+    });
+    const message = `${reasons.join(' ')} Nothing was changed. Try again when their brokers are running.`;
     throw brokerError(errorCodes.LEADER_NOT_AVAILABLE, message);
   }
   if (target.kind === 'offset')

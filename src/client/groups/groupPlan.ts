@@ -27,6 +27,12 @@ export function getTopicOffsets({ partitions }: GroupDetail, topic: string): Rea
   return offsets;
 }
 
+/** Returns the topics in which the group has a committed offset or a start offset. */
+export function listOffsetTopics({ partitions }: GroupDetail): readonly string[] {
+  const withOffset = partitions.filter((item) => (item.committed ?? item.startOffset) !== undefined);
+  return [...new Set(withOffset.map(({ topic }) => topic))];
+}
+
 export function createOutdatedResult(groupId: string): ActionResult {
   return {
     status: 'outdated',

@@ -33,6 +33,18 @@ export interface ResetRow {
   readonly clamped: boolean;
 }
 
+/** The sums of one topic. Like the count of `describeMoveToEnd`, they are upper limits. */
+export interface TopicReset {
+  readonly topic: string;
+  readonly rows: readonly ResetRow[];
+  /** The messages that the group reads again. */
+  readonly replayed: number;
+  readonly skipped: number;
+  readonly lag: number;
+  /** Returns a warning if the reset skips messages of this topic. */
+  readonly describeSkip: (l10n: Localizer) => string | undefined;
+}
+
 /**
  * Returns the rows sorted by topic and partition. Without a committed offset, a shift starts from the end.
  */
@@ -40,7 +52,7 @@ export function planReset(partitions: readonly ResetPartition[], target: ResetTa
   return partitions
     .map((item) => {
       const requested = resolveTargetOffset(item, target);
-      const to = Math.min(Math.max(requested, item.low), item.high);
+      const to = clampOffset(item, requested);
       return {
         topic: item.topic,
         partition: item.partition,
@@ -51,6 +63,22 @@ export function planReset(partitions: readonly ResetPartition[], target: ResetTa
       };
     })
     .sort((a, b) => (a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1));
+}
+
+export function summarizeReset(
+  topic: string,
+  partitions: readonly ResetPartition[],
+  target: ResetTarget,
+): TopicReset {
+  const rows = planReset(partitions, target);
+  const moves = partitions.map((item) => countMove(item, target));
+  const skipped = sum(moves.filter((move) => move > 0));
+  const replayed = sum(moves.filter((move) => move < 0).map(Math.abs));
+  const describeSkip = (l10n: Localizer): string | undefined => {
+    if (skipped === 0) return undefined;
+    return describeMoveToEnd(partitions, target, l10n) ?? l10n.t('Messages skipped: up to {0}.', skipped);
+  };
+  return { topic, rows, replayed, skipped, lag: sum(rows.map(({ lag }) => lag)), describeSkip };
 }
 
 /** Returns a warning if an offset or a time is after the last message of every partition. */
@@ -66,11 +94,22 @@ export function describeMoveToEnd(
     reason = describeTimeBeyondEnd(target.timestamp, l10n);
   if (reason === undefined) return undefined;
   // The count is an upper limit, because offsets include transaction markers and compacted messages.
-  let count = 0;
-  for (const { low, high, committed = low } of partitions)
-    count += Math.max(0, high - Math.max(low, committed));
+  const count = sum(partitions.map((item) => countMove(item, target)));
   if (count === 0) return `${reason} ${l10n.t('The group moves to the end, and skips no messages.')}`;
   return `${reason} ${l10n.t('The group moves to the end. Messages skipped: up to {0}.', count)}`;
+}
+
+/** Negative for a move back. Without a committed offset, the group may start at the earliest one. */
+function countMove(item: ResetPartition, target: ResetTarget): number {
+  return clampOffset(item, resolveTargetOffset(item, target)) - clampOffset(item, item.committed ?? item.low);
+}
+
+function sum(counts: readonly number[]): number {
+  return counts.reduce((total, count) => total + count, 0);
+}
+
+function clampOffset({ low, high }: ResetPartition, offset: number): number {
+  return Math.min(Math.max(offset, low), high);
 }
 
 function resolveTargetOffset({ low, high, committed, atTime }: ResetPartition, target: ResetTarget): number {

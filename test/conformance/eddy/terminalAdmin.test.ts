@@ -129,6 +129,57 @@ describe('administration on the command line', () => {
     assert.equal((await client.describeGroup(group)).state, 'Dead');
   });
 
+  it('resets a group in all its topics, and warns for each topic that skips messages', async () => {
+    const client = openClient(clean);
+    const [busy, quiet] = [await createTestTopic(clean, client, 2), await createTestTopic(clean, client, 1)];
+    const group = unique('billing');
+    const start = Date.now() - 60_000;
+    const message = { partition: 0, value: bytes('a') };
+    await client.produce([0, 1, 2].map((index) => ({ ...message, topic: busy, timestamp: start + index })));
+    await client.produce([0, 0].map(() => ({ ...message, topic: quiet, timestamp: start })));
+    await client.admin.alterGroupOffsets(group, [
+      { topic: busy, partition: 0, offset: 3 },
+      { topic: quiet, partition: 0, offset: 1 },
+    ]);
+    const reset = ['group', 'reset', group, '--all-topics', '--to', String(start + 1)];
+    const [unconfirmed, readOnly] = await Promise.all([run(reset), run([...reset, '--yes', '--read-only'])]);
+    assert.deepEqual([unconfirmed.code, unconfirmed.stdout, readOnly.stdout], [2, '', '']);
+    assert.match(readOnly.stderr, /read-only/);
+    assert.match(unconfirmed.stderr, new RegExp(`^${busy} +2 +2 +0 +2$`, 'm'));
+    assert.match(unconfirmed.stderr, new RegExp(`^${quiet}: There is no message since .* up to 1\\.$`, 'm'));
+    assert.doesNotMatch(unconfirmed.stderr, new RegExp(`${busy}:|permissions`));
+    const rows = await runJson(...reset, '--yes');
+    assert.deepEqual(
+      new Set(rows),
+      new Set([
+        { group, topic: busy, partition: 0, from: 3, to: 1, lag: 2, clamped: false },
+        { group, topic: busy, partition: 1, from: null, to: 0, lag: 0, clamped: false },
+        { group, topic: quiet, partition: 0, from: 1, to: 2, lag: 0, clamped: false },
+      ]),
+    );
+    assert.deepEqual(
+      (await client.describeGroup(group)).partitions.map(({ committed }) => committed),
+      rows.map(({ to }) => to),
+    );
+  });
+
+  it('rejects --all-topics with a narrower option, and does not create a group', async () => {
+    const group = unique('billing');
+    for (const [options, error] of [
+      ['--to earliest --topic orders', /cannot be combined with --topic/],
+      ['--to earliest --partition 0', /cannot be combined with --partition/],
+      ['--shift 1', /cannot be combined with --shift/],
+      ['--to 5', /needs --to earliest\|latest\|TIME/],
+      ['--to earliest', /has no offsets to reset/],
+    ] as const) {
+      const result = await run(['group', 'reset', group, '--all-topics', '--yes', ...options.split(' ')]);
+      assert.deepEqual([result.code, result.stdout], [2, '']);
+      assert.match(result.stderr, error);
+    }
+    assert.equal((await run(['group', 'reset', group, '--to', 'earliest', '--yes'])).code, 2);
+    assert.equal((await openClient(clean).describeGroup(group)).state, 'Dead');
+  });
+
   it('shifts a group in one partition, and deletes its offsets in one topic', async () => {
     const client = openClient(clean);
     const [topic, other] = [await createTestTopic(clean, client, 3), await createTestTopic(clean, client, 1)];

@@ -1,9 +1,12 @@
 /** Checks that Eddy's client reports which permission a user is missing, and on which resource. */
 import assert from 'node:assert/strict';
+import { englishLocalizer } from '../../../src/base/localizer.ts';
 import type { TopicPartition } from '../../../src/base/topicPartition.ts';
+import { describeActionResult } from '../../../src/client/actionResult.ts';
 import type { PartialResult, PartitionResults } from '../../../src/client/adminService.ts';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
 import type { KafkaError } from '../../../src/client/errors.ts';
+import { allTopics, executeOffsetReset, planOffsetReset } from '../../../src/client/groups/resetOffsets.ts';
 import { cleanUp, eventually, expectFailure, unique } from '../../conformance/support.ts';
 import { allow, createClient, plainLogin } from './securedKafka.ts';
 
@@ -60,6 +63,37 @@ describe('a user with limited permissions on Apache Kafka', () => {
     );
     const unauthorizedClient = createClient(clean, plainLogin('nobody'));
     await assertDenied(unauthorizedClient.consume(reading, handlers), `Read permission on topic "${topic}"`);
+  });
+
+  it('is warned of hidden topics in a reset of all topics, and gets the names of the denied partitions', async () => {
+    const master = createClient(clean);
+    const group = unique('replay');
+    const [visible, hidden] = [unique('visible'), unique('hidden')];
+    for (const name of [visible, hidden])
+      await master.createTopic({ name, partitions: 1, replicationFactor: 1 });
+    const offsets = [topic, visible, hidden].map((name) => ({ topic: name, partition: 0, offset: 0 }));
+    await master.admin.alterGroupOffsets(group, offsets);
+    // With this permission, Eddy's lists count as complete.
+    await allow('operator', 'DESCRIBE', 'cluster');
+    await allow('operator', 'READ', { group });
+    await allow('operator', 'READ', { topic });
+    await allow('operator', 'DESCRIBE', { topic: visible });
+    const planReset = async (client: ClusterService) =>
+      planOffsetReset(client, await client.describeGroup(group), {
+        topic: allTopics,
+        target: { kind: 'latest' },
+      });
+    assert.equal((await planReset(master)).describeGap(englishLocalizer), undefined);
+    const operator = createClient(clean, plainLogin('operator'));
+    await eventually('the last ACL', async () => (await operator.metadata()).topics.length === 2);
+    const plan = await planReset(operator);
+    assert.match(plan.describeGap(englishLocalizer) ?? '', /Your permissions may hide other topics/);
+    const [severity, text] = describeActionResult(await executeOffsetReset(operator, plan), englishLocalizer);
+    assert.equal(severity, 'warning');
+    assert.match(
+      text,
+      new RegExp(`^Completed only for ${topic}-0. Not completed for ${visible}-0: No Read permission`),
+    );
   });
 
   it('lists every group with Describe permission on the cluster, and sees an error for groups that it cannot describe', async () => {

@@ -55,6 +55,14 @@ eddy group reset desk --topic loans --to earliest --yes > /dev/null
 eddy group reset desk --topic loans --shift 1 --yes --format json
 eddy group delete desk --topic loans --yes --format json
 
+## reset a group in all its topics (since 0.13.0)
+start_filled --topic fees:2 && seq 7 | eddy publish fees --partition 0
+eddy group reset desk --all-topics --to earliest --yes
+eddy group reset desk --topic loans --to 1 --yes && eddy group reset desk --topic fees --partition 0 --to 2 --yes
+eddy group reset desk --all-topics --to latest --yes --format json
+eddy group reset desk --all-topics --to earliest --yes
+eddy group reset desk --all-topics --to 1 --yes
+
 ## wait for a group (since 0.3.0)
 start_filled
 eddy wait desk --timeout 1s > /dev/null

@@ -1,7 +1,7 @@
 /** The group that a dialog changes, and the prompt for one of its topics. */
 import type { ClusterService } from '../../../client/clusterService.ts';
 import type { GroupDetail } from '../../../client/model.ts';
-import type { HostDialogs } from '../host/dashboardHost.ts';
+import type { HostDialogs, PickItem } from '../host/dashboardHost.ts';
 
 export interface GroupTarget {
   readonly service: ClusterService;
@@ -11,13 +11,17 @@ export interface GroupTarget {
   readonly member?: string | undefined;
 }
 
-/** Prompts for one of the group's topics, unless it has only one. */
-export async function pickGroupTopic(
+/**
+ * Prompts for one of the group's topics, unless it has only one.
+ * @param allItem the last entry, if the dialog can change all topics
+ */
+export async function pickGroupTopic<All = never>(
   host: HostDialogs,
   service: Pick<ClusterService, 'metadata'>,
   { groupId, partitions, type }: Pick<GroupDetail, 'groupId' | 'partitions' | 'type'>,
   title: string,
-): Promise<string | undefined> {
+  allItem?: PickItem<All>,
+): Promise<string | All | undefined> {
   const { l10n } = host;
   const topics = [...new Set(partitions.map(({ topic }) => topic))];
   if (topics.length === 0) {
@@ -30,8 +34,10 @@ export async function pickGroupTopic(
   }
   if (topics.length <= 1) return topics[0];
   const items = topics.map((topic) => ({ label: topic, value: topic }));
-  return await host.pick(items, {
-    title,
-    placeholder: l10n.t('Select a topic. The offsets in the other topics do not change.'),
-  });
+  if (allItem === undefined) {
+    const placeholder = l10n.t('Select a topic. The offsets in the other topics do not change.');
+    return await host.pick(items, { title, placeholder });
+  }
+  const placeholder = l10n.t('Select one topic, or all topics.');
+  return await host.pick<string | All>([...items, allItem], { title, placeholder });
 }

@@ -10,22 +10,27 @@ import { mapStepResult, promptStep, promptText, type StepHeader, type StepResult
 type InputKind = 'time' | 'offset' | 'shift';
 type PositionItem = PickItem<ResetTarget | InputKind>;
 
+/** @param isAllTopics omits the positions that count offsets, which differ between topics */
 export async function promptForResetTarget(
   host: HostDialogs,
   title: string,
+  isAllTopics = false,
 ): Promise<ResetTarget | undefined> {
   const { l10n } = host;
   const placeholder = l10n.t('Select the new position, or type a time such as 30m or 14:05');
   // A short number is more likely an offset than a year.
   const itemsForText = (text: string): readonly PositionItem[] =>
     /^\d{4}$/.test(text) ? [] : createTimeItems(text, l10n);
+  const positions = listPositions(l10n).filter(
+    ({ value }) => !isAllTopics || (value !== 'offset' && value !== 'shift'),
+  );
   const choice = await promptStep({ title, step: 1, total: 2 }, (header) =>
-    host.pick(listPositions(l10n), { ...header, placeholder, itemsForText }),
+    host.pick(positions, { ...header, placeholder, itemsForText }),
   );
   if (choice.kind !== 'next') return undefined;
   if (typeof choice.value !== 'string') return choice.value;
   const result = await promptForValue(host, choice.value, { title, step: 2, total: 3 });
-  if (result.kind === 'back') return await promptForResetTarget(host, title);
+  if (result.kind === 'back') return await promptForResetTarget(host, title, isAllTopics);
   return result.kind === 'next' ? result.value : undefined;
 }
 

@@ -1,13 +1,21 @@
 /** The Reset Offsets dialog. It prompts for the new position, shows a preview and applies it. */
-import type { ActionResult } from '../../../client/actionResult.ts';
+import { type ActionResult, formatNameList } from '../../../client/actionResult.ts';
 import { findTopicInfo } from '../../../client/connection/metadata.ts';
 import { explainDeniedTopics } from '../../../client/explainDeniedTopics.ts';
-import type { ResetRow, ResetTarget } from '../../../client/groups/offsetReset.ts';
-import { executeOffsetReset, planOffsetReset, type ResetPlan } from '../../../client/groups/resetOffsets.ts';
+import { listOffsetTopics } from '../../../client/groups/groupPlan.ts';
+import type { ResetTarget } from '../../../client/groups/offsetReset.ts';
+import {
+  allTopics,
+  executeOffsetReset,
+  planOffsetReset,
+  type ResetPlan,
+} from '../../../client/groups/resetOffsets.ts';
 import { describeClusterResult } from '../../../client/remoteName.ts';
-import type { HostDialogs, PromptOptions } from '../host/dashboardHost.ts';
+import { formatPartition } from '../../../cluster/diagnosis/clusterState.ts';
+import type { HostDialogs, PickItem, PromptOptions } from '../host/dashboardHost.ts';
 import { type GroupTarget, pickGroupTopic } from './groupTarget.ts';
 import { promptForResetTarget } from './promptForResetTarget.ts';
+import { listPartitionItems, listTopicItems } from './resetPreview.ts';
 import { executeWhenEmpty } from './withGroupWait.ts';
 
 export async function resetOffsets(
@@ -17,13 +25,24 @@ export async function resetOffsets(
   const { l10n } = host;
   const detail = await host.loadForPrompt(service.describeGroup(group));
   if (detail === undefined) return;
+  const allItem: PickItem<typeof allTopics> = {
+    label: l10n.t('All topics'),
+    description: l10n.t('Topics with offsets: {0}', listOffsetTopics(detail).length),
+    value: allTopics,
+  };
   const topic =
-    requestedTopic ?? (await pickGroupTopic(host, service, detail, l10n.t('Reset Offsets of {0}', group)));
+    requestedTopic ??
+    (await pickGroupTopic(host, service, detail, l10n.t('Reset Offsets of {0}', group), allItem));
   if (topic === undefined) return;
-  const title = l10n.t('Reset Offsets of {0} in {1}', group, topic);
-  const target = await promptForResetTarget(host, title);
+  const isAllTopics = topic === allTopics;
+  const title = isAllTopics
+    ? l10n.t('Reset Offsets of {0} in All Topics', group)
+    : l10n.t('Reset Offsets of {0} in {1}', group, topic);
+  const target = await promptForResetTarget(host, title, isAllTopics);
   if (target === undefined) return;
-  let placeholder = l10n.t('Review the changes. Select OK to reset the selected partitions.');
+  let placeholder = isAllTopics
+    ? l10n.t('Review the changes. Select OK to reset the selected topics.')
+    : l10n.t('Review the changes. Select OK to reset the selected partitions.');
   while (
     (await previewAndReset(host, { service, group, topic }, target, { title, placeholder })) === 'outdated'
   ) {
@@ -34,33 +53,29 @@ export async function resetOffsets(
 /** Returns undefined if the plan was not executed. */
 async function previewAndReset(
   host: HostDialogs,
-  { service, group, topic }: GroupTarget & { readonly topic: string },
+  { service, group, topic }: Omit<GroupTarget, 'topic'> & { readonly topic: string | typeof allTopics },
   target: ResetTarget,
   prompt: PromptOptions,
 ): Promise<ActionResult['status'] | undefined> {
   const { l10n } = host;
-  const cluster = await host.loadForPrompt(service.metadata([topic]));
-  if (cluster === undefined) return undefined;
-  const info = findTopicInfo(cluster, topic);
-  if (info === undefined) {
-    const denial = await explainDeniedTopics(service, [topic], l10n);
-    throw new Error(denial ?? l10n.t('Topic "{0}" does not exist.', topic));
-  }
-  const plan = await host.loadForPrompt(
-    service.describeGroup(group).then((detail) => planOffsetReset(service, detail, { topic: info, target })),
-  );
+  const plan = await host.loadForPrompt(loadPlan(host, { service, group }, topic, target));
   if (plan === undefined) return undefined;
   const omissions = describeOmissions(host, plan);
+  const gap = plan.describeGap(l10n);
   if (plan.rows.length === 0) {
-    void host.notify('warning', [l10n.t('No offsets were reset.'), ...omissions].join(' '));
+    const sentences = [l10n.t('No offsets were reset.'), ...omissions, gap];
+    void host.notify('warning', sentences.filter(Boolean).join(' '));
     return undefined;
   }
-  const rows = await confirmReset(host, plan.rows, {
+  const items =
+    topic === allTopics ? listTopicItems(plan.summaries, l10n) : listPartitionItems(plan.rows, l10n);
+  const selected = await host.pickMany(items, {
     // VS Code wraps a long title, but cuts off a placeholder.
-    title: [prompt.title, plan.cluster, plan.describeWarning(l10n)].filter(Boolean).join(' · '),
+    title: [prompt.title, plan.cluster, plan.describeWarning(l10n), gap].filter(Boolean).join(' · '),
     placeholder: [...omissions, prompt.placeholder].join(' '),
   });
-  if (rows === undefined) return undefined;
+  if (selected === undefined) return undefined;
+  const rows = selected.flat();
   if (rows.length === 0) {
     void host.notify('info', l10n.t('No offsets were reset, because no partition was selected.'));
     return undefined;
@@ -76,41 +91,31 @@ async function previewAndReset(
   return result.status;
 }
 
-function describeOmissions({ l10n }: HostDialogs, { leaderless, uncommitted }: ResetPlan): readonly string[] {
+async function loadPlan(
+  { l10n }: HostDialogs,
+  { service, group }: GroupTarget,
+  name: string | typeof allTopics,
+  target: ResetTarget,
+): Promise<ResetPlan> {
+  const topic = name === allTopics ? name : findTopicInfo(await service.metadata([name]), name);
+  if (topic !== undefined)
+    return await planOffsetReset(service, await service.describeGroup(group), { topic, target });
+  const denial = await explainDeniedTopics(service, [String(name)], l10n);
+  throw new Error(denial ?? l10n.t('Topic "{0}" does not exist.', String(name)));
+}
+
+function describeOmissions({ l10n }: HostDialogs, plan: ResetPlan): readonly string[] {
+  const { leaderless, uncommitted } = plan;
   const sentences: string[] = [];
-  if (leaderless.length > 0)
-    sentences.push(l10n.t('Partitions without a leader are left out: {0}.', leaderless.join(', ')));
+  if (plan.topics.length === 0) sentences.push(l10n.t('The group has no offsets in a visible topic.'));
+  if (leaderless.length > 0) {
+    const names =
+      plan.offsetTopics === undefined
+        ? leaderless.map(({ partition }) => partition).join(', ')
+        : formatNameList(leaderless.map(formatPartition), l10n);
+    sentences.push(l10n.t('Partitions without a leader are left out: {0}.', names));
+  }
   if (uncommitted.length > 0)
     sentences.push(l10n.t('Partitions without an offset to move are left out: {0}.', uncommitted.join(', ')));
   return sentences;
-}
-
-/**
- * Shows the planned changes and lets the user select the partitions. Returns undefined if the user cancels.
- */
-async function confirmReset(
-  host: HostDialogs,
-  rows: readonly ResetRow[],
-  prompt: PromptOptions,
-): Promise<readonly ResetRow[] | undefined> {
-  const { l10n } = host;
-  const items = rows.map((row) => {
-    // The preview counts offsets, which can include transaction markers.
-    const lag = row.lag === 0 ? l10n.t('lag {0}', 0) : l10n.t('lag up to {0}', l10n.count(row.lag));
-    return {
-      label: l10n.t('Partition {0}', row.partition),
-      description: `${describeMove(host, row)}   ${lag}`,
-      ...(row.clamped ? { detail: l10n.t('Limited to the offsets available in this partition') } : {}),
-      isSelected: row.from !== row.to,
-      value: row,
-    };
-  });
-  return await host.pickMany(items, prompt);
-}
-
-/** Without a commit, the group's position depends on its client, so the difference is unknown. */
-function describeMove({ l10n }: HostDialogs, { from, to }: ResetRow): string {
-  if (from === undefined) return `${l10n.t('none')} → ${to}`;
-  if (from === to) return `${from} → ${to}   ${l10n.t('no change')}`;
-  return `${from} → ${to}   ${to > from ? '+' : ''}${to - from}`;
 }

@@ -1,0 +1,185 @@
+/** Tests the entry "All topics" of Reset Offsets with real brokers. */
+import assert from 'node:assert/strict';
+import { planGroupReset } from '../../../../src/client/admin/groupOffsets.ts';
+import { allTopics } from '../../../../src/client/groups/resetOffsets.ts';
+import { deleteOffsets } from '../../../../src/views/dashboard/groups/groupDialogs.ts';
+import { resetOffsets } from '../../../../src/views/dashboard/groups/resetOffsets.ts';
+import type { HostDialogs } from '../../../../src/views/dashboard/host/dashboardHost.ts';
+import { eventually } from '../../../conformance/support.ts';
+import { ScriptedHost, type UserInput } from '../../../unit/views/dashboard/host/scriptedHost.ts';
+import { useFolderFixture } from '../../cli/ui/folderFixture.ts';
+
+const group = 'billing';
+const at = (topic: string, partition: number, offset = 1) => ({ topic, partition, offset });
+
+/** Records the title and the rows of each preview. `review` runs before the user responds. */
+function createHost(inputs: readonly UserInput[], review: (count: number) => unknown = () => {}) {
+  const host = new ScriptedHost('All topics', ...inputs);
+  const previews: { readonly title: string; readonly rows: readonly string[] }[] = [];
+  const pickMany = host.pickMany.bind(host);
+  (host as HostDialogs).pickMany = async (entries, { title = '' }) => {
+    const items = entries.filter((entry) => 'label' in entry);
+    const rows = items.map(({ label, description, detail }) => [label, description, detail].join(' | '));
+    previews.push({ title, rows });
+    await review(previews.length);
+    return await pickMany(entries);
+  };
+  return { host, previews };
+}
+
+describe('Reset Offsets in all topics', () => {
+  const fixture = useFolderFixture();
+
+  /** Each partition has one replica and two messages. Only those of `orders` are recent. */
+  async function start(ports = [0]) {
+    const counts = { audit: 1, orders: 3, refunds: 1 };
+    const topics = Object.entries(counts).map(([name, partitions]) => ({ name, partitions }));
+    const { server, client: service } = await fixture.startEddy({ ports, topics });
+    const messages = topics.flatMap(({ name: topic, partitions }) => {
+      const timestamp = Date.now() - (topic === 'orders' ? 0 : 7_200_000);
+      return Array.from({ length: 2 * partitions }, (_, index) => ({
+        ...{ topic, partition: index % partitions },
+        ...{ timestamp, value: Buffer.from('a') },
+      }));
+    });
+    await service.produce(messages);
+    const readOffsets = async () =>
+      (await service.describeGroup(group)).partitions.map(
+        ({ topic, partition, committed, startOffset }) =>
+          `${topic}-${partition}: ${committed ?? startOffset}`,
+      );
+    return { server, service, readOffsets, target: { service, group } };
+  }
+
+  for (const method of ['alterGroupOffsets', 'alterShareOffsets'] as const) {
+    it(`writes every partition of the group's topics with one call of ${method}`, async () => {
+      const { service, target, readOffsets } = await start();
+      const alter = service.admin[method];
+      await alter(group, [at('orders', 0), at('refunds', 0)]);
+      let callCount = 0;
+      service.admin[method] = (...args) => {
+        callCount++;
+        return alter(...args);
+      };
+      const { host, previews } = createHost(['Earliest', 'OK']);
+      await resetOffsets(host, target);
+      assert.deepEqual(host.pickers.slice(0, 2), [
+        ['orders', 'refunds', 'All topics'],
+        ['Earliest', 'Latest', '1 hour ago', 'Date and time…'],
+      ]);
+      assert.match(previews[0]?.title ?? '', /^Reset Offsets of billing in All Topics · [\d.:]+$/);
+      assert.deepEqual(await readOffsets(), ['orders-0: 0', 'orders-1: 0', 'orders-2: 0', 'refunds-0: 0']);
+      assert.deepEqual(host.messages, ['status: Offsets were reset in 2 topics. Partitions affected: 4.']);
+      assert.equal(callCount, 1);
+    });
+  }
+
+  it('warns of the skipped messages of a quiet topic first, although a busy topic has newer ones', async () => {
+    const { service, target } = await start();
+    await service.admin.alterGroupOffsets(group, [at('audit', 0, 2), at('orders', 0, 2), at('refunds', 0)]);
+    const { host, previews } = createHost(['1 hour ago']);
+    await resetOffsets(host, target);
+    const [quiet = '', ...others] = previews[0]?.rows ?? [];
+    assert.match(quiet, /^refunds \| lag 0 \| There is no message since .* Messages skipped: up to 1\.$/);
+    assert.deepEqual(others, ['audit | no change   lag 0 | ', 'orders | replays up to 2   lag up to 6 | ']);
+  });
+
+  it('does not count deleted messages as skipped', async () => {
+    const { service, target } = await start();
+    await service.admin.alterGroupOffsets(group, [at('audit', 0, 0), at('refunds', 0, 0)]);
+    await service.admin.deleteRecords([at('audit', 0)]);
+    const { host, previews } = createHost(['Latest']);
+    await resetOffsets(host, target);
+    assert.deepEqual(previews[0]?.rows, [
+      'audit | lag 0 | Messages skipped: up to 1.',
+      'refunds | lag 0 | Messages skipped: up to 2.',
+    ]);
+  });
+
+  it('keeps the offsets of a topic that the user has cleared', async () => {
+    const { service, target, readOffsets } = await start();
+    await service.admin.alterGroupOffsets(group, [at('audit', 0), at('refunds', 0)]);
+    const host = new ScriptedHost('All topics', 'Earliest');
+    host.pickMany = async (entries) =>
+      entries.flatMap((entry) =>
+        'label' in entry && entry.label === 'audit' && entry.value ? [entry.value] : [],
+      );
+    await resetOffsets(host, target);
+    assert.deepEqual(await readOffsets(), ['audit-0: 0', 'refunds-0: 1']);
+    assert.deepEqual(host.messages, ['status: Offsets were reset in audit. Partitions affected: 1.']);
+  });
+
+  for (const [change, offset, expected] of [
+    ['a changed offset in the last topic', at('refunds', 0, 2), ['orders-0: 1', 'refunds-0: 2']],
+    ['an offset in a further topic', at('audit', 0), ['audit-0: 1', 'orders-0: 1', 'refunds-0: 1']],
+  ] as const) {
+    it(`changes nothing, and shows the preview again after ${change}`, async () => {
+      const { service, target, readOffsets } = await start();
+      await service.admin.alterGroupOffsets(group, [at('orders', 0), at('refunds', 0)]);
+      const { host, previews } = createHost(['Earliest', 'OK'], () =>
+        service.admin.alterGroupOffsets(group, [offset]),
+      );
+      await resetOffsets(host, target);
+      assert.deepEqual([previews.length, await readOffsets()], [2, expected]);
+    });
+  }
+
+  it('names a partition without a leader, which the command line rejects', async () => {
+    const { server, service, target } = await start([0, 0, 0]);
+    await service.admin.alterGroupOffsets(group, [at('orders', 0), at('refunds', 0)]);
+    const detail = await service.describeGroup(group);
+    await server.stopNode(detail.coordinator === 3 ? 2 : 3);
+    const { partition } = await eventually('the outage', async () => {
+      const orders = (await service.metadata()).topics.find(({ name }) => name === 'orders');
+      return orders?.partitions.find(({ leader }) => leader < 0);
+    });
+    await assert.rejects(
+      planGroupReset(service, detail, { topic: allTopics, target: { kind: 'earliest' } }),
+      new RegExp(`Some partitions of orders have no leader: ${partition}\\..*Nothing was changed`),
+    );
+    const { host } = createHost(['Latest', 'OK']);
+    await resetOffsets(host, target);
+    assert.match(
+      host.messages.join(),
+      new RegExp(`^warning: Completed only .* Not completed for orders-${partition}`),
+    );
+  });
+
+  it("reports that a share group's topic without a leader may be missing", async () => {
+    const { server, service, target } = await start([0, 0, 0]);
+    const names = ['on1', 'on2', 'on3'];
+    for (const name of names) await service.createTopic({ name, partitions: 1, replicationFactor: 1 });
+    await service.admin.alterShareOffsets(group, [
+      at('audit', 0),
+      at('refunds', 0),
+      ...names.map((name) => at(name, 0, 0)),
+    ]);
+    const { coordinator } = await service.describeGroup(group);
+    const listed = (await service.metadata()).topics.filter(
+      ({ name }) => name !== 'orders' && !name.startsWith('_'),
+    );
+    const leaders = listed.flatMap(({ partitions }) => partitions.map(({ leader }) => leader));
+    await server.stopNode(leaders.find((leader) => leader !== coordinator) ?? assert.fail('one leader'));
+    await eventually('the outage', async () => (await service.describeGroup(group)).partitions.length < 5);
+    const { host, previews } = createHost(['Earliest']);
+    await resetOffsets(host, target);
+    assert.match(previews[0]?.title ?? '', /cannot confirm that the list of topics is complete/);
+  });
+
+  it('reports that a user who is denied some topics may not see all of them', async () => {
+    const { service, target } = await start();
+    await service.admin.alterGroupOffsets(group, [at('orders', 0), at('refunds', 0)]);
+    service.admin.listDeniedTopics = async (names) => names;
+    const { host, previews } = createHost(['Earliest']);
+    await resetOffsets(host, target);
+    assert.match(previews[0]?.title ?? '', /Your permissions may hide other topics/);
+  });
+
+  it('is not offered by Delete Offsets', async () => {
+    const { service, target } = await start();
+    await service.admin.alterGroupOffsets(group, [at('orders', 0), at('refunds', 0)]);
+    const host = new ScriptedHost();
+    await deleteOffsets(host, target);
+    assert.deepEqual(host.pickers, [['orders', 'refunds']]);
+  });
+});
