@@ -51,7 +51,7 @@ function addClass(outer: JvmClass, node: SyntaxNode): void {
   if (kind === 'alias') declared.superclass = readType(node, declared);
   for (const specifier of namedChildren(findChild(node, 'delegation_specifiers'))) {
     const invocation = findChild(specifier, 'constructor_invocation');
-    const type = readType(invocation ?? specifier, declared);
+    const type = readType(invocation ?? findChild(specifier, 'explicit_delegation') ?? specifier, declared);
     if (invocation !== undefined) declared.superclass = type;
     else if (type !== undefined) declared.interfaces.push(type);
   }

@@ -20,6 +20,8 @@ export interface MessagePart {
   readonly unreadFactory?: string | undefined;
   /** True if a switch has selected the class, and skips the classes without a case. */
   readonly isSelected?: boolean;
+  /** True after a test or a cast. A variable can then hold other classes too, through another branch. */
+  readonly isNarrowed?: boolean;
 }
 
 type Subject =

@@ -214,13 +214,13 @@ export class UseRecorder {
   /** A helper of several listeners also tests for the classes of the others, which cannot occur here. */
   #narrow(part: MessagePart, type: JvmType | undefined, frame: TraceFrame, isTested = false): TraceResult {
     // A parser can return several classes, of which the trace has only one.
-    if (part.parser === undefined && type !== undefined) {
+    if (part.parser === undefined && !part.isNarrowed && type !== undefined) {
       const relation = compareClasses(part.type, type, this.#config.index);
       if (relation === 'unrelated') return undefined;
       if (relation === 'supertype') return part;
     }
     this.uses.push({ ...part, type, tests: frame.tests ?? [], isTested });
-    return { ...part, type };
+    return { ...part, type, isNarrowed: true };
   }
 
   #record(part: MessagePart, { tests = [] }: TraceFrame, isJsonText = false): MessagePart {

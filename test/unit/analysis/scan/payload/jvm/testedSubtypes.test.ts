@@ -242,6 +242,55 @@ const suggestions: Record<string, readonly [files: Files, expected: string]> = {
     'Parcel.Lost',
   ],
 
+  'a test after a variable was assigned a cast': [
+    inJava('if (event instanceof Sent) { event = (Sent) event; } if (event instanceof Paid p) book(p);'),
+    'Paid',
+  ],
+  'a test after a variable was assigned a pattern': [
+    inJava('if (event instanceof Sent s) event = s; if (event instanceof Paid p) book(p);'),
+    'Paid',
+  ],
+  'a test of the result of a conditional': [
+    inJava('Event next = event instanceof Sent s ? s : event; if (next instanceof Paid p) book(p);'),
+    'Paid',
+  ],
+  'a test of the result of a switch': [
+    inJava(
+      'Event n = switch (event) { case Sent s -> s; default -> event; }; if (n instanceof Paid p) book(p);',
+    ),
+    'Paid',
+  ],
+  'a test after a Kotlin variable was assigned a cast': [
+    inKotlin('var e: Event = event\nif (e is Sent) e = e as Sent\nif (e is Paid) book(e)'),
+    'Paid',
+  ],
+  'a test of the result of ?:': [
+    inKotlin('val next = event as? Sent ?: event\nif (next is Paid) book(next)'),
+    'Paid',
+  ],
+  'a class that implements the interface by delegation': [
+    withKotlinHelper(
+      'Event',
+      'if (event is Routed) route(event)',
+      'class Routed(val to: String, val sent: Sent) : Event by sent',
+    ),
+    'Routed',
+  ],
+  'a test for a subinterface that only a library class implements directly': [
+    java(
+      listener('Event event', 'if (event instanceof Urgent u && u instanceof Alarm a) call(a);'),
+      'interface Urgent extends Event {}',
+      'class Alarm extends TracedAlarm { public int level; }',
+    ),
+    'Alarm',
+  ],
+  'a record whose interface in a library may extend the parameter': [
+    java(
+      listener('Event event', 'if (event instanceof Routed r) route(r);'),
+      'record Routed(String to) implements TracedEvent {}',
+    ),
+    'Routed',
+  ],
   'a shared helper and the interface': [withHelper('Event event', chargesEvent), 'Placed'],
   'a shared helper and Object': [withHelper(anyRecord, 'Fees.charge(record.value());'), 'Placed'],
   'a shared helper and a type alias': [
