@@ -14,12 +14,7 @@ import { readCommandFiles } from '../../services/project/compose/composeCommand.
 import { overridePath } from '../../services/project/compose/composeOverride.ts';
 import { describeImport, type ImportReport } from '../../services/project/compose/describeImport.ts';
 import { describeUnreadValues } from '../../services/project/compose/describeUnreadValues.ts';
-import {
-  addTopics,
-  type CodeTopics,
-  findCodeTopics,
-  getDefaultPartitions,
-} from '../../services/project/compose/findCodeTopics.ts';
+import { addTopics, type CodeTopics, findCodeTopics } from '../../services/project/compose/findCodeTopics.ts';
 import { describeComposeSearch, findComposeFiles } from '../../services/project/compose/findComposeFiles.ts';
 import { type ComposeImport, importCompose } from '../../services/project/compose/importCompose.ts';
 import {
@@ -184,7 +179,8 @@ async function offerTopics(
     const warning = `No topics were added from your code ("eddy init --add-topics"). ${problem}`;
     return { ...none, warnings: [warning] };
   }
-  const { topics, notes } = findCodeTopics({ references, declaredTopics }, content, validateTopicConfig);
+  const scanned = { references, declaredTopics };
+  const { topics, notes, defaultPartitions } = findCodeTopics(scanned, content, validateTopicConfig);
   if (topics.size === 0 && !hasAddTopics) return none;
   if (topics.size === 0)
     return { ...none, hints: notes.length > 0 ? notes : ['Found no further topics in your code.'] };
@@ -192,7 +188,7 @@ async function offerTopics(
   const unreadValues = describeUnreadValues(root, references, topics);
   if (unreadValues !== undefined && (hasAddTopics || terminal !== undefined)) note?.(unreadValues);
   if (hasAddTopics && scriptWarning !== undefined) note?.(scriptWarning);
-  const partitions = describePartitions(topics, getDefaultPartitions(content));
+  const partitions = describePartitions(topics, defaultPartitions);
   if (hasAddTopics || terminal === undefined) note?.(partitions);
   if (hasAddTopics) return { ...none, topics, hints: [`Added topics from your code: ${names}.`, ...notes] };
   const isComplete = scriptWarning === undefined;
@@ -210,10 +206,6 @@ async function offerTopics(
 function describePartitions(topics: CodeTopics, defaultPartitions: number): string {
   const namesByCount = new Map<number, string[]>();
   for (const [name, { partitions = defaultPartitions }] of topics) addTo(namesByCount, partitions, name);
-  if (namesByCount.size === 1) {
-    const [count] = namesByCount.keys();
-    return `Topics added from your code get ${count} ${count === 1 ? 'partition' : 'partitions'} each.`;
-  }
   const groups = [...namesByCount].map(([count, names]) => `${count} for ${shorten(names).join(', ')}`);
   return `Topics added from your code get these partition counts: ${groups.join('; ')}.`;
 }

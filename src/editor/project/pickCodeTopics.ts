@@ -23,10 +23,10 @@ export async function pickCodeTopics(
     references: references.filter(isInFolder),
     declaredTopics: declaredTopics.filter(isInFolder),
   };
-  const { findCodeTopics, getDefaultPartitions, describeUnreadValues, configChecks } = await import(
+  const { findCodeTopics, describeUnreadValues, configChecks } = await import(
     '../../services/threads/projectBundle.ts'
   );
-  const { topics, notes } = findCodeTopics(code, content, configChecks.topic, vscode.l10n);
+  const { topics, notes, defaultPartitions } = findCodeTopics(code, content, configChecks.topic, vscode.l10n);
   const sentences = notes.concat(
     describeUnreadValues(folder.uri.fsPath, code.references, topics, vscode.l10n) ?? [],
     describeScanGap(unanalyzedPaths, vscode.l10n) ?? [],
@@ -34,13 +34,13 @@ export async function pickCodeTopics(
   if (sentences.length > 0) void showNotice('info', sentences.join(' '));
   if (topics.size === 0) return topics;
   if (scriptWarning !== undefined) void showNotice('warning', scriptWarning);
-  const defaultPartitions = listExplicitSettings().has('defaultPartitions')
+  const partitions = listExplicitSettings().has('defaultPartitions')
     ? readClusterSettings().defaultPartitions
-    : getDefaultPartitions(content);
+    : defaultPartitions;
   const items = [...topics].map(([label, topic]) => ({
     label,
     value: [label, topic] as const,
-    description: vscode.l10n.t('Partitions: {0}', topic.partitions ?? defaultPartitions),
+    description: vscode.l10n.t('Partitions: {0}', topic.partitions ?? partitions),
     isSelected: scriptWarning === undefined,
   }));
   const selected = await pickMany(items, {

@@ -14,7 +14,7 @@ export { configRules } from '../../cluster/server/configRules.ts';
 export { checkClusterFile } from '../project/checkClusterFile.ts';
 export { describeImport } from '../project/compose/describeImport.ts';
 export { describeUnreadValues } from '../project/compose/describeUnreadValues.ts';
-export { addTopics, findCodeTopics, getDefaultPartitions } from '../project/compose/findCodeTopics.ts';
+export { addTopics, findCodeTopics } from '../project/compose/findCodeTopics.ts';
 export { describeComposeSearch, findComposeFiles } from '../project/compose/findComposeFiles.ts';
 export { importCompose } from '../project/compose/importCompose.ts';
 export { findExistingFiles, formatProjectFiles, writeProjectFiles } from '../project/compose/initProject.ts';

@@ -13,23 +13,23 @@ export function describeUnservedAddresses(
   content: ClusterFile,
   l10n: Localizer,
 ): string | undefined {
-  const hostPorts = describeHostPorts(content);
   // The loopback port of a listener for containers does not count, because it advertises another address.
   const served = [
-    ...hostPorts.filter(({ path: [key] }) => key === 'port' || key === 'listeners'),
+    ...describeHostPorts(content).filter(({ path: [key] }) => key === 'port' || key === 'listeners'),
     ...listContainerPorts(content).filter(({ host }) => isLoopback(host)),
   ].map(({ port }) => port);
-  const unserved = brokers
-    .flatMap(readBrokerListeners)
-    .filter(({ host, port }) => isLoopback(host) && !served.includes(port));
+  const unserved = brokers.flatMap((broker) => {
+    const listeners = readBrokerListeners(broker).filter(({ host }) => isLoopback(host));
+    const missing = listeners.filter(({ port }) => !served.includes(port));
+    if (missing.length === listeners.length) return missing;
+    // Clients use the address that is served.
+    return missing.filter(
+      ({ name }) => name !== broker.configs.get('inter.broker.listener.name')?.toUpperCase(),
+    );
+  });
   if (unserved.length === 0) return undefined;
-  const warning = l10n.t(
-    'The Compose file advertises addresses that Eddy does not serve: {0}. If you use one, publish its port and import the file again.',
+  return l10n.t(
+    'The Compose file advertises addresses that Eddy does not serve: {0}. If you use one, add its port to "listeners" in the cluster file.',
     [...new Set(unserved.map(({ host, port }) => `${host}:${port}`))].join(', '),
   );
-  // A listener needs one free port per broker.
-  const ports = [...new Set(unserved.map(({ port }) => port))];
-  if (ports.length !== brokers.length || hostPorts.some(({ port }) => ports.includes(port))) return warning;
-  const value = ports.length === 1 ? ports[0] : `[${ports.join(', ')}]`;
-  return `${warning} ${l10n.t('You can also add {0} to "listeners" in the cluster file.', `{ "port": ${value} }`)}`;
 }

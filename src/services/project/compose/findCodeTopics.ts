@@ -33,7 +33,7 @@ export function findCodeTopics(
   content: ClusterFile,
   checkConfig: ConfigChecks['topic'],
   l10n: Localizer = englishLocalizer,
-): { readonly topics: CodeTopics; readonly notes: readonly string[] } {
+): { readonly topics: CodeTopics; readonly notes: readonly string[]; readonly defaultPartitions: number } {
   const existing = Object.keys(content.topics ?? {});
   const used = code.references.filter(({ act, path }) => act !== 'named' && !isTestPath(path));
   const names: string[] = [];
@@ -58,7 +58,8 @@ export function findCodeTopics(
     notes.push(
       l10n.t('Eddy adds at most {0} topics from your code. Add the others to the cluster file.', maxTopics),
     );
-  return { topics, notes };
+  const defaultPartitions = Number(content.configs?.['num.partitions'] ?? defaultPartitionCount);
+  return { topics, notes, defaultPartitions };
 }
 
 /** Returns the reason why a cluster file with this topic would not load. */
@@ -72,11 +73,6 @@ function validateTopic(
   return Object.entries(configs)
     .map(([name, value]) => checkConfig(name, String(value), l10n))
     .find(Boolean);
-}
-
-/** Returns the partition count of a topic that declares none. */
-export function getDefaultPartitions({ configs }: ClusterFile): number {
-  return Number(configs?.['num.partitions'] ?? defaultPartitionCount);
 }
 
 export function addTopics(imported: ComposeImport, topics: CodeTopics): ComposeImport {

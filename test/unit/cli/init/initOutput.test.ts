@@ -162,7 +162,7 @@ describe('the prompts and output of eddy init', () => {
       writeFileSync(join(root, 'compose.yaml'), `${oneBroker}    environment: { KAFKA_NUM_PARTITIONS: 6 }`);
       const terminal = reply('\n');
       await initFolder(root, [], { code, terminal });
-      assert.match(String(terminal.output.read()), / get 6 partitions each\.\nAdd them/);
+      assert.match(String(terminal.output.read()), / counts: 6 for orders, pay\.ments\.\nAdd them/);
       assert.deepEqual(readTopics(root), expected);
     });
 

@@ -90,7 +90,7 @@ describe('the offer of topics after a script that the import cannot follow', () 
       assert.deepEqual([notes, topics?.loans], [[], {}]);
       assert.match(
         screen,
-        /^Your code uses topics that the Compose file does not create: loans\.\n.* 1 partition each\.\n.*\[Y\/n\]/,
+        /^Your code uses topics that the Compose file does not create: loans\.\n.* 1 for loans\.\n.*\[Y\/n\]/,
       );
     });
   }

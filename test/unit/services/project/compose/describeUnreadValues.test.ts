@@ -60,7 +60,10 @@ describe('the note about the values of topic resources', () => {
       'other.tf': terraform('other'),
     };
     const { notes, topics } = await init(files, ['--add-topics']);
-    assert.deepEqual([topics, notes], [{ loans: {} }, ['Topics added from your code get 1 partition each.']]);
+    assert.deepEqual(
+      [topics, notes],
+      [{ loans: {} }, ['Topics added from your code get these partition counts: 1 for loans.']],
+    );
   });
 
   it('names at most ten files', async () => {

@@ -71,7 +71,7 @@ describe('the addresses that an import serves', () => {
     const { content, unservedWarning, warnings } = await importServices({
       kafka: broker('IN://kafka:9092,OUT://localhost:29092'),
     });
-    assert.match(unservedWarning ?? '', /localhost:29092\. .*add \{ "port": 29092 \} to "listeners"/);
+    assert.match(unservedWarning ?? '', /localhost:29092\. .*add its port to "listeners"/);
     assert.deepEqual([content.port, content.listeners, warnings], [undefined, undefined, '']);
   });
 
@@ -80,15 +80,30 @@ describe('the addresses that an import serves', () => {
     assert.match(unservedWarning ?? '', /localhost:9092\./);
   });
 
-  it('suggests one port per broker, and no port that the cluster opens for containers', async () => {
+  it('names the address of each broker, also if the cluster opens that port for containers', async () => {
     const { unservedWarning } = await importServices({
-      a: broker('IN://a:9092,OUT://127.0.0.1:29092'),
+      a: broker('IN://a:9092,OUT://127.0.0.1:19092'),
       b: broker('IN://b:9092,OUT://127.0.0.1:39092'),
     });
-    assert.match(unservedWarning ?? '', /127\.0\.0\.1:29092, 127\.0\.0\.1:39092\. .*\[29092, 39092\]/);
-    const taken = await importServices({ kafka: broker('IN://kafka:9092,OUT://localhost:19092') });
-    assert.match(taken.unservedWarning ?? '', /localhost:19092\. .*publish/);
-    assert.doesNotMatch(taken.unservedWarning ?? '', /"listeners"/);
+    assert.match(unservedWarning ?? '', /127\.0\.0\.1:19092, 127\.0\.0\.1:39092\./);
+  });
+
+  it('names the inter-broker address only if it serves no other localhost address', async () => {
+    const importWith = (advertised: string, attributes: object) =>
+      importServices({
+        kafka: broker(advertised, attributes, { KAFKA_INTER_BROKER_LISTENER_NAME: 'broker' }),
+      });
+    const served = await importWith('BROKER://localhost:9093,OUT://localhost:9092', { ports: ['9092:9092'] });
+    assert.equal(served.unservedWarning, undefined);
+    const unserved = await importWith('BROKER://localhost:9093,IN://kafka:9092', {});
+    assert.match(unserved.unservedWarning ?? '', /localhost:9093\./);
+  });
+
+  it('does not name an address that it serves through "listeners"', async () => {
+    const { content, unservedWarning } = await importServices({
+      kafka: broker('A://localhost:9092,B://localhost:9094', { ports: ['9092:9092', '9094:9094'] }),
+    });
+    assert.deepEqual([content.listeners?.length, unservedWarning], [1, undefined]);
   });
 
   for (const [title, services] of Object.entries({
