@@ -8,7 +8,6 @@ import { englishLocalizer, type Localizer } from '../../base/localizer.ts';
 import { addTo } from '../../base/multimap.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
-import type { SchemaSource } from '../../formats/schema/schema.ts';
 import type { ClusterFile, ClusterFileTopic } from './clusterFile.ts';
 import { maxBrokers, maxPartitions } from './clusterFileRule.ts';
 import { readSubjects, type SavedVersion } from './readSubjects.ts';
@@ -29,6 +28,7 @@ export interface ClusterDescription {
 }
 
 const maxSubjects = 1000;
+const maxConcurrentRequests = 10;
 const extensions = { AVRO: '.avsc', PROTOBUF: '.proto', JSON: '.json' } as const;
 /** Matches the topics of a registry and of Confluent's components, which are not marked as internal. */
 const infrastructureTopic = /^(?:__|_schemas$|_confluent)/;
@@ -50,11 +50,13 @@ export async function describeAsClusterFile(
   try {
     const { schemas, files } = await describeSchemas(registry, notes, l10n);
     // A login may be allowed to read the schemas, but not their configs.
-    await noteOwnLevels(registry, Object.keys(schemas), compatibility, notes, l10n).catch((error) =>
-      notes.push(l10n.t('Cannot read the compatibility levels of the subjects: {0}', errorMessage(error))),
+    const levels = await readLevels(registry, Object.keys(schemas)).catch((error) =>
+      omit("The subjects' compatibility levels were", error),
     );
-    const described = { ...content, schemaRegistry, schemas };
-    return await verifySchemas({ content: described, files, notes }, l10n);
+    for (const [subject, level] of levels ?? [])
+      if (level !== undefined && level !== (compatibility ?? 'BACKWARD'))
+        notes.push(l10n.t('The compatibility level {1} of subject {0} was omitted.', subject, level));
+    return await verifySchemas({ content: { ...content, schemaRegistry, schemas }, files, notes }, l10n);
   } catch (error) {
     omit('The schemas were', error);
     return { content: { ...content, schemaRegistry }, files: new Map(), notes };
@@ -111,14 +113,20 @@ async function describeSchemas(registry: RegistryAdmin, notes: string[], l10n: L
   const paths = new Map<string, string[]>();
   const files = new Map<string, string>();
   for (const [subject, versions] of saved) {
-    const name = names.get(subject) ?? '';
+    const fileName = names.get(subject) ?? '';
     for (const version of versions) {
       const isLatest = version === versions.at(-1);
-      const problem = findLayoutProblem(version, l10n);
-      if (problem === undefined) {
-        const folder = isLatest ? name : `${name}.v${version.version}`;
-        addTo(paths, subject, addFiles(files, `.eddy/schemas/${folder}`, name, version.source));
+      const { kind, dependencies } = version;
+      // A JSON reference is relative to the file that contains it, so all files must be in one folder.
+      const unsafe = dependencies.find(
+        ({ name }) => !safePath.test(name) || (kind !== 'PROTOBUF' && name.includes('/')),
+      );
+      if (unsafe === undefined) {
+        const folder = isLatest ? fileName : `${fileName}.v${version.version}`;
+        addTo(paths, subject, addFiles(files, `.eddy/schemas/${folder}`, fileName, version));
+        if (isLatest) notes.push(...describeConflicts(version, l10n));
       } else if (isLatest) {
+        const problem = l10n.t('The name of its reference {0} is not a plain file name.', unsafe.name);
         notes.push(l10n.t('Subject {0} was omitted. {1}', subject, problem));
         // `verifySchemas` then omits the subjects that would give it an older schema.
         paths.set(subject, []);
@@ -128,51 +136,36 @@ async function describeSchemas(registry: RegistryAdmin, notes: string[], l10n: L
   return { schemas: Object.fromEntries(paths), files };
 }
 
-/** Returns the reason why one folder cannot hold the references of a version. */
-function findLayoutProblem({ source, references }: SavedVersion, l10n: Localizer): string | undefined {
-  const names = new Set<string>();
-  for (const { name } of references) {
-    if (!isSafeReferenceName(source, name))
-      return l10n.t('The name of its reference {0} is not a plain file name.', name);
-    if (names.has(name)) return l10n.t('It refers to several versions of {0}.', name);
-    names.add(name);
-  }
-  return undefined;
+/** One folder can hold only one text for each reference name. */
+function describeConflicts({ subject, dependencies }: SavedVersion, l10n: Localizer): string[] {
+  const texts = new Map(dependencies.map(({ name, text }) => [name, text]));
+  const conflicts = dependencies.filter(({ name, text }) => text !== texts.get(name));
+  return [...new Set(conflicts.map(({ name }) => name))].map((name) =>
+    l10n.t('Subject {0} refers to several versions of {1}. This file uses the newest for it.', subject, name),
+  );
 }
 
 /** Adds a schema and its references, where `readSchemaFile` finds them. Returns the path of the schema. */
-function addFiles(files: Map<string, string>, folder: string, name: string, source: SchemaSource): string {
+function addFiles(files: Map<string, string>, folder: string, name: string, schema: SavedVersion): string {
   // The main file must not overwrite a reference.
   const usedNames = new Set<string>();
-  for (const reference of source.references) {
-    const path = source.kind === 'AVRO' ? `${reference.name}.avsc` : reference.name;
+  // The newest version of a name comes last, and replaces the others.
+  for (const dependency of schema.dependencies.toSorted((a, b) => a.version - b.version)) {
+    const path = schema.kind === 'AVRO' ? `${dependency.name}.avsc` : dependency.name;
     usedNames.add(path.toLowerCase());
-    files.set(`${folder}/${path}`, reference.text);
+    files.set(`${folder}/${path}`, dependency.text);
   }
-  const mainPath = `${folder}/${reserveFileName(name, usedNames, extensions[source.kind])}`;
-  files.set(mainPath, source.text);
+  const mainPath = `${folder}/${reserveFileName(name, usedNames, extensions[schema.kind])}`;
+  files.set(mainPath, schema.text);
   return mainPath;
 }
 
-async function noteOwnLevels(
-  registry: RegistryAdmin,
-  subjects: readonly string[],
-  defaultLevel: string | undefined,
-  notes: string[],
-  l10n: Localizer,
-): Promise<void> {
-  for (const subject of subjects) {
-    const level = await registry.level(subject);
-    if (level === undefined || level === (defaultLevel ?? 'BACKWARD')) continue;
-    notes.push(
-      l10n.t('Subject {0} has its own compatibility level {1}, which this file cannot hold.', subject, level),
-    );
-  }
-}
-
-function isSafeReferenceName({ kind }: SchemaSource, name: string): boolean {
-  // A JSON reference is relative to the file that contains it, so all files must be in one folder.
-  return safePath.test(name) && (kind === 'PROTOBUF' || !name.includes('/'));
+async function readLevels(registry: RegistryAdmin, subjects: readonly string[]) {
+  const read = async (subject: string) => [subject, await registry.level(subject)] as const;
+  const levels = [];
+  for (let start = 0; start < subjects.length; start += maxConcurrentRequests)
+    levels.push(...(await Promise.all(subjects.slice(start, start + maxConcurrentRequests).map(read))));
+  return levels;
 }
 
 /** Returns an unused name. Names are compared in lowercase, because many file systems ignore case. */

@@ -17,7 +17,15 @@ export function mergeDescription(existing: ClusterFile, description: ClusterDesc
   const newSchemas = Object.entries(content.schemas ?? {}).filter(
     ([subject]) => !Object.hasOwn(existing.schemas ?? {}, subject),
   );
-  const folders = newSchemas.flatMap(([, paths]) => paths).map((path) => `${posix.dirname(path)}/`);
+  const folders = new Set(newSchemas.flatMap(([, paths]) => paths).map(getSchemaFolder));
+  const newFiles = [...files].filter(([path]) => folders.has(getSchemaFolder(path)));
+  const keptPaths = Object.values(existing.schemas ?? {}).flat();
+  const keptFolders = new Set(keptPaths.map((path) => getSchemaFolder(path).toLowerCase()));
+  const move = (path: string) => avoidFolders(path, keptFolders);
+  const moved = newSchemas.map(([subject, paths]) => [
+    subject,
+    typeof paths === 'string' ? move(paths) : paths.map(move),
+  ]);
   let schemaRegistry = existing.schemaRegistry ?? content.schemaRegistry;
   // A file with schemas must not turn the registry off.
   if (newSchemas.length > 0) schemaRegistry ||= content.schemaRegistry ?? true;
@@ -27,9 +35,22 @@ export function mergeDescription(existing: ClusterFile, description: ClusterDesc
       ...existing,
       topics: { ...existing.topics, ...Object.fromEntries(topics) },
       ...(schemaRegistry !== undefined && { schemaRegistry }),
-      ...(newSchemas.length > 0 && { schemas: { ...existing.schemas, ...Object.fromEntries(newSchemas) } }),
+      ...(newSchemas.length > 0 && { schemas: { ...existing.schemas, ...Object.fromEntries(moved) } }),
     },
-    files: new Map([...files].filter(([path]) => folders.some((folder) => path.startsWith(folder)))),
+    files: new Map(newFiles.map(([path, text]) => [move(path), text])),
     notes,
   };
+}
+
+/** Returns the folder of a saved version, which is directly in `.eddy/schemas`. */
+export function getSchemaFolder(path: string): string {
+  return posix.normalize(path).split('/', 3).join('/');
+}
+
+/** Two subjects can have the same folder name. No folder of a description has a suffix such as `.2`. */
+function avoidFolders(path: string, lowercaseFolders: ReadonlySet<string>): string {
+  const folder = getSchemaFolder(path);
+  let free = folder;
+  for (let number = 2; lowercaseFolders.has(free.toLowerCase()); number += 1) free = `${folder}.${number}`;
+  return free + path.slice(folder.length);
 }

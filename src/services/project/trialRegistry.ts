@@ -7,8 +7,8 @@ import { RegistryStore } from '../../cluster/registry/registryStore.ts';
 import { handleRegistryRequest } from '../../cluster/registry/routes.ts';
 
 export class TrialRegistry {
-  /** The versions that were created since the last `commit` or `rollBack`. */
-  uncommitted: SubjectVersion[] = [];
+  /** The versions that were created, oldest first. */
+  readonly created: SubjectVersion[] = [];
   readonly #store = new RegistryStore();
 
   constructor(compatibilityLevel: string | undefined) {
@@ -40,17 +40,13 @@ export class TrialRegistry {
     const { id, version } = response as SubjectVersion;
     const registered = { ...schema, subject, id, version };
     for (const record of records) this.#store.replay(record);
-    if (records.length > 0) this.uncommitted.push(registered);
+    if (records.length > 0) this.created.push(registered);
     return registered;
   }
 
-  commit(): void {
-    this.uncommitted = [];
-  }
-
-  rollBack(): void {
-    for (const { subject, version } of this.uncommitted)
+  /** Deletes all versions except the first `count`. */
+  truncate(count: number): void {
+    for (const { subject, version } of this.created.splice(count))
       this.#store.replay(versionTombstone(this.#store.version(subject, version)));
-    this.uncommitted = [];
   }
 }

@@ -220,8 +220,7 @@ describe('the project commands', () => {
       const registry = {
         level: async () => undefined,
         subjects: async () => ['orders-value'],
-        version: async () => ({}),
-        loadSource: async () => source,
+        version: async () => ({ ...source, subject: 'orders-value', version: 1, id: 1 }),
       };
       await save(registry);
       const { topics, schemas } = JSON.parse(readClusterFile());
