@@ -76,7 +76,9 @@ export function summarizeReset(
   const replayed = sum(moves.filter((move) => move < 0).map(Math.abs));
   const describeSkip = (l10n: Localizer): string | undefined => {
     if (skipped === 0) return undefined;
-    return describeMoveToEnd(partitions, target, l10n) ?? l10n.t('Messages skipped: up to {0}.', skipped);
+    // The count comes first, because a picker cuts off a long line.
+    const warning = l10n.t('Messages skipped: up to {0}.', skipped);
+    return [warning, explainBeyondEnd(partitions, target, l10n)].filter(Boolean).join(' ');
   };
   return { topic, rows, replayed, skipped, lag: sum(rows.map(({ lag }) => lag)), describeSkip };
 }
@@ -87,16 +89,20 @@ export function describeMoveToEnd(
   target: ResetTarget,
   l10n: Localizer,
 ): string | undefined {
-  let reason: string | undefined;
-  if (target.kind === 'offset' && partitions.every(({ high }) => target.offset > high))
-    reason = describeOffsetBeyondEnd(target.offset, l10n);
-  if (target.kind === 'time' && partitions.every(({ atTime }) => atTime === undefined))
-    reason = describeTimeBeyondEnd(target.timestamp, l10n);
+  const reason = explainBeyondEnd(partitions, target, l10n);
   if (reason === undefined) return undefined;
   // The count is an upper limit, because offsets include transaction markers and compacted messages.
   const count = sum(partitions.map((item) => countMove(item, target)));
   if (count === 0) return `${reason} ${l10n.t('The group moves to the end, and skips no messages.')}`;
   return `${reason} ${l10n.t('The group moves to the end. Messages skipped: up to {0}.', count)}`;
+}
+
+function explainBeyondEnd(partitions: readonly ResetPartition[], target: ResetTarget, l10n: Localizer) {
+  if (target.kind === 'offset' && partitions.every(({ high }) => target.offset > high))
+    return describeOffsetBeyondEnd(target.offset, l10n);
+  if (target.kind === 'time' && partitions.every(({ atTime }) => atTime === undefined))
+    return describeTimeBeyondEnd(target.timestamp, l10n);
+  return undefined;
 }
 
 /** Negative for a move back. Without a committed offset, the group may start at the earliest one. */

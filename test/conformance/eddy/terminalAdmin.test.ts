@@ -146,7 +146,10 @@ describe('administration on the command line', () => {
     assert.deepEqual([unconfirmed.code, unconfirmed.stdout, readOnly.stdout], [2, '', '']);
     assert.match(readOnly.stderr, /read-only/);
     assert.match(unconfirmed.stderr, new RegExp(`^${busy} +2 +2 +0 +2$`, 'm'));
-    assert.match(unconfirmed.stderr, new RegExp(`^${quiet}: There is no message since .* up to 1\\.$`, 'm'));
+    assert.match(
+      unconfirmed.stderr,
+      new RegExp(`^${quiet}: Messages skipped: up to 1\\. There is no message since`, 'm'),
+    );
     assert.doesNotMatch(unconfirmed.stderr, new RegExp(`${busy}:|permissions`));
     const rows = await runJson(...reset, '--yes');
     assert.deepEqual(

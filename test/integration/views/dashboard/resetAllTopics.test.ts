@@ -80,7 +80,7 @@ describe('Reset Offsets in all topics', () => {
     const { host, previews } = createHost(['1 hour ago']);
     await resetOffsets(host, target);
     const [quiet = '', ...others] = previews[0]?.rows ?? [];
-    assert.match(quiet, /^refunds \| lag 0 \| There is no message since .* Messages skipped: up to 1\.$/);
+    assert.match(quiet, /^refunds \| lag 0 \| Messages skipped: up to 1\. There is no message since/);
     assert.deepEqual(others, ['audit | no change   lag 0 | ', 'orders | replays up to 2   lag up to 6 | ']);
   });
 
