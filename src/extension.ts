@@ -238,7 +238,7 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
       autoCreatesTopics: () => clusters.autoCreatesTopics,
     }),
     ...registerFindings(context, services, sources),
-    ...registerNaming(context, { ...sources, liveFlow }),
+    ...registerNaming(context, { ...sources, clusters, liveFlow }),
     ...registerTopicsInCode(context, services, sources),
     'eddy.manual.open': (location: unknown) => openManual(context.extensionUri, location),
   };

@@ -3,7 +3,9 @@
  * on each other.
  */
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { createRequire } from 'node:module';
+import { connect } from 'node:net';
 import { type Admin, Kafka, logLevel } from 'kafkajs';
 import type { Locator } from 'playwright-core';
 import type * as Eddy from '../../src/package/index.d.cts';
@@ -16,6 +18,7 @@ import {
   repeatUntil,
   runCommand,
   runContextMenuItem,
+  selectMenuItems,
   startEmptyButton,
 } from './workbench.ts';
 
@@ -32,7 +35,10 @@ describe('commands with two clusters', () => {
   before('start both clusters', async () => {
     const { page } = editor;
     await startEmptyButton(page).click();
-    staging = await startCluster({ brokers: 1, topics: { orders: { partitions: 1 } } });
+    staging = await startCluster({
+      brokers: 1,
+      topics: { orders: { partitions: 1 }, fines: { partitions: 1 } },
+    });
     stagingAdmin = new Kafka({ brokers: staging.brokers, logLevel: logLevel.NOTHING }).admin();
     await stagingAdmin.connect();
     await page.getByRole('treeitem', { name: /^Brokers/ }).waitFor();
@@ -100,12 +106,16 @@ describe('commands with two clusters', () => {
     await runCommand(page, 'Eddy: Publish File to Topic');
     await waitForPrompt(`Publish the whole file to a topic on ${embedded}`);
     await switchTo('staging');
+    // Only staging has the topic `fines`, so the picker must still offer to create it.
+    await page.getByRole('treeitem', { name: /^fines/ }).waitFor();
+    await page.locator('.quick-input-box input').fill('fines');
+    await page.locator('.quick-input-list').getByText('Create topic fines').first().waitFor();
     await page.locator('.quick-input-box input').fill('loans');
     await pickItem(page, 'Publish the whole file', 'Create topic loans');
     await waitForPrompt(`Publish to loans on ${embedded}`);
     await fillInputBox(page, 'Message key', '');
     await waitForEqual(async () => /Emma/.test((await editor.runCli(['read', 'loans'])).stdout), true);
-    assert.deepEqual(await stagingAdmin.listTopics(), ['orders']);
+    assert.deepEqual((await stagingAdmin.listTopics()).toSorted(), ['fines', 'orders']);
   });
 
   for (const [initial, other] of [
@@ -119,7 +129,7 @@ describe('commands with two clusters', () => {
       await waitForPrompt('Select a topic');
       await switchTo(other);
       await pickLabel(editor.page, 'orders');
-      await findNotification('Nothing was changed, because you switched the cluster.').waitFor();
+      await findNotification('Nothing was changed. You switched').waitFor();
       await assertBothHaveOrders();
     });
   }
@@ -135,6 +145,23 @@ describe('commands with two clusters', () => {
     const notification = findNotification('The connection to staging ended, because you switched');
     assert.doesNotMatch(await notification.innerText(), /CLOSED/);
     await assertBothHaveOrders();
+  });
+
+  it('saves a snapshot after a restart during the prompt for its name', async () => {
+    const { page } = editor;
+    await switchTo(embedded);
+    await runCommand(page, 'Eddy: Save Snapshot');
+    await waitForPrompt('Save Snapshot');
+    const socket = connect(editor.port, '127.0.0.1').resume();
+    await once(socket, 'connect');
+    const stopped = new Promise((resolve) => socket.on('close', resolve).on('error', resolve));
+    await findRow(embedded).click({ button: 'right', position: { x: 40, y: 10 } });
+    await selectMenuItems(page, ['Restart Cluster']);
+    await stopped;
+    await editor.withAdmin((admin) => admin.listTopics());
+    await page.getByRole('treeitem', { name: /^Brokers/ }).waitFor();
+    await fillInputBox(page, 'Snapshot name', 'restarted');
+    await page.locator('.statusbar-item', { hasText: 'Saved snapshot "restarted"' }).waitFor();
   });
 
   function findNotification(text: string): Locator {

@@ -34,11 +34,11 @@ export async function notifyStoppedActivities(
     ...(stoppedActivities.some(({ kind }) => kind === 'schedule') ? [openPublish] : []),
   ];
   const text = t('Stopped when the window was closed or reloaded: {0}', texts.join(', '));
-  const clusterId = clusters.choices.selected;
+  const { clusterKey } = clusters;
   const selected = await vscode.window.showInformationMessage(text, ...actions);
   if (selected === openPublish) await runCommand('eddy.panel.open', { view: 'publish' });
   if (selected !== startAgain || practiceActivity === undefined) return;
-  if (checkSameCluster(clusterId, clusters.choices.selected))
+  if (checkSameCluster(clusterKey, clusters.clusterKey))
     await restartPracticeConsumers(practiceActivity, clusters, practicePool);
 }
 

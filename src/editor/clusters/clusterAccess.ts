@@ -39,6 +39,8 @@ export interface ClusterAccess {
     readonly selected: string;
     readonly all: readonly { readonly id: string; readonly name: string; readonly readOnly: boolean }[];
   };
+  /** Identifies the selected cluster for `checkSameCluster`. A restart does not change it. */
+  readonly clusterKey: string;
   /** The values to suggest for a new topic: those of the cluster file, or else those of the settings. */
   readonly topicDefaults: { readonly partitions: number; readonly replicationFactor: number };
   /** The embedded cluster, if it is running and selected. */

@@ -12,6 +12,7 @@ import type { EmbeddedClusterControl } from '../../services/clusters/embedded/em
 import type { RemoteClusters } from '../../services/savedClusters/remoteClusters.ts';
 import type { SavedCluster } from '../../services/savedClusters/savedCluster.ts';
 import { formatSavedElsewhere } from '../../services/savedClusters/savedLocation.ts';
+import { checkSameCluster, getClusterKey } from '../commands/checkSameCluster.ts';
 import { showNotice } from '../common/showNotice.ts';
 import {
   type BorrowedService,
@@ -118,6 +119,11 @@ export class WindowClusters implements ClusterAccess, vscode.Disposable {
     return { selected: connectingId ?? this.selected, all: [embedded, ...savedClusters] };
   }
 
+  get clusterKey(): string {
+    const saved = this.remote ?? this.#remotes.get(this.choices.selected);
+    return getClusterKey(saved && { ...saved, isRemote: true });
+  }
+
   /** Does not connect. Returns undefined for an unknown ID, and for a local cluster that is not running. */
   getBootstrapServers(id: string): readonly string[] | undefined {
     const cluster = id === embeddedId ? this.local.connection?.service.profile : this.#remotes.get(id);
@@ -165,7 +171,7 @@ export class WindowClusters implements ClusterAccess, vscode.Disposable {
     if ((await vscode.window.showInformationMessage(message, { modal: true }, start)) !== start)
       return undefined;
     await this.local.start();
-    return this.current;
+    return checkSameCluster(getClusterKey(), this.clusterKey) ? this.current : undefined;
   }
 
   /** Closes all connections on deactivation. Resolves when the embedded cluster's worker has ended. */

@@ -5,40 +5,40 @@
 
 import * as vscode from 'vscode';
 import type { ClusterService } from '../../client/clusterService.ts';
+import type { ClusterProfile } from '../../client/model.ts';
 import { showNotice } from '../common/showNotice.ts';
 
 type Connection = { readonly service: ClusterService } | undefined;
+type ClusterIdentity = Pick<ClusterProfile, 'id' | 'name' | 'bootstrapServers' | 'isRemote'>;
 
-/** Warns and returns false if the IDs differ. A restart does not change the ID of a cluster. */
-export function checkSameCluster(initialId: string | undefined, currentId: string | undefined): boolean {
-  if (initialId === currentId) return true;
-  const message = vscode.l10n.t(
-    'Nothing was changed, because you switched the cluster. Switch back, and try again.',
+/** The local cluster always has the same key. An edit can point a saved cluster's ID at another cluster. */
+export function getClusterKey(profile?: ClusterIdentity): string {
+  return profile?.isRemote ? JSON.stringify([profile.id, profile.name, profile.bootstrapServers]) : 'local';
+}
+
+/** Warns and returns false if the keys differ. `outcome` is the first sentence of the warning. */
+export function checkSameCluster(initialKey: string, currentKey: string, outcome?: string): boolean {
+  if (initialKey === currentKey) return true;
+  const reason = vscode.l10n.t(
+    'You switched, edited, or removed the cluster. Check which one is selected, and try again.',
   );
-  void showNotice('warning', message);
+  void showNotice('warning', `${outcome ?? vscode.l10n.t('Nothing was changed.')} ${reason}`);
   return false;
 }
 
 /** Warns and returns false if the command began with a connection that is no longer the current one. */
 export function checkSameConnection(initial: Connection, current: Connection): boolean {
   if (initial === undefined || initial.service === current?.service) return true;
-  if (!checkSameCluster(getRemoteId(initial), getRemoteId(current))) return false;
-  const reason = closedReason(initial.service.profile);
-  void showNotice('warning', vscode.l10n.t('Nothing was changed. {0}', reason));
+  const { profile } = initial.service;
+  if (!checkSameCluster(getClusterKey(profile), getClusterKey(current?.service.profile))) return false;
+  void showNotice('warning', vscode.l10n.t('Nothing was changed. {0}', closedReason(profile)));
   return false;
 }
 
 /** The message for a request on a connection that has ended. The client uses the same text. */
-export function closedReason({ name, isRemote }: ClusterService['profile']): string {
-  if (!isRemote)
-    return vscode.l10n.t('The cluster was stopped, restarted, or detached. Try again when it runs.');
-  return vscode.l10n.t(
-    'The connection to {0} ended, because you switched or edited the cluster. Select {0}, and try again.',
-    name,
-  );
-}
-
-function getRemoteId(connection: Connection): string | undefined {
-  const profile = connection?.service.profile;
-  return profile?.isRemote ? profile.id : undefined;
+export function closedReason({ name, isRemote }: ClusterProfile): string {
+  const { t } = vscode.l10n;
+  if (isRemote)
+    return t('The connection to {0} ended, because you switched, edited, or removed the cluster.', name);
+  return t('The cluster was stopped, restarted, detached, or restored from a snapshot. Try again.');
 }

@@ -14,7 +14,7 @@ import type { CommandEntry, ConnectedTarget, TargetType } from '../../views/comm
 import { type CommandId, commandTable } from '../../views/commands/table.ts';
 import { isCanceled } from '../common/isCanceled.ts';
 import { showNotice } from '../common/showNotice.ts';
-import { checkSameConnection } from './checkSameCluster.ts';
+import { checkSameCluster, checkSameConnection } from './checkSameCluster.ts';
 import { checkWritable } from './checkWritable.ts';
 import { type DisplayedRow, hasLostRow, restoreLostRows } from './restoreLostRows.ts';
 import {
@@ -38,6 +38,7 @@ export type Handlers = {
 export interface CommandHost {
   readonly clusters: {
     readonly current: Connection | undefined;
+    readonly clusterKey: string;
     readonly remote: SavedCluster | undefined;
     ensureConnection(): Promise<Connection | undefined>;
   };
@@ -66,9 +67,9 @@ async function invoke(
   args: readonly unknown[],
 ): Promise<unknown> {
   if (hasLostRow(entry, args)) {
-    const initial = host.clusters.current;
+    const { clusterKey } = host.clusters;
     const restored = await restoreLostRows(entry, args, host.treePanes.listRows());
-    if (restored === undefined || !checkSameConnection(initial, host.clusters.current)) return undefined;
+    if (restored === undefined || !checkSameCluster(clusterKey, host.clusters.clusterKey)) return undefined;
     return await invoke(host, entry, handler, restored);
   }
   const { target: type, writes, refreshes = writes } = entry;

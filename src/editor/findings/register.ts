@@ -8,7 +8,7 @@ import type { LiveFlow } from '../../views/dashboard/flow/liveFlow.ts';
 import { confirmAndSkip } from '../../views/dashboard/groups/skipDialogs.ts';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
 import { goToCode } from '../code/findInCode.ts';
-import { checkSameConnection } from '../commands/checkSameCluster.ts';
+import { checkSameCluster } from '../commands/checkSameCluster.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import type { Row } from '../commands/targets.ts';
@@ -70,9 +70,10 @@ export function registerFindings(
 /** Prompts for the partitions of each topic, until the user cancels. */
 async function createTopics(clusters: WindowClusters, names: readonly string[]): Promise<void> {
   const command: CommandId = 'eddy.topic.create';
-  const initial = clusters.current;
+  const { clusterKey } = clusters;
+  const outcome = vscode.l10n.t('The remaining topics were not created.');
   for (const name of names) {
-    if (!checkSameConnection(initial, clusters.current)) return;
+    if (!checkSameCluster(clusterKey, clusters.clusterKey, outcome)) return;
     if ((await vscode.commands.executeCommand(command, name)) === undefined) return;
   }
 }

@@ -60,11 +60,11 @@ export class FailureNotifier {
     return (await this.#offer(severity, message, create)) && (await this.createTopic(topic));
   }
 
-  /** Returns true if the user selects the action, and has not switched the cluster in the meantime. */
+  /** Returns true if the user selects the action, and the cluster is still the same. */
   async #offer(severity: 'info' | 'error', message: string, action: string): Promise<boolean> {
-    const { selected } = this.#clusters.choices;
+    const { clusterKey } = this.#clusters;
     if ((await showNotice(severity, message, action)) !== action) return false;
-    return checkSameCluster(selected, this.#clusters.choices.selected);
+    return checkSameCluster(clusterKey, this.#clusters.clusterKey);
   }
 
   /** @param outcomes reports which messages are stored, so that the user can decide whether to retry */

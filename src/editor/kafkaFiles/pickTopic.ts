@@ -3,6 +3,8 @@
  * and a name that follows the convention is suggested. The caller creates the topic.
  */
 import * as vscode from 'vscode';
+import type { ClusterService } from '../../client/clusterService.ts';
+import type { TopicInfo } from '../../client/model.ts';
 import { isUserTopic } from '../../formats/naming/derivedTopics.ts';
 import { findPlaceholder } from '../../formats/naming/validity.ts';
 import type { PickItem } from '../../views/dashboard/host/dashboardHost.ts';
@@ -10,7 +12,6 @@ import { completeName } from '../../views/dashboard/topics/completeName.ts';
 import { loadForPrompt, pick } from '../common/quickInputs.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { Conventions } from '../naming/conventions.ts';
-import type { KnownTopics } from '../naming/knownTopics.ts';
 import { findingText } from '../naming/settings.ts';
 
 export interface PickedTopic {
@@ -22,58 +23,50 @@ type TopicItem = PickItem<PickedTopic>;
 
 /** Preselects `lastTopic`. Returns undefined if the user cancels. */
 export async function pickTopic(
-  topics: KnownTopics,
+  service: ClusterService,
   conventions: Conventions,
   title: string,
   lastTopic?: string,
 ): Promise<PickedTopic | undefined> {
-  const picked = await showPicker(topics, conventions, title, lastTopic);
-  if (picked === undefined || findPlaceholder(picked.topic) === undefined) return picked;
-  const result = await completeName(vsCodeDialogs, picked.topic, { title, step: 1, total: 1 }, (name) =>
-    conventions.validateNewName(name, topics.current),
-  );
-  if (result.kind !== 'next') return undefined;
-  return { topic: result.value, isNew: !topics.current.includes(result.value) };
-}
-
-async function showPicker(
-  topics: KnownTopics,
-  conventions: Conventions,
-  title: string,
-  lastTopic: string | undefined,
-): Promise<PickedTopic | undefined> {
-  if (!(await loadForPrompt(topics.refresh(true).then(() => true)))) return undefined;
-  const existing = existingItems(topics).toSorted(
+  // The list is read once, because the user can switch the cluster while the picker is open.
+  const cluster = await loadForPrompt(service.metadata());
+  if (cluster === undefined) return undefined;
+  const names = cluster.topics.map(({ name }) => name);
+  const existing = existingItems(cluster.topics).toSorted(
     (a, b) => Number(b.label === lastTopic) - Number(a.label === lastTopic),
   );
   // If the last topic is missing, Enter must create it and not select an unrelated topic.
-  const missing = newItems(lastTopic ?? '', topics, conventions).filter(
+  const missing = newItems(lastTopic ?? '', names, conventions).filter(
     ({ value }) => value === undefined || value.topic === lastTopic,
   );
-  return await pick(existing, {
+  const picked = await pick(existing, {
     title,
     placeholder: vscode.l10n.t('Select a topic or enter a new topic name'),
     itemsWithoutText: missing.map((item) => ({ ...item, isSelected: true })),
-    itemsForText: (text) => newItems(text, topics, conventions),
+    itemsForText: (text) => newItems(text, names, conventions),
   });
+  if (picked === undefined || findPlaceholder(picked.topic) === undefined) return picked;
+  const result = await completeName(vsCodeDialogs, picked.topic, { title, step: 1, total: 1 }, (name) =>
+    conventions.validateNewName(name, names),
+  );
+  if (result.kind !== 'next') return undefined;
+  return { topic: result.value, isNew: !names.includes(result.value) };
 }
 
-function existingItems(topics: KnownTopics): readonly TopicItem[] {
-  return topics.current.flatMap((name) => {
-    const topic = topics.topic(name);
-    if (!isUserTopic({ name, internal: topic?.internal === true })) return [];
-    const count = topic?.partitions.length ?? 0;
+function existingItems(topics: readonly TopicInfo[]): readonly TopicItem[] {
+  return topics.filter(isUserTopic).map(({ name, partitions }) => {
+    const count = partitions.length;
     const description = count === 1 ? vscode.l10n.t('1 partition') : vscode.l10n.t('{0} partitions', count);
     return { label: name, description, value: { topic: name, isNew: false } };
   });
 }
 
-function newItems(name: string, topics: KnownTopics, conventions: Conventions): readonly TopicItem[] {
-  if (name === '' || topics.current.includes(name)) {
+function newItems(name: string, names: readonly string[], conventions: Conventions): readonly TopicItem[] {
+  if (name === '' || names.includes(name)) {
     return [];
   }
-  const findings = conventions.check(name, topics.current);
-  const nameError = conventions.validateNewName(name, topics.current);
+  const findings = conventions.check(name, names);
+  const nameError = conventions.validateNewName(name, names);
   const [finding] = findings;
   const detail = nameError ?? (finding === undefined ? undefined : findingText(finding));
   let typedItem: TopicItem = {
@@ -89,7 +82,7 @@ function newItems(name: string, topics: KnownTopics, conventions: Conventions): 
   if (suggestion === undefined) {
     return [typedItem];
   }
-  const isNew = !topics.current.includes(suggestion);
+  const isNew = !names.includes(suggestion);
   const label = isNew ? vscode.l10n.t('Create topic {0}', suggestion) : vscode.l10n.t('Use {0}', suggestion);
   const description =
     finding?.existingName === undefined

@@ -5,7 +5,7 @@ import * as vscode from 'vscode';
 import type { FileDialogTarget } from '../../views/dashboard/publish/publishFile.ts';
 import { publishText } from '../../views/dashboard/publish/publishText.ts';
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
-import { checkSameConnection } from '../commands/checkSameCluster.ts';
+import { checkSameCluster } from '../commands/checkSameCluster.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import { createWorkspaceScope } from '../schemas/encoders.ts';
@@ -58,7 +58,7 @@ export async function produceFile(
 async function publishEditorText(services: PublishServices, source: EditorText): Promise<void> {
   const { fileTargets } = services;
   const { document, selections, repeats } = source;
-  const initial = services.clusters.current;
+  const { clusterKey } = services.clusters;
   const isWholeFile = selections.length === 0;
   await publishText(vsCodeDialogs, {
     name: isWholeFile ? posix.basename(document.uri.path) : vscode.l10n.t('Selected text'),
@@ -66,7 +66,7 @@ async function publishEditorText(services: PublishServices, source: EditorText):
     last: repeats ? fileTargets.get(document.uri) : undefined,
     async chooseTarget() {
       // A prompt for the layout of the text can come first.
-      if (!checkSameConnection(initial, services.clusters.current)) return undefined;
+      if (!checkSameCluster(clusterKey, services.clusters.clusterKey)) return undefined;
       return await chooseTarget(services, source);
     },
     async saveChoices(choices) {
@@ -106,7 +106,7 @@ async function chooseTopic(
     await topics.refresh(true);
     if (topics.current.includes(lastTopic)) return lastTopic;
   }
-  const picked = await pickTopic(topics, conventions, pickerTitle(source, connection), lastTopic);
+  const picked = await pickTopic(connection.service, conventions, pickerTitle(source, connection), lastTopic);
   if (picked?.isNew && !(await failures.createTopicOn(connection, picked.topic, topicDefaults)))
     return undefined;
   return picked?.topic;

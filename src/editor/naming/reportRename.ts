@@ -1,18 +1,21 @@
 /** Shows the one result of a rename. It is a notification only if a step remains for the user. */
 import * as vscode from 'vscode';
 import type { Renames } from '../../services/rename/renamePlan.ts';
+import type { ClusterAccess } from '../clusters/clusterAccess.ts';
+import { checkSameCluster } from '../commands/checkSameCluster.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { copyWithStatus, showNotice, showStatus } from '../common/showNotice.ts';
 import type { KnownTopics } from './knownTopics.ts';
 
 /** @param commands the commands that repeat the rename in another repository */
 export async function reportRename(
-  topics: KnownTopics,
+  { topics, clusters }: { readonly topics: KnownTopics; readonly clusters: ClusterAccess },
   renames: Renames,
   documents: readonly vscode.TextDocument[],
   commands: readonly string[],
 ): Promise<void> {
   const result = describeResult(renames, documents.length);
+  const { clusterKey } = clusters;
   const missing = await findMissingTopic(topics, renames);
   const [command] = commands;
   // VS Code saves a refactoring only if it changes several files and `files.refactoring.autoSave` is on.
@@ -47,6 +50,7 @@ export async function reportRename(
   if (choice !== create) return await copyWithStatus(commands.join('\n'));
   // A service that restarts with the new name can auto-create the topic while the notification is open.
   await topics.refresh(true);
+  if (!checkSameCluster(clusterKey, clusters.clusterKey, vscode.l10n.t('The topic was not created.'))) return;
   if (missing !== undefined && topics.topic(missing.name) === undefined)
     await runCommand('eddy.topic.create', missing.name, missing.partitionCount);
 }

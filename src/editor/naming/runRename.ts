@@ -12,6 +12,7 @@ import {
   type Renames,
   type RenameWarning,
 } from '../../services/rename/renamePlan.ts';
+import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { belongsToOtherCheckout } from '../common/findOwnFiles.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { confirmWarnings, previewEdits } from './confirmRename.ts';
@@ -22,6 +23,7 @@ import { findFolder, relativePath, toFileUri } from './workspaceFiles.ts';
 import { hasUndecodedBytes, openWithDetectedEncoding } from './workspaceText.ts';
 
 export interface RenameSources extends NameSources {
+  readonly clusters: ClusterAccess;
   readonly liveFlow: { readonly graph: FlowGraph };
 }
 
@@ -73,7 +75,7 @@ export async function runRename(
     );
     return false;
   }
-  void reportRename(sources.topics, renames, documents, listOtherEndCommands(renames, plan, edits));
+  void reportRename(sources, renames, documents, listOtherEndCommands(renames, plan, edits));
   return true;
 }
 

@@ -2,7 +2,6 @@
 import * as vscode from 'vscode';
 import { findSnapshot, type SnapshotStore } from '../../services/clusters/embedded/snapshotStore.ts';
 import type { WindowClusters } from '../clusters/windowClusters.ts';
-import { checkSameConnection } from '../commands/checkSameCluster.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
@@ -51,7 +50,6 @@ async function reset({ local }: WindowClusters): Promise<void> {
 }
 
 async function saveSnapshot({ local }: WindowClusters, store: SnapshotStore): Promise<void> {
-  const { connection } = local;
   const snapshots = await loadForPrompt(store.list());
   if (snapshots === undefined) return;
   const name = await input({
@@ -68,7 +66,6 @@ async function saveSnapshot({ local }: WindowClusters, store: SnapshotStore): Pr
     );
     if (!(await confirmDeletion(question, detail, vscode.l10n.t('Replace')))) return;
   }
-  if (!checkSameConnection(connection, local.connection)) return;
   const { status } = local;
   // In memory, the held bytes include the unused parts of buffers.
   const minSizeBytes = local.isPersistent && status.kind === 'running' ? status.memory?.heldBytes : undefined;
@@ -77,7 +74,6 @@ async function saveSnapshot({ local }: WindowClusters, store: SnapshotStore): Pr
 }
 
 async function restoreSnapshot({ local }: WindowClusters, store: SnapshotStore): Promise<void> {
-  const { connection } = local;
   const snapshots = await loadForPrompt(store.list());
   if (snapshots === undefined) return;
   if (snapshots.length === 0) return void offerFirstSnapshot();
@@ -88,7 +84,6 @@ async function restoreSnapshot({ local }: WindowClusters, store: SnapshotStore):
     'The current topics, messages, offsets, and schemas are replaced. To keep them, save a snapshot first.',
   );
   if (!(await confirmDeletion(question, detail, vscode.l10n.t('Restore')))) return;
-  if (!checkSameConnection(connection, local.connection)) return;
   await withViewProgress(() => local.restoreSnapshot(snapshot.path));
   void showNotice(
     'info',

@@ -13,19 +13,23 @@ const { notifyStoppedActivities } = await import('../../../../src/editor/activit
 const { createConnection } = await import('../../../../src/editor/clusters/createConnection.ts');
 const { LocalCluster } = await import('../../../../src/editor/clusters/localCluster.ts');
 const { WindowClusters } = await import('../../../../src/editor/clusters/windowClusters.ts');
+const { vsCodeDialogs } = await import('../../../../src/editor/common/vsCodeDialogs.ts');
 const { Explorer } = await import('../../../../src/editor/explorer/explorer.ts');
 const { TreePanes } = await import('../../../../src/editor/explorer/treePane.ts');
 const { FailureNotifier } = await import('../../../../src/editor/kafkaFiles/failureNotifier.ts');
+const { produceFile } = await import('../../../../src/editor/kafkaFiles/produceSelection.ts');
 
 const switchWarning =
-  'warning: Nothing was changed, because you switched the cluster. Switch back, and try again.';
+  'warning: Nothing was changed. You switched, edited, or removed the cluster. Check which one is selected, and try again.';
 const restartWarning =
-  'warning: Nothing was changed. The cluster was stopped, restarted, or detached. Try again when it runs.';
+  'warning: Nothing was changed. The cluster was stopped, restarted, detached, or restored from a snapshot. Try again.';
+
+const staging = { id: 'staging', name: 'staging', bootstrapServers: ['127.0.0.1:1'] };
 
 /** Its topic, group and subject are all named `orders`. It has no method that changes anything. */
 function createFakeConnection(id: string): object {
   const service = {
-    profile: { id, name: id, isRemote: id !== 'embedded' },
+    profile: { id, name: id, isRemote: id !== 'embedded', bootstrapServers: [] },
     metadata: async () => ({ brokers: [], topics: [{ name: 'orders', internal: false, partitions: [] }] }),
     groups: async () => [{ groupId: 'orders' }],
   };
@@ -79,10 +83,12 @@ describe('a command whose cluster changes during a prompt', () => {
     });
   }
 
-  it('does not apply a lost row to the next cluster', async () => {
+  it('does not apply a lost row to the next cluster, if the first one was stopped', async () => {
     const node = { target: { topic: 'orders' }, view: { label: 'orders', context: 'topic.user' } };
     mock.method(TreePanes.prototype, 'listRows', () => [{ node }]);
-    mock.getter(WindowClusters.prototype, 'current', changeDuringPick('embedded', 'staging'));
+    mock.getter(WindowClusters.prototype, 'remote', () =>
+      user.quickPicks.length === 0 ? undefined : staging,
+    );
     await commands.executeCommand('eddy.topic.delete', undefined, undefined);
     assert.deepEqual(user.messages, [switchWarning]);
   });
@@ -105,43 +111,112 @@ describe('a command whose cluster changes during a prompt', () => {
       schemaRegistry: { url: '' },
     });
     await service.close();
-    const message = /^The connection to staging ended, because you switched or edited the cluster/;
+    const message = 'The connection to staging ended, because you switched, edited, or removed the cluster.';
     await assert.rejects(service.createTopic({ name: 'a', partitions: 1, replicationFactor: 1 }), {
       message,
     });
     await assert.rejects(async () => await registry?.setLevel('orders', 'NONE'), { message });
   });
 
-  describe('the button of a notification', () => {
-    let choices: { selected: string };
-    let clusters: never;
+  describe('with a saved cluster', () => {
+    let saved: typeof staging;
+    let local: { connection: object | undefined; start(): Promise<void> };
+    let clusters: InstanceType<typeof WindowClusters>;
 
-    beforeEach(() => {
-      choices = { selected: 'embedded' };
-      clusters = { choices, ensureConnection: () => assert.fail('used the other cluster') } as never;
-      const switchAndClick = async (_message: string, button: string): Promise<string> => {
-        choices.selected = 'staging';
-        return button;
+    /** Returns while the connection to `selectedId` is still opening, as in a window that has just loaded. */
+    function openWindow(selectedId: string): void {
+      saved = staging;
+      local = withStubs({ connection: undefined, pendingStart: undefined, start: async () => {} });
+      const get = (id: string) => (id === saved.id ? saved : undefined);
+      const remotes = { list: [], get, loadProfile: async () => saved };
+      const state = withStubs({ get: () => selectedId });
+      clusters = new WindowClusters(local as never, remotes as never, state as never, stub);
+    }
+
+    async function edit(changes: Partial<typeof staging>): Promise<void> {
+      saved = { ...saved, ...changes };
+      await clusters.reconnect(saved.id);
+    }
+
+    function clickAfter(change: () => Promise<void>): void {
+      const click = async (_message: string, ...items: unknown[]): Promise<unknown> => {
+        await clusters.select(clusters.choices.selected);
+        await change();
+        return items.at(-1);
       };
-      mock.method(window, 'showErrorMessage', switchAndClick);
-      mock.method(window, 'showInformationMessage', switchAndClick);
+      mock.method(window, 'showErrorMessage', click);
+      mock.method(window, 'showInformationMessage', click);
+    }
+
+    const failure = { message: 'No schema.', toRegister: { subject: 'orders-value' } };
+    const activity = { kind: 'practice', group: 'billing', topic: 'orders', consumers: 1 };
+    const buttons = {
+      'Create Topic': () =>
+        new FailureNotifier(clusters, stub, stub).offerToCreateTopic('No topic.', 'orders'),
+      'Register Schema': () => new FailureNotifier(clusters, stub, stub).showSchemaFailure(failure as never),
+      'Start Practice Consumers': () => notifyStoppedActivities([activity as never], clusters, stub),
+    };
+    const changes = {
+      'a switch': () => clusters.select('embedded'),
+      'an edit of the name': () => edit({ name: 'prod' }),
+      'an edit of the servers': () => edit({ bootstrapServers: ['127.0.0.1:2'] }),
+    };
+
+    for (const [button, offer] of Object.entries(buttons)) {
+      for (const [description, change] of Object.entries(changes)) {
+        it(`rejects the button ${button} after ${description}`, async () => {
+          openWindow('staging');
+          const ensureConnection = mock.method(clusters, 'ensureConnection', async () => undefined);
+          clickAfter(change);
+          await offer();
+          assert.deepEqual([user.messages, ensureConnection.mock.callCount()], [[switchWarning], 0]);
+        });
+      }
+    }
+
+    it('accepts a button after an edit that keeps the name and the servers', async () => {
+      openWindow('staging');
+      const ensureConnection = mock.method(clusters, 'ensureConnection', async () => undefined);
+      clickAfter(() => edit({}));
+      await buttons['Create Topic']();
+      assert.deepEqual([user.messages, ensureConnection.mock.callCount()], [[], 1]);
     });
 
-    it('does not create the topic on the other cluster', async () => {
-      await new FailureNotifier(clusters, stub, stub).offerToCreateTopic('No topic.', 'orders');
+    it('returns no connection after a switch during the start that the command has offered', async () => {
+      openWindow('embedded');
+      local.start = () => clusters.select('staging');
+      clickAfter(async () => {});
+      assert.equal((await clusters.ensureConnection())?.service.profile.name, undefined);
       assert.deepEqual(user.messages, [switchWarning]);
     });
 
-    it('does not register the schema on the other cluster', async () => {
-      const failure = { message: 'No schema.', toRegister: { subject: 'orders-value' } };
-      await new FailureNotifier(clusters, stub, stub).showSchemaFailure(failure as never);
+    /** Returns true if the command continues after the layout prompt, during which `change` runs. */
+    async function continuesPublishFile(change: () => unknown): Promise<boolean> {
+      const ensureConnection = mock.method(clusters, 'ensureConnection', async () => undefined);
+      mock.method(vsCodeDialogs, 'pick', async ([item]: readonly { value: unknown }[]) => {
+        await change();
+        return item?.value;
+      });
+      const document = { uri: { path: '/loans.json' }, getText: () => '{"a":1}\n{"a":2}\n' };
+      Object.assign(window, { activeTextEditor: { document } });
+      await produceFile(withStubs({ clusters }) as never, undefined);
+      Object.assign(window, { activeTextEditor: undefined });
+      return ensureConnection.mock.callCount() === 1;
+    }
+
+    it('stops Publish File after a switch from the stopped local cluster', async () => {
+      openWindow('embedded');
+      assert.equal(await continuesPublishFile(() => clusters.select('staging')), false);
       assert.deepEqual(user.messages, [switchWarning]);
     });
 
-    it('does not start practice consumers on the other cluster', async () => {
-      const activity = { kind: 'practice', group: 'billing', topic: 'orders', consumers: 1 };
-      await notifyStoppedActivities([activity as never], clusters, stub);
-      assert.deepEqual(user.messages, [switchWarning]);
+    it('continues Publish File after a restart', async () => {
+      openWindow('embedded');
+      const start = (): void => {
+        local.connection = createFakeConnection('embedded');
+      };
+      start();
+      assert.equal(await continuesPublishFile(start), true);
     });
   });
 });

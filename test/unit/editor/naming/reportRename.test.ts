@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
 import type { TextDocument } from 'vscode';
-import type { KnownTopics } from '../../../../src/editor/naming/knownTopics.ts';
 import { commands, type Disposable, env, resetUser, user } from '../fakeVscode.ts';
 
 const { reportRename } = await import('../../../../src/editor/naming/reportRename.ts');
@@ -26,7 +25,7 @@ describe('reportRename', () => {
   });
 
   /** The cluster has the topic `old`, and also `namesAfterPrompt` once the prompt was shown. */
-  function createTopics(namesAfterPrompt: readonly string[]): KnownTopics {
+  function createSources(namesAfterPrompt: readonly string[], clusterAfterPrompt = 'embedded'): never {
     let names: readonly string[] = [];
     const topics = {
       async refresh(): Promise<void> {
@@ -34,11 +33,16 @@ describe('reportRename', () => {
       },
       topic: (name: string) => (names.includes(name) ? { partitions: [0, 1] } : undefined),
     };
-    return topics as unknown as KnownTopics;
+    const clusters = {
+      get clusterKey(): string {
+        return user.messages.length === 0 ? 'embedded' : clusterAfterPrompt;
+      },
+    };
+    return { topics, clusters } as never;
   }
 
   it('shows no notification if no step remains', async () => {
-    await reportRename(createTopics([]), new Map([['unused', 'new']]), [saved, saved], []);
+    await reportRename(createSources([]), new Map([['unused', 'new']]), [saved, saved], []);
     assert.deepEqual(user.messages, [
       'status: Renamed in 2 files. Existing messages stay in the topic unused.',
     ]);
@@ -48,7 +52,7 @@ describe('reportRename', () => {
     user.selects = 'Save Changed Files';
     const save = mock.fn(async () => true);
     const unsaved = { ...saved, isDirty: true, save };
-    await reportRename(createTopics([]), new Map([['unused', 'new']]), [saved, unsaved], []);
+    await reportRename(createSources([]), new Map([['unused', 'new']]), [saved, unsaved], []);
     assert.equal(save.mock.callCount(), 1);
   });
 
@@ -58,13 +62,13 @@ describe('reportRename', () => {
       user.selects = 'Create Topic…';
       return true;
     };
-    await reportRename(createTopics([]), renames, [{ ...saved, isDirty: true, save }], []);
+    await reportRename(createSources([]), renames, [{ ...saved, isDirty: true, save }], []);
     assert.deepEqual(requests, [['new', 2]]);
   });
 
   it('lists all remaining steps in one notification', async () => {
     user.selects = 'Copy Command';
-    await reportRename(createTopics([]), renames, [saved], ['eddy rename old new']);
+    await reportRename(createSources([]), renames, [saved], ['eddy rename old new']);
     const [notification = '', ...others] = user.messages;
     assert.match(notification, /^warning: Renamed in 1 file.*new does not exist.*eddy rename old new$/);
     assert.deepEqual(others, ['status: Copied eddy rename old new']);
@@ -72,12 +76,18 @@ describe('reportRename', () => {
   });
 
   it('opens Create Topic with the partition count of the old topic', async () => {
-    await reportRename(createTopics([]), renames, [saved], []);
+    await reportRename(createSources([]), renames, [saved], []);
     assert.deepEqual(requests, [['new', 2]]);
   });
 
+  it('does not open Create Topic after a switch of the cluster', async () => {
+    await reportRename(createSources([], 'staging'), renames, [saved], []);
+    assert.deepEqual(requests, []);
+    assert.match(user.messages.at(-1) ?? '', /^warning: The topic was not created. You switched/);
+  });
+
   it('skips Create Topic if a client has created the topic during the prompt', async () => {
-    await reportRename(createTopics(['new']), renames, [saved], []);
+    await reportRename(createSources(['new']), renames, [saved], []);
     assert.deepEqual(requests, []);
   });
 });
