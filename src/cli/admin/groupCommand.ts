@@ -78,8 +78,7 @@ export async function groupCommand(args: readonly string[]): Promise<number> {
   const { subcommand, operands } = selectSubcommand('group', subcommands, parsed, hint);
   const { values } = parsed;
   const [topic, ...otherTopics] = values.topic ?? [];
-  if (otherTopics.length > 0)
-    throw new UsageError('group takes one --topic. Run it once per topic, or reset with --all-topics');
+  if (otherTopics.length > 0) throw new UsageError('group takes one --topic. Run it once per topic');
   const format = parseFormat(values.format, ['text', 'json']);
   const request = { ...values, group: operands[0] ?? '', topic, format };
   const isChange = subcommand !== subcommands.describe;
@@ -139,7 +138,7 @@ async function resetOffsets(service: ClusterService, request: GroupRequest): Pro
   const target = selectTarget(request);
   const partitions = partition && parsePartitions(partition.join(','));
   const info = topic === undefined ? allTopics : await requireTopic(service, topic);
-  const detail = await service.describeGroup(group);
+  const detail = info === allTopics ? await requireGroup(service, group) : await service.describeGroup(group);
   const plan = await planGroupReset(service, detail, { topic: info, partitions, target });
   const { rows } = plan;
   for (const warning of listTimeWarnings(request.to)) printPreview(`${escapeUnprintable(warning)}\n`);

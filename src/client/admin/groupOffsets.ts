@@ -47,17 +47,17 @@ export async function planGroupReset(
   requireNoMembers(group, 'reset offsets');
   const plan = await planOffsetReset(service, group, request);
   const { rows, leaderless } = plan;
-  const name = plan.topics[0]?.name;
-  if (name === undefined) {
-    const advice = plan.describeGap(englishLocalizer) ?? 'Check its name, or use --topic to create offsets.';
-    throw new UsageError(`${group.groupId} has no offsets to reset. ${advice}`);
-  }
   if (leaderless.length > 0) {
     const reasons = groupByTopic(leaderless).map(({ topic: offline, items }) => {
       return `Some partitions of ${offline} have no leader: ${items.map(({ partition }) => partition).join(', ')}.`;
     });
     const message = `${reasons.join(' ')} Nothing was changed. Try again when their brokers are running.`;
     throw brokerError(errorCodes.LEADER_NOT_AVAILABLE, message);
+  }
+  const name = plan.topics[0]?.name;
+  if (name === undefined) {
+    const advice = plan.describeGap(englishLocalizer) ?? 'To create offsets, use --topic.';
+    throw new UsageError(`${group.groupId} has no offsets to reset. ${advice}`);
   }
   if (target.kind === 'offset')
     rejectEpochSeconds(

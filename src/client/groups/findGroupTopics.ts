@@ -1,15 +1,16 @@
 /** Finds the topics of a reset that covers a whole group. */
-import { explainIncompleteList } from '../../base/completeness.ts';
-import type { Localizer } from '../../base/localizer.ts';
+import type { TopicPartition } from '../../base/topicPartition.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { findTopicInfo } from '../connection/metadata.ts';
-import type { GroupDetail, TopicInfo } from '../model.ts';
+import type { ClusterInfo, GroupDetail, TopicInfo } from '../model.ts';
 import { listOffsetTopics } from './groupPlan.ts';
 
 export interface GroupTopics {
   readonly topics: readonly TopicInfo[];
-  /** Returns the reason why the group may have offsets in further topics. */
-  readonly describeGap: (l10n: Localizer) => string | undefined;
+  /** True if the user's permissions may hide further topics of the group. */
+  readonly mayHideTopics?: boolean;
+  /** The partitions of further topics in which the group's offset is unknown, because they have no leader. */
+  readonly unknownPartitions?: readonly TopicPartition[];
 }
 
 /** A broker denies any name that no ACL allows, so this topic does not have to exist. */
@@ -19,16 +20,26 @@ const probeTopic = 'eddy-permission-check';
 export async function findGroupTopics(service: ClusterService, group: GroupDetail): Promise<GroupTopics> {
   const cluster = await service.metadata();
   const topics = listOffsetTopics(group).flatMap((name) => findTopicInfo(cluster, name) ?? []);
-  const mayHideTopics =
-    cluster.completeness === 'filtered' || (await service.admin.listDeniedTopics([probeTopic])).length > 0;
-  const isOffline = ({ partitions }: TopicInfo): boolean => partitions.some(({ leader }) => leader < 0);
-  const describeGap = (l10n: Localizer): string | undefined => {
-    if (mayHideTopics)
-      return l10n.t('Your permissions may hide other topics of this group. They are not reset.');
-    // The coordinator does not return the start offset of a partition without a leader.
-    if (group.type === 'share' && cluster.topics.some((topic) => isOffline(topic) && !topics.includes(topic)))
-      return explainIncompleteList('topics', 'unavailable', l10n);
-    return undefined;
-  };
-  return { topics, describeGap };
+  // The coordinator omits a share group's offset in a partition without a leader.
+  const candidates = group.type === 'share' ? cluster.topics : [];
+  const unknownPartitions = candidates
+    .filter((topic) => !topic.internal && !topics.includes(topic))
+    .flatMap(({ name, partitions }) =>
+      partitions.filter(({ leader }) => leader < 0).map(({ partition }) => ({ topic: name, partition })),
+    );
+  return { topics, unknownPartitions, mayHideTopics: await isAnyTopicDenied(service, cluster) };
+}
+
+/** A user who may describe the cluster can still be denied most topics, or those of one ACL. */
+async function isAnyTopicDenied({ admin }: ClusterService, cluster: ClusterInfo): Promise<boolean> {
+  if (cluster.completeness === 'filtered') return true;
+  if ((await admin.listDeniedTopics([probeTopic])).length > 0) return true;
+  try {
+    const resources = (await admin.describeAcls()) ?? [];
+    const names = resources.filter(({ type }) => type === 'topic').map(({ name }) => name);
+    return (await admin.listDeniedTopics(names)).length > 0;
+  } catch {
+    // Without the ACLs, a hidden topic cannot be ruled out.
+    return true;
+  }
 }

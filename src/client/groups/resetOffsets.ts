@@ -33,7 +33,8 @@ export interface ResetRequest {
   readonly target: ResetTarget;
 }
 
-export interface ResetPlan extends GroupPlan, GroupTopics {
+export interface ResetPlan extends GroupPlan {
+  readonly topics: readonly TopicInfo[];
   /** The offsets to overwrite. A caller may remove rows before the execution. */
   readonly rows: readonly ResetRow[];
   readonly summaries: readonly TopicReset[];
@@ -45,6 +46,8 @@ export interface ResetPlan extends GroupPlan, GroupTopics {
   readonly uncommitted: readonly number[];
   /** Returns the reason and the number of skipped messages, if the target is beyond every end. */
   readonly describeWarning: (l10n: Localizer) => string | undefined;
+  /** Returns a warning if the user's permissions may hide topics of the group. */
+  readonly describeGap: (l10n: Localizer) => string | undefined;
 }
 
 /** @throws {KafkaError} if the lookup of a time fails, because that partition would be moved to its end */
@@ -53,10 +56,11 @@ export async function planOffsetReset(
   group: GroupDetail,
   { topic, partitions, target }: ResetRequest,
 ): Promise<ResetPlan> {
-  const { topics, describeGap }: GroupTopics =
-    topic === allTopics
-      ? await findGroupTopics(service, group)
-      : { topics: [topic], describeGap: () => undefined };
+  const {
+    topics,
+    mayHideTopics,
+    unknownPartitions = [],
+  }: GroupTopics = topic === allTopics ? await findGroupTopics(service, group) : { topics: [topic] };
   const requested = topics.flatMap(({ name, partitions: existing }) =>
     [...(partitions ?? existing.keys())].map((partition) => ({ topic: name, partition })),
   );
@@ -76,15 +80,21 @@ export async function planOffsetReset(
   return {
     ...createGroupPlan(service, group.groupId),
     topics,
-    describeGap,
     rows: rows.filter(canMove),
     summaries: groupByTopic(positions)
       .map(({ topic: name, items }) => summarizeReset(name, items, target))
       .sort((a, b) => (a.topic < b.topic ? -1 : 1)),
     offsetTopics: topic === allTopics ? new Set(listOffsetTopics(group)) : undefined,
-    leaderless: requested.filter((item) => !availableKeys.has(toPartitionKey(item))),
+    leaderless: [
+      ...requested.filter((item) => !availableKeys.has(toPartitionKey(item))),
+      ...unknownPartitions,
+    ],
     uncommitted: rows.filter((row) => !canMove(row)).map(({ partition }) => partition),
     describeWarning: (l10n) => describeMoveToEnd(positions, target, l10n),
+    describeGap(l10n) {
+      if (!mayHideTopics) return undefined;
+      return l10n.t('Your permissions may hide other topics of this group. They are not reset.');
+    },
   };
 }
 

@@ -164,6 +164,8 @@ describe('administration on the command line', () => {
       (await client.describeGroup(group)).partitions.map(({ committed }) => committed),
       rows.map(({ to }) => to),
     );
+    await runJson(...reset.with(-1, 'latest'), '--yes');
+    assert.match((await run(reset.with(-1, '2099-01-01'))).stderr, /is in the future.*skips no messages/);
   });
 
   it('rejects --all-topics with a narrower option, and does not create a group', async () => {
@@ -173,7 +175,7 @@ describe('administration on the command line', () => {
       ['--to earliest --partition 0', /cannot be combined with --partition/],
       ['--shift 1', /cannot be combined with --shift/],
       ['--to 5', /needs --to earliest\|latest\|TIME/],
-      ['--to earliest', /has no offsets to reset/],
+      ['--to earliest', /consumer group not found/],
     ] as const) {
       const result = await run(['group', 'reset', group, '--all-topics', '--yes', ...options.split(' ')]);
       assert.deepEqual([result.code, result.stdout], [2, '']);

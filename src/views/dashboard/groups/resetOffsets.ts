@@ -11,7 +11,6 @@ import {
   type ResetPlan,
 } from '../../../client/groups/resetOffsets.ts';
 import { describeClusterResult } from '../../../client/remoteName.ts';
-import { formatPartition } from '../../../cluster/diagnosis/clusterState.ts';
 import type { HostDialogs, PickItem, PromptOptions } from '../host/dashboardHost.ts';
 import { type GroupTarget, pickGroupTopic } from './groupTarget.ts';
 import { promptForResetTarget } from './promptForResetTarget.ts';
@@ -61,17 +60,16 @@ async function previewAndReset(
   const plan = await host.loadForPrompt(loadPlan(host, { service, group }, topic, target));
   if (plan === undefined) return undefined;
   const omissions = describeOmissions(host, plan);
-  const gap = plan.describeGap(l10n);
+  const gaps = describeTopicGaps(host, plan);
   if (plan.rows.length === 0) {
-    const sentences = [l10n.t('No offsets were reset.'), ...omissions, gap];
-    void host.notify('warning', sentences.filter(Boolean).join(' '));
+    void host.notify('warning', [l10n.t('No offsets were reset.'), ...omissions, ...gaps].join(' '));
     return undefined;
   }
   const items =
     topic === allTopics ? listTopicItems(plan.summaries, l10n) : listPartitionItems(plan.rows, l10n);
   const selected = await host.pickMany(items, {
     // VS Code wraps a long title, but cuts off a placeholder.
-    title: [prompt.title, plan.cluster, plan.describeWarning(l10n), gap].filter(Boolean).join(' · '),
+    title: [prompt.title, plan.cluster, plan.describeWarning(l10n), ...gaps].filter(Boolean).join(' · '),
     placeholder: [...omissions, prompt.placeholder].join(' '),
   });
   if (selected === undefined) return undefined;
@@ -104,16 +102,23 @@ async function loadPlan(
   throw new Error(denial ?? l10n.t('Topic "{0}" does not exist.', String(name)));
 }
 
+/** Returns the reasons why a reset of all topics is incomplete. */
+function describeTopicGaps({ l10n }: HostDialogs, plan: ResetPlan): readonly string[] {
+  if (plan.offsetTopics === undefined) return [];
+  const sentences: string[] = [];
+  if (plan.topics.length === 0) sentences.push(l10n.t('The group has no offsets in a visible topic.'));
+  const offline = formatNameList([...new Set(plan.leaderless.map(({ topic }) => topic))], l10n);
+  if (offline !== '')
+    sentences.push(l10n.t('Partitions without a leader are left out in these topics: {0}.', offline));
+  return sentences.concat(plan.describeGap(l10n) ?? []);
+}
+
 function describeOmissions({ l10n }: HostDialogs, plan: ResetPlan): readonly string[] {
   const { leaderless, uncommitted } = plan;
   const sentences: string[] = [];
-  if (plan.topics.length === 0) sentences.push(l10n.t('The group has no offsets in a visible topic.'));
-  if (leaderless.length > 0) {
-    const names =
-      plan.offsetTopics === undefined
-        ? leaderless.map(({ partition }) => partition).join(', ')
-        : formatNameList(leaderless.map(formatPartition), l10n);
-    sentences.push(l10n.t('Partitions without a leader are left out: {0}.', names));
+  if (leaderless.length > 0 && plan.offsetTopics === undefined) {
+    const numbers = leaderless.map(({ partition }) => partition).join(', ');
+    sentences.push(l10n.t('Partitions without a leader are left out: {0}.', numbers));
   }
   if (uncommitted.length > 0)
     sentences.push(l10n.t('Partitions without an offset to move are left out: {0}.', uncommitted.join(', ')));

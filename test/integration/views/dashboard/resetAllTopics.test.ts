@@ -1,6 +1,7 @@
 /** Tests the entry "All topics" of Reset Offsets with real brokers. */
 import assert from 'node:assert/strict';
 import { planGroupReset } from '../../../../src/client/admin/groupOffsets.ts';
+import { ClusterClient } from '../../../../src/client/clusterClient.ts';
 import { allTopics } from '../../../../src/client/groups/resetOffsets.ts';
 import { deleteOffsets } from '../../../../src/views/dashboard/groups/groupDialogs.ts';
 import { resetOffsets } from '../../../../src/views/dashboard/groups/resetOffsets.ts';
@@ -145,7 +146,7 @@ describe('Reset Offsets in all topics', () => {
     );
   });
 
-  it("reports that a share group's topic without a leader may be missing", async () => {
+  it('reports no success if a share group may have offsets in a topic without a leader', async () => {
     const { server, service, target } = await start([0, 0, 0]);
     const names = ['on1', 'on2', 'on3'];
     for (const name of names) await service.createTopic({ name, partitions: 1, replicationFactor: 1 });
@@ -161,18 +162,48 @@ describe('Reset Offsets in all topics', () => {
     const leaders = listed.flatMap(({ partitions }) => partitions.map(({ leader }) => leader));
     await server.stopNode(leaders.find((leader) => leader !== coordinator) ?? assert.fail('one leader'));
     await eventually('the outage', async () => (await service.describeGroup(group)).partitions.length < 5);
-    const { host, previews } = createHost(['Earliest']);
+    await assert.rejects(
+      planGroupReset(service, await service.describeGroup(group), {
+        topic: allTopics,
+        target: { kind: 'latest' },
+      }),
+      /Some partitions of on\d have no leader/,
+    );
+    const { host, previews } = createHost(['Latest', 'OK']);
     await resetOffsets(host, target);
-    assert.match(previews[0]?.title ?? '', /cannot confirm that the list of topics is complete/);
+    assert.match(previews[0]?.title ?? '', /without a leader are left out in these topics: .*on\d/);
+    assert.match(host.messages.join(), /^warning: .*Not completed for .*on\d-0/);
   });
 
-  it('reports that a user who is denied some topics may not see all of them', async () => {
-    const { service, target } = await start();
+  it('reports a possibly hidden topic only if an ACL denies the user one', async () => {
+    const sasl = {
+      mechanisms: ['PLAIN'],
+      users: [{ name: 'app', password: 'app' }],
+      maxReauthMs: 0,
+    } as const;
+    const security = { sasl, authorizer: { superUsers: [], allowsWithoutAcl: true } };
+    const { profile } = await fixture.startEddy({ security });
+    const login = { mechanism: 'PLAIN', username: 'app', password: 'app' } as const;
+    const service = new ClusterClient({ profile: { ...profile, security: { sasl: login } } });
+    fixture.defer(() => service.close());
+    await service.createTopic({ name: 'refunds', partitions: 1, replicationFactor: 1 });
     await service.admin.alterGroupOffsets(group, [at('orders', 0), at('refunds', 0)]);
-    service.admin.listDeniedTopics = async (names) => names;
-    const { host, previews } = createHost(['Earliest']);
-    await resetOffsets(host, target);
-    assert.match(previews[0]?.title ?? '', /Your permissions may hide other topics/);
+    const previewAfterAcl = async (name: string, principal: string): Promise<string> => {
+      const acl = { type: 'topic', name, isPrefix: true, principal, host: '*', isDenied: false } as const;
+      await service.admin.createAcls(acl, ['Read']);
+      const { host, previews } = createHost(['Earliest']);
+      await resetOffsets(host, { service, group });
+      return previews[0]?.title ?? assert.fail('no preview');
+    };
+    assert.doesNotMatch(await previewAfterAcl('ord', 'User:app'), /permissions/);
+    assert.match(await previewAfterAcl('salaries.', 'User:other'), /Your permissions may hide other topics/);
+  });
+
+  it('rejects a group without offsets on the command line', async () => {
+    const { service } = await start();
+    const request = { topic: allTopics, target: { kind: 'earliest' } } as const;
+    const planning = planGroupReset(service, await service.describeGroup(group), request);
+    await assert.rejects(planning, /billing has no offsets to reset/);
   });
 
   it('is not offered by Delete Offsets', async () => {
