@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { planGroupReset } from '../../../../src/client/admin/groupOffsets.ts';
 import { ClusterClient } from '../../../../src/client/clusterClient.ts';
+import { findTopicInfo } from '../../../../src/client/connection/metadata.ts';
 import { allTopics } from '../../../../src/client/groups/resetOffsets.ts';
 import { deleteOffsets } from '../../../../src/views/dashboard/groups/groupDialogs.ts';
 import { resetOffsets } from '../../../../src/views/dashboard/groups/resetOffsets.ts';
@@ -147,32 +148,34 @@ describe('Reset Offsets in all topics', () => {
   });
 
   it('reports no success if a share group may have offsets in a topic without a leader', async () => {
-    const { server, service, target } = await start([0, 0, 0]);
-    const names = ['on1', 'on2', 'on3'];
-    for (const name of names) await service.createTopic({ name, partitions: 1, replicationFactor: 1 });
-    await service.admin.alterShareOffsets(group, [
-      at('audit', 0),
-      at('refunds', 0),
-      ...names.map((name) => at(name, 0, 0)),
-    ]);
-    const { coordinator } = await service.describeGroup(group);
-    const listed = (await service.metadata()).topics.filter(
-      ({ name }) => name !== 'orders' && !name.startsWith('_'),
+    const { server, service, target, readOffsets } = await start([0, 0, 0]);
+    const replicated = ['invoices', 'payments'];
+    for (const name of replicated) await service.createTopic({ name, partitions: 1, replicationFactor: 3 });
+    await service.admin.alterShareOffsets(
+      group,
+      replicated.map((name) => at(name, 0, 0)),
     );
-    const leaders = listed.flatMap(({ partitions }) => partitions.map(({ leader }) => leader));
-    await server.stopNode(leaders.find((leader) => leader !== coordinator) ?? assert.fail('one leader'));
-    await eventually('the outage', async () => (await service.describeGroup(group)).partitions.length < 5);
+    await service.produce(replicated.map((topic) => ({ topic, value: Buffer.from('a') })));
+    const broker = (await service.describeGroup(group)).coordinator === 3 ? 2 : 3;
+    const orders = findTopicInfo(await service.metadata(), 'orders') ?? assert.fail('no topic');
+    const offline = orders.partitions.findIndex(({ leader }) => leader === broker);
+    await service.admin.alterShareOffsets(group, [at('orders', offline)]);
+    await server.stopNode(broker);
+    await eventually(
+      'the outage',
+      async () => (await readOffsets()).join() === 'invoices-0: 0,payments-0: 0',
+    );
     await assert.rejects(
       planGroupReset(service, await service.describeGroup(group), {
         topic: allTopics,
         target: { kind: 'latest' },
       }),
-      /Some partitions of on\d have no leader/,
+      /Some partitions of orders have no leader/,
     );
     const { host, previews } = createHost(['Latest', 'OK']);
     await resetOffsets(host, target);
-    assert.match(previews[0]?.title ?? '', /without a leader are left out in these topics: .*on\d/);
-    assert.match(host.messages.join(), /^warning: .*Not completed for .*on\d-0/);
+    assert.match(previews[0]?.title ?? '', /without a leader are left out in these topics: .*orders/);
+    assert.match(host.messages.join(), /^warning: .*Not completed for .*orders-\d/);
   });
 
   it('reports a possibly hidden topic only if an ACL denies the user one', async () => {
