@@ -46,7 +46,7 @@ export async function saveClusterAsFile(cluster: DescribedCluster, local: LocalC
   else
     void showNotice(
       'warning',
-      `${summary} ${vscode.l10n.t('The file is incomplete. The comments at its top list the omissions.')}`,
+      `${summary} ${vscode.l10n.t('The file differs from the cluster. The comments at its top explain how.')}`,
     );
   warnOfRegistryLoss(local, folder, description.content);
 }

@@ -149,8 +149,14 @@ function describeConflicts({ subject, dependencies }: SavedVersion, l10n: Locali
 function addFiles(files: Map<string, string>, folder: string, name: string, schema: SavedVersion): string {
   // The main file must not overwrite a reference.
   const usedNames = new Set<string>();
-  // The newest version of a name comes last, and replaces the others.
-  for (const dependency of schema.dependencies.toSorted((a, b) => a.version - b.version)) {
+  const newest = new Map<string, SavedVersion['dependencies'][number]>();
+  for (const dependency of schema.dependencies) {
+    const other = newest.get(dependency.name) ?? dependency;
+    // The version numbers of different subjects are not comparable.
+    const order = other.subject === dependency.subject ? 'version' : 'id';
+    if (dependency[order] >= other[order]) newest.set(dependency.name, dependency);
+  }
+  for (const dependency of newest.values()) {
     const path = schema.kind === 'AVRO' ? `${dependency.name}.avsc` : dependency.name;
     usedNames.add(path.toLowerCase());
     files.set(`${folder}/${path}`, dependency.text);

@@ -266,6 +266,16 @@ describe('the schemas of a saved cluster', () => {
     assert.equal((await readLatest(copy, 'Bill'))?.references.get('Money'), money?.text);
   });
 
+  it('use the schema that was registered last if two subjects have versions of one type', async () => {
+    const original = await start();
+    for (const revision of [1, 2]) await register(original, ['legacy', 'Money'], revision);
+    await register(original, ['Money'], 3);
+    await register(original, ['Line'], 1, { Money: ['legacy', 2] });
+    await register(original, ['Total'], 1, { Money: 1, Line: 1 });
+    const { files } = await project.describeAsClusterFile(original);
+    assert.equal(files.get('.eddy/schemas/Total/Money.avsc'), (await readLatest(original, 'Money'))?.text);
+  });
+
   it('omit a subject with two versions of one type if an older text would become the latest', async () => {
     const original = await start();
     await original.registry.setLevel(undefined, 'NONE');

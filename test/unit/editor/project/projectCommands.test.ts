@@ -198,7 +198,7 @@ describe('the project commands', () => {
         assert.match(readClusterFile(), omission);
         assert.match(readClusterFile(), /"schemaRegistry": true/);
         assert.match(readClusterFile(), /"topics"/);
-        assert.match(user.messages.join(), /warning: Saved .* The file is incomplete/);
+        assert.match(user.messages.join(), /warning: Saved .* The file differs from the cluster/);
       });
     }
 
