@@ -204,12 +204,29 @@ describe('VS Code window with a running cluster', function () {
     await wire.createTopic(movedTopic, {});
     await wire.produce(movedTopic, ['a']);
     mkdirSync(join(workbench.root, 'billing', 'invoices'), { recursive: true });
+    await fixWorkspaceLoading(workbench);
     await enterWorkspace(workbench, 'Add Folder to Workspace', 'billing/');
     await wire.produce(movedTopic, ['b']);
     await enterWorkspace(workbench, 'Save Workspace As', 'billing/shop.code-workspace');
     assert.deepEqual(await wire.read(movedTopic), ['0:a', '1:b']);
   });
 });
+
+/**
+ * Repairs a race of the browser workbench for the next page loads. If its empty cache and the workspace file
+ * arrive in one task, it opens the workspace without folders (`waitAndInitialize` in `configuration.ts`).
+ */
+async function fixWorkspaceLoading({ page }: Workbench): Promise<void> {
+  const applyFile = /this\.doInitialize\(\w+\),this\.onDidWorkspaceConfigurationChange\(/;
+  await page.route('**/workbench.js', async (route) => {
+    const response = await route.fetch();
+    const body = (await response.text()).replace(
+      applyFile,
+      'await new Promise((next) => setTimeout(next)),$&',
+    );
+    await route.fulfill({ response, body });
+  });
+}
 
 /** Completes the file dialog of a command, and waits for the cluster of the new workspace. */
 async function enterWorkspace({ root, page }: Workbench, command: string, name: string): Promise<void> {
