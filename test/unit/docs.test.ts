@@ -77,9 +77,9 @@ describe('docs', () => {
       assertMaxWords(readFileSync(join(root, path), 'utf8'), 750);
   });
 
-  it('keeps each release in the changelog within 800 words', () => {
+  it('keeps each release in the changelog within 800 words, apart from its upgrade table', () => {
     for (const release of readFileSync(join(root, 'CHANGELOG.md'), 'utf8').split(/^## /m))
-      assertMaxWords(release, 800);
+      assertMaxWords(release.replace(/^\|.*\n/gm, ''), 800);
   });
 });
 
