@@ -1,15 +1,14 @@
-/** Compares today's results of one use with its recordings. */
+/** Compares today's results of one use with its recording. */
 import type { RecordedStep } from './recording.ts';
 
 export interface AllowedDifference {
   readonly use: string;
   /** The end of the command. It must match exactly one command of the use. */
   readonly command: string;
-  /** The releases whose result differs from today's. */
-  readonly releases: readonly string[];
-  readonly reason: `${'Corrected' | 'Conflict'}: ${string}`;
-  /** Today's result. It can be omitted only if another release has recorded it. */
-  readonly today?: string;
+  /** A part of the change's row in the upgrade table of the changelog. It must match exactly one row. */
+  readonly changelog: string;
+  /** Today's result. */
+  readonly today: string;
   /** The way to get the earlier result, which standard error must name. */
   readonly advice?: RegExp;
 }
@@ -19,46 +18,28 @@ const dataFields: ReadonlySet<string> = new Set(['key', 'value', 'headers']);
 
 /**
  * Describes each difference that is not allowed, and each allowed difference that is stale.
- * @param recorded the steps by release, which have the same commands as `steps`
+ * @param recorded the recorded steps, which have the same commands as `steps`
  */
 export function findBreaks(
   steps: readonly RecordedStep[],
-  recorded: ReadonlyMap<string, readonly RecordedStep[]>,
+  recorded: readonly RecordedStep[],
   allowed: readonly AllowedDifference[],
 ): readonly string[] {
   const unmatched = allowed
     .filter((entry) => steps.filter(({ command }) => command.endsWith(entry.command)).length !== 1)
     .map((entry) => `The allowed difference for "${entry.command}" must match exactly one command.`);
   const breaks = steps.flatMap(({ command, result }, index) => {
-    const results = new Map([...recorded].map(([release, old]) => [release, old[index]?.result ?? '']));
-    const entries = allowed.filter((entry) => command.endsWith(entry.command));
-    return checkResult(result, results, entries).map(
-      (problem) => `$ ${command}\n${problem}today:\n${result}`,
-    );
+    const entry = allowed.find((candidate) => command.endsWith(candidate.command));
+    const problem = checkResult(result, recorded[index]?.result ?? '', entry);
+    return problem === undefined ? [] : [`$ ${command}\n${problem}today:\n${result}`];
   });
   return [...unmatched, ...breaks];
 }
 
-function checkResult(
-  result: string,
-  recorded: ReadonlyMap<string, string>,
-  entries: readonly AllowedDifference[],
-): readonly string[] {
-  const problems: string[] = [];
-  const expected = new Map(recorded);
-  for (const { releases, today } of entries) {
-    for (const release of releases) {
-      const old = expected.get(release);
-      if (old === undefined || isCompatible(old, result))
-        problems.push(`The allowed difference from ${release} is stale.\n`);
-      expected.delete(release);
-    }
-    if (today !== undefined) expected.set(`allowed instead of ${releases.join(', ')}`, today);
-  }
-  if (expected.size === 0) problems.push('The allowed difference needs "today".\n');
-  for (const [source, text] of expected)
-    if (!isCompatible(text, result)) problems.push(`${source}:\n${text}`);
-  return problems;
+function checkResult(result: string, recorded: string, entry?: AllowedDifference): string | undefined {
+  if (entry === undefined) return isCompatible(recorded, result) ? undefined : `recorded:\n${recorded}`;
+  if (isCompatible(recorded, result)) return 'The allowed difference is stale.\n';
+  return isCompatible(entry.today, result) ? undefined : `allowed:\n${entry.today}`;
 }
 
 function isCompatible(expected: string, actual: string): boolean {

@@ -4,9 +4,9 @@
  */
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
-import { type RecordedStep, readRecordings, writeRecording } from './recording.ts';
+import { type RecordedStep, readRecording, writeRecording } from './recording.ts';
 import { runUses } from './runUses.ts';
-import { isInRelease, isSelectedUse, readUses } from './uses.ts';
+import { isSelectedUse, readUses } from './uses.ts';
 
 const [build] = process.argv.slice(2);
 if (build === undefined) {
@@ -17,19 +17,19 @@ if (build === undefined) {
 }
 
 const release = String(execFileSync(process.execPath, [join(build, 'dist/cli.cjs'), '--version'])).trim();
-const uses = readUses().filter((use) => isInRelease(use, release));
-const previous = readRecordings().get(release);
-const selected = uses.filter((use) => isSelectedUse(use) || !previous?.has(use.title));
+const previous = readRecording();
+const uses = readUses();
+const selected = uses.filter(isSelectedUse);
+if (selected.length < uses.length && release !== previous.release)
+  throw new Error(`Record all uses of ${release}, because the recording is of ${previous.release}.`);
 const results = await runUses(selected, build);
-const recording = new Map<string, readonly RecordedStep[]>();
+const recorded = new Map<string, readonly RecordedStep[]>();
 for (const { title, commands } of uses) {
   const result = results.get(title);
-  const steps = result?.steps ?? previous?.get(title);
-  if (steps?.length !== commands.length)
-    throw new Error(
-      `Nothing was recorded, because "${title}" is incomplete:\n${result?.logs.join('') ?? 'Add it to EDDY_USES.'}`,
-    );
-  recording.set(title, steps);
+  if (result !== undefined && result.steps.length !== commands.length)
+    throw new Error(`Nothing was recorded, because "${title}" is incomplete:\n${result.logs.join('')}`);
+  const steps = result?.steps ?? previous.uses.get(title);
+  if (steps !== undefined) recorded.set(title, steps);
 }
-writeRecording(release, recording);
+writeRecording({ release, uses: recorded });
 process.stdout.write(`Recorded ${selected.length} uses of ${release}.\n`);

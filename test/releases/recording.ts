@@ -1,6 +1,6 @@
-/** Reads and writes `recordings/VERSION.txt`, which looks like a terminal session. */
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+/** Reads and writes `recording.txt`, which starts with `# VERSION` and looks like a terminal session. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 
 export interface RecordedStep {
   readonly command: string;
@@ -8,38 +8,31 @@ export interface RecordedStep {
   readonly result: string;
 }
 
-/** The steps of each use, by its title. */
-export type Recording = ReadonlyMap<string, readonly RecordedStep[]>;
-
-const folder = join(import.meta.dirname, 'recordings');
-
-/** Returns the recordings by release. */
-export function readRecordings(): ReadonlyMap<string, Recording> {
-  return new Map(
-    readdirSync(folder).map((file) => [
-      basename(file, '.txt'),
-      parseRecording(readFileSync(join(folder, file), 'utf8')),
-    ]),
-  );
+export interface Recording {
+  readonly release: string;
+  /** The steps of each use, by its title. */
+  readonly uses: ReadonlyMap<string, readonly RecordedStep[]>;
 }
 
-export function writeRecording(release: string, recording: Recording): void {
-  const sections = [...recording].map(([title, steps]) => `## ${title}\n${steps.map(formatStep).join('')}`);
-  writeFileSync(join(folder, `${release}.txt`), sections.join('\n'));
+const path = join(import.meta.dirname, 'recording.txt');
+
+export function readRecording(): Recording {
+  const [heading = '', ...sections] = readFileSync(path, 'utf8').split(/^## /m);
+  const uses = new Map<string, readonly RecordedStep[]>();
+  for (const section of sections) {
+    const [title = '', ...steps] = section.split(/\n(?=\$ )/);
+    uses.set(title, steps.map(parseStep));
+  }
+  return { release: heading.slice('# '.length).trim(), uses };
+}
+
+export function writeRecording({ release, uses }: Recording): void {
+  const sections = [...uses].map(([title, steps]) => `## ${title}\n${steps.map(formatStep).join('')}`);
+  writeFileSync(path, [`# ${release}\n`, ...sections].join('\n'));
 }
 
 function formatStep({ command, result }: RecordedStep): string {
   return `$ ${command.replaceAll('\n', '\n> ')}\n${result.replace(/[^\n]*\n/g, '  $&')}`;
-}
-
-function parseRecording(text: string): Recording {
-  const [, ...sections] = text.split(/^## /m);
-  return new Map(
-    sections.map((section) => {
-      const [title = '', ...steps] = section.split(/\n(?=\$ )/);
-      return [title, steps.map(parseStep)];
-    }),
-  );
 }
 
 function parseStep(text: string): RecordedStep {

@@ -4,8 +4,6 @@ import { join } from 'node:path';
 
 export interface ScriptUse {
   readonly title: string;
-  /** The first release that records the use, from `(since VERSION)` after the title. */
-  readonly since: string;
   readonly commands: readonly string[];
 }
 
@@ -18,14 +16,9 @@ export function readUses(): readonly ScriptUse[] {
         .slice(1),
     )
     .map((section) => {
-      const [heading = '', ...commands] = section.trim().split(/\n+(?! )/);
-      const [title = '', since = '0.0.0'] = heading.split(/ \(since (.+)\)$/);
-      return { title, since, commands };
+      const [title = '', ...commands] = section.trim().split(/\n+(?! )/);
+      return { title, commands };
     });
-}
-
-export function isInRelease({ since }: ScriptUse, release: string): boolean {
-  return since.localeCompare(release, 'en', { numeric: true }) <= 0;
 }
 
 /** Returns false if `EDDY_USES` has a pattern that the title does not match. */

@@ -1,12 +1,11 @@
 /** Checks that `test/releases` has the whole output of each command and MCP tool. It runs none of them. */
 import assert from 'node:assert/strict';
 import { toJSONSchema } from 'zod';
-import manifest from '../../package.json' with { type: 'json' };
 import { toCompletion } from '../../src/cli/completion/completionTable.ts';
 import { commandHelps } from '../../src/cli/help/help.ts';
 import { tools } from '../../src/mcp/tools.ts';
-import { readRecordings } from '../releases/recording.ts';
-import { isInRelease, readUses } from '../releases/uses.ts';
+import { readRecording } from '../releases/recording.ts';
+import { readUses } from '../releases/uses.ts';
 
 /** The start of the step for each output that a plain call cannot record. */
 const indirectSteps: ReadonlyMap<string, string> = new Map([
@@ -21,9 +20,10 @@ const indirectSteps: ReadonlyMap<string, string> = new Map([
   ['eddy completion --format json', 'eddy completion --format json'],
 ]);
 
-const steps = [...readRecordings().values()].flatMap((recording) => [...recording.values()].flat());
-/** The replay requires a recording of these uses as soon as their version is released. */
-const unreleasedUses = readUses().filter((use) => !isInRelease(use, manifest.version));
+const recording = readRecording();
+const steps = [...recording.uses.values()].flat();
+/** The next release records these uses. */
+const unreleasedUses = readUses().filter(({ title }) => !recording.uses.has(title));
 const wholeCalls = [
   ...steps.filter(({ result }) => hasOutput(result)).map(({ command }) => command),
   ...unreleasedUses.flatMap(({ commands }) => commands),
@@ -64,7 +64,7 @@ function findCalls(name: string): readonly string[] {
   return wholeCalls.filter((call) => `${call} `.startsWith(`${name} `));
 }
 
-describe('the recordings of releases', () => {
+describe('the recorded uses', () => {
   const advice = 'Add a use to test/releases/uses/outputs.sh, as docs/internals/testing.md describes.';
 
   for (const output of listOutputs())

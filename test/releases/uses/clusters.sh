@@ -82,32 +82,32 @@ find . -type f | sort
 eddy init > /dev/null
 start && eddy topics --bootstrap-servers 127.0.0.1:19092
 
-## start a broker for development (since 0.6.0)
+## start a broker for development
 start --dev --no-file --brokers 1
 stop
 
-## limit the disk space of a broker (since 0.7.0)
+## limit the disk space of a broker
 start_empty --data-dir data --disk-limit 2048
 eddy status --format json | jq '.. | .limitBytes? // empty'
 stop
 
-## connect to the default cluster while its first broker is down (since 0.8.0)
+## connect to the default cluster while its first broker is down
 start --no-file --topic loans:1
 eddy fault stop 1 > /dev/null
 eddy topics | cut -f 1
 
-## report a trimmed topic (since 0.8.0)
+## report a trimmed topic
 start_empty --memory-limit 16
 perl -e 'print "x" x 10_000, "\n" for 1..3000' | eddy publish loans
 eddy status --format json | jq -c '.memory.trimmedTopics[] | .droppedBytes |= type'
 eddy doctor --format json
 
-## report rejected writes (since 0.8.0)
+## report rejected writes
 start_empty --memory-limit 16 --set log.cleanup.policy=compact
 jq -nc 'range(3000) | {key: tostring, value: ("x" * 10000)}' | eddy publish loans > /dev/null
 eddy status --format json | jq -c '.memory | {refusing, trimmedTopics, rejectionReasons: (.rejectionReasons | map(type))}'
 
-## publish a message above 16 MiB (since 0.8.0)
+## publish a message above 16 MiB
 start_empty --set message.max.bytes=20000000
 head -c 17000000 /dev/urandom > large.bin && eddy publish loans large.bin --format whole
 kcat -Cqe -b 127.0.0.1:9092 -t loans -f '%s' | cmp - large.bin

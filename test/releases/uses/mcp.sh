@@ -53,11 +53,11 @@ start_project --data-dir data; echo precious | eddy publish loans
 mcp; tool cluster '{"action":"start"}' > /dev/null
 tool cluster '{"action":"reset"}' > /dev/null; echo "reset: $?"; bytes loans | grep -o precious
 
-## MCP resets a group (since 0.3.0)
+## MCP resets a group
 start_project; mcp; tool cluster '{"action":"start"}' > /dev/null
 tool group '{"action":"reset","group":"desk","topic":"loans","to":"latest"}'
 eddy groups
 
-## MCP searches a topic (since 0.5.0)
+## MCP searches a topic
 start_filled; echo bootstrap.servers=127.0.0.1:9092 > local.properties; mcp --cluster local=local.properties
 tool read '{"cluster":"local","topic":"loans","from":"earliest","search":"m-1"}' | jq -c '.untrustedMessages[].key'

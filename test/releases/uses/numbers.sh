@@ -1,6 +1,6 @@
 # Lags, offsets, counts and line numbers above 1,000, where a thousands separator would break a script.
 
-## large numbers of a stopped group (since 0.9.0)
+## large numbers of a stopped group
 start_large
 eddy group reset desk --topic loans --to 1100 --yes
 eddy group reset desk --topic loans --shift 1050 --yes --format json
@@ -15,7 +15,7 @@ tool describe '{}' | jq -c 'del(.clients)' | mask_fields oldestAgeMs
 tool group '{"action":"reset","group":"desk","topic":"loans","shift":1010}'
 eddy group delete desk --topic loans --yes
 
-## large numbers of a running group (since 0.9.0)
+## large numbers of a running group
 start_large && consume loans
 eddy wait desk --caught-up --timeout 1m
 eddy group describe desk
@@ -24,7 +24,7 @@ eddy read loans --from -1 --deliveries --format json
 mcp_join
 tool wait_for '{"group":"desk","until":"lag0"}'
 
-## large numbers of a topic (since 0.9.0)
+## large numbers of a topic
 start_large
 eddy topic purge loans --yes
 seq 1200 | eddy publish loans
@@ -39,7 +39,7 @@ eddy fault 1 Produce NOT_ENOUGH_REPLICAS 1500
 eddy status | mask_text '(log|resident|limit|held)=\K\d+'
 eddy status --format json | mask_fields '\w+Bytes'
 
-## large numbers of messages (since 0.9.0)
+## large numbers of messages
 start_large
 eddy read loans --from 4320 --max 1
 eddy read loans --from 4320 --max 1 --format json
@@ -54,7 +54,7 @@ tool trace '{"value":"m-4321"}'
 tool publish '{"topic":"loans","messages":[{"value":"last"}]}'
 tool run '{"path":"check.kafka"}'
 
-## large line numbers (since 0.9.0)
+## large line numbers
 perl -0777 -pi -e 's/^/"\n" x 1200/e' app/desk.py
 eddy lint app --all | mask_text 'warning: \K.*(?= \[)'
 eddy lint app --all --format json | jq -c .

@@ -1,6 +1,6 @@
 # The whole output of each command and MCP tool. test/unit/recordings.test.ts checks that none is missing.
 
-## output of topic (since 0.8.0)
+## output of topic
 start_filled
 eddy topic create fees --partitions 2 --set cleanup.policy=compact
 eddy topic alter fees --partitions 3 --set max.message.bytes=2000 --yes
@@ -10,7 +10,7 @@ eddy topic describe loans --format json | mask_fields id
 eddy topic purge loans --yes
 eddy topic delete fees --yes
 
-## output of group, groups and MCP for a stopped group (since 0.8.0)
+## output of group, groups and MCP for a stopped group
 start_empty --topic fees:2 && seq 7 | eddy publish fees --partition 0 && seq 11 | eddy publish fees --partition 1
 eddy group reset desk --topic fees --to 2 --yes
 eddy group describe desk
@@ -26,7 +26,7 @@ eddy group reset audit --topic fees --to latest --yes
 eddy group delete audit --topic fees --yes
 eddy group delete desk --yes
 
-## output of group, groups, wait, status, read, trace and MCP for a running group (since 0.8.0)
+## output of group, groups, wait, status, read, trace and MCP for a running group
 start_filled && consume loans
 eddy wait desk --caught-up --timeout 1m
 eddy group describe desk
@@ -48,7 +48,7 @@ tool describe '{}' | jq -c '.clients |= map(select(.clientId == "rdkafka"))'
 tool read '{"topic":"loans","from":"earliest","limit":1,"deliveries":true}'
 tool trace '{"value":"m-2","deliveries":true}'
 
-## output of read, trace and publish for each kind of value (since 0.8.0)
+## output of read, trace and publish for each kind of value
 start_values
 eddy read mixed
 eddy read mixed --format json
@@ -64,7 +64,7 @@ eddy trace m-1 --key --topic 'only-*'
 eddy trace m-1 --key --topic 'only-*' --format json
 eddy read mixed --format json | eddy publish copy && bytes copy
 
-## output of MCP for each kind of value (since 0.8.0)
+## output of MCP for each kind of value
 start_values && mcp_join
 tool read '{"topic":"mixed","from":"earliest"}'
 for kind in $kinds; do tool read '{"topic":"only-'$kind'"}'; done
@@ -75,14 +75,14 @@ tool read '{"topic":"mixed","partition":0,"part":{"offset":1}}'
 tool publish "$(tool read '{"topic":"mixed","from":"earliest"}' | jq -c '{topic: "loans", messages: .untrustedMessages}')"
 bytes loans
 
-## output of doctor and MCP for a finding (since 0.8.0)
+## output of doctor and MCP for a finding
 start_empty --schema-registry 8081 --schema loan=loan.avsc --topic Overdue_Fees:1 && mcp_join
 printf '\0\0\0\0\x07%s\n' a b c | kcat -P -b 127.0.0.1:9092 -m 60 -t Overdue_Fees
 tool diagnose '{"waitSeconds":50}'
 eddy doctor | mask_text '^  Fix: \K.*' '^  \K(?!At: ).*'
 eddy doctor --format json
 
-## output of schema (since 0.8.0)
+## output of schema
 start_project
 eddy schema register fees-value loan.proto
 eddy schema register fees-value loan.proto
@@ -92,7 +92,7 @@ eddy schema get fees-value
 eddy schema check typed-value loan.avsc
 eddy schema check typed-value incompatible.avsc | mask_text '^  \K.*'
 
-## output of fault and status (since 0.8.0)
+## output of fault and status
 start --no-file --schema-registry 8081
 eddy fault stop 3
 eddy fault start 3
@@ -104,7 +104,7 @@ eddy status | mask_text '(log|resident|limit|held)=\K\d+'
 eddy fault heal
 eddy fault kill 3
 
-## output of init, apply and run (since 0.8.0)
+## output of init, apply and run
 start_empty --schema-registry 8081
 eddy apply --file project.json --yes --seed --schema-registry http://127.0.0.1:8081
 sed -i s/1s/60s/ fresh.kafka
@@ -113,7 +113,7 @@ eddy run check.kafka --bootstrap-servers 127.0.0.1:9092 | mask_text '[\d.]+(?=s\
 cd compose
 eddy init | mask_text '^  ! \w+: \K.*'
 
-## output of status, reset, sample, ui, fault and MCP for a project (since 0.8.0)
+## output of status, reset, sample, ui, fault and MCP for a project
 start_project && mcp_join
 eddy status --format json | mask_fields '\w+Bytes'
 eddy reset --yes
@@ -124,7 +124,7 @@ mkfifo link; eddy ui --no-open --port 8080 > link &
 head -n 1 link | mask_text 'token=\K[\w-]+'
 eddy fault advance 1s
 
-## output of lint, token and completion (since 0.8.0)
+## output of lint, token and completion
 eddy lint app --all | mask_text 'warning: \K.*(?= \[)'
 eddy token --user anna --secret test | mask_text '\.\K[\w-]+'
 eddy completion --format json | jq -c 'select(.command == "completion")' | mask_fields summary

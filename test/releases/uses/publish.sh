@@ -53,19 +53,19 @@ echo 1 | eddy publish counts --value-format integer
 eddy read counts --value-format integer --format json | jq -c '.value = 2' | eddy publish edited --value-format integer && bytes edited
 eddy read counts --value-format integer --format json | jq -c '.value = 3' | eddy publish unencoded && bytes unencoded
 
-## publish with a key, headers and a partition (since 0.4.0)
+## publish with a key, headers and a partition
 start_empty --topic wide:3
 echo plain | eddy publish wide --key m-1 --header desk=north --partition 2
 echo '{"member":{"id":7}}' | eddy publish wide --key-field member.id
 printf 'desk:east\tm-2|null\n' | eddy publish wide --key-separator '|' --parse-headers --null-marker null
 bytes wide
 
-## publish CSV rows as objects (since 0.4.0)
+## publish CSV rows as objects
 start_empty
 printf 'id,shelf,late\n1,007,true\n' > rows.csv; eddy publish loans rows.csv --key-field id
 bytes loans
 
-## publish an export of kcat (since 0.4.0)
+## publish an export of kcat
 start_filled
 kcat -CqeJ -b 127.0.0.1:9092 -m 60 -t loans > export.json
 eddy publish copy export.json
@@ -83,22 +83,22 @@ start_empty
 object='{"topic":"orders","partition":0,"offset":5,"timestamp":"2020-09-13T12:26:40Z","key":"k","payload":{"a":1}}'
 echo "$object" | eddy publish loans && bytes loans
 
-## publish with another partitioner and compression (since 0.5.0)
+## publish with another partitioner and compression
 start_empty --topic spread:7
 echo one | eddy publish spread --key m-1; echo two | eddy publish spread --key m-1 --partitioner crc32 --compression gzip; bytes spread
 
-## publish a dead letter without its retry headers (since 0.5.0)
+## publish a dead letter without its retry headers
 start_empty
 echo '{"key":"m-1","value":"late","headers":{"retry_topic-attempts":"3","desk":"2"}}' > dead.jsonl
 eddy publish loans dead.jsonl --reset-retries; bytes loans
 
-## reject a write in read-only mode (since 0.5.0)
+## reject a write in read-only mode
 start_empty
 eddy publish loans loans.jsonl --read-only
 EDDY_READ_ONLY=1 eddy publish loans loans.jsonl
 bytes loans
 
-## publish a file and standard input as one message each (since 0.7.0)
+## publish a file and standard input as one message each
 start_empty
 printf '\x0a\x03A-7\x10\x0a' > parcel.bin
 eddy publish loans parcel.bin --format whole --key A-7 --header source=test

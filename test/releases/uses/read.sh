@@ -51,18 +51,18 @@ eddy trace m-1 --key
 eddy trace 2 --field id --format json
 eddy trace nowhere
 
-## read a gzip value (since 0.8.0)
+## read a gzip value
 start_empty --topic packed:1
 echo '{"state":"DUE"}' | gzip | eddy publish packed --format whole
 eddy read packed --value-format gzip --search DUE --format json | jq -c .value
 
-## expect a field of a gzip value (since 0.9.0)
+## expect a field of a gzip value
 start_empty --topic packed:1
 echo '{"state":"DUE"}' | gzip | eddy publish packed --format whole
 printf 'CONSUMER due\ntopic: packed\nfrom: earliest\n-- @expect: value.state == "DUE"\n-- @within: 60s\n' > packed.kafka
 eddy run packed.kafka --bootstrap-servers 127.0.0.1:9092 | mask_text '[\d.]+(?=s\)$)'
 
-## read one key, objects and deliveries (since 0.4.0)
+## read one key, objects and deliveries
 start_filled
 eddy read loans --key m-1
 eddy read loans --format json --value-format json
@@ -75,24 +75,24 @@ on_terminal eddy read loans --where 'value.payload.day == 19000' | grep -o 'loan
 on_terminal eddy read loans --where 'value.payload.day > 19000' | grep -o 'loan-[0-9]'
 on_terminal eddy read loans --where 'value.payload.day != 19000' | grep -o 'loan-[0-9]'
 
-## filter a Connect date by its text on a terminal (since 0.4.0)
+## filter a Connect date by its text on a terminal
 start_empty && eddy publish loans connect.jsonl
 on_terminal eddy read loans --where 'value.payload.day == "2022-01-08"' | grep -o 'loan-[0-9]'
 on_terminal eddy read loans --where 'value.payload.day != "2022-01-08"' | grep -o 'loan-[0-9]'
 
-## search a displayed line, and compare a number with text (since 0.6.0)
+## search a displayed line, and compare a number with text
 start_empty
 printf '{"id":1001,"status":"PAID"}\n{"id": 1002, "status" : "PAID"}\n{"id":1003,"status":"OPEN"}\n' | eddy publish loans
 eddy read loans --search '"status": "PAID"' --format json | jq .offset
 eddy read loans --where 'value.id == "1001"'
 eddy read loans --where 'string(value.id) == "1001"' --format json | jq .offset
 
-## read from a local time (since 0.6.0)
+## read from a local time
 start_filled
 TZ=Asia/Seoul eddy read loans --from '2020-09-13 21:27'
 TZ=Asia/Seoul eddy read loans --where 'timestamp > timestamp("2020-09-13T21:27:00")'
 
-## read from a pasted time, and search a compact field (since 0.7.0)
+## read from a pasted time, and search a compact field
 start_filled
 TZ=Asia/Seoul eddy read loans --from '2020-09-13 21:27:00,000' --format json | jq .offset
 TZ=Asia/Seoul eddy read loans --from '2020. 9. 13. 오후 9:27:00' --format json | jq .offset

@@ -61,7 +61,7 @@ eddy schema check typed-value loan.avsc $registry --format json
 eddy schema check typed-value incompatible.avsc $registry --format json | jq -c '.reasons |= length'
 eddy schema register typed-value incompatible.avsc $registry > /dev/null
 
-## migrate an export with a named schema file (since 0.4.0)
+## migrate an export with a named schema file
 start_project
 echo '{"type":"record","name":"old.Fee","fields":[{"name":"id","type":"int"}]}' > v1.avsc
 echo '{"type":"record","name":"desk.Fee","fields":[{"name":"id","type":"int"},{"name":"days","type":"int","default":7}]}' > v2.avsc
@@ -69,6 +69,6 @@ eddy schema register fees-value v1.avsc > /dev/null && echo '{"id":1}' | eddy pu
 eddy read fees --format json > export.jsonl && eddy schema register fees-value v2.avsc > /dev/null
 eddy publish fees export.jsonl --value-schema v2.avsc && bytes fees
 
-## sample a message (since 0.3.0)
+## sample a message
 mkdir .eddy; echo '{"topics":[{"topic":"loans","value":"loan.avsc"}]}' > .eddy/schemas.json
 eddy sample loans | jq -c '.value | map_values(type)'

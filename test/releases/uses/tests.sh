@@ -13,7 +13,7 @@ name=SPRING_KAFKA_PROPERTIES_SCHEMA_REGISTRY_URL
 env $name=mock://desk eddy exec --brokers 1 -- printenv $name
 env $name=http://127.0.0.1:8085 eddy exec --brokers 1 -- printenv $name
 
-## exec selects the cluster of other commands (since 0.3.0)
+## exec selects the cluster of other commands
 eddy exec --file project.json --fail-on-findings -- sh -c 'eddy topics && eddy schema list'
 
 ## run a file on its own cluster
@@ -35,7 +35,7 @@ echo PRODUCER > invalid.kafka; eddy run invalid.kafka > /dev/null
 cluster_file '{"brokers":1,"topics":{"loans":{"partitions":1}}}'
 eddy exec -- sh -c 'eddy run fresh.kafka && eddy run fresh.kafka' > /dev/null
 
-## publish from a file while a Fetch fault waits (since 0.4.0)
+## publish from a file while a Fetch fault waits
 start_empty --topic fees:3
 seq 12 | sed 's/.*/k&:v/' | kcat -P -b 127.0.0.1:9092 -t fees -K :
 printf 'PRODUCER\ntopic: fees\nkey: k1\nv\n' > send.kafka

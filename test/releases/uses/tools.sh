@@ -34,20 +34,20 @@ eddy read --help > /dev/null
 eddy unknown
 eddy topics --unknown
 
-## list and select the types of a sample (since 0.4.0)
+## list and select the types of a sample
 eddy sample loans --list
 eddy sample loans --type missing
 
-## correct the arrows of the code (since 0.5.0)
+## correct the arrows of the code
 mkdir .eddy; echo '{"services":{"app":{"publishes":["reminders"]}},"ignore":{"topics":["Overdue_Fees"]}}' > .eddy/services.json
 eddy lint . --format mermaid
 
-## rename a topic in the code (since 0.6.0)
+## rename a topic in the code
 cd app; echo .env > .gitignore; echo 'FEES_TOPIC=Overdue_Fees' > .env
 eddy rename Overdue_Fees library.fee.event.charged.v1
 eddy rename Overdue_Fees library.fee.event.charged.v1 --yes
 cat *.py .env
 eddy rename --all
 
-## suggest names for a service word (since 0.6.0)
+## suggest names for a service word
 eddy lint app --service campus --format json | jq -c '[.names[].suggestion]'
