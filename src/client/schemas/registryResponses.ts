@@ -2,6 +2,7 @@
  * Validates and converts the JSON responses of a schema registry. Each reader returns undefined for an
  * unexpected shape, because the URL may point to any server.
  */
+import { isObject } from '../../base/isObject.ts';
 import type { RegisteredSchema, SubjectReference, SubjectVersion } from './registryService.ts';
 
 export type ResponseReader<Value> = (json: unknown) => Value | undefined;
@@ -38,13 +39,21 @@ export const readArtifactReference: ResponseReader<SubjectReference> = (json) =>
 };
 
 export const readRegistered: ResponseReader<RegisteredSchema> = (json) => {
-  const { schema: text, schemaType, references: rawReferences, id }: Fields = Object(json);
+  const { schema: text, schemaType, references: rawReferences, id, metadata, ruleSet }: Fields = Object(json);
   const kind = (['AVRO', 'JSON', 'PROTOBUF'] as const).find(
     (candidate) => candidate === (schemaType ?? 'AVRO'),
   );
   const references = listReader(readReference)(rawReferences ?? []);
   if (typeof text !== 'string' || kind === undefined || references === undefined) return undefined;
-  return { kind, text, references, ...(typeof id === 'number' && { id }), ...readSubjectAndVersion(json) };
+  return {
+    kind,
+    text,
+    references,
+    ...(typeof id === 'number' && { id }),
+    ...(isObject(metadata) && { metadata }),
+    ...(isObject(ruleSet) && { ruleSet }),
+    ...readSubjectAndVersion(json),
+  };
 };
 
 export const readVersion: ResponseReader<SubjectVersion> = (json) => {

@@ -82,9 +82,16 @@ export interface RegisteredSchema extends NewSchema {
   readonly version?: number;
   /** The schema with the same number as its global ID, if an Apicurio frame can refer to either schema. */
   readonly alternative?: RegisteredSchema;
+  /** The metadata and the rules of Confluent's data contracts, as the registry returned them. */
+  readonly metadata?: object;
+  readonly ruleSet?: object;
 }
 
-export type SubjectVersion = Required<Omit<RegisteredSchema, 'alternative'>>;
+export interface SubjectVersion extends Omit<RegisteredSchema, 'alternative'> {
+  readonly id: number;
+  readonly subject: string;
+  readonly version: number;
+}
 
 export type RegistryFailure = 'unreachable' | 'unauthorized' | 'readOnly' | 'incompatible' | 'rejected';
 
