@@ -29,7 +29,7 @@ export async function run(): Promise<void> {
       throw new Error(`${check.name} failed: ${cause}`, { cause });
     }
   }
-  await executeCommand('eddy.cluster.saveAndStop');
+  await executeCommand('eddy.cluster.stop');
 }
 
 export async function startCluster(): Promise<void> {
@@ -74,7 +74,7 @@ async function checkLauncher(): Promise<void> {
 async function checkDisk(): Promise<void> {
   await restartWith({ persistence: 'workspace' });
   const value = await publish();
-  await executeCommand('eddy.cluster.saveAndStop');
+  await executeCommand('eddy.cluster.stop');
   await assert.rejects(probeTls(), { code: 'ECONNREFUSED' }, 'the cluster has not stopped');
   // A cluster in memory also survives a restart, but has no segment files.
   const segments = readProfileFiles(`User/workspaceStorage/*/${extensionId}/cluster/**/*.log`);
@@ -124,7 +124,7 @@ async function runBlock(text: string): Promise<void> {
 
 /** The stop also ends all consumers. */
 async function restartWith(settings: Readonly<Record<string, unknown>>): Promise<void> {
-  await executeCommand('eddy.cluster.saveAndStop');
+  await executeCommand('eddy.cluster.stop');
   const section = vscode.workspace.getConfiguration('eddy.cluster');
   for (const [name, value] of Object.entries(settings))
     await section.update(name, value, vscode.ConfigurationTarget.Workspace);

@@ -142,7 +142,7 @@ describe('the commands that delete', function () {
     );
   });
 
-  // @checks eddy.cluster.stop
+  // @checks eddy.cluster.discardAndStop
   it('deletes the in-memory data and stops, but not after Cancel', async () => {
     await cancelAndConfirm(
       () => runCommand(editor.page, 'Eddy: Delete In-Memory Data and Stop'),

@@ -70,7 +70,7 @@ describe('lifecycle of the embedded cluster', function () {
     await captureTestEnd(workbench, this.currentTest);
   });
 
-  // @checks eddy.cluster.saveAndStop
+  // @checks eddy.cluster.stop
   it('shows the saved data after Stop, and continues with it after Start', async () => {
     await stopCluster(page);
     await row(`Saved · 1 topic · ${application.messageCount} messages`).waitFor();
@@ -79,7 +79,7 @@ describe('lifecycle of the embedded cluster', function () {
     await assertContinues();
   });
 
-  // @checks eddy.cluster.saveAndRestart
+  // @checks eddy.cluster.restart
   it('keeps the data in a Restart', async () => {
     await waitForStop(() => runCommand(page, 'Eddy: Restart Cluster'));
     await assertContinues();

@@ -34,10 +34,10 @@ export function registerClusterCommands(
     'eddy.transaction.abort': ({ service, transactionalId }) =>
       abortTransaction(vsCodeDialogs, service, transactionalId),
     'eddy.cluster.start': () => withViewProgress(() => clusters.selectAndStartLocal()),
-    'eddy.cluster.saveAndStop': () => withViewProgress(() => clusters.local.stop()),
-    'eddy.cluster.saveAndRestart': () => withViewProgress(() => clusters.local.restart()),
-    'eddy.cluster.stop': () => discardAndStop(clusters),
-    'eddy.cluster.restart': () => discardAndRestart(clusters),
+    'eddy.cluster.stop': () => withViewProgress(() => clusters.local.stop()),
+    'eddy.cluster.restart': () => withViewProgress(() => clusters.local.restart()),
+    'eddy.cluster.discardAndStop': () => discardAndStop(clusters),
+    'eddy.cluster.discardAndRestart': () => discardAndRestart(clusters),
     'eddy.cluster.detach': () => clusters.local.stop(),
     'eddy.cluster.attach': () => clusters.local.attachToPortOwner(),
     'eddy.cluster.useOtherPorts': () =>
@@ -137,8 +137,8 @@ async function showMenu(clusters: WindowClusters): Promise<void> {
     menuItem('add', vscode.l10n.t('Create Topic…'), 'eddy.topic.create'),
   ];
   const embeddedItems = [
-    menuItem('debug-restart', vscode.l10n.t('Restart Cluster'), 'eddy.cluster.saveAndRestart'),
-    menuItem('debug-stop', vscode.l10n.t('Stop Cluster'), 'eddy.cluster.saveAndStop'),
+    menuItem('debug-restart', vscode.l10n.t('Restart Cluster'), 'eddy.cluster.restart'),
+    menuItem('debug-stop', vscode.l10n.t('Stop Cluster'), 'eddy.cluster.stop'),
   ];
   const attachedItems = [
     menuItem('debug-disconnect', vscode.l10n.t('Detach from Cluster'), 'eddy.cluster.detach'),

@@ -367,7 +367,7 @@ function failedRow(reason: string, l10n: FormattingLocalizer): TreeNode {
     icon: 'error',
     color: 'list.errorForeground',
     context: 'failure.cluster',
-    command: 'eddy.cluster.saveAndRestart',
+    command: 'eddy.cluster.restart',
   });
 }
 

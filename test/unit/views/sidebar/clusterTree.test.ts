@@ -167,7 +167,7 @@ describe('cluster tree', () => {
     const [row] = buildTree({ status: { kind: 'failed', reason: 'assertion failed' } });
     assert.deepEqual(
       [row?.view.description, row?.view.command],
-      ['assertion failed', 'eddy.cluster.saveAndRestart'],
+      ['assertion failed', 'eddy.cluster.restart'],
     );
   });
 
