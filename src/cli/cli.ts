@@ -1,6 +1,6 @@
 /** The entry point of the command line. It selects the command; each command has its own file. */
 import { errorMessage, UsageError } from '../base/errors.ts';
-import { exitOnBrokenPipe, getTerminal, printError, printErrorLines } from './common/output.ts';
+import { exitOnBrokenPipe, getTerminal, printErrorLines } from './common/output.ts';
 import { hasHelpOption } from './help/helpOption.ts';
 
 /** Each command returns its exit code. Commands are loaded on demand, to keep the startup fast. */
@@ -45,10 +45,7 @@ async function main(args: readonly string[]): Promise<void> {
     return;
   }
   const proxy = process.env.https_proxy || process.env.HTTPS_PROXY;
-  if (proxy) {
-    const noProxy = process.env.no_proxy || process.env.NO_PROXY || '';
-    (await import('./proxy/proxyAgent.ts')).installProxyAgent({ proxy, noProxy, warn: printError });
-  }
+  if (proxy) (await import('./common/proxyAgent.ts')).installProxyAgent(proxy);
   if (command === 'broker') return (await import('./broker/brokerCommand.ts')).brokerCommand(rest);
   if (command === undefined) throw new UsageError('missing command');
   const run = commands.get(command);

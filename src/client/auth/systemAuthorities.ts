@@ -68,7 +68,7 @@ export function trustSystemAuthorities(tls: TlsOptions): Pick<ConnectionOptions,
   return { secureContext };
 }
 
-export function mayLackAuthority(error: unknown): boolean {
+function mayLackAuthority(error: unknown): boolean {
   const code = errorCode(error) ?? errorCode(Object(error).cause) ?? '';
   // The system may have the renewed version of an expired CA in the server's chain.
   return unknownAuthorityCodes.has(code) || code === 'CERT_HAS_EXPIRED';

@@ -7,9 +7,9 @@ import { userAgent } from '../../base/userAgent.ts';
 import { KafkaError, localError, RejectedClientError } from '../errors.ts';
 import type { SaslOptions } from '../model.ts';
 import { maskCredentials, omitUrlCredentials } from './maskCredentials.ts';
+import { withProxyAdvice } from './proxySettings.ts';
 import { toRequestOptions } from './requestOptions.ts';
 import { withSystemAuthorities } from './systemAuthorities.ts';
-import { withDirectFallback } from './withDirectFallback.ts';
 
 const tooManyRequests = 429;
 /** RFC 6749 (5.2). Other statuses can come from a gateway, for example while the VPN is down. */
@@ -49,20 +49,19 @@ export async function fetchToken(endpoint: TokenEndpoint): Promise<string> {
   const authorization = `Basic ${basicLogin}`;
   const post = () => postForm(new URL(tokenEndpoint), authorization, body);
   const { status, text } = await withSystemAuthorities({}, post).catch((error: unknown) => {
-    throw unavailableError(
-      `Cannot reach the token endpoint ${omitUrlCredentials(tokenEndpoint)}. ${errorMessage(error)}`,
-      error,
-    );
+    const message = `Cannot reach the token endpoint ${omitUrlCredentials(tokenEndpoint)}. ${errorMessage(error)}`;
+    throw unavailableError(withProxyAdvice(message, tokenEndpoint), error);
   });
   const result: Readonly<Record<string, unknown>> = Object(tryParseJson(text));
   if (status >= 300 || typeof result.access_token !== 'string') {
     const reason = result.error_description ?? result.error ?? `HTTP ${status}`;
     const secrets = [basicLogin, clientSecret, encode(clientSecret)];
     const message = `The token endpoint returned no token: ${maskCredentials(String(reason), secrets)}`;
-    if (status >= 500 || status === tooManyRequests) throw unavailableError(message);
+    if (status >= 500 || status === tooManyRequests)
+      throw unavailableError(withProxyAdvice(message, tokenEndpoint));
     const advice = `${message} (check the client ID, secret and scope)`;
     if (rejectionStatuses.includes(status)) throw new RejectedClientError(advice);
-    throw localError('AUTHENTICATION', advice);
+    throw localError('AUTHENTICATION', withProxyAdvice(advice, tokenEndpoint));
   }
   return result.access_token;
 }
@@ -89,14 +88,9 @@ async function postForm(
     },
     signal: AbortSignal.timeout(timeoutMs),
   };
-  const response = await withDirectFallback(
-    (route) =>
-      new Promise<IncomingMessage>((resolve, reject) => {
-        request(url, { ...options, ...route }, resolve)
-          .on('error', reject)
-          .end(String(form));
-      }),
-  );
+  const response = await new Promise<IncomingMessage>((resolve, reject) => {
+    request(url, options, resolve).on('error', reject).end(String(form));
+  });
   let text = '';
   for await (const chunk of response.setEncoding('utf8')) {
     text += chunk;

@@ -3,14 +3,14 @@
  * credentials go only to the configured address.
  */
 import { Buffer } from 'node:buffer';
-import type { IncomingMessage, RequestOptions } from 'node:http';
+import type { IncomingMessage } from 'node:http';
 import { tryParseJson } from '../../base/tryParseJson.ts';
 import { userAgent } from '../../base/userAgent.ts';
 import { maskCredentials } from '../auth/maskCredentials.ts';
+import { withProxyAdvice } from '../auth/proxySettings.ts';
 import { toRequestOptions } from '../auth/requestOptions.ts';
 import { withSystemAuthorities } from '../auth/systemAuthorities.ts';
 import { getBearerToken } from '../auth/tokens.ts';
-import { withDirectFallback } from '../auth/withDirectFallback.ts';
 import { toKafkaError } from '../errors.ts';
 import type { RegistryProfile, RegistryResponse } from '../model.ts';
 import { RegistryError } from './registryService.ts';
@@ -47,13 +47,13 @@ export async function sendRegistryRequest(
     ...(body && { 'content-type': mediaType }),
   };
   let signal: AbortSignal | undefined;
-  const send = async (route?: RequestOptions): Promise<IncomingMessage> => {
+  const send = async (): Promise<IncomingMessage> => {
     signal = AbortSignal.timeout(timeoutSeconds * 1_000);
     const url = new URL(profile.url);
     const { protocol, pathname } = url;
     const isSecure = protocol === 'https:';
     const { request } = isSecure ? await import('node:https') : await import('node:http');
-    const connection = { ...toRequestOptions(url, profile.tls ?? {}, request), ...route };
+    const connection = toRequestOptions(url, profile.tls ?? {}, request);
     return await new Promise<IncomingMessage>((resolve, reject) => {
       request({ ...connection, method, path: pathname.replace(/\/+$/, '') + path, headers, signal }, resolve)
         .on('error', reject)
@@ -61,7 +61,7 @@ export async function sendRegistryRequest(
     });
   };
   try {
-    const response = await withSystemAuthorities(profile.tls ?? {}, () => withDirectFallback(send));
+    const response = await withSystemAuthorities(profile.tls ?? {}, send);
     provenProfiles.add(profile);
     const status = response.statusCode ?? 0;
     const received = await readBody(response);
@@ -71,7 +71,8 @@ export async function sendRegistryRequest(
     const reason = signal?.aborted
       ? `No response in ${timeoutSeconds} seconds.`
       : explainNetworkError(error as NodeJS.ErrnoException, provenProfiles.has(profile));
-    throw new RegistryError('unreachable', `Cannot reach the schema registry ${profile.url}. ${reason}`);
+    const message = `Cannot reach the schema registry ${profile.url}. ${reason}`;
+    throw new RegistryError('unreachable', withProxyAdvice(message, profile.url));
   }
 }
 
@@ -94,12 +95,15 @@ export function toRegistryError(url: string, response: RegistryResponse): Regist
   if (status === 403)
     return new RegistryError(
       'unauthorized',
-      `${registry} denied access (HTTP 403). ${detail ?? 'Check the permissions of the login.'}`,
+      withProxyAdvice(
+        `${registry} denied access (HTTP 403). ${detail ?? 'Check the permissions of the login.'}`,
+        url,
+      ),
     );
   if (status >= 500 || status === 429)
     return new RegistryError(
       'unreachable',
-      `${registry} is not available (HTTP ${status}). ${detail ?? 'Try again later.'}`,
+      withProxyAdvice(`${registry} is not available (HTTP ${status}). ${detail ?? 'Try again later.'}`, url),
     );
   if (status >= 300 && status < 400)
     return new RegistryError(

@@ -11,14 +11,16 @@ import { join } from 'node:path';
 import { pipeline } from 'node:stream';
 import tls from 'node:tls';
 import { promisify } from 'node:util';
-import { installProxyAgent, type ProxyOptions } from '../../../src/cli/proxy/proxyAgent.ts';
+import { installProxyAgent } from '../../../src/cli/common/proxyAgent.ts';
 import { toRequestOptions } from '../../../src/client/auth/requestOptions.ts';
-import { sendRegistryRequest } from '../../../src/client/schemas/registryHttp.ts';
+import { fetchToken } from '../../../src/client/auth/tokenEndpoint.ts';
+import { sendRegistryRequest, toRegistryError } from '../../../src/client/schemas/registryHttp.ts';
 import { createCertificate } from '../../../src/services/savedClusters/certificate.ts';
 
 /** 127.0.0.1 never uses a proxy. */
 const host = '127.0.0.2';
 const originalAgent = https.globalAgent;
+const originalEnvironment = process.env;
 const servers: Server[] = [];
 const sockets: Socket[] = [];
 
@@ -47,17 +49,26 @@ async function startRegistry(name = host) {
 }
 
 /** @param outcome the port to which each tunnel leads, or the proxy's response */
-async function startProxy(outcome: number | string, options: Partial<ProxyOptions> = {}) {
+async function startProxy(outcome: number | string): Promise<string[]> {
   const requests: string[] = [];
-  const warnings: string[] = [];
   const server = createServer().on('connect', ({ url, headers }, socket) => {
     requests.push(`${url} ${headers['proxy-authorization']}`);
     socket.write(typeof outcome === 'string' ? outcome : 'HTTP/1.1 200 OK\r\n\r\n');
     if (typeof outcome === 'number') pipeline(socket, connect(outcome, host), socket, () => socket.destroy());
   });
-  const proxy = `mina:top%40secret@${host}:${await listen(server)}`;
-  installProxyAgent({ proxy, noProxy: '', warn: (message) => warnings.push(message), ...options });
-  return { requests, warnings };
+  useProxy(`mina:top%40secret@${host}:${await listen(server)}`);
+  return requests;
+}
+
+function useProxy(proxy: string): void {
+  process.env = { ...originalEnvironment, https_proxy: proxy, no_proxy: '', NO_PROXY: '' };
+  installProxyAgent(proxy);
+}
+
+async function useStoppedProxy(): Promise<void> {
+  const server = createServer();
+  useProxy(`mina:secret@${host}:${await listen(server)}`);
+  await once(server.close(), 'close');
 }
 
 describe('a registry behind a proxy', () => {
@@ -67,123 +78,87 @@ describe('a registry behind a proxy', () => {
 
   afterEach(() => {
     https.globalAgent = originalAgent;
+    process.env = originalEnvironment;
     for (const socket of sockets.splice(0)) socket.destroy();
     for (const server of servers.splice(0)) server.close();
   });
 
-  it('waits for a slow proxy if the direct connection fails', async () => {
-    const { port, access } = await startRegistry();
-    const firewall = createServer().on('connection', (socket) => socket.destroy());
-    const directAttempt = once(firewall, 'connection');
-    const slow = createServer().on('connect', async (_, socket) => {
-      await directAttempt;
-      socket.write('HTTP/1.1 200 OK\r\n\r\n');
-      pipeline(socket, connect(port, host), socket, () => socket.destroy());
-    });
-    const { warnings } = await startProxy('', { proxy: `${host}:${await listen(slow)}`, timeoutMs: 1 });
-    const profile = { url: `https://${host}:${await listen(firewall)}`, tls: access };
-    assert.equal((await sendRegistryRequest(profile, 'GET', '/subjects')).text, '[]');
-    assert.deepEqual(warnings, []);
-  });
-
-  it('reports its own 403 without a warning about the proxy', async () => {
-    const { server, port, read } = await startRegistry();
-    server.removeAllListeners('request').on('request', (_, response) => response.writeHead(403).end('no'));
-    const { warnings } = await startProxy(port);
-    assert.deepEqual([await read(), warnings], ['no', []]);
-  });
-
   it('is reached with a proxy login and a client certificate', async () => {
     const { port, read } = await startRegistry();
-    const proxy = await startProxy(port);
+    const requests = await startProxy(port);
     assert.equal(await read(), '[]');
-    assert.deepEqual(proxy, { requests: [`${host}:${port} Basic ${btoa('mina:top@secret')}`], warnings: [] });
+    assert.deepEqual(requests, [`${host}:${port} Basic ${btoa('mina:top@secret')}`]);
   });
 
   it('reuses its tunnel', async () => {
     const { server, port, read } = await startRegistry();
     server.removeAllListeners('request').on('request', (_, response) => response.end('[]'));
-    const { requests } = await startProxy(port);
+    const requests = await startProxy(port);
     assert.deepEqual([await read(), await read(), await read()], ['[]', '[]', '[]']);
     assert.equal(requests.length, 1);
   });
 
   it('is reached directly if NO_PROXY lists it', async () => {
     const { port, read } = await startRegistry();
-    const proxy = await startProxy(port, { noProxy: host });
+    const requests = await startProxy(port);
+    process.env.no_proxy = host;
     assert.equal(await read(), '[]');
-    assert.deepEqual(proxy, { requests: [], warnings: [] });
+    assert.deepEqual(requests, []);
   });
 
   for (const [problem, start, reason] of [
     ['rejects the login', () => startProxy('HTTP/1.1 407 Login\r\n\r\n'), /407.*user:password/],
-    ['does not respond', () => startProxy('', { timeoutMs: 50 }), /no response/],
-    ['is not HTTP', () => startProxy('', { proxy: `socks5://mina:secret@${host}` }), /not a valid/],
-    ['has its own certificate', async () => startProxy((await startRegistry('proxy')).port), /certificate/],
+    ['rejects the host', () => startProxy('HTTP/1.1 403 No\r\n\r\n'), /proxy opened no connection .HTTP 403/],
+    ['is not running', useStoppedProxy, /proxy opened no connection .*ECONNREFUSED/],
+    ['is not HTTP', () => useProxy(`socks5://mina:secret@${host}`), /not a valid/],
+    ['is not a URL', () => useProxy('http://mina:secret@'), /not a valid/],
+    ['has its own certificate', async () => startProxy((await startRegistry('proxy')).port), /not trusted/],
   ] as const)
-    it(`is reached directly, with one warning, if the proxy ${problem}`, async () => {
-      const { read } = await startRegistry();
-      const { requests, warnings } = await start();
-      assert.deepEqual([await read(), await read()], ['[]', '[]']);
-      assert.ok(requests.length <= 1);
-      assert.equal(warnings.length, 1);
-      assert.match(warnings.join(), reason);
-      assert.doesNotMatch(warnings.join(), /secret/);
+    it(`is not reached directly if the proxy ${problem}`, async () => {
+      const { server, read } = await startRegistry();
+      let connections = 0;
+      server.on('connection', () => connections++);
+      await start();
+      const message = await read().catch(String);
+      assert.match(message, reason);
+      assert.match(message, /add 127\.0\.0\.2 to NO_PROXY/);
+      assert.doesNotMatch(message, /secret/);
+      assert.equal(connections, 0);
     });
 
-  for (const [title, hasDirectRoute, text] of [
-    ["is reached directly if it rejects the proxy's address", true, '[]'],
-    ['reports its 403 if there is no direct route', false, 'forbidden'],
-  ] as const)
-    it(title, async () => {
-      const { server, access, read } = await startRegistry();
-      const rejecting = https.createServer(access, (_, response) => response.writeHead(403).end('forbidden'));
-      const { warnings } = await startProxy(await listen(rejecting));
-      if (!hasDirectRoute) server.close();
-      assert.deepEqual([await read(), await read()], [text, text]);
-      assert.equal(warnings.length, Number(hasDirectRoute));
-    });
-
-  for (const status of [502, 503, 504])
-    it(`is reached directly if a trusted proxy inspects TLS and responds with ${status}`, async () => {
+  for (const status of [403, 502])
+    it(`is not reached directly after the status ${status} through the proxy`, async () => {
       const { port, access } = await startRegistry();
-      const identity = (await startRegistry()).access;
-      const inspecting = https.createServer(identity, (_, response) => response.writeHead(status).end());
-      const { warnings } = await startProxy(await listen(inspecting));
-      const profile = { url: `https://${host}:${port}`, tls: { ...access, ca: access.ca + identity.ca } };
-      assert.equal((await sendRegistryRequest(profile, 'GET', '/subjects')).text, '[]');
-      assert.match(warnings.join(), new RegExp(`HTTP ${status}`));
+      const rejecting = https.createServer(access, (_, response) => response.writeHead(status).end());
+      await startProxy(await listen(rejecting));
+      const url = `https://${host}:${port}`;
+      const response = await sendRegistryRequest({ url, tls: access }, 'GET', '/subjects');
+      assert.equal(response.status, status);
+      assert.match(toRegistryError(url, response).message, /NO_PROXY/);
     });
 
-  it('reports its own 503 without a warning about the proxy', async () => {
-    const { server, port, read } = await startRegistry();
-    let count = 0;
-    server
-      .removeAllListeners('request')
-      .on('request', (_, response) => response.writeHead(503).end(`${++count}`));
-    const { warnings } = await startProxy(port);
-    assert.deepEqual([await read(), await read()], ['1', '2']);
-    assert.deepEqual(warnings, []);
+  it('names NO_PROXY if the proxy rejects the token endpoint', async () => {
+    const { port } = await startRegistry();
+    await startProxy('HTTP/1.1 403 No\r\n\r\n');
+    const tokenEndpoint = `https://${host}:${port}`;
+    const login = { mechanism: 'OAUTHBEARER', tokenEndpoint, clientId: 'a', clientSecret: 'b' } as const;
+    await assert.rejects(fetchToken(login), /HTTP 403.*NO_PROXY/);
   });
 
-  it('reports an untrusted certificate if there is no direct route', async () => {
-    const { server, read } = await startRegistry();
-    await startProxy((await startRegistry('proxy')).port);
-    server.close();
-    await assert.rejects(read(), /not trusted/);
-  });
-
-  it("is reached directly with the system's CAs if the proxy closes its tunnel", async function () {
+  it("is reached through an HTTPS proxy that only the system's CAs trust", async function () {
     // Only Linux takes the system's CAs from SSL_CERT_FILE.
     if (process.platform !== 'linux') this.skip();
     const { port, access } = await startRegistry();
-    const server = createServer().on('connect', (_, socket) => socket.end('HTTP/1.1 200 OK\r\n\r\n'));
+    const server = https.createServer(access).on('connect', (_, socket) => {
+      socket.write('HTTP/1.1 200 OK\r\n\r\n');
+      pipeline(socket, connect(port, host), socket, () => socket.destroy());
+    });
     const profile = { url: `https://${host}:${port}`, tls: { ...access, ca: undefined } };
     const source = (path: string): string => JSON.stringify(import.meta.resolve(`../../../src/${path}`));
     const script = `
-      import { installProxyAgent } from ${source('cli/proxy/proxyAgent.ts')};
+      import { installProxyAgent } from ${source('cli/common/proxyAgent.ts')};
       import { sendRegistryRequest } from ${source('client/schemas/registryHttp.ts')};
-      installProxyAgent({ proxy: '${host}:${await listen(server)}', noProxy: '', warn() {} });
+      installProxyAgent('https://${host}:${await listen(server)}');
       console.log(await sendRegistryRequest(${JSON.stringify(profile)}, 'GET', '/').then(({ text }) => text, String));`;
     const folder = mkdtempSync(join(tmpdir(), 'eddy-proxy-'));
     const env = { SSL_CERT_FILE: join(folder, 'ca.pem'), ELECTRON_RUN_AS_NODE: '1' };

@@ -1,6 +1,6 @@
 /** Tests the syntax of `NO_PROXY`. */
 import assert from 'node:assert/strict';
-import { matchesNoProxy } from '../../../../src/cli/proxy/matchesNoProxy.ts';
+import { matchesNoProxy } from '../../../../src/client/auth/matchesNoProxy.ts';
 
 describe('matchesNoProxy', () => {
   for (const [host, matching, others] of [
