@@ -1,8 +1,8 @@
 /** Collects the secrets that the server was given or has used, and no other environment variables. */
 import { resolve } from 'node:path';
 import { englishLocalizer } from '../base/localizer.ts';
-import { referencesIn } from '../formats/kafkaFile/variables/reference.ts';
 import { maskSecrets } from '../formats/kafkaFile/variables/scope.ts';
+import { minSecretLength } from '../formats/kafkaFile/variables/secrets.ts';
 import type { LoadedClusterFile } from '../services/project/loadClusterFile.ts';
 import { readEnvironments, selectEnvironment } from '../services/run/environments.ts';
 import { readRunInput } from '../services/run/readRunInput.ts';
@@ -11,9 +11,6 @@ import { readRunInput } from '../services/run/readRunInput.ts';
 export const secretPlaceholder = '«••••»';
 
 const secretFields = /^(?:password|passphrase|key|token|clientSecret|secretAccessKey|sessionToken)$/;
-const secretVariables = /PASSW|SECRET|CREDENTIAL|(?:TOKEN|_KEY|_PASS)$/i;
-/** Shorter values occur in ordinary messages by chance. */
-const minSecretLength = 6;
 
 export class Secrets {
   readonly #secrets = new Map<string, string>();
@@ -41,11 +38,7 @@ export class Secrets {
       const seed = await readRunInput(resolve(file.root, path), environment);
       // An invalid seed file publishes nothing.
       if ('failure' in seed) continue;
-      const usedNames = referencesIn(seed.file.text).flatMap(({ name, path }) =>
-        name === 'env' ? path : [],
-      );
-      this.#addVariables(usedNames.filter((name) => secretVariables.test(name)));
-      this.#addVariables([...seed.variables.secrets.keys()]);
+      for (const value of seed.variables.secrets.values()) this.#add(value);
     }
   }
 

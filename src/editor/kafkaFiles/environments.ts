@@ -97,7 +97,7 @@ export class WorkspaceEnvironments implements vscode.Disposable {
     return createRunVariables({
       environment,
       storedSecrets,
-      processEnvironment: vscode.workspace.isTrusted ? process.env : undefined,
+      process: vscode.workspace.isTrusted ? { env: process.env, fileText: file.text } : undefined,
       functions: callsFunctions(file) ? await this.#dependencies.templates.load() : undefined,
       results: block === undefined ? new Map() : this.#getResults(document.uri),
     });

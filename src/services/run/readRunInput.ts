@@ -46,7 +46,7 @@ export async function readRunInput(
   if (problem !== undefined) return { failure: problem };
   const environment = selectEnvironment(environments, ...(name === undefined ? [] : [name]));
   const functions = callsFunctions(file) ? await templates.load() : undefined;
-  const processEnvironment = root === undefined ? process.env : undefined;
+  const readable = root === undefined ? { env: process.env, fileText: file.text } : undefined;
   return {
     path,
     file,
@@ -54,6 +54,6 @@ export async function readRunInput(
     hasEnvironment: environment.name !== undefined,
     folder,
     choices,
-    variables: createRunVariables({ environment, overrides, functions, processEnvironment }),
+    variables: createRunVariables({ environment, overrides, functions, process: readable }),
   };
 }

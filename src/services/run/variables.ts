@@ -1,10 +1,14 @@
 /** Creates the initial variables of a run. */
 import type { RunVariables } from '../../formats/kafkaFile/variables/scope.ts';
+import { findEnvironmentCredentials } from '../../formats/kafkaFile/variables/secrets.ts';
 import type { Environment } from './environments.ts';
 
-export interface VariableSources
-  extends Partial<Pick<RunVariables, 'overrides' | 'processEnvironment' | 'functions' | 'results'>> {
+export interface VariableSources extends Partial<Pick<RunVariables, 'overrides' | 'functions' | 'results'>> {
   readonly environment?: Environment | undefined;
+  /** The environment variables, and the text of the file that reads them. Undefined in Restricted Mode. */
+  readonly process?:
+    | { readonly env: RunVariables['processEnvironment']; readonly fileText: string }
+    | undefined;
   /**
    * The secrets from the editor's storage. If omitted, each secret is read from the environment variable with
    * the same name.
@@ -14,12 +18,16 @@ export interface VariableSources
 
 /** Creates the variables. Each run of a file needs its own instance. */
 export function createRunVariables(sources: VariableSources = {}): RunVariables {
-  const { environment, processEnvironment, storedSecrets, overrides = new Map<string, string>() } = sources;
+  const { environment, storedSecrets, overrides = new Map<string, string>() } = sources;
+  const { env: processEnvironment, fileText = '' } = sources.process ?? {};
   const secrets = storedSecrets ?? new Map(Object.entries(processEnvironment ?? {}));
+  const declared = new Map(
+    environment?.secrets.map((name) => [name, overrides.get(name) ?? secrets.get(name)]),
+  );
   return {
     overrides,
     environment: environment?.values ?? new Map(),
-    secrets: new Map(environment?.secrets.map((name) => [name, overrides.get(name) ?? secrets.get(name)])),
+    secrets: new Map([...declared, ...findEnvironmentCredentials(fileText, processEnvironment)]),
     names: new Set(),
     processEnvironment,
     results: sources.results ?? new Map(),

@@ -142,6 +142,20 @@ describe('run', () => {
     assert.doesNotMatch(stdout + readFileSync(join(folder, 'a.xml'), 'utf8'), /same/);
   });
 
+  it('masks a credential from the environment in a failed expectation and in the JUnit file', async () => {
+    write(
+      'a.kafka',
+      'PRODUCER\ntopic: a\nheaders: login={{env.SHOP_SECRET}}\n{"paid": false}',
+      'CONSUMER\ntopic: a\n-- @within: 0s\n-- @expect: value.paid == "{{env.SHOP_SECRET}}"',
+    );
+    const options = { cwd: folder, env: { ...process.env, SHOP_SECRET: 'open-sesame' } };
+    const child = spawn(process.execPath, [cli, 'run', 'a.kafka', '--junit', 'a.xml'], options);
+    const { code, stdout, stderr } = await waitForResult(child);
+    assert.equal(code, 1, stdout + stderr);
+    assert.match(stdout, /login=••••/);
+    assert.doesNotMatch(stdout + stderr + readFileSync(join(folder, 'a.xml'), 'utf8'), /sesame/);
+  });
+
   it('publishes during faults, and restores all brokers for the next file', async () => {
     const three = 'PRODUCER\ntopic: a\n-- @messages: lines\n1\n2\n3';
     const count = (expected: number) => `CONSUMER\ntopic: a\n-- @within: 0s\n-- @expect-count: ${expected}`;

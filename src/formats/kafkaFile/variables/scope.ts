@@ -20,7 +20,7 @@ export interface RunVariables {
   /** The values from `--var`. */
   readonly overrides: ReadonlyMap<string, string>;
   readonly environment: ReadonlyMap<string, string>;
-  /** A secret that has no value yet maps to undefined. */
+  /** The declared secrets and the credentials of `{{env.NAME}}`. One without a value maps to undefined. */
   readonly secrets: ReadonlyMap<string, string | undefined>;
   /** The names of the topics that the blocks have used. They are not masked. */
   readonly names: Set<string>;

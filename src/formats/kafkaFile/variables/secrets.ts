@@ -1,8 +1,27 @@
-/** Determines which secrets a text needs, so that the user is only prompted for those. */
+/** Determines which secrets a text uses. */
 import { referencesIn } from './reference.ts';
-import type { VariableScope } from './scope.ts';
+import type { RunVariables, VariableScope } from './scope.ts';
 
-/** Returns the secrets that a text refers to, directly or through variables. */
+const credentialNames = /PASSW|SECRET|CREDENTIAL|(?:TOKEN|_KEY|_PASS)$/i;
+/** Shorter values occur in ordinary messages by chance. */
+export const minSecretLength = 6;
+
+/** Returns the values of the `{{env.NAME}}` references that are named like a credential, by reference. */
+export function findEnvironmentCredentials(
+  text: string,
+  processEnvironment: RunVariables['processEnvironment'],
+): ReadonlyMap<string, string> {
+  const credentials = new Map<string, string>();
+  for (const { name, path } of referencesIn(text)) {
+    const variable = path.join();
+    if (name !== 'env' || !credentialNames.test(variable)) continue;
+    const value = processEnvironment?.[variable] ?? '';
+    if (value.length >= minSecretLength) credentials.set(`{{env.${variable}}}`, value);
+  }
+  return credentials;
+}
+
+/** Returns the declared secrets that a text refers to, directly or through variables. */
 export function referencedSecrets(
   text: string,
   { definitions, variables }: VariableScope,

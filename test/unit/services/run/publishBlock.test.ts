@@ -33,6 +33,7 @@ let folder: string;
 
 interface RunOptions extends VariableSources, PublishOptions, Pick<PublishContext, 'sendSettings'> {
   readonly root?: string;
+  readonly env?: Readonly<Record<string, string>>;
   readonly produce?: PublishContext['service']['produce'];
 }
 
@@ -64,7 +65,12 @@ async function run(text: string, options: RunOptions = {}) {
     l10n: englishLocalizer,
   };
   const file = parseKafkaFile(text);
-  const variables = createRunVariables({ functions: countingFunctions(), environment, ...options });
+  const variables = createRunVariables({
+    functions: countingFunctions(),
+    environment,
+    ...options,
+    process: { env: options.env, fileText: text },
+  });
   const published: BlockPublishResult[] = [];
   for (const located of file.blocks) {
     assert.ok(located.block.kind === 'producer');
@@ -119,7 +125,7 @@ describe('publishing a block', () => {
     const unit = fastCheck.constantFrom('"', '\\', '\n', "'", '{{a}}', '$&', '가');
     const property = fastCheck.asyncProperty(fastCheck.string({ unit, minLength: 1 }), async (X) => {
       const { keys, values } = await run(`${blockHeader}key: {{env.X}}\n{"a":"\\"{{env.X}}"}`, {
-        processEnvironment: { X },
+        env: { X },
       });
       assert.deepEqual([keys[0], JSON.parse(values[0] ?? '').a], [X, `"${X}`]);
     });
@@ -156,10 +162,25 @@ describe('publishing a block', () => {
 
   it('does not mask a topic name that contains a secret', async () => {
     const { failure } = await run('PRODUCER\ntopic: postgres.public.orders\n{{token}}', {
-      processEnvironment: { token: 'postgres' },
+      env: { token: 'postgres' },
       produce: () => Promise.reject(new Error('postgres.public.orders rejected postgres')),
     });
     assert.match(failure, /postgres\.public\.orders rejected ••••/);
+  });
+
+  it('masks the environment variables that the file reads, if they are named like a credential', async () => {
+    const env = {
+      DB_PASSWORD: 'open-sesame',
+      REGION: 'europe-west',
+      SORT_KEY: 'id',
+      OTHER_TOKEN: 'rejected',
+    };
+    const text = `-- @var login = {{env.DB_PASSWORD}}\n${blockHeader}{{login}} {{env.REGION}} {{env.SORT_KEY}}`;
+    const { failure } = await run(text, {
+      env,
+      produce: () => Promise.reject(new Error('rejected open-sesame europe-west id')),
+    });
+    assert.match(failure, /rejected •••• europe-west id/);
   });
 
   it('sends a secret but masks it in the output and in errors', async () => {
@@ -169,7 +190,7 @@ describe('publishing a block', () => {
       values,
       published: [first],
       failure,
-    } = await run(text, { processEnvironment: { token } });
+    } = await run(text, { env: { token } });
     assert.deepEqual(values, [JSON.stringify([token])]);
     assert.equal(
       first && formatPublishedMessages(first, true, englishLocalizer),
