@@ -1,10 +1,8 @@
 /** The parser for every time that a user writes: in fields, options, filters and files. */
 import { parseDuration } from './duration.ts';
-import type { Localizer } from './localizer.ts';
 import {
   expandCompactTime,
   findTimeProblem,
-  findUnrelatedWord,
   maxTimeLength,
   monthNames,
   normalizePastedTime,
@@ -36,16 +34,16 @@ export function parseTime(text: string, options: TimeOptions): number | undefine
   const agoMs = parseDuration(trimmed.replace(/^-/, '').replace(/(?<=\d)\s+(?=[a-z])/, ''));
   if (agoMs !== undefined)
     return options.now === undefined ? undefined : Math.max(minDateMs, options.now - agoMs);
-  // Files with the placeholder `0001-01-01 00:00` stay valid, because `Date.parse` reads that year as 2001.
-  if (options.hasUtcDates && trimmed.startsWith('00')) return parseOtherNotation(text, options);
-  const normalized = isoLikePattern.test(trimmed) ? trimmed : normalizePastedTime(trimmed);
+  const isoMatch = isoLikePattern.exec(trimmed);
+  if (isoMatch !== null) return parseIsoLike(isoMatch, options);
+  if (findTimeProblem(trimmed) !== undefined) return undefined;
+  const normalized = normalizePastedTime(trimmed);
   const match = isoLikePattern.exec(normalized);
   return match === null ? parseOtherNotation(normalized, options) : parseIsoLike(match, options);
 }
 
 /** Parses the text of a field that displays the resulting time, in the zone of that display. */
 export function parseTimeField(text: string, now: number, isUtc: boolean): number | undefined {
-  if (findTimeProblem(text) !== undefined) return undefined;
   return parseTime(text, { zone: isUtc ? 'utc' : 'local', now, allowsAmbiguous: true });
 }
 
@@ -53,15 +51,6 @@ export function parseTimeField(text: string, now: number, isUtc: boolean): numbe
 export function parseAbsoluteTime(text: string): number | undefined {
   if (!/^\d+$/.test(text)) return parseTime(text, { zone: 'required', hasUtcDates: true });
   return Number.isSafeInteger(Number(text)) ? Number(text) : undefined;
-}
-
-/** Warns about a time that a field rejects. Options and files accept it, because scripts may rely on it. */
-export function describeDoubtfulTime(text: string, l10n: Localizer): string | undefined {
-  const problem = findTimeProblem(text);
-  if (problem === undefined) return undefined;
-  const time = parseTime(text, { zone: 'local' });
-  if (time === undefined) return undefined;
-  return `${problem(l10n)} ${l10n.t('{0} is read as {1}.', text, new Date(time).toISOString())}`;
 }
 
 /** Returns true if `hasUtcDates` gives the text another meaning than the local zone does. */
@@ -102,7 +91,8 @@ function pad(part: string | number): string {
   return String(part).padStart(2, '0');
 }
 
-const yearPattern = /\b\d{4}\b|^\d\d?[-/.]\d\d?[-/.]\d\d\b/;
+/** Excludes the years before 1000, because `Date.parse` reads 0001 as 2001. */
+const yearPattern = /(?<!\+)\b[1-9]\d{3}\b|^\d\d?[-/.]\d\d?[-/.]\d\d\b/;
 /** Matches a month that cannot be mistaken for a day, because it follows the year or has a name. */
 const clearMonthPattern = new RegExp(
   String.raw`^\d{4}(?:-\d\d|[-/.]\d\d?[-/.]\d)|\b(?:${monthNames})(?![a-z])`,
@@ -115,8 +105,6 @@ const zonePattern = /z$|gmt|utc?\b|\b[ecmp][sd]t\b|:\d\d[\d.\sapm]*[+-]\d/i;
 function parseOtherNotation(text: string, { zone, allowsAmbiguous }: TimeOptions): number | undefined {
   const hasMonth = clearMonthPattern.test(text) || (allowsAmbiguous && ambiguousMonthPattern.test(text));
   if (!hasMonth || !yearPattern.test(text)) return undefined;
-  // `may-orders-2026` is a name, but scripts may rely on `Date: 4 Mar 2026`.
-  if (/^[\w.-]+$/.test(text) && findUnrelatedWord(text) !== undefined) return undefined;
   // `Date.parse` ignores a text in parentheses, even if it is the only zone.
   if (zonePattern.test(text.replace(/\(.*\)/, ''))) return parseExistingDate(text);
   if (zonePattern.test(text)) return parseExistingDate(text.replace(/[()]/g, ' '));

@@ -44,12 +44,12 @@ export function normalizePastedTime(text: string): string {
 }
 
 /** Returns a word before the first number that is not part of a date. `Date.parse` skips such words. */
-export function findUnrelatedWord(text: string): string | undefined {
+function findUnrelatedWord(text: string): string | undefined {
   const start = text.slice(0, Math.max(0, text.search(/\d/)));
   return start.match(/[a-z]+/gi)?.find((word) => !knownWordPattern.test(word));
 }
 
-/** Returns the reason why a text has no certain meaning. Fields reject every such text. */
+/** Returns the reason why a text has no certain meaning. */
 export function findTimeProblem(text: string): LocalizableText | undefined {
   const normalized = normalizePastedTime(
     text.trim().slice(0, maxTimeLength).replace(commentAfterOffset, '$1'),

@@ -126,11 +126,8 @@ describe('the cluster that a command selects', () => {
       const reset = { ...target, action: 'reset', partition: 0 };
       assert.match(await mcp.fail('group', { ...reset, shift: 1 }), /no committed offset/);
       const time = '2020-03-04 14:05 CST';
-      assert.match((await mcp.call('group', { ...reset, to: time })).warning, /CST is ambiguous/);
-      assert.match(
-        (await mcp.call('wait_for', { topic: 'selected', from: time })).notes[0],
-        /CST is ambiguous/,
-      );
+      assert.match(await mcp.fail('group', { ...reset, to: time }), /CST is ambiguous/);
+      assert.match(await mcp.fail('wait_for', { topic: 'selected', from: time }), /CST is ambiguous/);
       assert.equal((await mcp.call('group', { ...reset, to: 'earliest' })).warning, undefined);
       const [{ from, to }] = (await mcp.call('group', { ...reset, shift: 1 })).offsets;
       assert.deepEqual([from, to], [0, 1]);

@@ -30,6 +30,6 @@ function describeTimestamp(timestamp: string): string {
   if (at === undefined || Number.isNaN(new Date(at).getTime()))
     return problem ?? l10n.t('Enter a time such as 14:05, 10m (10 minutes ago), or 2026-11-22 14:05');
   const time = isUtc.value ? `${formatTimestamp(at)} UTC` : formatTimestamp(at);
-  // The draft can come from a `.kafka` file, in which such a time remains valid.
+  // The draft can come from a `.kafka` file, in which every number is milliseconds.
   return problem === undefined ? time : `${time} · ${problem}`;
 }

@@ -6,7 +6,6 @@ import { escapeUnprintable } from '../../base/textWidth.ts';
 import { requireDone } from '../../client/actionResult.ts';
 import { parseResetTarget, planGroupReset, requireNoMembers } from '../../client/admin/groupOffsets.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
-import { listTimeWarnings } from '../../client/consume/readPosition.ts';
 import { ProgressReader } from '../../client/diagnosis/progressReader.ts';
 import { executeGroupDeletion, planGroupDeletion } from '../../client/groups/deleteGroup.ts';
 import { executeOffsetDeletion, planOffsetDeletion } from '../../client/groups/deleteOffsets.ts';
@@ -141,7 +140,6 @@ async function resetOffsets(service: ClusterService, request: GroupRequest): Pro
   const detail = info === allTopics ? await requireGroup(service, group) : await service.describeGroup(group);
   const plan = await planGroupReset(service, detail, { topic: info, partitions, target });
   const { rows } = plan;
-  for (const warning of listTimeWarnings(request.to)) printPreview(`${escapeUnprintable(warning)}\n`);
   if (plan.uncommitted.length > 0)
     printPreview(`Partitions without a committed offset are not shifted: ${plan.uncommitted.join(', ')}.\n`);
   if (detail.state === 'Dead')

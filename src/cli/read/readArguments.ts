@@ -4,7 +4,7 @@ import { UsageError } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
 import { isPattern } from '../../base/wildcard.ts';
 import type { ReadScope } from '../../client/consume/readPlan.ts';
-import { listTimeWarnings, parseReadPosition } from '../../client/consume/readPosition.ts';
+import { parseReadPosition } from '../../client/consume/readPosition.ts';
 import type { SelectionQuery } from '../../client/search/messageSelection.ts';
 import { appendCorrection } from '../../formats/messages/filter/describeFilterWarning.ts';
 import type { RecordTest } from '../../formats/messages/filter/filter.ts';
@@ -84,7 +84,7 @@ export function parseReadArguments(args: readonly string[], now: number): ReadAr
   const search = values.search?.at(-1);
   return {
     cluster: values,
-    warnings: [...describeRepeatedOptions(values), ...listTimeWarnings(values.from, values.to)],
+    warnings: describeRepeatedOptions(values),
     topics,
     isMultiTopic: topics.length > 1 || topics.some(isPattern),
     from: parseReadPosition(values.from, '--from', now),

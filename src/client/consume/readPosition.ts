@@ -4,7 +4,7 @@
 
 import { UsageError } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
-import { describeDoubtfulTime, parseTime } from '../../base/parseTime.ts';
+import { parseTime } from '../../base/parseTime.ts';
 import { findTimeProblem } from '../../base/pastedTime.ts';
 
 export type ReadPosition =
@@ -37,10 +37,6 @@ export function createPositionError(text: string, option: string, expected: stri
   const message = `${option} ${text}: expected ${expected}`;
   const problem = findTimeProblem(text)?.(englishLocalizer);
   return new UsageError(problem === undefined ? message : `${message}. ${problem}`);
-}
-
-export function listTimeWarnings(...texts: readonly (string | undefined)[]): readonly string[] {
-  return texts.flatMap((text = '') => describeDoubtfulTime(text, englishLocalizer) ?? []);
 }
 
 const yearMs = 365 * 86_400_000;

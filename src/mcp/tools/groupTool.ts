@@ -4,7 +4,6 @@ import { englishLocalizer } from '../../base/localizer.ts';
 import { requireDone } from '../../client/actionResult.ts';
 import { parseResetTarget, planGroupReset } from '../../client/admin/groupOffsets.ts';
 import { findTopicInfo } from '../../client/connection/metadata.ts';
-import { listTimeWarnings } from '../../client/consume/readPosition.ts';
 import { explainDeniedTopics } from '../../client/explainDeniedTopics.ts';
 import { executeOffsetDeletion, planOffsetDeletion } from '../../client/groups/deleteOffsets.ts';
 import type { ResetTarget } from '../../client/groups/offsetReset.ts';
@@ -53,14 +52,13 @@ export const groupTool = defineTool({
     });
     requireDone(await executeOffsetReset(service, plan));
     const unshiftedPartitions = plan.uncommitted.length > 0 ? plan.uncommitted : undefined;
-    const warnings = [...listTimeWarnings(to), plan.describeWarning(englishLocalizer)].filter(Boolean);
     return {
       bootstrapServers,
       group,
       isNewGroup: detail.state === 'Dead' || undefined,
       offsets: plan.rows,
       unshiftedPartitions,
-      warning: warnings.join(' ') || undefined,
+      warning: plan.describeWarning(englishLocalizer),
     };
   },
 });

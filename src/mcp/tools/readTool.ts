@@ -2,7 +2,7 @@
 
 import { explainRemoval } from '../../client/consume/findRemoval.ts';
 import { describeBlocked, planRead } from '../../client/consume/readPlan.ts';
-import { listTimeWarnings, parseReadPosition } from '../../client/consume/readPosition.ts';
+import { parseReadPosition } from '../../client/consume/readPosition.ts';
 import type { BoundedRange } from '../../client/consume/readRanges.ts';
 import { MessageSelection } from '../../client/search/messageSelection.ts';
 import { type Page, readPage } from '../../client/search/readPage.ts';
@@ -103,7 +103,6 @@ export const readTool = defineTool({
       ...problems,
       decoder.schemaProblem,
       ...[...selection.takeFieldWarnings(), ...selection.filterWarnings()].map(toArgumentNames),
-      ...listTimeWarnings(args.from, args.to),
       ...plan.hints,
       await explainRemoval(cluster.service, plan.bounds),
       describeBlocked(plan),

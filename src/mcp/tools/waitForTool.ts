@@ -5,7 +5,7 @@ import { errorMessage } from '../../base/errors.ts';
 import { englishLocalizer as l10n } from '../../base/localizer.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { planRead } from '../../client/consume/readPlan.ts';
-import { listTimeWarnings, parseReadPosition } from '../../client/consume/readPosition.ts';
+import { parseReadPosition } from '../../client/consume/readPosition.ts';
 import { waitForCondition } from '../../client/diagnosis/groupCondition.ts';
 import { explainDeniedTopics } from '../../client/explainDeniedTopics.ts';
 import { previewMessage } from '../../formats/messages/messagePreview.ts';
@@ -120,7 +120,6 @@ async function waitForMessage(topic: string, args: Arguments, cluster: ClusterHa
   const [record] = matchCounter.messages;
   const warnings = [
     ...matchCounter.describeWarnings(l10n).map(toArgumentNames),
-    ...listTimeWarnings(args.from),
   ];
   if (matchCounter.isMet) {
     // A `!=` with a wrong type or field name matches every message.

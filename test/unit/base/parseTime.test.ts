@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { UsageError } from '../../../src/base/errors.ts';
 import { englishFormatter } from '../../../src/base/formattingLocalizer.ts';
 import { parseResetTarget } from '../../../src/client/admin/groupOffsets.ts';
-import { listTimeWarnings, parseReadPosition } from '../../../src/client/consume/readPosition.ts';
+import { parseReadPosition } from '../../../src/client/consume/readPosition.ts';
 import { readTimestamp } from '../../../src/formats/kafkaFile/values.ts';
 import { compileSelector } from '../../../src/formats/messages/filter/expression.ts';
 import type { StoredRecord } from '../../../src/formats/messages/message.ts';
@@ -89,6 +89,10 @@ const invalidTexts = [
   'marketing-2026',
   'may-orders-2026',
   '2026-03-04 14:05 IST',
+  '2026-03-04 14:05 CST',
+  'Wed Mar 04 14:05:00 CST 2026',
+  'Date: 4 Mar 2026 20:05 GMT',
+  'date=04-Mar-2026',
   '2026. 2. 30. 오후 2:05',
   '1000-2000',
   'T',
@@ -151,22 +155,6 @@ describe('a pasted time', () => {
       assert.throws(() => parse('2026-03-04 14:05 IST', '--to', now), /IST is ambiguous/);
     }
   });
-
-  it('accepts a date with a label and without spaces in an option', () => {
-    assert.equal(
-      parseOption(parseReadPosition, 'date=04-Mar-2026'),
-      parseOption(parseReadPosition, '2026-03-04'),
-    );
-  });
-
-  it('keeps a doubtful meaning in an option, with a warning, but not in a field', () => {
-    for (const text of ['Wed Mar 04 14:05:00 CST 2026', 'Date: 4 Mar 2026 20:05 GMT']) {
-      assert.equal(parseOption(parseReadPosition, text), Date.parse('2026-03-04T20:05Z'));
-      assert.match(listTimeWarnings(text).join(), /is read as 2026-03-04T20:05/);
-      assert.equal(parseDashboardTime(text, now), undefined);
-    }
-    assert.deepEqual(listTimeWarnings('latest', '10m', undefined, 'Sat, 3 OCT 2026 14:05 EST'), []);
-  });
 });
 
 describe('a date without separators', () => {
@@ -210,15 +198,21 @@ describe('a duration beyond the range of dates', () => {
 });
 
 describe('a message file', () => {
-  it('causes a warning if it has an ambiguous zone', async () => {
-    for (const clock of ['14:05', '14:05:00.123']) {
-      const { warnings } = await readCsv('2026-03-04 14:05 GMT', `2026-03-04 ${clock} CST`);
-      assert.match(warnings.join(), /^Line 3: .*CST is ambiguous.*is read as 2026-03-04T20:05/);
-    }
+  it('is rejected at the line with an ambiguous zone', async () => {
+    const { error } = await readCsv('2026-03-04 14:05 GMT', '2026-03-04 14:05 CST');
+    assert.match(error, /3.*CST is not a valid date.*as an offset/);
   });
 
-  it('can have the minimum date of a database as its timestamp', async () => {
-    assert.equal((await readCsv('0001-01-01 00:00:00')).error, '');
+  it('is rejected if it has the minimum date of a database', async () => {
+    assert.match((await readCsv('0001-01-01 00:00:00')).error, /is before 1970/);
+  });
+});
+
+describe('the year 0001', () => {
+  it('is never 2001', () => {
+    assert.equal(parseOption(parseReadPosition, '0001-01-01 00:00Z'), -62_135_596_800_000);
+    for (const text of ['0001/01/01 00:00 GMT', '1 Jan 0001 00:00 +1000'])
+      assert.equal(parseOption(parseReadPosition, text), undefined, text);
   });
 });
 
@@ -247,7 +241,7 @@ function parsePragma(text: string): Time {
 
 function callTimestamp(argument: string): Time {
   const selector = compileSelector(`timestamp(${argument})`);
-  assert.ok('read' in selector);
+  if ('error' in selector) return undefined;
   return (selector.read({} as StoredRecord) as Date | null)?.getTime();
 }
 

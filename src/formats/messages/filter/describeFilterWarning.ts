@@ -1,14 +1,11 @@
 /** The texts of filter warnings, for all front ends and the webview. */
 import type { Localizer } from '../../../base/localizer.ts';
-import { describeDoubtfulTime } from '../../../base/parseTime.ts';
 import type { EvaluationFailure, FilterWarning, TypedOperand } from './evaluationFailure.ts';
 import type { FilterCorrection } from './filter.ts';
 
 /** Describes the problem. The caller adds how to select a format, which differs between the front ends. */
 export function describeFilterWarning(warning: FilterWarning, l10n: Localizer): string {
   switch (warning.kind) {
-    case 'doubtfulTime':
-      return describeDoubtfulTime(warning.part, l10n) ?? warning.part;
     case 'timeAsText': {
       const problem = l10n.t('"{0}" and "{1}" are compared as text, not as times', ...warning.times);
       if (warning.suggestion !== undefined) return appendSuggestion(problem, warning.suggestion, l10n);

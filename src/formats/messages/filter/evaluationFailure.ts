@@ -31,11 +31,6 @@ export interface EvaluationFailure {
 /** A probable mistake in an expression that evaluates without an error. */
 export type FilterWarning =
   | {
-      readonly kind: 'doubtfulTime';
-      /** The text of the time. */
-      readonly part: string;
-    }
-  | {
       readonly kind: 'timeAsText';
       /** The source text of the field. */
       readonly part: string;

@@ -16,7 +16,7 @@ import type { StoredTimes } from '../formats/findStoredTimes.ts';
 import { isInexact, unquoteNumbers } from '../json/json.ts';
 import { CorrectableError, WrongTypeError } from './evaluationFailure.ts';
 import { everyHeader, headersAsNumbers, keyAsJson, keyAsNumber, valueAsArgument } from './recordFields.ts';
-import { createTimestampFunction, suggestTimestampCall } from './timestampFunction.ts';
+import { checkConstantTime, createTimestampFunction, suggestTimestampCall } from './timestampFunction.ts';
 
 /** An AST node of the CEL library. `meta` and `handle` are library internals that evaluate the node. */
 export interface CelNode {
@@ -302,6 +302,7 @@ function replaceHas(node: CelNode): void {
 function replaceTimestamp(node: CelNode, expression: string): void {
   const [argument] = childNodes(node.args);
   if (argument === undefined) return;
+  if (argument.op === 'value' && typeof argument.args === 'string') checkConstantTime(argument.args);
   // The handler of a call has other parameters than that of an operator.
   const call = node as unknown as { handle(values: unknown[], node: CelNode, evaluator: Evaluator): unknown };
   let toTimestamp: ((value: unknown) => unknown) | undefined;

@@ -15,8 +15,6 @@ export interface FieldReferences {
   readonly named: readonly FieldReference[];
   /** The references that are compared or computed with a number. */
   readonly numeric: readonly FieldReference[];
-  /** The constant arguments of `timestamp()`. */
-  readonly times: readonly string[];
 }
 
 /** The reference of each variable. It is undefined for the variable of a loop over a computed list. */
@@ -28,7 +26,6 @@ const numericOperators: readonly string[] = ['==', '!=', '<', '<=', '>', '>=', '
 export function findFieldReferences(expression: string): FieldReferences {
   const named: FieldReference[] = [];
   const numeric: FieldReference[] = [];
-  const times: string[] = [];
   const visit = (node: CelNode, scope: Scope): void => {
     const children = childNodes(node.args);
     const reference = resolve(node, scope) ?? resolveHeaderLookup(node, scope);
@@ -38,8 +35,6 @@ export function findFieldReferences(expression: string): FieldReferences {
       numeric.push(...children.flatMap((child) => resolve(child, scope) ?? []));
     }
     const [receiver, variable, ...body] = children;
-    const isConversion = node.op === 'call' && Array.isArray(node.args) && node.args[0] === 'timestamp';
-    if (isConversion) times.push(...children.flatMap((child) => stringLiteral(child) ?? []));
     if (receiver !== undefined && body.length > 0 && loopMacros.includes(methodName(node))) {
       visit(receiver, scope);
       const loopScope = new Map(scope).set(variable?.args, append(resolve(receiver, scope), null));
@@ -49,7 +44,7 @@ export function findFieldReferences(expression: string): FieldReferences {
     }
   };
   visit(parseExpression(expression), new Map(roots.map((root) => [root, { root, steps: [] }])));
-  return { named, numeric, times };
+  return { named, numeric };
 }
 
 function resolve({ op, args }: CelNode, scope: Scope): FieldReference | undefined {

@@ -1,15 +1,12 @@
 /**
  * Detects expressions that evaluate without an error but cannot work as intended: they name a field that no
- * message has, compare different types, read from binary data, order times as text, or contain an
- * ambiguous time.
+ * message has, compare different types, read from binary data, or order times as text.
  *
  * A check ends at the first message that disproves its warning, so a correct filter usually costs nothing.
  */
 
 import { findSimilarName } from '../../../base/findSimilarName.ts';
 import { isObject } from '../../../base/isObject.ts';
-import { englishLocalizer } from '../../../base/localizer.ts';
-import { describeDoubtfulTime } from '../../../base/parseTime.ts';
 import { decodeUtf8, isReadableText } from '../bytes.ts';
 import type { StoredRecord } from '../message.ts';
 import type { FilterWarning } from './evaluationFailure.ts';
@@ -39,7 +36,6 @@ export class FilterWarningCollector {
   readonly #checks: Set<Check>;
   readonly #typeChecks: readonly TypeCheck[];
   readonly #timeOrderChecks: readonly TimeOrderCheck[];
-  readonly #timeWarnings: readonly FilterWarning[];
   #missingCount: number;
 
   /** @param expressions valid filter expressions */
@@ -49,10 +45,6 @@ export class FilterWarningCollector {
     const payloads = distinct(references.flatMap(({ numeric }) => numeric)).filter(
       ({ root, steps }) => root !== 'schema' && steps.length === (root === 'headers' ? 1 : 0),
     );
-    this.#timeWarnings = references
-      .flatMap(({ times }) => times)
-      .filter((text) => describeDoubtfulTime(text, englishLocalizer) !== undefined)
-      .map((part) => ({ kind: 'doubtfulTime', part }));
     this.#missingCount = expressions.length === 0 ? 0 : minEvaluatedCount;
     const mixedTypeFields = findMixedTypeFields(expressions);
     this.#typeChecks = expressions.map((expression) => new TypeCheck(expression, mixedTypeFields));
@@ -81,7 +73,7 @@ export class FilterWarningCollector {
   /** The warnings about the messages that were added so far, at most one for each part of a message. */
   get warnings(): readonly FilterWarning[] {
     const warnings = [...this.#checks].flatMap(({ warning }) => warning ?? []);
-    warnings.push(...this.#typeChecks.flatMap((check) => check.warnings), ...this.#timeWarnings);
+    warnings.push(...this.#typeChecks.flatMap((check) => check.warnings));
     warnings.push(...this.#timeOrderChecks.flatMap((check) => check.warnings));
     return warnings.filter(({ part }, index) => warnings.findIndex((other) => other.part === part) === index);
   }

@@ -17,15 +17,11 @@ export function createTimestampFunction(
   const parse = (text: string): unknown => {
     const time = parseTime(text, { zone: 'local' });
     if (time !== undefined) return new Date(time);
-    // Failures are counted by their message, so it must not contain each record's number.
-    const problem = /^\d+$/.test(text) ? undefined : findTimeProblem(text);
-    const message = problem?.(englishLocalizer) ?? invalidDateMessage;
-    // The library reads February 30 as a day in March.
-    if (parseExistingDate(text) === undefined) throw new Error(message);
+    checkLibraryArgument(text);
     try {
       return callLibrary(text);
     } catch (cause) {
-      throw new Error(message, { cause });
+      throw new Error(invalidDateMessage, { cause });
     }
   };
   return (argument) => {
@@ -33,6 +29,19 @@ export function createTimestampFunction(
     if (last?.text !== argument) last = { text: argument, date: parse(argument) };
     return last.date;
   };
+}
+
+/** @throws if `timestamp()` would fail for every message */
+export function checkConstantTime(text: string): void {
+  if (parseTime(text, { zone: 'local' }) === undefined) checkLibraryArgument(text);
+}
+
+/** Rejects the texts that the library would misread, such as February 30 or an ambiguous zone. */
+function checkLibraryArgument(text: string): void {
+  // Failures are counted by their message, so it must not contain each record's number.
+  const problem = /^\d+$/.test(text) ? undefined : findTimeProblem(text);
+  if (problem !== undefined) throw new Error(problem(englishLocalizer));
+  if (parseExistingDate(text) === undefined) throw new Error(invalidDateMessage);
 }
 
 /** Returns the call that converts an operand to a timestamp, or undefined if its value is not a time. */

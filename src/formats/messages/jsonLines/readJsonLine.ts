@@ -213,12 +213,17 @@ function parseTimestamp(timestamp: unknown): number | undefined {
   const isDate = typeof timestamp === 'string' && /^\d{4}-\d\d/.test(timestamp);
   const time = isDate ? parseTime(timestamp, { zone: 'local', hasUtcDates: true }) : timestamp;
   if (typeof time === 'number' && Number.isSafeInteger(time) && time >= -1) return time;
-  if (isDate && time === undefined)
+  if (!isDate)
+    throw new InvalidMessageError('"{0}" must be milliseconds since 1970, a date, or null.', 'timestamp');
+  if (time !== undefined)
     throw new InvalidMessageError(
-      'The timestamp {0} is not a valid date. Check the month, day and time.',
+      'The timestamp {0} is before 1970, which Kafka cannot store. Correct it, or remove it to use the current time.',
       timestamp.slice(0, 40),
     );
-  throw new InvalidMessageError('"{0}" must be milliseconds since 1970, a date, or null.', 'timestamp');
+  throw new InvalidMessageError(
+    'The timestamp {0} is not a valid date. Check the month, day and time, and write a time zone as an offset such as +09:00.',
+    timestamp.slice(0, 40),
+  );
 }
 
 function readHeaders(json: RawJson): readonly RecordHeader[] {

@@ -159,7 +159,7 @@ export class MatchCounter {
     }
     const texts = warnings.flatMap((warning) => {
       const problem = describeFilterWarning(warning, l10n);
-      const isAdvice = ['typeMismatch', 'doubtfulTime', 'timeAsText'].includes(warning.kind);
+      const isAdvice = ['typeMismatch', 'timeAsText'].includes(warning.kind);
       if (isAdvice && onAdvice !== undefined) {
         onAdvice(problem);
         return [];

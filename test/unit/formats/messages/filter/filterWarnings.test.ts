@@ -2,10 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../../src/base/localizer.ts';
-import {
-  describeEvaluationFailure,
-  describeFilterWarning,
-} from '../../../../../src/formats/messages/filter/describeFilterWarning.ts';
+import { describeEvaluationFailure } from '../../../../../src/formats/messages/filter/describeFilterWarning.ts';
 import { compileExpression } from '../../../../../src/formats/messages/filter/expression.ts';
 import { FilterWarningCollector } from '../../../../../src/formats/messages/filter/filterWarnings.ts';
 import type { StoredRecord } from '../../../../../src/formats/messages/message.ts';
@@ -30,7 +27,6 @@ function warn(expression: string, ...records: readonly StoredRecord[]): readonly
   const collector = new FilterWarningCollector([expression]);
   for (const item of records) collector.add(item);
   return collector.warnings.map((warning) => {
-    if (warning.kind === 'doubtfulTime') return describeFilterWarning(warning, englishLocalizer);
     const detail = warning.kind === 'binary' ? warning.format : warning.suggestion;
     return [warning.kind, warning.part, detail].join(' ').trim();
   });
@@ -47,9 +43,14 @@ describe('warnings about times', () => {
     assert.deepEqual(first, second);
   });
 
-  it('reports how an ambiguous zone is read', () => {
-    const warnings = warn('timestamp > timestamp("Wed Mar 04 14:05:00 CST 2026")', order);
-    assert.match(warnings.join(), /CST is ambiguous.*is read as 2026-03-04T20:05/);
+  it('rejects a constant that is no clear time, before any message is read', () => {
+    for (const [text, reason] of [
+      ['Wed Mar 04 14:05:00 CST 2026', /CST is ambiguous/],
+      ['10m', /requires a date/],
+    ] as const) {
+      const compiled = compileExpression(`timestamp > timestamp("${text}")`);
+      assert.match(JSON.stringify(compiled), reason);
+    }
   });
 
   it('accepts a clear zone, and any text that is not converted', () => {
