@@ -38,7 +38,7 @@ const node = {
 };
 
 /** These modules take a fifth of the startup time of a cluster, and most clusters never need them. */
-const rareModules = ['node:crypto', 'node:tls', 're2js'];
+const rareModules = ['node:crypto', 'node:tls', 're2js', 'string-width'];
 /** Only filter expressions, MessagePack and some text files need these libraries. */
 const formatLibraries = ['@marcbachmann/cel-js', '@msgpack/msgpack', 'iconv-lite'];
 const unusedAtActivation = ['node:child_process', 'node:dgram', 'node:dns/promises', 'node:net', 'node:tls'];
@@ -50,7 +50,7 @@ export const builds = {
     entryPoints: { extension: 'src/extensionLauncher.ts', extensionMain: 'src/extension.ts' },
     plugins: [
       lazyBundles(),
-      lazyModules('re2js', ...formatLibraries, ...unusedAtActivation),
+      lazyModules('re2js', 'string-width', ...formatLibraries, ...unusedAtActivation),
       sharedLibraries(),
       sharedVscodeImport(),
       asciiOutput(),
@@ -68,7 +68,7 @@ export const builds = {
     define: { ...node.define, 'process.env.EDDY_VERSION': JSON.stringify(version) },
     plugins: [
       lazyBundles('treeSitter'),
-      lazyModules('@msgpack/msgpack', 'iconv-lite', 'yaml'),
+      lazyModules('@msgpack/msgpack', 'string-width', 'iconv-lite', 'yaml'),
       sharedLibraries(),
     ],
   },
@@ -93,7 +93,7 @@ export const builds = {
   project: {
     ...node,
     entryPoints: { project: 'src/services/threads/projectBundle.ts' },
-    plugins: [lazyBundles(), sharedLibraries()],
+    plugins: [lazyBundles(), lazyModules('string-width'), sharedLibraries()],
   },
   re2: { ...node, entryPoints: { re2: 'node_modules/re2js/build/index.js' } },
   cel: { ...node, entryPoints: { cel: 'node_modules/@marcbachmann/cel-js/lib/index.js' } },
@@ -119,7 +119,12 @@ export const builds = {
       'process.env.WS_NO_BUFFER_UTIL': 'true',
       'process.env.WS_NO_UTF_8_VALIDATE': 'true',
     },
-    plugins: [lazyBundles(), lazyModules('re2js', ...formatLibraries), sharedLibraries(), asciiOutput()],
+    plugins: [
+      lazyBundles(),
+      lazyModules('re2js', 'string-width', ...formatLibraries),
+      sharedLibraries(),
+      asciiOutput(),
+    ],
   },
   package: {
     ...node,
@@ -127,7 +132,7 @@ export const builds = {
       'package/index': 'src/package/startCluster.ts',
       'package/client': 'src/package/clientBundle.ts',
     },
-    plugins: [lazyBundles(), sharedLibraries()],
+    plugins: [lazyBundles(), lazyModules('string-width'), sharedLibraries()],
   },
   webview: {
     ...common,

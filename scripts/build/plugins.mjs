@@ -93,12 +93,18 @@ export function lazyModules(...modules) {
       );
       build.onLoad({ filter: /./, namespace }, async ({ path }) => {
         const exports = await import(path);
+        const loader = `let loaded; const load = () => (loaded ??= require('${path}'));`;
+        // esbuild would replace a lazy `default` property with the whole module.
+        if (Object.keys(exports).join() === 'default' && typeof exports.default === 'function')
+          return {
+            contents: `${loader} export default (...args) => load().default(...args);`,
+            resolveDir: '.',
+          };
         // Node cannot list every export of a CommonJS module, but its default export has them all.
         const names = new Set([...Object.keys(exports), ...Object.keys(exports.default ?? {})]);
         const getters = [...names]
           .filter((name) => /^\w+$/.test(name))
           .map((name) => `get ${name}() { return load().${name}; }`);
-        const loader = `let loaded; const load = () => (loaded ??= require('${path}'));`;
         return { contents: `${loader} module.exports = { ${getters.join(', ')} };`, resolveDir: '.' };
       });
     },

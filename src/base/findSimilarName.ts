@@ -1,4 +1,5 @@
 /** Finds the known name that a misspelled name is closest to, for "Did you mean" suggestions. */
+import { isWithinEdits } from './isWithinEdits.ts';
 
 /**
  * Finds the name that the user probably intended. `isCertain` is true if only the case or the separators
@@ -21,15 +22,7 @@ export function findSimilarName<Name extends string>(
  * short names, only a swap counts as a typo, because the other edits often produce a different real word.
  */
 function isTypo(typed: string, name: string): boolean {
-  let at = 0;
-  while (at < name.length && typed[at] === name[at]) at += 1;
-  const [rest, expected] = [typed.slice(at), name.slice(at)];
-  const isSwapped =
-    rest[0] === expected[1] &&
-    rest[1] === expected[0] &&
-    rest.length > 1 &&
-    rest.slice(2) === expected.slice(2);
-  const isOneEditAway =
-    rest.slice(1) === expected.slice(1) || rest.slice(1) === expected || rest === expected.slice(1);
-  return isSwapped || (isOneEditAway && name.length > 4);
+  if (!isWithinEdits(typed, name, 1)) return false;
+  const sortLetters = (text: string): string => [...text].sort().join('');
+  return name.length > 4 || sortLetters(typed) === sortLetters(name);
 }

@@ -1,6 +1,13 @@
-/** Formats a size in binary units, such as `1.5 GiB`. */
+/** The text of a size, for all front ends. */
+
+const units = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
+
+/** Formats a size as `233 B`, `2.1 KiB` or `150 MiB`. */
 export function formatSize(sizeBytes: number): string {
-  if (sizeBytes < 2 ** 20) return `${Math.ceil(sizeBytes / 2 ** 10)} KiB`;
-  const [divisor, unit] = sizeBytes < 2 ** 30 ? [2 ** 20, 'MiB'] : [2 ** 30, 'GiB'];
-  return `${Number((sizeBytes / divisor).toFixed(1))} ${unit}`;
+  const power = Math.max(
+    0,
+    units.findLastIndex((_unit, index) => sizeBytes >= 1_024 ** index),
+  );
+  const size = sizeBytes / 1_024 ** power;
+  return `${Number(size.toFixed(power > 0 && size < 100 ? 1 : 0))} ${units[power]}`;
 }

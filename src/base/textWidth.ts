@@ -2,6 +2,7 @@
  * Measures, truncates and pads text for a terminal, where a Hangul syllable takes two columns and a combining
  * accent takes none. Pure.
  */
+import stringWidth from 'string-width';
 
 /**
  * Characters that move the cursor, change colors or change the text direction. If a message contains them,
@@ -9,9 +10,7 @@
  */
 const unprintable = /[\p{Cc}\p{Zl}\p{Zp}\u200e\u200f\u202a-\u202e\u2066-\u2069]/gu;
 const printableAscii = /^[\x20-\x7e]*$/;
-const wide =
-  /[\u1100-\u115f\u2e80-\u303e\u3041-\ua4cf\ua960-\ua97f\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff01-\uff60\uffe0-\uffe6\u{20000}-\u{3fffd}]|\p{Emoji_Presentation}/u;
-const zeroWidth = /[\p{Mn}\p{Me}\p{Cf}]/u;
+let segmenter: Intl.Segmenter | undefined;
 
 const escapes: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\t': '\\t' };
 
@@ -24,29 +23,25 @@ export function escapeUnprintable(text: string): string {
 }
 
 export function displayWidth(text: string): number {
-  if (printableAscii.test(text)) return text.length;
-  let width = 0;
-  for (const char of text) width += charWidth(char);
-  return width;
+  // Most commands print only ASCII, and loading the library takes about 20 ms.
+  return printableAscii.test(text) ? text.length : stringWidth(text);
 }
 
-/** Truncates the text to at most `columns` columns, including the ellipsis. */
+/** Truncates the text to at most `columns` columns, including the ellipsis. It never splits a character. */
 export function truncateToWidth(text: string, columns: number): string {
-  if (text.length <= columns && displayWidth(text) <= columns) return text;
+  if (columns < 1) return '';
+  if (printableAscii.test(text)) return text.length <= columns ? text : `${text.slice(0, columns - 1)}…`;
+  segmenter ??= new Intl.Segmenter();
   let width = 0;
-  let prefix = '';
-  for (const char of text) {
-    width += charWidth(char);
-    if (width > columns - 1) break;
-    prefix += char;
+  let prefixLength = 0;
+  for (const { segment } of segmenter.segment(text)) {
+    width += displayWidth(segment);
+    if (width > columns) return `${text.slice(0, prefixLength)}…`;
+    if (width < columns) prefixLength += segment.length;
   }
-  return columns < 1 ? '' : `${prefix}…`;
+  return text;
 }
 
 export function padToWidth(text: string, columns: number): string {
   return text + ' '.repeat(Math.max(0, columns - displayWidth(text)));
-}
-
-function charWidth(char: string): number {
-  return wide.test(char) ? 2 : zeroWidth.test(char) ? 0 : 1;
 }

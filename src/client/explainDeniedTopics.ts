@@ -29,7 +29,7 @@ export async function explainDeniedPatterns(
   unmatched: readonly string[],
 ): Promise<string | undefined> {
   const patternsByName = new Map(
-    unmatched.filter(isPattern).map((pattern) => [pattern.replaceAll('*', 'x'), pattern]),
+    unmatched.filter(isPattern).map((pattern) => [pattern.replace(/[*?]/g, 'x'), pattern]),
   );
   const [name] = await admin.listDeniedTopics([...patternsByName.keys()]);
   if (name === undefined) return undefined;

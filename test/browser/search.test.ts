@@ -55,7 +55,7 @@ describe('the search of the Messages view', function () {
     await assertAccessible(page, 'Search');
     eddy.control('heal');
     await button(bar, 'Continue').click();
-    await bar.getByText(/^1,000,000 of 1,000,000 messages searched, [\d.]+ MB read/).waitFor();
+    await bar.getByText(/^1,000,000 of 1,000,000 messages searched, [\d.]+ MiB read/).waitFor();
     await page.getByText('1 of 1 matches shown').waitFor();
     await messageRows(page).click();
     await page.locator('.detail .code').getByText('"R0"').waitFor();

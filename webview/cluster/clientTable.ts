@@ -1,8 +1,10 @@
 /** Renders the table of the clients that an Eddy cluster has observed. Each row has two lines. */
+
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { formatSize } from '../../src/base/formatSize.ts';
 import type { ClientSummary } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { formatClock, formatSize } from '../format/format.ts';
+import { formatClock } from '../format/format.ts';
 import * as frame from '../state/state.ts';
 import { filterClients, formatLibrary, summarizePublishing } from './clientRows.ts';
 import { openEventTarget } from './clusterActions.ts';
@@ -87,7 +89,7 @@ function renderPublishing(client: ClientSummary): TemplateResult {
   return html`<span role="cell"><span class="cut">${activity}</span>${renderDetail(`acks=${summary.acks} · ${idempotence}`)}</span>
     <span role="cell">
       <span class="cut">${l10n.t('{0} per batch', numbers.rate(summary.messagesPerBatch))}</span>
-      ${renderDetail(formatSize(summary.bytesPerBatch, numbers))}
+      ${renderDetail(formatSize(summary.bytesPerBatch))}
     </span>`;
 }
 

@@ -1,7 +1,9 @@
 /** The texts of the Topics table's cells for partitions, messages, size and retention. */
+
 import * as l10n from '@vscode/l10n';
+import { formatSize } from '../../src/base/formatSize.ts';
 import type { TopicFacts, TopicNode } from '../../src/views/dashboard/dashboardProtocol.ts';
-import { formatSize, type NumberFormatter } from '../format/format.ts';
+import type { NumberFormatter } from '../format/format.ts';
 
 export interface FactCell {
   readonly text: string;
@@ -23,7 +25,7 @@ export function describeTopicFacts(
   return [
     facts === undefined ? unknown : { text: numbers.count(facts.partitionCount) },
     describeCount({ messageCount, facts }, numbers),
-    describeSize(facts?.sizeBytes, numbers),
+    describeSize(facts?.sizeBytes),
     describeRetention(facts?.retention, numbers),
   ];
 }
@@ -39,7 +41,7 @@ export function describeCount(
   return { text: `~${text}`, tooltip };
 }
 
-function describeSize(sizeBytes: TopicFacts['sizeBytes'], numbers: NumberFormatter): FactCell {
+function describeSize(sizeBytes: TopicFacts['sizeBytes']): FactCell {
   if (sizeBytes === undefined) return unknown;
   if (sizeBytes === 'denied')
     return {
@@ -48,7 +50,7 @@ function describeSize(sizeBytes: TopicFacts['sizeBytes'], numbers: NumberFormatt
       isDenied: true,
     };
   return {
-    text: formatSize(sizeBytes, numbers),
+    text: formatSize(sizeBytes),
     tooltip: l10n.t('The size of one replica of each partition.'),
   };
 }
@@ -66,7 +68,7 @@ function describeRetention(retention: TopicFacts['retention'], numbers: NumberFo
   // Kafka ignores both limits without the delete policy.
   if (cleanupPolicy.includes('delete')) {
     if (isLimit(ms)) parts.push(ms % 60_000 === 0 ? numbers.span(ms / 60_000) : numbers.age(ms));
-    if (isLimit(bytes)) parts.push(l10n.t('{0} per partition', formatSize(bytes, numbers)));
+    if (isLimit(bytes)) parts.push(l10n.t('{0} per partition', formatSize(bytes)));
   }
   return { text: parts.join(', ') || l10n.t('unlimited') };
 }

@@ -92,17 +92,6 @@ export function formatLagCount(
 }
 
 /**
- * Formats a size as `233 B`, `2.1 KB` or `4.0 GB`. Units are multiples of 1024, as in file managers and
- * brokers.
- */
-export function formatSize(bytes: number, numbers: NumberFormatter): string {
-  if (bytes < 1_024) return `${bytes} B`;
-  const units = ['B', 'KB', 'MB', 'GB', 'TB'];
-  const power = units.findLastIndex((_, index) => bytes >= 1_024 ** index);
-  return `${numbers.rate(bytes / 1_024 ** power)} ${units[power]}`;
-}
-
-/**
  * Formats a timestamp as `2026-11-22 14:07:21.047`, or as a plain number if it is outside the range of dates.
  */
 export function formatTimestamp(at: number): string {

@@ -3,8 +3,10 @@
  * the time range of the list, and moving it reads another range. The counts come from offsets, so no records
  * are read for them.
  */
+
 import * as l10n from '@vscode/l10n';
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
+import { sum } from '../../src/base/sum.ts';
 import type {
   Histogram,
   MessagesQuery,
@@ -236,8 +238,4 @@ function chooseTimeFormat({ from, stepMs, counts }: Histogram): (at: number) => 
   if (isToday(from) && isToday(from + stepMs * counts.length)) return formatClock;
   const needsSeconds = stepMs < 60_000;
   return needsSeconds ? formatClock : formatShortDate;
-}
-
-function sum(counts: readonly number[]): number {
-  return counts.reduce((total, count) => total + count, 0);
 }

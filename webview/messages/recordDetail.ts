@@ -2,11 +2,12 @@
 
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { formatSize } from '../../src/base/formatSize.ts';
 import { unescapePrintable } from '../../src/base/printableEscapes.ts';
 import type { RecordDetail, SelectedRecord } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { button, iconButton, radioGroup } from '../controls/controls.ts';
 import { type MenuItemOptions, menuItem, moreMenu } from '../controls/moreMenu.ts';
-import { formatSize, type NumberFormatter } from '../format/format.ts';
+import type { NumberFormatter } from '../format/format.ts';
 import { renderDetailSections } from './detailSections.ts';
 import { renderFailure } from './failureDetail.ts';
 import { openFind, renderFindBar } from './findBar.ts';
@@ -132,7 +133,7 @@ function renderNavigation(input: DetailInput): TemplateResult {
 }
 
 function renderValue(input: DetailInput): TemplateResult {
-  const { numbers, detail } = input;
+  const { detail } = input;
   const { value } = detail;
   if (value === null)
     return html`<div class="no-value muted"><span class="tag">${l10n.t('tombstone')}</span> ${l10n.t('null value: deletes the key during log compaction')}</div>`;
@@ -142,7 +143,7 @@ function renderValue(input: DetailInput): TemplateResult {
   return html`${renderSchemaLine('value', value)}
     ${
       isTruncated
-        ? html`<div class="cut-note"><span class="muted">${l10n.t('first {0} of {1}', formatSize(displayBytes.bytes.length, numbers), formatSize(displayBytes.size, numbers))}</span>
+        ? html`<div class="cut-note"><span class="muted">${l10n.t('first {0} of {1}', formatSize(displayBytes.bytes.length), formatSize(displayBytes.size))}</span>
             ${button({ label: l10n.t('Show all'), onPress: () => showAll(detail) })}</div>`
         : nothing
     }

@@ -1,9 +1,11 @@
 /** Renders the key, the metadata and the headers of a record. */
+
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { formatSize } from '../../src/base/formatSize.ts';
 import type { HeaderDetail, RecordBytes, RecordDetail } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { iconButton } from '../controls/controls.ts';
-import { formatSize, formatTimestamp, type NumberFormatter } from '../format/format.ts';
+import { formatTimestamp, type NumberFormatter } from '../format/format.ts';
 import { isUtc } from '../format/timeZone.ts';
 import { renderFieldButtons } from './fieldButtons.ts';
 import { listMatches, type MarkedText, markText } from './matchMarks.ts';
@@ -24,28 +26,28 @@ export function renderRecordFacts(detail: RecordDetail, numbers: NumberFormatter
   const codec = detail.codec === 'none' ? l10n.t('uncompressed batch') : detail.codec;
   return html`<dl>
     <dt>${l10n.t('Key')}</dt>
-    <dd>${key === null ? l10n.t('no key') : renderKey(key, numbers)}</dd>
+    <dd>${key === null ? l10n.t('no key') : renderKey(key)}</dd>
     <dt>${l10n.t('Value')}</dt>
-    <dd>${value === null ? l10n.t('tombstone') : formatTypeAndSize(value, isJson(detail), numbers)}</dd>
+    <dd>${value === null ? l10n.t('tombstone') : formatTypeAndSize(value, isJson(detail))}</dd>
     <dt>${l10n.t('Timestamp')}</dt>
     <dd>${detail.timestamp < 0 ? l10n.t('none') : formatTimestamp(detail.timestamp)} <span class="muted">${isUtc.value ? 'UTC ' : ''}${detail.timestampType}</span></dd>
     <dt>${l10n.t('Published by')}</dt>
     <dd title=${selectedHistory.value?.publisher ?? ''}>${selectedHistory.value?.service || selectedHistory.value?.publisher || '–'}</dd>
     <dt>${l10n.t('Size')}</dt>
-    <dd>${formatSize(detail.size, numbers)} <span class="muted">${l10n.t('(messages in its batch: {0}, {1})', numbers.count(detail.batchRecords), codec)}</span></dd>
+    <dd>${formatSize(detail.size)} <span class="muted">${l10n.t('(messages in its batch: {0}, {1})', numbers.count(detail.batchRecords), codec)}</span></dd>
     <dt>${l10n.t('Leader epoch')}</dt>
     <dd>${detail.leaderEpoch < 0 ? '–' : detail.leaderEpoch}</dd>
     ${detail.transactional ? html`<dt>${l10n.t('Transaction')}</dt><dd>${renderUncommittedTag(records.value?.selected?.uncommitted ?? null)}${l10n.t('written in a transaction')}</dd>` : nothing}
   </dl>`;
 }
 
-function renderKey(key: RecordBytes, numbers: NumberFormatter): TemplateResult {
+function renderKey(key: RecordBytes): TemplateResult {
   const content = renderKeyText(getDisplayBytes(key));
   const text = key.decoding?.json
     ? renderExpandable(content, formatKey({ ...key, text: false }), l10n.t('Show the bytes'))
     : content;
   return html`<div class="key-line">
-      <div class="mono key">${text}</div><span class="muted">${formatTypeAndSize(key, false, numbers)}</span>
+      <div class="mono key">${text}</div><span class="muted">${formatTypeAndSize(key, false)}</span>
       ${iconButton({ icon: 'filter', label: l10n.t('Filter by {0}', 'key'), onPress: () => filterByField(['key']) })}
       ${iconButton({ icon: 'git-merge', label: l10n.t('Trace {0} in all topics', 'key'), onPress: () => startTrace(['key']) })}
     </div>
@@ -88,12 +90,8 @@ function renderHeaderValue({ key, value, hex }: HeaderDetail, index: number): Te
   return value === hex ? bytes : renderExpandable(marked, bytes, l10n.t('Show the bytes'));
 }
 
-function formatTypeAndSize(
-  { text, size: sizeBytes, decoding }: RecordBytes,
-  json: boolean,
-  numbers: NumberFormatter,
-): string {
-  const size = formatSize(sizeBytes, numbers);
+function formatTypeAndSize({ text, size: sizeBytes, decoding }: RecordBytes, json: boolean): string {
+  const size = formatSize(sizeBytes);
   if (decoding?.json && decoding.format) return size;
   if (decoding?.json && decoding.schema) return `${schemaTypeNames[decoding.schema.kind]}, ${size}`;
   if (json) return l10n.t('JSON, {0}', size);

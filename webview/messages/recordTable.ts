@@ -3,9 +3,11 @@
  * record. The host sends the rows around the visible ones, and a row that has not arrived yet is briefly
  * empty.
  */
+
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { createRef, ref } from 'lit-html/directives/ref.js';
+import { formatSize } from '../../src/base/formatSize.ts';
 import type {
   ChangeOperation,
   MessagesState,
@@ -14,7 +16,7 @@ import type {
   UncommittedStatus,
 } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { icon } from '../controls/icons.ts';
-import { formatSize, type NumberFormatter } from '../format/format.ts';
+import type { NumberFormatter } from '../format/format.ts';
 import { isToday } from '../format/timeZone.ts';
 import { pageLifetime } from '../page/lifetime.ts';
 import { inlineStyle } from '../rendering/inlineStyle.ts';
@@ -156,12 +158,8 @@ function preventTextRange(event: MouseEvent): void {
   if (event.shiftKey) getSelection()?.removeAllRanges();
 }
 
-function renderCells(
-  row: RecordRow,
-  showsDate: boolean,
-  { numbers: numberFormatter, records }: RecordTableInput,
-): TemplateResult {
-  const bytes = formatSize(row.size, numberFormatter);
+function renderCells(row: RecordRow, showsDate: boolean, { records }: RecordTableInput): TemplateResult {
+  const bytes = formatSize(row.size);
   const describeDecoding = (side: RecordSide): string | typeof nothing => {
     const format = row.formats?.[side];
     return row.undecoded?.[side] ?? (format === undefined ? nothing : formatLabelText(format));

@@ -2,8 +2,10 @@
  * Renders the bar above a filtered list. It offers a search if the filter covers only the loaded messages,
  * and then shows the progress of that search.
  */
+
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { formatSize } from '../../src/base/formatSize.ts';
 import type {
   MessageFilter,
   MessagesQuery,
@@ -12,7 +14,7 @@ import type {
 } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { type ButtonOptions, button, iconButton } from '../controls/controls.ts';
 import { icon } from '../controls/icons.ts';
-import { formatClock, formatSize, type NumberFormatter } from '../format/format.ts';
+import { formatClock, type NumberFormatter } from '../format/format.ts';
 import { post } from '../page/host.ts';
 import { changeQuery } from './messagesActions.ts';
 import * as state from './messagesState.ts';
@@ -67,11 +69,11 @@ function renderSearch(search: SearchState, numbers: NumberFormatter): TemplateRe
     '{0} of {1} messages searched, {2} read',
     numbers.count(searchedCount),
     numbers.count(totalCount),
-    formatSize(search.readBytes, numbers),
+    formatSize(search.readBytes),
   );
   return html`<div class="search-bar" role="group" aria-label=${l10n.t('Search')}>
     ${phase === 'confirming' ? icon('warning', 'warn') : icon('search')}
-    <span class="grow"><span role="status">${describePhase(search, numbers)}</span> <span class="muted">${hasProgress ? counts : nothing}</span></span>
+    <span class="grow"><span role="status">${describePhase(search)}</span> <span class="muted">${hasProgress ? counts : nothing}</span></span>
     ${hasProgress && phase !== 'ended' ? html`<progress aria-label=${l10n.t('Search')} max=${totalCount} value=${searchedCount}></progress>` : nothing}
     ${action === undefined ? nothing : button(action)}
     ${iconButton({ icon: 'close', label: l10n.t('Close the search'), onPress: closeSearch })}
@@ -79,7 +81,7 @@ function renderSearch(search: SearchState, numbers: NumberFormatter): TemplateRe
   </div>`;
 }
 
-function describePhase({ phase, estimatedBytes }: SearchState, numbers: NumberFormatter): string {
+function describePhase({ phase, estimatedBytes }: SearchState): string {
   switch (phase) {
     case 'planning':
     case 'running':
@@ -87,7 +89,7 @@ function describePhase({ phase, estimatedBytes }: SearchState, numbers: NumberFo
     case 'confirming':
       if (estimatedBytes === null)
         return l10n.t('The size of this search is unknown. It can read a lot of data from the cluster.');
-      return l10n.t('This search reads about {0} from the cluster.', formatSize(estimatedBytes, numbers));
+      return l10n.t('This search reads about {0} from the cluster.', formatSize(estimatedBytes));
     case 'stopped':
       return l10n.t('Search stopped.');
     case 'full':

@@ -6,12 +6,13 @@
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { explainIncompleteList } from '../../src/base/completeness.ts';
+import { formatSize } from '../../src/base/formatSize.ts';
 import { isTopicList } from '../../src/base/topicList.ts';
 import { appendCorrection } from '../../src/formats/messages/filter/describeFilterWarning.ts';
 import type { MessagesActionResult, MessagesState } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { linkButton } from '../controls/controls.ts';
 import { icon } from '../controls/icons.ts';
-import { formatSize, type NumberFormatter } from '../format/format.ts';
+import type { NumberFormatter } from '../format/format.ts';
 import { post } from '../page/host.ts';
 import { getRetryAction } from '../state/actions.ts';
 import { renderErrorCorrections } from './correctionButton.ts';
@@ -147,7 +148,7 @@ function renderLimit(
     return html`<span class="spare">${text}</span>`;
   }
   if (isLimitedByBytes) {
-    return html`<span class="spare">${l10n.t('Keeps the latest {0} of messages', formatSize(limitBytes, numberFormatter))}</span>`;
+    return html`<span class="spare">${l10n.t('Keeps the latest {0} of messages', formatSize(limitBytes))}</span>`;
   }
   if (read < limit) return nothing;
   return html`<span class="spare">${l10n.t('Keeps the latest {0} messages', numberFormatter.count(limit))}</span>`;

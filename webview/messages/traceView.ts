@@ -1,12 +1,14 @@
 /** Renders a trace: its toolbar, its timeline and its status line. */
+
 import * as l10n from '@vscode/l10n';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { ref } from 'lit-html/directives/ref.js';
+import { formatSize } from '../../src/base/formatSize.ts';
 import type { TraceState, TraceStepRow } from '../../src/views/dashboard/dashboardProtocol.ts';
 import { button, iconButton } from '../controls/controls.ts';
 import { renderEmptyState } from '../controls/emptyState.ts';
 import { icon } from '../controls/icons.ts';
-import { formatSize, type NumberFormatter } from '../format/format.ts';
+import type { NumberFormatter } from '../format/format.ts';
 import { isToday } from '../format/timeZone.ts';
 import { inlineStyle } from '../rendering/inlineStyle.ts';
 import { renderStepDeliveries } from './deliveries.ts';
@@ -67,14 +69,14 @@ export function renderTraceStatus(trace: TraceState, { numbers }: TraceInput): T
           <button type="button" class="mini" @click=${cancelTrace}>${l10n.t('Cancel')} <kbd aria-hidden="true">Esc</kbd></button></span>`
         : renderWithBoldValues(l10n.t('messages searched: {0}'), numbers.count(scanned))
     }
-    ${renderWithBoldValues(l10n.t('data read: {0}'), formatSize(trace.readBytes, numbers))}
-    ${trace.canContinue ? renderContinue(trace, numbers) : nothing}${renderDeliveriesError()}`;
+    ${renderWithBoldValues(l10n.t('data read: {0}'), formatSize(trace.readBytes))}
+    ${trace.canContinue ? renderContinue(trace) : nothing}${renderDeliveriesError()}`;
 }
 
-function renderContinue({ scanned, total, readBytes }: TraceState, numbers: NumberFormatter): TemplateResult {
+function renderContinue({ scanned, total, readBytes }: TraceState): TemplateResult {
   const action = html`<button type="button" class="mini" @click=${continueTrace}>${l10n.t('Continue')}</button>`;
   if (scanned === 0) return html`<span>${action}</span>`;
-  const estimate = formatSize(Math.round((readBytes / scanned) * (total - scanned)), numbers);
+  const estimate = formatSize(Math.round((readBytes / scanned) * (total - scanned)));
   return html`<span>${renderWithBoldValues(l10n.t('remaining: about {0}'), estimate)} ${action}</span>`;
 }
 

@@ -1,5 +1,7 @@
 /** The progress line of a long command. It appears only if standard error is a terminal. */
+
 import { fstatSync } from 'node:fs';
+import { formatSize } from '../../base/formatSize.ts';
 import { ProgressLine } from '../../base/progressLine.ts';
 import type { ScanProgress } from '../../client/search/scanRequest.ts';
 
@@ -29,7 +31,7 @@ export function formatScanProgress({
   totalCount,
   readBytes,
 }: Omit<ScanProgress, 'matchCount'>): string {
-  return `${formatMessageCount(searchedCount, totalCount)}, ${(readBytes / 1024 ** 2).toFixed(1)} MB`;
+  return `${formatMessageCount(searchedCount, totalCount)}, ${formatSize(readBytes)}`;
 }
 
 /** Returns a text such as `1,200 of 4,800 messages (25%)`. */

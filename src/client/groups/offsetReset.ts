@@ -1,5 +1,7 @@
 /** Computes the new offset of each partition for a group offset reset, without changing anything. */
+
 import type { Localizer } from '../../base/localizer.ts';
+import { sum } from '../../base/sum.ts';
 import { describeOffsetBeyondEnd, describeTimeBeyondEnd } from '../describeBeyondEnd.ts';
 
 /** The same targets as in `kafka-consumer-groups.sh --reset-offsets`. */
@@ -108,10 +110,6 @@ function explainBeyondEnd(partitions: readonly ResetPartition[], target: ResetTa
 /** Negative for a move back. Without a committed offset, the group may start at the earliest one. */
 function countMove(item: ResetPartition, target: ResetTarget): number {
   return clampOffset(item, resolveTargetOffset(item, target)) - clampOffset(item, item.committed ?? item.low);
-}
-
-function sum(counts: readonly number[]): number {
-  return counts.reduce((total, count) => total + count, 0);
 }
 
 function clampOffset({ low, high }: ResetPartition, offset: number): number {

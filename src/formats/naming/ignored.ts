@@ -2,6 +2,7 @@
  * Recognizes the names that are exempt from the convention: those that frameworks create and those that the
  * team ignores. They are still checked for validity and collisions.
  */
+import { matchesPattern } from '../../base/wildcard.ts';
 import type { NameContext, NamingConvention } from './convention.ts';
 
 const frameworkNames: readonly RegExp[] = [
@@ -48,7 +49,7 @@ export function isIgnored(name: string, convention: NamingConvention, context: N
   return (
     context.origin?.isConnectStorage === true ||
     frameworkNames.some((pattern) => pattern.test(name)) ||
-    convention.ignore.some((glob) => globPattern(glob).test(name)) ||
+    convention.ignore.some((glob) => matchesPattern(glob, name)) ||
     looksLikeDebezium(name, convention, context)
   );
 }
@@ -70,12 +71,4 @@ function looksLikeDebezium(
     prefix !== service &&
     ![...types, ...domains].some((teamValue) => teamValue === prefix || teamValue === schema)
   );
-}
-
-function globPattern(glob: string): RegExp {
-  const source = glob
-    .replace(/[.+^${}()|[\]\\]/g, '\\$&')
-    .replaceAll('*', '.*')
-    .replaceAll('?', '.');
-  return new RegExp(`^${source}$`);
 }

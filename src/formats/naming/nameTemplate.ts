@@ -2,10 +2,11 @@
  * Parses a convention's template into its separator and one rule per segment. A rule validates and repairs
  * text, and explains violations.
  */
+import { isWithinEdits } from '../../base/isWithinEdits.ts';
 import type { NamingConvention, SegmentConstraint } from './convention.ts';
 import { isEnvironment } from './environments.ts';
 import { type Sentence, sentence } from './sentence.ts';
-import { joinWords, withinOneEdit } from './words.ts';
+import { joinWords } from './words.ts';
 
 /** The team chooses the words of `free` segments. `fixed` segments are literal text in the template. */
 export type SegmentKind = 'free' | 'type' | 'version' | 'fixed';
@@ -210,7 +211,7 @@ function typeRule(values: readonly string[]): SegmentRule {
     return (
       values[lowerCase.indexOf(lower)] ??
       (synonym !== undefined && values.includes(synonym) ? synonym : undefined) ??
-      values.find((value) => value.length > 2 && withinOneEdit(value, lower))
+      values.find((value) => value.length > 2 && isWithinEdits(value, lower, 1))
     );
   };
   return {
@@ -259,7 +260,7 @@ function repairFree(
   const joined = joinWords(text, joiner);
   if (values.length > 0) {
     const isSame = (value: string) => joinWords(value, joiner) === joined;
-    return values.find(isSame) ?? values.find((value) => withinOneEdit(value, joined));
+    return values.find(isSame) ?? values.find((value) => isWithinEdits(value, joined, 1));
   }
   return allows(joined) ? joined : undefined;
 }

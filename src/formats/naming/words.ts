@@ -72,26 +72,3 @@ export function countPrefixWords(words: readonly string[], names: readonly strin
   keysByNames.set(names, keys);
   return words.findLastIndex((_word, index) => keys.has(toSingular(words.slice(0, index + 1).join('')))) + 1;
 }
-
-/**
- * Returns true if at most one insertion, deletion, substitution or swap of adjacent characters turns `a` into
- * `b`.
- */
-export function withinOneEdit(a: string, b: string): boolean {
-  const [shorter, longer] = a.length <= b.length ? [a, b] : [b, a];
-  if (longer.length - shorter.length > 1) {
-    return false;
-  }
-  let at = 0;
-  while (at < shorter.length && shorter[at] === longer[at]) {
-    at += 1;
-  }
-  if (shorter.length < longer.length) {
-    return shorter.slice(at) === longer.slice(at + 1);
-  }
-  const isSwapped = shorter[at] === longer[at + 1] && shorter[at + 1] === longer[at];
-  return (
-    shorter.slice(at + 1) === longer.slice(at + 1) ||
-    (isSwapped && shorter.slice(at + 2) === longer.slice(at + 2))
-  );
-}

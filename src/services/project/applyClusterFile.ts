@@ -2,6 +2,7 @@
  * Gives a cluster the topics, schemas and ACLs of a cluster file. None of them is deleted, but a changed
  * config can delete messages. A second plan for the same file has no changes.
  */
+import { mapConcurrently } from '../../base/mapConcurrently.ts';
 import { errorMessage } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
 import { requireDone } from '../../client/actionResult.ts';
@@ -98,20 +99,14 @@ function isTopicChange(change: ClusterChange): boolean {
 
 async function runChanges(
   changes: readonly ClusterChange[],
-  batchSize: number,
+  maxConcurrentCalls: number,
   run: (change: ClusterChange) => Promise<void>,
 ): Promise<void> {
-  for (let start = 0; start < changes.length; start += batchSize) {
-    const results = await Promise.allSettled(
-      changes.slice(start, start + batchSize).map((change) =>
-        run(change).catch((cause: unknown) => {
-          throw new ApplyError(`Cannot ${formatChange(change)}: ${errorMessage(cause)}`, { cause });
-        }),
-      ),
-    );
-    const failure = results.find((result) => result.status === 'rejected');
-    if (failure !== undefined) throw failure.reason;
-  }
+  await mapConcurrently(changes, maxConcurrentCalls, (change) =>
+    run(change).catch((cause: unknown) => {
+      throw new ApplyError(`Cannot ${formatChange(change)}: ${errorMessage(cause)}`, { cause });
+    }),
+  );
 }
 
 /** @param validateOnly supported only for topic changes */

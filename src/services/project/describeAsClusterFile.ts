@@ -3,6 +3,7 @@
  * omitted: they depend on the cluster's environment, and passwords cannot be read.
  */
 
+import { mapConcurrently } from '../../base/mapConcurrently.ts';
 import { errorMessage } from '../../base/errors.ts';
 import { englishLocalizer, type Localizer } from '../../base/localizer.ts';
 import { addTo } from '../../base/multimap.ts';
@@ -168,10 +169,7 @@ function addFiles(files: Map<string, string>, folder: string, name: string, sche
 
 async function readLevels(registry: RegistryAdmin, subjects: readonly string[]) {
   const read = async (subject: string) => [subject, await registry.level(subject)] as const;
-  const levels = [];
-  for (let start = 0; start < subjects.length; start += maxConcurrentRequests)
-    levels.push(...(await Promise.all(subjects.slice(start, start + maxConcurrentRequests).map(read))));
-  return levels;
+  return await mapConcurrently(subjects, maxConcurrentRequests, read);
 }
 
 /** Returns an unused name. Names are compared in lowercase, because many file systems ignore case. */

@@ -1,4 +1,5 @@
 /** Pure queries over cluster snapshots: the offsets, members and leaders of the lesson topic and group. */
+import { sum } from '../../base/sum.ts';
 import type { GroupDetail, GroupMember, PartitionInfo } from '../../client/model.ts';
 import type { ClusterEvent, NodeRequest } from '../../cluster/server/control.ts';
 import type { ConsumerProgress } from '../dashboard/groups/practicePool.ts';
@@ -42,10 +43,6 @@ function endOffsetAtStepStart({ start, before, snapshots }: StepHistory, partiti
     endOffsets(snapshot).get(partition),
   );
   return ends.find((end) => end !== undefined) ?? 0;
-}
-
-export function sum(numbers: Iterable<number>): number {
-  return [...numbers].reduce((total, number) => total + number, 0);
 }
 
 export function findLessonGroup({ reading }: LessonSnapshot): GroupDetail | undefined {

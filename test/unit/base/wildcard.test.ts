@@ -11,6 +11,9 @@ describe('matchesPattern', () => {
     ['o*r*s', ['orders']],
     ['os*s', []],
     ['*', names],
+    ['o?', ['os']],
+    ['*s.v?', ['orders.v2']],
+    ['os?*', []],
   ] as const;
   for (const [pattern, expected] of cases) {
     it(`matches ${pattern} against whole names`, () => {

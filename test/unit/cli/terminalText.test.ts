@@ -30,6 +30,14 @@ describe('terminal output', () => {
     );
   });
 
+  it('treats decomposed Hangul, a flag and a joined emoji as one character each', () => {
+    for (const character of ['한'.normalize('NFD'), '🇰🇷', '👨‍👩‍👧']) {
+      assert.equal(displayWidth(character), 2, character);
+      assert.equal(truncateToWidth(character.repeat(2), 4), character.repeat(2));
+      assert.equal(truncateToWidth(character.repeat(3), 4), `${character}…`);
+    }
+  });
+
   it('fits a table to the width and right-aligns numbers', () => {
     const rows = [
       ['orders', 3, undefined],

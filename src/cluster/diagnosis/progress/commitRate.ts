@@ -1,4 +1,5 @@
 /** Measures the speed of a member with a backlog from commit to commit, so that whole batches count. */
+import { sum } from '../../../base/sum.ts';
 
 /** The work between two commits of a member. */
 export interface CommitStep {
@@ -48,9 +49,9 @@ export function measureCommitRate(
   idleMs: number,
   growingSince = steps[0]?.startedAt,
 ): CommitRate | undefined {
-  const durationMs = sum(steps, 'durationMs');
+  const durationMs = sumField(steps, 'durationMs');
   if (durationMs < minMeasuredMs) return undefined;
-  if (steps.length === 1 && sum(steps, 'processed') < minSingleBatchSize) return undefined;
+  if (steps.length === 1 && sumField(steps, 'processed') < minSingleBatchSize) return undefined;
   const processedPerSecond = getPerSecond(steps, 'processed');
   const arrivingPerSecond = idleMs > Math.min(windowMs, durationMs / 2) ? 0 : measureArrivals(steps);
   const isGrowing = durationMs >= minGrowthMs && arrivingPerSecond > minGrowthFactor * processedPerSecond;
@@ -71,9 +72,9 @@ function measureArrivals(steps: readonly CommitStep[]): number {
 }
 
 function getPerSecond(steps: readonly CommitStep[], field: 'processed' | 'arrived'): number {
-  return (1_000 * sum(steps, field)) / sum(steps, 'durationMs');
+  return (1_000 * sumField(steps, field)) / sumField(steps, 'durationMs');
 }
 
-function sum(steps: readonly CommitStep[], field: keyof CommitStep): number {
-  return steps.reduce((total, step) => total + step[field], 0);
+function sumField(steps: readonly CommitStep[], field: keyof CommitStep): number {
+  return sum(steps.map((step) => step[field]));
 }

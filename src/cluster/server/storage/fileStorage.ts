@@ -3,6 +3,7 @@
  * single point in the cluster's history. This class does not decide what is written.
  */
 
+import { mapConcurrently } from '../../../base/mapConcurrently.ts';
 import { existsSync, writevSync } from 'node:fs';
 import type { FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -100,7 +101,7 @@ export class FileStorage {
   }
 
   async #performStep(step: StorageStep): Promise<void> {
-    await forEachConcurrently(maxConcurrentFiles, step, async (sequence) => {
+    await mapConcurrently(step, maxConcurrentFiles, async (sequence) => {
       for (const operation of sequence) await this.#performOperation(operation);
       if (this.#handles.size > maxOpenFiles) for (const { path } of sequence) await this.#close(path);
     });
@@ -163,7 +164,7 @@ export class FileStorage {
     await this.#trackExistingFiles(directory);
     // Compaction removes a record because a later segment has the same key, so that segment must survive.
     const files = this.#unsynced.filesIn(directory).filter((file) => file !== path && !isRebuildable(file));
-    await forEachConcurrently(maxConcurrentFiles, files, async (file) => {
+    await mapConcurrently(files, maxConcurrentFiles, async (file) => {
       try {
         await this.#syncFile(file);
       } catch (error) {
@@ -243,7 +244,7 @@ export class FileStorage {
     // The root contains the commit of the restore. Once that is flushed, no start reads the old files.
     if (this.#isSuperseded) return await this.#syncDirectories(['.']);
     const files = this.#unsynced.files.filter((path) => !isDerivedFromSegments(path));
-    await forEachConcurrently(maxConcurrentFiles, files, (path) => this.#syncFile(path));
+    await mapConcurrently(files, maxConcurrentFiles, (path) => this.#syncFile(path));
     await this.#syncDirectories(this.#unsynced.directories);
     this.#unsynced.clear();
   }
@@ -257,7 +258,7 @@ export class FileStorage {
   }
 
   async #syncDirectories(paths: readonly string[]): Promise<void> {
-    await forEachConcurrently(maxConcurrentFiles, paths, async (path) => {
+    await mapConcurrently(paths, maxConcurrentFiles, async (path) => {
       await flushDirectory(join(this.#root, path));
       this.#onProgress?.();
     });
@@ -285,17 +286,4 @@ function skipBytes(parts: readonly Buffer[], count: number): readonly Buffer[] {
     offset -= part.length;
   }
   return [];
-}
-
-/** Runs `action` for each item, with at most `concurrency` calls in progress. */
-async function forEachConcurrently<Item>(
-  concurrency: number,
-  items: readonly Item[],
-  action: (item: Item) => Promise<void>,
-): Promise<void> {
-  const iterator = items.values();
-  const runWorker = async (): Promise<void> => {
-    for (const item of iterator) await action(item);
-  };
-  await Promise.all(Array.from({ length: Math.min(concurrency, items.length) }, runWorker));
 }

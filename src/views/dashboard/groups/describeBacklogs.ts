@@ -1,5 +1,7 @@
 /** Measures the last two backlogs in a lag history, so that the user can compare runs of a load test. */
+
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
+import { sum } from '../../../base/sum.ts';
 import { isGap, type LagSample } from './lagHistory.ts';
 
 const minMessages = 100;
@@ -127,8 +129,4 @@ function findPeak({ steps }: Run): number {
 
 function sumTime(steps: readonly Step[]): number {
   return sum(steps.map(({ before, after }) => after.at - before.at));
-}
-
-function sum(values: readonly (number | undefined)[]): number {
-  return values.reduce<number>((total, value) => total + (value ?? 0), 0);
 }

@@ -3,6 +3,7 @@
  * time minus the offset at its start time. Offsets for past times are cached, and no time is looked up while
  * the topic is unchanged. `histogramRange.ts` finds the time range.
  */
+import { mapConcurrently } from '../../../base/mapConcurrently.ts';
 import { hasElapsed } from '../../../base/clock.ts';
 import { inBackground } from '../../../client/connection/inBackground.ts';
 import type { PartitionOffsets } from '../../../client/model.ts';
@@ -90,12 +91,7 @@ export class HistogramSampler {
     const { range, live, future, earlyOutlierCount } = chartRange;
     const stepMs = chooseBucketMs(range, query.maxBuckets);
     const times = bucketBoundaries(range, stepMs);
-    const boundaries: ReadonlyMap<number, number>[] = [];
-    for (let start = 0; start < times.length; start += maxConcurrentRequests) {
-      boundaries.push(
-        ...(await Promise.all(times.slice(start, start + maxConcurrentRequests).map(offsetsAtTime))),
-      );
-    }
+    const boundaries = await mapConcurrently(times, maxConcurrentRequests, offsetsAtTime);
     this.#evictBoundaries();
     const from = times[0] ?? now;
     const counts = [...countPerBucket(boundaries, partitions)];

@@ -3,6 +3,7 @@
  * timestamps, which are cached. This is needed after a record with a timestamp far in the future, because
  * Kafka's lookup by time cannot find the records that follow it.
  */
+import { mapConcurrently } from '../../../base/mapConcurrently.ts';
 import type { StoredRecord } from '../../../formats/messages/message.ts';
 import type { MessageReadClient } from './partitionBounds.ts';
 
@@ -49,13 +50,10 @@ export class TimeSamples {
     for (let next = (Math.floor(from / step) + 1) * step; next < end - 1; next += step) offsets.push(next);
     if (end - 1 > from) offsets.push(end - 1);
     const samples: Sample[] = [];
-    for (let start = 0; start < offsets.length; start += maxConcurrentReads) {
-      const reads = offsets.slice(start, start + maxConcurrentReads).map(async (offset) => {
-        const timestamp = await this.getTimestamp(topic, partition, offset, end);
-        if (timestamp !== undefined && isPlausible(timestamp)) samples.push({ offset, timestamp });
-      });
-      await Promise.all(reads);
-    }
+    await mapConcurrently(offsets, maxConcurrentReads, async (offset) => {
+      const timestamp = await this.getTimestamp(topic, partition, offset, end);
+      if (timestamp !== undefined && isPlausible(timestamp)) samples.push({ offset, timestamp });
+    });
     return interpolate(
       samples.sort((a, b) => a.offset - b.offset),
       from,

@@ -1,5 +1,7 @@
 /** Lesson 3: lag grows while messages arrive faster than they are read. */
+
 import type { Localizer } from '../../../base/localizer.ts';
+import { sum } from '../../../base/sum.ts';
 import {
   type Lesson,
   type LessonAction,
@@ -17,7 +19,6 @@ import {
   newMessageCounts,
   secondsBetween,
   stableMembers,
-  sum,
   totalLag,
 } from '../snapshotQueries.ts';
 

@@ -1,5 +1,7 @@
 /** Lesson 1: a topic consists of several logs, each with its own offsets. */
+
 import type { Localizer } from '../../../base/localizer.ts';
+import { sum } from '../../../base/sum.ts';
 import {
   type Lesson,
   type LessonAction,
@@ -10,7 +12,7 @@ import {
   type StepStatus,
 } from '../lesson.ts';
 import { ordersWithKeys } from '../orders.ts';
-import { newMessageCounts, sum, topicPartitions } from '../snapshotQueries.ts';
+import { newMessageCounts, topicPartitions } from '../snapshotQueries.ts';
 
 const requiredPartitions = 3;
 const messageCount = 12;

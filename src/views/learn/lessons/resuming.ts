@@ -2,7 +2,9 @@
  * Lesson 5: a group resumes at its committed offsets, so messages read after the last commit are delivered
  * again.
  */
+
 import type { Localizer } from '../../../base/localizer.ts';
+import { sum } from '../../../base/sum.ts';
 import {
   type Lesson,
   type LessonAction,
@@ -11,7 +13,7 @@ import {
   lessonViews,
   type StepStatus,
 } from '../lesson.ts';
-import { committedOffsets, findKilledConsumer, findLessonGroup, sum } from '../snapshotQueries.ts';
+import { committedOffsets, findKilledConsumer, findLessonGroup } from '../snapshotQueries.ts';
 
 export function resumingLesson(l10n: Localizer): Lesson {
   return {

@@ -4,11 +4,11 @@
  */
 import assert from 'node:assert/strict';
 import { setTimeout as delay } from 'node:timers/promises';
+import { sum } from '../../../../src/base/sum.ts';
 import { startPracticeConsumer } from '../../../../src/client/consume/practiceConsumer.ts';
 import { deletePracticeTopics } from '../../../../src/services/admin/topicDeletion.ts';
 import { learnGroup, learnTopic } from '../../../../src/views/learn/lesson.ts';
 import { ordersWithKeys, publishOrders } from '../../../../src/views/learn/orders.ts';
-import { sum } from '../../../../src/views/learn/snapshotQueries.ts';
 import { Learner } from './learner.ts';
 
 type Part = (learner: Learner) => Promise<unknown>;

@@ -1,13 +1,12 @@
-/** Tests word splitting, edit distance and verb forms. */
+/** Tests word splitting and verb forms. */
 import assert from 'node:assert/strict';
-import fastCheck from 'fast-check';
 import {
   isImperative,
   isPastTense,
   toImperative,
   toPastTense,
 } from '../../../../src/formats/naming/verbs.ts';
-import { createNameSpan, splitWords, withinOneEdit } from '../../../../src/formats/naming/words.ts';
+import { createNameSpan, splitWords } from '../../../../src/formats/naming/words.ts';
 
 describe('splitWords', () => {
   const table: readonly (readonly [string, readonly string[]])[] = [
@@ -29,40 +28,6 @@ describe('splitWords', () => {
       assert.ok(found.every((word) => text.slice(word.start - 3, word.end - 3) === word.text));
     });
   }
-});
-
-describe('withinOneEdit', () => {
-  it('accepts at most one insertion, deletion, substitution or transposition', () => {
-    for (const [a, b] of [
-      ['ab', 'abc'],
-      ['abc', 'ac'],
-      ['abc', 'axc'],
-      ['abc', 'acb'],
-      ['', 'a'],
-      ['same', 'same'],
-    ] as const) {
-      assert.ok(withinOneEdit(a, b), `${a} ${b}`);
-    }
-    for (const [a, b] of [
-      ['abc', 'cba'],
-      ['ab', 'abcd'],
-      ['abcd', 'badc'],
-      ['abc', 'xyc'],
-      ['', 'ab'],
-    ] as const) {
-      assert.ok(!withinOneEdit(a, b), `${a} ${b}`);
-    }
-  });
-
-  it('is symmetric, and holds after any single deletion', () => {
-    fastCheck.assert(
-      fastCheck.property(fastCheck.string({ minLength: 1 }), fastCheck.nat(), (text, at) => {
-        const units = text.length;
-        const shorter = text.slice(0, at % units) + text.slice((at % units) + 1);
-        assert.ok(withinOneEdit(text, shorter) && withinOneEdit(shorter, text));
-      }),
-    );
-  });
 });
 
 describe('verbs', () => {

@@ -18,13 +18,13 @@ describe('describeTopicFacts', () => {
       'denied',
       'denied',
     ]);
-    assert.deepEqual(listTexts({ isApproximate: true, sizeBytes: 2 ** 31 }, 9), ['3', '~9', '2.0 GB', '–']);
+    assert.deepEqual(listTexts({ isApproximate: true, sizeBytes: 2 ** 31 }, 9), ['3', '~9', '2 GiB', '–']);
   });
 
   for (const [ms, bytes, cleanupPolicy, text] of [
     [604_800_000, -1, 'delete', '7 days'],
     [604_800_000, 1_024, 'compact', 'compacted'],
-    [5_000, 1_024, 'compact,delete', 'compacted, 5.0 s, 1.0 KB per partition'],
+    [5_000, 1_024, 'compact,delete', 'compacted, 5.0 s, 1 KiB per partition'],
     [2 ** 63, -1, 'delete', 'unlimited'],
   ] as const) {
     it(`shows the retention "${text}"`, () => {

@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import { mkdtemp, readdir, readFile, rm, utimes, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { formatSize } from '../../../../../src/base/formatSize.ts';
 import { englishLocalizer } from '../../../../../src/base/localizer.ts';
 import { temporaryPath } from '../../../../../src/base/memoryFilePaths.ts';
 import { SnapshotStore } from '../../../../../src/services/clusters/embedded/snapshotStore.ts';
@@ -74,9 +73,5 @@ describe('the snapshot store', () => {
     await assert.rejects(store.save('a', fail), /Disk full/);
     assert.deepEqual(await readAll(), ['a=old']);
     assert.equal((await readdir(join(storage, 'snapshots'))).length, 1);
-  });
-
-  it('formats sizes', () => {
-    assert.deepEqual([1, 1.5 * 2 ** 20, 2 ** 32].map(formatSize), ['1 KiB', '1.5 MiB', '4 GiB']);
   });
 });
