@@ -7,7 +7,7 @@ import * as vscode from 'vscode';
 import type { LocatedUse } from '../../analysis/workspace/control.ts';
 import { DisposableStore } from '../../base/disposable.ts';
 import { isTestPath } from '../../base/projectPaths.ts';
-import { appendRemoteName } from '../../client/remoteName.ts';
+import { appendClusterName } from '../../client/clusterName.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { isKafkaFile } from '../common/blocks.ts';
 import type { LensSource } from '../common/lensPacer.ts';
@@ -86,7 +86,7 @@ export class ListenerLenses implements LensSource, vscode.Disposable {
   #getTitle(topic?: string): string {
     const { l10n } = vscode;
     const profile = this.#clusters.current?.service.profile;
-    if (topic !== undefined) return l10n.t('Publish to {0}', appendRemoteName(topic, profile, l10n));
+    if (topic !== undefined) return l10n.t('Publish to {0}', appendClusterName(topic, profile, l10n));
     if (profile?.isRemote) return l10n.t('Publish test message to {0}…', profile.name);
     return l10n.t('Publish test message…');
   }

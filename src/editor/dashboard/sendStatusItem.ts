@@ -1,6 +1,6 @@
 /** Shows the worst outcome of the newest action in the status bar, unless its history entry is visible. */
 import * as vscode from 'vscode';
-import { prefixRemoteName } from '../../client/remoteName.ts';
+import { prefixClusterName } from '../../client/clusterName.ts';
 import type { OpenDashboardOptions } from '../../views/dashboard/openOptions.ts';
 import { describeWorstSend } from '../../views/dashboard/progress/describeSendStatus.ts';
 import { watchDay } from '../common/timeZone.ts';
@@ -30,7 +30,7 @@ export function createSendStatusItem({
     if (id !== newest.id) newest = { id, number: newest.number + 1 };
     // Only the newest entry reports its visibility.
     if (isEntryVisible && send === newestSends[0]) return void item.hide();
-    const text = prefixRemoteName(outcome, clusters.current?.service.profile);
+    const text = prefixClusterName(outcome, clusters.current?.service.profile);
     const time = vsCodeDialogs.l10n.time(send.at);
     item.text = `$(${icon}) #${newest.number} ${toItemText(text)}`;
     item.tooltip = [[send.key, send.topic, time].filter(Boolean).join(' · '), text].join('\n');

@@ -1,7 +1,7 @@
 /** The Create ACL and Delete ACL commands, for any cluster that has an authorizer. */
 
 import * as vscode from 'vscode';
-import { describeClusterResult, prefixRemoteName } from '../../client/remoteName.ts';
+import { describeClusterResult, prefixClusterName } from '../../client/clusterName.ts';
 import {
   type AclDeletionPlan,
   executeAclDeletion,
@@ -21,7 +21,7 @@ export function aclActions(clusters: WindowClusters) {
       const acl = await promptForAcl(user, profile);
       if (acl === undefined) return;
       await admin.createAcls(acl, acl.operations);
-      showStatus(prefixRemoteName(vscode.l10n.t('Created the ACL of {0}.', acl.principal), profile));
+      showStatus(prefixClusterName(vscode.l10n.t('Created the ACL of {0}.', acl.principal), profile));
     },
     async 'eddy.acl.delete'({ service: { admin, profile }, acl, l10n }) {
       if (acl === undefined) return;

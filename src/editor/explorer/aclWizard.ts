@@ -1,8 +1,8 @@
 /** The Create ACL wizard. It prompts for the principal, the resource, the permission and the operations. */
 import * as vscode from 'vscode';
 import type { AclTarget } from '../../client/adminService.ts';
+import { appendClusterName } from '../../client/clusterName.ts';
 import type { ClusterProfile } from '../../client/model.ts';
-import { appendRemoteName } from '../../client/remoteName.ts';
 import { pickMany } from '../common/quickInputs.ts';
 import {
   mapStepResult,
@@ -50,7 +50,7 @@ export async function promptForAcl(user: string, profile: ClusterProfile): Promi
     operations: [],
   };
   return await runWizard(
-    appendRemoteName(vscode.l10n.t('Create ACL'), profile, vscode.l10n),
+    appendClusterName(vscode.l10n.t('Create ACL'), profile, vscode.l10n),
     [userStep, ...resourceSteps, permissionStep, operationStep],
     initialAcl,
   );

@@ -2,7 +2,7 @@
 
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { PartitionReassignmentInfo } from '../../client/adminService.ts';
-import { appendRemoteName, describeClusterResult } from '../../client/remoteName.ts';
+import { appendClusterName, describeClusterResult } from '../../client/clusterName.ts';
 import { executeMoveCancellation } from '../../services/admin/moveCancellation.ts';
 import { commaList } from '../../views/sidebar/labels.ts';
 import { readOnlyReason } from '../commands/checkWritable.ts';
@@ -38,7 +38,7 @@ async function pickMoves(
     value: move,
   }));
   items.sort((a, b) => Number(b.isSelected) - Number(a.isSelected));
-  const title = appendRemoteName(l10n.t('Partition Reassignments'), service.profile, l10n);
+  const title = appendClusterName(l10n.t('Partition Reassignments'), service.profile, l10n);
   const { readOnly, name } = service.profile;
   if (readOnly === true) {
     await pick(items, { title, placeholder: readOnlyReason(name) });

@@ -2,7 +2,7 @@
 import * as vscode from 'vscode';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { parseOffset } from '../../base/parseOffset.ts';
-import { describeClusterResult } from '../../client/remoteName.ts';
+import { describeClusterResult } from '../../client/clusterName.ts';
 import {
   countPurgedOffsets,
   executePurge,

@@ -5,9 +5,9 @@
 import * as vscode from 'vscode';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { AdminService, ConfigChange, ConfigEntry } from '../../client/adminService.ts';
+import { appendClusterName, describeClusterResult } from '../../client/clusterName.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { appendErrorName, toKafkaError } from '../../client/errors.ts';
-import { appendRemoteName, describeClusterResult } from '../../client/remoteName.ts';
 import {
   executeConfigChange,
   planConfigChange,
@@ -28,7 +28,7 @@ export async function editConfigs(
   title: string,
   l10n: FormattingLocalizer,
 ): Promise<void> {
-  const fullTitle = appendRemoteName(title, profile, l10n);
+  const fullTitle = appendClusterName(title, profile, l10n);
   for (let lastName: string | undefined; ; ) {
     const entries = await loadForPrompt(owner.read(admin, { documentation: true }));
     if (entries === undefined) return;
@@ -39,7 +39,7 @@ export async function editConfigs(
     if (change === undefined) continue;
     const plan = planConfigChange(owner.resource, entries, change);
     const reason = change.delete === undefined ? undefined : explainUnknownDefault(selected, l10n);
-    const name = appendRemoteName(selected.name, profile, l10n);
+    const name = appendClusterName(selected.name, profile, l10n);
     if (plan.canDeleteMessages && !(await confirmDeletion(name, reason, l10n))) continue;
     await runAndShowError(async () => {
       void showNotice(...describeClusterResult(await executeConfigChange(admin, plan), profile, l10n));

@@ -12,8 +12,8 @@ import {
   type TopicDefinition,
   terraformTopic,
 } from '../../client/admin/topicAsCode.ts';
+import { appendClusterName, describeClusterResult, prefixClusterName } from '../../client/clusterName.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
-import { appendRemoteName, describeClusterResult, prefixRemoteName } from '../../client/remoteName.ts';
 import { identifyTopic } from '../../services/admin/plannedTopics.ts';
 import { executeTopicChange } from '../../services/admin/topicChange.ts';
 import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
@@ -82,7 +82,7 @@ export function topicActions(
 async function electLeaders({ service, topic, l10n }: TargetOf<'cluster'>): Promise<void> {
   const results = await withViewProgress(() => service.admin.electPreferredLeaders(topic));
   const { text, isWarning } = electionSummary(results, l10n);
-  void showNotice(isWarning ? 'warning' : 'status', prefixRemoteName(text, service.profile));
+  void showNotice(isWarning ? 'warning' : 'status', prefixClusterName(text, service.profile));
 }
 
 async function addPartitions({ service, topic, l10n }: TopicTarget): Promise<void> {
@@ -103,7 +103,7 @@ async function addPartitions({ service, topic, l10n }: TopicTarget): Promise<voi
           : l10n.t('Enter a whole number above {0}.', count),
     },
     {
-      title: appendRemoteName(l10n.t('Add Partitions to {0}', topic), service.profile, l10n),
+      title: appendClusterName(l10n.t('Add Partitions to {0}', topic), service.profile, l10n),
       step: 1,
       total: 1,
     },

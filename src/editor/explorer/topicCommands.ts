@@ -7,7 +7,7 @@ import * as vscode from 'vscode';
 import type { WorkspaceModel } from '../../analysis/workspace/model/workspaceModel.ts';
 import { formatLimitedList } from '../../base/formatLimitedList.ts';
 import { createFormattingLocalizer, type FormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import { describeClusterResult, prefixRemoteName } from '../../client/remoteName.ts';
+import { describeClusterResult, prefixClusterName } from '../../client/clusterName.ts';
 import { executeTopicDeletion, planTopicDeletion } from '../../services/admin/topicDeletion.ts';
 import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
 import { promptForTopic } from '../../views/dashboard/topics/promptForTopic.ts';
@@ -127,7 +127,7 @@ async function deleteTopics(
   const isConfirmed = isEmbedded
     ? (await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) === action
     : await confirmByTyping(
-        prefixRemoteName(question, connection.service.profile),
+        prefixClusterName(question, connection.service.profile),
         others.length === 0 ? first : String(names.length),
         l10n,
       );

@@ -6,8 +6,8 @@
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
 import { forEachInSlices } from '../../base/slices.ts';
+import { appendClusterName } from '../../client/clusterName.ts';
 import { formatDeniedTopic } from '../../client/explainDeniedTopics.ts';
-import { appendRemoteName } from '../../client/remoteName.ts';
 import { callsFunctions, findBlockProblems, findFileProblems } from '../../formats/kafkaFile/findProblems.ts';
 import { getQuickFixes } from '../../formats/kafkaFile/service/fixes.ts';
 import {
@@ -233,6 +233,6 @@ function createTopicAction(
 ): vscode.CodeAction {
   const topic = document.getText(diagnostic.range);
   const profile = clusters.current?.service.profile;
-  const title = appendRemoteName(vscode.l10n.t('Create topic {0}', topic), profile, vscode.l10n);
+  const title = appendClusterName(vscode.l10n.t('Create topic {0}', topic), profile, vscode.l10n);
   return { ...commandAction(title, 'eddy.kafkaFile.createTopic', [topic]), diagnostics: [diagnostic] };
 }

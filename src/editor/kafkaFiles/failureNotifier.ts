@@ -4,8 +4,8 @@
  */
 
 import * as vscode from 'vscode';
+import { appendClusterName } from '../../client/clusterName.ts';
 import { type KafkaError, toKafkaError } from '../../client/errors.ts';
-import { appendRemoteName } from '../../client/remoteName.ts';
 import type { EncoderFailure } from '../../client/schemas/encoder.ts';
 import type { KafkaFileBlock, KafkaFileProblem } from '../../formats/kafkaFile/syntax.ts';
 import { localizeProblem } from '../../services/run/formatRecord.ts';
@@ -56,7 +56,7 @@ export class FailureNotifier {
   /** Returns true if the topic was created. */
   async #offerCreation(severity: 'info' | 'error', message: string, topic: string): Promise<boolean> {
     const profile = this.#clusters.current?.service.profile;
-    const create = appendRemoteName(vscode.l10n.t('Create Topic'), profile, vscode.l10n);
+    const create = appendClusterName(vscode.l10n.t('Create Topic'), profile, vscode.l10n);
     return (await this.#offer(severity, message, create)) && (await this.createTopic(topic));
   }
 

@@ -2,7 +2,7 @@
 
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
-import { getRemoteName } from '../../client/remoteName.ts';
+import { getShownClusterName } from '../../client/clusterName.ts';
 import { type KafkaFile, shiftSpan } from '../../formats/kafkaFile/syntax.ts';
 import { clusterAt } from '../../formats/kafkaFile/variables/definitions.ts';
 import { findRowFile } from '../../formats/kafkaFile/variables/rows.ts';
@@ -89,7 +89,7 @@ export class LensProvider implements LensSource, vscode.Disposable {
       producer: this.#producers.state(reference),
       consumer: this.#consumers.state(reference),
       cluster: profile?.name,
-      remoteName: getRemoteName(profile),
+      remoteName: getShownClusterName(profile),
       otherCluster: profile && checkClusterGuard(requiredCluster, profile, vscode.l10n) && requiredCluster,
       rowsInFile: rows && 'count' in rows ? rows.count : undefined,
     };

@@ -7,8 +7,8 @@ import { posix } from 'node:path';
 import * as vscode from 'vscode';
 import { every } from '../../base/every.ts';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
+import { appendClusterName, prefixClusterName } from '../../client/clusterName.ts';
 import { PublishSchedule, type ScheduledSend } from '../../client/produce/publishSchedule.ts';
-import { appendRemoteName, prefixRemoteName } from '../../client/remoteName.ts';
 import { findAccidentalContent } from '../../formats/kafkaFile/findProblems.ts';
 import { plainText } from '../../formats/kafkaFile/formats.ts';
 import { type ProducerPlan, planProducer } from '../../formats/kafkaFile/plan.ts';
@@ -355,7 +355,7 @@ export class Producers implements vscode.Disposable {
       const lastResult = summarizeSent(sent, vscode.l10n);
       if (prepared.connection === this.#clusters.current)
         this.#updateState(reference, {
-          lastResult: prefixRemoteName(lastResult, profile),
+          lastResult: prefixClusterName(lastResult, profile),
           messagesLocation: { topic, ...messagesStartFor(sent, time) },
         });
       const heading = vscode.l10n.t('{0} on {1}: {2}', topic, profile.name, lastResult);
@@ -409,7 +409,7 @@ function activityId(reference: BlockReference): string {
 }
 
 function describeTarget({ connection, plan }: PreparedBlock): string {
-  return appendRemoteName(plan.topic.text, connection.service.profile, vscode.l10n);
+  return appendClusterName(plan.topic.text, connection.service.profile, vscode.l10n);
 }
 
 function confirmBlock({ connection, plan, rows }: PreparedBlock, times: number): Promise<boolean> {

@@ -2,7 +2,7 @@
  * The commands that set compatibility levels and delete schemas. Each prompts before it changes the registry.
  */
 import * as vscode from 'vscode';
-import { appendRemoteName, describeClusterResult, prefixRemoteName } from '../../client/remoteName.ts';
+import { appendClusterName, describeClusterResult, prefixClusterName } from '../../client/clusterName.ts';
 import {
   executeSchemaDeletion,
   planSchemaDeletion,
@@ -37,7 +37,7 @@ export async function setLevel({ service, registry, selector }: TargetOf<'regist
     subject === undefined
       ? vscode.l10n.t('Default compatibility level of {0}', registry.url)
       : vscode.l10n.t('Compatibility level of {0}', subject);
-  const title = appendRemoteName(label, service.profile, vscode.l10n);
+  const title = appendClusterName(label, service.profile, vscode.l10n);
   const picked = await pick(items, { title });
   if (picked === undefined || picked.level === currentLevel) return;
   await registry.setLevel(subject, picked.level);
@@ -75,7 +75,7 @@ async function confirmAndDelete(
   { question, detail, action }: Readonly<Record<'question' | 'detail' | 'action', string>>,
 ): Promise<void> {
   const plan = await planSchemaDeletion(registry, { ...selector, mode });
-  const message = prefixRemoteName(question, profile);
+  const message = prefixClusterName(question, profile);
   if ((await vscode.window.showWarningMessage(message, { modal: true, detail }, action)) !== action) return;
   void showNotice(
     ...describeClusterResult(await executeSchemaDeletion(registry, plan), profile, vscode.l10n),

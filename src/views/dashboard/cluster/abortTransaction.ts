@@ -4,8 +4,8 @@
  */
 
 import type { OpenTransaction } from '../../../client/adminService.ts';
+import { describeClusterResult, prefixClusterName } from '../../../client/clusterName.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
-import { describeClusterResult, prefixRemoteName } from '../../../client/remoteName.ts';
 import { executeTransactionAbort } from '../../../services/admin/transactionAbort.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';
 
@@ -24,7 +24,7 @@ export async function abortTransaction(
   }
   const { transactionalId } = selected;
   const action = host.l10n.t('Abort');
-  const question = prefixRemoteName(
+  const question = prefixClusterName(
     host.l10n.t('Abort the transaction of {0}?', transactionalId),
     service.profile,
   );

@@ -1,9 +1,9 @@
 /** The actions of the Groups view: the dialogs of a group, and the actions of its findings. */
 
+import { appendClusterName } from '../../../client/clusterName.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { type HoldChange, holdConsumers } from '../../../client/groups/holdConsumers.ts';
 import type { SkipPlan } from '../../../client/groups/skipMessage.ts';
-import { appendRemoteName } from '../../../client/remoteName.ts';
 import { findSkippableMessage } from '../../../cluster/diagnosis/progress/findBlockingMessages.ts';
 import type { FindingAction } from '../../../services/clusters/live/displayedFinding.ts';
 import { type ActionInputs, runDirectWrite, runWrite } from '../actionInputs.ts';
@@ -43,7 +43,7 @@ export function createGroupActions(inputs: ActionInputs) {
     confirmJoinGroup: (group: string, totalLag: number) =>
       confirmJoinGroup(
         host,
-        appendRemoteName(group, inputs.cluster.access.current?.service.profile, host.l10n),
+        appendClusterName(group, inputs.cluster.access.current?.service.profile, host.l10n),
         totalLag,
       ),
   };

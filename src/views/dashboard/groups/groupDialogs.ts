@@ -1,6 +1,7 @@
 /** The Delete Offsets, Remove Member and Delete Group dialogs. */
 
 import { formatNameList } from '../../../client/actionResult.ts';
+import { describeClusterResult } from '../../../client/clusterName.ts';
 import { toKafkaError } from '../../../client/errors.ts';
 import {
   deleteStoppedGroups,
@@ -12,7 +13,6 @@ import { createGroupPlan } from '../../../client/groups/groupPlan.ts';
 import { getMemberName, isRemovable } from '../../../client/groups/members.ts';
 import { executeMemberRemoval } from '../../../client/groups/removeMembers.ts';
 import type { GroupDetail, GroupPartition } from '../../../client/model.ts';
-import { describeClusterResult } from '../../../client/remoteName.ts';
 import { describeTemporaryGroups } from '../../../cluster/diagnosis/progress/describeProgress.ts';
 import {
   type FoldedGroupSource,

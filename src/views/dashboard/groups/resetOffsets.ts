@@ -1,5 +1,6 @@
 /** The Reset Offsets dialog. It prompts for the new position, shows a preview and applies it. */
 import { type ActionResult, formatNameList } from '../../../client/actionResult.ts';
+import { describeClusterResult } from '../../../client/clusterName.ts';
 import { findTopicInfo } from '../../../client/connection/metadata.ts';
 import { explainDeniedTopics } from '../../../client/explainDeniedTopics.ts';
 import { listOffsetTopics } from '../../../client/groups/groupPlan.ts';
@@ -10,7 +11,6 @@ import {
   planOffsetReset,
   type ResetPlan,
 } from '../../../client/groups/resetOffsets.ts';
-import { describeClusterResult } from '../../../client/remoteName.ts';
 import type { HostDialogs, PickItem, PromptOptions } from '../host/dashboardHost.ts';
 import { type GroupTarget, pickGroupTopic } from './groupTarget.ts';
 import { promptForResetTarget } from './promptForResetTarget.ts';

@@ -1,12 +1,12 @@
 /** The confirmation of every skip, and the dialog that skips the message of a finding or a group. */
 import type { Localizer } from '../../../base/localizer.ts';
 import { escapeUnprintable, truncateToWidth } from '../../../base/textWidth.ts';
+import { prefixClusterName } from '../../../client/clusterName.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { createGroupPlan } from '../../../client/groups/groupPlan.ts';
 import { findNextMessage } from '../../../client/groups/nextMessage.ts';
 import { type SkipPlan, skipMessage } from '../../../client/groups/skipMessage.ts';
 import { queryEddy } from '../../../client/queryEddy.ts';
-import { prefixRemoteName } from '../../../client/remoteName.ts';
 import { countUncommitted } from '../../../cluster/diagnosis/progress/findBlockingMessages.ts';
 import type { Subject } from '../../../cluster/diagnosis/rule.ts';
 import { decodeLosslessText } from '../../../formats/messages/bytes.ts';
@@ -70,7 +70,7 @@ export async function confirmAndSkip(
   const outcome = await withGroupWait(host, groupId, (options) => skipMessage(service, plan, options));
   if (outcome === 'skipped') {
     const text = l10n.t('The message was skipped in {0}. Start the consumers of {1} again.', topic, groupId);
-    void host.notify('info', prefixRemoteName(text, service.profile));
+    void host.notify('info', prefixClusterName(text, service.profile));
   } else if (outcome === 'behind') {
     void host.notify(
       'warning',

@@ -4,8 +4,8 @@
 
 import { basename } from 'node:path';
 import { formatLimitedList } from '../../../base/formatLimitedList.ts';
+import { prefixClusterName } from '../../../client/clusterName.ts';
 import type { ClusterProfile } from '../../../client/model.ts';
-import { prefixRemoteName } from '../../../client/remoteName.ts';
 import { linkSource, registerSource } from '../../../client/schemas/registerSource.ts';
 import type { RegistryAdmin } from '../../../client/schemas/registryService.ts';
 import type { SchemaSource } from '../../../formats/schema/schema.ts';
@@ -32,12 +32,12 @@ export async function registerSchemaFile(
     const lines = [l10n.t('Schema registry: {0}', registry.url)];
     if (missing.length > 0)
       lines.push(l10n.t('These references are registered first: {0}', formatLimitedList(missing, l10n)));
-    const message = prefixRemoteName(l10n.t('Register {0} in {1}?', name, subject), profile);
+    const message = prefixClusterName(l10n.t('Register {0} in {1}?', name, subject), profile);
     const actions = [l10n.t('Register')];
     if (!(await host.confirm({ severity: 'info', message, detail: lines.join('\n'), actions }))) return false;
   }
   const registered = await registerSource(registry, subject, source);
   const version = l10n.t('{0}, version {1}', registered.subject, registered.version);
-  void host.notify('status', prefixRemoteName(l10n.t('Registered {0} as {1}.', name, version), profile));
+  void host.notify('status', prefixClusterName(l10n.t('Registered {0} as {1}.', name, version), profile));
   return true;
 }

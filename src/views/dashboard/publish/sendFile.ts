@@ -1,6 +1,7 @@
 /** Sends the messages of a file, and reports the result to the user and in the publish history. */
 
 import { errorMessage } from '../../../base/errors.ts';
+import { appendClusterName } from '../../../client/clusterName.ts';
 import { describeOutcomeLines, describeOutcomes } from '../../../client/produce/describeOutcomes.ts';
 import type { LineMessage } from '../../../client/produce/input/messageReader.ts';
 import { PublishPipeline, type PublishReport } from '../../../client/produce/publishPipeline.ts';
@@ -8,7 +9,6 @@ import { cancelledError } from '../../../client/produce/send/sendCancellation.ts
 import { countInDoubt } from '../../../client/produce/send/sendError.ts';
 import { followTopic } from '../../../client/produce/send/sendSettings.ts';
 import { chooseBatchMessages } from '../../../client/produce/streamPublisher.ts';
-import { appendRemoteName } from '../../../client/remoteName.ts';
 import { LineError } from '../../../formats/messages/lineError.ts';
 import { createCountReporter } from '../host/progress.ts';
 import { type FileInput, type FileTarget, toPipelineOptions } from './checkFile.ts';
@@ -22,7 +22,7 @@ export async function sendFile(target: FileTarget, input: FileInput, messageCoun
   const { l10n } = host;
   const recorder = new SendRecorder();
   const { profile } = target.service;
-  const title = l10n.t('Publishing to {0}', appendRemoteName(topic, profile, l10n));
+  const title = l10n.t('Publishing to {0}', appendClusterName(topic, profile, l10n));
   const result = await host.withProgress(title, (signal, progress) =>
     new PublishPipeline({
       ...toPipelineOptions(target, input),
@@ -73,7 +73,7 @@ function notifyResult(
 ): void {
   const { host, service } = target;
   const { l10n } = host;
-  const topic = appendRemoteName(target.topic, service.profile, l10n);
+  const topic = appendClusterName(target.topic, service.profile, l10n);
   const [sentText, totalText] = [l10n.count(sent), l10n.count(messageCount)];
   const describeFailure = (reason: string): string =>
     l10n.t(

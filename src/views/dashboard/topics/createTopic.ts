@@ -1,6 +1,7 @@
 /** Creates a topic from the dashboard, without a tree that would show the result. */
+
+import { prefixClusterName } from '../../../client/clusterName.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
-import { prefixRemoteName } from '../../../client/remoteName.ts';
 import type { ActionInputs } from '../actionInputs.ts';
 import { promptForTopic } from './promptForTopic.ts';
 
@@ -18,7 +19,7 @@ export async function createTopic(
   await service.createTopic(topic);
   void host.notify(
     'status',
-    prefixRemoteName(host.l10n.t('Created topic {0}.', topic.name), service.profile),
+    prefixClusterName(host.l10n.t('Created topic {0}.', topic.name), service.profile),
   );
   return true;
 }

@@ -5,10 +5,10 @@
 
 import type { WorkspaceModel } from '../../../analysis/workspace/model/workspaceModel.ts';
 import { formatConfigs, parseConfigs } from '../../../client/admin/configText.ts';
+import { appendClusterName } from '../../../client/clusterName.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { toKafkaError } from '../../../client/errors.ts';
 import type { NewTopic } from '../../../client/model.ts';
-import { appendRemoteName } from '../../../client/remoteName.ts';
 import { findPlaceholder } from '../../../formats/naming/validity.ts';
 import { joinLabels } from '../../sidebar/labels.ts';
 import { type NameChoice, type NameRules, nameChoices } from '../../sidebar/nameChoices.ts';
@@ -66,7 +66,7 @@ export async function promptForTopic(
     replicasStep(host, brokers.length),
     configsStep(host, service),
   ];
-  const title = appendRemoteName(host.l10n.t('Create Topic'), service.profile, host.l10n);
+  const title = appendClusterName(host.l10n.t('Create Topic'), service.profile, host.l10n);
   const draft = await runWizard<TopicDraft>(title, steps, {
     name,
     partitions,

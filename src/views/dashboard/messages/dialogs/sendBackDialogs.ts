@@ -1,8 +1,8 @@
 /** The dialogs of Send Back to Original Topic: topic selection, confirmation, progress and result. */
 import { formatLimitedList } from '../../../../base/formatLimitedList.ts';
 import type { FormattingLocalizer } from '../../../../base/formattingLocalizer.ts';
+import { prefixClusterName } from '../../../../client/clusterName.ts';
 import type { ClusterProfile } from '../../../../client/model.ts';
-import { prefixRemoteName } from '../../../../client/remoteName.ts';
 import type { HostDialogs, PickItem } from '../../host/dashboardHost.ts';
 import { createCountReporter } from '../../host/progress.ts';
 import { ensurePeriod } from '../../publish/topicEncoding.ts';
@@ -124,7 +124,7 @@ function showResults(host: HostDialogs, results: readonly SendBackResult[], prof
   const failures = results.flatMap(({ failure }) => failure ?? []);
   const warnings = results.flatMap((result) => result.warnings);
   const text = [
-    prefixRemoteName(summary, profile),
+    prefixClusterName(summary, profile),
     ...results.flatMap((result) => describeUnsent(result, l10n)),
     ...warnings,
   ].join(' ');

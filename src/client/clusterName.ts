@@ -3,12 +3,12 @@ import type { Localizer } from '../base/localizer.ts';
 import { type ActionResult, describeActionResult } from './actionResult.ts';
 import type { ClusterProfile } from './model.ts';
 
-export function getRemoteName(profile: ClusterProfile | undefined): string | undefined {
+export function getShownClusterName(profile: ClusterProfile | undefined): string | undefined {
   return profile?.isRemote ? profile.name : undefined;
 }
 
 /** Extends a label or a name, as in "Create Topic on staging". */
-export function appendRemoteName(
+export function appendClusterName(
   label: string,
   profile: ClusterProfile | undefined,
   l10n: Localizer,
@@ -17,7 +17,7 @@ export function appendRemoteName(
 }
 
 /** Extends a sentence, as in "staging: Created topic orders." */
-export function prefixRemoteName(sentence: string, profile: ClusterProfile | undefined): string {
+export function prefixClusterName(sentence: string, profile: ClusterProfile | undefined): string {
   return profile?.isRemote ? `${profile.name}: ${sentence}` : sentence;
 }
 
@@ -28,5 +28,5 @@ export function describeClusterResult(
   l10n: Localizer,
 ): ReturnType<typeof describeActionResult> {
   const [severity, text] = describeActionResult(result, l10n);
-  return [severity, prefixRemoteName(text, profile)];
+  return [severity, prefixClusterName(text, profile)];
 }
