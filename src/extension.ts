@@ -10,10 +10,12 @@ import { getUserStateFolder } from './base/userStateFolder.ts';
 import { registerActivities } from './editor/activities/activityCommands.ts';
 import { notifyStoppedActivities } from './editor/activities/stoppedNotice.ts';
 import { registerClusterCommands } from './editor/clusters/clusterCommands.ts';
+import { createClusterStatusItem } from './editor/clusters/clusterStatusItem.ts';
 import { trackContextKeys } from './editor/clusters/contextKeys.ts';
 import { createWindowStorage, followWindow } from './editor/clusters/followWindow.ts';
 import { LocalCluster } from './editor/clusters/localCluster.ts';
 import { remoteCommands } from './editor/clusters/remoteCommands.ts';
+import { startCommands } from './editor/clusters/startCommands.ts';
 import { startOnOpen } from './editor/clusters/startOnOpen.ts';
 import { WindowClusters } from './editor/clusters/windowClusters.ts';
 import { registerTopicsInCode } from './editor/code/register.ts';
@@ -47,7 +49,8 @@ import { WorkspacePayloads } from './editor/naming/workspacePayloads.ts';
 import { registerClusterFileDiagnostics } from './editor/project/clusterFileDiagnostics.ts';
 import { registerProject } from './editor/project/register.ts';
 import { registerSchemaFiles } from './editor/schemaFiles/register.ts';
-import { registerSubjectCommands } from './editor/schemas/subjectCommands.ts';
+import { SchemaDocuments } from './editor/schemas/schemaDocuments.ts';
+import { subjectCommands } from './editor/schemas/subjectCommands.ts';
 import { readSecurity, registerSecurity } from './editor/security/register.ts';
 import { registerTesting } from './editor/testing/register.ts';
 import type { WindowFiles } from './services/clusters/embedded/copyWindowFiles.ts';
@@ -96,6 +99,7 @@ export async function activate(context: vscode.ExtensionContext): Promise<void> 
   };
   context.subscriptions.push(
     enforceNaming(local, conventions),
+    createClusterStatusItem(clusters),
     trackContextKeys(clusters, services.remotes, activities),
     serveClusterRequests(local, () => vscode.commands.executeCommand('setContext', 'eddy.isSeen', true)),
     registerClusterFileDiagnostics(),
@@ -103,7 +107,7 @@ export async function activate(context: vscode.ExtensionContext): Promise<void> 
     startOnOpen(explorer, () => local.start()),
   );
   context.subscriptions.push(...registerCommands(services, registerFeatures(context, services)));
-  void notifyStoppedActivities(running.stoppedActivities.stopped, clusters, practice);
+  void notifyStoppedActivities(running.stoppedActivities.stopped, clusters.pin(), practice);
 }
 
 /** Creates the objects that several features share. */
@@ -151,8 +155,15 @@ function createServices(context: vscode.ExtensionContext, files: WindowFiles, lo
     flowCode,
     l10n: vsCodeDialogs.l10n,
   });
+  const schemaDocuments = new SchemaDocuments(clusters);
   const disposables = { local, clusters, live, findings, topics, conventions, names, naming, explorer };
-  context.subscriptions.push(lensPacer, liveFlow, sendFollower, ...Object.values(disposables));
+  context.subscriptions.push(
+    lensPacer,
+    liveFlow,
+    sendFollower,
+    schemaDocuments,
+    ...Object.values(disposables),
+  );
   return {
     ...disposables,
     log,
@@ -167,6 +178,7 @@ function createServices(context: vscode.ExtensionContext, files: WindowFiles, lo
     payloads,
     publishHistory,
     sendFollower,
+    schemaDocuments,
   };
 }
 
@@ -174,7 +186,7 @@ function createServices(context: vscode.ExtensionContext, files: WindowFiles, lo
  * Returns the command handlers of all features. The compiler reports any command in the table without one.
  */
 function registerFeatures(context: vscode.ExtensionContext, services: ReturnType<typeof createServices>) {
-  const { log, clusters, remotes, keys, live, explorer, activities, practice } = services;
+  const { log, clusters, local, remotes, keys, live, explorer, activities, practice } = services;
   const { topics, conventions, names, naming, findings, payloads, publishHistory, liveFlow } = services;
   const { workspaceState } = context;
   const recreationNotice = new TopicRecreationNotice(live, clusters);
@@ -193,14 +205,14 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
   const publishing = { payloads, templates, publishHistory, sendFollower: services.sendFollower };
   const sources = { topics, conventions, names };
   const shared = { clusters, live, liveFlow, practice, activities, dashboardState: new DashboardViewState() };
-  const onClusterChanged = () => void topicsChanged();
   return {
-    ...registerClusterCommands(context, clusters, log),
+    ...registerClusterCommands(context, local, remotes, log),
+    ...startCommands(clusters),
     ...registerProject(context, services, explorer, log),
     ...remoteCommands(clusters, remotes, log),
     ...registerActivities(context, activities),
-    ...registerSecurity(context, clusters, keys),
-    ...aclActions(clusters),
+    ...registerSecurity(context, local, keys),
+    ...aclActions(local),
     ...registerSchemaFiles(context, {
       clusters,
       live,
@@ -210,9 +222,9 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
       conventions,
       workspaceState,
     }),
-    ...registerSubjectCommands(context, clusters, explorer.registry),
-    ...topicCommands({ clusters, explorer, live, recreationNotice, index: names.index, naming }),
-    ...topicActions(clusters, publishHistory, payloads, naming, live),
+    ...subjectCommands(services.schemaDocuments, explorer.registry),
+    ...topicCommands({ explorer, live, recreationNotice, index: names.index, naming }),
+    ...topicActions(publishHistory, payloads, naming, live),
     ...groupActions(liveFlow.programs, live, services.treePanes),
     ...exampleCommands(example, clusters),
     ...practiceCommands(practice),
@@ -226,7 +238,7 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
       nameRules: naming,
       openNamingSettings,
       onDidSelectRow: explorer.onDidSelect,
-      onClusterChanged,
+      onClusterChanged: () => void topicsChanged(),
     }),
     ...activateKafkaFiles(context, {
       ...sources,
@@ -235,10 +247,9 @@ function registerFeatures(context: vscode.ExtensionContext, services: ReturnType
       lensPacer: services.lensPacer,
       ...publishing,
       activities,
-      autoCreatesTopics: () => clusters.autoCreatesTopics,
     }),
     ...registerFindings(context, services, sources),
-    ...registerNaming(context, { ...sources, clusters, liveFlow }),
+    ...registerNaming(context, { ...sources, liveFlow }),
     ...registerTopicsInCode(context, services, sources),
     'eddy.manual.open': (location: unknown) => openManual(context.extensionUri, location),
   };

@@ -4,6 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
+import { findSelectionUses } from './selectionRules.ts';
 import {
   findDirectEditors,
   findDirectPrompts,
@@ -41,6 +42,7 @@ describe('project code rules', () => {
     },
     { name: 'every file starts with a header comment', rule: findMissingHeader, paths: /^(src|webview)\// },
     { name: 'only an action sends its writing request', rule: findWritesOutsideActions, paths: /^src\// },
+    { name: 'a command cannot read the selection', rule: findSelectionUses, paths: /^src\/editor\// },
     { name: 'only one file opens prompts', rule: findDirectPrompts, paths: /^src\// },
     { name: 'files do not cover the dashboard', rule: findDirectEditors, paths: /^src\// },
     { name: 'module-level state has a lifetime', rule: findUndeclaredState, paths: /^webview\// },
@@ -104,6 +106,17 @@ describe('violations of the code rules', () => {
   const itReports = (name: string, violations: readonly string[]): void => {
     it(name, () => assert.notEqual(violations.length, 0));
   };
+  itReports(
+    'reports a file that could select a cluster',
+    findSelectionUses('src/editor/code/a.ts', "import type { A } from '../clusters/windowClusters.ts';"),
+  );
+  itReports(
+    'reports a command that reads the selection',
+    findSelectionUses(
+      'src/editor/code/a.ts',
+      "import type { A } from '../commands/register.ts'; b.clusters;",
+    ),
+  );
   itReports(
     'reports an import of the server by the broker',
     findForbiddenImports('src/cluster/broker/a.ts', "import '../server/server.ts';"),

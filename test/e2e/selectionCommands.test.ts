@@ -129,7 +129,7 @@ describe('commands with two clusters', () => {
       await waitForPrompt('Select a topic');
       await switchTo(other);
       await pickLabel(editor.page, 'orders');
-      await findNotification('Nothing was changed. You switched').waitFor();
+      await findNotification(`you switched, edited, or removed its cluster (${initial})`).waitFor();
       await assertBothHaveOrders();
     });
   }

@@ -8,15 +8,14 @@ import type { Activity } from '../../services/clusters/live/activities.ts';
 import type { PracticePool } from '../../views/dashboard/groups/practicePool.ts';
 import { activityLabels } from '../../views/sidebar/activityLabels.ts';
 import { joinLabels } from '../../views/sidebar/labels.ts';
-import type { ClusterAccess } from '../clusters/clusterAccess.ts';
-import { checkSameCluster } from '../commands/checkSameCluster.ts';
+import type { CommandCluster } from '../commands/commandCluster.ts';
 import { runCommand } from '../commands/runCommand.ts';
 
 type PracticeActivity = Extract<Activity, { readonly kind: 'practice' }>;
 
 export async function notifyStoppedActivities(
   stoppedActivities: readonly Activity[],
-  clusters: ClusterAccess,
+  cluster: CommandCluster,
   practicePool: PracticePool,
 ): Promise<void> {
   if (stoppedActivities.length === 0) return;
@@ -34,20 +33,18 @@ export async function notifyStoppedActivities(
     ...(stoppedActivities.some(({ kind }) => kind === 'schedule') ? [openPublish] : []),
   ];
   const text = t('Stopped when the window was closed or reloaded: {0}', texts.join(', '));
-  const { clusterKey } = clusters;
   const selected = await vscode.window.showInformationMessage(text, ...actions);
   if (selected === openPublish) await runCommand('eddy.panel.open', { view: 'publish' });
   if (selected !== startAgain || practiceActivity === undefined) return;
-  if (checkSameCluster(clusterKey, clusters.clusterKey))
-    await restartPracticeConsumers(practiceActivity, clusters, practicePool);
+  await restartPracticeConsumers(practiceActivity, cluster, practicePool);
 }
 
 async function restartPracticeConsumers(
   { group, topic, protocol, consumers, messagesPerSecond }: PracticeActivity,
-  clusters: ClusterAccess,
+  cluster: CommandCluster,
   practicePool: PracticePool,
 ): Promise<void> {
-  const connection = await clusters.ensureConnection();
+  const connection = await cluster.connect();
   if (connection === undefined) return;
   const starter = { profile: connection.service.profile, start: connection.startPracticeConsumer };
   practicePool.setGroupRate(group, messagesPerSecond);

@@ -5,28 +5,29 @@ import { errorMessage } from '../../base/errors.ts';
 import type { NodeRequest } from '../../cluster/server/control.ts';
 import { defaultSlowDelayMs, validateDelayInput } from '../../services/clusters/embedded/delay.ts';
 import { promptForFault } from '../../views/dashboard/cluster/faultWizard.ts';
-import { checkSameConnection } from '../commands/checkSameCluster.ts';
+import type { CommandCluster, CommandConnection } from '../commands/commandCluster.ts';
 import type { Handlers } from '../commands/register.ts';
 import type { Row } from '../commands/targets.ts';
 import { input, pick, toInputError } from '../common/quickInputs.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
-import type { WindowClusters } from './windowClusters.ts';
 
 type BrokerChoice = 'running' | 'down';
 
 /** Returns undefined if the user cancels. */
 type CreateRequest = (nodeId: number) => NodeRequest | Promise<NodeRequest | undefined>;
 
-export function brokerCommands(clusters: WindowClusters) {
-  const withBroker = (offered: BrokerChoice, createRequest: CreateRequest) => async (row: Row) => {
-    const { connection } = clusters.local;
-    const nodeId = row.broker ?? (await pickBroker(clusters, offered));
-    if (nodeId === undefined) return;
-    const request = await createRequest(nodeId);
-    if (request === undefined || !checkSameConnection(connection, clusters.local.connection)) return;
-    await changeNode(clusters, request);
-  };
+export function brokerCommands() {
+  const withBroker =
+    (offered: BrokerChoice, createRequest: CreateRequest) =>
+    async ({ connection }: CommandCluster, row: Row) => {
+      const nodeId = row.broker ?? (await pickBroker(connection, offered));
+      if (nodeId === undefined) return;
+      const request = await createRequest(nodeId);
+      if (request === undefined) return;
+      connection?.signal.throwIfAborted();
+      await changeNode(connection, request);
+    };
   return {
     'eddy.broker.kill': withBroker('running', (nodeId) => ({ type: 'killNode', nodeId })),
     'eddy.broker.stop': withBroker('running', (nodeId) => ({ type: 'stopNode', nodeId })),
@@ -35,13 +36,16 @@ export function brokerCommands(clusters: WindowClusters) {
     'eddy.broker.heal': withBroker('running', (nodeId) => ({ type: 'healNode', nodeId })),
     'eddy.broker.slow': withBroker('running', promptForLatency),
     'eddy.broker.injectFault': withBroker('running', (nodeId) => promptForFault(vsCodeDialogs, nodeId)),
-    'eddy.cluster.failRegistry': () => changeNode(clusters, { type: 'failRegistry' }),
-    'eddy.cluster.healAll': () => changeNode(clusters, { type: 'healAll' }),
+    'eddy.cluster.failRegistry': ({ connection }) => changeNode(connection, { type: 'failRegistry' }),
+    'eddy.cluster.healAll': ({ connection }) => changeNode(connection, { type: 'healAll' }),
   } satisfies Handlers;
 }
 
-async function pickBroker({ control }: WindowClusters, offered: BrokerChoice): Promise<number | undefined> {
-  const items = (control?.nodes ?? [])
+async function pickBroker(
+  connection: CommandConnection | undefined,
+  offered: BrokerChoice,
+): Promise<number | undefined> {
+  const items = (connection?.getControl()?.nodes ?? [])
     .filter(({ state }) => (state === 'running') === (offered === 'running'))
     .map(({ nodeId }) => ({ label: vscode.l10n.t('Broker {0}', nodeId), value: nodeId }));
   if (items.length === 0)
@@ -61,9 +65,12 @@ async function promptForLatency(nodeId: number): Promise<NodeRequest | undefined
   return entered === undefined ? undefined : { type: 'slowNode', nodeId, delayMs: Number(entered) };
 }
 
-async function changeNode(clusters: WindowClusters, request: NodeRequest): Promise<void> {
+async function changeNode(connection: CommandConnection | undefined, request: NodeRequest): Promise<void> {
+  const control = connection?.getControl();
+  if (control === undefined)
+    return void showNotice('info', vscode.l10n.t('This command does not apply to any broker now.'));
   try {
-    await clusters.local.control?.changeNode(request);
+    await control.changeNode(request);
   } catch (error) {
     const reason = errorMessage(error);
     void showNotice(

@@ -1,16 +1,11 @@
-/**
- * The cluster-level commands and the status bar item. This file has the prompts and notifications, and
- * `WindowClusters` does the work.
- */
+/** The cluster-level commands. This file has the prompts, and `LocalCluster` does the work. */
 
 import * as vscode from 'vscode';
-import {
-  remoteStatusBarView,
-  type StatusBarView,
-  statusBarView,
-} from '../../services/clusters/embedded/clusterStatus.ts';
+import type { RemoteClusters } from '../../services/savedClusters/remoteClusters.ts';
 import type { CommandId } from '../../views/commands/table.ts';
 import { abortTransaction } from '../../views/dashboard/cluster/abortTransaction.ts';
+import { embeddedId } from '../commands/clusterConnection.ts';
+import type { CommandCluster } from '../commands/commandCluster.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
@@ -19,68 +14,42 @@ import { pick } from '../common/quickInputs.ts';
 import { copyWithStatus, showNotice } from '../common/showNotice.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import { brokerCommands } from './brokerCommands.ts';
+import type { LocalCluster } from './localCluster.ts';
 import { clusterSection, readConfiguredPlace } from './settings.ts';
 import { deleteStoredData } from './storedData.ts';
-import type { WindowClusters } from './windowClusters.ts';
 
 export function registerClusterCommands(
   { subscriptions }: vscode.ExtensionContext,
-  clusters: WindowClusters,
+  local: LocalCluster,
+  remotes: RemoteClusters,
   log: vscode.LogOutputChannel,
 ) {
-  subscriptions.push(watchRestartSettings(clusters), createStatusBarItem(clusters));
+  subscriptions.push(watchRestartSettings(local));
   return {
-    ...brokerCommands(clusters),
+    ...brokerCommands(),
     'eddy.transaction.abort': ({ service, transactionalId }) =>
       abortTransaction(vsCodeDialogs, service, transactionalId),
-    'eddy.cluster.start': () => withViewProgress(() => clusters.selectAndStartLocal()),
-    'eddy.cluster.stop': () => withViewProgress(() => clusters.local.stop()),
-    'eddy.cluster.restart': () => withViewProgress(() => clusters.local.restart()),
-    'eddy.cluster.discardAndStop': () => discardAndStop(clusters),
-    'eddy.cluster.discardAndRestart': () => discardAndRestart(clusters),
-    'eddy.cluster.detach': () => clusters.local.stop(),
-    'eddy.cluster.attach': () => clusters.local.attachToPortOwner(),
-    'eddy.cluster.useOtherPorts': () =>
-      withViewProgress(() => clusters.selectAndStartLocal({ usesOtherPorts: true })),
-    'eddy.cluster.keepOnDisk': () => keepOnDisk(clusters),
+    'eddy.cluster.stop': () => withViewProgress(() => local.stop()),
+    'eddy.cluster.restart': () => withViewProgress(() => local.restart()),
+    'eddy.cluster.discardAndStop': () => discardAndStop(local),
+    'eddy.cluster.discardAndRestart': () => discardAndRestart(local),
+    'eddy.cluster.detach': () => local.stop(),
+    'eddy.cluster.attach': () => local.attachToPortOwner(),
+    'eddy.cluster.keepOnDisk': () => keepOnDisk(local),
     'eddy.cluster.openPortSetting': () =>
       vscode.commands.executeCommand('workbench.action.openSettings', `${clusterSection}.port`),
-    'eddy.cluster.menu': () => showMenu(clusters),
-    'eddy.cluster.copyBootstrapServers': ({ id }) => copyBootstrapServers(clusters, id),
+    'eddy.cluster.menu': (cluster) => showMenu(cluster, local),
+    'eddy.cluster.copyBootstrapServers': (cluster, { id }) =>
+      copyBootstrapServers(cluster, local, remotes, id),
     'eddy.cluster.openSettings': () =>
       vscode.commands.executeCommand('workbench.action.openSettings', clusterSection),
     'eddy.cluster.showLog': () => log.show(),
-    'eddy.cluster.deleteData': () => deleteStoredData(clusters),
+    'eddy.cluster.deleteData': () => deleteStoredData(local),
   } satisfies Handlers;
 }
 
-function createStatusBarItem(clusters: WindowClusters): vscode.Disposable {
-  const item = vscode.window.createStatusBarItem('eddy.cluster', vscode.StatusBarAlignment.Left);
-  item.name = vscode.l10n.t('Eddy: Kafka cluster');
-  item.command = 'eddy.cluster.menu';
-  const show = (view: StatusBarView): void => {
-    item.text = view.text;
-    item.tooltip = view.tooltip;
-    item.accessibilityInformation = { label: view.tooltip };
-    item.backgroundColor =
-      view.severity === 'none'
-        ? undefined
-        : new vscode.ThemeColor(`statusBarItem.${view.severity}Background`);
-  };
-  const showCurrent = (): void =>
-    show(
-      clusters.remote === undefined
-        ? statusBarView(clusters.local.status, vscode.l10n)
-        : remoteStatusBarView(clusters.remote, vscode.l10n),
-    );
-  showCurrent();
-  const listener = clusters.onDidChangeStatus(showCurrent);
-  item.show();
-  return vscode.Disposable.from(item, listener);
-}
-
 /** Enables persistence in this workspace. If the cluster runs, `watchRestartSettings` offers the restart. */
-async function keepOnDisk({ local }: WindowClusters): Promise<void> {
+async function keepOnDisk(local: LocalCluster): Promise<void> {
   const setting = `${clusterSection}.persistence`;
   if (vscode.workspace.workspaceFolders === undefined || !vscode.workspace.isTrusted) {
     // Only the user setting applies here. It affects all workspaces, so the user must change it.
@@ -93,21 +62,21 @@ async function keepOnDisk({ local }: WindowClusters): Promise<void> {
   await withViewProgress(() => local.start());
 }
 
-async function discardAndStop(clusters: WindowClusters): Promise<void> {
-  if (await confirmDataLoss(clusters, vscode.l10n.t('Delete and Stop')))
-    await withViewProgress(() => clusters.local.discardAndStop());
+async function discardAndStop(local: LocalCluster): Promise<void> {
+  if (await confirmDataLoss(local, vscode.l10n.t('Delete and Stop')))
+    await withViewProgress(() => local.discardAndStop());
 }
 
-async function discardAndRestart(clusters: WindowClusters): Promise<void> {
-  if (await confirmDataLoss(clusters, vscode.l10n.t('Delete and Restart')))
-    await withViewProgress(() => clusters.local.discardAndRestart());
+async function discardAndRestart(local: LocalCluster): Promise<void> {
+  if (await confirmDataLoss(local, vscode.l10n.t('Delete and Restart')))
+    await withViewProgress(() => local.discardAndRestart());
 }
 
 /**
  * Prompts for confirmation before an action deletes the topics of an in-memory cluster. A persistent or empty
  * cluster needs no confirmation.
  */
-async function confirmDataLoss({ local }: WindowClusters, action: string): Promise<boolean> {
+async function confirmDataLoss(local: LocalCluster, action: string): Promise<boolean> {
   // The start may be restoring saved data.
   if (local.status.kind !== 'running') await local.pendingStart;
   if (local.status.kind !== 'running' || local.isPersistent) return true;
@@ -119,12 +88,12 @@ async function confirmDataLoss({ local }: WindowClusters, action: string): Promi
   return await confirmDeletion(vscode.l10n.t('Delete the data of the Kafka cluster?'), detail, action);
 }
 
-async function showMenu(clusters: WindowClusters): Promise<void> {
-  if (clusters.remote !== undefined) {
+async function showMenu(cluster: CommandCluster, local: LocalCluster): Promise<void> {
+  if (cluster.id !== embeddedId) {
     await runCommand('eddy.cluster.use');
     return;
   }
-  const { kind } = clusters.local.status;
+  const { kind } = local.status;
   if (kind === 'stopped' || kind === 'starting' || kind === 'gone') {
     await runCommand('eddy.cluster.start');
     return;
@@ -154,13 +123,19 @@ async function showMenu(clusters: WindowClusters): Promise<void> {
       ? [...stopItems.slice(0, 1), ...commonItems]
       : [...connectedItems, ...stopItems, ...commonItems];
   const command = await pick(items, { title: vscode.l10n.t('Eddy: Kafka cluster'), isMenu: true });
-  if (command !== undefined) await runCommand(command);
+  if (command !== undefined) await cluster.runCommand(command);
 }
 
-/** Without an ID, copies the addresses of the selected cluster. */
-async function copyBootstrapServers(clusters: WindowClusters, id: string | undefined): Promise<void> {
-  if (id === undefined && (await clusters.ensureConnection()) === undefined) return;
-  const servers = clusters.getBootstrapServers(id ?? clusters.selected);
+/** Without an ID, copies the addresses of the command's cluster. */
+async function copyBootstrapServers(
+  cluster: CommandCluster,
+  local: LocalCluster,
+  remotes: RemoteClusters,
+  rowId: string | undefined,
+): Promise<void> {
+  if (rowId === undefined && (await cluster.connect()) === undefined) return;
+  const id = rowId ?? cluster.id;
+  const servers = (id === embeddedId ? local.connection?.service.profile : remotes.get(id))?.bootstrapServers;
   if (servers === undefined) return void showNotice('info', vscode.l10n.t('This row no longer exists.'));
   await copyWithStatus(servers.join(','));
 }
@@ -169,7 +144,7 @@ async function copyBootstrapServers(clusters: WindowClusters, id: string | undef
  * Offers to restart the cluster with its data when one of two settings changes. The restart is not automatic,
  * because clients may be connected. VS Code replaces an earlier notification that has the same text.
  */
-function watchRestartSettings({ local }: WindowClusters): vscode.Disposable {
+function watchRestartSettings(local: LocalCluster): vscode.Disposable {
   const offerRestart = async (message: string): Promise<void> => {
     const restart = vscode.l10n.t('Restart');
     if ((await vscode.window.showInformationMessage(message, restart)) === restart)

@@ -35,9 +35,9 @@ import { readStoredAppliedFile } from '../../services/clusters/embedded/storedDa
 import { writeAppliedFile } from '../../services/project/appliedFile.ts';
 import type { ClusterFile } from '../../services/project/clusterFile.ts';
 import type { LoadedClusterFile } from '../../services/project/loadClusterFile.ts';
+import type { ClusterConnection } from '../commands/clusterConnection.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { showNotice } from '../common/showNotice.ts';
-import type { ClusterConnection } from './clusterAccess.ts';
 import { notifyRegistryMoved, notifySeedInterrupted, notifyStartFailed } from './clusterNotifications.ts';
 import { confirmFileChanges } from './lifecyclePrompts.ts';
 import { resolveDeniedRegistryPort } from './portConflict.ts';

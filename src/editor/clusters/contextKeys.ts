@@ -3,10 +3,10 @@
 import * as vscode from 'vscode';
 import type { Activities } from '../../services/clusters/live/activities.ts';
 import type { RemoteClusters } from '../../services/savedClusters/remoteClusters.ts';
-import type { WindowClusters } from './windowClusters.ts';
+import type { ClusterAccess } from './clusterAccess.ts';
 
 export function trackContextKeys(
-  clusters: WindowClusters,
+  clusters: ClusterAccess,
   remotes: RemoteClusters,
   activities: Activities,
 ): vscode.Disposable {

@@ -3,9 +3,8 @@ import * as vscode from 'vscode';
 import type { ClusterProfile, ClusterSecurity } from '../../client/model.ts';
 import type { ClusterStatus } from '../../services/clusters/embedded/clusterStatus.ts';
 import { openConnection } from '../../services/clusters/openConnection.ts';
-import { closedReason } from '../commands/checkSameCluster.ts';
 import { readOnlyReason } from '../commands/checkWritable.ts';
-import type { ClusterConnection } from './clusterAccess.ts';
+import { type ClusterConnection, closedReason } from '../commands/clusterConnection.ts';
 
 export function createConnection(profile: ClusterProfile, hasMajority?: () => boolean): ClusterConnection {
   const reasons = {

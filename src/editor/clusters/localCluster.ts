@@ -35,7 +35,7 @@ import { readAutoCreateTopics } from '../../services/clusters/embedded/serverOpt
 import type { LoadedClusterFile } from '../../services/project/loadClusterFile.ts';
 import { withStartupMarker } from '../../services/project/startupMarker.ts';
 import { createClusterWorker } from '../../services/threads/controlChannel.ts';
-import type { ClusterConnection } from './clusterAccess.ts';
+import type { ClusterConnection } from '../commands/clusterConnection.ts';
 import { notifyLifecycle, notifyRestored } from './clusterNotifications.ts';
 import { ClusterProject, type ClusterProjectDependencies } from './clusterProject.ts';
 import { createConnection, getConnectionKey, localProfile } from './createConnection.ts';

@@ -7,10 +7,10 @@ import * as vscode from 'vscode';
 import { hasStoredData, isStoredDataInUse } from '../../services/clusters/embedded/storedData.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { showNotice } from '../common/showNotice.ts';
-import type { WindowClusters } from './windowClusters.ts';
+import type { LocalCluster } from './localCluster.ts';
 
-export async function deleteStoredData(clusters: WindowClusters): Promise<void> {
-  const { storagePaths, status } = clusters.local;
+export async function deleteStoredData(local: LocalCluster): Promise<void> {
+  const { storagePaths, status } = local;
   if (status.kind === 'running' || status.kind === 'starting') {
     const runningMessage = vscode.l10n.t('Stop the cluster before you delete its stored data.');
     void showNotice('warning', runningMessage);
@@ -30,5 +30,5 @@ export async function deleteStoredData(clusters: WindowClusters): Promise<void> 
     paragraphs.push(vscode.l10n.t('A cluster is using the stored data, possibly in another window.'));
   const question = vscode.l10n.t('Delete all stored cluster data?');
   if (await confirmDeletion(question, paragraphs.join('\n\n'), vscode.l10n.t('Delete')))
-    await clusters.local.deleteSavedData();
+    await local.deleteSavedData();
 }

@@ -12,16 +12,22 @@ import type { EmbeddedClusterControl } from '../../services/clusters/embedded/em
 import type { RemoteClusters } from '../../services/savedClusters/remoteClusters.ts';
 import type { SavedCluster } from '../../services/savedClusters/savedCluster.ts';
 import { formatSavedElsewhere } from '../../services/savedClusters/savedLocation.ts';
-import { checkSameCluster, getClusterKey } from '../commands/checkSameCluster.ts';
-import { showNotice } from '../common/showNotice.ts';
 import {
   type BorrowedService,
-  type ClusterAccess,
   type ClusterConnection,
+  closedReason,
   embeddedId,
-} from './clusterAccess.ts';
+} from '../commands/clusterConnection.ts';
+import {
+  type CommandCluster,
+  type CommandConnection,
+  ConnectionEndedError,
+} from '../commands/commandCluster.ts';
+import { showNotice } from '../common/showNotice.ts';
+import type { ClusterAccess } from './clusterAccess.ts';
 import { createConnection } from './createConnection.ts';
 import type { LocalCluster } from './localCluster.ts';
+import { offerStart } from './offerStart.ts';
 import { readClusterSettings } from './settings.ts';
 
 const selectedKey = 'eddy.cluster.selected';
@@ -33,7 +39,6 @@ interface RemoteConnection {
 }
 
 export class WindowClusters implements ClusterAccess, vscode.Disposable {
-  /** The embedded or attached cluster. It keeps running while a saved cluster is selected. */
   readonly local: LocalCluster;
   readonly #remotes: RemoteClusters;
   readonly #workspaceState: vscode.Memento;
@@ -42,12 +47,13 @@ export class WindowClusters implements ClusterAccess, vscode.Disposable {
   readonly #selection = new AsyncSelection<RemoteConnection>();
   /** The latest attempt to select a cluster. */
   #attempt: { readonly id: string; readonly done: Promise<unknown> } | undefined;
+  /** Set once a command has received the current connection. */
+  #commandUse: { readonly connection: ClusterConnection; readonly ended: AbortController } | undefined;
   readonly #connectionChanged = new vscode.EventEmitter<ClusterConnection | undefined>();
   readonly #statusChanged = new vscode.EventEmitter<void>();
   readonly #disposables = new DisposableStore();
 
   readonly onDidChange = this.#connectionChanged.event;
-  /** Fires when the status of the local cluster or the selection changes. */
   readonly onDidChangeStatus = this.#statusChanged.event;
 
   constructor(
@@ -64,7 +70,7 @@ export class WindowClusters implements ClusterAccess, vscode.Disposable {
       this.#connectionChanged,
       this.#statusChanged,
       local.onDidChangeConnection(() => {
-        if (this.remote === undefined) this.#connectionChanged.fire(local.connection);
+        if (this.remote === undefined) this.#fireConnectionChange('closed');
       }),
       local.onDidChangeStatus(() => this.#statusChanged.fire()),
     );
@@ -85,7 +91,6 @@ export class WindowClusters implements ClusterAccess, vscode.Disposable {
     return this.remote?.id ?? embeddedId;
   }
 
-  /** The selected cluster, if it is a saved cluster. */
   get remote(): SavedCluster | undefined {
     return this.#selection.current?.saved;
   }
@@ -98,7 +103,6 @@ export class WindowClusters implements ClusterAccess, vscode.Disposable {
     return this.remote === undefined ? this.local.control : undefined;
   }
 
-  /** Kafka's `auto.create.topics.enable` of the selected cluster. Known only for the embedded one. */
   get autoCreatesTopics(): boolean | undefined {
     return this.remote === undefined ? this.local.autoCreatesTopics : undefined;
   }
@@ -119,15 +123,30 @@ export class WindowClusters implements ClusterAccess, vscode.Disposable {
     return { selected: connectingId ?? this.selected, all: [embedded, ...savedClusters] };
   }
 
-  get clusterKey(): string {
-    const saved = this.remote ?? this.#remotes.get(this.choices.selected);
-    return getClusterKey(saved && { ...saved, isRemote: true });
-  }
-
-  /** Does not connect. Returns undefined for an unknown ID, and for a local cluster that is not running. */
-  getBootstrapServers(id: string): readonly string[] | undefined {
-    const cluster = id === embeddedId ? this.local.connection?.service.profile : this.#remotes.get(id);
-    return cluster?.bootstrapServers;
+  /** Returns the selected cluster for a command that begins now. */
+  pin(): CommandCluster {
+    const key = this.#clusterKey;
+    const { selected: id, all } = this.choices;
+    const name = all.find((choice) => choice.id === id)?.name ?? id;
+    const checkSelected = (): boolean => {
+      if (key !== this.#clusterKey) void showNotice('warning', describeSwitch(name));
+      return key === this.#clusterKey;
+    };
+    return {
+      id,
+      all,
+      connection: this.#getCommandConnection(),
+      connect: async () => {
+        if (this.isConnecting) await this.#attempt?.done;
+        if (this.current === undefined) await this.local.pendingStart;
+        if (!checkSelected()) return undefined;
+        if (this.current !== undefined) return this.#getCommandConnection();
+        return (await offerStart(this.local)) && checkSelected() ? this.#getCommandConnection() : undefined;
+      },
+      borrow: (otherId) => this.borrow(otherId),
+      runCommand: async (command, ...args) =>
+        checkSelected() ? await vscode.commands.executeCommand(command, ...args) : undefined,
+    };
   }
 
   async borrow(id: string): Promise<BorrowedService | undefined> {
@@ -141,6 +160,7 @@ export class WindowClusters implements ClusterAccess, vscode.Disposable {
     return connection && { ...connection, close: () => Promise.resolve() };
   }
 
+  /** Selects a cluster by ID: `embedded`, or the ID of a saved cluster. */
   async select(id: string): Promise<void> {
     if (id === this.selected && !this.#selection.isOpening) return;
     const done = this.#connectTo(id);
@@ -161,19 +181,6 @@ export class WindowClusters implements ClusterAccess, vscode.Disposable {
     if (id === this.selected) await this.#connectTo(id);
   }
 
-  async ensureConnection(): Promise<ClusterConnection | undefined> {
-    if (this.isConnecting) await this.#attempt?.done;
-    if (this.current === undefined) await this.local.pendingStart;
-    if (this.current !== undefined) return this.current;
-    const start = vscode.l10n.t('Start Cluster');
-    const message = vscode.l10n.t('No Kafka cluster is running.');
-    // A notification could hide, and the command would continue much later, possibly on another cluster.
-    if ((await vscode.window.showInformationMessage(message, { modal: true }, start)) !== start)
-      return undefined;
-    await this.local.start();
-    return checkSameCluster(getClusterKey(), this.clusterKey) ? this.current : undefined;
-  }
-
   /** Closes all connections on deactivation. Resolves when the embedded cluster's worker has ended. */
   async close(): Promise<void> {
     await this.local.close();
@@ -182,6 +189,32 @@ export class WindowClusters implements ClusterAccess, vscode.Disposable {
 
   dispose(): void {
     this.#disposables.dispose();
+  }
+
+  /** A restart does not change the key. An edit can point a saved cluster's ID at another cluster. */
+  get #clusterKey(): string {
+    const saved = this.remote ?? this.#remotes.get(this.choices.selected);
+    return saved === undefined ? embeddedId : JSON.stringify([saved.id, saved.name, saved.bootstrapServers]);
+  }
+
+  #getCommandConnection(): CommandConnection | undefined {
+    const { current: connection, topicDefaults, autoCreatesTopics } = this;
+    if (connection === undefined) return undefined;
+    this.#commandUse ??= { connection, ended: new AbortController() };
+    const { signal } = this.#commandUse.ended;
+    const getControl = () => (signal.aborted ? undefined : this.control);
+    return { ...connection, signal, topicDefaults, autoCreatesTopics, getControl };
+  }
+
+  #fireConnectionChange(cause: 'closed' | 'switched'): void {
+    const use = this.#commandUse;
+    this.#commandUse = undefined;
+    if (use !== undefined) {
+      const { profile } = use.connection.service;
+      const reason = cause === 'closed' ? closedReason(profile) : describeSwitch(profile.name);
+      use.ended.abort(new ConnectionEndedError(reason));
+    }
+    this.#connectionChanged.fire(this.current);
   }
 
   /** @returns false if the connection failed, or if another cluster was selected in the meantime */
@@ -197,7 +230,7 @@ export class WindowClusters implements ClusterAccess, vscode.Disposable {
     if (!wasRemote && saved === undefined) return true;
     this.#log.info(`${saved?.name ?? 'the embedded cluster'} is selected`);
     void vscode.commands.executeCommand('setContext', 'eddy.cluster.remote', saved !== undefined);
-    this.#connectionChanged.fire(this.current);
+    this.#fireConnectionChange('switched');
     this.#statusChanged.fire();
     return true;
   }
@@ -215,4 +248,11 @@ export class WindowClusters implements ClusterAccess, vscode.Disposable {
     const locationHint = formatSavedElsewhere(saved, this.#remotes.currentLocation, vscode.l10n);
     void showNotice('error', [message, locationHint ?? []].flat().join(' '));
   }
+}
+
+function describeSwitch(name: string): string {
+  return vscode.l10n.t(
+    'The command stopped, because you switched, edited, or removed its cluster ({0}). Check which cluster is selected, and try again.',
+    name,
+  );
 }

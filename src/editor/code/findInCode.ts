@@ -2,6 +2,7 @@
 import * as vscode from 'vscode';
 import type { Subject } from '../../cluster/diagnosis/rule.ts';
 import type { LiveFlow } from '../../views/dashboard/flow/liveFlow.ts';
+import type { Handlers } from '../commands/register.ts';
 import { showTextDocument } from '../common/openEditor.ts';
 import { pick } from '../common/quickInputs.ts';
 import { scanWithProgress } from '../naming/scanWithProgress.ts';
@@ -75,4 +76,13 @@ async function openLocation({ uri, range }: vscode.Location, preserveFocus: bool
     preview: true,
     preserveFocus,
   });
+}
+
+export function findInCodeCommands(sources: NameSources, liveFlow: LiveFlow) {
+  return {
+    async 'eddy.topic.findInCode'({ topic, group }) {
+      if (group !== undefined) await goToCode({ role: 'consumer', groupId: group, topic }, sources, liveFlow);
+      else if (topic !== undefined) await findInCode(sources, topic);
+    },
+  } satisfies Handlers;
 }

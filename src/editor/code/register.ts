@@ -7,12 +7,11 @@ import * as vscode from 'vscode';
 import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
 import type { LiveFlow } from '../../views/dashboard/flow/liveFlow.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
-import type { Handlers } from '../commands/register.ts';
 import type { LensPacer } from '../common/lensPacer.ts';
 import type { TreePanes } from '../explorer/treePane.ts';
 import type { NameSources } from '../naming/topicOccurrences.ts';
 import type { WorkspacePayloads } from '../naming/workspacePayloads.ts';
-import { findInCode, goToCode } from './findInCode.ts';
+import { findInCodeCommands } from './findInCode.ts';
 import { ListenerLenses } from './listenerLenses.ts';
 import { ListenerStates } from './listenerStates.ts';
 import { TopicHover } from './topicHover.ts';
@@ -50,11 +49,5 @@ export function registerTopicsInCode(
     listenerLenses,
     vscode.languages.registerHoverProvider({ pattern: '**' }, new TopicHover(sources, watch, listeners)),
   );
-  return {
-    ...view.commands,
-    async 'eddy.topic.findInCode'({ topic, group }) {
-      if (group !== undefined) await goToCode({ role: 'consumer', groupId: group, topic }, sources, liveFlow);
-      else if (topic !== undefined) await findInCode(sources, topic);
-    },
-  } satisfies Handlers;
+  return { ...view.commands, ...findInCodeCommands(sources, liveFlow) };
 }

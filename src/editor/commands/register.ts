@@ -1,7 +1,7 @@
 /**
- * Registers every command in `commandTable`. A shared wrapper rejects writes to a read-only cluster, resolves
- * the command's target, shows errors and refreshes the tree. It does not run the handler if the cluster
- * changed during the prompt for the target.
+ * Registers every command in `commandTable`. A shared wrapper binds the command to the selected cluster,
+ * rejects writes to a read-only one, resolves the command's target, shows errors and refreshes the tree. It
+ * does not run the handler if the connection ended during the prompt for the target.
  */
 
 import * as vscode from 'vscode';
@@ -14,8 +14,9 @@ import type { CommandEntry, ConnectedTarget, TargetType } from '../../views/comm
 import { type CommandId, commandTable } from '../../views/commands/table.ts';
 import { isCanceled } from '../common/isCanceled.ts';
 import { showNotice } from '../common/showNotice.ts';
-import { checkSameCluster, checkSameConnection } from './checkSameCluster.ts';
 import { checkWritable } from './checkWritable.ts';
+import { embeddedId } from './clusterConnection.ts';
+import { type CommandCluster, ConnectionEndedError } from './commandCluster.ts';
 import { type DisplayedRow, hasLostRow, restoreLostRows } from './restoreLostRows.ts';
 import {
   argumentResolvers,
@@ -27,21 +28,27 @@ import {
 } from './targets.ts';
 
 /**
- * The handlers of one feature. A handler receives its target, if it has one, and then the caller's arguments.
+ * The handlers of one feature. A handler receives its cluster and its target, if its entry declares them, and
+ * then the caller's arguments.
  */
 export type Handlers = {
-  readonly [Id in CommandId]?: (typeof commandTable)[Id] extends { target: infer Type extends TargetType }
-    ? (target: TargetOf<Type>, ...args: readonly unknown[]) => unknown
-    : (...args: readonly unknown[]) => unknown;
+  readonly [Id in CommandId]?: (
+    ...args: [...ClusterParameter<Id>, ...TargetParameter<Id>, ...unknown[]]
+  ) => unknown;
 };
 
+type ClusterParameter<Id extends CommandId> = (typeof commandTable)[Id] extends { takesCluster: true }
+  ? [CommandCluster]
+  : [];
+
+type TargetParameter<Id extends CommandId> = (typeof commandTable)[Id] extends {
+  target: infer Type extends TargetType;
+}
+  ? [TargetOf<Type>]
+  : [];
+
 export interface CommandHost {
-  readonly clusters: {
-    readonly current: Connection | undefined;
-    readonly clusterKey: string;
-    readonly remote: SavedCluster | undefined;
-    ensureConnection(): Promise<Connection | undefined>;
-  };
+  readonly clusters: { pin(): CommandCluster };
   readonly live?: Connection['live'];
   readonly remotes: { readonly list: readonly SavedCluster[] };
   readonly explorer: { refresh(): Promise<unknown>; readonly registry: { refresh(): Promise<unknown> } };
@@ -52,48 +59,47 @@ export interface CommandHost {
 type Handler = (...args: readonly unknown[]) => unknown;
 
 export function registerCommands(host: CommandHost, handlers: Required<Handlers>): vscode.Disposable[] {
-  return Object.entries<CommandEntry>(commandTable).map(([id, entry]) => {
-    const handler = handlers[id as CommandId] as Handler;
-    return vscode.commands.registerCommand(id, (...args) =>
-      invoke(host, entry, handler, args).catch((error) => void showFailure(host, error)),
-    );
+  return (Object.keys(commandTable) as CommandId[]).map((id) => {
+    const handler = handlers[id] as Handler;
+    return vscode.commands.registerCommand(id, (...args) => {
+      const cluster = host.clusters.pin();
+      return invoke(host, cluster, id, handler, args).catch(
+        (error) => void showFailure(host, cluster, error),
+      );
+    });
   });
 }
 
 async function invoke(
   host: CommandHost,
-  entry: CommandEntry,
+  cluster: CommandCluster,
+  id: CommandId,
   handler: Handler,
   args: readonly unknown[],
 ): Promise<unknown> {
+  const entry: CommandEntry = commandTable[id];
   if (hasLostRow(entry, args)) {
-    const { clusterKey } = host.clusters;
     const restored = await restoreLostRows(entry, args, host.treePanes.listRows());
-    if (restored === undefined || !checkSameCluster(clusterKey, host.clusters.clusterKey)) return undefined;
-    return await invoke(host, entry, handler, restored);
+    return restored && (await cluster.runCommand(id, ...restored));
   }
   const { target: type, writes, refreshes = writes } = entry;
-  const connection = needsConnection(type) ? await host.clusters.ensureConnection() : host.clusters.current;
+  const connection = needsConnection(type) ? await cluster.connect() : cluster.connection;
   if (writes && connection !== undefined && !checkWritable(connection.service)) return undefined;
-  let target: unknown;
+  const parameters: unknown[] = entry.takesCluster ? [cluster] : [];
   if (type !== undefined) {
     const l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language);
-    target = await (needsConnection(type)
-      ? connection &&
-        connectedResolvers[type](
-          readRow(args[0]),
-          { service: connection.service, registry: connection.registry, live: host.live },
-          l10n,
-        )
+    const target = await (needsConnection(type)
+      ? connection && connectedResolvers[type](readRow(args[0]), { ...connection, live: host.live }, l10n)
       : argumentResolvers[type](args, host.remotes.list));
     if (target === undefined) return undefined;
-    if (needsConnection(type) && !checkSameConnection(connection, host.clusters.current)) return undefined;
+    if (needsConnection(type)) connection?.signal.throwIfAborted();
+    parameters.push(target);
   }
   try {
-    return await (type === undefined ? handler(...args) : handler(target, ...args));
+    return await handler(...parameters, ...args);
   } catch (error) {
     // Show the error before the refresh, which can take a long time if the cluster is down.
-    return void showFailure(host, error);
+    return void showFailure(host, cluster, error);
   } finally {
     const isInRegistry = type === 'registry' || type === 'subject' || type === 'schema';
     if (refreshes) await (isInRegistry ? host.explorer.registry : host.explorer).refresh();
@@ -104,24 +110,17 @@ function needsConnection(type: TargetType | undefined): type is ConnectedTarget 
   return type !== undefined && type in connectedResolvers;
 }
 
-async function showFailure({ clusters: { remote }, log }: CommandHost, error: unknown): Promise<void> {
+async function showFailure({ log }: CommandHost, { id }: CommandCluster, error: unknown): Promise<void> {
   if (isCanceled(error)) return;
+  if (error instanceof ConnectionEndedError) return void showNotice('warning', error.message);
+  const isRemote = id !== embeddedId;
   const { name, message } = toKafkaError(error);
   const cannotConnect =
     error instanceof RegistryError && ['unreachable', 'unauthorized'].includes(error.failure);
-  if (error instanceof NoRegistryError || (cannotConnect && remote !== undefined)) {
-    const [action, command, argument] =
-      remote === undefined
-        ? [
-            vscode.l10n.t('Open Settings'),
-            'workbench.action.openSettings',
-            'eddy.cluster.schemaRegistry.port',
-          ]
-        : [
-            vscode.l10n.t('Edit Schema Registry…'),
-            'eddy.cluster.editRegistry' satisfies CommandId,
-            remote.id,
-          ];
+  if (error instanceof NoRegistryError || (cannotConnect && isRemote)) {
+    const [action, command, argument] = isRemote
+      ? [vscode.l10n.t('Edit Schema Registry…'), 'eddy.cluster.editRegistry' satisfies CommandId, id]
+      : [vscode.l10n.t('Open Settings'), 'workbench.action.openSettings', 'eddy.cluster.schemaRegistry.port'];
     if ((await vscode.window.showWarningMessage(message, action)) === action)
       await vscode.commands.executeCommand(command, argument);
     return;

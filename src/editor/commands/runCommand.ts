@@ -1,7 +1,12 @@
 /** Runs one of the extension's own commands. The compiler checks the ID. */
 import * as vscode from 'vscode';
-import type { CommandId } from '../../views/commands/table.ts';
+import type { CommandId, commandTable } from '../../views/commands/table.ts';
 
-export async function runCommand(id: CommandId, ...args: readonly unknown[]): Promise<void> {
+/** A command that writes must run through `CommandCluster`, so that it cannot reach another cluster. */
+export type NonWritingCommandId = {
+  [Id in CommandId]: (typeof commandTable)[Id] extends { writes: true } ? never : Id;
+}[CommandId];
+
+export async function runCommand(id: NonWritingCommandId, ...args: readonly unknown[]): Promise<void> {
   await vscode.commands.executeCommand(id, ...args);
 }

@@ -20,6 +20,7 @@ import { toBlockReference } from '../common/blocks.ts';
 import { blockAtCursor } from '../common/openBlock.ts';
 import { loadForPrompt, pick } from '../common/quickInputs.ts';
 import { showNotice } from '../common/showNotice.ts';
+import type { CommandConnection } from './commandCluster.ts';
 
 export type TargetOf<Type extends TargetType> = NonNullable<Awaited<ReturnType<Resolvers[Type]>>>;
 type Resolvers = typeof connectedResolvers & typeof argumentResolvers;
@@ -27,27 +28,32 @@ type Resolvers = typeof connectedResolvers & typeof argumentResolvers;
 /** The fields of a tree row, or of an object that a caller passes instead. `id` is a schema ID. */
 export type Row = Target & { readonly id?: number; readonly transactionalId?: string };
 
-export interface Connection {
-  readonly service: ClusterService;
-  readonly registry?: RegistryAdmin | undefined;
+export interface Connection extends CommandConnection {
   readonly live?: FoldedGroupSource | undefined;
 }
 
 export class NoRegistryError extends Error {}
 
 /**
- * Resolves targets in the selected cluster. If no cluster is running, the user is first prompted to start
+ * Resolves targets in the command's cluster. If no cluster is running, the user is first prompted to start
  * one.
  */
 export const connectedResolvers = {
-  cluster: (row, { service, registry }, l10n) => ({ ...row, service, registry, l10n }),
-  async topic(row, { service }, l10n) {
+  cluster: (row, { service, registry, signal, topicDefaults }, l10n) => ({
+    ...row,
+    service,
+    registry,
+    signal,
+    topicDefaults,
+    l10n,
+  }),
+  async topic(row, { service, registry, signal }, l10n) {
     const topic = row.topic ?? (await pickTopic(service));
-    return topic === undefined ? undefined : { ...row, service, l10n, topic };
+    return topic === undefined ? undefined : { ...row, service, registry, signal, l10n, topic };
   },
-  async group(row, { service, live }, l10n) {
+  async group(row, { service, signal, live }, l10n) {
     const group = row.group ?? (await pickGroup(service, live));
-    return group === undefined ? undefined : { ...row, service, l10n, group };
+    return group === undefined ? undefined : { ...row, service, signal, l10n, group };
   },
   registry: registryTarget,
   subject: subjectTarget,

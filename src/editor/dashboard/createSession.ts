@@ -16,7 +16,7 @@ import type { PracticePool } from '../../views/dashboard/groups/practicePool.ts'
 import type { SendFollower } from '../../views/dashboard/progress/sendFollower.ts';
 import type { PublishHistory } from '../../views/dashboard/publish/publishHistory.ts';
 import type { Target } from '../../views/sidebar/tree.ts';
-import type { ClusterAccess } from '../clusters/clusterAccess.ts';
+import type { WindowClusters } from '../clusters/windowClusters.ts';
 import { readText } from '../code/findingLocations.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
 import type { WorkspacePayloads } from '../naming/workspacePayloads.ts';
@@ -27,7 +27,7 @@ export interface DashboardDependencies {
   readonly live: LiveCluster;
   readonly liveFlow: LiveFlow;
   readonly findings: LiveFindings;
-  readonly clusters: ClusterAccess;
+  readonly clusters: WindowClusters;
   readonly names: WorkspaceNames;
   readonly payloads: WorkspacePayloads;
   readonly templates: TemplateFunctionLoader;

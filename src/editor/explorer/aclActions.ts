@@ -7,17 +7,17 @@ import {
   executeAclDeletion,
   planAclDeletion,
 } from '../../services/admin/aclDeletion.ts';
-import type { WindowClusters } from '../clusters/windowClusters.ts';
+import type { LocalCluster } from '../clusters/localCluster.ts';
 import type { Handlers } from '../commands/register.ts';
 import { showNotice, showStatus } from '../common/showNotice.ts';
 import { promptForAcl } from './aclWizard.ts';
 
-export function aclActions(clusters: WindowClusters) {
+export function aclActions(local: LocalCluster) {
   return {
     async 'eddy.acl.create'({ service: { admin, profile } }) {
-      const isEmbedded = clusters.remote === undefined;
+      const isEmbedded = !profile.isRemote;
       if ((await admin.describeAcls()) === undefined) return void notifyAclsDisabled(isEmbedded);
-      const [user = ''] = isEmbedded ? clusters.local.security.settings.users : [];
+      const [user = ''] = isEmbedded ? local.security.settings.users : [];
       const acl = await promptForAcl(user, profile);
       if (acl === undefined) return;
       await admin.createAcls(acl, acl.operations);

@@ -16,39 +16,38 @@ import {
   upperBound,
 } from '../../views/sidebar/messageCounts.ts';
 import type { NameRules } from '../../views/sidebar/nameChoices.ts';
-import { type BorrowedService, type ClusterAccess, embeddedId } from '../clusters/clusterAccess.ts';
+import { type BorrowedService, embeddedId } from '../commands/clusterConnection.ts';
+import type { CommandCluster } from '../commands/commandCluster.ts';
 import { withProgress } from '../common/progress.ts';
 import { loadForPrompt } from '../common/quickInputs.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { promptChoice, promptText, type StepHeader, type StepResult } from '../common/wizard.ts';
 
-interface CloneSource {
-  readonly service: ClusterService;
+interface CloneSource extends Pick<BorrowedService, 'service' | 'registry'> {
   readonly topic: string;
   readonly rules: Pick<NameRules, 'check'>;
   readonly l10n: FormattingLocalizer;
 }
 
 /** @throws if the source cannot be read, or the target rejects the topic. Nothing has changed then. */
-export async function runCloneWizard(clusters: ClusterAccess, source: CloneSource): Promise<void> {
-  const { l10n, topic } = source;
-  const { all, selected } = clusters.choices;
+export async function runCloneWizard(cluster: CommandCluster, source: CloneSource): Promise<void> {
+  const { service, registry, l10n, topic } = source;
+  const { all, id: sourceId } = cluster;
   const title = l10n.t('Clone {0}', topic);
   const items = all
     .filter(({ readOnly }) => !readOnly)
     .map(({ id, name }) => ({
       label: name,
       value: id,
-      ...(id === selected ? { description: l10n.t('same cluster') } : {}),
+      ...(id === sourceId ? { description: l10n.t('same cluster') } : {}),
     }));
-  const registry = clusters.current?.registry;
-  // The connection to the selected cluster is shared, so it stays open.
-  const current: BorrowedService = { service: source.service, registry, close: async () => {} };
-  if (items.length === 1 && items[0]?.value === selected) {
-    await cloneTo(current, { ...source, registry }, { title, step: 1, total: 1 });
+  // The connection to the source cluster is shared, so it stays open.
+  const current: BorrowedService = { service, registry, close: async () => {} };
+  if (items.length === 1 && items[0]?.value === sourceId) {
+    await cloneTo(current, source, { title, step: 1, total: 1 });
     return;
   }
-  let id = await findDefaultTarget(clusters);
+  let id = await findDefaultTarget(cluster);
   for (;;) {
     const choice = await promptChoice(l10n.t('Select the target cluster'), items, id, {
       title,
@@ -57,19 +56,19 @@ export async function runCloneWizard(clusters: ClusterAccess, source: CloneSourc
     });
     if (choice.kind !== 'next') return;
     id = choice.value;
-    const target = id === selected ? current : await clusters.borrow(id);
+    const target = id === sourceId ? current : await cluster.borrow(id);
     if (target === undefined) {
       void showNotice('warning', l10n.t('The embedded cluster is not running. Start it first.'));
       return;
     }
-    if ((await cloneTo(target, { ...source, registry }, { title, step: 2, total: 2 })) !== 'back') return;
+    if ((await cloneTo(target, source, { title, step: 2, total: 2 })) !== 'back') return;
   }
 }
 
 /** Prompts for the name, copies the topic, and closes the target. */
 async function cloneTo(
   target: BorrowedService,
-  source: CloneSource & Pick<BorrowedService, 'registry'>,
+  source: CloneSource,
   position: StepHeader,
 ): Promise<'done' | 'back' | 'cancel'> {
   const { service, registry, topic, l10n } = source;
@@ -93,9 +92,9 @@ async function cloneTo(
 }
 
 /** Prefers the embedded cluster if it runs, because a copy there affects no other user. */
-async function findDefaultTarget(clusters: ClusterAccess): Promise<string> {
-  const embedded = await clusters.borrow(embeddedId);
-  if (embedded === undefined) return clusters.choices.selected;
+async function findDefaultTarget(cluster: CommandCluster): Promise<string> {
+  const embedded = await cluster.borrow(embeddedId);
+  if (embedded === undefined) return cluster.id;
   await embedded.close();
   return embeddedId;
 }

@@ -35,8 +35,8 @@ import {
   topicPageSize,
   withSelectedGroup,
 } from '../../views/sidebar/viewOptions.ts';
+import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { findUnusedClusterFile } from '../clusters/projectFile.ts';
-import type { WindowClusters } from '../clusters/windowClusters.ts';
 import { timeZoneOptions } from '../common/timeZone.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { TopicNaming } from '../naming/topicNaming.ts';
@@ -62,7 +62,7 @@ export class Explorer implements vscode.Disposable {
   readonly registry = new RegistryWatcher(() => this.#render());
   readonly #clients = new ClientWatcher();
   readonly #inputs = new ChangeDetector();
-  readonly #clusters: WindowClusters;
+  readonly #clusters: ClusterAccess;
   readonly #live: LiveCluster;
   readonly #findings: LiveFindings;
   readonly #remotes: RemoteClusters;
@@ -89,7 +89,7 @@ export class Explorer implements vscode.Disposable {
 
   constructor(
     { live, findings, programs, treePanes }: ExplorerDependencies,
-    clusters: WindowClusters,
+    clusters: ClusterAccess,
     remotes: RemoteClusters,
     naming: TopicNaming,
     activities: Activities,

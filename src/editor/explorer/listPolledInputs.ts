@@ -2,12 +2,12 @@
 import type { ClientList } from '../../cluster/diagnosis/clientList.ts';
 import { listViewInputs } from '../../services/clusters/live/listViewInputs.ts';
 import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
-import type { WindowClusters } from '../clusters/windowClusters.ts';
+import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { showsUtc } from '../common/timeZone.ts';
 
 export function listPolledInputs(
   { snapshot, failure }: LiveCluster,
-  { local, remote }: WindowClusters,
+  { local, remote }: ClusterAccess,
   { clients, hasSeenApplication }: ClientList,
 ): readonly unknown[] {
   const publishers = clients.filter(({ family, writes }) => family !== 'eddy' && writes.length > 0);

@@ -3,7 +3,8 @@ import { KafkaError, toKafkaError } from '../../client/errors.ts';
 import type { AclsState } from '../../views/sidebar/aclItems.ts';
 import { type ConfigsResult, configsNodeId } from '../../views/sidebar/configItems.ts';
 import { brokerConfigOwner, type ConfigOwner, topicConfigOwner } from '../../views/sidebar/configOwner.ts';
-import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
+import type { ClusterAccess } from '../clusters/clusterAccess.ts';
+import type { ClusterConnection } from '../commands/clusterConnection.ts';
 import type { RowHandle } from './treePane.ts';
 
 const noAclsLoaded = { connection: undefined, result: undefined };

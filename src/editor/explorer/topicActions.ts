@@ -21,7 +21,6 @@ import { publishFile } from '../../views/dashboard/publish/publishFile.ts';
 import type { PublishHistory } from '../../views/dashboard/publish/publishHistory.ts';
 import { topicConfigOwner } from '../../views/sidebar/configOwner.ts';
 import { electionSummary } from '../../views/sidebar/electionSummary.ts';
-import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import type { Handlers } from '../commands/register.ts';
 import type { TargetOf } from '../commands/targets.ts';
 import { showTextDocument } from '../common/openEditor.ts';
@@ -41,7 +40,6 @@ import { editConfigs } from './editConfigs.ts';
 type TopicTarget = TargetOf<'topic'>;
 
 export function topicActions(
-  clusters: ClusterAccess,
   publishHistory: PublishHistory,
   payloads: WorkspacePayloads,
   naming: Pick<TopicNaming, 'rules'>,
@@ -56,12 +54,11 @@ export function topicActions(
       publishFile({
         ...target,
         ...createWorkspaceScope(),
-        registry: clusters.current?.registry,
         findPayloads: (topic) => payloads.find(topic),
         openLine,
         publishHistory,
       }),
-    'eddy.topic.clone': (target) => runCloneWizard(clusters, { ...target, rules: naming.rules() }),
+    'eddy.topic.clone': (cluster, target) => runCloneWizard(cluster, { ...target, rules: naming.rules() }),
     async 'eddy.topic.copyAsCommand'(target) {
       const { profile } = target.service;
       const definition = await readDefinition(target);

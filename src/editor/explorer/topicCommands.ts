@@ -11,8 +11,7 @@ import { describeClusterResult, prefixClusterName } from '../../client/clusterNa
 import { executeTopicDeletion, planTopicDeletion } from '../../services/admin/topicDeletion.ts';
 import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
 import { promptForTopic } from '../../views/dashboard/topics/promptForTopic.ts';
-import type { ClusterAccess } from '../clusters/clusterAccess.ts';
-import { checkSameConnection } from '../commands/checkSameCluster.ts';
+import type { CommandCluster, CommandConnection } from '../commands/commandCluster.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { pickTopic, type TargetOf } from '../commands/targets.ts';
@@ -26,7 +25,6 @@ import type { Explorer } from './explorer.ts';
 import type { TopicRecreationNotice } from './topicRecreationNotice.ts';
 
 export interface TopicCommandDependencies {
-  readonly clusters: ClusterAccess;
   readonly explorer: Explorer;
   readonly live: Pick<LiveCluster, 'retry'>;
   /** Receives the names of the topics that these commands delete. */
@@ -54,8 +52,11 @@ export function topicCommands(dependencies: TopicCommandDependencies) {
     'eddy.topic.unpin': (topics) => explorer.setPinned(topics, false),
     'eddy.topic.create': (target, name, partitions) =>
       createTopic(dependencies, target, typeof name === 'string' ? name : '', partitions),
-    'eddy.topic.delete': (topics, row) =>
-      row === undefined ? pickAndDeleteTopic(dependencies, l10n) : deleteTopics(dependencies, topics, l10n),
+    async 'eddy.topic.delete'(cluster, topics, row) {
+      if (row === undefined) await pickAndDeleteTopic(dependencies, cluster, l10n);
+      else if (cluster.connection !== undefined)
+        await deleteTopics(dependencies, cluster.connection, topics, l10n);
+    },
     'eddy.topic.reveal': (name) => (typeof name === 'string' ? explorer.showTopic(name) : undefined),
     'eddy.topic.copyName': copyNames,
     'eddy.topic.messages': ({ topic }) => runCommand('eddy.panel.open', { view: 'messages', topic }),
@@ -78,17 +79,18 @@ async function promptForFilter(explorer: Explorer, l10n: FormattingLocalizer): P
 
 /** Returns the name of the new topic, or undefined if the user cancels. */
 async function createTopic(
-  { clusters, explorer, index, naming }: TopicCommandDependencies,
-  { service }: TargetOf<'cluster'>,
+  { explorer, index, naming }: TopicCommandDependencies,
+  { service, signal, topicDefaults }: TargetOf<'cluster'>,
   name: string,
   partitions: unknown,
 ): Promise<string | undefined> {
-  const defaults = { ...clusters.topicDefaults };
+  const defaults = { ...topicDefaults };
   if (typeof partitions === 'number') defaults.partitions = partitions;
   const options = { service, rules: naming.rules(), defaults, code: index.model, name };
   const topic = await promptForTopic(vsCodeDialogs, options);
   if (topic === undefined) return undefined;
   await withViewProgress(() => service.createTopic(topic));
+  if (signal.aborted) return topic.name;
   // The tree must contain the topic before it can be revealed.
   await explorer.refresh();
   await explorer.revealTopic(topic.name);
@@ -97,23 +99,26 @@ async function createTopic(
 
 async function pickAndDeleteTopic(
   dependencies: TopicCommandDependencies,
+  cluster: CommandCluster,
   l10n: FormattingLocalizer,
 ): Promise<void> {
-  const connection = await dependencies.clusters.ensureConnection();
-  const topic = connection && (await pickTopic(connection.service));
-  if (topic === undefined || !checkSameConnection(connection, dependencies.clusters.current)) return;
-  await deleteTopics(dependencies, [topic], l10n);
+  const connection = await cluster.connect();
+  if (connection === undefined) return;
+  const topic = await pickTopic(connection.service);
+  if (topic === undefined) return;
+  connection.signal.throwIfAborted();
+  await deleteTopics(dependencies, connection, [topic], l10n);
 }
 
 async function deleteTopics(
-  { clusters, recreationNotice }: TopicCommandDependencies,
+  { recreationNotice }: TopicCommandDependencies,
+  connection: CommandConnection,
   names: readonly string[],
   l10n: FormattingLocalizer,
 ): Promise<void> {
-  const connection = clusters.current;
   const [first, ...others] = names;
-  if (connection === undefined || first === undefined) return;
-  const isEmbedded = clusters.choices.selected === 'embedded';
+  if (first === undefined) return;
+  const isEmbedded = !connection.service.profile.isRemote;
   const planning = withViewProgress(() => planTopicDeletion(connection.service, names));
   const plan = await (isEmbedded ? planning : loadForPrompt(planning));
   if (plan === undefined) return;

@@ -4,14 +4,14 @@ import { openFindingSource } from '../../services/clusters/live/findingSource.ts
 import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
 import type { FindingSource } from '../../services/clusters/live/liveFindings.ts';
 import type { ProgramNames } from '../../services/flow/programNames.ts';
-import type { WindowClusters } from '../clusters/windowClusters.ts';
+import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
 import { listProjectFolders } from '../project/projectFolders.ts';
 import type { DisabledRules } from './disabledRules.ts';
 
 /** Returns undefined while no cluster is connected. */
 export function createFindingSource(
-  { current, remote }: WindowClusters,
+  { current, remote }: ClusterAccess,
   live: LiveCluster,
   disabledRules: DisabledRules,
   names: WorkspaceNames,

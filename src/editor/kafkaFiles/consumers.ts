@@ -23,8 +23,7 @@ import {
 import { createBlockDecoder } from '../../services/run/consumerChoices.ts';
 import { checkPartitionsExist } from '../../services/run/preconditions.ts';
 import { describeKafkaError } from '../../services/savedClusters/failure.ts';
-import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
-import { checkSameConnection } from '../commands/checkSameCluster.ts';
+import type { CommandCluster, CommandConnection } from '../commands/commandCluster.ts';
 import { type BlockReference, blockId } from '../common/blocks.ts';
 import { type OpenBlock, openBlock } from '../common/openBlock.ts';
 import { readWorkspaceSchemaChoices } from '../common/schemaChoices.ts';
@@ -35,14 +34,13 @@ import type { KnownTopics } from '../naming/knownTopics.ts';
 import { getFileAccess } from '../schemas/encoders.ts';
 import { confirmSideEffect } from './confirmSideEffect.ts';
 import type { ConsumerOutput, ConsumerOutputs } from './consumerOutput.ts';
-import type { KafkaFileDependencies } from './dependencies.ts';
+import type { BlockDependencies } from './dependencies.ts';
 import type { WorkspaceEnvironments } from './environments.ts';
-import type { FailureNotifier } from './failureNotifier.ts';
+import type { BlockCluster, FailureNotifier } from './failureNotifier.ts';
 import type { ConsumerState } from './lenses.ts';
 
-interface RunningConsumer {
+interface RunningConsumer extends BlockCluster {
   readonly reference: BlockReference;
-  readonly connection: ClusterConnection;
   readonly output: ConsumerOutput;
   readonly topic: string;
   readonly state: ConsumerState;
@@ -56,7 +54,6 @@ interface TopicLookup {
 }
 
 export class Consumers implements vscode.Disposable {
-  readonly #clusters: ClusterAccess;
   readonly #topics: KnownTopics;
   readonly #environments: WorkspaceEnvironments;
   readonly #failures: FailureNotifier;
@@ -65,24 +62,21 @@ export class Consumers implements vscode.Disposable {
   readonly #running = new Map<string, RunningConsumer>();
   readonly #outputs: ConsumerOutputs;
   readonly #lastOutputs = new Map<string, ConsumerOutput>();
-  readonly #subscription: vscode.Disposable;
 
   /** Fires when the state of any consumer changes. */
   readonly onDidChange = this.#changed.event;
 
   constructor(
-    { clusters, topics, activities }: KafkaFileDependencies,
+    { topics, activities }: BlockDependencies,
     environments: WorkspaceEnvironments,
     failures: FailureNotifier,
     outputs: ConsumerOutputs,
   ) {
     this.#outputs = outputs;
     this.#environments = environments;
-    this.#clusters = clusters;
     this.#topics = topics;
     this.#failures = failures;
     this.#activities = activities;
-    this.#subscription = clusters.onDidChange((current) => this.#stopOnOtherConnections(current));
   }
 
   state(reference: BlockReference): ConsumerState {
@@ -90,10 +84,10 @@ export class Consumers implements vscode.Disposable {
   }
 
   /** Starts the block's consumer and shows its output. Shows errors to the user instead of rejecting. */
-  async start(reference: BlockReference): Promise<void> {
+  async start(cluster: CommandCluster, reference: BlockReference): Promise<void> {
     const openedBlock = await openBlock(reference, 'consumer');
     if (openedBlock === undefined || (await this.#createPlan(openedBlock)) === undefined) return;
-    const connection = await this.#clusters.ensureConnection();
+    const connection = await cluster.connect();
     const scope =
       connection && (await this.#environments.createScope(openedBlock, connection.service.profile));
     const plan = scope && (await this.#createPlan(openedBlock, scope));
@@ -101,7 +95,7 @@ export class Consumers implements vscode.Disposable {
       return;
     }
     const isCurrent = await this.#topics.refresh(true);
-    if (!checkSameConnection(connection, this.#clusters.current)) return;
+    connection.signal.throwIfAborted();
     const topic = this.#topics.topic(plan.topic.text);
     const partitionError = checkPartitionsExist(plan.partitions, topic, vscode.l10n);
     if (partitionError !== undefined) {
@@ -109,12 +103,13 @@ export class Consumers implements vscode.Disposable {
       return;
     }
     if (!(await confirmJoin(plan, connection))) return;
-    if (!checkSameConnection(connection, this.#clusters.current) || this.#running.has(blockId(reference)))
-      return;
+    connection.signal.throwIfAborted();
+    if (this.#running.has(blockId(reference))) return;
+    connection.signal.addEventListener('abort', this.#endAll);
     await this.#run(
       reference,
       plan,
-      connection,
+      { cluster, connection },
       { exists: topic !== undefined, isCurrent },
       scope?.variables,
     );
@@ -142,7 +137,6 @@ export class Consumers implements vscode.Disposable {
 
   dispose(): void {
     void this.stopAll();
-    this.#subscription.dispose();
     this.#changed.dispose();
   }
 
@@ -159,7 +153,7 @@ export class Consumers implements vscode.Disposable {
   async #run(
     reference: BlockReference,
     plan: ConsumerPlan,
-    connection: ClusterConnection,
+    { cluster, connection }: BlockCluster,
     lookup: TopicLookup,
     variables: RunVariables | undefined,
   ): Promise<void> {
@@ -168,6 +162,7 @@ export class Consumers implements vscode.Disposable {
     const output = this.#getOutput(plan);
     const starting: RunningConsumer = {
       reference,
+      cluster,
       connection,
       output,
       topic,
@@ -219,7 +214,7 @@ export class Consumers implements vscode.Disposable {
       if (!isStillStarting()) return;
       const failure = toKafkaError(error);
       this.#finish(starting, vscode.l10n.t('Could not start: {0}', failure.message));
-      void this.#failures.showError(failure, topic, () => void this.start(reference));
+      void this.#failures.showError(starting, failure, topic, () => restart(starting));
     }
   }
 
@@ -266,7 +261,7 @@ export class Consumers implements vscode.Disposable {
       name,
     );
     output.appendLine(message);
-    void this.#failures.offerToCreateTopic(message, name);
+    void this.#failures.offerToCreateTopic(waiting, message, name);
   }
 
   #onError(reference: BlockReference, error: KafkaError): void {
@@ -281,7 +276,7 @@ export class Consumers implements vscode.Disposable {
     const failure = describeKafkaError(error, running.topic, vscode.l10n);
     this.#finish(running, failure.message);
     void running.consumption?.close().catch(() => undefined);
-    void this.#failures.show(failure, running.topic, () => void this.start(reference));
+    void this.#failures.show(running, failure, running.topic, () => restart(running));
   }
 
   /**
@@ -302,18 +297,16 @@ export class Consumers implements vscode.Disposable {
     return output;
   }
 
-  #stopOnOtherConnections(current: ClusterConnection | undefined): void {
+  /** Runs when the connection ends. A signal calls the same listener only once. */
+  readonly #endAll = (): void => {
     for (const running of [...this.#running.values()]) {
-      if (running.connection !== current) {
-        this.#finish(
-          running,
-          vscode.l10n.t('The cluster stopped. Messages received: {0}.', running.output.receivedCount),
-        );
-        void running.consumption?.close().catch(() => undefined);
-      }
+      this.#finish(
+        running,
+        vscode.l10n.t('The cluster stopped. Messages received: {0}.', running.output.receivedCount),
+      );
+      void running.consumption?.close().catch(() => undefined);
     }
-    this.#changed.fire();
-  }
+  };
 
   #track(running: RunningConsumer): void {
     const { reference, topic } = running;
@@ -331,10 +324,14 @@ export class Consumers implements vscode.Disposable {
   }
 }
 
-async function confirmJoin(plan: ConsumerPlan, { service }: ClusterConnection): Promise<boolean> {
+async function confirmJoin(plan: ConsumerPlan, { service }: CommandConnection): Promise<boolean> {
   const { group, topic } = plan;
   if (group === undefined || !joinsGroup(plan)) return true;
   return await confirmSideEffect(vsCodeDialogs, service, { kind: 'useGroup', topic: topic.text, group });
+}
+
+function restart({ cluster, reference }: RunningConsumer): void {
+  void cluster.runCommand('eddy.kafkaFile.startConsumer', reference);
 }
 
 function describeRetry({ name, message }: KafkaError): string {

@@ -11,8 +11,12 @@ import type { KnownTopics } from '../naming/knownTopics.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
 import type { WorkspacePayloads } from '../naming/workspacePayloads.ts';
 
-export interface KafkaFileDependencies {
+/** The views of a file follow the selected cluster. */
+export interface KafkaFileDependencies extends BlockDependencies {
   readonly clusters: ClusterAccess;
+}
+
+export interface BlockDependencies {
   readonly live: LiveCluster;
   readonly lensPacer: LensPacer;
   /** Shared with `registerNaming`. */
@@ -24,6 +28,4 @@ export interface KafkaFileDependencies {
   readonly templates: TemplateFunctionLoader;
   /** Scheduled producers and consumers are listed as running activities. */
   readonly activities: Activities;
-  /** Returns whether the cluster creates topics automatically, or undefined if that is unknown. */
-  autoCreatesTopics(): boolean | undefined;
 }

@@ -138,7 +138,7 @@ export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.D
   } {
     if (this.#dependencies.topics.isDenied(name))
       return { message: formatDeniedTopic(name, vscode.l10n), severity: vscode.DiagnosticSeverity.Warning };
-    switch (this.#dependencies.autoCreatesTopics()) {
+    switch (this.#dependencies.clusters.autoCreatesTopics) {
       case true:
         return {
           message: vscode.l10n.t(

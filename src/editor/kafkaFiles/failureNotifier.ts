@@ -10,8 +10,7 @@ import type { EncoderFailure } from '../../client/schemas/encoder.ts';
 import type { KafkaFileBlock, KafkaFileProblem } from '../../formats/kafkaFile/syntax.ts';
 import { localizeProblem } from '../../services/run/formatRecord.ts';
 import { type ClusterFailure, describeKafkaError } from '../../services/savedClusters/failure.ts';
-import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
-import { checkSameCluster } from '../commands/checkSameCluster.ts';
+import type { CommandCluster, CommandConnection } from '../commands/commandCluster.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { type OpenBlock, revealProblem } from '../common/openBlock.ts';
 import { showNotice } from '../common/showNotice.ts';
@@ -19,19 +18,23 @@ import type { Conventions } from '../naming/conventions.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
 import { registerSchemaCommand, registerSchemaTitle } from '../schemas/encoders.ts';
 
+/** The cluster on which a block ran. The buttons of its notifications act on that cluster. */
+export interface BlockCluster {
+  readonly cluster: CommandCluster;
+  readonly connection: CommandConnection;
+}
+
 export class FailureNotifier {
-  readonly #clusters: ClusterAccess;
   readonly #topics: KnownTopics;
   readonly #conventions: Conventions;
 
-  constructor(clusters: ClusterAccess, topics: KnownTopics, conventions: Conventions) {
-    this.#clusters = clusters;
+  constructor(topics: KnownTopics, conventions: Conventions) {
     this.#topics = topics;
     this.#conventions = conventions;
   }
 
   /** Shows a failure. Calls `retry` if the user removes its cause, for example by creating the topic. */
-  async show(failure: ClusterFailure, topic: string, retry: () => void): Promise<void> {
+  async show(origin: BlockCluster, failure: ClusterFailure, topic: string, retry: () => void): Promise<void> {
     switch (failure.remedy) {
       case 'none':
         await showNotice('error', failure.message);
@@ -44,36 +47,42 @@ export class FailureNotifier {
         return;
       }
       case 'createTopic':
-        if (await this.#offerCreation('error', failure.message, topic)) retry();
+        if (await this.#offerCreation(origin, 'error', failure.message, topic)) retry();
     }
   }
 
   /** Offers to create a topic that a consumer is waiting for. This is not an error. */
-  async offerToCreateTopic(message: string, topic: string): Promise<void> {
-    await this.#offerCreation('info', message, topic);
+  async offerToCreateTopic(origin: BlockCluster, message: string, topic: string): Promise<void> {
+    await this.#offerCreation(origin, 'info', message, topic);
   }
 
   /** Returns true if the topic was created. */
-  async #offerCreation(severity: 'info' | 'error', message: string, topic: string): Promise<boolean> {
-    const profile = this.#clusters.current?.service.profile;
+  async #offerCreation(
+    { cluster, connection }: BlockCluster,
+    severity: 'info' | 'error',
+    message: string,
+    topic: string,
+  ): Promise<boolean> {
+    const { profile } = connection.service;
     const create = appendClusterName(vscode.l10n.t('Create Topic'), profile, vscode.l10n);
-    return (await this.#offer(severity, message, create)) && (await this.createTopic(topic));
-  }
-
-  /** Returns true if the user selects the action, and the cluster is still the same. */
-  async #offer(severity: 'info' | 'error', message: string, action: string): Promise<boolean> {
-    const { clusterKey } = this.#clusters;
-    if ((await showNotice(severity, message, action)) !== action) return false;
-    return checkSameCluster(clusterKey, this.#clusters.clusterKey);
+    return (
+      (await showNotice(severity, message, create)) === create && (await this.createTopic(cluster, topic))
+    );
   }
 
   /** @param outcomes reports which messages are stored, so that the user can decide whether to retry */
-  async showError(error: unknown, topic: string, retry: () => void, outcomes = ''): Promise<void> {
+  async showError(
+    origin: BlockCluster,
+    error: unknown,
+    topic: string,
+    retry: () => void,
+    outcomes = '',
+  ): Promise<void> {
     const kafkaError = toKafkaError(error);
     const failure = describeKafkaError(kafkaError, topic, vscode.l10n);
     const message = `${failure.message} ${outcomes}`.trimEnd();
     if (kafkaError.name === 'CANCELLED') await showNotice('info', message);
-    else await this.show({ ...failure, message }, topic, retry);
+    else await this.show(origin, { ...failure, message }, topic, retry);
   }
 
   /** Shows a problem in the file, with a button that goes to its line. */
@@ -87,26 +96,21 @@ export class FailureNotifier {
    * Shows that a block's schema cannot be loaded, and offers to register it. Registering does not publish the
    * block.
    */
-  async showSchemaFailure({ message, toRegister }: EncoderFailure): Promise<void> {
-    if (toRegister === undefined) await showNotice('error', message);
-    else if (await this.#offer('error', message, registerSchemaTitle(toRegister)))
-      await runCommand(registerSchemaCommand, toRegister);
+  async showSchemaFailure({ cluster }: BlockCluster, { message, toRegister }: EncoderFailure): Promise<void> {
+    const actions = toRegister === undefined ? [] : [registerSchemaTitle(toRegister)];
+    if ((await showNotice('error', message, ...actions)) !== undefined)
+      await cluster.runCommand(registerSchemaCommand, toRegister);
   }
 
-  /** Like `createTopicOn`, for the selected cluster. */
-  async createTopic(name: string): Promise<boolean> {
-    const connection = await this.#clusters.ensureConnection();
-    return (
-      connection !== undefined && (await this.createTopicOn(connection, name, this.#clusters.topicDefaults))
-    );
+  /** Like `createTopicOn`, but the cluster may have restarted or stopped. */
+  async createTopic(cluster: CommandCluster, name: string): Promise<boolean> {
+    const connection = await cluster.connect();
+    return connection !== undefined && (await this.createTopicOn(connection, name));
   }
 
   /** Returns false if the name is rejected or the request fails. */
-  async createTopicOn(
-    connection: ClusterConnection,
-    name: string,
-    defaults: ClusterAccess['topicDefaults'],
-  ): Promise<boolean> {
+  async createTopicOn(connection: CommandConnection, name: string): Promise<boolean> {
+    const defaults = connection.topicDefaults;
     try {
       const { brokers, topics } = await connection.service.metadata();
       const existingNames = topics.map((topic) => topic.name);

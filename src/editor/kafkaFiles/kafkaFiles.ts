@@ -3,10 +3,8 @@
  */
 
 import * as vscode from 'vscode';
-import type { Handlers } from '../commands/register.ts';
-import type { TargetOf } from '../commands/targets.ts';
 import { languageId } from '../common/blocks.ts';
-import { input, toInputError } from '../common/quickInputs.ts';
+import { blockCommands } from './blockCommands.ts';
 import { ConsumerOutputs } from './consumerOutput.ts';
 import { Consumers } from './consumers.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
@@ -17,16 +15,12 @@ import { FileTargets } from './fileTargets.ts';
 import { registerLanguage } from './language/providers.ts';
 import { LensOwner } from './lensOwner.ts';
 import { LensProvider } from './lensProvider.ts';
-import { openNewKafkaFile } from './newKafkaFile.ts';
 import { Producers } from './producers.ts';
-import { produceFile, produceSelection } from './produceSelection.ts';
 import { RowFileCache } from './rowFileCache.ts';
 import { SchemaChecks } from './schemaChecks.ts';
 import { ShapeChecks } from './shapeChecks.ts';
 import { registerVariableChecks } from './variableChecks.ts';
 import { variableCommands } from './variableCommands.ts';
-
-const maxMessageCount = 100_000;
 
 /** Registers the editor features of `.kafka` files. Running blocks stop when the extension is deactivated. */
 export function registerKafkaFiles(
@@ -35,7 +29,7 @@ export function registerKafkaFiles(
   environments: WorkspaceEnvironments,
 ) {
   const { clusters, topics, conventions, templates } = dependencies;
-  const failures = new FailureNotifier(clusters, topics, conventions);
+  const failures = new FailureNotifier(topics, conventions);
   const publishing = { ...dependencies, failures, fileTargets: new FileTargets(context.workspaceState) };
   const lensOwner = new LensOwner(context.globalState);
   const files = { environments, rowFiles: new RowFileCache() };
@@ -64,67 +58,6 @@ export function registerKafkaFiles(
   );
   return {
     ...variableCommands(environments),
-    ...schemaChecks.commands,
-    'eddy.kafkaFile.produce': (block, _reference, count) => producers.produce(block, toMessageCount(count)),
-    'eddy.kafkaFile.produceMany': (block) => producers.produce(block, promptForCount),
-    'eddy.kafkaFile.showMistake': (block) => producers.revealStrayText(block),
-    'eddy.kafkaFile.startSchedule': (block) => producers.startSchedule(block),
-    'eddy.kafkaFile.stopSchedule': (block) => producers.stopSchedule(block),
-    'eddy.kafkaFile.startConsumer': (block) => consumers.start(block),
-    'eddy.kafkaFile.stopConsumer': (block) => consumers.stop(block),
-    'eddy.kafkaFile.showConsumer': (block) => consumers.show(block),
-    'eddy.kafkaFile.runBlock': (target) => runBlock(producers, consumers, target),
-    'eddy.kafkaFile.stopAll': async () =>
-      void (await Promise.all([producers.stopAll(), consumers.stopAll()])),
-    'eddy.kafkaFile.showProducerLog': () => producers.showLog(),
-    'eddy.kafkaFile.chooseLenses': () => lensOwner.prompt(),
-    async 'eddy.kafkaFile.createTopic'(name) {
-      if (typeof name === 'string') await failures.createTopic(name);
-    },
-    'eddy.topic.newKafkaFile': ({ service, topic }) =>
-      openNewKafkaFile(
-        { service, registry: clusters.current?.registry, payloads: dependencies.payloads },
-        topic,
-      ),
-    'eddy.produceSelection': () => produceSelection(publishing),
-    'eddy.produceFile': (resource) => produceFile(publishing, resource),
-    'eddy.produceFileAgain': (resource) => produceFile(publishing, resource, { repeats: true }),
-  } satisfies Handlers;
-}
-
-/** Publishes the PRODUCER block at the cursor, or starts or stops the CONSUMER block there. */
-async function runBlock(
-  producers: Producers,
-  consumers: Consumers,
-  { block, reference }: TargetOf<'blockAtCursor'>,
-): Promise<void> {
-  if (block.kind === 'producer') {
-    await producers.produce(reference, 1);
-  } else if (consumers.state(reference) === 'stopped') {
-    await consumers.start(reference);
-  } else {
-    await consumers.stop(reference);
-  }
-}
-
-async function promptForCount(): Promise<number | undefined> {
-  const entered = await input({
-    title: vscode.l10n.t('Publish messages'),
-    prompt: vscode.l10n.t('Number of messages. Template values are generated for each message.'),
-    value: '100',
-    returnsToEditor: true,
-    validate: (text) =>
-      isValidCount(Number(text))
-        ? undefined
-        : toInputError(vscode.l10n.t('Enter a number from 1 to {0}.', maxMessageCount)),
-  });
-  return entered === undefined ? undefined : toMessageCount(Number(entered));
-}
-
-function isValidCount(count: number): boolean {
-  return Number.isInteger(count) && count >= 1 && count <= maxMessageCount;
-}
-
-function toMessageCount(count: unknown): number {
-  return typeof count === 'number' && isValidCount(count) ? count : 1;
+    ...blockCommands({ producers, consumers, lensOwner, schemaChecks }, publishing),
+  };
 }

@@ -4,17 +4,17 @@ import { posix } from 'node:path';
 import * as vscode from 'vscode';
 import type { FileDialogTarget } from '../../views/dashboard/publish/publishFile.ts';
 import { publishText } from '../../views/dashboard/publish/publishText.ts';
-import type { ClusterConnection } from '../clusters/clusterAccess.ts';
-import { checkSameCluster } from '../commands/checkSameCluster.ts';
+import type { CommandCluster, CommandConnection } from '../commands/commandCluster.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import { createWorkspaceScope } from '../schemas/encoders.ts';
-import type { KafkaFileDependencies } from './dependencies.ts';
+import type { BlockDependencies } from './dependencies.ts';
 import type { FailureNotifier } from './failureNotifier.ts';
 import type { FileTargets } from './fileTargets.ts';
 import { pickTopic } from './pickTopic.ts';
 
-interface PublishServices extends KafkaFileDependencies {
+export interface PublishServices extends BlockDependencies {
+  readonly cluster: CommandCluster;
   readonly failures: FailureNotifier;
   readonly fileTargets: FileTargets;
 }
@@ -58,17 +58,12 @@ export async function produceFile(
 async function publishEditorText(services: PublishServices, source: EditorText): Promise<void> {
   const { fileTargets } = services;
   const { document, selections, repeats } = source;
-  const { clusterKey } = services.clusters;
   const isWholeFile = selections.length === 0;
   await publishText(vsCodeDialogs, {
     name: isWholeFile ? posix.basename(document.uri.path) : vscode.l10n.t('Selected text'),
     texts: isWholeFile ? [document.getText()] : selections.map((range) => document.getText(range)),
     last: repeats ? fileTargets.get(document.uri) : undefined,
-    async chooseTarget() {
-      // A prompt for the layout of the text can come first.
-      if (!checkSameCluster(clusterKey, services.clusters.clusterKey)) return undefined;
-      return await chooseTarget(services, source);
-    },
+    chooseTarget: () => chooseTarget(services, source),
     async saveChoices(choices) {
       if (isWholeFile) await fileTargets.set(document.uri, choices);
     },
@@ -79,8 +74,8 @@ async function chooseTarget(
   services: PublishServices,
   source: EditorText,
 ): Promise<FileDialogTarget | undefined> {
-  const { clusters, payloads, publishHistory } = services;
-  const connection = await clusters.ensureConnection();
+  const { cluster, payloads, publishHistory } = services;
+  const connection = await cluster.connect();
   if (connection === undefined) return undefined;
   const topic = await chooseTopic(services, connection, source);
   if (topic === undefined) return undefined;
@@ -96,23 +91,21 @@ async function chooseTarget(
 
 /** Only the embedded cluster is written without the picker, whose title names the cluster. */
 async function chooseTopic(
-  { clusters, topics, conventions, failures, fileTargets }: PublishServices,
-  connection: ClusterConnection,
+  { topics, conventions, failures, fileTargets }: PublishServices,
+  connection: CommandConnection,
   source: EditorText,
 ): Promise<string | undefined> {
-  const { topicDefaults } = clusters;
   const lastTopic = fileTargets.get(source.document.uri)?.topic;
   if (source.repeats && lastTopic !== undefined && connection.service.profile.id === 'embedded') {
     await topics.refresh(true);
-    if (topics.current.includes(lastTopic)) return lastTopic;
+    if (!connection.signal.aborted && topics.current.includes(lastTopic)) return lastTopic;
   }
   const picked = await pickTopic(connection.service, conventions, pickerTitle(source, connection), lastTopic);
-  if (picked?.isNew && !(await failures.createTopicOn(connection, picked.topic, topicDefaults)))
-    return undefined;
+  if (picked?.isNew && !(await failures.createTopicOn(connection, picked.topic))) return undefined;
   return picked?.topic;
 }
 
-function pickerTitle({ selections }: EditorText, { service }: ClusterConnection): string {
+function pickerTitle({ selections }: EditorText, { service }: CommandConnection): string {
   const { name } = service.profile;
   if (selections.length === 0) {
     return vscode.l10n.t('Publish the whole file to a topic on {0}', name);

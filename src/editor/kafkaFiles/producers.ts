@@ -11,13 +11,13 @@ import { appendClusterName, prefixClusterName } from '../../client/clusterName.t
 import { PublishSchedule, type ScheduledSend } from '../../client/produce/publishSchedule.ts';
 import { findAccidentalContent } from '../../formats/kafkaFile/findProblems.ts';
 import { plainText } from '../../formats/kafkaFile/formats.ts';
-import { type ProducerPlan, planProducer } from '../../formats/kafkaFile/plan.ts';
+import { planProducer } from '../../formats/kafkaFile/plan.ts';
 import { findProperty, type ProducerBlock } from '../../formats/kafkaFile/syntax.ts';
 import { clusterAt } from '../../formats/kafkaFile/variables/definitions.ts';
 import type { Activities } from '../../services/clusters/live/activities.ts';
 import { describeMisspeltTopic } from '../../services/run/describeMisspeltTopic.ts';
 import { localizeProblem } from '../../services/run/formatRecord.ts';
-import { checkClusterGuard, checkPartitionsExist } from '../../services/run/preconditions.ts';
+import { checkClusterGuard } from '../../services/run/preconditions.ts';
 import {
   type BlockPublishResult,
   type PreparedProducer,
@@ -26,13 +26,11 @@ import {
   prepareProducer,
 } from '../../services/run/publishBlock.ts';
 import { summarizeSent } from '../../services/run/sentSummary.ts';
-import { unknownTopicFailure } from '../../services/savedClusters/failure.ts';
 import { createCountReporter } from '../../views/dashboard/host/progress.ts';
 import { confirmMany } from '../../views/dashboard/publish/confirmMany.ts';
 import type { PublishHistory } from '../../views/dashboard/publish/publishHistory.ts';
-import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
-import { checkSameConnection } from '../commands/checkSameCluster.ts';
 import { checkWritable } from '../commands/checkWritable.ts';
+import type { CommandCluster } from '../commands/commandCluster.ts';
 import { type BlockReference, blockId } from '../common/blocks.ts';
 import { type OpenBlock, openBlock, revealProblem } from '../common/openBlock.ts';
 import { withProgress } from '../common/progress.ts';
@@ -42,33 +40,30 @@ import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
 import { createProducingContext } from '../schemas/encoders.ts';
 import { BlockHistoryEntry } from './blockHistoryEntry.ts';
+import { checkProducerTopic } from './checkProducerTopic.ts';
 import { confirmSideEffect } from './confirmSideEffect.ts';
 import type { ConsumerOutput, ConsumerOutputs } from './consumerOutput.ts';
-import type { KafkaFileDependencies } from './dependencies.ts';
+import type { BlockDependencies } from './dependencies.ts';
 import type { WorkspaceEnvironments } from './environments.ts';
-import type { FailureNotifier } from './failureNotifier.ts';
+import type { BlockCluster, FailureNotifier } from './failureNotifier.ts';
 import { idleProducerState, type ProducerState } from './lenses.ts';
 import { formatPublishedMessages, messagesStartFor } from './publishedMessages.ts';
 
 interface RunningSchedule {
   readonly reference: BlockReference;
   readonly scheduler: PublishSchedule;
-  readonly connection: ClusterConnection;
   readonly topic: string;
   readonly entry: BlockHistoryEntry;
 }
 
 /** A block that has passed its checks and has a connection. */
-interface PreparedBlock extends PreparedProducer {
+interface PreparedBlock extends PreparedProducer, BlockCluster {
   readonly openedBlock: OpenBlock<ProducerBlock>;
-  readonly connection: ClusterConnection;
   readonly entry: BlockHistoryEntry;
 }
 
 export class Producers implements vscode.Disposable {
-  readonly #clusters: ClusterAccess;
   readonly #topics: KnownTopics;
-  readonly #autoCreatesTopics: () => boolean | undefined;
   readonly #environments: WorkspaceEnvironments;
   readonly #activities: Activities;
   readonly #history: PublishHistory;
@@ -78,7 +73,6 @@ export class Producers implements vscode.Disposable {
   readonly #schedules = new Map<string, RunningSchedule>();
   /** A schedule sends one prepared block repeatedly, and shows only its first warning. */
   readonly #warnedBlocks = new WeakSet<PreparedBlock>();
-  readonly #subscription: vscode.Disposable;
   /**
    * The log of published messages. It is held in memory, because a VS Code output channel would write the
    * messages to a log file.
@@ -89,15 +83,12 @@ export class Producers implements vscode.Disposable {
   readonly onDidChange = this.#changed.event;
 
   constructor(
-    dependencies: KafkaFileDependencies,
+    dependencies: BlockDependencies,
     environments: WorkspaceEnvironments,
     failures: FailureNotifier,
     outputs: ConsumerOutputs,
   ) {
-    const { clusters, topics } = dependencies;
-    this.#clusters = clusters;
-    this.#topics = topics;
-    this.#autoCreatesTopics = () => dependencies.autoCreatesTopics();
+    this.#topics = dependencies.topics;
     this.#environments = environments;
     this.#activities = dependencies.activities;
     this.#history = dependencies.publishHistory;
@@ -109,7 +100,6 @@ export class Producers implements vscode.Disposable {
     this.#log.appendLine(
       vscode.l10n.t('Messages published from .kafka files in this window are listed here.'),
     );
-    this.#subscription = clusters.onDidChange((current) => this.#endSchedulesOnOtherConnections(current));
   }
 
   state(reference: BlockReference): ProducerState {
@@ -121,14 +111,21 @@ export class Producers implements vscode.Disposable {
    * the block has passed its checks. Shows errors to the user instead of rejecting.
    */
   async produce(
+    cluster: CommandCluster,
     reference: BlockReference,
     times: number | (() => Promise<number | undefined>),
   ): Promise<void> {
-    const prepared = await this.#prepare(reference, () => void this.produce(reference, times));
+    const publishAgain = (count: number): void =>
+      void cluster.runCommand('eddy.kafkaFile.produce', reference, count);
+    const prepared = await this.#prepare(cluster, reference, () =>
+      typeof times === 'number'
+        ? publishAgain(times)
+        : void cluster.runCommand('eddy.kafkaFile.produceMany', reference),
+    );
     if (prepared === undefined) return;
     const count = typeof times === 'number' ? times : await times();
     if (count === undefined || !(await confirmBlock(prepared, count))) return;
-    if (!checkSameConnection(prepared.connection, this.#clusters.current)) return;
+    prepared.connection.signal.throwIfAborted();
     if (this.state(reference).sending) return;
     const topic = prepared.plan.topic.text;
     this.#updateState(reference, { sending: true, lastResult: undefined, messagesLocation: undefined });
@@ -146,7 +143,7 @@ export class Producers implements vscode.Disposable {
         },
       );
       if (failure !== undefined) {
-        void this.#showFailure(failure, prepared, topic, () => void this.produce(reference, count));
+        void this.#showFailure(failure, prepared, topic, () => publishAgain(count));
         return;
       }
       for (const problem of findAccidentalContent(prepared.openedBlock.block))
@@ -161,14 +158,14 @@ export class Producers implements vscode.Disposable {
    * Publishes immediately and then once per interval, until the schedule is stopped or a non-retriable error
    * occurs.
    */
-  async startSchedule(reference: BlockReference): Promise<void> {
+  async startSchedule(cluster: CommandCluster, reference: BlockReference): Promise<void> {
     const openedBlock = await openBlock(reference, 'producer');
     if (openedBlock === undefined) return;
     const hint = vscode.l10n.t('This block has no schedule. Add a line such as "every: 5s".');
     if (findProperty(openedBlock.block, 'every') === undefined) return void showNotice('info', hint);
-    const prepared = await this.#prepare(reference, () => void this.startSchedule(reference));
+    const prepared = await this.#prepare(cluster, reference, () => restartSchedule(cluster, reference));
     if (prepared === undefined || !(await confirmBlock(prepared, Number.POSITIVE_INFINITY))) return;
-    if (!checkSameConnection(prepared.connection, this.#clusters.current)) return;
+    prepared.connection.signal.throwIfAborted();
     const interval = prepared.plan.intervalMs;
     if (interval === undefined || this.#schedules.has(blockId(reference))) {
       return;
@@ -182,8 +179,7 @@ export class Producers implements vscode.Disposable {
       every,
     });
     const topic = prepared.plan.topic.text;
-    const { connection, entry } = prepared;
-    const schedule: RunningSchedule = { reference, scheduler, connection, topic, entry };
+    const schedule: RunningSchedule = { reference, scheduler, topic, entry: prepared.entry };
     this.#schedules.set(blockId(reference), schedule);
     const activity = { kind: 'schedule', topic, interval } as const;
     this.#activities.add(activityId(reference), activity, () => void this.stopSchedule(reference));
@@ -224,7 +220,6 @@ export class Producers implements vscode.Disposable {
 
   dispose(): void {
     for (const schedule of [...this.#schedules.values()]) this.#endSchedule(schedule);
-    this.#subscription.dispose();
     this.#changed.dispose();
   }
 
@@ -238,7 +233,7 @@ export class Producers implements vscode.Disposable {
     this.#updateState(reference, { scheduledCount: scheduledCount + sent.count });
     if (failure === undefined) return { error: null };
     if (failure.error?.retriable) return { error: failure.error };
-    const retry = (): void => void this.startSchedule(reference);
+    const retry = (): void => restartSchedule(prepared.cluster, reference);
     void this.#showFailure(failure, prepared, prepared.plan.topic.text, retry);
     return undefined;
   }
@@ -246,7 +241,11 @@ export class Producers implements vscode.Disposable {
   /**
    * Runs all checks that must pass before publishing. If one fails, shows the error and returns undefined.
    */
-  async #prepare(reference: BlockReference, retry: () => void): Promise<PreparedBlock | undefined> {
+  async #prepare(
+    cluster: CommandCluster,
+    reference: BlockReference,
+    retry: () => void,
+  ): Promise<PreparedBlock | undefined> {
     const openedBlock = await openBlock(reference, 'producer');
     if (openedBlock === undefined) return undefined;
     // Report errors in the text before offering to start a cluster.
@@ -255,8 +254,10 @@ export class Producers implements vscode.Disposable {
       void this.#failures.showProblem(planResult.error, openedBlock);
       return undefined;
     }
-    const connection = await this.#clusters.ensureConnection();
+    const connection = await cluster.connect();
     if (connection === undefined) return undefined;
+    const origin = { cluster, connection };
+    connection.signal.addEventListener('abort', this.#reset);
     const { profile } = connection.service;
     // If the block requires another cluster, `createScope` reports the mismatch. Skip the read-only warning
     // then, because making this cluster writable would not help.
@@ -275,14 +276,14 @@ export class Producers implements vscode.Disposable {
     );
     vscode.window.setStatusBarMessage(`$(sync~spin) ${vscode.l10n.t('Publishing…')}`, loading);
     const prepared = await loading;
-    // The following checks and their buttons use the selected cluster.
-    if (!checkSameConnection(connection, this.#clusters.current)) return undefined;
+    connection.signal.throwIfAborted();
     if ('failure' in prepared) {
       const topic = planResult.plan.topic.text;
-      void this.#showFailure(prepared.failure, { openedBlock, connection }, topic, retry);
+      void this.#showFailure(prepared.failure, { ...origin, openedBlock }, topic, retry);
       return undefined;
     }
-    if (!(await this.#checkTopic(prepared.plan, retry))) return undefined;
+    if (!(await checkProducerTopic(this.#topics, this.#failures, origin, prepared.plan, retry)))
+      return undefined;
     const topic = prepared.plan.topic.text;
     const isApproved =
       this.#topics.current.includes(topic) ||
@@ -293,44 +294,24 @@ export class Producers implements vscode.Disposable {
       prepared,
       posix.basename(openedBlock.document.uri.path),
     );
-    return { ...prepared, openedBlock, connection, entry };
-  }
-
-  /**
-   * Reports a missing topic or partition immediately. The client would retry for several seconds before
-   * failing.
-   */
-  async #checkTopic(plan: ProducerPlan, retry: () => void): Promise<boolean> {
-    const name = plan.topic.text;
-    const isCurrent = await this.#topics.refresh(!this.#topics.current.includes(name));
-    // Publishing reports a cluster that does not respond.
-    if (!isCurrent) return true;
-    const topic = this.#topics.topic(name);
-    const partitionError = checkPartitionsExist(plan.partition, topic, vscode.l10n);
-    if (partitionError !== undefined) {
-      void showNotice('error', partitionError);
-      return false;
-    }
-    if (topic === undefined && this.#autoCreatesTopics() === false) {
-      void this.#failures.show(unknownTopicFailure(name, vscode.l10n), name, retry);
-      return false;
-    }
-    return true;
+    return { ...prepared, ...origin, openedBlock, entry };
   }
 
   async #showFailure(
     failure: PublishFailure,
-    { openedBlock, connection }: Pick<PreparedBlock, 'openedBlock' | 'connection'>,
+    origin: BlockCluster & Pick<PreparedBlock, 'openedBlock'>,
     topic: string,
     retry: () => void,
   ): Promise<void> {
     const { message, problem, schema, error } = failure;
     if (problem !== undefined)
-      await this.#failures.showProblem({ ...problem, template: '{0}', values: [message] }, openedBlock);
-    // After a switch, a button would change the other cluster.
-    else if (connection !== this.#clusters.current) await showNotice('error', message);
-    else if (schema !== undefined) await this.#failures.showSchemaFailure(schema);
-    else if (error !== undefined) await this.#failures.showError(error, topic, retry, failure.outcomes);
+      await this.#failures.showProblem(
+        { ...problem, template: '{0}', values: [message] },
+        origin.openedBlock,
+      );
+    else if (schema !== undefined) await this.#failures.showSchemaFailure(origin, schema);
+    else if (error !== undefined)
+      await this.#failures.showError(origin, error, topic, retry, failure.outcomes);
     else if (failure.isCancelled) await showNotice('info', message);
     else await showNotice('error', message);
   }
@@ -353,7 +334,7 @@ export class Producers implements vscode.Disposable {
     for (const warning of result.warnings) this.#appendLog(vscode.l10n.t('Warning: {0}', warning));
     if (sent.count > 0) {
       const lastResult = summarizeSent(sent, vscode.l10n);
-      if (prepared.connection === this.#clusters.current)
+      if (!prepared.connection.signal.aborted)
         this.#updateState(reference, {
           lastResult: prefixClusterName(lastResult, profile),
           messagesLocation: { topic, ...messagesStartFor(sent, time) },
@@ -385,13 +366,12 @@ export class Producers implements vscode.Disposable {
     this.#appendLog(vscode.l10n.t('{0}: stopped, {1} sent', topic, scheduledCount ?? 0));
   }
 
-  #endSchedulesOnOtherConnections(current: ClusterConnection | undefined): void {
-    for (const schedule of [...this.#schedules.values()]) {
-      if (schedule.connection !== current) this.#endSchedule(schedule);
-    }
+  /** Runs when the connection ends. A signal calls the same listener only once. */
+  readonly #reset = (): void => {
+    for (const schedule of [...this.#schedules.values()]) this.#endSchedule(schedule);
     this.#states.clear();
     this.#changed.fire();
-  }
+  };
 
   #updateState(reference: BlockReference, change: Partial<ProducerState>): void {
     this.#states.set(blockId(reference), { ...this.state(reference), ...change });
@@ -402,6 +382,10 @@ export class Producers implements vscode.Disposable {
     // The line can stay visible for days.
     this.#log.appendLine(`${vsCodeDialogs.l10n.dateTime(Date.now())}  ${text}`);
   }
+}
+
+function restartSchedule(cluster: CommandCluster, reference: BlockReference): void {
+  void cluster.runCommand('eddy.kafkaFile.startSchedule', reference);
 }
 
 function activityId(reference: BlockReference): string {

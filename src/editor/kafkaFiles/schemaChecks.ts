@@ -8,7 +8,7 @@ import { resolve } from 'node:path';
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
 import { inBackground } from '../../client/connection/inBackground.ts';
-import type { EncoderFailure, RegistrationHint, TopicEncoder } from '../../client/schemas/encoder.ts';
+import type { EncoderFailure, TopicEncoder } from '../../client/schemas/encoder.ts';
 import { RecentEncoders } from '../../client/schemas/recentEncoders.ts';
 import { callsFunctions } from '../../formats/kafkaFile/findProblems.ts';
 import { planExampleEdits } from '../../formats/kafkaFile/planExampleEdits.ts';
@@ -24,8 +24,7 @@ import type { TemplateFunctions } from '../../formats/kafkaFile/template.ts';
 import { clusterAt } from '../../formats/kafkaFile/variables/definitions.ts';
 import { inlineRows } from '../../formats/kafkaFile/variables/rows.ts';
 import { checkClusterGuard } from '../../services/run/preconditions.ts';
-import type { ClusterConnection } from '../clusters/clusterAccess.ts';
-import type { Handlers } from '../commands/register.ts';
+import type { ClusterConnection } from '../commands/clusterConnection.ts';
 import { isKafkaFile, languageId, parseDocument } from '../common/blocks.ts';
 import { DocumentWatch } from '../common/documentWatch.ts';
 import { FileDiagnostics } from '../common/fileDiagnostics.ts';
@@ -35,7 +34,6 @@ import {
   getBaseFolder,
   loadWorkspaceEncoder,
   openEncoderSchema,
-  registerSchema,
   registerSchemaCommand,
   registerSchemaTitle,
 } from '../schemas/encoders.ts';
@@ -71,7 +69,7 @@ export class SchemaChecks
   readonly #latestChecks = new WeakMap<vscode.TextDocument, symbol>();
   readonly #disposables = new DisposableStore();
 
-  readonly commands: Required<Pick<Handlers, typeof registerSchemaCommand | typeof openCommand>>;
+  readonly recheckAll: () => void;
 
   constructor(dependencies: KafkaFileDependencies, lensOwner: LensOwner) {
     this.#dependencies = dependencies;
@@ -85,10 +83,7 @@ export class SchemaChecks
       this.#encoderCache.clear();
       watch.checkAll();
     };
-    this.commands = {
-      [registerSchemaCommand]: (schema) => registerSchema(schema as RegistrationHint).finally(recheckAll),
-      [openCommand]: (start, side) => this.#openSchema(start, side),
-    };
+    this.recheckAll = recheckAll;
     const language = { language: languageId };
     this.#disposables.addAll(
       watch,
@@ -145,7 +140,8 @@ export class SchemaChecks
     this.#disposables.dispose();
   }
 
-  async #openSchema(blockStart: unknown, side: unknown): Promise<void> {
+  /** @param connect returns undefined if the command must not continue */
+  async openSchema(blockStart: unknown, side: unknown, connect: () => Promise<unknown>): Promise<void> {
     const document = vscode.window.activeTextEditor?.document;
     const positionedBlock =
       document && this.#getCheckedBlocks(document).find((candidate) => candidate.start === blockStart);
@@ -156,7 +152,7 @@ export class SchemaChecks
     // Open a schema file without loading it, so that the link also works if the file has errors.
     if (origin.type !== 'subject')
       return await openSchema({ file: resolve(getBaseFolder(document.uri), origin.path) });
-    if ((await this.#dependencies.clusters.ensureConnection()) === undefined) return;
+    if ((await connect()) === undefined) return;
     const { encoder, failure } = await this.#load(document, positionedBlock, schemaUse, Date.now());
     if (encoder !== undefined) await openEncoderSchema(encoder);
     else if (failure !== undefined) void showNotice('error', failure.message);

@@ -25,7 +25,7 @@ import {
 import { checkClusterGuard } from '../../services/run/preconditions.ts';
 import { createRunVariables } from '../../services/run/variables.ts';
 import { readTopicShape } from '../../views/dashboard/publish/readTopicShape.ts';
-import type { ClusterConnection } from '../clusters/clusterAccess.ts';
+import type { ClusterConnection } from '../commands/clusterConnection.ts';
 import { isKafkaFile, languageId, parseDocument } from '../common/blocks.ts';
 import { DocumentWatch } from '../common/documentWatch.ts';
 import { FileDiagnostics } from '../common/fileDiagnostics.ts';

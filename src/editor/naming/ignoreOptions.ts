@@ -1,14 +1,13 @@
 /** The ways to remove the findings of a topic name without changing it. */
 import * as vscode from 'vscode';
-import type { CommandId } from '../../views/commands/table.ts';
-import { runCommand } from '../commands/runCommand.ts';
+import { type NonWritingCommandId, runCommand } from '../commands/runCommand.ts';
 import { isKafkaFile } from '../common/blocks.ts';
 import { pick } from '../common/quickInputs.ts';
 import type { NameSources } from './topicOccurrences.ts';
 
 interface IgnoreOption {
   readonly label: string;
-  readonly command: CommandId;
+  readonly command: NonWritingCommandId;
   readonly args: readonly unknown[];
 }
 

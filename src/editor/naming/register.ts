@@ -17,7 +17,7 @@ import { scanWithProgress } from './scanWithProgress.ts';
 import { UncheckedStatus } from './uncheckedStatus.ts';
 import type { WorkspaceNames } from './workspaceNames.ts';
 
-export function registerNaming(context: vscode.ExtensionContext, sources: RenameSources) {
+export function registerNaming(context: vscode.ExtensionContext, sources: Omit<RenameSources, 'cluster'>) {
   const incompleteStatus = new IncompleteStatus(sources.names);
   const audits = new TopicAudits(sources.conventions);
   context.subscriptions.push(
@@ -36,10 +36,11 @@ export function registerNaming(context: vscode.ExtensionContext, sources: Rename
     ...audits.commands,
     'eddy.naming.ignore': (name, resource) => ignoreName(sources, name, resource),
     'eddy.naming.pickIgnoreOption': (name, resource) => pickIgnoreOption(sources, name, resource),
-    'eddy.naming.renameEverywhere': (name, suggestion, isAccepted) =>
-      renameEverywhere(sources, name, suggestion, isAccepted === true),
-    'eddy.topic.renameInCode': ({ topic }) => renameEverywhere(sources, topic, undefined, false),
-    'eddy.naming.adopt': (resource) => adoptConvention(sources, resource),
+    'eddy.naming.renameEverywhere': (cluster, name, suggestion, isAccepted) =>
+      renameEverywhere({ ...sources, cluster }, name, suggestion, isAccepted === true),
+    'eddy.topic.renameInCode': (cluster, { topic }) =>
+      renameEverywhere({ ...sources, cluster }, topic, undefined, false),
+    'eddy.naming.adopt': (cluster, resource) => adoptConvention({ ...sources, cluster }, resource),
     'eddy.naming.checkWorkspace': () => checkWorkspace(sources.names),
   } satisfies Handlers;
 }

@@ -1,22 +1,19 @@
 /** Shows the one result of a rename. It is a notification only if a step remains for the user. */
 import * as vscode from 'vscode';
 import type { Renames } from '../../services/rename/renamePlan.ts';
-import type { ClusterAccess } from '../clusters/clusterAccess.ts';
-import { checkSameCluster } from '../commands/checkSameCluster.ts';
-import { runCommand } from '../commands/runCommand.ts';
+import type { CommandCluster } from '../commands/commandCluster.ts';
 import { copyWithStatus, showNotice, showStatus } from '../common/showNotice.ts';
 import type { KnownTopics } from './knownTopics.ts';
 
 /** @param commands the commands that repeat the rename in another repository */
 export async function reportRename(
-  { topics, clusters }: { readonly topics: KnownTopics; readonly clusters: ClusterAccess },
+  { topics, cluster }: { readonly topics: KnownTopics; readonly cluster: CommandCluster },
   renames: Renames,
   documents: readonly vscode.TextDocument[],
   commands: readonly string[],
 ): Promise<void> {
   const result = describeResult(renames, documents.length);
-  const { clusterKey } = clusters;
-  const missing = await findMissingTopic(topics, renames);
+  const missing = await findMissingTopic(topics, cluster, renames);
   const [command] = commands;
   // VS Code saves a refactoring only if it changes several files and `files.refactoring.autoSave` is on.
   const unsaved = documents.filter(({ isDirty }) => isDirty);
@@ -48,19 +45,21 @@ export async function reportRename(
   }
   if (choice === undefined) return;
   if (choice !== create) return await copyWithStatus(commands.join('\n'));
+  const connection = await cluster.connect();
+  if (connection === undefined || missing === undefined) return;
   // A service that restarts with the new name can auto-create the topic while the notification is open.
   await topics.refresh(true);
-  if (!checkSameCluster(clusterKey, clusters.clusterKey, vscode.l10n.t('The topic was not created.'))) return;
-  if (missing !== undefined && topics.topic(missing.name) === undefined)
-    await runCommand('eddy.topic.create', missing.name, missing.partitionCount);
+  if (connection.signal.aborted || topics.topic(missing.name) === undefined)
+    await cluster.runCommand('eddy.topic.create', missing.name, missing.partitionCount);
 }
 
 /** Returns the new topic of a single rename, if the cluster has only the old one. */
-async function findMissingTopic(topics: KnownTopics, renames: Renames) {
+async function findMissingTopic(topics: KnownTopics, { connection }: CommandCluster, renames: Renames) {
   const [rename] = renames;
   if (rename === undefined || renames.size > 1) return undefined;
   const [oldName, name] = rename;
   await topics.refresh();
+  if (connection?.signal.aborted) return undefined;
   const oldTopic = topics.topic(oldName);
   if (oldTopic === undefined || topics.topic(name) !== undefined) return undefined;
   return { name, partitionCount: oldTopic.partitions.length };

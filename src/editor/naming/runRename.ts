@@ -12,7 +12,7 @@ import {
   type Renames,
   type RenameWarning,
 } from '../../services/rename/renamePlan.ts';
-import type { ClusterAccess } from '../clusters/clusterAccess.ts';
+import type { CommandCluster } from '../commands/commandCluster.ts';
 import { belongsToOtherCheckout } from '../common/findOwnFiles.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { confirmWarnings, previewEdits } from './confirmRename.ts';
@@ -23,7 +23,7 @@ import { findFolder, relativePath, toFileUri } from './workspaceFiles.ts';
 import { hasUndecodedBytes, openWithDetectedEncoding } from './workspaceText.ts';
 
 export interface RenameSources extends NameSources {
-  readonly clusters: ClusterAccess;
+  readonly cluster: CommandCluster;
   readonly liveFlow: { readonly graph: FlowGraph };
 }
 

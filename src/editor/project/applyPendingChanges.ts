@@ -10,9 +10,9 @@ import {
 import { formatPendingChanges, hasDeletingChange } from '../../services/clusters/embedded/pendingChanges.ts';
 import { clusterFilePath } from '../../services/project/clusterFile.ts';
 import type { LoadedClusterFile } from '../../services/project/loadClusterFile.ts';
-import type { ClusterConnection } from '../clusters/clusterAccess.ts';
 import type { LocalCluster } from '../clusters/localCluster.ts';
 import { findProjectFile, loadProjectFile, notifyFileError } from '../clusters/projectFile.ts';
+import type { ClusterConnection } from '../commands/clusterConnection.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { withViewProgress } from '../common/progress.ts';
 import { showStatus } from '../common/showNotice.ts';

@@ -1,7 +1,9 @@
 /** The commands that reset the embedded cluster, and save and restore its snapshots. */
 import * as vscode from 'vscode';
 import { findSnapshot, type SnapshotStore } from '../../services/clusters/embedded/snapshotStore.ts';
-import type { WindowClusters } from '../clusters/windowClusters.ts';
+import type { LocalCluster } from '../clusters/localCluster.ts';
+import { embeddedId } from '../commands/clusterConnection.ts';
+import type { CommandCluster } from '../commands/commandCluster.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
@@ -10,10 +12,11 @@ import { input, loadForPrompt, toInputError } from '../common/quickInputs.ts';
 import { showNotice, showStatus } from '../common/showNotice.ts';
 import { pickSnapshot } from './pickSnapshot.ts';
 
-export function clusterDataCommands(clusters: WindowClusters, store: SnapshotStore) {
+export function clusterDataCommands(local: LocalCluster, store: SnapshotStore) {
   const embeddedOnly =
-    (run: (clusters: WindowClusters, store: SnapshotStore) => Promise<void>) => async () => {
-      if (clusters.embedded !== undefined) return await run(clusters, store);
+    (run: (local: LocalCluster, store: SnapshotStore) => Promise<void>) =>
+    async ({ id }: CommandCluster) => {
+      if (id === embeddedId && local.embedded !== undefined) return await run(local, store);
       void showNotice(
         'warning',
         vscode.l10n.t(
@@ -28,7 +31,7 @@ export function clusterDataCommands(clusters: WindowClusters, store: SnapshotSto
   } satisfies Handlers;
 }
 
-async function reset({ local }: WindowClusters): Promise<void> {
+async function reset(local: LocalCluster): Promise<void> {
   const sentences = [
     vscode.l10n.t(
       'All messages are deleted permanently. Topics, schemas, connectors, and client connections remain.',
@@ -49,7 +52,7 @@ async function reset({ local }: WindowClusters): Promise<void> {
   showStatus(vscode.l10n.t('The cluster was reset'));
 }
 
-async function saveSnapshot({ local }: WindowClusters, store: SnapshotStore): Promise<void> {
+async function saveSnapshot(local: LocalCluster, store: SnapshotStore): Promise<void> {
   const snapshots = await loadForPrompt(store.list());
   if (snapshots === undefined) return;
   const name = await input({
@@ -73,7 +76,7 @@ async function saveSnapshot({ local }: WindowClusters, store: SnapshotStore): Pr
   showStatus(vscode.l10n.t('Saved snapshot "{0}"', name.trim()));
 }
 
-async function restoreSnapshot({ local }: WindowClusters, store: SnapshotStore): Promise<void> {
+async function restoreSnapshot(local: LocalCluster, store: SnapshotStore): Promise<void> {
   const snapshots = await loadForPrompt(store.list());
   if (snapshots === undefined) return;
   if (snapshots.length === 0) return void offerFirstSnapshot();

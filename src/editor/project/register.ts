@@ -5,8 +5,8 @@
 
 import * as vscode from 'vscode';
 import { SnapshotStore } from '../../services/clusters/embedded/snapshotStore.ts';
+import type { LocalCluster } from '../clusters/localCluster.ts';
 import type { VisibleView } from '../clusters/startOnOpen.ts';
-import type { WindowClusters } from '../clusters/windowClusters.ts';
 import type { Handlers } from '../commands/register.ts';
 import type { LensPacer } from '../common/lensPacer.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
@@ -24,33 +24,33 @@ import { provideTerminalVariables } from './terminalVariables.ts';
 import { trackProjectSource } from './trackProjectSource.ts';
 
 interface ProjectDependencies {
-  readonly clusters: WindowClusters;
+  readonly local: LocalCluster;
   readonly names: WorkspaceNames;
   readonly lensPacer: LensPacer;
 }
 
 export function registerProject(
   context: vscode.ExtensionContext,
-  { clusters, names, lensPacer }: ProjectDependencies,
+  { local, names, lensPacer }: ProjectDependencies,
   view: VisibleView,
   log: vscode.LogOutputChannel,
 ) {
-  const tracker = new ClusterFileTracker(clusters.local, lensPacer, log);
+  const tracker = new ClusterFileTracker(local, lensPacer, log);
   context.subscriptions.push(
     tracker,
-    provideTerminalVariables(clusters.local, context.environmentVariableCollection),
+    provideTerminalVariables(local, context.environmentVariableCollection),
     trackProjectSource(view, log),
-    announceCluster(clusters.local, log, getWindowId(context)),
+    announceCluster(local, log, getWindowId(context)),
     registerMcpServer(context),
-    offerMcpConfiguration(clusters.local, context.globalState),
+    offerMcpConfiguration(local, context.globalState),
   );
   const terminal = registerTerminalCommand(context, log);
-  const snapshots = new SnapshotStore(clusters.local.storagePaths.snapshotDirectory, vscode.l10n);
+  const snapshots = new SnapshotStore(local.storagePaths.snapshotDirectory, vscode.l10n);
   return {
-    'eddy.project.importCompose': (resource) => importFromCompose(names, clusters.local, resource),
-    'eddy.project.saveCluster': (cluster) => saveClusterAsFile(cluster, clusters.local),
-    'eddy.project.apply': () => applyPendingChanges(clusters.local, log).finally(() => tracker.schedule()),
-    ...clusterDataCommands(clusters, snapshots),
+    'eddy.project.importCompose': (resource) => importFromCompose(names, local, resource),
+    'eddy.project.saveCluster': (cluster) => saveClusterAsFile(cluster, local),
+    'eddy.project.apply': () => applyPendingChanges(local, log).finally(() => tracker.schedule()),
+    ...clusterDataCommands(local, snapshots),
     'eddy.mcp.copyConfiguration': () => copyMcpConfiguration(terminal.launchers),
     ...terminal.handlers,
   } satisfies Handlers;

@@ -8,8 +8,9 @@ import { getRegistrationStatus, type RegistrationStatus } from '../../client/sch
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
 import type { SchemaSource } from '../../formats/schema/schema.ts';
 import { registerSchemaFile } from '../../views/dashboard/publish/registerSchemaFile.ts';
-import type { WindowClusters } from '../clusters/windowClusters.ts';
+import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
+import type { TargetOf } from '../commands/targets.ts';
 import { showTextDocument } from '../common/openEditor.ts';
 import { loadForPrompt } from '../common/quickInputs.ts';
 import { readWorkspaceSchemaChoices } from '../common/schemaChoices.ts';
@@ -21,8 +22,7 @@ import { pickSchemaFile, pickSubject } from './pickers.ts';
 import { hasSchemaExtension, readDocumentSchema } from './schemaDocument.ts';
 import type { SchemaFiles } from './schemaFiles.ts';
 
-export interface FileCommandDependencies {
-  readonly clusters: WindowClusters;
+interface FileCommandDependencies {
   readonly files: SchemaFiles;
   readonly topics: KnownTopics;
   readonly checkTopicName: TopicNameCheck;
@@ -40,7 +40,15 @@ interface CheckedFile {
   readonly status: RegistrationStatus;
 }
 
-export async function checkFile(
+export function schemaFileCommands(dependencies: FileCommandDependencies) {
+  return {
+    'eddy.schemas.checkFile': ({ registry }, uri, subject) =>
+      checkFile(dependencies, registry, [uri, subject]),
+    'eddy.schemas.registerFile': (target, uri, subject) => registerFile(dependencies, target, [uri, subject]),
+  } satisfies Handlers;
+}
+
+async function checkFile(
   dependencies: FileCommandDependencies,
   registry: RegistryAdmin,
   args: CommandArguments,
@@ -49,12 +57,11 @@ export async function checkFile(
   if (checkedFile !== undefined) showResult(checkedFile);
 }
 
-export async function registerFile(
+async function registerFile(
   dependencies: FileCommandDependencies,
-  registry: RegistryAdmin,
+  { service: { profile }, registry }: TargetOf<'registry'>,
   args: CommandArguments,
 ): Promise<void> {
-  const profile = dependencies.clusters.current?.service.profile;
   // Some registries accept a new Avro schema with invalid defaults, so the registry decides.
   const checkedFile = await check(dependencies, registry, args, 'unusable');
   if (checkedFile === undefined) return;

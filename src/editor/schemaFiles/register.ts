@@ -8,8 +8,7 @@ import { topicForSubject } from '../../client/schemas/schemaNames.ts';
 import { isViolation } from '../../formats/naming/policy.ts';
 import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
 import type { RegistryWatcher } from '../../services/clusters/live/registryWatcher.ts';
-import type { WindowClusters } from '../clusters/windowClusters.ts';
-import type { Handlers } from '../commands/register.ts';
+import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { DocumentWatch } from '../common/documentWatch.ts';
 import { FileDiagnostics } from '../common/fileDiagnostics.ts';
 import type { LensPacer } from '../common/lensPacer.ts';
@@ -17,12 +16,12 @@ import type { Conventions } from '../naming/conventions.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
 import { findingText } from '../naming/settings.ts';
 import { schemaFileDiagnostics, schemaFileLenses } from './annotations.ts';
-import { checkFile, registerFile } from './fileCommands.ts';
+import { schemaFileCommands } from './fileCommands.ts';
 import { mayBeSchemaFile, schemaPattern } from './schemaDocument.ts';
 import { SchemaFiles, schemaFilesSetting } from './schemaFiles.ts';
 
 export interface SchemaFileSources {
-  readonly clusters: WindowClusters;
+  readonly clusters: ClusterAccess;
   readonly live: LiveCluster;
   readonly lensPacer: LensPacer;
   readonly watch: RegistryWatcher;
@@ -65,13 +64,7 @@ export function registerSchemaFiles({ subscriptions }: vscode.ExtensionContext, 
     { scheme: 'file', pattern: schemaPattern },
     { provideCodeLenses, onDidChange: changed.event },
   );
-  const dependencies = { clusters, files, topics, checkTopicName };
-  return {
-    'eddy.schemas.checkFile': ({ registry }, uri, subject) =>
-      checkFile(dependencies, registry, [uri, subject]),
-    'eddy.schemas.registerFile': ({ registry }, uri, subject) =>
-      registerFile(dependencies, registry, [uri, subject]),
-  } satisfies Handlers;
+  return schemaFileCommands({ files, topics, checkTopicName });
 }
 
 /** The registry is not polled here. Files are checked again when the tree has reloaded the subjects. */

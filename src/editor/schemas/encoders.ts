@@ -18,8 +18,8 @@ import type { RegistryService } from '../../client/schemas/registryService.ts';
 import type { PublishContext } from '../../services/run/publishBlock.ts';
 import type { FileAccess } from '../../services/run/rowFile.ts';
 import type { PublishScope } from '../../views/dashboard/publish/publishScope.ts';
-import type { ClusterConnection } from '../clusters/clusterAccess.ts';
-import { runCommand } from '../commands/runCommand.ts';
+import type { ClusterConnection } from '../commands/clusterConnection.ts';
+import type { CommandCluster } from '../commands/commandCluster.ts';
 import { readWorkspaceSchemaChoices } from '../common/schemaChoices.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import { openSchema } from './openSchema.ts';
@@ -78,6 +78,9 @@ export function registerSchemaTitle({ file, subject }: RegistrationHint): string
     : vscode.l10n.t('Register {0} in {1}', basename(file), subject);
 }
 
-export async function registerSchema({ file, subject }: RegistrationHint): Promise<void> {
-  await runCommand('eddy.schemas.registerFile', file && vscode.Uri.file(file), subject);
+export async function registerSchema(
+  cluster: CommandCluster,
+  { file, subject }: RegistrationHint,
+): Promise<void> {
+  await cluster.runCommand('eddy.schemas.registerFile', file && vscode.Uri.file(file), subject);
 }

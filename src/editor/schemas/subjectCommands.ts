@@ -1,26 +1,19 @@
 /**
- * The commands for the selected cluster's schema registry. All of them work from a tree row, and most also
+ * The commands for a cluster's schema registry. All of them work from a tree row, and most also
  * work without one.
  */
 
 import * as vscode from 'vscode';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
 import type { RegistryWatcher } from '../../services/clusters/live/registryWatcher.ts';
-import type { WindowClusters } from '../clusters/windowClusters.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { copyWithStatus } from '../common/showNotice.ts';
 import { deletePermanently, setLevel, softDelete } from './changeSubjects.ts';
-import { SchemaDocuments } from './schemaDocuments.ts';
+import type { SchemaDocuments } from './schemaDocuments.ts';
 import { generateBlocks, saveSchema } from './schemaToFile.ts';
 
-export function registerSubjectCommands(
-  { subscriptions }: vscode.ExtensionContext,
-  clusters: WindowClusters,
-  watch: RegistryWatcher,
-) {
-  const documents = new SchemaDocuments(clusters);
-  subscriptions.push(documents);
+export function subjectCommands(documents: SchemaDocuments, watch: RegistryWatcher) {
   return {
     'eddy.schemas.open': ({ registry, selector }) => documents.open(registry, selector),
     'eddy.schemas.compare': ({ registry, selector }) => documents.compare(registry, selector, 'selected'),
@@ -32,8 +25,8 @@ export function registerSubjectCommands(
     'eddy.schemas.generate': ({ registry, selector }) => generateBlocks(registry, selector),
     'eddy.schemas.copyUrl': ({ registry }) => copyUrl(registry),
     'eddy.schemas.check': ({ selector }) => runCommand('eddy.schemas.checkFile', undefined, selector.subject),
-    'eddy.schemas.add': ({ selector }) =>
-      runCommand('eddy.schemas.registerFile', undefined, selector.subject),
+    'eddy.schemas.add': (cluster, { selector }) =>
+      cluster.runCommand('eddy.schemas.registerFile', undefined, selector.subject),
     'eddy.schemas.setLevel': setLevel,
     'eddy.schemas.setDefaultLevel': (target) => setLevel({ ...target, selector: {} }),
     'eddy.schemas.delete': softDelete,

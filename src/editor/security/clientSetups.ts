@@ -3,6 +3,7 @@
  * document.
  */
 import * as vscode from 'vscode';
+import { appendClusterName } from '../../client/clusterName.ts';
 import {
   type ChosenLogin,
   createClientAccess,
@@ -16,7 +17,8 @@ import {
   setupFormats,
 } from '../../services/savedClusters/clientSetup.ts';
 import { usesSasl } from '../../services/savedClusters/savedCluster.ts';
-import type { WindowClusters } from '../clusters/windowClusters.ts';
+import type { LocalCluster } from '../clusters/localCluster.ts';
+import { offerStart } from '../clusters/offerStart.ts';
 import { showTextDocument } from '../common/openEditor.ts';
 import { mapStepResult, promptChoice, runWizard, type WizardStep } from '../common/wizard.ts';
 
@@ -42,7 +44,7 @@ const fileNames: Readonly<Record<SetupFormat, string>> = {
 };
 
 export class ClientSetups implements vscode.TextDocumentContentProvider, vscode.Disposable {
-  readonly #clusters: WindowClusters;
+  readonly #local: LocalCluster;
   readonly #keys: KeyStore;
   readonly #texts = new Map<string, string>();
   readonly #changed = new vscode.EventEmitter<vscode.Uri>();
@@ -50,8 +52,8 @@ export class ClientSetups implements vscode.TextDocumentContentProvider, vscode.
 
   readonly onDidChange = this.#changed.event;
 
-  constructor(clusters: WindowClusters, keys: KeyStore) {
-    this.#clusters = clusters;
+  constructor(local: LocalCluster, keys: KeyStore) {
+    this.#local = local;
     this.#keys = keys;
     this.#registration = vscode.workspace.registerTextDocumentContentProvider(scheme, this);
   }
@@ -69,19 +71,18 @@ export class ClientSetups implements vscode.TextDocumentContentProvider, vscode.
    * @param user The user to configure. If omitted and there are several users, the command prompts for one.
    */
   async show(user?: string): Promise<void> {
-    const clusters = this.#clusters;
-    const previousId = clusters.selected;
-    // Only the selected cluster offers to start.
-    const isStopped = clusters.local.connection === undefined;
-    if (isStopped) await clusters.select('embedded');
-    const connection = isStopped ? await clusters.ensureConnection() : clusters.local.connection;
-    const { security } = clusters.local;
-    const selected = connection && (await promptForSetup(security, user));
-    if (connection === undefined || selected === undefined) {
-      if (isStopped && clusters.selected === 'embedded') await clusters.select(previousId);
-      return;
-    }
-    await clusters.select('embedded');
+    const local = this.#local;
+    if (local.connection === undefined) await local.pendingStart;
+    if (local.connection === undefined && !(await offerStart(local))) return;
+    const { connection, security } = local;
+    if (connection === undefined) return;
+    const title = appendClusterName(
+      vscode.l10n.t('Client Configuration'),
+      connection.service.profile,
+      vscode.l10n,
+    );
+    const selected = await promptForSetup(title, security, user);
+    if (selected === undefined) return;
     const { bootstrapServers } = connection.service.profile;
     const paths = { caFile: this.#keys.caFile, clientFile: this.#keys.clientFile(selected.user) };
     const text = generateClientSetup(selected.format, {
@@ -107,6 +108,7 @@ async function notifyNoUsers(): Promise<void> {
 }
 
 async function promptForSetup(
+  title: string,
   { settings }: EmbeddedSecurity,
   user: string | undefined,
 ): Promise<SetupSelection | undefined> {
@@ -145,7 +147,7 @@ async function promptForSetup(
     },
   ];
   const initialUser = user !== undefined && users.includes(user) ? user : firstUser;
-  return await runWizard(vscode.l10n.t('Client Configuration'), steps, {
+  return await runWizard(title, steps, {
     user: initialUser,
     mechanism: strongestMechanism,
     format: 'java',

@@ -13,8 +13,8 @@ import {
 } from '../../services/clusters/embedded/embeddedSecurity.ts';
 import type { KeyStore } from '../../services/clusters/embedded/keyStore.ts';
 import { usesSasl } from '../../services/savedClusters/savedCluster.ts';
+import type { LocalCluster } from '../clusters/localCluster.ts';
 import { clusterSection } from '../clusters/settings.ts';
-import type { WindowClusters } from '../clusters/windowClusters.ts';
 import type { Handlers } from '../commands/register.ts';
 import { showTextDocument } from '../common/openEditor.ts';
 import { input, pick } from '../common/quickInputs.ts';
@@ -32,11 +32,11 @@ export async function readSecurity(keys: KeyStore): Promise<EmbeddedSecurity> {
 
 export function registerSecurity(
   { subscriptions }: vscode.ExtensionContext,
-  clusters: WindowClusters,
+  local: LocalCluster,
   keys: KeyStore,
 ) {
-  const setups = new ClientSetups(clusters, keys);
-  const offerRestart = createRestartPrompt(clusters, keys);
+  const setups = new ClientSetups(local, keys);
+  const offerRestart = createRestartPrompt(local, keys);
   subscriptions.push(
     setups,
     vscode.workspace.onDidChangeConfiguration((event) =>
@@ -51,7 +51,7 @@ export function registerSecurity(
       await showTextDocument(vscode.Uri.file(keys.caFile));
     },
     async 'eddy.cluster.setPassword'({ user }) {
-      const file = clusters.local.projectFile;
+      const file = local.projectFile;
       if (user !== undefined && file !== undefined && isFileUser(user, file.content.users))
         await offerClusterFile(user, file.path);
       else if (await promptForPassword(keys, user)) await offerRestart();
@@ -64,21 +64,21 @@ export function registerSecurity(
  * automatically, because applications may be connected. VS Code replaces an earlier notification that has
  * the same text.
  */
-function createRestartPrompt(clusters: WindowClusters, keys: KeyStore): () => Promise<void> {
+function createRestartPrompt(local: LocalCluster, keys: KeyStore): () => Promise<void> {
   return async () => {
-    if (clusters.local.status.kind !== 'running') return;
+    if (local.status.kind !== 'running') return;
     // If this fails, the next start reports the error.
     const newSecurity = await readSecurity(keys).catch(() => undefined);
-    if (isDeepStrictEqual(newSecurity?.listener, clusters.local.security.listener)) return;
+    if (isDeepStrictEqual(newSecurity?.listener, local.security.listener)) return;
     const restart = vscode.l10n.t('Restart');
     const message = vscode.l10n.t(
       'The security settings take effect when the Kafka cluster restarts. Its topics and messages are kept.',
     );
     const choice = await vscode.window.showInformationMessage(message, restart);
     if (choice !== restart) return;
-    await clusters.local.restartOnSamePorts();
-    if (clusters.local.status.kind !== 'running') return;
-    showStatus(vscode.l10n.t('Clients now connect with {0}.', clusters.local.security.settings.protocol));
+    await local.restartOnSamePorts();
+    if (local.status.kind !== 'running') return;
+    showStatus(vscode.l10n.t('Clients now connect with {0}.', local.security.settings.protocol));
   };
 }
 

@@ -1,5 +1,5 @@
 /**
- * Runs Test Explorer requests on the selected cluster. Files run one at a time, because they share topics and
+ * Runs Test Explorer requests on one cluster. Files run one at a time, because they share topics and
  * brokers.
  */
 
@@ -7,6 +7,7 @@ import * as vscode from 'vscode';
 import { errorMessage } from '../../base/errors.ts';
 import { TaskQueue } from '../../base/taskQueue.ts';
 import { escapeUnprintable } from '../../base/textWidth.ts';
+import type { ClusterService } from '../../client/clusterService.ts';
 import { followTopic } from '../../client/produce/send/sendSettings.ts';
 import { listActions } from '../../services/run/actions.ts';
 import { getDebugVariables } from '../../services/run/debugVariables.ts';
@@ -15,8 +16,7 @@ import { type ActionResult, countTests, resultLines, resultText } from '../../se
 import type { RunContext } from '../../services/run/runContext.ts';
 import { notRunResult, runFile } from '../../services/run/runFile.ts';
 import { filesToRun, planFile } from '../../services/run/testPlan.ts';
-import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
-import { checkSameConnection } from '../commands/checkSameCluster.ts';
+import type { CommandCluster, CommandConnection } from '../commands/commandCluster.ts';
 import { parseDocument } from '../common/blocks.ts';
 import { readWorkspaceSchemaChoices } from '../common/schemaChoices.ts';
 import { timeZoneOptions } from '../common/timeZone.ts';
@@ -31,43 +31,42 @@ interface TestRunDependencies {
   readonly controller: vscode.TestController;
   readonly tree: TestTree;
   readonly debugging: Debugging;
-  readonly clusters: ClusterAccess;
   readonly environments: WorkspaceEnvironments;
 }
 
 interface Session {
   readonly request: vscode.TestRunRequest;
   readonly run: vscode.TestRun;
-  readonly connection: ClusterConnection;
+  readonly connection: CommandConnection;
   readonly brokers: BrokerControl | undefined;
   readonly abortController: AbortController;
 }
 
 export class TestRuns {
   readonly #dependencies: TestRunDependencies;
-  readonly #confirmedConnections = new WeakSet<ClusterConnection>();
+  readonly #confirmedServices = new WeakSet<ClusterService>();
   readonly #queue = new TaskQueue();
 
   constructor(dependencies: TestRunDependencies) {
     this.#dependencies = dependencies;
   }
 
-  async start(request: vscode.TestRunRequest): Promise<void> {
-    const { controller, clusters } = this.#dependencies;
-    const connection = await clusters.ensureConnection();
-    if (connection === undefined || !(await this.#confirmCluster(connection))) return;
-    const { control } = clusters;
+  async start(cluster: CommandCluster, request: vscode.TestRunRequest): Promise<void> {
+    const { controller } = this.#dependencies;
+    const connection = await cluster.connect();
+    if (connection === undefined || !(await this.#confirmCluster(connection.service))) return;
+    connection.signal.throwIfAborted();
+    const control = connection.getControl();
     const brokers: BrokerControl | undefined = control && {
-      nodes: () => clusters.control?.nodes ?? [],
-      isRegistryUnavailable: () => clusters.control?.schemaRegistry?.isUnavailable === true,
+      nodes: () => connection.getControl()?.nodes ?? [],
+      isRegistryUnavailable: () => connection.getControl()?.schemaRegistry?.isUnavailable === true,
       changeNode: (change) => control.changeNode(change),
     };
     const run = controller.createTestRun(request);
     const abortController = new AbortController();
-    const subscriptions = vscode.Disposable.from(
-      run.token.onCancellationRequested(() => abortController.abort()),
-      clusters.onDidChange((current) => current !== connection && abortController.abort()),
-    );
+    const abort = (): void => abortController.abort();
+    const cancellation = run.token.onCancellationRequested(abort);
+    connection.signal.addEventListener('abort', abort);
     const allFiles = [...controller.items].map(([, item]) => item);
     for (const item of filesToRun(request, allFiles)) {
       void this.#queue.run(async () => {
@@ -79,7 +78,8 @@ export class TestRuns {
       });
     }
     await this.#queue.settled();
-    subscriptions.dispose();
+    cancellation.dispose();
+    connection.signal.removeEventListener('abort', abort);
     run.end();
   }
 
@@ -87,17 +87,16 @@ export class TestRuns {
    * Prompts for confirmation once for each remote connection. Otherwise, a user who selects Run All Tests for
    * unit tests could accidentally run `.kafka` files against a production cluster.
    */
-  async #confirmCluster(connection: ClusterConnection): Promise<boolean> {
-    const { clusters } = this.#dependencies;
-    if (clusters.choices.selected === 'embedded' || this.#confirmedConnections.has(connection)) return true;
+  async #confirmCluster(service: ClusterService): Promise<boolean> {
+    if (!service.profile.isRemote || this.#confirmedServices.has(service)) return true;
     const { l10n, window } = vscode;
-    const { name, readOnly } = connection.service.profile;
+    const { name, readOnly } = service.profile;
     const question = readOnly
       ? l10n.t('Run .kafka files on "{0}"? It is read-only, so nothing is published.', name)
       : l10n.t('Run .kafka files on "{0}"? Their messages are published to this cluster.', name);
     if (!(await window.showWarningMessage(question, { modal: true }, l10n.t('Run file')))) return false;
-    this.#confirmedConnections.add(connection);
-    return checkSameConnection(connection, clusters.current);
+    this.#confirmedServices.add(service);
+    return true;
   }
 
   async #runFile(item: vscode.TestItem, session: Session): Promise<void> {

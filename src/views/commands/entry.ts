@@ -7,6 +7,8 @@ export interface CommandEntry {
   readonly icon?: string;
   /** Without a target, the handler receives only the caller's arguments. */
   readonly target?: TargetType;
+  /** The handler first receives the cluster on which the command began, which may be stopped. */
+  readonly takesCluster?: true;
   /** Changes the selected cluster or its schema registry, so it is rejected if the cluster is read-only. */
   readonly writes?: true;
   /** Whether the side bar reloads its data after the command. Defaults to `writes`. */

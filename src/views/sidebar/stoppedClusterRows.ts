@@ -14,7 +14,7 @@ import type { TreeNode } from './tree.ts';
 export interface ConflictChoice {
   readonly label: string;
   readonly icon: string;
-  readonly command: CommandId;
+  readonly command: Extract<CommandId, `eddy.cluster.${'attach' | 'useOtherPorts' | 'openPortSetting'}`>;
 }
 
 /** Returns no rows without a saved topic, a conflict or a crash, so that VS Code shows the welcome view. */

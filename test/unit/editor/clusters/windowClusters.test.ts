@@ -24,13 +24,13 @@ describe('a window that loads the secrets of its saved cluster', () => {
   it('is connecting to that cluster until the attempt fails', async () => {
     const clusters = openWindow(() => Promise.reject(new Error('The keyring is locked.')));
     assert.deepEqual([clusters.isConnecting, summarizeConnecting(clusters.choices).name], [true, 'staging']);
-    assert.equal(await clusters.ensureConnection(), undefined);
+    assert.equal(await clusters.pin().connect(), undefined);
     assert.deepEqual([clusters.isConnecting, clusters.choices.selected], [false, 'embedded']);
   });
 
   it('lets a command wait, instead of offering to start a cluster', async () => {
     const clusters = openWindow(async () => saved);
-    const connection = await clusters.ensureConnection();
+    const connection = await clusters.pin().connect();
     assert.deepEqual([connection?.service.profile.name, user.messages], ['staging', []]);
     await clusters.close();
   });
@@ -53,7 +53,7 @@ describe('a command without a running cluster', () => {
       options = first;
       Object.assign(local, { connection: {} });
     };
-    assert.equal(await openWith(local).ensureConnection(), undefined);
+    assert.equal(await openWith(local).pin().connect(), undefined);
     assert.deepEqual(options, { modal: true });
   });
 
@@ -62,10 +62,11 @@ describe('a command without a running cluster', () => {
   });
 
   it('waits for a start that is in progress', async () => {
-    const connection = {};
+    const connection = { service: {} };
     const local = { connection: undefined };
     const pendingStart = new Promise(setImmediate).then(() => Object.assign(local, { connection }));
-    assert.equal(await openWith(Object.assign(local, { pendingStart })).ensureConnection(), connection);
+    const connected = await openWith(Object.assign(local, { pendingStart })).pin().connect();
+    assert.equal(connected?.service, connection.service);
     assert.deepEqual(user.messages, []);
   });
 });

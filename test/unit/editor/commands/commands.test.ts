@@ -37,7 +37,6 @@ function selectCluster(overrides: object = {}, readOnly = false): void {
     admin: { listReassignments: async () => moves },
     ...overrides,
   };
-  mock.method(WindowClusters.prototype, 'ensureConnection', async () => ({ service }));
   mock.getter(WindowClusters.prototype, 'current', () => ({ service }));
 }
 
@@ -130,6 +129,7 @@ describe('commands of the extension', () => {
       changeNode,
     };
     mock.method(Explorer.prototype, 'refresh', async () => {});
+    selectCluster();
     mock.getter(LocalCluster.prototype, 'control', () => control);
     await commands.executeCommand('eddy.broker.kill');
     user.selects = 'Broker 2';

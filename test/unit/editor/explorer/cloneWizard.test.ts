@@ -65,11 +65,9 @@ async function listNamePrompts({
       },
     }),
   );
-  const clusters = {
-    choices: {
-      selected: 'qa',
-      all: clusterIds.map((id) => ({ id, name: id, readOnly: !writable.includes(id) })),
-    },
+  const cluster = {
+    id: 'qa',
+    all: clusterIds.map((id) => ({ id, name: id, readOnly: !writable.includes(id) })),
     async borrow(id: string) {
       if (!running.includes(id)) return undefined;
       openCount++;
@@ -79,7 +77,7 @@ async function listNamePrompts({
   const l10n = createFormattingLocalizer(englishLocalizer, 'en');
   const convention = { ...defaultConvention, ...presets[preset]?.keys };
   const rules = { check: (name: string) => checkTopicName(name, convention) };
-  await runCloneWizard(clusters as never, { service: createService('qa') as never, topic, rules, l10n });
+  await runCloneWizard(cluster as never, { service: createService('qa') as never, topic, rules, l10n });
   assert.equal(openCount, 0);
   return prompts;
 }

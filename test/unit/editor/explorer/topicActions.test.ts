@@ -38,7 +38,7 @@ async function deleteMessages(
     partition: clicked,
     l10n: createFormattingLocalizer(englishLocalizer, 'en'),
   };
-  await topicActions(stub, stub, stub, stub, stub)['eddy.topic.deleteRecords'](target as never);
+  await topicActions(stub, stub, stub, stub)['eddy.topic.deleteRecords'](target as never);
   return deleted;
 }
 
@@ -82,7 +82,7 @@ describe('Copy as Terraform', () => {
       admin: { describeTopicConfigs: async () => ({ values: new Map(), errors }) },
     };
     const target = { service, topic: 'orders', l10n: createFormattingLocalizer(englishLocalizer, 'en') };
-    await topicActions(stub, stub, stub, stub, stub)['eddy.topic.copyAsTerraform'](target as never);
+    await topicActions(stub, stub, stub, stub)['eddy.topic.copyAsTerraform'](target as never);
   }
 
   it('warns if the copy lacks the configs', async () => {

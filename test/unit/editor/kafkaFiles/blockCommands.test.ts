@@ -11,10 +11,9 @@ const producer = { uri: 'orders.kafka', key: 'producer order 1' };
 
 describe('a command that does not apply to its block', () => {
   const { openTextDocument } = workspace;
-  const clusters = withStubs({ ensureConnection: () => assert.fail('offered to start a cluster') });
-  const dependencies = withStubs({ clusters }) as never;
-  const producers = new Producers(dependencies, stub, stub, stub);
-  const consumers = new Consumers(dependencies, stub, stub, stub);
+  const cluster = withStubs({ connect: () => assert.fail('offered to start a cluster') }) as never;
+  const producers = new Producers(stub, stub, stub, stub);
+  const consumers = new Consumers(stub, stub, stub, stub);
 
   beforeEach(() => {
     resetUser();
@@ -25,10 +24,10 @@ describe('a command that does not apply to its block', () => {
   });
 
   for (const [run, hint] of [
-    [() => consumers.start(producer), 'needs a CONSUMER block'],
-    [() => producers.produce(consumer, 1), 'needs a PRODUCER block'],
-    [() => producers.produce({ ...producer, key: 'producer refund 1' }, 1), 'no longer exists'],
-    [() => producers.startSchedule(producer), 'every: 5s'],
+    [() => consumers.start(cluster, producer), 'needs a CONSUMER block'],
+    [() => producers.produce(cluster, consumer, 1), 'needs a PRODUCER block'],
+    [() => producers.produce(cluster, { ...producer, key: 'producer refund 1' }, 1), 'no longer exists'],
+    [() => producers.startSchedule(cluster, producer), 'every: 5s'],
     [() => producers.stopSchedule(producer), 'no running scheduled producer'],
     [() => consumers.stop(consumer), 'no running consumer'],
   ] as const) {

@@ -25,7 +25,7 @@ interface Scenario {
   readonly consume?: (...args: never[]) => Promise<object>;
 }
 
-function createArguments(scenario: Scenario, onLine: (line: string) => void) {
+function createBlocks(scenario: Scenario, onLine: (line: string) => void) {
   const { cached, refreshTopics = fail, metadata = fail, listDeniedTopics = fail } = scenario;
   const changed = new EventEmitter<void>();
   const live = withStubs({ cluster: cached, refreshTopics, onDidChange: changed.event });
@@ -33,23 +33,24 @@ function createArguments(scenario: Scenario, onLine: (line: string) => void) {
   changed.fire();
   const { consume = async () => onLine('consuming') } = scenario;
   const service = { profile: { name: 'local' }, metadata, admin: { listDeniedTopics }, consume };
-  const current = { service };
-  const clusters = withStubs({ current, ensureConnection: async () => current });
+  const connection = { service, signal: new AbortController().signal, autoCreatesTopics: false };
+  const cluster = { connect: async () => connection } as never;
   const scope = { variables: createRunVariables(), definitions: [], producers: new Map() };
-  return [
-    withStubs({ clusters, topics, autoCreatesTopics: () => false }) as never,
+  const parts = [
+    withStubs({ topics }) as never,
     { createScope: async () => scope } as never,
-    new FailureNotifier(clusters as never, topics, stub),
+    new FailureNotifier(topics, stub),
     { getOrCreate: () => withStubs({ appendLine: onLine }) } as never,
   ] as const;
+  return { cluster, consumers: new Consumers(...parts), producers: new Producers(...parts) };
 }
 
 async function readFirstLine(scenario: Scenario): Promise<string> {
   const lines = new EventEmitter<string>();
-  const consumers = new Consumers(...createArguments(scenario, (line) => lines.fire(line)));
+  const { cluster, consumers } = createBlocks(scenario, (line) => lines.fire(line));
   const firstLine = await new Promise<string>((resolve, reject) => {
     lines.event(resolve);
-    consumers.start({ uri: 'orders.kafka', key: 'consumer billing 1' }).catch(reject);
+    consumers.start(cluster, { uri: 'orders.kafka', key: 'consumer billing 1' }).catch(reject);
   });
   await consumers.stopAll();
   return firstLine;
@@ -57,8 +58,8 @@ async function readFirstLine(scenario: Scenario): Promise<string> {
 
 async function passesProducerChecks(scenario: Scenario): Promise<boolean> {
   let hasPassed = false;
-  const producers = new Producers(...createArguments(scenario, stub));
-  await producers.produce({ uri: 'orders.kafka', key: 'producer order 1' }, async () => {
+  const { cluster, producers } = createBlocks(scenario, stub);
+  await producers.produce(cluster, { uri: 'orders.kafka', key: 'producer order 1' }, async () => {
     hasPassed = true;
     return undefined;
   });
@@ -100,14 +101,12 @@ describe('a block whose topic is not in the cached metadata', () => {
     const reference = { uri: 'orders.kafka', key: 'consumer billing 1' };
     const metadata = async () => ({ topics: [{ name: 'orders', partitions: [{ leader: 1 }] }] });
     const close = mock.fn(async () => {});
-    const consume = async () => {
+    const consume = async (): Promise<object> => {
       await consumers.stopAll();
       return { close };
     };
-    const consumers: InstanceType<typeof Consumers> = new Consumers(
-      ...createArguments({ metadata, consume }, stub),
-    );
-    await consumers.start(reference);
+    const { cluster, consumers } = createBlocks({ metadata, consume }, stub);
+    await consumers.start(cluster, reference);
     assert.deepEqual([consumers.state(reference), close.mock.callCount()], ['stopped', 1]);
   });
 
@@ -115,18 +114,19 @@ describe('a block whose topic is not in the cached metadata', () => {
     const reference = { uri: 'orders.kafka', key: 'consumer billing 1' };
     const metadata = async () => ({ topics: [{ name: 'orders', partitions: [{ leader: 1 }] }] });
     let attemptCount = 0;
-    const consume = async (_options: unknown, { onError }: { onError(error: Error): void }) => {
+    const consume = async (
+      _options: unknown,
+      { onError }: { onError(error: Error): void },
+    ): Promise<object> => {
       if (++attemptCount === 1) {
         await consumers.stopAll();
-        await consumers.start(reference);
+        await consumers.start(cluster, reference);
         onError(localError('CLOSED', 'The connection was closed.'));
       }
       return { close: async () => {} };
     };
-    const consumers: InstanceType<typeof Consumers> = new Consumers(
-      ...createArguments({ metadata, consume }, stub),
-    );
-    await consumers.start(reference);
+    const { cluster, consumers } = createBlocks({ metadata, consume }, stub);
+    await consumers.start(cluster, reference);
     assert.equal(consumers.state(reference), 'running');
   });
 

@@ -25,7 +25,7 @@ describe('reportRename', () => {
   });
 
   /** The cluster has the topic `old`, and also `namesAfterPrompt` once the prompt was shown. */
-  function createSources(namesAfterPrompt: readonly string[], clusterAfterPrompt = 'embedded'): never {
+  function createSources(namesAfterPrompt: readonly string[], isLeft = false): never {
     let names: readonly string[] = [];
     const topics = {
       async refresh(): Promise<void> {
@@ -33,12 +33,13 @@ describe('reportRename', () => {
       },
       topic: (name: string) => (names.includes(name) ? { partitions: [0, 1] } : undefined),
     };
-    const clusters = {
-      get clusterKey(): string {
-        return user.messages.length === 0 ? 'embedded' : clusterAfterPrompt;
-      },
+    const connection = { signal: new AbortController().signal };
+    const cluster = {
+      connection,
+      connect: async () => (isLeft ? undefined : connection),
+      runCommand: commands.executeCommand,
     };
-    return { topics, clusters } as never;
+    return { topics, cluster } as never;
   }
 
   it('shows no notification if no step remains', async () => {
@@ -81,9 +82,8 @@ describe('reportRename', () => {
   });
 
   it('does not open Create Topic after a switch of the cluster', async () => {
-    await reportRename(createSources([], 'staging'), renames, [saved], []);
+    await reportRename(createSources([], true), renames, [saved], []);
     assert.deepEqual(requests, []);
-    assert.match(user.messages.at(-1) ?? '', /^warning: The topic was not created. You switched/);
   });
 
   it('skips Create Topic if a client has created the topic during the prompt', async () => {

@@ -175,7 +175,7 @@ describe('the project commands', () => {
     const emptyRegistry = { level: async () => undefined, subjects: async () => [] };
     /** Passes the cluster through the command's target, as the editor does. */
     const save = (registry: object | undefined, local: object = stopped) => {
-      const target = connectedResolvers.cluster({}, { service, registry: registry as never }, {} as never);
+      const target = connectedResolvers.cluster({}, { service, registry } as never, {} as never);
       return saveClusterAsFile(target, local as never);
     };
 
@@ -243,28 +243,31 @@ describe('the project commands', () => {
   });
 
   describe('Reset Cluster and Save Snapshot', () => {
+    const cluster = { id: 'embedded' } as never;
+
     function createHandlers(embedded: object | undefined, keptTopics: readonly string[] = []) {
       const local = {
+        embedded,
         reset: mock.fn(async () => keptTopics),
         saveSnapshot: mock.fn(async (path: string) => writeFileSync(path, '')),
       };
       const store = new SnapshotStore(root, englishLocalizer);
-      return { local, handlers: clusterDataCommands({ embedded, local } as never, store) };
+      return { local, handlers: clusterDataCommands(local as never, store) };
     }
 
     it('resets only after confirmation', async () => {
       const { local, handlers } = createHandlers({});
-      await handlers['eddy.cluster.reset']();
+      await handlers['eddy.cluster.reset'](cluster);
       assert.equal(local.reset.mock.callCount(), 0);
       user.selects = 'Reset';
-      await handlers['eddy.cluster.reset']();
+      await handlers['eddy.cluster.reset'](cluster);
       assert.equal(local.reset.mock.callCount(), 1);
     });
 
     it('shows a notice only if the reset has left topics of Kafka Connect', async () => {
       user.selects = 'Reset';
       for (const topics of [[], ['configs', 'offsets']])
-        await createHandlers({}, topics).handlers['eddy.cluster.reset']();
+        await createHandlers({}, topics).handlers['eddy.cluster.reset'](cluster);
       const notices = user.messages.filter((message) => message.startsWith('information:'));
       assert.equal(notices.length, 1);
       assert.match(notices.join(), /Kafka Connect was kept in these topics: configs, offsets\.$/);
@@ -273,7 +276,7 @@ describe('the project commands', () => {
     it('does not reset while another cluster is selected', async () => {
       const { local, handlers } = createHandlers(undefined);
       user.selects = 'Reset';
-      await handlers['eddy.cluster.reset']();
+      await handlers['eddy.cluster.reset'](cluster);
       assert.equal(local.reset.mock.callCount(), 0);
       assert.match(user.messages.join(), /needs the embedded cluster/);
     });
@@ -281,8 +284,8 @@ describe('the project commands', () => {
     it('prompts before it replaces a snapshot', async () => {
       const { local, handlers } = createHandlers({});
       user.types = 'demo';
-      await handlers['eddy.cluster.saveSnapshot']();
-      await handlers['eddy.cluster.saveSnapshot']();
+      await handlers['eddy.cluster.saveSnapshot'](cluster);
+      await handlers['eddy.cluster.saveSnapshot'](cluster);
       assert.deepEqual(user.messages, ['status: Saved snapshot "demo"', 'warning: Replace snapshot "demo"?']);
       assert.equal(local.saveSnapshot.mock.callCount(), 1);
     });

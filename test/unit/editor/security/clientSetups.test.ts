@@ -1,40 +1,26 @@
-/** Tests which cluster is selected after Show Client Configuration is cancelled. */
+/** Tests Show Client Configuration while the embedded cluster is stopped. */
 import assert from 'node:assert/strict';
-import { resetUser, stub } from '../fakeVscode.ts';
+import { mock } from 'node:test';
+import { resetUser, stub, user } from '../fakeVscode.ts';
 
 const { ClientSetups } = await import('../../../../src/editor/security/clientSetups.ts');
 
 describe('ClientSetups', () => {
-  afterEach(resetUser);
+  beforeEach(resetUser);
 
-  /** Runs the command while a remote cluster is selected, and returns the clusters that it has selected. */
-  async function cancel(
-    running: object | undefined,
-    started: object | undefined,
-  ): Promise<readonly string[]> {
-    const selections: string[] = [];
-    const settings = { protocol: 'PLAINTEXT', users: [], mechanisms: [] };
-    const clusters = {
-      local: { connection: running, security: { settings } },
-      get selected(): string {
-        return selections.at(-1) ?? 'staging';
-      },
-      select: async (id: string) => void selections.push(id),
-      ensureConnection: async () => started,
-    };
-    await new ClientSetups(clusters as never, stub).show();
-    return selections;
+  for (const [button, count] of [
+    [undefined, 0],
+    ['Start Cluster', 1],
+  ] as const) {
+    it(`offers to start the embedded cluster, and follows the choice ${button ?? 'Cancel'}`, async () => {
+      const local = {
+        security: { settings: { protocol: 'PLAINTEXT', users: [], mechanisms: [] } },
+        start: mock.fn(async (): Promise<void> => void Object.assign(local, { connection: { service: {} } })),
+      };
+      user.selects = button;
+      await new ClientSetups(local as never, stub).show();
+      assert.deepEqual(user.messages, ['information: The embedded cluster is not running.']);
+      assert.deepEqual([local.start.mock.callCount(), user.quickPicks.length], [count, count]);
+    });
   }
-
-  it('does not leave the remote cluster while the embedded one runs', async () => {
-    assert.deepEqual(await cancel({}, undefined), []);
-  });
-
-  it('returns to the remote cluster if the user does not start the embedded one', async () => {
-    assert.deepEqual(await cancel(undefined, undefined), ['embedded', 'staging']);
-  });
-
-  it('returns to the remote cluster if the user starts the embedded one, and then cancels', async () => {
-    assert.deepEqual(await cancel(undefined, {}), ['embedded', 'staging']);
-  });
 });

@@ -12,8 +12,8 @@ async function setPassword(name: string, securityProtocol: string): Promise<read
   const stored: string[] = [];
   const keys = { setPassword: async (storedName: string) => stored.push(storedName) };
   const projectFile = { content: { users: { app: 'a', billing: 'b' } } };
-  const clusters = { local: { status: { kind: 'attached' }, projectFile } };
-  const handlers = registerSecurity({ subscriptions: [] } as never, clusters as never, keys as never);
+  const local = { status: { kind: 'attached' }, projectFile };
+  const handlers = registerSecurity({ subscriptions: [] } as never, local as never, keys as never);
   user.types = 'new password';
   await handlers['eddy.cluster.setPassword']({ user: name });
   return stored;

@@ -6,42 +6,56 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { mock } from 'node:test';
 import { commandTable } from '../../../../src/views/commands/table.ts';
-import { commands, type Disposable, resetUser, stub, user, window, withStubs } from '../fakeVscode.ts';
+import {
+  commands,
+  type Disposable,
+  EventEmitter,
+  resetUser,
+  stub,
+  user,
+  window,
+  withStubs,
+  workspace,
+} from '../fakeVscode.ts';
 
 const { activate, deactivate } = await import('../../../../src/extension.ts');
 const { notifyStoppedActivities } = await import('../../../../src/editor/activities/stoppedNotice.ts');
 const { createConnection } = await import('../../../../src/editor/clusters/createConnection.ts');
+const { brokerCommands } = await import('../../../../src/editor/clusters/brokerCommands.ts');
 const { LocalCluster } = await import('../../../../src/editor/clusters/localCluster.ts');
 const { WindowClusters } = await import('../../../../src/editor/clusters/windowClusters.ts');
+const { RemoteClusters } = await import('../../../../src/services/savedClusters/remoteClusters.ts');
 const { vsCodeDialogs } = await import('../../../../src/editor/common/vsCodeDialogs.ts');
 const { Explorer } = await import('../../../../src/editor/explorer/explorer.ts');
 const { TreePanes } = await import('../../../../src/editor/explorer/treePane.ts');
 const { FailureNotifier } = await import('../../../../src/editor/kafkaFiles/failureNotifier.ts');
 const { produceFile } = await import('../../../../src/editor/kafkaFiles/produceSelection.ts');
 
-const switchWarning =
-  'warning: Nothing was changed. You switched, edited, or removed the cluster. Check which one is selected, and try again.';
-const restartWarning =
-  'warning: Nothing was changed. The cluster was stopped, restarted, detached, or restored from a snapshot. Try again.';
+const switchWarning = (name: string): string =>
+  `warning: The command stopped, because you switched, edited, or removed its cluster (${name}). Check which cluster is selected, and try again.`;
+const embedded = 'Embedded cluster';
 
-const staging = { id: 'staging', name: 'staging', bootstrapServers: ['127.0.0.1:1'] };
+const staging = { id: 'staging', name: 'staging', bootstrapServers: [] as string[] };
 
-/** Its topic, group and subject are all named `orders`. It has no method that changes anything. */
-function createFakeConnection(id: string): object {
+/**
+ * The embedded cluster, whose topic, group and subject are all named `orders`. It has no method that changes
+ * anything.
+ * @param onLoad runs while a prompt loads its items
+ */
+function createFakeConnection(onLoad: () => unknown = () => {}): object {
+  const load = (result: object) => async () => {
+    await onLoad();
+    return result;
+  };
   const service = {
-    profile: { id, name: id, isRemote: id !== 'embedded', bootstrapServers: [] },
-    metadata: async () => ({ brokers: [], topics: [{ name: 'orders', internal: false, partitions: [] }] }),
+    profile: { id: 'embedded', name: embedded, bootstrapServers: [] },
+    metadata: load({ brokers: [], topics: [{ name: 'orders', internal: false, partitions: [] }] }),
     groups: async () => [{ groupId: 'orders' }],
   };
-  return { service, registry: { subjects: async () => ['orders'] } };
+  return { service, registry: { subjects: load(['orders']) } };
 }
 
-/** Returns a getter whose result changes when the first quick pick opens. */
-function changeDuringPick(initialId: string, laterId: string): () => object {
-  const initial = createFakeConnection(initialId);
-  const later = createFakeConnection(laterId);
-  return () => (user.quickPicks.length === 0 ? initial : later);
-}
+const select = (id: string) => commands.executeCommand('eddy.cluster.use', id);
 
 describe('a command whose cluster changes during a prompt', () => {
   const subscriptions: Disposable[] = [];
@@ -59,9 +73,14 @@ describe('a command whose cluster changes during a prompt', () => {
     resetUser();
     user.selects = 'orders';
     mock.method(Explorer.prototype, 'refresh', async () => {});
+    mock.getter(RemoteClusters.prototype, 'list', () => [staging]);
+    mock.method(RemoteClusters.prototype, 'loadProfile', async () => staging);
   });
 
-  afterEach(() => mock.restoreAll());
+  afterEach(async () => {
+    mock.restoreAll();
+    await select('embedded');
+  });
 
   after(async () => {
     await deactivate();
@@ -77,9 +96,10 @@ describe('a command whose cluster changes during a prompt', () => {
 
   for (const id of [...promptingIds, 'eddy.topic.delete']) {
     it(`does not run ${id} after a switch`, async () => {
-      mock.getter(WindowClusters.prototype, 'current', changeDuringPick('embedded', 'staging'));
+      const connection = createFakeConnection(() => select('staging'));
+      mock.getter(LocalCluster.prototype, 'connection', () => connection);
       await commands.executeCommand(id);
-      assert.deepEqual(user.messages, [switchWarning]);
+      assert.deepEqual(user.messages, [switchWarning(embedded)]);
     });
   }
 
@@ -90,16 +110,18 @@ describe('a command whose cluster changes during a prompt', () => {
       user.quickPicks.length === 0 ? undefined : staging,
     );
     await commands.executeCommand('eddy.topic.delete', undefined, undefined);
-    assert.deepEqual(user.messages, [switchWarning]);
+    assert.deepEqual(user.messages, [switchWarning(embedded)]);
   });
 
-  it('does not kill a broker of a cluster that has restarted', async () => {
-    const control = { nodes: [{ nodeId: 1, state: 'running' }], changeNode: mock.fn() };
-    mock.getter(LocalCluster.prototype, 'control', () => control);
-    mock.getter(LocalCluster.prototype, 'connection', changeDuringPick('embedded', 'embedded'));
-    user.selects = 'Broker 1';
-    await commands.executeCommand('eddy.broker.kill');
-    assert.deepEqual([user.messages, control.changeNode.mock.callCount()], [[restartWarning], 0]);
+  it('keeps the selection when it shows the client configuration', async () => {
+    await select('staging');
+    const connection = createFakeConnection();
+    mock.getter(LocalCluster.prototype, 'connection', () => connection);
+    const selectCluster = mock.method(WindowClusters.prototype, 'select');
+    const openDocument = mock.method(workspace, 'openTextDocument');
+    user.selects = 'Java';
+    await commands.executeCommand('eddy.cluster.showClientSetup');
+    assert.deepEqual([openDocument.mock.callCount(), selectCluster.mock.callCount()], [1, 0]);
   });
 
   it('rejects changes of the cluster and its registry after the connection has ended', async () => {
@@ -121,14 +143,20 @@ describe('a command whose cluster changes during a prompt', () => {
   describe('with a saved cluster', () => {
     let saved: typeof staging;
     let local: { connection: object | undefined; start(): Promise<void> };
+    const connectionChanged = new EventEmitter<void>();
     let clusters: InstanceType<typeof WindowClusters>;
 
     /** Returns while the connection to `selectedId` is still opening, as in a window that has just loaded. */
     function openWindow(selectedId: string): void {
       saved = staging;
-      local = withStubs({ connection: undefined, pendingStart: undefined, start: async () => {} });
+      local = withStubs({
+        connection: undefined,
+        pendingStart: undefined,
+        start: async () => {},
+        onDidChangeConnection: connectionChanged.event,
+      });
       const get = (id: string) => (id === saved.id ? saved : undefined);
-      const remotes = { list: [], get, loadProfile: async () => saved };
+      const remotes = { list: [staging], get, loadProfile: async () => saved };
       const state = withStubs({ get: () => selectedId });
       clusters = new WindowClusters(local as never, remotes as never, state as never, stub);
     }
@@ -150,70 +178,87 @@ describe('a command whose cluster changes during a prompt', () => {
 
     const failure = { message: 'No schema.', toRegister: { subject: 'orders-value' } };
     const activity = { kind: 'practice', group: 'billing', topic: 'orders', consumers: 1 };
+    const createOrigin = () => ({ cluster: clusters.pin(), connection: { service: {} } as never });
     const buttons = {
       'Create Topic': () =>
-        new FailureNotifier(clusters, stub, stub).offerToCreateTopic('No topic.', 'orders'),
-      'Register Schema': () => new FailureNotifier(clusters, stub, stub).showSchemaFailure(failure as never),
-      'Start Practice Consumers': () => notifyStoppedActivities([activity as never], clusters, stub),
+        new FailureNotifier(stub, stub).offerToCreateTopic(createOrigin(), 'No topic.', 'orders'),
+      'Register Schema': () =>
+        new FailureNotifier(stub, stub).showSchemaFailure(createOrigin(), failure as never),
+      'Start Practice Consumers': () => notifyStoppedActivities([activity as never], clusters.pin(), stub),
     };
     const changes = {
       'a switch': () => clusters.select('embedded'),
       'an edit of the name': () => edit({ name: 'prod' }),
-      'an edit of the servers': () => edit({ bootstrapServers: ['127.0.0.1:2'] }),
+      'an edit of the servers': () => edit({ bootstrapServers: ['broker.invalid:1'] }),
     };
 
     for (const [button, offer] of Object.entries(buttons)) {
       for (const [description, change] of Object.entries(changes)) {
         it(`rejects the button ${button} after ${description}`, async () => {
           openWindow('staging');
-          const ensureConnection = mock.method(clusters, 'ensureConnection', async () => undefined);
           clickAfter(change);
           await offer();
-          assert.deepEqual([user.messages, ensureConnection.mock.callCount()], [[switchWarning], 0]);
+          assert.deepEqual(user.messages, [switchWarning('staging')]);
         });
       }
     }
 
-    it('accepts a button after an edit that keeps the name and the servers', async () => {
+    it('connects again after an edit that keeps the name and the servers', async () => {
       openWindow('staging');
-      const ensureConnection = mock.method(clusters, 'ensureConnection', async () => undefined);
-      clickAfter(() => edit({}));
-      await buttons['Create Topic']();
-      assert.deepEqual([user.messages, ensureConnection.mock.callCount()], [[], 1]);
+      const cluster = clusters.pin();
+      const first = await cluster.connect();
+      await edit({});
+      const second = await cluster.connect();
+      assert.deepEqual([first?.signal.aborted, second?.signal.aborted, user.messages], [true, false, []]);
+    });
+
+    it('does not kill a broker of a cluster that has restarted', async () => {
+      openWindow('embedded');
+      const control = { nodes: [{ nodeId: 1, state: 'running' }], changeNode: mock.fn() };
+      Object.assign(local, { connection: createFakeConnection(), control });
+      user.selects = 'Broker 1';
+      const killing = brokerCommands()['eddy.broker.kill'](clusters.pin(), {});
+      connectionChanged.fire();
+      await assert.rejects(killing, /The cluster was stopped, restarted/);
+      assert.equal(control.changeNode.mock.callCount(), 0);
     });
 
     it('returns no connection after a switch during the start that the command has offered', async () => {
       openWindow('embedded');
       local.start = () => clusters.select('staging');
       clickAfter(async () => {});
-      assert.equal((await clusters.ensureConnection())?.service.profile.name, undefined);
-      assert.deepEqual(user.messages, [switchWarning]);
+      assert.equal((await clusters.pin().connect())?.service.profile.name, undefined);
+      assert.deepEqual(user.messages, [switchWarning(embedded)]);
     });
 
     /** Returns true if the command continues after the layout prompt, during which `change` runs. */
     async function continuesPublishFile(change: () => unknown): Promise<boolean> {
-      const ensureConnection = mock.method(clusters, 'ensureConnection', async () => undefined);
+      const cluster = clusters.pin();
+      let isConnected = false;
+      const connect = async (): Promise<undefined> => {
+        isConnected = (await cluster.connect()) !== undefined;
+      };
       mock.method(vsCodeDialogs, 'pick', async ([item]: readonly { value: unknown }[]) => {
         await change();
         return item?.value;
       });
       const document = { uri: { path: '/loans.json' }, getText: () => '{"a":1}\n{"a":2}\n' };
       Object.assign(window, { activeTextEditor: { document } });
-      await produceFile(withStubs({ clusters }) as never, undefined);
+      await produceFile(withStubs({ cluster: { connect } }) as never, undefined);
       Object.assign(window, { activeTextEditor: undefined });
-      return ensureConnection.mock.callCount() === 1;
+      return isConnected;
     }
 
     it('stops Publish File after a switch from the stopped local cluster', async () => {
       openWindow('embedded');
       assert.equal(await continuesPublishFile(() => clusters.select('staging')), false);
-      assert.deepEqual(user.messages, [switchWarning]);
+      assert.deepEqual(user.messages, [switchWarning(embedded)]);
     });
 
     it('continues Publish File after a restart', async () => {
       openWindow('embedded');
       const start = (): void => {
-        local.connection = createFakeConnection('embedded');
+        local.connection = createFakeConnection();
       };
       start();
       assert.equal(await continuesPublishFile(start), true);
