@@ -7,6 +7,7 @@ import { basename, dirname, join } from 'node:path';
 import { findSelectionUses } from './selectionRules.ts';
 import {
   findDirectEditors,
+  findDirectNotices,
   findDirectPrompts,
   findFileCycles,
   findFolderCycles,
@@ -44,6 +45,7 @@ describe('project code rules', () => {
     { name: 'only an action sends its writing request', rule: findWritesOutsideActions, paths: /^src\// },
     { name: 'a command cannot read the selection', rule: findSelectionUses, paths: /^src\/editor\// },
     { name: 'only one file opens prompts', rule: findDirectPrompts, paths: /^src\// },
+    { name: 'every notification is escaped', rule: findDirectNotices, paths: /^src\// },
     { name: 'files do not cover the dashboard', rule: findDirectEditors, paths: /^src\// },
     { name: 'module-level state has a lifetime', rule: findUndeclaredState, paths: /^webview\// },
     { name: 'comments fit the line width', rule: findWideComments, paths: /^(src|webview)\// },
@@ -106,6 +108,14 @@ describe('violations of the code rules', () => {
   const itReports = (name: string, violations: readonly string[]): void => {
     it(name, () => assert.notEqual(violations.length, 0));
   };
+  itReports(
+    'reports a direct notification',
+    findDirectNotices('src/editor/a.ts', 'window.showErrorMessage(a);'),
+  );
+  itReports(
+    'reports a direct text of a status bar item',
+    findDirectNotices('src/editor/a.ts', 'const a = createStatusBarItem(); a.text = b;'),
+  );
   itReports(
     'reports a file that could select a cluster',
     findSelectionUses('src/editor/code/a.ts', "import type { A } from '../clusters/windowClusters.ts';"),

@@ -328,6 +328,19 @@ export const findDirectPrompts: Rule = (path, text) =>
     ? [`${path} must open its prompt with editor/common/quickInputs.ts`]
     : [];
 
+const noticeFiles = ['src/editor/common/showNotice.ts', 'src/editor/common/progress.ts'];
+
+/** A direct call does not escape its text, so a name could become a link or an icon. */
+export const findDirectNotices: Rule = (path, text) => {
+  const showsText =
+    /\bshow(?:Information|Warning|Error)Message\b|\bsetStatusBarMessage\b|\bwindow\.withProgress\b/.test(
+      text,
+    );
+  const setsItemText = text.includes('StatusBarItem') && /\.text\s+=\s/.test(text);
+  if (noticeFiles.includes(path) || !(showsText || setsItemText)) return [];
+  return [`${path} must show its text with editor/common/showNotice.ts or progress.ts`];
+};
+
 /** By default, VS Code opens a file in the active group, even if that shows the dashboard. */
 export const findDirectEditors: Rule = (path, text) =>
   path !== 'src/editor/common/openEditor.ts' &&

@@ -9,6 +9,7 @@ import { activityIcon, activityLabels } from '../../views/sidebar/activityLabels
 import { joinLabels } from '../../views/sidebar/labels.ts';
 import type { Handlers } from '../commands/register.ts';
 import { pick } from '../common/quickInputs.ts';
+import { setStatusText } from '../common/showNotice.ts';
 
 const contextKey = 'eddy.isActive';
 
@@ -26,7 +27,7 @@ export function registerActivities({ subscriptions }: vscode.ExtensionContext, a
       running.length === 1
         ? vscode.l10n.t('1 running activity')
         : vscode.l10n.t('{0} running activities', running.length);
-    item.text = `$(pulse) ${countText}`;
+    setStatusText(item, `$(pulse) ${countText}`);
     item.tooltip = [...texts, vscode.l10n.t('Select to stop.')].join('\n');
     item.accessibilityInformation = { label: item.tooltip };
     if (running.length === 0) item.hide();

@@ -10,6 +10,7 @@ import { activityLabels } from '../../views/sidebar/activityLabels.ts';
 import { joinLabels } from '../../views/sidebar/labels.ts';
 import type { CommandCluster } from '../commands/commandCluster.ts';
 import { runCommand } from '../commands/runCommand.ts';
+import { showNotice } from '../common/showNotice.ts';
 
 type PracticeActivity = Extract<Activity, { readonly kind: 'practice' }>;
 
@@ -33,7 +34,7 @@ export async function notifyStoppedActivities(
     ...(stoppedActivities.some(({ kind }) => kind === 'schedule') ? [openPublish] : []),
   ];
   const text = t('Stopped when the window was closed or reloaded: {0}', texts.join(', '));
-  const selected = await vscode.window.showInformationMessage(text, ...actions);
+  const selected = await showNotice('info', text, ...actions);
   if (selected === openPublish) await runCommand('eddy.panel.open', { view: 'publish' });
   if (selected !== startAgain || practiceActivity === undefined) return;
   await restartPracticeConsumers(practiceActivity, cluster, practicePool);

@@ -147,7 +147,7 @@ async function copyBootstrapServers(
 function watchRestartSettings(local: LocalCluster): vscode.Disposable {
   const offerRestart = async (message: string): Promise<void> => {
     const restart = vscode.l10n.t('Restart');
-    if ((await vscode.window.showInformationMessage(message, restart)) === restart)
+    if ((await showNotice('info', message, restart)) === restart)
       await withViewProgress(() => local.restartOnSamePorts());
   };
   return vscode.workspace.onDidChangeConfiguration((change) => {

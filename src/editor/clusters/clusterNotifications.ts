@@ -48,7 +48,7 @@ export async function notifyStartFailed(reason: string, log: vscode.LogOutputCha
   const openSettings = vscode.l10n.t('Open Settings');
   const showLog = vscode.l10n.t('Show Log');
   const message = vscode.l10n.t('Could not start the Kafka cluster: {0}', reason);
-  const choice = await vscode.window.showErrorMessage(message, openSettings, showLog);
+  const choice = await showNotice('error', message, openSettings, showLog);
   if (choice === openSettings) await runCommand('eddy.cluster.openSettings');
   else if (choice === showLog) log.show(true);
 }
@@ -61,7 +61,7 @@ async function offerRestart(reason: string, data: DataStatus, log: vscode.LogOut
   const actions = data.hasLostChanges ? [start, keepOnDisk, showLog] : [start, showLog];
   const sentences = [describeExit(reason, data)];
   if (data.hasLostChanges) sentences.push(describeRestartAdvice(vsCodeDialogs.l10n));
-  const choice = await vscode.window.showErrorMessage(sentences.join(' '), ...actions);
+  const choice = await showNotice('error', sentences.join(' '), ...actions);
   if (choice === start) await runCommand('eddy.cluster.start');
   else if (choice === keepOnDisk) await runCommand('eddy.cluster.keepOnDisk');
   else if (choice === showLog) log.show(true);
@@ -111,6 +111,6 @@ export async function notifyRegistryMoved(path: string, port: number, newPort: n
     vscode.workspace.asRelativePath(path),
     String(port),
   );
-  if ((await vscode.window.showInformationMessage(message, openSettings)) === openSettings)
+  if ((await showNotice('info', message, openSettings)) === openSettings)
     await runCommand('eddy.cluster.openSettings');
 }

@@ -5,6 +5,7 @@ import {
   type StatusBarView,
   statusBarView,
 } from '../../services/clusters/embedded/clusterStatus.ts';
+import { setStatusText } from '../common/showNotice.ts';
 import type { ClusterAccess } from './clusterAccess.ts';
 
 export function createClusterStatusItem(clusters: ClusterAccess): vscode.Disposable {
@@ -12,7 +13,7 @@ export function createClusterStatusItem(clusters: ClusterAccess): vscode.Disposa
   item.name = vscode.l10n.t('Eddy: Kafka cluster');
   item.command = 'eddy.cluster.menu';
   const show = (view: StatusBarView): void => {
-    item.text = view.text;
+    setStatusText(item, view.text);
     item.tooltip = view.tooltip;
     item.accessibilityInformation = { label: view.tooltip };
     item.backgroundColor =

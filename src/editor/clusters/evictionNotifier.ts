@@ -3,6 +3,7 @@ import * as vscode from 'vscode';
 import type { ClusterStatus } from '../../services/clusters/embedded/clusterStatus.ts';
 import { describeTrimmedTopic } from '../../services/clusters/embedded/describeUsage.ts';
 import { runCommand } from '../commands/runCommand.ts';
+import { showNotice } from '../common/showNotice.ts';
 import { clusterSection, readClusterSettings } from './settings.ts';
 
 export class EvictionNotifier {
@@ -24,7 +25,7 @@ async function notify(text: string, isInMemory: boolean): Promise<void> {
   const keepOnDisk = vscode.l10n.t('Keep Cluster on Disk');
   const openSettings = vscode.l10n.t('Open Settings');
   const actions = isInMemory ? [keepOnDisk, openSettings] : [openSettings];
-  const choice = await vscode.window.showWarningMessage(sentences.join(' '), ...actions);
+  const choice = await showNotice('warning', sentences.join(' '), ...actions);
   if (choice === keepOnDisk) await runCommand('eddy.cluster.keepOnDisk');
   else if (choice === openSettings)
     await vscode.commands.executeCommand('workbench.action.openSettings', `${clusterSection} limit`);

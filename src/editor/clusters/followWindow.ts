@@ -3,6 +3,8 @@ import * as vscode from 'vscode';
 import { errorMessage } from '../../base/errors.ts';
 import type { CopyOutcome, WindowFiles } from '../../services/clusters/embedded/copyWindowFiles.ts';
 import { WindowStorage } from '../../services/clusters/embedded/windowStorage.ts';
+import { withStatusProgress } from '../common/progress.ts';
+import { showNotice } from '../common/showNotice.ts';
 
 export function createWindowStorage(
   context: vscode.ExtensionContext,
@@ -22,11 +24,12 @@ export function createWindowStorage(
 /** Never rejects. */
 export async function followWindow(storage: WindowStorage, previous: WindowFiles): Promise<void> {
   const title = vscode.l10n.t('Copying the Kafka cluster to this workspace…');
-  const problem = await vscode.window.withProgress({ location: vscode.ProgressLocation.Window, title }, () =>
+  const problem = await withStatusProgress(title, () =>
     storage.copyFrom(previous).then(describeProblem, errorMessage),
   );
   if (problem === undefined) return;
-  void vscode.window.showWarningMessage(
+  void showNotice(
+    'warning',
     vscode.l10n.t(
       'The Kafka cluster and its snapshots were not copied to this workspace, and remain in {0}. To use them, open the previous folder or workspace. Reason: {1}',
       previous.directory,

@@ -9,6 +9,7 @@ import {
 import type { SavedData } from '../../services/clusters/embedded/savedDataStore.ts';
 import { clusterFilePath } from '../../services/project/clusterFile.ts';
 import { describeSavedData } from '../../views/sidebar/stoppedClusterRows.ts';
+import { showDialog } from '../common/showNotice.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 
 export const lifecyclePrompts = {
@@ -67,9 +68,10 @@ export async function confirmFileChanges(
   changes: readonly PendingChange[],
 ): Promise<'apply' | 'skip' | undefined> {
   const [apply, skip] = [vscode.l10n.t('Apply and Start'), vscode.l10n.t('Start Without Changes')];
-  const choice = await vscode.window.showWarningMessage(
+  const choice = await showDialog(
+    'warning',
     vscode.l10n.t('{0} has changed since the cluster last ran.', clusterFilePath),
-    { modal: true, detail: formatPendingChanges({ changes, notes: [] }, vscode.l10n) },
+    formatPendingChanges({ changes, notes: [] }, vscode.l10n),
     // The first button is the default.
     ...(hasDeletingChange({ changes }) ? [skip, apply] : [apply, skip]),
   );

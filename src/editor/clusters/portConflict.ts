@@ -69,7 +69,7 @@ export async function resolveDeniedRegistryPort(
   const message = vscode.l10n.t('The schema registry did not start. {0}', reason);
   const otherPorts = vscode.l10n.t('Use Other Ports');
   const settings = vscode.l10n.t('Open Settings');
-  const choice = await vscode.window.showWarningMessage(message, otherPorts, settings);
+  const choice = await showNotice('warning', message, otherPorts, settings);
   if (choice === settings)
     await vscode.commands.executeCommand(
       'workbench.action.openSettings',

@@ -78,11 +78,7 @@ export async function notifyFileError(
   const hasPosition = path !== undefined && existsSync(resolve(root, path));
   const open = vscode.l10n.t('Open File');
   const showLog = vscode.l10n.t('Show Log');
-  const choice = await vscode.window.showErrorMessage(
-    describe(reason.replace(root + sep, '')),
-    open,
-    showLog,
-  );
+  const choice = await showNotice('error', describe(reason.replace(root + sep, '')), open, showLog);
   if (choice === showLog) log.show(true);
   if (choice !== open) return;
   const position = new vscode.Position(hasPosition ? Math.max(0, Number(line) - 1) : 0, 0);

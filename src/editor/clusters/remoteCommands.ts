@@ -11,8 +11,9 @@ import { createProbe, testCluster } from '../../services/savedClusters/testClust
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { findSavedCluster } from '../commands/targets.ts';
+import { withStatusProgress } from '../common/progress.ts';
 import { loadForPrompt, pick } from '../common/quickInputs.ts';
-import { showNotice } from '../common/showNotice.ts';
+import { showDialog, showNotice } from '../common/showNotice.ts';
 import {
   promptForCluster,
   promptForLogin,
@@ -156,12 +157,7 @@ async function promptAndTest(
       failed === 'registry'
         ? vscode.l10n.t('Cannot connect to the schema registry of {0}.', draft.saved.name)
         : vscode.l10n.t('Cannot connect to {0}.', draft.saved.name);
-    const choice = await vscode.window.showWarningMessage(
-      message,
-      { modal: true, detail: text },
-      editLabel,
-      saveAnywayLabel,
-    );
+    const choice = await showDialog('warning', message, text, editLabel, saveAnywayLabel);
     if (choice === saveAnywayLabel) return draft;
     if (choice !== editLabel) return undefined;
     current = draft;
@@ -178,7 +174,7 @@ async function testAndNotify(saved: SavedCluster, runTest: RunConnectionTest): P
 async function offerEdit(saved: SavedCluster, { failed, text }: TestSummary): Promise<void> {
   const edit = vscode.l10n.t('Edit Cluster…');
   const message = prefixWithName(saved, text);
-  if ((await vscode.window.showWarningMessage(message, edit)) === edit) {
+  if ((await showNotice('warning', message, edit)) === edit) {
     await runCommand(failed === 'login' ? 'eddy.cluster.editLogin' : 'eddy.cluster.edit', saved.id);
   }
 }
@@ -189,7 +185,7 @@ async function remove(clusters: WindowClusters, remotes: RemoteClusters, saved: 
   const detail = vscode.l10n.t(
     'The connection settings and saved secrets are deleted from VS Code. The cluster itself is not changed.',
   );
-  if ((await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) !== action) return;
+  if ((await showDialog('warning', question, detail, action)) !== action) return;
   if (clusters.selected === saved.id) await clusters.select('embedded');
   await remotes.remove(saved.id);
 }
@@ -238,9 +234,8 @@ async function testConnection(
   log: vscode.LogOutputChannel,
 ): Promise<TestSummary> {
   const title = vscode.l10n.t('Connecting to {0}…', saved.name);
-  const options = { location: vscode.ProgressLocation.Window, title };
   const probe = createProbe(clusters.current?.service.profile);
-  const findings = await vscode.window.withProgress(options, () =>
+  const findings = await withStatusProgress(title, () =>
     testCluster(() => remotes.loadProfile(saved, draft?.secrets, vscode.l10n), probe),
   );
   const summary = summarizeTest(findings, saved, remotes.currentLocation, vscode.l10n);

@@ -5,6 +5,7 @@
  */
 import * as vscode from 'vscode';
 import type { StorageLoss } from '../../cluster/server/control.ts';
+import { showNotice } from '../common/showNotice.ts';
 
 export class StorageWarnings {
   readonly #log: vscode.LogOutputChannel;
@@ -43,7 +44,7 @@ export class StorageWarnings {
     const showLog = vscode.l10n.t('Show Log');
     const message = vscode.l10n.t('The cluster could not use all of its stored data: {0}', lines.join('; '));
     const actions = hasStrayLogs ? [restore, showLog] : [showLog];
-    const choice = await vscode.window.showWarningMessage(message, ...actions);
+    const choice = await showNotice('warning', message, ...actions);
     if (choice === restore) await this.#restore();
     else if (choice === showLog) this.#log.show(true);
   }

@@ -121,7 +121,7 @@ async function showFailure({ log }: CommandHost, { id }: CommandCluster, error: 
     const [action, command, argument] = isRemote
       ? [vscode.l10n.t('Edit Schema Registry…'), 'eddy.cluster.editRegistry' satisfies CommandId, id]
       : [vscode.l10n.t('Open Settings'), 'workbench.action.openSettings', 'eddy.cluster.schemaRegistry.port'];
-    if ((await vscode.window.showWarningMessage(message, action)) === action)
+    if ((await showNotice('warning', message, action)) === action)
       await vscode.commands.executeCommand(command, argument);
     return;
   }

@@ -2,6 +2,9 @@
 import * as vscode from 'vscode';
 import type { Progress } from '../../views/dashboard/host/dashboardHost.ts';
 import { longWorkMs } from '../../views/dashboard/host/progress.ts';
+import { escapeLinksAndIcons } from './escapeLinksAndIcons.ts';
+
+type Indicator = vscode.Progress<{ message: string; increment?: number }>;
 
 /** The progress starts in the status bar, and moves to a notification after `longWorkMs`. */
 export async function withProgress<Result>(
@@ -9,7 +12,7 @@ export async function withProgress<Result>(
   work: (signal: AbortSignal, progress: Progress) => Promise<Result>,
 ): Promise<Result> {
   const controller = new AbortController();
-  let indicator: vscode.Progress<{ message: string; increment?: number }> | undefined;
+  let indicator: Indicator | undefined;
   let total = { message: '', increment: 0 };
   // An increment of 0 would stop the animation of a bar whose length is unknown.
   const display: Progress['report'] = (step) =>
@@ -20,22 +23,36 @@ export async function withProgress<Result>(
       display(step);
     },
   });
-  const isLong = await vscode.window.withProgress(
-    { location: vscode.ProgressLocation.Window, title },
-    (progress) => {
-      indicator = progress;
-      display(total);
-      return takesLong(task);
-    },
-  );
+  const isLong = await withStatusProgress(title, (progress) => {
+    indicator = progress;
+    display(total);
+    return takesLong(task);
+  });
   if (!isLong) return await task;
-  const options = { location: vscode.ProgressLocation.Notification, title, cancellable: true };
+  const options = {
+    location: vscode.ProgressLocation.Notification,
+    title: escapeLinksAndIcons(title),
+    cancellable: true,
+  };
   return await vscode.window.withProgress(options, (progress, token) => {
     token.onCancellationRequested(() => controller.abort());
-    indicator = progress;
+    indicator = escapeReports(progress);
     display(total);
     return task;
   });
+}
+
+/** Shows the progress in the status bar only. */
+export function withStatusProgress<Result>(
+  title: string,
+  work: (progress: Indicator) => Promise<Result>,
+): Thenable<Result> {
+  const options = { location: vscode.ProgressLocation.Window, title: escapeLinksAndIcons(title) };
+  return vscode.window.withProgress(options, (progress) => work(escapeReports(progress)));
+}
+
+function escapeReports(indicator: Indicator): Indicator {
+  return { report: (step) => indicator.report({ ...step, message: escapeLinksAndIcons(step.message) }) };
 }
 
 function takesLong(task: Promise<unknown>): Promise<boolean> {

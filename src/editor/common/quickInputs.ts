@@ -12,6 +12,7 @@ import type {
   PromptOptions,
 } from '../../views/dashboard/host/dashboardHost.ts';
 import { joinLabels } from '../../views/sidebar/labels.ts';
+import { escapeLinksAndIcons } from './escapeLinksAndIcons.ts';
 
 interface EditorPromptOptions extends PromptOptions {
   /** A click elsewhere closes the prompt. */
@@ -154,7 +155,7 @@ export function pickMany<Value>(
 
 export function input(options: EditorInputOptions): Promise<string | undefined> {
   const box = vscode.window.createInputBox();
-  box.prompt = options.prompt;
+  box.prompt = options.prompt && escapeLinksAndIcons(options.prompt);
   box.password = options.password ?? false;
   box.value = options.value ?? '';
   if (options.selection !== undefined) box.valueSelection = [options.selection.start, options.selection.end];
@@ -177,7 +178,7 @@ export function input(options: EditorInputOptions): Promise<string | undefined> 
     [box.busy, box.enabled] = [true, false];
     const error = await options.validateOnAccept(text);
     [box.busy, box.enabled] = [false, true];
-    box.validationMessage = error;
+    box.validationMessage = error && escapeLinksAndIcons(error);
     return error === undefined;
   };
   return show<string>(box, options, (accept, reject) => {
@@ -250,5 +251,8 @@ function toItem<Value>(entry: PickEntry<Value>): Item<Value> {
 
 function toValidationMessage({ severity, message }: InputMessage): vscode.InputBoxValidationMessage {
   const { Info, Warning, Error: Blocking } = vscode.InputBoxValidationSeverity;
-  return { message, severity: { info: Info, warning: Warning, error: Blocking }[severity] };
+  return {
+    message: escapeLinksAndIcons(message),
+    severity: { info: Info, warning: Warning, error: Blocking }[severity],
+  };
 }

@@ -1,9 +1,13 @@
-/** Shows a result in the status bar, or in a notification whose point is visible without a click. */
+/**
+ * Shows a text in the status bar, in a dialog, or in a notification whose point is visible without a click.
+ * No other file does, so that every text is escaped.
+ */
 import { sep } from 'node:path';
 import * as vscode from 'vscode';
 import type { NoticeSeverity, Severity } from '../../views/dashboard/host/dashboardHost.ts';
+import { escapeLinksAndIcons } from './escapeLinksAndIcons.ts';
 
-export const showMessage = {
+const showMessage = {
   info: 'showInformationMessage',
   warning: 'showWarningMessage',
   error: 'showErrorMessage',
@@ -15,7 +19,24 @@ const statusLifetimeMs = 10_000;
 
 /** Reports a complete success that needs no further step. */
 export function showStatus(message: string): void {
-  vscode.window.setStatusBarMessage(`$(check) ${message}`, statusLifetimeMs);
+  vscode.window.setStatusBarMessage(`$(check) ${escapeLinksAndIcons(message)}`, statusLifetimeMs);
+}
+
+/** Sets the text of an item. Only an icon at its start is shown as an icon. */
+export function setStatusText(item: vscode.StatusBarItem, text: string): void {
+  const icon = /^\$\([\w~-]+\) /.exec(text)?.[0] ?? '';
+  item.text = icon + escapeLinksAndIcons(text.slice(icon.length));
+}
+
+/** Shows a modal dialog, whose texts VS Code never interprets. The first action is the default. */
+export async function showDialog<Action extends string>(
+  severity: Severity,
+  message: string,
+  detail: string | undefined,
+  ...actions: readonly Action[]
+): Promise<Action | undefined> {
+  const options = detail ? { modal: true, detail } : { modal: true };
+  return await vscode.window[showMessage[severity]](message, options, ...actions);
 }
 
 export async function copyWithStatus(text: string): Promise<void> {
@@ -36,7 +57,7 @@ export async function showNotice<Action extends string>(
   if (severity === 'status') return void showStatus(text);
   const needsButton = actions.length === 0 && severity !== 'error' && Buffer.byteLength(text) > maxLineBytes;
   const buttons = needsButton ? [vscode.l10n.t('Close')] : actions;
-  const choice = await vscode.window[showMessage[severity]](text, ...buttons);
+  const choice = await vscode.window[showMessage[severity]](escapeLinksAndIcons(text), ...buttons);
   return actions.find((action) => action === choice);
 }
 

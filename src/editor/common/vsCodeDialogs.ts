@@ -5,18 +5,13 @@ import type { HostDialogs } from '../../views/dashboard/host/dashboardHost.ts';
 import { openFile, saveFile } from './fileDialogs.ts';
 import { withProgress } from './progress.ts';
 import { input, loadForPrompt, pick, pickMany } from './quickInputs.ts';
-import { showMessage, showNotice } from './showNotice.ts';
+import { showDialog, showNotice } from './showNotice.ts';
 import { timeZoneOptions } from './timeZone.ts';
 
 export const vsCodeDialogs: HostDialogs = {
   showsSendOutcome: true,
   l10n: createFormattingLocalizer(vscode.l10n, vscode.env.language, timeZoneOptions),
-  confirm: async ({ severity, message, detail, actions }) =>
-    await vscode.window[showMessage[severity]](
-      message,
-      { modal: true, ...(detail && { detail }) },
-      ...actions,
-    ),
+  confirm: ({ severity, message, detail, actions }) => showDialog(severity, message, detail, ...actions),
   notify: showNotice,
   withProgress,
   loadForPrompt,

@@ -3,6 +3,7 @@ import * as vscode from 'vscode';
 import { prefixClusterName } from '../../client/clusterName.ts';
 import type { OpenDashboardOptions } from '../../views/dashboard/openOptions.ts';
 import { describeWorstSend } from '../../views/dashboard/progress/describeSendStatus.ts';
+import { setStatusText } from '../common/showNotice.ts';
 import { watchDay } from '../common/timeZone.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import type { DashboardDependencies } from './createSession.ts';
@@ -32,7 +33,7 @@ export function createSendStatusItem({
     if (isEntryVisible && send === newestSends[0]) return void item.hide();
     const text = prefixClusterName(outcome, clusters.current?.service.profile);
     const time = vsCodeDialogs.l10n.time(send.at);
-    item.text = `$(${icon}) #${newest.number} ${toItemText(text)}`;
+    setStatusText(item, `$(${icon}) #${newest.number} ${toItemText(text)}`);
     item.tooltip = [[send.key, send.topic, time].filter(Boolean).join(' · '), text].join('\n');
     item.show();
   };
@@ -47,8 +48,8 @@ export function createSendStatusItem({
   );
 }
 
-/** An application's error can be long, and can contain line breaks or the syntax of an icon. */
+/** An application's error can be long, and can contain line breaks. */
 function toItemText(text: string): string {
-  const line = text.replace(/\s+/g, ' ').replaceAll('$(', '\\$(');
+  const line = text.replace(/\s+/g, ' ');
   return line.length > maxTextLength ? `${line.slice(0, maxTextLength)}…` : line;
 }

@@ -9,7 +9,7 @@ import {
 } from '../../services/admin/aclDeletion.ts';
 import type { LocalCluster } from '../clusters/localCluster.ts';
 import type { Handlers } from '../commands/register.ts';
-import { showNotice, showStatus } from '../common/showNotice.ts';
+import { showDialog, showNotice, showStatus } from '../common/showNotice.ts';
 import { promptForAcl } from './aclWizard.ts';
 
 export function aclActions(local: LocalCluster) {
@@ -36,7 +36,7 @@ async function notifyAclsDisabled(isEmbedded: boolean): Promise<void> {
   const message = vscode.l10n.t('This cluster does not check ACLs.');
   if (!isEmbedded) return void showNotice('info', message);
   const open = vscode.l10n.t('Open Settings');
-  if ((await vscode.window.showInformationMessage(message, open)) === open)
+  if ((await showNotice('info', message, open)) === open)
     await vscode.commands.executeCommand('workbench.action.openSettings', 'eddy.cluster.authorizer');
 }
 
@@ -45,5 +45,5 @@ async function confirmDelete({ acl, operations }: AclDeletionPlan, clusterName: 
   const detail = `${operations.join(', ')}\n${vscode.l10n.t('Cluster: {0}', clusterName)}`;
   const action = vscode.l10n.t('Delete');
   const question = vscode.l10n.t('Delete the ACL of {0} on {1}?', principal, `${name}${isPrefix ? '*' : ''}`);
-  return (await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) === action;
+  return (await showDialog('warning', question, detail, action)) === action;
 }

@@ -2,7 +2,6 @@
  * The Clone Topic command. It prompts for the target cluster and name, and then copies the topic and its
  * messages.
  */
-import * as vscode from 'vscode';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { type CloneResult, cloneTopic } from '../../client/admin/cloneTopic.ts';
 import { describeClonePlan, describeCloneResult } from '../../client/admin/describeClone.ts';
@@ -20,7 +19,7 @@ import { type BorrowedService, embeddedId } from '../commands/clusterConnection.
 import type { CommandCluster } from '../commands/commandCluster.ts';
 import { withProgress } from '../common/progress.ts';
 import { loadForPrompt } from '../common/quickInputs.ts';
-import { showNotice } from '../common/showNotice.ts';
+import { showDialog, showNotice } from '../common/showNotice.ts';
 import { promptChoice, promptText, type StepHeader, type StepResult } from '../common/wizard.ts';
 
 interface CloneSource extends Pick<BorrowedService, 'service' | 'registry'> {
@@ -153,7 +152,7 @@ async function confirmPlan(plan: ClonePlan, l10n: FormattingLocalizer): Promise<
   if (detail === '') return true;
   const question = l10n.t('Create the copy {0} on {1}?', plan.newTopic.name, plan.clusterName);
   const action = l10n.t('Clone');
-  return (await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) === action;
+  return (await showDialog('warning', question, detail, action)) === action;
 }
 
 function copyWithProgress(

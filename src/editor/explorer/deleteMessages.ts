@@ -1,5 +1,4 @@
 /** The prompts of the Delete Messages command. */
-import * as vscode from 'vscode';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { parseOffset } from '../../base/parseOffset.ts';
 import { describeClusterResult } from '../../client/clusterName.ts';
@@ -17,7 +16,7 @@ import { offsetRangeText } from '../../views/sidebar/labels.ts';
 import { messagesText, upperBound } from '../../views/sidebar/messageCounts.ts';
 import type { TargetOf } from '../commands/targets.ts';
 import { withViewProgress } from '../common/progress.ts';
-import { showNotice } from '../common/showNotice.ts';
+import { showDialog, showNotice } from '../common/showNotice.ts';
 import { promptChoice, promptText } from '../common/wizard.ts';
 
 type TopicTarget = TargetOf<'topic'>;
@@ -63,8 +62,7 @@ async function confirm(
     l10n.t('Cluster: {0}', service.profile.name),
   ];
   const question = l10n.t('Delete {0} of {1}?', describeLoss(plan, l10n), topic);
-  const options = { modal: true, detail: paragraphs.join('\n\n') };
-  return await vscode.window.showWarningMessage(question, options, ...actions);
+  return await showDialog('warning', question, paragraphs.join('\n\n'), ...actions);
 }
 
 function describeLoss(plan: PurgePlan, l10n: FormattingLocalizer): string {

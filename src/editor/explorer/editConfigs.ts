@@ -2,7 +2,6 @@
  * A quick pick that lists the configs of a topic or broker, marks those that differ from the default, and
  * lets the user edit them.
  */
-import * as vscode from 'vscode';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { AdminService, ConfigChange, ConfigEntry } from '../../client/adminService.ts';
 import { appendClusterName, describeClusterResult } from '../../client/clusterName.ts';
@@ -18,7 +17,7 @@ import type { PickEntry, PickItem } from '../../views/dashboard/host/dashboardHo
 import type { ConfigOwner } from '../../views/sidebar/configOwner.ts';
 import { describeConfig, describeDefault } from '../../views/sidebar/describeConfig.ts';
 import { loadForPrompt, pick } from '../common/quickInputs.ts';
-import { showNotice } from '../common/showNotice.ts';
+import { showDialog, showNotice } from '../common/showNotice.ts';
 import { promptChoice, promptText } from '../common/wizard.ts';
 
 /** Repeats until the user closes the list. */
@@ -112,8 +111,7 @@ async function confirmDeletion(
   l10n: FormattingLocalizer,
 ): Promise<boolean> {
   const question = l10n.t('This change of {0} can delete messages permanently.', name);
-  const options = detail === undefined ? { modal: true } : { modal: true, detail };
-  return (await vscode.window.showWarningMessage(question, options, l10n.t('Apply Anyway'))) !== undefined;
+  return (await showDialog('warning', question, detail, l10n.t('Apply Anyway'))) !== undefined;
 }
 
 async function promptForValue(

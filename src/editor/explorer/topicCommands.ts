@@ -17,7 +17,7 @@ import { runCommand } from '../commands/runCommand.ts';
 import { pickTopic, type TargetOf } from '../commands/targets.ts';
 import { withViewProgress } from '../common/progress.ts';
 import { input, loadForPrompt } from '../common/quickInputs.ts';
-import { copyWithStatus, showNotice } from '../common/showNotice.ts';
+import { copyWithStatus, showDialog, showNotice } from '../common/showNotice.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import { promptText } from '../common/wizard.ts';
 import type { TopicNaming } from '../naming/topicNaming.ts';
@@ -130,7 +130,7 @@ async function deleteTopics(
     l10n.t('All messages are deleted as well. This cannot be undone.'),
   ].join('\n\n');
   const isConfirmed = isEmbedded
-    ? (await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) === action
+    ? (await showDialog('warning', question, detail, action)) === action
     : await confirmByTyping(
         prefixClusterName(question, connection.service.profile),
         others.length === 0 ? first : String(names.length),

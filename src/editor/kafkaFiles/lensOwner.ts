@@ -52,7 +52,7 @@ export class LensOwner implements vscode.Disposable {
     const question = vscode.l10n.t(
       'Eddy and Tools for Apache Kafka both show actions above the blocks of .kafka files. Which extension do you want to use?',
     );
-    const choice = await vscode.window.showInformationMessage(question, eddyLabel, otherLabel);
+    const choice = await showNotice('info', question, eddyLabel, otherLabel);
     // Dismissing the prompt counts as a choice, so that it is shown only once.
     await this.#globalState.update(storageKey, choice === eddyLabel ? 'eddy' : 'other');
     this.#changed.fire();
@@ -76,7 +76,7 @@ export class LensOwner implements vscode.Disposable {
       'Eddy now shows its actions in .kafka files. To hide the actions of {0}, disable that extension in this workspace.',
       name,
     );
-    if ((await vscode.window.showInformationMessage(message, show)) === show) {
+    if ((await showNotice('info', message, show)) === show) {
       await vscode.commands.executeCommand('extension.open', otherExtension);
     }
   }

@@ -33,7 +33,7 @@ import { checkWritable } from '../commands/checkWritable.ts';
 import type { CommandCluster } from '../commands/commandCluster.ts';
 import { type BlockReference, blockId } from '../common/blocks.ts';
 import { type OpenBlock, openBlock, revealProblem } from '../common/openBlock.ts';
-import { withProgress } from '../common/progress.ts';
+import { withProgress, withStatusProgress } from '../common/progress.ts';
 import { showNotice } from '../common/showNotice.ts';
 import { showsUtc } from '../common/timeZone.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
@@ -274,8 +274,7 @@ export class Producers implements vscode.Disposable {
       scope,
       await createProducingContext(connection, openedBlock.document.uri),
     );
-    vscode.window.setStatusBarMessage(`$(sync~spin) ${vscode.l10n.t('Publishing…')}`, loading);
-    const prepared = await loading;
+    const prepared = await withStatusProgress(vscode.l10n.t('Publishing…'), () => loading);
     connection.signal.throwIfAborted();
     if ('failure' in prepared) {
       const topic = planResult.plan.topic.text;

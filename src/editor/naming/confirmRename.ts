@@ -19,6 +19,7 @@ import {
   readSurroundings,
 } from '../../services/rename/renamePlan.ts';
 import { pickMany } from '../common/quickInputs.ts';
+import { showDialog } from '../common/showNotice.ts';
 import { toFileUri } from './workspaceFiles.ts';
 
 const maxListedWarnings = 8;
@@ -31,9 +32,10 @@ export async function confirmWarnings(warnings: readonly RenameWarning[]): Promi
     (warning) => `${formatPlace(warning)}: ${describeWarning(warning, vscode.l10n)}`,
   );
   const detail = formatLimitedList(lines, vscode.l10n, { separator: '\n', maxItems: maxListedWarnings });
-  const choice = await vscode.window.showWarningMessage(
+  const choice = await showDialog(
+    'warning',
     vscode.l10n.t('These places may still use the old name after the rename. Check them yourself.'),
-    { modal: true, detail },
+    detail,
     vscode.l10n.t('Preview the Changes'),
   );
   return choice !== undefined;

@@ -9,6 +9,7 @@ import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { showTextDocument } from '../common/openEditor.ts';
 import { pick } from '../common/quickInputs.ts';
+import { setStatusText, showNotice } from '../common/showNotice.ts';
 import { toFileUri } from './workspaceFiles.ts';
 import type { WorkspaceNames } from './workspaceNames.ts';
 
@@ -56,7 +57,7 @@ export class IncompleteStatus implements vscode.Disposable {
       this.#item.hide();
       return;
     }
-    this.#item.text = `$(warning) ${vscode.l10n.t('Topic names incomplete')}`;
+    setStatusText(this.#item, `$(warning) ${vscode.l10n.t('Topic names incomplete')}`);
     this.#item.tooltip = failure === undefined ? limitReachedText(files.length) : searchFailedText(failure);
     this.#item.show();
   }
@@ -65,7 +66,7 @@ export class IncompleteStatus implements vscode.Disposable {
     const { files, failure } = this.#getScanProblems();
     if (failure !== undefined) {
       const retry = vscode.l10n.t('Try Again');
-      if ((await vscode.window.showWarningMessage(searchFailedText(failure), retry)) === retry)
+      if ((await showNotice('warning', searchFailedText(failure), retry)) === retry)
         await runCommand('eddy.naming.checkWorkspace');
       return;
     }

@@ -22,6 +22,7 @@ import { clusterFilePath } from '../../services/project/clusterFile.ts';
 import type { LintThread } from '../../services/threads/lintThread.ts';
 import { DocumentWatch } from '../common/documentWatch.ts';
 import { belongsToOtherCheckout } from '../common/findOwnFiles.ts';
+import { withStatusProgress } from '../common/progress.ts';
 import type { Conventions } from './conventions.ts';
 import { OneSidedTopicIndex } from './oneSidedTopicIndex.ts';
 import {
@@ -75,12 +76,10 @@ export class WorkspaceNames implements vscode.Disposable {
       canScan: (root) => findFolder(root)?.uri.scheme === 'file',
       listEditedPaths,
       runInBackground: (scan) =>
-        vscode.window.withProgress(
-          { location: vscode.ProgressLocation.Window, title: vscode.l10n.t('Searching for topic names') },
-          (bar) =>
-            scan({
-              progress: ({ finished }) => bar.report({ message: vscode.l10n.t('{0} files', finished) }),
-            }),
+        withStatusProgress(vscode.l10n.t('Searching for topic names'), (bar) =>
+          scan({
+            progress: ({ finished }) => bar.report({ message: vscode.l10n.t('{0} files', finished) }),
+          }),
         ),
       afterScan: (folder, previousPaths) => this.#afterScan(folder, previousPaths),
     });

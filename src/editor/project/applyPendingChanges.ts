@@ -15,7 +15,7 @@ import { findProjectFile, loadProjectFile, notifyFileError } from '../clusters/p
 import type { ClusterConnection } from '../commands/clusterConnection.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
 import { withViewProgress } from '../common/progress.ts';
-import { showStatus } from '../common/showNotice.ts';
+import { showDialog, showStatus } from '../common/showNotice.ts';
 
 export async function applyPendingChanges(local: LocalCluster, log: vscode.LogOutputChannel): Promise<void> {
   await local.pendingStart;
@@ -55,7 +55,7 @@ function showNoChanges(comparison: FileComparison): void {
   }
   const message = vscode.l10n.t('Differences that cannot be applied: {0}', length);
   const detail = formatPendingChanges(comparison, vscode.l10n);
-  void vscode.window.showInformationMessage(message, { modal: true, detail });
+  void showDialog('info', message, detail);
 }
 
 /** Another project's cluster runs only its own seed files, at a start and at a reset. */
@@ -72,7 +72,7 @@ async function offerSeeds(
     formatLimitedList(seed, vscode.l10n),
   );
   const run = vscode.l10n.t('Run Seed Files');
-  if ((await vscode.window.showInformationMessage(question, { modal: true, detail }, run)) !== run) return;
+  if ((await showDialog('info', question, detail, run)) !== run) return;
   const { seedCluster } = await import('../../services/project/seedCluster.ts');
   const target = { service, registry, environment: 'embedded' };
   for (const warning of await withViewProgress(() => seedCluster(file, target))) log.warn(warning);
@@ -106,5 +106,5 @@ async function confirmChanges(
   if (hasDeletingChange(comparison))
     return await confirmDeletion(question, detail, vscode.l10n.t('Apply Anyway'));
   const apply = vscode.l10n.t('Apply');
-  return (await vscode.window.showInformationMessage(question, { modal: true, detail }, apply)) === apply;
+  return (await showDialog('info', question, detail, apply)) === apply;
 }

@@ -100,6 +100,5 @@ async function restoreSnapshot(local: LocalCluster, store: SnapshotStore): Promi
 async function offerFirstSnapshot(): Promise<void> {
   const save = vscode.l10n.t('Save Snapshot…');
   const message = vscode.l10n.t('This workspace has no snapshots.');
-  if ((await vscode.window.showInformationMessage(message, save)) === save)
-    await runCommand('eddy.cluster.saveSnapshot');
+  if ((await showNotice('info', message, save)) === save) await runCommand('eddy.cluster.saveSnapshot');
 }

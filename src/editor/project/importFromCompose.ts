@@ -90,7 +90,7 @@ async function notifyNoComposeFile(): Promise<void> {
   const text = vscode.l10n.t(
     'Found no Compose file with Kafka. To import a file in a deeper folder, use its context menu in the Explorer.',
   );
-  void showNotice('info', joinSentences([text, ...new Set(notes)]));
+  void showNotice('info', [text, ...new Set(notes)].join(' '));
 }
 
 function confirmReplace(paths: readonly string[]): Promise<boolean> {
@@ -100,9 +100,6 @@ function confirmReplace(paths: readonly string[]): Promise<boolean> {
     vscode.l10n.t('Replace'),
   );
 }
-
-/** VS Code shows `[text](command:…)` as a link, and the texts contain names from the project. */
-const joinSentences = (sentences: readonly string[]) => sentences.join(' ').replaceAll('](', '] (');
 
 /** The notification has only the first warning. An editor shows all, because a dialog does not scroll. */
 async function notifyImported({ summary, instructions, command, warnings }: ImportReport): Promise<void> {
@@ -115,7 +112,7 @@ async function notifyImported({ summary, instructions, command, warnings }: Impo
   const nextSteps = command === undefined ? [] : [vscode.l10n.t('Start your services with: {0}', command)];
   const severity = warning === undefined ? 'info' : 'warning';
   const buttons = warnings.length > 1 ? [showAll, ...actions] : actions;
-  const choice = await showNotice(severity, joinSentences([...sentences, ...nextSteps]), ...buttons);
+  const choice = await showNotice(severity, [...sentences, ...nextSteps].join(' '), ...buttons);
   if (choice === showAll) {
     const content = [title, ...warnings, ...nextSteps].join('\n\n');
     await showTextDocument(await vscode.workspace.openTextDocument({ language: 'plaintext', content }));

@@ -32,7 +32,8 @@ export function offerMcpConfiguration(local: LocalCluster, globalState: vscode.M
     if (local.connection === undefined || globalState.get(offeredKey) || findMcpRoot() === undefined) return;
     void globalState.update(offeredKey, true);
     const copy = vscode.l10n.t('Copy MCP Configuration');
-    const choice = await vscode.window.showInformationMessage(
+    const choice = await showNotice(
+      'info',
       vscode.l10n.t("To let agents use this cluster, add Eddy to the editor's MCP settings."),
       copy,
     );

@@ -9,7 +9,7 @@ import { mergeDescription } from '../../services/project/mergeDescription.ts';
 import type { LocalCluster } from '../clusters/localCluster.ts';
 import { withViewProgress } from '../common/progress.ts';
 import { pick } from '../common/quickInputs.ts';
-import { showNotice } from '../common/showNotice.ts';
+import { showDialog, showNotice } from '../common/showNotice.ts';
 import { findClusterFileFolder, requireProjectFolders, showClusterFile } from './projectFolders.ts';
 import { warnOfRegistryLoss } from './warnOfRegistryLoss.ts';
 
@@ -75,9 +75,10 @@ async function promptForExistingFiles(
         'Merge adds the topics and schemas to the cluster file, and keeps its other settings. Replace discards those settings. Both remove its comments.',
       ),
     );
-  const choice = await vscode.window.showWarningMessage(
+  const choice = await showDialog(
+    'warning',
     vscode.l10n.t('Overwrite the project files?'),
-    { modal: true, detail: lines.join('\n\n') },
+    lines.join('\n\n'),
     ...(canMerge ? [merge, replace] : [replace]),
   );
   if (choice === undefined) return undefined;

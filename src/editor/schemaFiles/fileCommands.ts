@@ -12,6 +12,7 @@ import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import type { TargetOf } from '../commands/targets.ts';
 import { showTextDocument } from '../common/openEditor.ts';
+import { withStatusProgress } from '../common/progress.ts';
 import { loadForPrompt } from '../common/quickInputs.ts';
 import { readWorkspaceSchemaChoices } from '../common/schemaChoices.ts';
 import { showNotice } from '../common/showNotice.ts';
@@ -105,11 +106,7 @@ async function check(
     typeof args[1] === 'string' ? args[1] : await promptForSubject(dependencies, registry, document);
   if (subject === undefined) return undefined;
   void dependencies.files.checkAsSchema(document, subject);
-  const progress = {
-    location: vscode.ProgressLocation.Window,
-    title: vscode.l10n.t('Comparing with {0}', subject),
-  };
-  const status = await vscode.window.withProgress(progress, () =>
+  const status = await withStatusProgress(vscode.l10n.t('Comparing with {0}', subject), () =>
     getRegistrationStatus(registry, subject, source),
   );
   return { document, source, status };
@@ -154,7 +151,7 @@ function showResult({ document, status }: CheckedFile): void {
 
 async function offerToShowProblems({ uri }: vscode.TextDocument, message: string): Promise<void> {
   const show = vscode.l10n.t('Show Problems');
-  if ((await vscode.window.showErrorMessage(message, show)) !== show) return;
+  if ((await showNotice('error', message, show)) !== show) return;
   await showTextDocument(uri);
   await vscode.commands.executeCommand('workbench.panel.markers.view.focus');
 }

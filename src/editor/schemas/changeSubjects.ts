@@ -10,7 +10,7 @@ import {
 } from '../../services/admin/schemaDeletion.ts';
 import type { TargetOf } from '../commands/targets.ts';
 import { loadForPrompt, pick } from '../common/quickInputs.ts';
-import { showNotice, showStatus } from '../common/showNotice.ts';
+import { showDialog, showNotice, showStatus } from '../common/showNotice.ts';
 import { formatSubjectVersion } from './findSchema.ts';
 
 /** Sets the level of a subject, or the registry's default if no subject is given. */
@@ -76,7 +76,7 @@ async function confirmAndDelete(
 ): Promise<void> {
   const plan = await planSchemaDeletion(registry, { ...selector, mode });
   const message = prefixClusterName(question, profile);
-  if ((await vscode.window.showWarningMessage(message, { modal: true, detail }, action)) !== action) return;
+  if ((await showDialog('warning', message, detail, action)) !== action) return;
   void showNotice(
     ...describeClusterResult(await executeSchemaDeletion(registry, plan), profile, vscode.l10n),
   );

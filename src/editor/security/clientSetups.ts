@@ -20,6 +20,7 @@ import { usesSasl } from '../../services/savedClusters/savedCluster.ts';
 import type { LocalCluster } from '../clusters/localCluster.ts';
 import { offerStart } from '../clusters/offerStart.ts';
 import { showTextDocument } from '../common/openEditor.ts';
+import { showNotice } from '../common/showNotice.ts';
 import { mapStepResult, promptChoice, runWizard, type WizardStep } from '../common/wizard.ts';
 
 const scheme = 'eddy-client';
@@ -103,7 +104,7 @@ export class ClientSetups implements vscode.TextDocumentContentProvider, vscode.
 async function notifyNoUsers(): Promise<void> {
   const open = vscode.l10n.t('Open Settings');
   const message = vscode.l10n.t('The cluster has no users for applications. Add one in the settings first.');
-  if ((await vscode.window.showWarningMessage(message, open)) === open)
+  if ((await showNotice('warning', message, open)) === open)
     await vscode.commands.executeCommand('workbench.action.openSettings', 'eddy.cluster.users');
 }
 

@@ -18,7 +18,7 @@ import { clusterSection } from '../clusters/settings.ts';
 import type { Handlers } from '../commands/register.ts';
 import { showTextDocument } from '../common/openEditor.ts';
 import { input, pick } from '../common/quickInputs.ts';
-import { showStatus } from '../common/showNotice.ts';
+import { showNotice, showStatus } from '../common/showNotice.ts';
 import { ClientSetups } from './clientSetups.ts';
 
 /**
@@ -74,7 +74,7 @@ function createRestartPrompt(local: LocalCluster, keys: KeyStore): () => Promise
     const message = vscode.l10n.t(
       'The security settings take effect when the Kafka cluster restarts. Its topics and messages are kept.',
     );
-    const choice = await vscode.window.showInformationMessage(message, restart);
+    const choice = await showNotice('info', message, restart);
     if (choice !== restart) return;
     await local.restartOnSamePorts();
     if (local.status.kind !== 'running') return;
@@ -94,8 +94,7 @@ async function offerClusterFile(user: string, path: string): Promise<void> {
     'The password of "{0}" comes from the cluster file. To change it, edit "users" in that file.',
     user,
   );
-  if ((await vscode.window.showInformationMessage(message, open)) === open)
-    await showTextDocument(vscode.Uri.file(path));
+  if ((await showNotice('info', message, open)) === open) await showTextDocument(vscode.Uri.file(path));
 }
 
 async function promptForPassword(keys: KeyStore, requestedUser: string | undefined): Promise<boolean> {

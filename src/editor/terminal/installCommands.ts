@@ -60,7 +60,8 @@ async function reportInstallation(
 async function reportMissingPathEntry(folder: string, shell: string): Promise<void> {
   const { message, text } = describePathChange(folder, shell);
   const copy = vscode.l10n.t('Copy');
-  const choice = await vscode.window.showWarningMessage(
+  const choice = await showNotice(
+    'warning',
     `${vscode.l10n.t("Installed the 'eddy' command in {0}, but this folder is not on your PATH.", folder)} ${message}`,
     copy,
   );

@@ -19,6 +19,7 @@ import { filesToRun, planFile } from '../../services/run/testPlan.ts';
 import type { CommandCluster, CommandConnection } from '../commands/commandCluster.ts';
 import { parseDocument } from '../common/blocks.ts';
 import { readWorkspaceSchemaChoices } from '../common/schemaChoices.ts';
+import { showDialog } from '../common/showNotice.ts';
 import { timeZoneOptions } from '../common/timeZone.ts';
 import { vsCodeDialogs } from '../common/vsCodeDialogs.ts';
 import { confirmSideEffect } from '../kafkaFiles/confirmSideEffect.ts';
@@ -89,12 +90,12 @@ export class TestRuns {
    */
   async #confirmCluster(service: ClusterService): Promise<boolean> {
     if (!service.profile.isRemote || this.#confirmedServices.has(service)) return true;
-    const { l10n, window } = vscode;
+    const { l10n } = vscode;
     const { name, readOnly } = service.profile;
     const question = readOnly
       ? l10n.t('Run .kafka files on "{0}"? It is read-only, so nothing is published.', name)
       : l10n.t('Run .kafka files on "{0}"? Their messages are published to this cluster.', name);
-    if (!(await window.showWarningMessage(question, { modal: true }, l10n.t('Run file')))) return false;
+    if (!(await showDialog('warning', question, undefined, l10n.t('Run file')))) return false;
     this.#confirmedServices.add(service);
     return true;
   }

@@ -30,8 +30,7 @@ export function listScanGapNotes(
   paths: readonly string[],
 ): readonly { readonly template: string; readonly values: readonly string[] }[] {
   if (paths.length === 0) return [];
-  // A notification would show `[text](command:…)` in a path as a link.
-  const listed = paths.slice(0, maxListedPaths).join(', ').replaceAll('](', '] (');
+  const listed = paths.slice(0, maxListedPaths).join(', ');
   const values = [listed, String(paths.length - maxListedPaths)];
   if (paths.length <= maxListedPaths) return [{ template: 'Eddy could not fully analyze {0}.', values }];
   return [{ template: 'Eddy could not fully analyze {0} and {1} more.', values }];

@@ -18,7 +18,7 @@ import { YamlSyntaxError } from '../../../services/savedClusters/import/yamlFile
 import type { SavedCluster } from '../../../services/savedClusters/savedCluster.ts';
 import { findOwnFiles } from '../../common/findOwnFiles.ts';
 import { input, loadForPrompt, pick } from '../../common/quickInputs.ts';
-import { showNotice } from '../../common/showNotice.ts';
+import { showDialog, showNotice } from '../../common/showNotice.ts';
 import { type OpenedConfig, openConfig, statKind, uriWithPath } from './openConfig.ts';
 import { showFileMessage } from './showFileMessage.ts';
 
@@ -151,8 +151,5 @@ async function confirmNotes(file: string, messages: readonly string[]): Promise<
   const continueLabel = vscode.l10n.t('Continue');
   const message = vscode.l10n.t('Check these settings of {0}.', file);
   const detail = messages.join('\n\n');
-  return (
-    (await vscode.window.showWarningMessage(message, { modal: true, detail }, continueLabel)) ===
-    continueLabel
-  );
+  return (await showDialog('warning', message, detail, continueLabel)) === continueLabel;
 }

@@ -5,6 +5,7 @@
 import * as vscode from 'vscode';
 import type { TextEncoding } from '../../../base/decodeText.ts';
 import { showTextDocument } from '../../common/openEditor.ts';
+import { showNotice } from '../../common/showNotice.ts';
 
 export interface FileToOpen {
   readonly uri: vscode.Uri;
@@ -20,11 +21,7 @@ export async function showFileMessage(
   { uri, line = 1, encoding }: FileToOpen,
 ): Promise<void> {
   const open = vscode.l10n.t('Open File');
-  const choice =
-    severity === 'error'
-      ? await vscode.window.showErrorMessage(message, open)
-      : await vscode.window.showWarningMessage(message, open);
-  if (choice !== open) return;
+  if ((await showNotice(severity, message, open)) !== open) return;
   const options = encoding === undefined ? {} : { encoding };
   const document = await vscode.workspace.openTextDocument(uri, options);
   const start = new vscode.Position(line - 1, 0);

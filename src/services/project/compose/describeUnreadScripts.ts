@@ -32,8 +32,7 @@ export function describeUnreadScripts(
   if (names.size === 0) return undefined;
   return l10n.t(
     "Eddy could not read all topics created by {0}. If you add such a topic, it does not get the script's partitions and configs. Leave it out, or copy these values to the cluster file.",
-    // A notification would show `[text](command:…)` in a path as a link.
-    formatLimitedList([...names], l10n).replaceAll('](', '] ('),
+    formatLimitedList([...names], l10n),
   );
 }
 

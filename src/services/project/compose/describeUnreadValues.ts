@@ -26,7 +26,6 @@ export function describeUnreadValues(
   if (paths.length === 0) return undefined;
   return l10n.t(
     'Eddy did not read the partitions and configs in {0}. If you need them, copy them to the cluster file.',
-    // A notification would show `[text](command:…)` in a path as a link.
-    formatLimitedList(paths.sort(), l10n).replaceAll('](', '] ('),
+    formatLimitedList(paths.sort(), l10n),
   );
 }
