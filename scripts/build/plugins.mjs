@@ -40,6 +40,7 @@ export function lazyBundles(...names) {
 
 const sharedChunks = [
   { chunk: 'encodings', filter: /^iconv-lite$/ },
+  { chunk: 'encodingDetector', filter: /^jschardet$/ },
   { chunk: 'yaml', filter: /^yaml$/ },
   { chunk: 're2', filter: /^re2js$/ },
   { chunk: 'cel', filter: /^@marcbachmann\/cel-js$/ },
@@ -48,14 +49,15 @@ const sharedChunks = [
 ];
 
 /**
- * Keeps these libraries in separate bundles, so that they are shipped only once. Each one loads with the
- * first module that imports it, or on its first use if `lazyModules` also lists it.
+ * Keeps the named libraries, or all of them, in separate bundles, so that they are shipped only once. Each
+ * one loads with the first module that imports it, or on its first use if `lazyModules` also lists it.
  */
-export function sharedLibraries() {
+export function sharedLibraries(...names) {
   return {
     name: 'shared-libraries',
     setup(build) {
-      for (const { chunk, filter } of sharedChunks) {
+      const chunks = sharedChunks.filter(({ chunk }) => names.length === 0 || names.includes(chunk));
+      for (const { chunk, filter } of chunks) {
         build.onResolve({ filter }, () => externalBundle(build, chunk));
       }
     },
@@ -68,15 +70,30 @@ function externalBundle(build, name) {
   return { path: `${isNested ? '..' : '.'}/${name}.cjs`, external: true };
 }
 
-/** Removes the tables of unused encodings, which make up half of iconv-lite (see `decodeText.ts`). */
+/** Removes the tables of encodings that `textEncoding.ts` does not list. */
 export function withoutUnusedEncodings() {
   return {
     name: 'without-unused-encodings',
     setup(build) {
-      const filter = /iconv-lite.dist.encodings.tables.(big5|cp936|cp950|gb|jis|shiftjis)/;
+      const filter = /iconv-lite.dist.encodings.tables.(big5|gb18030|jis)/;
       build.onLoad({ filter }, () => ({ contents: '[]', loader: 'json' }));
       // This module creates a Latin-1 `TextDecoder` when it loads, which throws in a Node without full ICU.
       build.onLoad({ filter: /iconv-lite.dist.encodings.utf7/ }, () => ({ contents: 'export {};' }));
+    },
+  };
+}
+
+/** jschardet searches for ASCII markup with a Latin-1 `TextDecoder`, which a Node without full ICU lacks. */
+export function withoutLatin1Decoder() {
+  return {
+    name: 'without-latin1-decoder',
+    setup(build) {
+      build.onLoad({ filter: /jschardet.build.pipeline.(magic|markup)\.js$/ }, async ({ path }) => ({
+        contents: (await readFile(path, 'utf8')).replace(
+          /TextDecoder\('(?:latin1|ascii)'/g,
+          "TextDecoder('utf-8'",
+        ),
+      }));
     },
   };
 }

@@ -7,9 +7,8 @@
  * - Some versions treat Windows-1252 as Latin-1.
  */
 import iconv from 'iconv-lite';
-
-/** VS Code's encoding IDs. `euckr` covers all of Windows code page 949. */
-export type TextEncoding = 'utf8' | 'utf16le' | 'utf16be' | 'euckr' | 'windows1252' | 'iso88591';
+import { detectUtf16, guessEncoding } from './detectEncoding.ts';
+import type { TextEncoding } from './textEncoding.ts';
 
 export interface DecodedText {
   /** The text without its byte order mark. A single CR (the classic Mac line ending) is converted to LF. */
@@ -20,16 +19,6 @@ export interface DecodedText {
    */
   readonly isGuessed: boolean;
 }
-
-/** The display name of each encoding. */
-export const encodingNames: Readonly<Record<TextEncoding, string>> = {
-  utf8: 'UTF-8',
-  utf16le: 'UTF-16 LE',
-  utf16be: 'UTF-16 BE',
-  euckr: 'EUC-KR',
-  windows1252: 'Windows-1252',
-  iso88591: 'ISO 8859-1',
-};
 
 /**
  * Decodes the bytes of a text file. Returns undefined for a binary file.
@@ -55,9 +44,18 @@ function toIconvName(encoding: TextEncoding): string {
   return encoding === 'iso88591' ? 'cp28591' : encoding;
 }
 
+export interface TextDecoding {
+  write(bytes: Buffer): string;
+  end(): string;
+}
+
 /** Skips half a character at the end of UTF-16, because tools such as `head` cut inside its line feed. */
-function endDecoder(decoder: ReturnType<typeof iconv.getDecoder>, encoding: TextEncoding): string {
-  return encoding.startsWith('utf16') ? '' : (decoder.end() ?? '');
+export function createDecoder(encoding: TextEncoding): TextDecoding {
+  const decoder = iconv.getDecoder(toIconvName(encoding));
+  return {
+    write: (bytes) => decoder.write(bytes),
+    end: () => (encoding.startsWith('utf16') ? '' : (decoder.end() ?? '')),
+  };
 }
 
 /** A piece of this size is a small object for V8, which the garbage collector frees early. */
@@ -67,7 +65,7 @@ const minFirstPieceLength = 1024 * 1024;
 
 /** Decodes a large file piece by piece, with the same result as `decodeText`. */
 export function* decodePieces(blocks: Iterable<Buffer>, encoding: TextEncoding): Generator<string> {
-  const decoder = iconv.getDecoder(toIconvName(encoding));
+  const decoder = createDecoder(encoding);
   let text = '';
   let minLength = minFirstPieceLength;
   for (const block of blocks) {
@@ -81,7 +79,7 @@ export function* decodePieces(blocks: Iterable<Buffer>, encoding: TextEncoding):
       text = text.slice(end);
     }
   }
-  yield convertLoneCr(text + endDecoder(decoder, encoding));
+  yield convertLoneCr(text + decoder.end());
 }
 
 function convertLoneCr(text: string): string {
@@ -99,10 +97,10 @@ function decode(buffer: Buffer, legacyEncoding: TextEncoding | undefined): Decod
   if (!text.includes('\uFFFD') || Buffer.from(rawText).equals(buffer)) {
     return { text, encoding: 'utf8', isGuessed: false };
   }
-  if (text !== rawText || isDamagedUtf8(text)) return { text, encoding: 'utf8', isGuessed: true };
-  if (legacyEncoding !== undefined) return decodeAs(buffer, legacyEncoding);
-  const encoding = isKorean(buffer) ? 'euckr' : 'windows1252';
-  return { text: iconv.decode(buffer, encoding), encoding, isGuessed: true };
+  if (text !== rawText) return { text, encoding: 'utf8', isGuessed: true };
+  const [encoding] = guessEncoding([buffer]).encodings;
+  if (legacyEncoding !== undefined && encoding !== 'utf8') return decodeAs(buffer, legacyEncoding);
+  return { ...decodeAs(buffer, encoding), isGuessed: true };
 }
 
 /**
@@ -112,49 +110,14 @@ function decode(buffer: Buffer, legacyEncoding: TextEncoding | undefined): Decod
 const sampleBytes = 8192;
 
 function decodeAs(bytes: Buffer, encoding: TextEncoding): DecodedText {
-  const decoder = iconv.getDecoder(toIconvName(encoding));
-  return { text: decoder.write(bytes) + endDecoder(decoder, encoding), encoding, isGuessed: false };
+  const decoder = createDecoder(encoding);
+  return { text: decoder.write(bytes) + decoder.end(), encoding, isGuessed: false };
 }
 
-/**
- * Decodes UTF-16 that has no byte order mark. Text in any language contains ASCII characters, and in UTF-16
- * each of them has one zero byte. The position of these zeros shows the byte order. Returns undefined if the
- * decoded text contains control or invalid characters.
- */
+/** Binary data can have the zero bytes of UTF-16, but it decodes to control characters. */
 function decodeUtf16WithoutBom(bytes: Buffer): DecodedText | undefined {
-  const sample = bytes.subarray(0, sampleBytes);
-  const oddZeros = sample.filter((byte, index) => byte === 0 && index % 2 === 1).length;
-  const evenZeros = sample.filter((byte, index) => byte === 0 && index % 2 === 0).length;
-  if (bytes.length % 2 === 1 || Math.max(oddZeros, evenZeros) < sample.length / 10) return undefined;
-  const decoded = decodeAs(bytes, oddZeros > evenZeros ? 'utf16le' : 'utf16be');
+  const encoding = detectUtf16(bytes.subarray(0, sampleBytes));
+  const decoded = encoding && decodeAs(bytes, encoding);
   // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern detects control characters.
-  return /[\0-\x08\x0e-\x1f\uD800-\uDFFF\uFFFD-\uFFFF]/u.test(decoded.text) ? undefined : decoded;
-}
-
-/**
- * Returns true if the text has many valid multi-byte characters and only a few invalid bytes. Text in another
- * encoding is unlikely to look like this when it is decoded as UTF-8.
- */
-function isDamagedUtf8(text: string): boolean {
-  const validCount = text.match(/[^\0-\x7f\uFFFD]/gu)?.length ?? 0;
-  const invalidCount = text.match(/\uFFFD/g)?.length ?? 0;
-  return validCount > 2 * invalidCount;
-}
-
-/**
- * Checks whether most non-ASCII bytes form common Hangul syllables. In Western text, such bytes rarely come
- * in pairs.
- */
-function isKorean(bytes: Uint8Array): boolean {
-  let syllables = 0;
-  let others = 0;
-  for (let index = 0; index < bytes.length; index++) {
-    const [lead = 0, trail = 0] = [bytes[index], bytes[index + 1]];
-    if (lead < 0x80) continue;
-    const isPair = lead > 0x80 && lead < 0xff && trail > 0xa0 && trail < 0xff;
-    if (isPair && lead >= 0xb0 && lead <= 0xc8) syllables += 1;
-    else others += 1;
-    if (isPair) index += 1;
-  }
-  return syllables > others;
+  return /[\0-\x08\x0e-\x1f]/.test(decoded?.text ?? '') ? undefined : decoded;
 }

@@ -21,6 +21,12 @@ describe('the bundles in a Node without full ICU', () => {
     assert.match(runNode('cli.cjs', '--version'), /\d+\.\d+\.\d+/);
   });
 
+  it('detect EUC-KR', () => {
+    const bytes = "Buffer.from('bcadbfef20bacebbea20c1d6b9ae', 'hex')";
+    const script = `require('./encodingDetector.cjs').detect(${bytes}, { detectEncodings: ['CP949', 'GB18030', 'Windows-1252'] }).encoding`;
+    assert.equal(runNode('--print', script).trim(), 'CP949');
+  });
+
   it('decode EUC-KR', () => {
     const script = "require('./encodings.cjs').decode(Buffer.from('c1d6b9ae', 'hex'), 'euckr')";
     assert.equal(runNode('--print', script).trim(), '주문');

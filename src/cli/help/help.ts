@@ -177,11 +177,13 @@ Exit codes: 0 success, also without a match, 2 invalid arguments, 3 a cluster re
     usage: '[options] TOPIC [FILE]',
     text: `Publishes the messages in FILE: JSON Lines, a JSON array, one formatted JSON value, CSV with a header line,
 or plain lines. If any message in the file is invalid or too large, nothing is sent. On standard input, each line
-is a value, unless the input is formatted JSON, the JSON or CSV output of eddy read, or another tool's export.
+is a value, unless the input is formatted JSON, XML, binary data, or messages in JSON or CSV, such as an export.
 
-  --format json|csv|text|values|whole|kcat|rpk|kaf|kafkactl|kafbat|akhq|redpanda-console|confluent
+  --format json|csv|csv-messages|text|values|whole|kcat|rpk|kaf|kafkactl|kafbat|akhq|redpanda-console|confluent
                             input format; text sends each line unchanged as a value, values sends each
-                            object or row as a value, and whole sends all bytes as one value; default: detected
+                            object or row as a value, whole sends all bytes as one value, and csv-messages
+                            drops the columns that a message does not have; default: detected
+  --encoding NAME           convert the input from this encoding, such as CP949 or GBK; default: detected
   --key TEXT                use this key for each message
   --key-field PATH          take the key from this JSON field or CSV column, such as customer.id
   --key-separator TEXT      split each line into key and value, as Kafka's console tools do; '\\t' is a tab

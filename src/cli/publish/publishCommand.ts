@@ -9,11 +9,13 @@ import { setImmediate as pause } from 'node:timers/promises';
 import { UsageError } from '../../base/errors.ts';
 import { findSimilarName } from '../../base/findSimilarName.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
+import { encodingNames, findEncoding, type TextEncoding } from '../../base/textEncoding.ts';
 import { escapeUnprintable } from '../../base/textWidth.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { describeOutcomeLines, describeOutcomes } from '../../client/produce/describeOutcomes.ts';
 import { MissingEncoderError } from '../../client/produce/encoding/payloadEncoders.ts';
 import { loadPublishEncoders } from '../../client/produce/encoding/publishEncoders.ts';
+import { TextEncodingError } from '../../client/produce/input/inputEncoding.ts';
 import { notTextError } from '../../client/produce/input/inputText.ts';
 import {
   type LineMessage,
@@ -73,6 +75,7 @@ const interruptedExitCode = 130;
 const options = {
   'keep-partition': { type: 'boolean', default: false },
   format: { type: 'string' },
+  encoding: { type: 'string' },
   timestamp: { type: 'string' },
   workspace: { type: 'string' },
   ...overrideOptions,
@@ -95,6 +98,7 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
   const keepsPartition = values['keep-partition'] || overrides.partition !== undefined;
   const query = { topic, file: file === '-' ? undefined : file, ...parseSendChoices(values) };
   const format = values.format === undefined ? undefined : parseFormat(values.format, inputFormats);
+  const encoding = values.encoding === undefined ? undefined : parseEncoding(values.encoding);
   if (values.timestamp !== undefined && values.timestamp !== 'now')
     throw new UsageError(`--timestamp ${values.timestamp}: expected now`);
   const fileName = query.file !== undefined && (await isRegularFile(query.file)) ? query.file : undefined;
@@ -107,7 +111,7 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
       overrides,
       findRowTypes: createWorkspaceRowTypeFinder(topic, registry, values.workspace),
       schemaTarget: toSchemaTarget(topic, registry, values['map-schema-ids']),
-      allowsText: true,
+      encoding,
       onFormat: format === undefined ? printDetectedFormat : () => {},
       encoders: await loadPublishEncoders({ ...values, onImplicitRegistry }, topic, registry),
       l10n: englishLocalizer,
@@ -133,6 +137,12 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
     });
     return await validateAndPublish({ ...query, reading, pipeline, interrupt, topicNames });
   });
+}
+
+function parseEncoding(name: string): TextEncoding {
+  const encoding = findEncoding(name);
+  if (encoding !== undefined) return encoding;
+  throw new UsageError(`--encoding ${name}: expected one of ${Object.values(encodingNames).join(', ')}`);
 }
 
 /** Lists the other topics only if this one is missing, to suggest a name. */
@@ -177,6 +187,8 @@ async function isRegularFile(file: string): Promise<boolean> {
 }
 
 function printDetectedFormat(format: InputFormat): void {
+  if (format === 'whole')
+    printError('detected binary data or XML, which is one message. To send each line, add --format text.');
   if (isToolFormat(format))
     printError(
       `detected the format of ${toolNames[format]}. To send each object whole, add --format values.`,
@@ -187,6 +199,7 @@ function formatLineError(error: LineError, { format }: MessageReaderOptions): st
   const reason = escapeUnprintable(error.message).replace(/(?<![.?])$/, '.');
   if (error instanceof MissingEncoderError)
     return `${reason} To encode it only this time, add --${error.side}-schema or --${error.side}-format.`;
+  if (error instanceof TextEncodingError) return reason;
   const mayBeText = error instanceof FileSyntaxError && format === undefined;
   if (mayBeText && error.message === notTextError().message)
     return `${reason} To send it as one message, add --format whole. To send each line unchanged, add --format text.`;

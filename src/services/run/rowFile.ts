@@ -8,7 +8,7 @@ import { setImmediate as pause } from 'node:timers/promises';
 import type { Localizer } from '../../base/localizer.ts';
 import { readCsvObjects } from '../../formats/messages/csv/csvObjects.ts';
 import { findCsvTable } from '../../formats/messages/csv/csvText.ts';
-import { detectFileLayout, formatOfName } from '../../formats/messages/input/fileLayout.ts';
+import { detectFileLayout, formatOfName, toInputSample } from '../../formats/messages/input/fileLayout.ts';
 import { openLargeJsonDocument, shortenSample } from '../../formats/messages/input/largeJsonDocument.ts';
 import { type JsonItem, splitJsonDocument } from '../../formats/messages/json/jsonDocument.ts';
 import { LineError } from '../../formats/messages/lineError.ts';
@@ -48,7 +48,8 @@ export async function readRowFile(path: string, { folder, root, l10n }: FileAcce
   if ('failure' in file) return file;
   const { text } = file;
   const format = formatOfName(path);
-  const isDocument = format === 'json' && detectFileLayout(shortenSample(text), format) === 'json';
+  const isDocument =
+    format === 'json' && detectFileLayout(toInputSample(shortenSample(text)), format) === 'json';
   let readRows = format === 'csv' ? csvRows : lineRows;
   const rows = { length: 0, [Symbol.iterator]: () => readRows(text) };
   let first: JsonNode | undefined;

@@ -1,12 +1,17 @@
-/** Chooses how an input is read, from the options and its start. Warns if that choice may lose keys. */
+/**
+ * Classifies an input, from the options and its start. All front ends use the same rules. An input is
+ * rejected if it has two meanings, and one of them would lose data.
+ */
 
 import { isUtf8 } from 'node:buffer';
 import type { Localizer } from '../../../base/localizer.ts';
 import { truncateText } from '../../../formats/kafkaFile/syntax.ts';
-import { findMessageTable } from '../../../formats/messages/csv/csvRow.ts';
+import { findObjectTable } from '../../../formats/messages/csv/csvObjects.ts';
+import { findMessageTable, hasKeyColumn, listUnknownColumns } from '../../../formats/messages/csv/csvRow.ts';
+import { type CsvTable, nameColumns } from '../../../formats/messages/csv/csvText.ts';
 import { detectCompression } from '../../../formats/messages/formats/detectCompression.ts';
 import { isConsumerOutput } from '../../../formats/messages/input/consoleLineReader.ts';
-import { detectPayloadKind, type PayloadKind } from '../../../formats/messages/input/detectPayloadKind.ts';
+import { detectPayloadKind } from '../../../formats/messages/input/detectPayloadKind.ts';
 import {
   areKeyedMessages,
   detectFileLayout,
@@ -16,9 +21,11 @@ import {
   type FileLayout,
   formatOfName,
   hasLaterMessages,
-  isMessageArray,
+  type InputSample,
   isToolArray,
+  looksLikeTable,
   maxSampleLines,
+  toInputSample,
 } from '../../../formats/messages/input/fileLayout.ts';
 import {
   type InputFormat,
@@ -27,14 +34,16 @@ import {
   toolNames,
 } from '../../../formats/messages/input/inputFormat.ts';
 import type { MessageOverrides } from '../../../formats/messages/input/messageOverrides.ts';
-import {
-  detectTool,
-  findSimilarTool,
-  isViewerExport,
-} from '../../../formats/messages/input/tools/toolLayouts.ts';
+import { detectTool, findSimilarTool } from '../../../formats/messages/input/tools/toolLayouts.ts';
 import { isJson, type JsonItem } from '../../../formats/messages/json/jsonDocument.ts';
-import { isMessageLine, listExtraFields } from '../../../formats/messages/jsonLines/jsonLine.ts';
-import { FileSyntaxError } from '../../../formats/messages/lineError.ts';
+import { RawJson } from '../../../formats/messages/json/rawJson.ts';
+import {
+  isAmbiguousField,
+  isMessageLine,
+  listExtraFields,
+} from '../../../formats/messages/jsonLines/jsonLine.ts';
+import { FileSyntaxError, LineError } from '../../../formats/messages/lineError.ts';
+import type { LargeText } from '../../../formats/messages/textWindow.ts';
 import { notTextError } from './inputText.ts';
 
 export interface LayoutOptions {
@@ -43,17 +52,13 @@ export interface LayoutOptions {
   readonly fileName: string | undefined;
   /** If undefined, the format is detected. With `json`, each item must be in the message format. */
   readonly format?: InputFormat | undefined;
-  /**
-   * If true, each line of a file that is neither JSON nor CSV is a value. If false, binary data or an XML
-   * document is one value, and other text is rejected.
-   */
-  readonly allowsText: boolean;
-  /** True if the user confirms the detected format. A script keeps the format of earlier releases. */
-  readonly hasPreview?: boolean | undefined;
   readonly l10n: Localizer;
   /** Called at most once for each kind of warning. */
   onWarning(text: string): void;
 }
+
+/** `whole` is one value. A tool's name means one message of that tool per line. */
+export type InputLayout = FileLayout | 'whole' | ToolFormat;
 
 const maxListedFields = 5;
 /** A short binary message can look like text in a legacy encoding. */
@@ -61,74 +66,124 @@ const binaryFileName = /\.(?:avro|bin|binpb|cbor|mpk|msgpack|pb)$/i;
 /** A compressed list of messages is rejected, because it is not meant as one value. */
 const listFileName = /\.(?:[ct]sv|jsonl|ndjson)(?:\.gz)?$/i;
 
-export function findToolOfLines(sample: string | undefined, options: LayoutOptions): ToolFormat | undefined {
-  const { format } = options;
-  if (sample === undefined) return undefined;
-  if (format === undefined) return detectToolOfLines(sample);
-  return isToolFormat(format) && detectFileLayout(sample, 'json') !== 'json' ? format : undefined;
-}
-
-/** Returns undefined if the options, the name or the content indicate a list of messages. */
-export function findPayloadKind(
-  head: Buffer,
-  sample: string | undefined,
-  options: LayoutOptions,
-): PayloadKind | undefined {
-  const { format, fileName = '', allowsText } = options;
-  if (format !== undefined) return undefined;
-  if (sample === undefined)
-    return detectCompression(head) === 'gzip' && !listFileName.test(fileName) ? 'binary' : undefined;
-  // The only other choice would be CSV, which needs a header and a row.
-  const isOnlyLine = !allowsText && !sample.includes('\n');
-  const isBinary = (isOnlyLine || binaryFileName.test(fileName)) && !isUtf8(head);
-  const kind = isBinary ? 'binary' : detectPayloadKind(head, sample);
-  return kind !== undefined && detectLayout(sample, options.fileName) === 'text' ? kind : undefined;
-}
-
-function detectLayout(sample: string, fileName: string | undefined): FileLayout {
-  return fileName === undefined
-    ? detectStreamLayout(sample)
-    : detectFileLayout(sample, formatOfName(fileName));
-}
-
-/** @param sample undefined if the input cannot be text */
-export function chooseLayout(sample: string | undefined, options: LayoutOptions): FileLayout {
-  const { fileName, format, allowsText, l10n, onWarning } = options;
-  if (format === 'text') return format;
-  if (sample === undefined) throw notTextError();
-  if (format === 'csv') return format;
-  if (format === 'json') return detectFileLayout(sample, format) === 'json' ? 'json' : 'messageLines';
-  if (isToolFormat(format) || isToolArray(sample)) return 'json';
-  if (format === 'values') {
-    const nameFormat = formatOfName(fileName ?? '') ?? 'json';
-    const detected = detectFileLayout(sample, nameFormat);
-    return detected === 'json' || detected === 'csv' ? detected : 'valueLines';
+/**
+ * @param text the decoded `head`, or undefined if the input cannot be text
+ * @throws {LineError} if the input is ambiguous, or needs an option
+ */
+export function chooseLayout(head: Buffer, text: string | undefined, options: LayoutOptions): InputLayout {
+  const { format, fileName } = options;
+  if (format === 'text' || format === 'whole') return format;
+  if (text === undefined) {
+    const isOneValue = detectCompression(head) === 'gzip' && !listFileName.test(fileName ?? '');
+    if (format === undefined && isOneValue) return 'whole';
+    throw notTextError();
   }
-  const layout = detectLayout(sample, fileName);
-  if (layout !== 'text' && layout !== 'valueLines') return layout;
-  const [first = ''] = /\S[^\n]*/.exec(sample) ?? [];
-  const firstItem = { line: sample.slice(0, sample.indexOf(first)).split('\n').length, json: first };
-  if (fileName !== undefined && hasLaterMessages(sample)) throw notMessageError(firstItem);
-  const hasWarned = warnAboutExtraFields(firstItem, options);
-  if (!isJson(first)) reportKeySeparator(sample, firstItem.line, layout, options);
-  if (layout === 'valueLines') return layout;
-  if (isConsumerOutput(sample)) {
-    const template =
-      'These seem to be lines of the console consumer. To read their columns, add --key-separator.';
-    if (!allowsText) throw new FileSyntaxError(firstItem.line, template);
-    onWarning(l10n.t(template));
+  const sample = toInputSample(text);
+  if (format !== undefined) return findLayoutOfFormat(sample, format, fileName);
+  const tool = detectToolOfLines(sample);
+  if (tool !== undefined) return tool;
+  if (isToolArray(sample)) return 'json';
+  const layout =
+    fileName === undefined ? detectStreamLayout(sample) : detectFileLayout(sample, formatOfName(fileName));
+  if (layout === 'json' || layout === 'csv') return layout;
+  if (layout === 'text') {
+    const hasBinaryName = binaryFileName.test(fileName ?? '') && !isUtf8(head);
+    if (hasBinaryName || detectPayloadKind(head, text) !== undefined) return 'whole';
   }
-  if (!allowsText) return /^[[{]/.test(first) ? 'valueLines' : 'csv';
-  const isCsv = !isJson(first) && (findMessageTable(sample)?.names.length ?? 0) > 1;
-  if (!hasWarned && (isCsv || isMessageArray(first) || hasLaterMessages(sample))) {
-    const template =
-      'Each line is sent as a value, without a key. To read keys and values, add --format {0}.';
-    onWarning(l10n.t(template, isCsv ? 'csv' : 'json'));
-  }
+  const [json = ''] = sample.lines;
+  const first = { line: text.slice(0, text.indexOf(json)).split('\n').length, json };
+  if (layout === 'messageLines') checkFirstMessage(first);
+  else checkValueLines(sample, first, layout, options);
   return layout;
 }
 
-/** @throws {FileSyntaxError} if only the first item is not a message */
+function findLayoutOfFormat(sample: InputSample, format: InputFormat, fileName = ''): InputLayout {
+  if (format === 'csv' || format === 'csv-messages') return 'csv';
+  if (format === 'values') {
+    const layout = isToolArray(sample) ? 'json' : detectFileLayout(sample, formatOfName(fileName) ?? 'json');
+    return layout === 'json' || layout === 'csv' ? layout : 'valueLines';
+  }
+  if (detectFileLayout(sample, 'json') === 'json') return 'json';
+  return isToolFormat(format) ? format : 'messageLines';
+}
+
+/** Reports the first sign that the lines are more than plain values. */
+function checkValueLines(
+  sample: InputSample,
+  first: JsonItem,
+  layout: FileLayout,
+  options: LayoutOptions,
+): void {
+  const { overrides, l10n, onWarning } = options;
+  if (hasLaterMessages(sample)) throw notMessageError(first);
+  if (isJson(first.json)) {
+    warnAboutExtraFields(first, options);
+    return;
+  }
+  if (isConsumerOutput(sample.text)) {
+    const template =
+      'These seem to be lines of the console consumer. To read their columns, add --key-separator.';
+    throw new FileSyntaxError(first.line, template);
+  }
+  const separator = overrides?.key === undefined ? detectKeySeparator(sample) : undefined;
+  if (separator !== undefined) {
+    const template = 'Each line seems to start with a key. To read the keys, add --key-separator {0}.';
+    if (layout !== 'text') throw new FileSyntaxError(first.line, template, JSON.stringify(separator));
+    onWarning(l10n.t(template, JSON.stringify(separator)));
+  } else if (layout === 'text' && looksLikeTable(sample)) {
+    onWarning(l10n.t('Each line is sent as text. To send each row of a table as JSON, add --format csv.'));
+  }
+}
+
+/** @throws {LineError} if the object can also be a row of data */
+function checkFirstMessage({ line, json }: JsonItem): void {
+  const names = RawJson.scan(Buffer.from(json))?.entries.map(({ name }) => name) ?? [];
+  const ambiguous = listAmbiguousFields(names);
+  if (ambiguous.length > 0) throw ambiguousFieldsError(line, ambiguous, 'json');
+}
+
+function listAmbiguousFields(names: readonly string[]): readonly string[] {
+  const fields = new Set(names);
+  return names.filter((name) => isAmbiguousField(name, fields));
+}
+
+/** @param format the format that reads the input as messages */
+export function ambiguousFieldsError(line: number, names: readonly string[], format: InputFormat): LineError {
+  const template =
+    'This can be a message or a row of data, because it has these fields: {0}. To send it whole, add --format values. To send only "value" as the value, add --format {1}.';
+  return new LineError(line, template, formatFields(names), format);
+}
+
+/**
+ * Finds the header of a CSV text, and decides whether its rows are messages or become JSON objects.
+ * @throws {LineError} if there is no header, or if the columns are ambiguous
+ */
+export function chooseTable(
+  text: LargeText,
+  { format, fileName = '' }: LayoutOptions,
+): { readonly table: CsvTable; readonly hasMessages: boolean } {
+  const found = format === 'values' ? undefined : findMessageTable(text);
+  if (found !== undefined) {
+    const table = nameColumns(found);
+    if (format === 'csv-messages') return { table, hasMessages: true };
+    const unknown = listUnknownColumns(table);
+    if (unknown.length === 0 || hasKeyColumn(table)) {
+      const ambiguous = [...unknown, ...listAmbiguousFields(table.names.map((name) => name.toLowerCase()))];
+      if (ambiguous.length > 0) throw ambiguousFieldsError(table.header.line, ambiguous, 'csv-messages');
+      return { table, hasMessages: true };
+    }
+  }
+  if (format === 'csv-messages') throw new FileSyntaxError(1, 'The table has no column "{0}".', 'value');
+  const isCsv = format === 'csv' || formatOfName(fileName) === 'csv';
+  const table = findObjectTable(text, isCsv, format === 'values');
+  if (table !== undefined) return { table: nameColumns(table), hasMessages: false };
+  throw new FileSyntaxError(
+    1,
+    'A CSV file needs a first line that names its columns. A name cannot look like data, such as a number or an ID.',
+  );
+}
+
+/** @throws {LineError} if the first item is ambiguous, or is the only one that is not a message */
 export function detectItemFormat(
   document: Iterable<JsonItem>,
   isArray: boolean,
@@ -145,49 +200,35 @@ export function detectItemFormat(
   const texts = items.map(({ json }) => json);
   const tool = detectTool(texts);
   if (tool !== undefined) return tool;
-  if (options.hasPreview && isViewerExport(first.json)) return 'confluent';
-  if (isMessageLine(first.json)) return 'json';
+  if (isMessageLine(first.json)) {
+    checkFirstMessage(first);
+    return 'json';
+  }
   if (areKeyedMessages(texts.slice(1))) throw notMessageError(first);
   warnAboutExtraFields(first, options);
   return 'values';
 }
 
-/** @throws {FileSyntaxError} if the lines have keys, and cannot be sent as text */
-function reportKeySeparator(sample: string, line: number, layout: FileLayout, options: LayoutOptions): void {
-  const separator = detectKeySeparator(sample);
-  if (separator === undefined || options.overrides?.key !== undefined || isConsumerOutput(sample)) return;
-  const template = 'Each line seems to start with a key. To read the keys, add --key-separator {0}.';
-  const quoted = JSON.stringify(separator);
-  if (layout !== 'text' || !options.allowsText) throw new FileSyntaxError(line, template, quoted);
-  options.onWarning(options.l10n.t(template, quoted));
-}
-
-/** Returns true if there was a warning. */
-function warnAboutExtraFields({ line, json }: JsonItem, options: LayoutOptions): boolean {
-  if (isViewerExport(json)) {
-    const template =
-      'This seems to be an export of {0}, but each whole object is sent as a value. To read its keys and headers, add --format {1}.';
-    options.onWarning(options.l10n.t(template, toolNames.confluent, 'confluent'));
-    return true;
-  }
+function warnAboutExtraFields({ line, json }: JsonItem, options: LayoutOptions): void {
   const fields = listExtraFields(json);
-  if (fields.length === 0) return warnAboutSimilarTool({ line, json }, options);
+  if (fields.length === 0) {
+    warnAboutSimilarTool({ line, json }, options);
+    return;
+  }
   const { l10n, overrides } = options;
   const template =
     (overrides?.key ?? overrides?.keyField) === undefined
       ? 'Each whole object is sent as a value, without a key, because line {0} has fields that a message does not have: {1}.'
       : 'Each whole object is sent as a value, because line {0} has fields that a message does not have: {1}.';
   options.onWarning(l10n.t(template, line, formatFields(fields)));
-  return true;
 }
 
-function warnAboutSimilarTool({ line, json }: JsonItem, { l10n, onWarning }: LayoutOptions): boolean {
+function warnAboutSimilarTool({ line, json }: JsonItem, { l10n, onWarning }: LayoutOptions): void {
   const similar = findSimilarTool(json);
-  if (similar === undefined) return false;
+  if (similar === undefined) return;
   const template =
     'Each whole object is sent as a value, because line {0} differs from the format of {1} in these fields: {2}.';
   onWarning(l10n.t(template, line, toolNames[similar.tool], formatFields(similar.differingFields)));
-  return true;
 }
 
 function notMessageError({ line, json }: JsonItem): FileSyntaxError {

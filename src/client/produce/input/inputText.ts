@@ -4,16 +4,17 @@
  * and decoded in pieces.
  */
 import { isAscii, isUtf8 } from 'node:buffer';
-import { decodePieces, decodeText, encodingNames, type TextEncoding } from '../../../base/decodeText.ts';
-import { lineNumberAt } from '../../../base/lineIndex.ts';
+import { decodePieces, decodeText } from '../../../base/decodeText.ts';
+import { encodingNames, type TextEncoding } from '../../../base/textEncoding.ts';
+import { isOpenXml } from '../../../formats/messages/input/detectPayloadKind.ts';
 import { maxSampleLines } from '../../../formats/messages/input/fileLayout.ts';
 import { closeJsonArray, shortenSample } from '../../../formats/messages/input/largeJsonDocument.ts';
 import { checkFirstValue } from '../../../formats/messages/json/jsonDocument.ts';
 import { FileSyntaxError, LineError } from '../../../formats/messages/lineError.ts';
 import { type LargeText, largeTextLength } from '../../../formats/messages/textWindow.ts';
 import { ByteSpool } from '../byteSpool.ts';
-import { EncodingDetector, findInvalidLineStart } from './encodingDetector.ts';
-import { maxBufferedMb, readLineBlocks } from './lineBlocks.ts';
+import { checkDecoded, chooseEncoding, convertToUtf8, invalidTextError } from './inputEncoding.ts';
+import { LineCursor, maxBufferedMb, readLineBlocks } from './lineBlocks.ts';
 
 const sampleBytes = 32 * 1024;
 /** Only the start of a longer first line is used for detection. */
@@ -22,9 +23,20 @@ const maxSampleBytes = 32 * 2 ** 20;
 const documentCutBytes = 256 * 1024;
 /** Kafka's default limit for a request, `socket.request.max.bytes`. */
 const maxWholeMb = 100;
+/** The encoding of a file with one message per line is chosen from this many bytes. */
+const lookAheadBytes = 2 ** 20;
 const utf8Bom = Buffer.from('\uFEFF');
 /** The first bytes of gzip, ZIP (also .xlsx), .xls, Avro container files and Parquet. */
 const archiveSignature = /^(?:1f8b08|504b0304|d0cf11e0|4f626a01|5041523115)/;
+
+interface InputOptions {
+  /** If true, the sample ends as early as possible, because the rest may arrive much later. */
+  readonly isStream: boolean;
+  /** If undefined, the encoding is detected. */
+  readonly encoding: TextEncoding | undefined;
+  /** Called if a legacy encoding is detected. */
+  onGuess(encodingName: string): void;
+}
 
 export class InputText {
   /** The number of the next line. The caller increments it for each line that it has read. */
@@ -38,13 +50,10 @@ export class InputText {
   #head: Buffer = Buffer.alloc(0);
   #encoding: TextEncoding | undefined;
 
-  /**
-   * @param isStream if true, the sample ends with the first non-blank line, and no encoding is guessed
-   * @param onGuess called if the input is not Unicode
-   */
-  constructor(chunks: AsyncIterable<Buffer>, isStream: boolean, onGuess: (encodingName: string) => void) {
+  constructor(chunks: AsyncIterable<Buffer>, { isStream, encoding, onGuess }: InputOptions) {
+    this.#encoding = encoding && 'utf8';
     this.#blocks = readLineBlocks(
-      chunks,
+      encoding === undefined ? chunks : convertToUtf8(chunks, encoding),
       () => this.line,
       () => this.#cutBytes,
     );
@@ -54,9 +63,9 @@ export class InputText {
 
   /**
    * Returns the first lines, or undefined for an archive or UTF-32. Call it once, before the other methods.
-   * @param awaitsJson if true, the sample of a stream continues until its first JSON value ends
+   * @param awaitsDocument if true, the sample of a stream includes its first JSON value or XML document
    */
-  async readSample(awaitsJson = false): Promise<string | undefined> {
+  async readSample(awaitsDocument = false): Promise<string | undefined> {
     for (let blockCount = 1; ; blockCount++) {
       const { value, done } = await this.#blocks.next();
       if (done) break;
@@ -65,7 +74,8 @@ export class InputText {
       const isFull = this.#head.length >= sampleBytes && blockCount > 1;
       if (isFull || this.#head.length > maxSampleBytes) break;
       if (!this.#isStream || !/\S/.test(value.toString())) continue;
-      if (!awaitsJson || checkFirstValue(this.#head.toString().trimStart()) !== 'open') break;
+      const start = this.#head.toString().trim();
+      if (!awaitsDocument || (checkFirstValue(`${start}\n`) !== 'open' && !isOpenXml(start))) break;
     }
     return this.#sampleLongLine() ?? this.#decodeSample(maxSampleBytes);
   }
@@ -97,8 +107,8 @@ export class InputText {
     return this.#head;
   }
 
-  get hasUtf16Bom(): boolean {
-    return /^(?:fffe|feff)/.test(this.#head.toString('hex', 0, 2));
+  get isUtf16(): boolean {
+    return this.#encoding?.startsWith('utf16') === true;
   }
 
   /** Returns all bytes unchanged. It needs no sample. */
@@ -136,30 +146,40 @@ export class InputText {
    * @param allowsBinary if true, JSON with other bytes is unchanged, unless it is text in a legacy encoding
    */
   async *readUtf8(allowsBinary = false): AsyncGenerator<Buffer> {
-    if (this.#encoding?.startsWith('utf16'))
-      return yield* readLineBlocks(this.#convertAll(), () => this.line);
-    for await (const block of this.readBytes()) {
-      if (isUtf8(block)) {
-        if (this.#encoding === undefined && !isAscii(block)) this.#encoding = 'utf8';
-        yield hasLoneCr(block) ? replaceLoneCr(block) : block;
+    if (this.isUtf16) return yield* readLineBlocks(this.#convertAll(), () => this.line);
+    const blocks = this.readBytes();
+    for await (const block of blocks) {
+      if (this.#encoding !== undefined || isAscii(block)) {
+        yield* this.#convertBlock(block, allowsBinary);
         continue;
       }
-      const decoded =
-        this.#isStream || this.#encoding === 'utf8' ? undefined : decodeText(block, this.#encoding);
-      const isInvalid = decoded === undefined || decoded.encoding === 'utf8';
-      if (allowsBinary && (isInvalid || /\\u00[01]/.test(decoded.text))) {
-        this.#encoding ??= 'utf8';
-        yield block;
-        continue;
-      }
-      if (isInvalid) {
-        yield block.subarray(0, findInvalidLineStart(block));
-        throw invalidUtf8Error(this.line);
-      }
-      if (this.#encoding === undefined) this.#onGuess(encodingNames[decoded.encoding]);
-      this.#encoding = decoded.encoding;
-      yield Buffer.from(decoded.text);
+      const isUnchanged = isUtf8(block) || (allowsBinary && /\\u00[01]/.test(block.toString('latin1')));
+      const evidence = isUnchanged || this.#isStream ? [block] : [block, ...(await readAhead(blocks))];
+      this.#encoding = isUnchanged ? 'utf8' : this.#chooseEncoding(evidence);
+      for (const part of evidence) yield* this.#convertBlock(part, allowsBinary);
     }
+  }
+
+  *#convertBlock(block: Buffer, allowsBinary: boolean): Generator<Buffer> {
+    const encoding = this.#encoding ?? 'utf8';
+    if (encoding !== 'utf8') {
+      const pieces = [...decodePieces([block], encoding)];
+      checkDecoded(pieces, encoding, this.line);
+      yield Buffer.from(pieces.join(''));
+    } else if (isUtf8(block)) {
+      yield hasLoneCr(block) ? replaceLoneCr(block) : block;
+    } else if (allowsBinary) {
+      yield block;
+    } else {
+      yield block.subarray(0, findInvalidLineStart(block));
+      throw invalidTextError(this.line, encoding);
+    }
+  }
+
+  #chooseEncoding(blocks: Iterable<Buffer>): TextEncoding {
+    const encoding = chooseEncoding(blocks, this.line);
+    if (encoding !== 'utf8') this.#onGuess(encodingNames[encoding]);
+    return encoding;
   }
 
   async *#convertAll(): AsyncGenerator<Buffer> {
@@ -175,41 +195,28 @@ export class InputText {
    */
   async *readAll(): AsyncGenerator<readonly never[], LargeText> {
     const spool = this.#spool;
-    const detector = new EncodingDetector();
+    let isValidUtf8 = isUtf8(this.#head);
     spool.append(this.#head);
-    detector.add(this.#head);
     // The copy releases a long first line.
     this.#head = Buffer.from(this.#head.subarray(0, sampleBytes));
     this.#cutBytes = documentCutBytes;
     for await (const block of this.#blocks) {
       spool.append(block);
-      detector.add(block);
+      isValidUtf8 &&= isUtf8(block);
+      if (this.#head.length < sampleBytes) this.#head = Buffer.concat([this.#head, block]);
       if (spool.sizeBytes > maxBufferedMb * 2 ** 20) {
         const template = 'The input is larger than {0} MB. Split it, or convert it to JSON Lines in UTF-8.';
         throw new LineError(1, template, maxBufferedMb);
       }
       yield [];
     }
-    if (spool.sizeBytes > largeTextLength) {
-      const encoding = this.#detectEncoding(detector);
-      return { [Symbol.iterator]: () => decodePieces(spool, encoding) };
-    }
-    const decoded = decodeText(Buffer.concat([...spool]));
-    if (decoded === undefined) throw notTextError();
-    const { text, encoding, isGuessed } = decoded;
-    if (isGuessed && encoding === 'utf8') throw invalidUtf8Error(lineNumberAt(text, text.indexOf('\uFFFD')));
-    if (isGuessed) this.#onGuess(encodingNames[encoding]);
-    return text;
-  }
-
-  #detectEncoding(detector: EncodingDetector): TextEncoding {
-    if (this.#encoding?.startsWith('utf16')) return this.#encoding;
-    if (decodeText(this.#head) === undefined) throw notTextError();
-    if (detector.isUtf8) return 'utf8';
-    const encoding = detector.guessEncoding();
-    if (encoding === 'utf8') throw invalidUtf8Error(detector.findInvalidLine(this.#spool));
-    this.#onGuess(encodingNames[encoding]);
-    return encoding;
+    if (!this.isUtf16 && decodeText(this.#head.subarray(0, sampleBytes), 'iso88591') === undefined)
+      throw notTextError();
+    const isUnicode = isValidUtf8 || this.#head.subarray(0, utf8Bom.length).equals(utf8Bom);
+    const encoding = this.#encoding ?? (isUnicode ? 'utf8' : this.#chooseEncoding(spool));
+    const pieces = { [Symbol.iterator]: () => decodePieces(spool, encoding) };
+    if (!isValidUtf8 && !this.isUtf16) checkDecoded(pieces, encoding, 1);
+    return spool.sizeBytes > largeTextLength ? pieces : [...pieces].join('');
   }
 
   /** Releases the spool, and the input if it was not read to the end. */
@@ -226,8 +233,21 @@ export function notTextError(): LineError {
   );
 }
 
-function invalidUtf8Error(line: number): LineError {
-  return new FileSyntaxError(line, 'This is not valid UTF-8.');
+async function readAhead(blocks: AsyncIterator<Buffer>): Promise<readonly Buffer[]> {
+  const result: Buffer[] = [];
+  for (let sizeBytes = 0; sizeBytes < lookAheadBytes; ) {
+    const { value, done } = await blocks.next();
+    if (done) break;
+    result.push(value);
+    sizeBytes += value.length;
+  }
+  return result;
+}
+
+function findInvalidLineStart(block: Buffer): number {
+  for (const cursor = new LineCursor(block); cursor.next(); )
+    if (!isUtf8(block.subarray(cursor.start, cursor.end))) return cursor.start;
+  return 0;
 }
 
 function replaceLoneCr(block: Buffer): Buffer {

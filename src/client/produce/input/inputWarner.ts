@@ -1,10 +1,17 @@
-/** Warns about the parts of an input that are changed or lost. Each kind of warning appears once. */
+/**
+ * Warns about the parts of an input that are changed or lost. Each kind of warning appears once. A field is
+ * dropped only if the user has chosen the format, or if it belongs to another tool's export.
+ */
 import { RawJson } from '../../../formats/messages/json/rawJson.ts';
-import { isDroppedField, isUncommitted } from '../../../formats/messages/jsonLines/jsonLine.ts';
+import {
+  isAmbiguousField,
+  isDroppedField,
+  isUncommitted,
+} from '../../../formats/messages/jsonLines/jsonLine.ts';
 import type { ParsedMessage } from '../../../formats/messages/jsonLines/readJsonLine.ts';
 import { describeMessageUtcDate } from '../../../formats/messages/jsonLines/utcDateNote.ts';
 import type { MessageToSend } from '../../../formats/messages/message.ts';
-import { formatFields, type LayoutOptions } from './chooseLayout.ts';
+import { ambiguousFieldsError, formatFields, type LayoutOptions } from './chooseLayout.ts';
 
 /** Limits the warnings for a file that has new field names in every line. */
 const maxIgnoredFields = 20;
@@ -24,6 +31,8 @@ export class InputWarner {
   readonly #hasOverrides: boolean;
   readonly #warnings = new Set<WarningKind>();
   readonly #ignoredFields = new Set<string>();
+  /** True for another tool's export, whose other fields only describe the message. */
+  isToolExport = false;
 
   constructor(options: LayoutOptions, hasOverrides: boolean) {
     this.#options = options;
@@ -34,10 +43,11 @@ export class InputWarner {
     return this.#warnings.has(kind);
   }
 
+  /** @throws {LineError} if the message would lose a field */
   checkMessage(parsed: ParsedMessage, encoded: MessageToSend, line: number): void {
     const { l10n } = this.#options;
     const { message, editedSides, isUnchecked } = parsed;
-    this.#warnAboutIgnoredFields(parsed, line);
+    this.#checkFields(parsed, line);
     const dateNote = this.#warnings.has('utcDate') ? undefined : describeMessageUtcDate(parsed, l10n);
     if (dateNote !== undefined) this.warn('utcDate', l10n.t('Line {0}: {1}', line, dateNote));
     if (isUncommitted(parsed.members) && !this.#warnings.has('uncommitted'))
@@ -65,13 +75,18 @@ export class InputWarner {
     }
   }
 
-  #warnAboutIgnoredFields({ unknownFields, members }: ParsedMessage, line: number): void {
+  #checkFields({ unknownFields, members }: ParsedMessage, line: number): void {
     let names = unknownFields;
     if (members instanceof RawJson)
       for (const { name } of members.entries)
         if (isDroppedField(name, members) && !names.includes(name)) names = [...names, name];
     if (names.length > 0 && isUncommitted(members)) names = names.filter((name) => name !== 'transaction');
-    if (names.length === 0 || this.#ignoredFields.size >= maxIgnoredFields) return;
+    if (names.length === 0) return;
+    if (this.#options.format === undefined && !this.isToolExport) {
+      const lost = names.filter((name) => unknownFields.includes(name) || isAmbiguousField(name, members));
+      if (lost.length > 0) throw ambiguousFieldsError(line, lost, 'json');
+    }
+    if (this.#ignoredFields.size >= maxIgnoredFields) return;
     const newNames = names.filter((name) => !this.#ignoredFields.has(name));
     if (newNames.length === 0) return;
     for (const name of newNames) this.#ignoredFields.add(name);

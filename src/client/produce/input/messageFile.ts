@@ -13,10 +13,11 @@ export interface FileContent {
   read(): AsyncIterable<Uint8Array>;
 }
 
-export type FileReading = Omit<MessageReaderOptions, 'allowsText' | 'onWarning' | 'onFormat'>;
+export type FileReading = Omit<MessageReaderOptions, 'onWarning' | 'onFormat'>;
 
 /** `readStart` stops at either limit, so that the time until a preview does not depend on the file's size. */
 const maxStartBytes = 512 * 1024;
+const minStartBytes = 1024;
 const maxStartMessages = 20_000;
 const byteOrderMark = /^(?:\uFEFF|\xEF\xBB\xBF)/;
 
@@ -79,7 +80,6 @@ export class MessageFile {
   async *#readBatches(chunks: AsyncIterable<Buffer>): AsyncGenerator<readonly LineMessage[]> {
     const options: MessageReaderOptions = {
       ...this.#reading,
-      allowsText: false,
       onWarning: (text) => this.warnings.add(text),
       onFormat: (format) => {
         this.format = format;
@@ -120,5 +120,7 @@ async function* readStartBytes(chunks: AsyncIterable<Buffer>): AsyncGenerator<Bu
   const lineEnd = bytes.lastIndexOf('\n') + 1;
   // In UTF-16 LE, a zero byte completes the line feed.
   const end = lineEnd % 2 === 1 && bytes[lineEnd] === 0 ? lineEnd + 1 : lineEnd;
+  // A few short lines before a long one do not show the format, so the caller reads the whole file.
+  if (end > 0 && end < minStartBytes) return;
   yield end > 0 ? bytes.subarray(0, end) : asBuffer(trimPartialCharacter(bytes));
 }

@@ -4,12 +4,8 @@
  */
 
 import { isUtf8 } from 'node:buffer';
-import { findObjectTable } from '../../../formats/messages/csv/csvObjects.ts';
-import {
-  findMessageTable,
-  listUnknownColumns,
-  readCsvMessages,
-} from '../../../formats/messages/csv/csvRow.ts';
+import type { TextEncoding } from '../../../base/textEncoding.ts';
+import { listUnknownColumns, readCsvMessages } from '../../../formats/messages/csv/csvRow.ts';
 import type { CsvTable } from '../../../formats/messages/csv/csvText.ts';
 import { inferTypes, type RowType, type TypedTable } from '../../../formats/messages/csv/csvTypes.ts';
 import { ConsoleLineReader } from '../../../formats/messages/input/consoleLineReader.ts';
@@ -38,20 +34,13 @@ import type { LargeText } from '../../../formats/messages/textWindow.ts';
 import { ExportedSchemas, type SchemaTarget } from '../encoding/exportedSchemas.ts';
 import { OverridingEncoder } from '../encoding/overridingEncoder.ts';
 import { encodeMessage, encodeValue, type PayloadEncoders } from '../encoding/payloadEncoders.ts';
-import {
-  chooseLayout,
-  detectItemFormat,
-  findPayloadKind,
-  findToolOfLines,
-  type LayoutOptions,
-} from './chooseLayout.ts';
+import { chooseLayout, chooseTable, detectItemFormat, type LayoutOptions } from './chooseLayout.ts';
 import { InputText, notTextError } from './inputText.ts';
 import { InputWarner } from './inputWarner.ts';
 import { LineCursor } from './lineBlocks.ts';
 import { openDocument } from './openDocument.ts';
 import { readRowValues } from './readRowValues.ts';
 import { toRowType } from './rowTypes.ts';
-import { SplitWarner } from './splitWarner.ts';
 
 export interface LineMessage extends MessageToSend {
   /** The first line of the message, starting at 1. */
@@ -62,6 +51,8 @@ export interface LineMessage extends MessageToSend {
 type PendingMessage = LineMessage | Promise<LineMessage>;
 
 export interface MessageReaderOptions extends LayoutOptions {
+  /** If set, the whole input is converted from this encoding to UTF-8, also plain lines. */
+  readonly encoding?: TextEncoding | undefined;
   /** If set, the types and schema IDs of an export are compared with the target's registry. */
   readonly schemaTarget?: SchemaTarget | undefined;
   /** Called only for CSV rows that become objects, and only if the value's encoder has no schema. */
@@ -110,7 +101,6 @@ class MessageReader {
   readonly #overriding: OverridingEncoder | undefined;
   readonly #exportedSchemas: ExportedSchemas | undefined;
   readonly #warner: InputWarner;
-  #splitWarner: SplitWarner | undefined;
 
   constructor(chunks: AsyncIterable<Buffer>, options: MessageReaderOptions) {
     const { fileName, l10n, onWarning, encoders, overrides = {} } = options;
@@ -122,35 +112,34 @@ class MessageReader {
     const hasOverrides = Object.values(overrides).some((value) => value !== undefined);
     this.#overriding = hasOverrides ? new OverridingEncoder(overrides, encoders) : undefined;
     this.#warner = new InputWarner(options, hasOverrides);
-    this.#input = new InputText(chunks, fileName === undefined, (encoding) =>
-      onWarning(l10n.t('The input was read as {0}. If characters look wrong, save it as UTF-8.', encoding)),
-    );
+    this.#input = new InputText(chunks, {
+      isStream: fileName === undefined,
+      encoding: options.encoding,
+      onGuess: (name) =>
+        onWarning(l10n.t('The input was read as {0}. If characters look wrong, add --encoding.', name)),
+    });
   }
 
   /** Yields the messages of each block. Each result must be consumed before the next one is requested. */
   async *read(): AsyncGenerator<Iterable<PendingMessage>> {
     const input = this.#input;
-    const { overrides = {}, format, allowsText } = this.#options;
+    const { overrides = {}, format, onFormat } = this.#options;
     try {
       if (splitsLines(overrides)) return yield* this.#readConsoleLines(overrides);
       if (format === 'whole') return yield await this.#readWhole();
       const sample = await input.readSample(format !== 'text');
-      const tool = findToolOfLines(sample, this.#options);
-      if (tool !== undefined) {
-        this.#options.onFormat?.(tool);
-        for await (const block of input.readUtf8(tool === 'kcat')) yield this.#readToolLines(block, tool);
+      const layout = chooseLayout(input.head, sample, this.#options);
+      if (layout === 'whole') return yield await this.#readWhole();
+      if (layout === 'json') return yield* this.#readDocument(yield* input.readAll());
+      if (isToolFormat(layout)) {
+        onFormat?.(layout);
+        for await (const block of input.readUtf8(layout === 'kcat')) yield this.#readToolLines(block, layout);
         return;
       }
-      const payloadKind = findPayloadKind(input.head, sample, this.#options);
-      if (payloadKind !== undefined && !allowsText) return yield await this.#readWhole();
-      const layout = chooseLayout(sample, this.#options);
-      if (layout === 'json') return yield* this.#readDocument(yield* input.readAll());
-      this.#options.onFormat?.(layoutFormats[layout]);
+      onFormat?.(format === 'csv-messages' ? format : layoutFormats[layout]);
       if (layout === 'csv') return yield* this.#readCsv(yield* input.readAll());
-      this.#splitWarner = payloadKind && new SplitWarner(payloadKind, this.#options);
-      const isRaw = format === 'text' || (layout === 'text' && !input.hasUtf16Bom);
+      const isRaw = format === 'text' || (layout === 'text' && !input.isUtf16);
       for await (const block of isRaw ? input.readBytes() : input.readUtf8()) {
-        this.#splitWarner?.check(block);
         yield layout === 'messageLines' ? this.#readMessageLines(block) : this.#readValues(block, layout);
       }
     } finally {
@@ -180,6 +169,7 @@ class MessageReader {
 
   #readToolMessage(bytes: Buffer, tool: ToolFormat, line: number): PendingMessage {
     const { encoders = noEncoders, l10n } = this.#options;
+    this.#warner.isToolExport = true;
     const parsed = readToolMessage(bytes, {
       tool,
       line,
@@ -209,7 +199,7 @@ class MessageReader {
         if (bytes.length > 0) yield withLine(encoder.encodePlain(reader.read(bytes, line), line), line);
       }
     }
-    const isRaw = format === 'text' && !input.hasUtf16Bom;
+    const isRaw = format === 'text' && !input.isUtf16;
     for await (const block of isRaw ? input.readBytes() : input.readUtf8()) yield readBlock(block);
   }
 
@@ -223,7 +213,7 @@ class MessageReader {
       if (skipsBlank && cursor.isBlank()) continue;
       const value = block.subarray(cursor.start, cursor.end);
       if (layout === 'valueLines' && !isValidated) this.#checkJson(value, line);
-      if (checksEncoding && !this.#splitWarner?.hasWarned) this.#checkEncoding(value, line);
+      if (checksEncoding) this.#checkEncoding(value, line);
       if (isUnchanged) yield { line, value };
       else if (value.length > 0 || !encoders.has('value')) yield this.#toValueMessage(value, line);
     }
@@ -239,15 +229,15 @@ class MessageReader {
     const { encoders, l10n } = this.#options;
     if (this.#warner.hasWarned('encoding') || encoders?.has('value') || isUtf8(value)) return;
     const template =
-      'Line {0} is not UTF-8, and its bytes are sent unchanged. If it is text, save the input as UTF-8. Otherwise, add --format text, or --format whole for one message.';
+      'Line {0} is not UTF-8, and its bytes are sent unchanged. To convert text, add --encoding. Otherwise, add --format text, or --format whole for one message.';
     this.#warner.warn('encoding', l10n.t(template, line));
   }
 
   /** A file such as a log can mix JSON and other text, unless its name indicates JSON. */
   #checkJson(value: Buffer, line: number): void {
-    const { fileName = '', allowsText, l10n } = this.#options;
+    const { fileName = '', l10n } = this.#options;
     if (this.#warner.hasWarned('json') || isJsonBytes(value)) return;
-    if (!allowsText || formatOfName(fileName) !== undefined)
+    if (formatOfName(fileName) !== undefined)
       throw new FileSyntaxError(line, 'This is not valid JSON: {0}', findJsonError(value.toString()) ?? '');
     this.#warner.warn('json', l10n.t('Line {0} is not valid JSON. It is sent as text.', line));
   }
@@ -270,22 +260,14 @@ class MessageReader {
   }
 
   async *#readCsv(text: LargeText): AsyncGenerator<Iterable<PendingMessage>> {
-    const { fileName = '', format, encoders, findRowTypes, l10n, onWarning } = this.#options;
+    const { encoders, findRowTypes, l10n, onWarning } = this.#options;
     if (typeof text === 'string' && text.trim() === '') return;
-    const messageTable = format === 'values' ? undefined : findMessageTable(text);
-    const table =
-      messageTable ??
-      findObjectTable(text, format === 'csv' || formatOfName(fileName) === 'csv', format === 'values');
-    if (table === undefined)
-      throw new FileSyntaxError(
-        1,
-        'A CSV file needs a first line that names its columns. A name cannot look like data, such as a number or an ID.',
-      );
+    const { table, hasMessages } = chooseTable(text, this.#options);
     if (table.hasTitle)
       onWarning(l10n.t('The text above the header in line {0} is ignored.', table.header.line));
-    if (messageTable !== undefined) return yield this.#readMessageRows(messageTable);
+    if (hasMessages) return yield this.#readMessageRows(table);
     const schema = encoders?.get('value')?.schema;
-    const typed = yield* inferTypes(table, this.#options.hasPreview);
+    const typed = yield* inferTypes(table);
     yield this.#readObjectRows(typed, schema === undefined ? await findRowTypes?.() : [toRowType(schema)]);
   }
 

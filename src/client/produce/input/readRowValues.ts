@@ -63,7 +63,6 @@ export function* readRowValues(
           rowType.name,
         ),
   );
-  if (table.names.includes('')) onWarning(l10n.t('Columns without a name are ignored.'));
   for (const text of describeCommaColumns(table, rowType, l10n)) onWarning(text);
   for (const text of describeDoubts(doubts, l10n)) onWarning(text);
   yield* printCsvObjects(table, readCell);

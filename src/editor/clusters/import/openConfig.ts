@@ -4,7 +4,8 @@
  */
 import { basename, dirname } from 'node:path';
 import * as vscode from 'vscode';
-import { decodeText, encodingNames } from '../../../base/decodeText.ts';
+import { decodeText } from '../../../base/decodeText.ts';
+import { encodingNames } from '../../../base/textEncoding.ts';
 import type { ImportNote } from '../../../services/savedClusters/import/clientProperties.ts';
 import {
   baseFileNames,

@@ -3,7 +3,7 @@
  * show the message in full.
  */
 import * as vscode from 'vscode';
-import type { TextEncoding } from '../../../base/decodeText.ts';
+import type { TextEncoding } from '../../../base/textEncoding.ts';
 import { showTextDocument } from '../../common/openEditor.ts';
 import { showNotice } from '../../common/showNotice.ts';
 

@@ -17,7 +17,6 @@ const groupedInteger = /^-?[1-9]\d{0,2}\.\d{3}$/;
 /** A number with a decimal comma, or with separators between the thousands. */
 const formattedNumber =
   /^-?(?:\d+,\d+|[1-9]\d{0,2}(?:[., '\u00a0\u202f]\d{3}){1,5}(?:,\d+|(?<!\.\d{3})\.\d+)?)$/;
-const scientificNumber = /^-?\d(?:\.\d+)?E[+-]\d+$/i;
 /** Codes such as 007 and long IDs are text on purpose. */
 const digitsOnly = /^\d+$/;
 
@@ -40,7 +39,7 @@ export class ColumnDoubts {
 
   addText(text: string, line: number): void {
     if (this.#firstText === undefined && !digitsOnly.test(text)) this.#firstText = { line, text };
-    if (formattedNumber.test(text) || scientificNumber.test(text)) {
+    if (formattedNumber.test(text)) {
       this.#typedCount++;
       this.hasDecimalComma ||= /,\d{1,2}$/.test(text);
     } else this.#textCount++;

@@ -130,6 +130,10 @@ export function listUnknownColumns({ names }: CsvTable): readonly string[] {
   return omitHistoryFields(names).filter((name) => name !== '' && !knownColumns.has(name.toLowerCase()));
 }
 
+export function hasKeyColumn({ names }: CsvTable): boolean {
+  return names.some((name) => name.toLowerCase() === 'key');
+}
+
 export interface CsvMessage {
   /** The first line of the row, starting at 1. */
   readonly line: number;

@@ -76,6 +76,22 @@ export function findCsvTable(
   return undefined;
 }
 
+/** Gives a name such as `column1` to each column that has data and no name, so that the data is not lost. */
+export function nameColumns(table: CsvTable): CsvTable {
+  const unnamed = new Set(table.names.flatMap((name, column) => (name === '' ? [column] : [])));
+  if (unnamed.size === 0) return table;
+  const names = [...table.names];
+  for (const { cells } of table.rows()) {
+    for (const column of unnamed) {
+      if (cells[column]?.text.trim() === '') continue;
+      names[column] = `column${column + 1}`;
+      unnamed.delete(column);
+    }
+    if (unnamed.size === 0) break;
+  }
+  return { ...table, names, rows: (usedNames = names) => table.rows(usedNames) };
+}
+
 /** Spaces around the column names indicate that the cells are padded too. */
 export function isPadded({ header }: CsvTable): boolean {
   return header.cells.some((cell) => cell.isPadded || (!cell.isQuoted && /^ +\S|\S $/.test(cell.text)));

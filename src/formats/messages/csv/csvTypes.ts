@@ -39,6 +39,9 @@ const declaredTypes: readonly (readonly [CellType, RegExp])[] = [
 ];
 /** Excludes codes such as 007 and 12E3, and integers that a consumer could round. */
 const plainNumber = /^-?(?:0|[1-9]\d{0,14})(?:\.\d+)?$/;
+const exponentNumber = /^-?(?:0|[1-9]\d{0,14})(?:\.\d+)?e[+-]?(?:\d\d?|[0-2]\d\d)$/i;
+/** A decimal point, or an exponent as programs write it, shows that a cell such as 12E3 is not a code. */
+const decimalMark = /\.|e[+-]|E[+-]0/;
 /** A double represents each integer of this length exactly. */
 const maxExactDigits = 15;
 const booleanPattern = /^(?:true|false)$/i;
@@ -154,16 +157,17 @@ export interface TypedTable extends CsvTable {
 /**
  * All cells of a column get one type. Quotes mark a text, unless every cell of the table has them. The
  * function yields empty batches, so that the caller can pause or stop.
- * @param allowsCommas true if numbers can have decimal commas, unless commas separate the cells
  * @throws {FileSyntaxError} at an invalid row
  */
-export function* inferTypes(table: CsvTable, allowsCommas = false): Generator<readonly never[], TypedTable> {
+export function* inferTypes(table: CsvTable): Generator<readonly never[], TypedTable> {
   let rowCount = 0;
   const columns = table.names.map(() => ({
     types: new Set<CellType>(),
     hasQuotes: false,
+    hasDecimals: false,
+    hasExponents: false,
     doubts: new ColumnDoubts(),
-    notation: allowsCommas && table.separator !== ',' ? new NumberNotation() : undefined,
+    notation: table.separator === ',' ? undefined : new NumberNotation(),
   }));
   let quotesAll = table.header.cells.every(({ text, isQuoted }) => isQuoted || text === '');
   for (const { line, cells } of table.rows()) {
@@ -174,6 +178,10 @@ export function* inferTypes(table: CsvTable, allowsCommas = false): Generator<re
       if (trimmed === '') continue;
       const type = inferType(trimmed);
       column.types.add(type);
+      if (type === 'number') {
+        column.hasDecimals ||= decimalMark.test(trimmed);
+        column.hasExponents ||= /e/i.test(trimmed);
+      }
       if (type === 'string') column.doubts.addText(trimmed, line);
       else column.doubts.addTyped(trimmed, line, isQuoted && !quotesAll);
       column.notation?.add(trimmed);
@@ -181,6 +189,8 @@ export function* inferTypes(table: CsvTable, allowsCommas = false): Generator<re
       quotesAll &&= isQuoted;
     }
   }
+  for (const { types, hasDecimals, hasExponents } of columns)
+    if (hasExponents && !hasDecimals) types.add('string');
   const types = columns.map(({ types: [first = 'string', second], hasQuotes }) =>
     second !== undefined || (hasQuotes && !quotesAll) ? 'string' : first,
   );
@@ -191,7 +201,7 @@ export function* inferTypes(table: CsvTable, allowsCommas = false): Generator<re
 }
 
 function inferType(text: string): CellType {
-  if (plainNumber.test(text)) return 'number';
+  if (plainNumber.test(text) || exponentNumber.test(text)) return 'number';
   return booleanPattern.test(text) ? 'boolean' : 'string';
 }
 

@@ -1,8 +1,9 @@
 /** Detects and converts the CSV columns that write 1200.5 as 1.200,5. */
 
-const commaNumber = /^-?(?:0|[1-9]\d{0,14}|[1-9]\d{0,2}(?:\.\d{3}){1,4})(?:,\d+)?$/;
+const commaNumber =
+  /^-?(?:0|[1-9]\d{0,14}|[1-9]\d{0,2}(?:\.\d{3}){1,4})(?:,\d+)?(?:(?<=,\d+)e[+-]?\d{1,2}|e[+-]\d\d)?$/i;
 /** A comma before three digits can also separate thousands. */
-const certainComma = /,(?:\d{1,2}|\d{4,})$/;
+const certainComma = /,(?:\d{1,2}|\d{4,}|\d+e.*)$/i;
 const pointNumber = /^-?\d+\.\d+$/;
 
 /** Observes the cells of one column that are not empty. */

@@ -3,7 +3,7 @@ import { isLikelyMessagePack } from '../formats/detection.ts';
 
 export type PayloadKind = 'binary' | 'xml';
 
-export const maxExaminedLength = 64 * 1024;
+const maxExaminedLength = 64 * 1024;
 /** Text can contain other control characters: separators as in FIX, ISO 2022 shifts, and a final Ctrl+Z. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern detects control characters.
 const binaryCharacter = /[\0\x02-\x08\x10-\x19]|\x1a(?!$)/;
@@ -29,26 +29,35 @@ export function detectPayloadKind(head: Uint8Array, sample: string): PayloadKind
   // One document per line can have lines that exceed the examined length.
   const [firstLine = '', secondLine = ''] = sample.trimStart().split('\n', 2);
   if (firstLine.length >= maxExaminedLength && secondLine.startsWith(firstLine.slice(0, 3))) return undefined;
-  return isOneXmlDocument(text.trim()) ? 'xml' : undefined;
+  return sample.trim().includes('\n') && checkXml(text.trim()) !== undefined ? 'xml' : undefined;
 }
 
-/** Also returns true for the start of a document. */
-export function isOneXmlDocument(text: string): boolean {
-  if (!text.startsWith('<')) return false;
+/**
+ * Returns true if more lines are needed to decide whether a stream is one XML document. An element that ends
+ * in the first line starts a list of documents.
+ */
+export function isOpenXml(start: string): boolean {
+  const state = checkXml(start);
+  return state === 'open' || (state === 'complete' && start.includes('\n'));
+}
+
+/** Returns undefined if the text is neither one document nor its start. */
+function checkXml(text: string): 'open' | 'complete' | undefined {
+  if (!text.startsWith('<')) return undefined;
   const elements = text.replace(nonElements, '').trim();
   const isDeclared = text.startsWith('<?xml');
   const tags = [...elements.matchAll(xmlTag)];
   const [root] = tags;
-  if (root?.index !== 0) return isDeclared || elements === '';
+  if (root?.index !== 0) return isDeclared || elements === '' ? 'open' : undefined;
   let depth = 0;
   for (const { 0: tag, 1: slash, 2: name, index } of tags) {
     if (name !== root[2]) continue;
     if (slash === '/') depth -= 1;
     else if (!tag.endsWith('/>')) depth += 1;
-    if (depth <= 0) return index + tag.length === elements.length;
+    if (depth <= 0) return index + tag.length === elements.length ? 'complete' : undefined;
   }
   // After an incomplete document, the next line can start another one.
-  if (elements.includes(`\n${root[0]}`)) return false;
+  if (elements.includes(`\n${root[0]}`)) return undefined;
   // A log line such as "<info> started" has text after its tag.
-  return isDeclared || /^\s*(?:<|$)/.test(elements.slice(root[0].length));
+  return isDeclared || /^\s*(?:<|$)/.test(elements.slice(root[0].length)) ? 'open' : undefined;
 }

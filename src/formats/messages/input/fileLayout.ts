@@ -1,6 +1,6 @@
 /** Detects how the messages of a file or a stream are laid out, from its name and its first lines. */
 import { parseJson } from '../../schema/exactJson.ts';
-import { csvHeader, findMessageTable } from '../csv/csvRow.ts';
+import { findMessageTable, hasKeyColumn, listUnknownColumns } from '../csv/csvRow.ts';
 import { checkFirstValue, isJson } from '../json/jsonDocument.ts';
 import { RawJson } from '../json/rawJson.ts';
 import { isMessageLine, looksLikeMessage } from '../jsonLines/jsonLine.ts';
@@ -23,6 +23,21 @@ export const layoutFormats = {
   messageLines: 'json',
 } as const;
 
+/** The start of an input. */
+export interface InputSample {
+  readonly text: string;
+  /** The first lines that are not blank, trimmed. */
+  readonly lines: readonly string[];
+}
+
+export const maxSampleLines = 20;
+
+export function toInputSample(text: string): InputSample {
+  const lines: string[] = [];
+  for (const [line] of text.matchAll(/\S[^\n]*/g)) if (lines.push(line.trim()) === maxSampleLines) break;
+  return { text, lines };
+}
+
 /** Returns the format that the extension of a file name indicates. */
 export function formatOfName(name: string): 'json' | 'jsonl' | 'csv' | undefined {
   if (/\.[ct]sv$/i.test(name)) return 'csv';
@@ -33,21 +48,25 @@ export function formatOfName(name: string): 'json' | 'jsonl' | 'csv' | undefined
 /**
  * Detects the layout from the content. The format of the name decides only if the content is ambiguous or
  * invalid, so that an invalid JSON or CSV file is rejected and not sent as text.
- * @param sample the first lines of the file
  */
-export function detectFileLayout(sample: string, format: ReturnType<typeof formatOfName>): FileLayout {
-  const [first = '', ...others] = listSampleLines(sample);
+export function detectFileLayout(
+  { text, lines }: InputSample,
+  format: ReturnType<typeof formatOfName>,
+): FileLayout {
+  const [first = '', ...others] = lines;
   if (isMessageLine(first)) return 'messageLines';
   if (isJson(first) && /^[[{]/.test(first)) {
     const isOneArray = first.startsWith('[') && others.length === 0;
     // One line with an array can also be one value.
-    const isList = format === 'jsonl' ? isMessageArray(first) : format === 'json' || /^\[\s*\{/.test(first);
+    const isList =
+      format === 'jsonl'
+        ? isMessageLine(listArrayItems(first)[0] ?? '')
+        : format === 'json' || /^\[\s*\{/.test(first);
     return isOneArray && isList ? 'json' : 'valueLines';
   }
-  if (spansLines(sample.trim(), first)) return 'json';
+  if (spansLines(text.trim(), first)) return 'json';
   if (looksLikeMessage(first)) return 'messageLines';
-  const table = findMessageTable(sample);
-  if (table !== undefined && !table.hasTitle && table.names.some((name) => /^key$/i.test(name))) {
+  if (hasMessageHeader(text)) {
     // In a broken array of messages, the names "key" and "value" look like a header.
     return /^\[\s*\{/.test(first) ? 'json' : 'csv';
   }
@@ -60,50 +79,61 @@ export function detectFileLayout(sample: string, format: ReturnType<typeof forma
  * Detects the layout of a stream from its first line or JSON value, because the rest may arrive much later.
  * A stream is plain text unless that line is clearly the start of something else.
  */
-export function detectStreamLayout(sample: string): FileLayout {
-  const [first = ''] = listSampleLines(sample);
-  if (!isJson(first) && startsWithValue(sample)) return 'json';
-  if (isJson(first) ? isMessageLine(first) : looksLikeMessage(first)) return 'messageLines';
+export function detectStreamLayout(sample: InputSample): FileLayout {
+  const [first = ''] = sample.lines;
+  if (isJson(first)) {
+    if (isMessageLine(first)) return 'messageLines';
+    return areKeyedMessages(listArrayItems(first)) ? 'json' : 'text';
+  }
+  if (startsWithValue(sample)) return 'json';
+  if (looksLikeMessage(first)) return 'messageLines';
   if (first === '[' || first === '{') return 'json';
-  return first.startsWith(csvHeader) ? 'csv' : 'text';
+  return !/^[[{]/.test(first) && hasMessageHeader(sample.text) ? 'csv' : 'text';
+}
+
+/** Returns true if the first line names a key and a value, or several columns that all belong to a message. */
+function hasMessageHeader(text: string): boolean {
+  const table = findMessageTable(text);
+  if (table === undefined || table.hasTitle) return false;
+  return hasKeyColumn(table) || (table.names.length > 1 && listUnknownColumns(table).length === 0);
 }
 
 /** A short unfinished value is text, because users send truncated JSON to test their consumers. */
-function startsWithValue(sample: string): boolean {
-  const state = checkFirstValue(sample);
-  const lines = listSampleLines(sample);
+function startsWithValue({ text, lines }: InputSample): boolean {
   if (checkFirstValue(lines[0] ?? '') !== 'open') return false;
+  const state = checkFirstValue(text);
   return state === 'complete' || (state === 'open' && lines.length === maxSampleLines);
 }
 
 /** Returns the tool of an export with one message per line. kcat's status lines start with "%". */
-export function detectToolOfLines(sample: string): ToolFormat | undefined {
-  const lines = listSampleLines(sample);
+export function detectToolOfLines({ lines }: InputSample): ToolFormat | undefined {
   const tool = detectTool(lines.filter((line) => !line.startsWith('% ')));
   return tool === 'kcat' || !lines[0]?.startsWith('% ') ? tool : undefined;
 }
 
 /** Returns true if the sample is one array of another tool's messages. */
-export function isToolArray(sample: string): boolean {
-  const list = /^\s*\[/.test(sample) ? RawJson.scan(Buffer.from(sample)) : undefined;
-  const items = list?.entries.slice(0, maxSampleLines).map((entry) => list.textOf(entry));
-  return detectTool(items ?? []) !== undefined;
+export function isToolArray({ text }: InputSample): boolean {
+  return detectTool(listArrayItems(text)) !== undefined;
 }
 
 /**
  * Returns true if the lines after the first are messages with keys. Sending these lines as values would lose
  * the keys.
  */
-export function hasLaterMessages(sample: string): boolean {
-  const others = listSampleLines(sample)
-    .slice(1)
-    .filter((line) => !/^(?:#|\/\/)/.test(line));
-  return areKeyedMessages(others);
+export function hasLaterMessages({ lines }: InputSample): boolean {
+  return areKeyedMessages(lines.slice(1).filter((line) => !/^(?:#|\/\/)/.test(line)));
+}
+
+/** Returns true if each line has as many cells as the first one, which consists of names. */
+export function looksLikeTable({ lines }: InputSample): boolean {
+  const [header = '', ...rows] = lines;
+  const separator = /^[\p{L}_][\p{L}\d_]*([,;\t])[\p{L}_][\p{L}\d_,;\t]*$/u.exec(header)?.[1];
+  if (separator === undefined || rows.length === 0) return false;
+  return rows.every((row) => row.split(separator).length === header.split(separator).length);
 }
 
 /** Returns the separator if each line has a key and then a JSON object, as in `7|{"id":7}`. */
-export function detectKeySeparator(sample: string): string | undefined {
-  const lines = listSampleLines(sample);
+export function detectKeySeparator({ lines }: InputSample): string | undefined {
   return ['\t', '|', ':', ';', ',', '=', '#'].find((separator) => {
     const hasKey = (line: string): boolean => {
       const valueStart = line.indexOf(separator) + 1;
@@ -117,19 +147,10 @@ export function areKeyedMessages(items: readonly string[]): boolean {
   return items.length > 0 && items.every((json) => isMessageLine(json) && json.includes('"key"'));
 }
 
-export function isMessageArray(text: string): boolean {
-  const list = text.startsWith('[') ? RawJson.scan(Buffer.from(text)) : undefined;
-  const first = list?.entries[0];
-  return list !== undefined && first !== undefined && isMessageLine(list.textOf(first));
-}
-
-export const maxSampleLines = 20;
-
-/** Returns the first lines that are not blank. */
-function listSampleLines(sample: string): readonly string[] {
-  const lines: string[] = [];
-  for (const [line] of sample.matchAll(/\S[^\n]*/g)) if (lines.push(line.trim()) === maxSampleLines) break;
-  return lines;
+/** Returns the first items if the text is one JSON array. */
+function listArrayItems(text: string): readonly string[] {
+  const list = /^\s*\[/.test(text) ? RawJson.scan(Buffer.from(text)) : undefined;
+  return list?.entries.slice(0, maxSampleLines).map((entry) => list.textOf(entry)) ?? [];
 }
 
 /** Returns true if a JSON value starts in the first line and continues in the second. */

@@ -17,15 +17,17 @@ export type ToolFormat = keyof typeof toolNames;
 /**
  * - `json`: each JSON item is a message with the fields of Eddy's export.
  * - `values`: each JSON item is sent whole.
+ * - `csv-messages`: each CSV row is a message, and other columns are dropped.
  * - `text`: each line is a value.
  * - `whole`: all bytes of the input are one value.
  */
-export type InputFormat = 'json' | 'values' | 'csv' | 'text' | 'whole' | ToolFormat;
+export type InputFormat = 'json' | 'values' | 'csv' | 'csv-messages' | 'text' | 'whole' | ToolFormat;
 
 export const inputFormats: readonly [InputFormat, ...InputFormat[]] = [
   'json',
   'values',
   'csv',
+  'csv-messages',
   'text',
   'whole',
   ...(Object.keys(toolNames) as ToolFormat[]),

@@ -144,11 +144,23 @@ function listUnsendableFields(fields: Fields): readonly string[] {
   return names;
 }
 
+type FieldNames = Pick<ReadonlySet<string>, 'has'>;
+
 /** Returns true if a field with the name of an export's field is not sent, and may be the user's data. */
-export function isDroppedField(name: string, members: Pick<ReadonlySet<string>, 'has'>): boolean {
+export function isDroppedField(name: string, fields: FieldNames): boolean {
   if (name === 'transaction') return true;
   if (name !== 'offset' && name !== 'topic' && name !== 'size') return false;
-  return !members.has('partition') || !members.has('offset');
+  return !fields.has('partition') || !fields.has('offset');
+}
+
+/** Returns true if a field can belong to a message as well as to a row of data, such as a sensor's reading. */
+export function isAmbiguousField(name: string, fields: FieldNames): boolean {
+  if (name === 'size' || name === 'transaction') return !fields.has('offset') || !describesMessage(fields);
+  return (name === 'timestamp' || name === 'offset' || name === 'topic') && !describesMessage(fields);
+}
+
+function describesMessage(fields: FieldNames): boolean {
+  return ['key', 'headers', 'partition', 'exactValue'].some((name) => fields.has(name));
 }
 
 function parseObject(json: string): Fields {

@@ -87,13 +87,11 @@ async function inspectText(file: OpenedFile, l10n: Localizer): Promise<TextInspe
   const batches = readMessageBatches(new ChunkVerifier().read(file.read()), {
     // A CSV file is an export only if its header shows that, so its extension must not decide.
     fileName: formatOfName(file.name) === 'csv' ? '' : file.name,
-    allowsText: true,
-    hasPreview: true,
     encoders: undefined,
     l10n,
     onWarning: (text) => inspection.warnings.push(text),
     onFormat(format) {
-      isText = format === 'text';
+      isText = format === 'text' || format === 'whole';
       inspection.isExport = !isText && format !== 'values';
     },
   });

@@ -13,7 +13,7 @@ export interface FileApproval {
   readonly risks: readonly string[];
 }
 
-interface StoredOptions extends Omit<FileOptions, 'headers'> {
+interface StoredOptions extends Omit<FileOptions, 'headers' | 'encoding'> {
   readonly headers?: readonly { readonly key: string; readonly value: string | null }[] | undefined;
 }
 
@@ -32,7 +32,9 @@ export function listRisks(
 
 export function toStoredOptions(options: FileOptions): StoredOptions {
   const headers = options.headers?.map(({ key, value }) => ({ key, value: value && decodeUtf8(value) }));
-  return { ...options, headers };
+  // The file can be saved in another encoding before it is published again.
+  const { encoding, ...stored } = options;
+  return { ...stored, headers };
 }
 
 export function fromStoredOptions(options: StoredOptions): FileOptions {

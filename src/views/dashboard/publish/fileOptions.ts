@@ -1,5 +1,7 @@
 /** The options of the file preview. They match the options of `eddy publish`. */
 import type { Localizer } from '../../../base/localizer.ts';
+import { encodingNames, type TextEncoding, textEncodings } from '../../../base/textEncoding.ts';
+import type { EncodingCandidate } from '../../../client/produce/input/inputEncoding.ts';
 import { decodeUtf8 } from '../../../formats/messages/bytes.ts';
 import {
   type InputFormat,
@@ -16,6 +18,8 @@ import type { HostDialogs } from '../host/dashboardHost.ts';
 export interface FileOptions extends MessageOverrides {
   /** If undefined, the format is detected. */
   readonly format?: InputFormat | undefined;
+  /** If undefined, the encoding is detected. */
+  readonly encoding?: TextEncoding | undefined;
   readonly usesCurrentTime?: boolean;
 }
 
@@ -68,13 +72,17 @@ export function describeFileOptions(context: FileOptionsContext): readonly strin
 export function toOptionNames(warning: string, l10n: Localizer): string {
   const labels: Readonly<Record<string, string>> = {
     '--format': l10n.t('File format'),
+    '--encoding': l10n.t('Text encoding'),
     '--key-separator': l10n.t('Key separator'),
     '--parse-headers': l10n.t('Headers in lines'),
     '--null-marker': l10n.t('Null marker'),
   };
-  return warning.replace(/--[a-z-]+/g, (flag) =>
-    flag in labels ? `"${l10n.t('Options…')} > ${labels[flag]}"` : flag,
-  );
+  return warning.replace(/(--[a-z-]+)(?:(?<=--format) ([a-z-]+))?/g, (text, flag: string, name?: string) => {
+    if (!(flag in labels)) return text;
+    const format = inputFormats.find((candidate) => candidate === name);
+    const path = [l10n.t('Options…'), labels[flag], format && describeInputFormat(format, l10n)];
+    return `"${path.filter((part) => part !== undefined).join(' > ')}"`;
+  });
 }
 
 function listRows(context: FileOptionsContext): readonly OptionRow[] {
@@ -86,6 +94,12 @@ function listRows(context: FileOptionsContext): readonly OptionRow[] {
       current: format && describeInputFormat(format, l10n),
       detail: l10n.t("JSON, CSV, text, or another tool's export."),
       edit: () => pickFormat(host, format),
+    },
+    {
+      label: l10n.t('Text encoding'),
+      current: options.encoding && encodingNames[options.encoding],
+      detail: l10n.t('Select it if the characters look wrong.'),
+      edit: () => pickEncoding(host, options.encoding),
     },
     ...listKeyOptions(options, l10n).map((option) => toTextRow(host, option)),
     ...listHeaderOptions(options, l10n).map((option) => toTextRow(host, option)),
@@ -190,12 +204,34 @@ async function pickFormat(
   return await host.pick(items, { title: l10n.t('File format') });
 }
 
+/** @param candidates the likely encodings, if Eddy cannot choose one */
+export async function pickEncoding(
+  host: HostDialogs,
+  current: TextEncoding | undefined,
+  candidates: readonly EncodingCandidate[] = [],
+): Promise<FileOptions | undefined> {
+  const { l10n } = host;
+  const examples = new Map(candidates.map(({ encoding, example }) => [encoding, example]));
+  const first = examples.size > 0 ? [...examples.keys()] : [undefined];
+  const items = [...new Set([...first, ...textEncodings])].map((encoding) => ({
+    label: encoding === undefined ? l10n.t('Detect automatically') : encodingNames[encoding],
+    description: (encoding && examples.get(encoding)) ?? '',
+    value: { encoding },
+    icon: encoding === current ? 'check' : 'blank',
+    isSelected: encoding === current,
+  }));
+  const title =
+    examples.size > 0 ? l10n.t('Select the encoding that shows the text correctly') : l10n.t('Text encoding');
+  return await host.pick(items, { title });
+}
+
 function describeInputFormat(format: InputFormat, l10n: Localizer): string {
   if (isToolFormat(format)) return toolNames[format];
   const labels = {
     json: l10n.t('JSON messages with key and value'),
-    values: l10n.t('JSON values, each sent whole'),
+    values: l10n.t('Objects or rows, each sent whole'),
     csv: 'CSV',
+    'csv-messages': l10n.t('CSV messages with key and value'),
     text: l10n.t('Text, one message per line'),
     whole: l10n.t('The whole file as one message'),
   };

@@ -5,6 +5,7 @@
 
 import type { Localizer } from '../../../base/localizer.ts';
 import { EncodingError } from '../../../client/produce/encoding/payloadEncoders.ts';
+import { UnclearEncodingError } from '../../../client/produce/input/inputEncoding.ts';
 import { maxBufferedMb } from '../../../client/produce/input/lineBlocks.ts';
 import { MessageFile } from '../../../client/produce/input/messageFile.ts';
 import type { LineMessage } from '../../../client/produce/input/messageReader.ts';
@@ -19,7 +20,7 @@ import { checkFile, type FileSettings, type FileTarget } from './checkFile.ts';
 import { confirmFile, type FileChoice } from './confirmFile.ts';
 import { confirmShape } from './confirmShape.ts';
 import { type FileApproval, fromStoredOptions, listRisks, toStoredOptions } from './fileApproval.ts';
-import { editFileOptions } from './fileOptions.ts';
+import { editFileOptions, pickEncoding, toOptionNames } from './fileOptions.ts';
 import { createEncoderContext } from './publishScope.ts';
 import { sendFile } from './sendFile.ts';
 import { ensurePeriod, getUnencodedLabel, loadEncodersOrPrompt, noEncoders } from './topicEncoding.ts';
@@ -65,7 +66,8 @@ export function checkFileSize(host: HostDialogs, { name, sizeBytes }: OpenedFile
 }
 
 export function describeUnsentLine(name: string, error: LineError, l10n: Localizer): string {
-  return l10n.t('{0}, line {1}: {2} Nothing was sent.', name, error.line, ensurePeriod(error.localize(l10n)));
+  const reason = toOptionNames(ensurePeriod(error.localize(l10n)), l10n);
+  return l10n.t('{0}, line {1}: {2} Nothing was sent.', name, error.line, reason);
 }
 
 /** Returns the settings for the next preview, or undefined if the dialog has ended. */
@@ -78,7 +80,7 @@ async function previewAndPublish(
   const { host, topic } = target;
   const { l10n } = host;
   const { options, encoders } = settings;
-  const { format, usesCurrentTime, ...overrides } = options;
+  const { format, encoding, usesCurrentTime, ...overrides } = options;
   const findRowTypes = createRowTypeFinder(
     topic,
     () => createEncoderContext(target, target.registry),
@@ -88,12 +90,16 @@ async function previewAndPublish(
   const foreignIds = encoders === noEncoders ? 'keep' : 'mapOrKeep';
   const schemaTarget = { topic, registry: target.registry, foreignIds } as const;
   const reading = { fileName: file.name, format, overrides, encoders, schemaTarget, findRowTypes, l10n };
-  const content = new MessageFile(file, { ...reading, hasPreview: true });
+  const content = new MessageFile(file, { ...reading, encoding });
   let choice: FileChoice | undefined;
   try {
     choice = await confirmAndSend(target, file.name, content, settings, approval);
   } catch (error) {
     if (!(error instanceof LineError)) throw error;
+    if (error instanceof UnclearEncodingError) {
+      const changes = await pickEncoding(host, undefined, error.candidates);
+      return changes && { ...settings, options: { ...options, ...changes } };
+    }
     return await changeSettings(target, settings, await showLineError(target, file, error));
   }
   return await changeSettings(target, settings, choice, content.format);

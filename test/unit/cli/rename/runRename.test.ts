@@ -4,7 +4,8 @@ import { chmodSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import iconv from 'iconv-lite';
-import { encodeText, type TextEncoding } from '../../../../src/base/decodeText.ts';
+import { encodeText } from '../../../../src/base/decodeText.ts';
+import type { TextEncoding } from '../../../../src/base/textEncoding.ts';
 import { TestFolder } from '../../analysis/workspace/testFolder.ts';
 import { renameIn } from './renameIn.ts';
 

@@ -9,10 +9,12 @@ import { readInput } from './input/readInput.ts';
 
 describe('publishing an export', () => {
   it('warns once about aborted messages', async () => {
-    const json = await readInput('{"value":"a","transaction":"aborted"}\n'.repeat(2));
+    const json = await readInput(
+      '{"partition":0,"offset":1,"value":"a","transaction":"aborted"}\n'.repeat(2),
+    );
     assert.equal(json.warnings.length, 1);
     assert.match(json.warnings.join(), /aborted or open .* line 1/);
-    const csv = await readInput('key,value,transaction\na,b,\nc,d,open\n', { fileName: 'a.csv' });
+    const csv = await readInput('offset,key,value,transaction\n0,a,b,\n1,c,d,open\n', { fileName: 'a.csv' });
     assert.match(csv.warnings.join(), /aborted or open .* line 3/);
   });
 

@@ -167,6 +167,7 @@ export function detectTool(texts: readonly string[]): ToolFormat | undefined {
   const items = texts.map((json) => RawJson.scan(Buffer.from(json)));
   const [first] = items;
   if (first === undefined) return undefined;
+  if (isViewerExport(first)) return 'confluent';
   return (Object.keys(toolLayouts) as ToolFormat[]).find((tool) => {
     const { isDistinct } = toolLayouts[tool];
     if (!hasSignature(first, tool) || !hasFieldOrder(first, tool)) return false;
@@ -177,10 +178,8 @@ export function detectTool(texts: readonly string[]): ToolFormat | undefined {
 /** The message viewer of Confluent for VS Code adds these fields to those of a produce file. */
 export const viewerFields: readonly string[] = ['offset', 'metadata'];
 
-export function isViewerExport(json: string): boolean {
-  const item = RawJson.scan(Buffer.from(json));
-  if (!item?.has('partition_id') || !item.has('offset') || !hasRequiredFields(item, 'confluent'))
-    return false;
+function isViewerExport(item: RawJson): boolean {
+  if (!item.has('partition_id') || !item.has('offset') || !hasRequiredFields(item, 'confluent')) return false;
   return listDifferingFields(item, 'confluent').every((name) => viewerFields.includes(name));
 }
 

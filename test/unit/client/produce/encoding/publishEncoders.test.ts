@@ -81,8 +81,11 @@ describe('eddy publish with a schema', () => {
   });
 
   it('suggests --format text for a value that looks like the output of eddy read', async () => {
-    assert.match((await read(valueOptions, '{"timestamp":1,"value":21.5}')).error, /--format text/);
-    assert.doesNotMatch((await read(valueOptions, '{"offset":1,"value":21.5}')).error, /--format/);
+    assert.match((await read(valueOptions, '{"value":21.5}')).error, /--format text/);
+    assert.doesNotMatch(
+      (await read(valueOptions, '{"partition":0,"offset":1,"value":21.5}')).error,
+      /--format/,
+    );
   });
 
   it('rejects schema options that cannot be applied', async () => {

@@ -20,7 +20,6 @@ async function listBatchSizes(
 ): Promise<number[]> {
   const defaults = {
     fileName: undefined,
-    allowsText: true,
     encoders: undefined,
     l10n: englishLocalizer,
     onWarning: assert.fail,
@@ -79,10 +78,9 @@ describe('the encoding of an input', () => {
     for (const args of cases) assert.match((await readInput(...args)).error, /^1 This is not a text file/);
   });
 
-  it('is not guessed for a stream, or after a byte order mark or other UTF-8', async () => {
+  it('is not guessed after a byte order mark or other UTF-8', async () => {
     const [first, second] = ['{"value":"a"}\n', latin1('{"value":"é"}\n')];
     const cases: readonly Parameters<typeof readInput>[] = [
-      [[first, second]],
       [['\uFEFF', first, second], { fileName: 'a.jsonl' }],
       [['[{"value":"서울특별시 강남구"},\n', second, ']'], { fileName: 'a.json' }],
     ];

@@ -4,10 +4,8 @@ import { readInput } from './readInput.ts';
 
 describe('lines with a key before a JSON object', () => {
   it('names the separator if the file is rejected', async () => {
-    for (const options of [{ fileName: 'a.json' }, { fileName: 'a.txt', allowsText: false }]) {
-      const { error } = await readInput('\n7|{"row": 1}\r\nseat:8|{"row": 2}\r\n', options);
-      assert.match(error, /^2 .* add --key-separator "\|"\.$/);
-    }
+    const { error } = await readInput('\n7|{"row": 1}\r\nseat:8|{"row": 2}\r\n', { fileName: 'a.json' });
+    assert.match(error, /^2 .* add --key-separator "\|"\.$/);
   });
 
   it('sends text unchanged, with a warning', async () => {

@@ -45,9 +45,7 @@ describe('MessageFile', () => {
     'no-control-characters.bin': Buffer.from(`H${'7a'.repeat(18)}\xf6\x93\xd1\xd3\xd9h`, 'latin1'),
     'packed-lines': Buffer.from(encode({ city: 'Oslo, "Nord"', note: 'a\nb', count: 10 })),
     'large.msgpack': Buffer.from(encode(Array(60_000).fill('one line\n'))),
-    'cbor.dat': Buffer.from('a1626964617a', 'hex'),
     'parcel.json.gz': gzipSync('{"id":7}'),
-    'line.xml': Buffer.from('<a>1</a>\n'),
     'large.xml': Buffer.from(`<a>\n${'<b>1</b>\r\n'.repeat(70_000)}</a>`),
     'long.xml': Buffer.from(`<?xml version="1.0"?>\n<a>${'<b>1</b>'.repeat(70_000)}</a>`),
     'utf16.xml': iconv.encode('<a>\n<b>주문</b>\n</a>\n', 'utf16'),
@@ -98,10 +96,10 @@ describe('MessageFile', () => {
 
   it('encodes the messages, previews their text, and reports each warning once', async () => {
     const encoders = new Map([['value', { format: { name: 'short' }, isExplicit: false }]] as const);
-    const { file } = open('a.txt', Buffer.from('value,note\n7,x'), encoders);
+    const { file } = open('a.txt', Buffer.from('topic,key,value\nt,k,7'), encoders);
     for (const batches of [file.readStart(), file.read()])
       assert.deepEqual(await listValues(batches), ['\0\x07']);
     assert.equal(String((await file.readUnencoded(1))[0]?.value), '7');
-    assert.deepEqual([file.format, ...file.warnings], ['csv', 'These columns are ignored: note.']);
+    assert.deepEqual([file.format, ...file.warnings], ['csv', 'These columns are ignored: topic.']);
   });
 });

@@ -83,10 +83,12 @@ describe('messages with an extra field', () => {
       assert.match((await read(name, join(extra, plain))).join(), /^1 .*unknown fields: remarks/);
     });
 
-    it(`ignores the field in later messages of ${name}, with one warning`, async () => {
+    it(`drops the field in later messages of ${name} only on request`, async () => {
       const text = join(plain, extra, extra);
-      assert.deepEqual(await read(name, text), ['1 a=1', '2 b=2', '3 b=2']);
-      assert.equal(await readWarnings(name, text), 'These fields are ignored, first in line 2: remarks.');
+      assert.match((await read(name, text)).join(), /^1 a=1,2 .*fields: remarks\. .*--format json\.$/);
+      assert.deepEqual(await read(name, text, { format: 'json' }), ['1 a=1', '2 b=2', '3 b=2']);
+      const { warnings } = await readInput(text, { fileName: name, format: 'json' });
+      assert.deepEqual(warnings, ['These fields are ignored, first in line 2: remarks.']);
     });
 
     it(`warns if the objects of ${name} are sent as values`, async () => {
@@ -118,10 +120,10 @@ describe('message files in CSV', () => {
     assert.deepEqual(await read('a.csv', 'sep=^\r\nkey^value\r\na^1,5'), ['3 a=1,5']);
   });
 
-  it('skips a title and unknown columns with a warning', async () => {
-    const text = 'Orders, May;;\n;;\nkey;value;note\na;1;x';
+  it('skips a title with a warning', async () => {
+    const text = 'Orders, May;;\n;;\nkey;value\na;1';
     assert.deepEqual(await read('a.csv', text), ['4 a=1']);
-    assert.match(await readWarnings('a.csv', text), /header in line 3 is ignored.\n.* ignored: note/);
+    assert.match(await readWarnings('a.csv', text), /header in line 3 is ignored/);
   });
 });
 
@@ -137,7 +139,7 @@ describe('encodings and line endings of message files', () => {
     ['utf16le', false, '주문'],
     ['utf16be', true, '주문'],
     ['euckr', false, '주문'],
-    ['windows1252', false, 'café €'],
+    ['windows1252', false, 'crème brûlée'],
   ] as const;
   for (const [fileName, text] of Object.entries(layouts)) {
     it(`gives the same messages for ${fileName}`, async () => {
@@ -188,12 +190,6 @@ describe('invalid message files', () => {
     for (const [name, input, expected] of invalidFiles)
       assert.match((await read(name, input)).at(-1) ?? '', expected);
   });
-
-  it('rejects plain text if the caller allows none', async () => {
-    const options = { allowsText: false };
-    assert.match((await read('a.txt', 'hello\nworld', options)).join(), /^1 A CSV file needs/);
-    assert.match((await read('a.txt', '{"a":1}\nb', options)).join(), /,2 This is not valid JSON/);
-  });
 });
 
 describe('plain lines', () => {
@@ -201,10 +197,10 @@ describe('plain lines', () => {
     const expected = ['1 none=a', '2 none=bcd', '3 none=', '4 none=e\rf'];
     for (const name of [undefined, 'a.txt']) {
       assert.deepEqual(await read(name, ['a\nb', 'c', 'd\r', '\n\n', 'e\rf']), expected);
-      const { messages } = await readInput(Buffer.of(0, 0xff, 10, 0xe9), { fileName: name });
+      const { messages } = await readInput(Buffer.of(0x41, 0xff, 10, 0xe9), { fileName: name });
       assert.deepEqual(
         messages.map(({ value }) => value),
-        [Buffer.of(0, 0xff), Buffer.of(0xe9)],
+        [Buffer.of(0x41, 0xff), Buffer.of(0xe9)],
       );
     }
     assert.deepEqual(await read(undefined, []), []);
@@ -242,11 +238,21 @@ describe('message streams', () => {
     assert.deepEqual(await read(undefined, [`\uFEFF${csvHeader}\n`, 'null,0,0,"a","1",,2\n']), ['2 a=1']);
   });
 
-  it('warns if the lines look like CSV or an array of messages', async () => {
-    assert.match(await readWarnings(undefined, 'key,value\na,1\n'), /--format csv/);
-    assert.doesNotMatch(await readWarnings(undefined, '{"unit":"kg","value":2.5}\n'), /--format csv/);
-    assert.match(await readWarnings(undefined, '[{"value":"a"}]\n'), /--format json/);
-    assert.equal(await readWarnings(undefined, '[1,2]\n'), '');
+  it('reads a header of message columns, or an array of keyed messages, as a file does', async () => {
+    for (const name of [undefined, 'a.txt']) {
+      assert.deepEqual(await read(name, ['key,value\n', 'a,1\n']), ['2 a=1']);
+      assert.deepEqual(await read(name, 'value;headers\n1;\n'), ['2 none=1']);
+      assert.deepEqual(await read(name, '[{"key":"a","value":1}]\n'), ['1 a=1']);
+    }
+  });
+
+  it('sends other lines unchanged, and names the option if they form a table', async () => {
+    for (const line of ['{"unit":"kg","value":2.5}', '["key","value"]', '[1,2]', 'value', 'Hello,world']) {
+      assert.deepEqual(await read(undefined, `${line}\n`), [`1 none=${line}`]);
+      assert.equal(await readWarnings(undefined, `${line}\n`), '');
+    }
+    assert.deepEqual(await read(undefined, 'id,city\n1,Oslo'), ['1 none=id,city', '2 none=1,Oslo']);
+    assert.match(await readWarnings('a.txt', '번호\t도시\n1\t서울'), /add --format csv\.$/);
   });
 
   it('returns the messages before an invalid line', async () => {
@@ -264,7 +270,7 @@ describe('message streams', () => {
       async function* chunks(): AsyncGenerator<Buffer> {
         while (++chunkCount < 100) yield Buffer.from('{"value":"a"}\n'.repeat(5000));
       }
-      const options = { fileName, allowsText: true, encoders: new Map(), l10n: englishLocalizer };
+      const options = { fileName, encoders: new Map(), l10n: englishLocalizer };
       const batch = await readMessageBatches(chunks(), { ...options, onWarning: assert.fail }).next();
       assert.ok(batch.value.length > 0);
       assert.equal(chunkCount, fileName === undefined ? 1 : 2);
@@ -293,7 +299,7 @@ describe('the reports about an input', () => {
     const lines = ['', 'abcde', 'afghijk', 'lmnopqrst', 'u'].map((names) =>
       JSON.stringify({ value: 1, ...Object.fromEntries([...names].map((name) => [name, 1])) }),
     );
-    assert.deepEqual((await readInput(lines.join('\n'))).warnings, [
+    assert.deepEqual((await readInput(lines.join('\n'), { format: 'json' })).warnings, [
       'These fields are ignored, first in line 2: a, b, c, d, e.',
       'These fields are ignored, first in line 3: f, g, h, i, j, ….',
       'These fields are ignored, first in line 4: l, m, n, o, p, ….',
@@ -307,20 +313,15 @@ describe('the reports about an input', () => {
     );
   });
 
-  it('suggest a format for later messages, unless the first line has its own warning', async () => {
+  it('reject the first line of a stream if only the later ones are messages', async () => {
     const later = '\n{"key":"a","value":1}\n';
-    assert.match(await readWarnings(undefined, `title${later}`), /--format json\.$/);
-    assert.match(
-      await readWarnings(undefined, `{"key":"a","value":1,"note":1}${later}`),
-      /^Each whole .*note\.$/,
-    );
-    assert.equal(await readWarnings(undefined, 'value\na\n'), '');
+    assert.match((await read(undefined, `title${later}`)).join(), /^1 This line is not a message/);
+    assert.match((await read(undefined, `{"key":"a","value":1,"note":1}${later}`)).join(), /^1 .*: note\./);
   });
 
   it('distinguish invalid syntax from an invalid message', async () => {
     const options = {
       fileName: 'a.jsonl',
-      allowsText: true,
       encoders: undefined,
       l10n: englishLocalizer,
       onWarning() {},
@@ -342,11 +343,6 @@ describe('the reports about an input', () => {
       (await read('a.json', '{\n"value":"a"\n}\n% text\n')).join(),
       /^1 none=a,4 This is not valid JSON/,
     );
-  });
-
-  it('mention a column without a name only if there is one', async () => {
-    assert.match(await readWarnings('a.csv', 'id,,city\n1,2,Seoul'), /Columns without a name/);
-    assert.doesNotMatch(await readWarnings('a.csv', 'id,city\n1,Seoul'), /Columns without a name/);
   });
 
   it('are not repeated for an input that was validated', async () => {

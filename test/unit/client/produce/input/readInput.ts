@@ -16,7 +16,6 @@ export async function readInput(input: Input, options: Partial<MessageReaderOpti
   const warnings: string[] = [];
   const batches = readMessageBatches(Readable.from([input].flat().map((chunk) => Buffer.from(chunk))), {
     fileName: undefined,
-    allowsText: true,
     encoders: new Map(),
     l10n: englishLocalizer,
     onWarning: (text) => warnings.push(text),

@@ -185,15 +185,11 @@ describe("the lines of Kafka's console tools", () => {
     assert.deepEqual(await read('Offset:8\tv', { nullMarker: 'null' }), ['∅=v']);
   });
 
-  it('stay whole without options, with a warning, and are never read as CSV', async () => {
+  it('are rejected without options, and stay whole in the format text', async () => {
     for (const text of ['CreateTime:5\tk\tv', 'h:1\tk\tv\nNO_HEADERS\tk\tv']) {
-      const { messages, warnings } = await readInput(text, { fileName: 'a.txt' });
+      assert.match((await readInput(text, { fileName: 'a.txt' })).error, /--key-separator/);
+      const { messages } = await readInput(text, { format: 'text' });
       assert.equal(messages.map(({ value }) => value).join('\n'), text);
-      assert.match(warnings.join(), /--key-separator/);
-      assert.match(
-        (await readInput(text, { fileName: 'a.txt', allowsText: false })).error,
-        /--key-separator/,
-      );
     }
   });
 
@@ -232,7 +228,7 @@ describe('CSV without a value column', () => {
       '"a","b"\n"x","1"',
       'Loans,\n\na,b\nx,1',
       'a | b\nx | 1',
-      ',a,b\n0,x,1',
+      ',a,b\n,x,1',
     ])
       assert.deepEqual((await readRows(text)).values, ['{"a":"x","b":1}']);
   });

@@ -1,4 +1,4 @@
-/** Files whose meaning is ambiguous. Scripts keep their bytes, and get a warning that names the cause. */
+/** Tests the files whose meaning is ambiguous. */
 import assert from 'node:assert/strict';
 import type { MessageReaderOptions } from '../../../../../src/client/produce/input/messageReader.ts';
 import { findCsvTable } from '../../../../../src/formats/messages/csv/csvText.ts';
@@ -13,16 +13,12 @@ async function read(input: Input, options: Partial<MessageReaderOptions> = {}) {
 
 describe('ambiguous spreadsheets', () => {
   it('names a point that may separate thousands', async () => {
-    const { values, notes } = await read('item;count;price\nnut;15;0,20\nbolt;1.200;3,50\n');
-    assert.equal(values[1], '{"item":"bolt","count":1.200,"price":"3,50"}');
-    assert.match(notes, /"count" in line 3 is 1\.200, .* write 1200\./);
-    assert.match(notes, /"price" is sent as text, because line 2 has "0,20"/);
     assert.match((await read('item;count\nbolt;1.200\n')).notes, /write 1200/);
   });
 
-  it('converts decimal commas for a preview, and names the columns', async () => {
+  it('converts decimal commas, and names the columns', async () => {
     const text = 'item;size;count;price;ids\nnut;4;15;-1.000,20;"1,2"\nbolt;8;1.200;3,50;"3"\n';
-    const { values, notes } = await read(text, { hasPreview: true });
+    const { values, notes } = await read(text);
     assert.deepEqual(values, [
       '{"item":"nut","size":4,"count":15,"price":-1000.20,"ids":"1,2"}',
       '{"item":"bolt","size":8,"count":1200,"price":3.50,"ids":"3"}',
@@ -37,7 +33,7 @@ describe('ambiguous spreadsheets', () => {
       { name: 'price', type: 'double', symbols: [] },
     ];
     const findRowTypes = async () => [{ name: 'Item', fields } as unknown as RowType];
-    const { values } = await read('code;price\n1.200;3,50\n', { hasPreview: true, findRowTypes });
+    const { values } = await read('code;price\n1.200;3,50\n', { findRowTypes });
     assert.deepEqual(values, ['{"code":"1.200","price":3.50}']);
   });
 
@@ -50,14 +46,13 @@ describe('ambiguous spreadsheets', () => {
     '"a","b"\n"1,2","1.200"\n',
   ])
     it(`does not guess decimal commas in ${JSON.stringify(text)}`, async () => {
-      const preview = await read(text, { hasPreview: true });
-      assert.deepEqual(preview, await read(text));
-      assert.match(preview.notes, /write 1200/);
+      const { values, notes } = await read(text);
+      assert.match(values.join(), /:1\.200/);
+      assert.match(notes, /write 1200/);
     });
 
   it('names the cell that turns a column into text', async () => {
     const { values, notes } = await read('item,kg,ok\nbolt,2,?\nnut,3,true\nnail,n/a,false\n');
-    assert.match((await read('item,kg\nbolt,1.2E+03\n')).notes, /"kg" is sent as text/);
     assert.equal(values[0], '{"item":"bolt","kg":"2","ok":"?"}');
     assert.match(notes, /"kg" is sent as text, because line 4 has "n\/a".*\n.*"ok" .* line 2 has "\?"/);
   });
@@ -71,10 +66,22 @@ describe('ambiguous spreadsheets', () => {
     it(`does not warn about ${JSON.stringify(text)}`, async () => assert.equal((await read(text)).notes, ''));
 
   it('names the option for a key column next to "value"', async () => {
-    const text = 'sensor,value,unit\ns-1,21.5,C\n';
-    const overrides = { keyField: 'sensor' };
+    const text = 'key,value\ns-1,21.5\n';
+    const overrides = { keyField: 'key' };
     assert.match((await read(text, { overrides })).error, /^2 .*--format values/);
     assert.equal(String((await read(text, { overrides, format: 'values' })).messages[0]?.key), 's-1');
+  });
+
+  it('reads exponents among decimals as numbers, and keeps codes as text', async () => {
+    const { values } = await read('a,b,c,d\n0.5,12E3,1e-05,7\n4E-5,14E2,0,3E8\n');
+    assert.deepEqual(values, [
+      '{"a":0.5,"b":"12E3","c":1e-05,"d":"7"}',
+      '{"a":4E-5,"b":"14E2","c":0,"d":"3E8"}',
+    ]);
+    assert.deepEqual((await read('a;b\n0,5;1E1\n4,5E-05;2E2\n')).values, [
+      '{"a":0.5,"b":"1E1"}',
+      '{"a":4.5E-05,"b":"2E2"}',
+    ]);
   });
 
   it('accepts years as column names with --format values', async () => {
@@ -92,6 +99,49 @@ describe('ambiguous spreadsheets', () => {
     assert.deepEqual(messages[1]?.value, line);
     assert.match(notes, /^Line 2 is not UTF-8/);
     assert.equal((await read(line, { fileName: 'a.txt', format: 'text' })).notes, '');
+  });
+});
+
+describe('rows with a field "value"', () => {
+  it('are sent whole if they have other columns and no key', async () => {
+    const text = 'Country,Year,Value\nPeru,2020,7.5\n';
+    for (const options of [{}, { fileName: undefined, format: 'csv' }] as const)
+      assert.deepEqual((await read(text, options)).values, ['{"Country":"Peru","Year":2020,"Value":7.5}']);
+    assert.deepEqual((await read(text, { format: 'csv-messages' })).values, ['7.5']);
+  });
+
+  it('keep a column that has data but no name', async () => {
+    assert.deepEqual((await read(',,value\n0,,5\n')).values, ['{"column1":0,"value":5}']);
+  });
+
+  for (const [fields, ambiguous] of [
+    [{ timestamp: 5, value: 4 }, 'timestamp'],
+    [{ size: 5, value: 4 }, 'size'],
+    [{ topic: 'sports', offset: 5, value: 4 }, 'topic, offset'],
+    [{ key: 'k', size: 5, value: 4 }, 'size'],
+  ] as const)
+    it(`are rejected with the fields ${Object.keys(fields)}, until the format decides`, async () => {
+      const json = JSON.stringify(fields);
+      for (const [text, fileName, format] of [
+        [`${Object.keys(fields)}\n${Object.values(fields)}`, 'a.csv', 'csv-messages'],
+        [json, 'a.jsonl', 'json'],
+        [`[\n${json}]`, 'a.json', 'json'],
+      ] as const) {
+        for (const options of [{ fileName }, { fileName: undefined }]) {
+          const { values, error } = await read(text, options);
+          assert.deepEqual(values, []);
+          assert.match(
+            error,
+            new RegExp(`fields: ${ambiguous}\\. .*--format values.*--format ${format}\\.$`),
+          );
+        }
+        assert.deepEqual((await read(text, { fileName, format })).values, ['4']);
+        assert.deepEqual((await read(text, { fileName, format: 'values' })).values, [json]);
+      }
+    });
+
+  it('are rejected if a key and a value have another column', async () => {
+    assert.match((await read('key,value,note\na,1,x\n')).error, /^1 .*fields: note\./);
   });
 });
 
@@ -113,14 +163,12 @@ describe('an export of the message viewer of Confluent', () => {
   const item = JSON.stringify({ partition_id: 0, offset: 5, headers, key: 'k', value: { id: 1 }, metadata });
   const text = `[\n\t${item}\n]`;
 
-  it('is sent whole by a script, with a warning that names the option', async () => {
-    const { values, notes } = await read(text, { fileName: 'a.json' });
-    assert.deepEqual(values, [item]);
-    assert.match(notes, /--format confluent/);
+  it('is sent whole on request', async () => {
+    assert.deepEqual((await read(text, { fileName: 'a.json', format: 'values' })).values, [item]);
   });
 
-  it('is read as messages with the option, or for a preview', async () => {
-    for (const options of [{ format: 'confluent' }, { hasPreview: true }] as const) {
+  it('is read as messages', async () => {
+    for (const options of [{ format: 'confluent' }, {}] as const) {
       const { messages, values, notes } = await read(text, { fileName: 'a.json', ...options });
       assert.deepEqual([String(messages[0]?.key), values, notes], ['k', ['{"id":1}'], '']);
       assert.equal(messages[0]?.headers?.[0]?.key, 'a');

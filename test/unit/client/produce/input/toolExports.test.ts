@@ -236,7 +236,7 @@ describe('JSON that resembles an export', () => {
       }
       assert.match((await read(toLines({ ...field, key, value }))).error, /must be/);
     }
-    assert.match((await read(toLines({ timestamp: '2026-11-31', value }))).error, /not a valid date/);
+    assert.match((await read(toLines({ timestamp: '2026-11-31', key, value }))).error, /not a valid date/);
   });
 
   it('is not a tombstone if it contains only a position', async () => {
@@ -245,16 +245,12 @@ describe('JSON that resembles an export', () => {
   });
 
   it('has a note for each dropped field, except for the position of an export', async () => {
-    const { notes } = await read(toLines({ size: 4, value }, { size: 5, transaction: 'x9', value }));
+    const { notes } = await read(toLines({ size: 4, value }, { size: 5, transaction: 'x9', value }), {
+      format: 'json',
+    });
     assert.match(notes, /line 1: size\.\n.*line 2: transaction\.$/);
     const exported = await read(toLines({ topic, partition, offset, timestamp, key, value, headers: [] }));
     assert.deepEqual([exported.format, exported.notes], ['json', '']);
-  });
-
-  it('has a note for a dropped CSV column, or is sent whole on request', async () => {
-    const [text, fileName] = ['size,value\nXL,4\n', 'a.csv'];
-    assert.match((await read(text, { fileName })).notes, /ignored: size/);
-    assert.deepEqual((await read(text, { fileName, format: 'values' })).values, ['{"size":"XL","value":4}']);
   });
 
   it('sends a numeric header as typed, and names an invalid header', async () => {

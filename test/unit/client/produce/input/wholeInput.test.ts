@@ -1,4 +1,4 @@
-/** Tests the format `whole`, and the warning for one payload that is split into lines. */
+/** Tests the format `whole`, and the inputs for which it is detected. */
 import assert from 'node:assert/strict';
 import { gzipSync } from 'node:zlib';
 import iconv from 'iconv-lite';
@@ -48,7 +48,7 @@ describe('the format whole', () => {
   });
 });
 
-describe('the warning for a split payload', () => {
+describe('the detection of one payload', () => {
   const payloads: Readonly<Record<string, Input>> = {
     'binary Protobuf': protobuf,
     'binary Protobuf with only a string': `\n$${'a'.repeat(36)}`,
@@ -60,15 +60,13 @@ describe('the warning for a split payload', () => {
     'XML with a document type': '<!DOCTYPE a [<!ENTITY b "c">]>\n<a>&b;</a>',
   };
   for (const [name, input] of Object.entries(payloads))
-    it(`appears once for ${name}, and changes no message`, async () => {
+    it(`reads ${name} as one message, unless the format is text`, async () => {
+      const value = Buffer.concat([input].flat().map((chunk) => Buffer.from(chunk)));
       for (const fileName of [undefined, 'parcel']) {
-        const { messages, warnings } = await readInput(input, { fileName });
-        assert.match(warnings.join('\n'), new RegExp(`^.* ${name.split(' ')[0]} .*--format whole\\.$`));
-        assert.deepEqual(await readInput(input, { fileName, format: 'text' }), {
-          messages,
-          warnings: [],
-          error: '',
-        });
+        const expected = { messages: [{ line: 1, value }], warnings: [], error: '' };
+        assert.deepEqual(await readInput(input, { fileName }), expected);
+        const { messages } = await readInput(input, { fileName, format: 'text' });
+        assert.ok(messages.length > 0 && messages.every((message) => !message.value?.includes(0x0a)));
       }
     });
 
@@ -78,7 +76,6 @@ describe('the warning for a split payload', () => {
     'a declaration in each line': '<?xml version="1.0"?><a/>\n'.repeat(2),
     'an incomplete first document': '<a><b>\n<a><b/></a>\n',
     'one line of XML': '<a>1</a>\n\n',
-    'binary data without a line feed': '\x08\x07',
     'a log with tags and colours': '<info> started\n<warn> \x1b[31mslow\n',
     'FIX messages': '8=FIX.4.4\x0135=D\x01\n'.repeat(2),
     'EUC-KR': iconv.encode('서울\n부산\n', 'euckr'),
@@ -87,8 +84,10 @@ describe('the warning for a split payload', () => {
     'UTF-16 without a byte order mark': iconv.encode('one\ntwo\n', 'utf16le'),
   };
   for (const [name, input] of Object.entries(others))
-    it(`does not appear for ${name}`, async () => {
+    it(`reads lines from ${name}`, async () => {
+      const formats: string[] = [];
       for (const fileName of [undefined, 'parcel'])
-        assert.doesNotMatch((await readInput(input, { fileName })).warnings.join(), /seems to be/);
+        await readInput(input, { fileName, onFormat: (format) => formats.push(format) });
+      assert.deepEqual(formats, ['text', 'text']);
     });
 });

@@ -73,11 +73,14 @@ describe('readJsonLine', () => {
     const property = fc.asyncProperty(lines, ending, fc.nat(), async (others, lineEnding, cut) => {
       const all = [Buffer.from('{"value":1}'), ...others];
       const input = Buffer.concat(all.flatMap((line) => [line, Buffer.from(lineEnding)]));
-      // The format is detected from the first chunk, which has only the first line.
       const first = input.indexOf('\n') + 1;
       const second = first + (cut % input.length);
       const chunks = [input.subarray(0, first), input.subarray(first, second), input.subarray(second)];
-      const { messages, error } = await readInput(chunks, { encoders: undefined });
+      const { messages, error } = await readInput(chunks, {
+        encoders: undefined,
+        format: 'json',
+        encoding: 'utf8',
+      });
       assert.deepEqual({ messages, error }, readReferenceLines(all));
     });
     await fc.assert(property, { numRuns: scaleRuns(400) });
