@@ -3,7 +3,7 @@
  * producer.
  */
 import assert from 'node:assert/strict';
-import type { Producer } from 'kafkajs';
+import type { Admin, Producer, Transaction } from 'kafkajs';
 import { cleanUp, eventually, expectFailure, unique } from '../support.ts';
 import { connectAdmin, connectProducer, createTopic, readAll, texts } from './clients.ts';
 
@@ -60,6 +60,63 @@ describe('KafkaJS transactions', () => {
     assert.equal(await offset(), '-1');
     await committed.commit();
     await eventually('the committed offset', async () => ((await offset()) === '5' ? true : undefined));
+  });
+
+  describe('that commit after a later change of their offsets', () => {
+    let [topic, groupId] = ['', ''];
+    let admin: Admin;
+
+    const readOffsets = async (): Promise<readonly string[]> => {
+      const [{ partitions } = { partitions: [] }] = await admin.fetchOffsets({ groupId, topics: [topic] });
+      return partitions.toSorted((a, b) => a.partition - b.partition).map(({ offset }) => offset);
+    };
+
+    async function sendOffsets(offsets: Readonly<Record<number, string>>): Promise<Transaction> {
+      const transaction = await (await connect(unique('t'))).transaction();
+      const partitions = Object.entries(offsets).map(([key, offset]) => ({ partition: Number(key), offset }));
+      await transaction.sendOffsets({ consumerGroupId: groupId, topics: [{ topic, partitions }] });
+      return transaction;
+    }
+
+    /** The marker is written after the response. The offset of partition 1 shows that it has arrived. */
+    async function commit(transaction: Transaction, secondOffset: string): Promise<string | undefined> {
+      await transaction.commit();
+      return await eventually('the marker', async () => {
+        const [first, second] = await readOffsets();
+        return second === secondOffset ? first : undefined;
+      });
+    }
+
+    const reset = (offset: string): Promise<void> =>
+      admin.setOffsets({ groupId, topic, partitions: [{ partition: 0, offset }] });
+
+    beforeEach(async () => {
+      [topic, groupId] = [await createTopic(clean, 2), unique('g')];
+      admin = await connectAdmin(clean);
+    });
+
+    it('keep a reset', async () => {
+      const transaction = await sendOffsets({ 0: '9', 1: '1' });
+      await reset('2');
+      assert.equal(await commit(transaction, '1'), '2');
+    });
+
+    it('keep the offset of a later transaction', async () => {
+      const earlier = await sendOffsets({ 0: '9', 1: '1' });
+      const later = await sendOffsets({ 0: '4' });
+      await later.commit();
+      await eventually('the later offset', async () => (await readOffsets())[0] === '4' || undefined);
+      assert.equal(await commit(earlier, '1'), '4');
+    });
+
+    it('do not restore the offsets of a deleted group', async () => {
+      await reset('2');
+      const transaction = await sendOffsets({ 0: '9', 1: '8' });
+      await admin.deleteGroups([groupId]);
+      const partitions = [{ partition: 1, offset: '1' }];
+      await transaction.sendOffsets({ consumerGroupId: groupId, topics: [{ topic, partitions }] });
+      assert.equal(await commit(transaction, '1'), '-1');
+    });
   });
 
   it('are aborted when another producer takes over the transactional ID', async () => {

@@ -4,10 +4,12 @@ import { addOffsetsToTxnApi } from '../../../src/formats/protocol/messages/addOf
 import { endTxnApi } from '../../../src/formats/protocol/messages/endTxn.ts';
 import { findCoordinatorApi } from '../../../src/formats/protocol/messages/findCoordinator.ts';
 import { initProducerIdApi } from '../../../src/formats/protocol/messages/initProducerId.ts';
+import { txnOffsetCommitApi } from '../../../src/formats/protocol/messages/txnOffsetCommit.ts';
 import type { Api, Decoded, Encodable } from '../../../src/formats/protocol/schema.ts';
 import { WireClient } from '../clients/wireClient.ts';
 import { findCoordinator } from './groupCommands.ts';
 import type { RunCommand, Scenario } from './scenario.ts';
+import { parsePartition } from './transcript.ts';
 
 export interface ScenarioProducer {
   readonly client: WireClient;
@@ -42,6 +44,17 @@ const addOffsets: RunCommand = (scenario, { words: [name = '', groupId = ''], op
   return [];
 };
 
+/** `send-offset till billing orders-0 9` commits an offset in the transaction, after `add-offsets`. */
+const sendOffset: RunCommand = (scenario, { words: [name = '', groupId = '', partitionName, offset] }) => {
+  const { client, identity } = getProducer(scenario, name);
+  const { topic, partition } = parsePartition(partitionName);
+  const topicId = scenario.cluster.inspector.image?.topicsByName.get(topic)?.id ?? '';
+  const committed = { partitionIndex: partition, committedOffset: Number(offset), committedMetadata: null };
+  const body = { ...identity, groupId, topics: [{ name: topic, topicId, partitions: [committed] }] };
+  const { topics } = send(scenario, client, txnOffsetCommitApi, body);
+  return topics.flatMap(({ partitions }) => partitions.map(({ errorCode }) => errorByCode(errorCode).name));
+};
+
 /** `commit-transaction till` prints the error code of the commit. */
 const commitTransaction: RunCommand = (scenario, { words: [name = ''] }) => {
   const { client, identity } = getProducer(scenario, name);
@@ -59,6 +72,7 @@ const closeProducer: RunCommand = (scenario, { words: [name = ''] }) => {
 export const transactionCommands: ReadonlyMap<string, RunCommand> = new Map([
   ['init-producer', initProducer],
   ['add-offsets', addOffsets],
+  ['send-offset', sendOffset],
   ['commit-transaction', commitTransaction],
   ['close-producer', closeProducer],
 ]);

@@ -3,6 +3,7 @@
  * memory immediately, so that no member can join it. Its offsets are removed after the tombstones are
  * written.
  */
+import { toPartitionKey } from '../../../base/topicPartition.ts';
 import { errorCodes } from '../../../formats/protocol/errors.ts';
 import {
   type AnyGroup,
@@ -42,7 +43,7 @@ export function deleteGroups(
   const removals = [...accepted].map((groupId) => ({
     groupId,
     group: findGroup(shard, groupId),
-    offsets: [...shard.offsets.partitions(groupId)],
+    offsets: listPartitions(shard, groupId),
   }));
   commitRemovals(shard, removals, (error) => {
     const code = toCoordinatorError(error);
@@ -57,13 +58,19 @@ export function removeExpiredOffsetsAndGroups(shard: ShardState): void {
     const { groupId } = group;
     // Share groups never expire (KIP-932).
     if (group.kind === 'share') continue;
-    const allOffsets = [...shard.offsets.partitions(groupId)];
+    const allOffsets = listPartitions(shard, groupId);
     const offsets = allOffsets.filter(({ topic, partition }) => isExpired(shard, group, topic, partition));
     const isGroupExpired = group.state === 'Empty' && offsets.length === allOffsets.length;
     if (isGroupExpired || offsets.length > 0)
       removals.push({ groupId, offsets, group: isGroupExpired ? group : undefined });
   }
   commitRemovals(shard, removals, () => {});
+}
+
+/** Returns each partition that has an offset, also if it is being written or in an open transaction. */
+function listPartitions({ offsets, transactionalOffsets }: ShardState, groupId: string): Removal['offsets'] {
+  const partitions = [...offsets.partitions(groupId), ...transactionalOffsets.partitions(groupId)];
+  return [...new Map(partitions.map((item) => [toPartitionKey(item), item])).values()];
 }
 
 function commitRemovals(
@@ -101,6 +108,7 @@ function commitRemovals(
 function isExpired(shard: ShardState, group: AnyGroup, topic: string, partition: number): boolean {
   const committed = shard.offsets.get(group.groupId, topic, partition);
   if (committed === undefined || shard.offsets.isPending(group.groupId, topic, partition)) return false;
+  if (shard.transactionalOffsets.has(group.groupId, topic, partition)) return false;
   if (group.isSubscribedTo(topic)) return false;
   const startMs = retentionStartMs(group, committed);
   if (startMs === undefined) return false;

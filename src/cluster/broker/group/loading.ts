@@ -23,6 +23,7 @@ import { startShareGroups } from './share/timeouts.ts';
 import { decodeStreamsGroupRecord } from './streams/records.ts';
 import { StreamsGroup } from './streams/streamsGroup.ts';
 import { startStreamsGroups } from './streams/timeouts.ts';
+import type { TransactionalOffset } from './transactionalOffsets.ts';
 
 export function replayRecord(shard: ShardState, key: Buffer, value: Buffer | null, producerId: number): void {
   const record = decodeClassicGroupRecord(key, value);
@@ -53,10 +54,7 @@ function replayModernGroupRecord(shard: ShardState, key: Buffer, value: Buffer |
   replayGroupRecord(shard, streamsGroups, streams, isTombstone, (groupId) => new StreamsGroup(groupId));
 }
 
-/**
- * Applies a committed offset, or deletes it if `offset` is null. A commit for an unknown group creates a
- * group without members, which Kafka calls a simple group.
- */
+/** Applies a record outside a transaction. It deletes the offset if `offset` is null. */
 export function applyOffset(
   shard: ShardState,
   groupId: string,
@@ -64,6 +62,13 @@ export function applyOffset(
   partition: number,
   offset: CommittedOffset | null,
 ): void {
+  const record = { groupId, topic, partition, offset };
+  shard.transactionalOffsets.supersede(record);
+  storeOffset(shard, record);
+}
+
+/** A commit for an unknown group creates a group without members, which Kafka calls a simple group. */
+function storeOffset(shard: ShardState, { groupId, topic, partition, offset }: TransactionalOffset): void {
   const stored = offset && skipResetMessages(shard, topic, partition, offset);
   const committed = stored === null || stored.offset < 0 ? undefined : stored.offset;
   shard.onOffsetChanged?.({ at: shard.timers.now, groupId, topic, partition, offset: committed });
@@ -78,11 +83,7 @@ export function applyOffset(
 
 /** Applies the offsets of a committed transaction, or discards those of an aborted one. */
 export function completeTransaction(shard: ShardState, producerId: number, isCommit: boolean): void {
-  const written = shard.transactionalOffsets.take(producerId);
-  if (!isCommit) return;
-  for (const { groupId, topic, partition, offset } of written) {
-    applyOffset(shard, groupId, topic, partition, offset);
-  }
+  for (const record of shard.transactionalOffsets.complete(producerId, isCommit)) storeOffset(shard, record);
 }
 
 /** Starts the member timeouts after the log is loaded. */

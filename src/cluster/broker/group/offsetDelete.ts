@@ -80,7 +80,8 @@ function validateGroup(group: AnyGroup | undefined, groupId: string): number {
 function hasOffset(shard: ShardState, groupId: string, topic: string, partition: number): boolean {
   return (
     shard.offsets.get(groupId, topic, partition) !== undefined ||
-    shard.offsets.isPending(groupId, topic, partition)
+    shard.offsets.isPending(groupId, topic, partition) ||
+    shard.transactionalOffsets.has(groupId, topic, partition)
   );
 }
 

@@ -72,6 +72,33 @@ describe('TxnOffsetCommit', () => {
     assert.deepEqual(fetchErrors('other'), ['NONE', 'NONE', 'NONE']);
   });
 
+  it('applies an offset that follows a later commit in the same transaction', () => {
+    const harness = new ShardHarness();
+    harness.commitOffsets({ 0: 7 }, {}, 9, writer);
+    harness.commitOffsets({ 0: 1 });
+    harness.commitOffsets({ 0: 8 }, {}, 9, writer);
+    harness.shard.replayMarker(writer.producerId, true);
+    assert.equal(harness.offset(0), 8);
+  });
+
+  it('applies an offset although a later transaction has aborted', () => {
+    const harness = new ShardHarness();
+    harness.commitOffsets({ 0: 7 }, {}, 9, writer);
+    harness.commitOffsets({ 0: 8 }, {}, 9, { ...writer, producerId: 6 });
+    harness.shard.replayMarker(6, false);
+    harness.shard.replayMarker(writer.producerId, true);
+    assert.equal(harness.offset(0), 7);
+  });
+
+  it('keeps the offset of an open transaction when the retention of the previous offset ends', () => {
+    const harness = new ShardHarness({ configs: { offsetsRetentionMs: 60_000 } });
+    harness.commitOffsets({ 0: 1 });
+    harness.commitOffsets({ 0: 7 }, {}, 9, writer);
+    harness.advance(3_600_000);
+    harness.shard.replayMarker(writer.producerId, true);
+    assert.equal(harness.offset(0), 7);
+  });
+
   it("does not extend the member's session", () => {
     const harness = new ShardHarness();
     const request = member(harness, 1);
