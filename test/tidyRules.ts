@@ -247,6 +247,7 @@ const sharedTexts = [
   'src/cluster/diagnosis/history/describeOutcome.ts',
   'src/cluster/diagnosis/history/describeReader.ts',
   'src/cluster/diagnosis/history/judgeOutcome.ts',
+  'src/views/dashboard/groups/describeRejoinWait.ts',
   'src/views/dashboard/groups/isIdle.ts',
   'src/views/dashboard/progress/summarizeSend.ts',
   'src/views/dashboard/publish/replaceIds.ts',

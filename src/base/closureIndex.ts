@@ -50,6 +50,11 @@ interface CloseContext {
 export const minMemberSilenceMs = 6_000;
 /** The time in which a running client replaces a connection, even on a busy machine. */
 export const maxReconnectMs = 5_000;
+/**
+ * The time in which a running consumer rejoins its group after its coordinator fails. KafkaJS is the slowest
+ * client. It exhausts its retries twice and restarts, which takes about a minute.
+ */
+export const rejoinTimeoutMs = 90_000;
 /** The default `max.poll.interval.ms`. The wait needs a limit, because processes can share a client ID. */
 const maxSuspendedMs = 300_000;
 /** The connections of a process that exits close within this time, in any order. */

@@ -21,6 +21,7 @@ export type LocalErrorName =
   | 'CANCELLED'
   | 'NO_MAJORITY'
   | 'NOT_COMPLETED'
+  | 'MEMBER_MAY_REJOIN'
   | 'UNKNOWN';
 
 export class KafkaError extends Error implements KafkaErrorFields {

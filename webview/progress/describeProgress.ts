@@ -5,6 +5,7 @@ import {
   describeOutcome,
 } from '../../src/cluster/diagnosis/history/describeOutcome.ts';
 import type { MessageProgress, SkipStatus } from '../../src/views/dashboard/dashboardProtocol.ts';
+import { describeRejoinWait } from '../../src/views/dashboard/groups/describeRejoinWait.ts';
 import type { NumberFormatter } from '../format/format.ts';
 
 /** Returns the text after the group's name, and an explanation, which can be empty. */
@@ -52,9 +53,10 @@ function explainWait({ kind, elapsedMs, note }: MessageProgress): string {
     : l10n.t('By default, consumers commit every 5 s.');
 }
 
-export function describeSkip({ state, group, members, error = '' }: SkipStatus): string {
+export function describeSkip({ state, group, members, rejoinSeconds = 0, error = '' }: SkipStatus): string {
   switch (state) {
     case 'waiting':
+      if (members === 0 && rejoinSeconds > 0) return describeRejoinWait(group, rejoinSeconds, l10n);
       return members === 0
         ? l10n.t('Skipping…')
         : l10n.t(

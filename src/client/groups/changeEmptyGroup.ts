@@ -1,12 +1,14 @@
 /** Waits until a group has no members, because Kafka rejects most changes to a group before that. */
+import { rejoinTimeoutMs } from '../../base/closureIndex.ts';
 import { pollUntil } from '../../base/retry.ts';
+import type { StoppedMembers } from '../../cluster/server/control.ts';
 import type { AdminService } from '../adminService.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { toKafkaError } from '../errors.ts';
 import type { GroupDetail } from '../model.ts';
-import { queryEddy } from '../queryEddy.ts';
 import { isRemovable } from './members.ts';
 import { evictMembers } from './removeMembers.ts';
+import { readStoppedMembers } from './stoppedMembers.ts';
 
 export type EmptyGroupService = Pick<ClusterService, 'describeGroup' | 'eddy'> & {
   readonly admin: Pick<AdminService, 'removeMembers'>;
@@ -17,8 +19,15 @@ export interface GroupWaitOptions {
   readonly pollIntervalMs: number;
   /** The maximum time to wait for the consumers to stop. */
   readonly timeoutMs: number;
-  /** Called after each poll that finds members. `stoppedCount` of them are known to have stopped. */
-  onWaiting?(memberCount: number, stoppedCount: number): void;
+  onWaiting?(wait: GroupWait): void;
+}
+
+/** The reason for a wait. If both numbers are 0, only the sessions of stopped members have yet to expire. */
+export interface GroupWait {
+  /** The number of members that the user must stop. */
+  readonly runningCount: number;
+  /** The time in which a consumer that has lost contact may still rejoin. */
+  readonly rejoinSeconds: number;
 }
 
 export interface GroupChange<Outcome> {
@@ -28,16 +37,17 @@ export interface GroupChange<Outcome> {
   apply(group: GroupDetail): Promise<Outcome | undefined>;
 }
 
-/** These errors mean that the members have changed since the group was described. */
 const membershipErrors: ReadonlySet<string> = new Set([
   'UNKNOWN_MEMBER_ID',
   'FENCED_INSTANCE_ID',
   'NON_EMPTY_GROUP',
   'GROUP_SUBSCRIBED_TO_TOPIC',
+  'MEMBER_MAY_REJOIN',
 ]);
 
 /**
- * Applies the change when the group is empty. On an Eddy cluster, it removes members that have stopped.
+ * Applies the change when the group is empty, and no consumer that has lost contact can still rejoin. On an
+ * Eddy cluster, it removes members that have stopped.
  * @throws {KafkaError} an error that is not retriable, or that lasts until the timeout
  */
 export async function changeEmptyGroup<Outcome>(
@@ -47,12 +57,25 @@ export async function changeEmptyGroup<Outcome>(
   options: GroupWaitOptions,
 ): Promise<Outcome | 'cancelled' | 'timedOut'> {
   const { signal, timeoutMs, pollIntervalMs } = options;
+  const coordinator = new CoordinatorWatch();
   const tryChange = async (): Promise<Outcome | undefined> => {
     const group = await service.describeGroup(groupId);
     const checked = change.check?.(group);
     if (checked !== undefined || signal.aborted) return checked;
-    if (group.members.length === 0) return await change.apply(group);
-    await removeStoppedMembers(service, group, options);
+    const { members } = group;
+    const evidence: StoppedMembers = (await readStoppedMembers(service, groupId)) ?? {
+      memberIds: [],
+      rejoinWaitMs: coordinator.update(group),
+    };
+    const { memberIds, lostIds = [], rejoinWaitMs = 0 } = evidence;
+    const absentIds = new Set([...memberIds, ...lostIds]);
+    const runningCount = members.filter(({ memberId }) => !absentIds.has(memberId)).length;
+    const canRemove = group.type === 'consumer' || members.every((member) => isRemovable(group, member));
+    // No member is removed while another one must stay, because that would only cause a rebalance.
+    if (runningCount > 0 || rejoinWaitMs > 0 || !canRemove)
+      options.onWaiting?.({ runningCount, rejoinSeconds: Math.ceil(rejoinWaitMs / 1_000) });
+    else if (members.length > 0) await evictMembers(service, group, members);
+    else return await change.apply(group);
     return undefined;
   };
   let outcome: Outcome | undefined;
@@ -63,9 +86,8 @@ export async function changeEmptyGroup<Outcome>(
       try {
         outcome = await tryChange();
       } catch (error) {
-        const { name, retriable } = toKafkaError(error);
-        if (membershipErrors.has(name)) return false;
-        if (!retriable) throw error;
+        if (isGroupInUse(error)) return false;
+        if (!toKafkaError(error).retriable) throw error;
         lastError = error;
       }
       return outcome !== undefined;
@@ -76,19 +98,22 @@ export async function changeEmptyGroup<Outcome>(
   return outcome ?? (signal.aborted ? 'cancelled' : 'timedOut');
 }
 
-/** Removes no member while another one must stay, because that would only cause a rebalance. */
-async function removeStoppedMembers(
-  service: EmptyGroupService,
-  group: GroupDetail,
-  { onWaiting }: GroupWaitOptions,
-): Promise<void> {
-  const { groupId, members } = group;
-  const response = await queryEddy(service, { type: 'listStoppedMembers', groupId }, 'stoppedMembers');
-  const stopped = members.filter(({ memberId }) => response?.memberIds.includes(memberId));
-  const canRemove = group.type === 'consumer' || stopped.every((member) => isRemovable(group, member));
-  if (stopped.length < members.length || !canRemove) {
-    onWaiting?.(members.length, stopped.length);
-    return;
+/** Returns true if a change was rejected because of the group's consumers, so that waiting can help. */
+export function isGroupInUse(error: unknown): boolean {
+  return membershipErrors.has(toKafkaError(error).name);
+}
+
+/** Another Kafka does not report why a member has disappeared. A new coordinator is the only sign. */
+class CoordinatorWatch {
+  #previous: GroupDetail | undefined;
+  #waitUntilMs = 0;
+
+  /** Returns the time in which the members of a previous coordinator may still rejoin. */
+  update(group: GroupDetail): number {
+    const previous = this.#previous;
+    this.#previous = group;
+    if (previous !== undefined && previous.members.length > 0 && previous.coordinator !== group.coordinator)
+      this.#waitUntilMs = Date.now() + rejoinTimeoutMs;
+    return Math.max(0, this.#waitUntilMs - Date.now());
   }
-  await evictMembers(service, group, stopped);
 }

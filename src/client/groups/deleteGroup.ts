@@ -8,6 +8,7 @@ import { localError } from '../errors.ts';
 import type { GroupDetail } from '../model.ts';
 import { createGroupPlan, createOutdatedResult, type GroupPlan } from './groupPlan.ts';
 import { evictMembers } from './removeMembers.ts';
+import { requireNoLostMembers } from './stoppedMembers.ts';
 
 type DeletionService = Pick<ClusterService, 'describeGroup'> & {
   readonly admin: Pick<AdminService, 'removeMembers' | 'deleteGroups'>;
@@ -25,12 +26,13 @@ export function planGroupDeletion(service: ClusterService, group: GroupDetail): 
 
 /**
  * The plan is outdated if the group has begun to read another topic.
- * @throws {KafkaError} `NON_EMPTY_GROUP` if the group has members, or `GROUP_ID_NOT_FOUND`
+ * @throws {KafkaError} `NON_EMPTY_GROUP` if the group has members, `MEMBER_MAY_REJOIN`, or `GROUP_ID_NOT_FOUND`
  */
 export async function executeGroupDeletion(
-  service: DeletionService,
+  service: DeletionService & Pick<ClusterService, 'eddy'>,
   { groupId, topics }: GroupDeletionPlan,
 ): Promise<ActionResult> {
+  await requireNoLostMembers(service, groupId);
   const { partitions } = await service.describeGroup(groupId);
   if (partitions.some(({ topic }) => !topics.includes(topic))) return createOutdatedResult(groupId);
   const error = (await service.admin.deleteGroups([groupId])).get(groupId);
@@ -41,12 +43,13 @@ export async function executeGroupDeletion(
 /**
  * Deletes groups that had stopped at the time of a preview. The preview is outdated if one of them has
  * a member or a new commit. Kafka would delete the group of a running consumer that is not a member.
- * @throws {KafkaError} if a group cannot be described
+ * @throws {KafkaError} if a group cannot be described, or one of its consumers may still rejoin
  */
 export async function deleteStoppedGroups(
-  service: Pick<ClusterService, 'describeGroups' | 'admin'>,
+  service: Pick<ClusterService, 'describeGroups' | 'admin' | 'eddy'>,
   groups: readonly GroupDetail[],
 ): Promise<ActionResult> {
+  for (const { groupId } of groups) await requireNoLostMembers(service, groupId);
   const previews = new Map(groups.map((group) => [group.groupId, group]));
   const current = await service.describeGroups({ groupIds: new Set(previews.keys()), omitsLag: true });
   for (const group of current) {

@@ -11,6 +11,7 @@ import {
   getTopicOffsets,
   toOffsetsResult,
 } from './groupPlan.ts';
+import { requireNoLostMembers } from './stoppedMembers.ts';
 
 export interface OffsetDeletionPlan extends GroupPlan {
   readonly topic: string;
@@ -31,12 +32,13 @@ export function planOffsetDeletion(
 /**
  * The plan is outdated if the set of partitions with an offset has changed. A newer offset in a planned
  * partition is expected, because consumers commit when they stop.
- * @throws {KafkaError} `GROUP_SUBSCRIBED_TO_TOPIC` or `NON_EMPTY_GROUP` if consumers still use the offsets
+ * @throws {KafkaError} an error for which `isGroupInUse` is true, if consumers may still use the offsets
  */
 export async function executeOffsetDeletion(
   service: ClusterService,
   { groupId, topic, partitions }: OffsetDeletionPlan,
 ): Promise<ActionResult> {
+  await requireNoLostMembers(service, groupId);
   const group = await service.describeGroup(groupId);
   const current = getTopicOffsets(group, topic);
   const isCurrent =

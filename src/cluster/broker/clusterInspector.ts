@@ -13,6 +13,7 @@ import {
 import type { Broker } from './broker.ts';
 import type { Cluster } from './cluster.ts';
 import type { GroupSnapshot } from './group/groupSnapshot.ts';
+import type { GroupMembers } from './group/shard.ts';
 import { isInternalTopic } from './internalTopics.ts';
 import type { Log } from './log/log.ts';
 import type { Partition } from './replica/partition.ts';
@@ -41,6 +42,12 @@ export class ClusterInspector {
       for (const shard of broker.groups.shards())
         for (const group of shard.snapshotGroups()) groups.set(group.groupId, group);
     return [...groups.values()];
+  }
+
+  /** Returns undefined if the group does not exist, or its coordinator is down or still loading. */
+  findGroupMembers(groupId: string): GroupMembers | undefined {
+    const shards = this.#listBrokers().flatMap((broker) => [...broker.groups.shards()]);
+    return shards.flatMap((shard) => shard.findMembers(groupId) ?? []).at(-1);
   }
 
   /** Omits Kafka's internal topics. */

@@ -282,13 +282,22 @@ export type ClusterRequest =
   | { readonly type: 'findPublishers'; readonly positions: readonly MessagePosition[] }
   | { readonly type: 'status' };
 
+export interface StoppedMembers {
+  /** The members whose consumers have stopped. */
+  readonly memberIds: readonly string[];
+  /** The members whose consumers have lost contact, and may still be running. */
+  readonly lostIds?: readonly string[];
+  /** The time in which a lost consumer may still rejoin, even if the group is empty. */
+  readonly rejoinWaitMs?: number;
+}
+
 export type ClusterResponse =
   | { readonly type: 'done'; readonly keptTopics?: readonly string[] }
   /** `obstacle` describes the state of a group that does not meet the condition. */
   | { readonly type: 'groupChecked'; readonly obstacle: string | undefined }
   | { readonly type: 'progress'; readonly groups: readonly GroupProgress[] }
   | { readonly type: 'changes'; readonly changes: ClusterChanges | undefined }
-  | { readonly type: 'stoppedMembers'; readonly memberIds: readonly string[] }
+  | ({ readonly type: 'stoppedMembers' } & StoppedMembers)
   | { readonly type: 'lag'; readonly periods: readonly LagPeriod[] }
   /** Omits the partitions that do not exist. */
   | { readonly type: 'replicas'; readonly partitions: readonly PartitionReplicas[] }

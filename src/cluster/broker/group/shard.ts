@@ -15,6 +15,7 @@ import { gather } from '../gather.ts';
 import type { ClientHold } from '../hold/clientHold.ts';
 import type { ShareStateLifecycle } from '../share/shareStateClient.ts';
 import type { Timer, Timers } from '../timers.ts';
+import { type AnyGroup, allGroups, findGroup } from './anyGroup.ts';
 import { leaveConsumerGroup } from './consumer/classicMembers.ts';
 import { describeConsumerGroup } from './consumer/describe.ts';
 import {
@@ -29,6 +30,7 @@ import {
   type ListGroupsFilter,
   listGroups,
 } from './describeGroups.ts';
+import { getMemberClientIds } from './disconnectedMember.ts';
 import { deletedGroup, heartbeatResponse } from './errorResponses.ts';
 import { FastRejoin } from './fastRejoin.ts';
 import type { GroupConfigs } from './groupConfigs.ts';
@@ -97,6 +99,15 @@ interface GroupCoordinatorShardOptions {
   readonly onOffsetChanged?: (change: OffsetChange) => void;
 }
 
+/** The client IDs of a group's members, by member ID. */
+export interface GroupMembers {
+  readonly kind: AnyGroup['kind'];
+  readonly current: ReadonlyMap<string, string>;
+  /** The members at the time when this coordinator loaded the log. */
+  readonly loaded: ReadonlyMap<string, string> | undefined;
+  readonly loadedAt: number;
+}
+
 export class GroupCoordinatorShard {
   /** Undefined if fast rejoin is off. The handlers of members' requests call it. */
   readonly fastRejoin: FastRejoin | undefined;
@@ -104,6 +115,8 @@ export class GroupCoordinatorShard {
   readonly #timers: Timers;
   readonly #hold: ClientHold | undefined;
   readonly #onOffsetChanged: ShardState['onOffsetChanged'];
+  readonly #loadedMembers = new Map<string, ReadonlyMap<string, string>>();
+  #loadedAt = 0;
   #expirationTimer: Timer | undefined;
 
   constructor(options: GroupCoordinatorShardOptions) {
@@ -155,6 +168,9 @@ export class GroupCoordinatorShard {
   /** Starts the session timeouts and offset expiration after the log is replayed. */
   onLoaded(): void {
     this.#state.onOffsetChanged = this.#onOffsetChanged;
+    this.#loadedAt = this.#timers.now;
+    for (const group of allGroups(this.#state))
+      if (group.members.size > 0) this.#loadedMembers.set(group.groupId, getMemberClientIds(group));
     startLoadedGroups(this.#state);
     this.#scheduleExpiration();
   }
@@ -301,6 +317,13 @@ export class GroupCoordinatorShard {
 
   snapshotGroups(): readonly GroupSnapshot[] {
     return snapshotGroups(this.#state);
+  }
+
+  findMembers(groupId: string): GroupMembers | undefined {
+    const group = findGroup(this.#state, groupId);
+    if (group === undefined) return undefined;
+    const loaded = this.#loadedMembers.get(groupId);
+    return { kind: group.kind, current: getMemberClientIds(group), loaded, loadedAt: this.#loadedAt };
   }
 
   /**

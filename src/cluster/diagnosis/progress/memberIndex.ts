@@ -39,6 +39,7 @@ type PauseExit = Pick<Evictions, 'cause' | 'at'>;
 interface Consumer extends Pick<MemberActive, 'groupId' | 'memberId' | 'client' | 'isStatic'> {
   readonly connection: Connection | undefined;
   readonly connectedAt: number;
+  readonly firstSeenAt: number;
   activeAt: number;
   removedAt?: number;
   /** One of the topics that were assigned to it. */
@@ -182,6 +183,13 @@ export class MemberIndex {
   findStopTime(memberId: string, now: number): number | undefined {
     if (this.awaitsReconnect(memberId)) return undefined;
     return this.hadStopped(memberId, now) ? this.#byMemberId.get(memberId)?.activeAt : undefined;
+  }
+
+  /** Returns the group's current and former members, each with its latest departure. */
+  *listMembers(groupId: string): Generator<Readonly<Consumer & { departure: Departure | undefined }>> {
+    for (const [memberId, consumer] of this.#byMemberId)
+      if (consumer.groupId === groupId && memberId === consumer.memberId)
+        yield { ...consumer, departure: this.#departures.get(memberId) };
   }
 
   /** Returns the evictions of connected consumers, unless the next one is overdue. */
@@ -347,9 +355,10 @@ export class MemberIndex {
       previous?.groupId === groupId
         ? previous
         : { connectedAt: at, pause, connection: this.#connections?.getOrCreate(client, at) };
+    const firstSeenAt = reconnected?.firstSeenAt ?? at;
     const consumer: Consumer = isKnown
       ? previous
-      : { ...inherited, client, groupId, memberId, isStatic, activeAt: at };
+      : { ...inherited, client, groupId, memberId, isStatic, firstSeenAt, activeAt: at };
     // A member can use several connections. The one with its latest request represents it.
     if (this.#byMemberId.get(memberId) !== consumer || !isKnown) {
       this.#byConnection.set(client.connectionId, consumer);

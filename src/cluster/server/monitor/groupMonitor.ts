@@ -18,10 +18,12 @@ import type { ClientActivity } from '../../diagnosis/events.ts';
 import { DeliveryHistory } from '../../diagnosis/history/deliveryHistory.ts';
 import { findIdleReason, type GroupProgress, type Progress } from '../../diagnosis/progress/groupProgress.ts';
 import { judgeStalls } from '../../diagnosis/progress/judgeStalls.ts';
+import { listMemberContacts } from '../../diagnosis/progress/listMemberContacts.ts';
 import { type ConsumerState, ProgressModel } from '../../diagnosis/progress/progressModel.ts';
-import type { GroupCondition } from '../control.ts';
+import type { GroupCondition, StoppedMembers } from '../control.ts';
 import type { FetchIndex } from './fetchIndex.ts';
 import { findGroupObstacle } from './groupReadiness.ts';
+import { judgeStoppedMembers } from './judgeStoppedMembers.ts';
 import { LagMonitor } from './lagMonitor.ts';
 import { MessageCounter } from './messageCounter.ts';
 import { readProgressSource } from './readClusterState.ts';
@@ -152,16 +154,13 @@ export class GroupMonitor {
     );
   }
 
-  /** Returns the IDs of the members that have disconnected, or have not connected since a restart. */
-  listStoppedMembers(groupId: string): readonly string[] {
-    const index = this.#model.members;
-    const group = this.#listGroups().find((candidate) => candidate.groupId === groupId);
-    if (group === undefined || group.kind === 'share') return [];
-    const stopped = group.members.filter(({ memberId, assignment }) => {
-      if (index.isUnseen(memberId)) return assignment.length > 0;
-      return index.findLeave(memberId) !== undefined || index.hadStopped(memberId, this.#host.now());
-    });
-    return stopped.map(({ memberId }) => memberId);
+  listStoppedMembers(groupId: string): StoppedMembers {
+    const now = this.#host.now();
+    return judgeStoppedMembers(
+      this.#host.inspector.findGroupMembers(groupId),
+      listMemberContacts(this.#model, groupId, now),
+      (at) => this.clock.convert(now) - this.clock.convert(at),
+    );
   }
 
   listMemberProcesses(): readonly MemberProcess[] {

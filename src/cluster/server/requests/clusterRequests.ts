@@ -17,7 +17,7 @@ export async function handleClusterRequest(
     case 'checkGroup':
       return { type: 'groupChecked', obstacle: groups.findObstacle(request.condition) };
     case 'listStoppedMembers':
-      return { type: 'stoppedMembers', memberIds: groups.listStoppedMembers(request.groupId) };
+      return { type: 'stoppedMembers', ...groups.listStoppedMembers(request.groupId) };
     case 'readProgress':
       if (request.since !== undefined) return { type: 'changes', changes: changes.read(request.since) };
       return {

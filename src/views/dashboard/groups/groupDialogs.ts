@@ -2,7 +2,7 @@
 
 import { formatNameList } from '../../../client/actionResult.ts';
 import { describeClusterResult } from '../../../client/clusterName.ts';
-import { toKafkaError } from '../../../client/errors.ts';
+import { isGroupInUse } from '../../../client/groups/changeEmptyGroup.ts';
 import {
   deleteStoppedGroups,
   executeGroupDeletion,
@@ -55,8 +55,7 @@ export async function deleteOffsets(
   if (!(await confirmGroupPlan(host, plan, { question, consequence, action }))) return;
   // Consumers of other topics can keep running, so the first attempt does not wait.
   const result = await executeOffsetDeletion(service, plan).catch((error: unknown) => {
-    const { name } = toKafkaError(error);
-    if (name !== 'NON_EMPTY_GROUP' && name !== 'GROUP_SUBSCRIBED_TO_TOPIC') throw error;
+    if (!isGroupInUse(error)) throw error;
     return executeWhenEmpty(host, { service, group }, () => executeOffsetDeletion(service, plan));
   });
   if (result !== undefined) void host.notify(...describeClusterResult(result, service.profile, l10n));

@@ -1,6 +1,12 @@
 /** The cancellable notification that all group dialogs show while they wait for the consumers to stop. */
-import { changeEmptyGroup, type GroupWaitOptions } from '../../../client/groups/changeEmptyGroup.ts';
+import type { Localizer } from '../../../base/localizer.ts';
+import {
+  changeEmptyGroup,
+  type GroupWait,
+  type GroupWaitOptions,
+} from '../../../client/groups/changeEmptyGroup.ts';
 import type { HostDialogs } from '../host/dashboardHost.ts';
+import { describeRejoinWait } from './describeRejoinWait.ts';
 import type { GroupTarget } from './groupTarget.ts';
 
 const timeoutMs = 5 * 60_000;
@@ -29,18 +35,8 @@ export async function withGroupWait<Outcome>(
   // The notification has no title, because its message changes to an instruction.
   const outcome = await host.withProgress('', (signal, progress) => {
     progress.report({ increment: 0, message: l10n.t('Updating group {0}…', groupId) });
-    const onWaiting = (memberCount: number, stoppedCount: number): void => {
-      const runningCount = memberCount - stoppedCount;
-      const message =
-        runningCount === 0
-          ? l10n.t('The consumers of {0} have stopped. Eddy continues when their sessions time out.', groupId)
-          : l10n.t(
-              'Stop the consumers of {0} (running: {1}). Kafka allows this change only for an empty group. Eddy continues when they have stopped.',
-              groupId,
-              runningCount,
-            );
-      progress.report({ increment: 0, message });
-    };
+    const onWaiting = (wait: GroupWait): void =>
+      progress.report({ increment: 0, message: describeWait(groupId, wait, l10n) });
     return work({ signal, pollIntervalMs, timeoutMs, onWaiting });
   });
   if (outcome === 'timedOut')
@@ -52,4 +48,15 @@ export async function withGroupWait<Outcome>(
       ),
     );
   return outcome;
+}
+
+function describeWait(groupId: string, { runningCount, rejoinSeconds }: GroupWait, l10n: Localizer): string {
+  if (runningCount > 0)
+    return l10n.t(
+      'Stop the consumers of {0} (running: {1}). Kafka allows this change only for an empty group. Eddy continues when they have stopped.',
+      groupId,
+      runningCount,
+    );
+  if (rejoinSeconds > 0) return describeRejoinWait(groupId, rejoinSeconds, l10n);
+  return l10n.t('The consumers of {0} have stopped. Eddy continues when their sessions time out.', groupId);
 }

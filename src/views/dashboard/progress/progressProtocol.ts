@@ -67,5 +67,7 @@ export interface SkipStatus {
   readonly state: 'waiting' | 'failed' | Exclude<SkipOutcome, 'skipped' | 'cancelled'>;
   /** The number of members that must still stop. 0 until the group has been described. */
   readonly members: number;
+  /** The time in which a consumer that has lost contact may still rejoin. */
+  readonly rejoinSeconds?: number;
   readonly error?: string;
 }

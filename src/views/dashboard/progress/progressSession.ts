@@ -150,7 +150,7 @@ export class ProgressSession implements ViewSession {
         signal: skip.controller.signal,
         pollIntervalMs: skipIntervalMs[this.#deps.embedded() === undefined ? 'remote' : 'embedded'],
         timeoutMs: skipTimeoutMs,
-        onWaiting: (memberCount, stoppedCount) => report({ members: memberCount - stoppedCount }),
+        onWaiting: ({ runningCount, rejoinSeconds }) => report({ members: runningCount, rejoinSeconds }),
       });
       if (outcome !== 'skipped' && outcome !== 'cancelled') return report({ state: outcome });
       this.#endSkip(skip);

@@ -17,6 +17,7 @@ export class FakeGroupService {
   /** The client ID of the only member, or undefined for an empty group. */
   clientId: string | undefined = 'stock-1';
   type: GroupDetail['type'] = 'classic';
+  coordinator = 1;
   readError: KafkaError | undefined;
   /** The errors of the next commits. */
   commitErrors: KafkaError[] = [];
@@ -46,7 +47,7 @@ export class FakeGroupService {
       type,
       protocolType: 'consumer',
       protocol: 'range',
-      coordinator: 1,
+      coordinator: this.coordinator,
       members: clientId === undefined ? [] : [{ memberId: clientId, clientId, host: '', assignment }],
       partitions: [
         { topic, partition: 0, start: 0, end, ...position, lag: undefined, removed: 0, memberId: clientId },

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { KafkaError } from '../../../../src/client/errors.ts';
-import type { GroupWaitOptions } from '../../../../src/client/groups/changeEmptyGroup.ts';
+import type { GroupWait, GroupWaitOptions } from '../../../../src/client/groups/changeEmptyGroup.ts';
 import { skipMessage } from '../../../../src/client/groups/skipMessage.ts';
 import { FakeGroupService, topic } from './fakeGroupService.ts';
 
@@ -29,6 +29,16 @@ describe('skipMessage', () => {
     assert.deepEqual(await skip({ onWaiting: stopConsumer }), ['skipped', 3]);
   });
 
+  it('keeps waiting if the members of another Kafka disappear with their coordinator', async () => {
+    const controller = new AbortController();
+    const onWaiting = ({ rejoinSeconds }: GroupWait): void => {
+      if (rejoinSeconds > 0) controller.abort();
+      service.coordinator = 2;
+      stopConsumer();
+    };
+    assert.deepEqual(await skip({ onWaiting, signal: controller.signal }), ['cancelled', 2]);
+  });
+
   it('changes nothing if the group commits the message during the wait', async () => {
     const onWaiting = () => void Object.assign(service, { committed: 5, end: 5, clientId: undefined });
     assert.deepEqual(await skip({ onWaiting }), ['moved', 5]);
@@ -49,7 +59,8 @@ describe('skipMessage', () => {
     service.committed = undefined;
     const started = { topic, partition: 0, from: 1 };
     const partitions = [{ topic, partition: 1, from: 2 }, started];
-    Object.assign(service, { eddy: async () => ({ request: async () => ({ groups: [{ partitions }] }) }) });
+    const response = { groups: [{ partitions }], memberIds: [] };
+    Object.assign(service, { eddy: async () => ({ request: async () => response }) });
     assert.deepEqual(await skip(), ['behind', undefined]);
     started.from = 2;
     assert.deepEqual(await skip(), ['skipped', 3]);

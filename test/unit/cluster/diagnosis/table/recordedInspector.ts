@@ -32,6 +32,10 @@ export class RecordedInspector implements Pick<ClusterInspector, keyof ClusterIn
     return this.#state.groups;
   }
 
+  findGroupMembers(): undefined {
+    return undefined;
+  }
+
   listTopics(): RecordedState['topics'] {
     return this.#state.topics;
   }

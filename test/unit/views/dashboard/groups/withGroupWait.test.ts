@@ -9,12 +9,13 @@ describe('withGroupWait', () => {
     host.withProgress = (_title, work) =>
       work(new AbortController().signal, { report: ({ message }) => void messages.push(message) });
     await withGroupWait(host, 'billing', async ({ onWaiting }) => {
-      onWaiting?.(3, 1);
-      onWaiting?.(3, 3);
+      onWaiting?.({ runningCount: 2, rejoinSeconds: 80 });
+      onWaiting?.({ runningCount: 0, rejoinSeconds: 60 });
+      onWaiting?.({ runningCount: 0, rejoinSeconds: 0 });
     });
     assert.match(
       messages.join('\n'),
-      /^Updating group billing…\nStop .*\(running: 2\).*\nThe consumers of billing have stopped/,
+      /^Updating group billing…\nStop .*\(running: 2\).*\n.*may still be running. Eddy waits 60 s.*\nThe consumers of billing have stopped/,
     );
   });
 

@@ -105,7 +105,9 @@ describe('ProgressSession', () => {
     await clock.advance(1);
     void session.receive({ type: 'skipMessage', id: 'a', group: 'stock' });
     await clock.advance(1);
-    assert.deepEqual(update?.skips, [{ id: 'a', group: 'stock', state: 'waiting', members: 1 }]);
+    assert.deepEqual(update?.skips, [
+      { id: 'a', group: 'stock', state: 'waiting', members: 1, rejoinSeconds: 0 },
+    ]);
   }
 
   it('does not count a stopped member as running while a skip waits', async () => {
@@ -115,7 +117,9 @@ describe('ProgressSession', () => {
     service.describeGroup = async () => ({ ...group, members });
     Object.assign(service, { eddy: async () => ({ request: async () => ({ memberIds: ['stopped'] }) }) });
     await clock.advance(2_000);
-    assert.deepEqual(update?.skips, [{ id: 'a', group: 'stock', state: 'waiting', members: 1 }]);
+    assert.deepEqual(update?.skips, [
+      { id: 'a', group: 'stock', state: 'waiting', members: 1, rejoinSeconds: 0 },
+    ]);
   });
 
   it('describes a group on a remote cluster only twice', async () => {
