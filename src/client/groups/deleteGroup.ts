@@ -26,7 +26,7 @@ export function planGroupDeletion(service: ClusterService, group: GroupDetail): 
 
 /**
  * The plan is outdated if the group has begun to read another topic.
- * @throws {KafkaError} `NON_EMPTY_GROUP` if the group has members, `MEMBER_MAY_REJOIN`, or `GROUP_ID_NOT_FOUND`
+ * @throws {KafkaError} `NON_EMPTY_GROUP`, `MEMBER_MAY_REJOIN` or `GROUP_ID_NOT_FOUND`
  */
 export async function executeGroupDeletion(
   service: DeletionService & Pick<ClusterService, 'eddy'>,
