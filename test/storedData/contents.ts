@@ -1,8 +1,14 @@
 /**
  * The contents of the packed clusters, which are the same in every data format. Commit 3accc44 wrote the two
  * `oldest` directories. Commit 16474260 wrote the `registry` directory and the `memory` file, which also have
- * the subject `orders-value`.
+ * the subject `orders-value`. The fixtures of `releases` have that subject and the topic `payments`.
  */
+
+/** The releases for which `write.ts` has written a fixture in each form. */
+export const releases = ['0.8.0', '0.13.0'];
+/** A data directory after a clean shutdown, one after a crash, and the save of a cluster in memory. */
+export const storedForms = ['stopped', 'killed', 'memory'] as const;
+export type StoredForm = (typeof storedForms)[number];
 
 /** A topic with config overrides and one segment for each round of messages. */
 export const orders = {
@@ -20,6 +26,19 @@ export const accounts = {
   name: 'accounts',
   configs: { 'cleanup.policy': 'compact', 'segment.ms': '1000', 'min.cleanable.dirty.ratio': '0.0' },
   rounds: [['ann=1', 'bob=1', 'ann=2'], ['bob=2', 'cid=1', 'ann=3'], ['cid=2']],
+} as const;
+
+/** A topic with one segment for each transaction. A transaction also sends an offset of the group. */
+export const payments = {
+  name: 'payments',
+  configs: { 'retention.ms': '-1', 'segment.ms': '1000' },
+  transactionalId: 'cashier',
+  transactions: [
+    { value: 'paid-0', offset: 1, ending: 'commit' },
+    { value: 'declined-1', offset: 2, ending: 'abort' },
+    { value: 'paid-2', offset: 3, ending: 'commit' },
+    { value: 'declined-3', offset: 4, ending: 'abort' },
+  ],
 } as const;
 
 export const groupId = 'billing';

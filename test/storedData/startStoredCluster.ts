@@ -6,6 +6,7 @@ import { RawClient } from './rawClient.ts';
 
 export interface StoredCluster {
   readonly wire: RawClient;
+  readonly port: number;
   /** The log lines so far. */
   readonly lines: readonly string[];
   readonly registryUrl: string | undefined;
@@ -38,9 +39,10 @@ export async function startStoredCluster(
       disks: typeof source === 'string' ? undefined : source.disks,
     },
   );
-  const wire = new RawClient(server.listening[0]?.port ?? 0);
+  const port = server.listening[0]?.port ?? 0;
   return {
-    wire,
+    wire: new RawClient(port),
+    port,
     lines,
     registryUrl: server.schemaRegistry?.url,
     close: async () => void (await server.close()),

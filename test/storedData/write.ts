@@ -1,60 +1,114 @@
 /**
- * `node test/storedData/write.ts format-1` writes the fixtures that later versions of Eddy must be able to
- * open. They are two packed files with a small cluster in the current data format: one after a clean shutdown
- * and one after a crash. `contents.ts` describes their contents.
+ * `node test/storedData/write.ts CHECKOUT` runs the cluster of the release in that checkout, and writes the
+ * fixtures that later releases must open. `contents.ts` describes their contents.
  */
-import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import assert from 'node:assert/strict';
+import { on } from 'node:events';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { KafkaServer } from '../../src/cluster/server/server.ts';
-import { accounts, committed, groupId, orders } from './contents.ts';
+import { Worker } from 'node:worker_threads';
+import { Kafka, logLevel } from 'kafkajs';
+import type { ControlEvent, ControlRequest, ServerOptions } from '../../src/cluster/server/control.ts';
+import { accounts, committed, groupId, orders, payments, type StoredForm, storedForms } from './contents.ts';
 import { pack } from './packed.ts';
 import { RawClient, until } from './rawClient.ts';
 
-/** Few `__consumer_offsets` partitions and frequent snapshots keep the fixtures small but complete. */
+/** Few internal partitions and frequent snapshots keep the fixtures small but complete. */
 const configs = {
   'offsets.topic.num.partitions': '2',
+  'transaction.state.log.num.partitions': '2',
   'log.cleaner.backoff.ms': '100',
-  'default.replication.factor': '3',
   'metadata.log.max.record.bytes.between.snapshots': '1000',
 };
 
-const [name = '', end, directory = ''] = process.argv.slice(2);
-if (end === undefined) for (const mode of ['stopped', 'killed']) writeFixture(mode);
-else await runCluster(directory, end);
+const checkout = resolve(process.argv[2] ?? '.');
+const { version } = JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8'));
+for (const form of storedForms) await writeFixture(form);
 
-function writeFixture(ending: string): void {
-  const dataDirectory = mkdtempSync(join(tmpdir(), 'eddy-stored-'));
-  spawnSync(process.execPath, [import.meta.filename, name, ending, dataDirectory], { stdio: 'inherit' });
-  pack(dataDirectory, `${name}-${ending}`);
-  rmSync(dataDirectory, { recursive: true });
+async function writeFixture(form: StoredForm): Promise<void> {
+  const directory = mkdtempSync(join(tmpdir(), 'eddy-stored-'));
+  const worker = new Worker(join(checkout, 'src/cluster/server/worker.ts'));
+  const listening = await send(worker, { type: 'start', options: createOptions(form, directory) });
+  assert.ok(listening.type === 'listening', JSON.stringify(listening));
+  const port = listening.brokers[0]?.port ?? 0;
+  await writeSchema(listening.schemaRegistry?.url ?? '');
+  await writeSegments(new RawClient(port));
+  await writeTransactions(port);
+  if (form === 'memory') await send(worker, { type: 'saveAllAndStop' });
+  if (form === 'stopped') await send(worker, { type: 'stop', save: false });
+  await worker.terminate();
+  pack(directory, `format-1-${version}-${form}`);
+  rmSync(directory, { recursive: true });
 }
 
-async function runCluster(dataDirectory: string, ending: string): Promise<void> {
-  const server = await KafkaServer.start([0, 0, 0], {
+function createOptions(form: StoredForm, directory: string): ServerOptions {
+  const options = {
+    ports: [0, 0, 0],
+    schemaRegistryPort: 0,
+    autoCreateTopics: false,
+    defaultPartitions: 1,
+    defaultReplicationFactor: 3,
+    memoryLimitMebibytes: 256,
     configs,
-    memoryLimitBytes: 2 ** 28,
-    storage: { directory: dataDirectory, flush: 'os' },
-    onFailure: (error) => {
-      throw error;
-    },
-    log: () => {},
-    memoryChanged: () => {},
-  });
-  const client = new RawClient(server.listening[0]?.port ?? 0);
+    topics: [],
+  };
+  if (form === 'memory') return { ...options, memoryFile: join(directory, 'saved') };
+  return { ...options, storage: { directory, flush: 'os' } };
+}
+
+/** Returns the response. Other events of the cluster have no ID. */
+async function send(worker: Worker, request: ControlRequest): Promise<ControlEvent> {
+  worker.postMessage({ ...request, id: 1 });
+  for await (const [event] of on(worker, 'message')) if ('id' in event) return event;
+  return assert.fail('The cluster did not respond.');
+}
+
+async function writeSchema(registryUrl: string): Promise<void> {
+  const headers = { 'content-type': 'application/json' };
+  for (const [method, path, body] of [
+    ['POST', '/subjects/orders-value/versions', { schema: '"string"' }],
+    ['PUT', '/config/orders-value', { compatibility: 'FORWARD' }],
+  ] as const) {
+    const response = await fetch(registryUrl + path, { method, headers, body: JSON.stringify(body) });
+    assert.ok(response.ok, await response.text());
+  }
+}
+
+async function writeTransactions(port: number): Promise<void> {
+  await new RawClient(port).createTopic(payments.name, payments.configs);
+  const kafka = new Kafka({ brokers: [`127.0.0.1:${port}`], logLevel: logLevel.NOTHING });
+  const producer = kafka.producer({ transactionalId: payments.transactionalId, maxInFlightRequests: 1 });
+  await producer.connect();
+  for (const { value, offset, ending } of payments.transactions) {
+    const transaction = await producer.transaction();
+    await transaction.send({ topic: payments.name, messages: [{ value }] });
+    const partitions = [{ partition: 0, offset: String(offset) }];
+    await transaction.sendOffsets({
+      consumerGroupId: groupId,
+      topics: [{ topic: payments.name, partitions }],
+    });
+    await transaction[ending]();
+    await waitForNextSegment();
+  }
+  await producer.disconnect();
+}
+
+async function writeSegments(client: RawClient): Promise<void> {
   for (const { name: topic, configs: overrides, rounds } of [orders, accounts]) {
-    await client.createTopic(topic, { ...overrides });
+    await client.createTopic(topic, overrides);
     for (const round of rounds) {
       await client.produce(topic, round);
-      // Wait for `segment.ms`, so that the next message starts a new segment.
-      await sleep(1_100);
+      await waitForNextSegment();
     }
   }
   const before = accounts.rounds.flat().length;
   await until('compaction', async () => (await client.read(accounts.name)).length < before || undefined);
   await client.commit(groupId, orders.name, committed);
-  if (ending === 'killed') process.kill(process.pid, 'SIGKILL');
-  await server.close();
+}
+
+/** Waits for `segment.ms`, so that the next message starts a new segment. */
+function waitForNextSegment(): Promise<void> {
+  return sleep(1_100);
 }

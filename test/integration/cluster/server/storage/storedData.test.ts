@@ -2,14 +2,25 @@
  * Tests real data directories. Data from earlier releases loads completely, and acknowledged data survives a
  * crash.
  */
+
 import assert from 'node:assert/strict';
 import { cpSync } from 'node:fs';
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { Kafka, logLevel } from 'kafkajs';
 import type { ServerOptions } from '../../../../../src/cluster/server/control.ts';
 import { MemoryFileStore } from '../../../../../src/cluster/server/storage/memoryFileStore.ts';
-import { accounts, committed, groupId, orders } from '../../../../storedData/contents.ts';
+import {
+  accounts,
+  committed,
+  groupId,
+  orders,
+  payments,
+  releases,
+  storedForms,
+} from '../../../../storedData/contents.ts';
 import { unpack } from '../../../../storedData/packed.ts';
+import { until } from '../../../../storedData/rawClient.ts';
 import { type StoredCluster, startStoredCluster } from '../../../../storedData/startStoredCluster.ts';
 import { temporaryDirectory } from '../../../../unit/cluster/server/storage/temporaryDirectory.ts';
 
@@ -56,6 +67,20 @@ describe('stored data', () => {
     assert.ok(store);
     await assertAllDataAndSchemas(await start(store, { schemaRegistryPort: 0 }));
   });
+
+  for (const release of releases)
+    for (const form of storedForms)
+      it(`loads the messages, transactions, offsets and schemas of release ${release}: ${form}`, async () => {
+        unpack(`format-1-${release}-${form}`, directory());
+        let source: string | MemoryFileStore | undefined = directory();
+        if (form === 'memory')
+          source = await MemoryFileStore.open(join(source, 'saved'), [1, 2, 3], assert.fail);
+        assert.ok(source);
+        const cluster = await start(source, { schemaRegistryPort: 0 });
+        await assertAllDataAndSchemas(cluster, ['__transaction_state', payments.name]);
+        await assertTransactions(cluster);
+        assert.deepEqual(recoveryReports(cluster), []);
+      });
 
   const metadata = '__cluster_metadata-0';
   const oldSegment = 'node-1/orders-0/00000000000000000000.log';
@@ -145,8 +170,11 @@ async function flipBit(path: string): Promise<void> {
   await writeFile(path, bytes);
 }
 
-async function assertAllDataAndSchemas(cluster: StoredCluster): Promise<void> {
-  await assertAllData(cluster, ['_schemas']);
+async function assertAllDataAndSchemas(
+  cluster: StoredCluster,
+  extraTopics: readonly string[] = [],
+): Promise<void> {
+  await assertAllData(cluster, ['_schemas', ...extraTopics]);
   const read = async (path: string): Promise<unknown> =>
     (await fetch(`${cluster.registryUrl}${path}`)).json();
   assert.partialDeepStrictEqual(await read('/subjects/orders-value/versions/1'), {
@@ -154,6 +182,27 @@ async function assertAllDataAndSchemas(cluster: StoredCluster): Promise<void> {
     schema: '"string"',
   });
   assert.partialDeepStrictEqual(await read('/config/orders-value'), { compatibilityLevel: 'FORWARD' });
+}
+
+/** KafkaJS reads only committed messages. Its producer continues with the stored transactional ID. */
+async function assertTransactions({ wire, port }: StoredCluster): Promise<void> {
+  assert.equal(await wire.committed(groupId, payments.name), 3);
+  const kafka = new Kafka({ brokers: [`127.0.0.1:${port}`], logLevel: logLevel.NOTHING });
+  const producer = kafka.producer({ transactionalId: payments.transactionalId, maxInFlightRequests: 1 });
+  const consumer = kafka.consumer({ groupId: 'audit', maxWaitTimeInMs: 50 });
+  const values: string[] = [];
+  try {
+    await producer.connect();
+    const transaction = await producer.transaction();
+    await transaction.send({ topic: payments.name, messages: [{ value: 'last' }] });
+    await transaction.commit();
+    await consumer.subscribe({ topic: payments.name, fromBeginning: true });
+    await consumer.run({ eachMessage: async ({ message }) => void values.push(String(message.value)) });
+    await until('the last message', async () => values.includes('last') || undefined);
+  } finally {
+    await Promise.all([producer.disconnect(), consumer.disconnect()]);
+  }
+  assert.deepEqual(values, ['paid-0', 'paid-2', 'last']);
 }
 
 async function assertAllData({ wire }: StoredCluster, extraTopics: readonly string[] = []): Promise<void> {
