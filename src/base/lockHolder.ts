@@ -32,8 +32,6 @@ const heldOpenStamp = 'held-open';
 const utcSuffix = ' +0000';
 /** libuv's `UV_FS_O_EXLOCK` on Windows. With it, opening fails if any process has the file open. */
 const exclusiveOpenFlag = 0x1000_0000;
-/** File times can be rounded, or come from a file server's clock. */
-const maxClockSkewMs = 60_000;
 
 /** Returns the contents of a lock file that this process holds. */
 export function formatCurrentProcess(): string {
@@ -42,14 +40,14 @@ export function formatCurrentProcess(): string {
 }
 
 /**
- * Returns undefined if the file is missing or malformed. A bare PID is accepted.
+ * Returns undefined if the file is missing or malformed.
  * @throws if the file cannot be read, because it may belong to a running process
  */
 export async function readLockHolder(path: string): Promise<LockHolder | undefined> {
   try {
     const text = await readFile(path, 'utf8');
     const { mtimeMs: modifiedMs } = await stat(path);
-    const [, pid, host = unknownField, stamp = unknownField] = /^(\d+)(?: (\S+) (.+))?$/.exec(text) ?? [];
+    const [, pid, host = unknownField, stamp = unknownField] = /^(\d+) (\S+) (.+)$/.exec(text) ?? [];
     if (pid === undefined) return undefined;
     const otherHost = host === unknownField || host === getHostName() ? undefined : host;
     const knownStamp = stamp === unknownField ? undefined : stamp;
@@ -64,22 +62,17 @@ export async function readLockHolder(path: string): Promise<LockHolder | undefin
  * Returns true if the holder may be another running process on this machine. If a lock file contains this
  * process's own PID, the lock is stale, because a process never acquires a lock twice.
  */
-export function isRunningLocally({ path, modifiedMs, pid, stamp }: LockHolder): boolean {
+export function isRunningLocally({ path, pid, stamp }: LockHolder): boolean {
   if (pid === process.pid || getProcessState(pid) === 'ended') return false;
   if (stamp === undefined) return true;
-  if (process.platform === 'win32') return stamp !== heldOpenStamp || isHeldOpen(path);
+  if (process.platform === 'win32') return isHeldOpen(path);
   const startTime = readStartTime(pid);
-  if (startTime === undefined || startTime === stamp) return true;
-  // On macOS, version 0.1 wrote the time in an unknown locale and time zone. A process cannot have written a
-  // file that is older than the process.
-  const hasLocalTime = process.platform === 'darwin' && !stamp.endsWith(utcSuffix);
-  return hasLocalTime && !(Date.parse(startTime) > modifiedMs + maxClockSkewMs);
+  return startTime === undefined || startTime === stamp;
 }
 
 /**
  * Returns the real host name on Linux only, where it distinguishes containers. On macOS it changes with the
- * network. The constant name there stops version 0.1 from comparing the stamp with its local time: that
- * version never takes over the lock of another host.
+ * network. The constant name there is part of the locks that clusters leave after a crash.
  */
 function getHostName(): string | undefined {
   if (process.platform === 'darwin') return 'localhost';

@@ -9,8 +9,8 @@ import { join } from 'node:path';
 export interface SaveSummary {
   readonly savedAtMs: number;
   /**
-   * `stop` is a command of the user, and `close` ends the window. After `deletion`, the cluster runs on. An
-   * automatic save also has that cause, because version 0.8 would not report a crash after an unknown one.
+   * `stop` is a command of the user, and `close` ends the window. `deletion` is any save after which
+   * the cluster runs on: one that follows a deletion, or an automatic one. Stored files have that name.
    */
   readonly cause: 'stop' | 'close' | 'deletion';
   /** Unknown if a broker was unavailable, or if not all messages were saved. */

@@ -23,6 +23,7 @@ export interface EddyControl {
 
 /** A controlled shutdown responds only when the broker is down. */
 const requestTimeoutMs = 30_000;
+const versionHint = 'The cluster may run another version of Eddy. If so, restart it with this version.';
 
 export class EddyControlClient implements EddyControl {
   readonly #pool: ConnectionPool;
@@ -83,7 +84,11 @@ export class EddyControlClient implements EddyControl {
   async #send({ type, ...fields }: ClusterRequest, address: BrokerAddress | 'any'): Promise<ClusterResponse> {
     const body = { requestType: type, parameters: Buffer.from(JSON.stringify(fields)) };
     const { errorCode, errorMessage, result } = await this.#pool.request(eddyControlApi, address, body);
-    this.#pool.check(errorCode, errorMessage, { operation: isControlQuery(type) ? 'Describe' : 'Alter' });
+    const isQuery = isControlQuery(type);
+    // The user chooses the values of a change, but Eddy creates its queries itself.
+    const mayDiffer = isQuery && errorCode === errorCodes.INVALID_REQUEST;
+    const reason = mayDiffer ? `${errorMessage} ${versionHint}` : errorMessage;
+    this.#pool.check(errorCode, reason, { operation: isQuery ? 'Describe' : 'Alter' });
     return JSON.parse(result.toString()) as ClusterResponse;
   }
 }

@@ -29,7 +29,7 @@ export function toHealRequest(target: number | 'registry' | undefined): NodeRequ
 
 /** @throws TypeError unless the fault specifies exactly one effect */
 function toFaultEffect(fault: Fault): FaultEffect {
-  const { error, delayMs, disconnect = fault.cut, dropResponse = fault.lostAnswer } = fault;
+  const { error, delayMs, disconnect, dropResponse } = fault;
   const effects: FaultEffect[] = [
     ...(error === undefined ? [] : [{ kind: 'error', error: error as never } as const]),
     ...(disconnect === true ? [{ kind: 'disconnect' } as const] : []),

@@ -120,10 +120,6 @@ export interface Fault {
   readonly disconnect?: boolean;
   /** Processes the request, and then closes the connection instead of responding. */
   readonly dropResponse?: boolean;
-  /** An older name for `disconnect`. */
-  readonly cut?: boolean;
-  /** An older name for `dropResponse`. */
-  readonly lostAnswer?: boolean;
   /** Processes the request after this delay. */
   readonly delayMs?: number;
   /** For `Produce`: writes each message twice, so that every consumer receives it twice. */

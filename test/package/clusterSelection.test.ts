@@ -47,11 +47,11 @@ describe('the cluster that a command selects', () => {
 
   it('is the one on the port of the cluster file, and the command names it', async () => {
     writeFileSync(join(folder, 'message.txt'), 'hello\n');
-    const note = `eddy: using the cluster at ${servers}, from .eddy/cluster.json. To select another one, add --bootstrap-servers\n`;
+    const note = `eddy: using the cluster at ${servers}, from .eddy/cluster.json\n`;
     const published = await eddy('publish', 'selected', 'message.txt');
     assert.deepEqual(published, { code: 0, stdout: '1 message sent to selected\n', stderr: note });
     assert.equal((await eddy('topic', 'create', 'selected.more')).stderr, note);
-    assert.equal((await eddy('read', 'selected')).stderr, note);
+    assert.equal((await eddy('read', 'selected')).stderr, '');
   });
 
   it('is not changed with --read-only or EDDY_READ_ONLY', async () => {

@@ -114,13 +114,13 @@ describe('reset, fault and status', () => {
 
   it('injects and heals faults, even one that blocks all metadata', async () => {
     await startBroker('--brokers', '1', '--schema-registry', '0');
-    assert.equal(await succeed('fault Metadata disconnect'), 'fault on all: Metadata cut\n');
+    assert.equal(await succeed('fault Metadata disconnect'), 'fault on all: Metadata disconnect\n');
     await succeed('fault fault 1 Produce NOT_ENOUGH_REPLICAS 3');
     await succeed('fault registry');
     const { brokers, registry, stored } = JSON.parse(await succeed('status --format json'));
     assert.deepEqual(
       [brokers[0].faults, registry.available, stored],
-      [['Metadata cut', 'Produce NOT_ENOUGH_REPLICAS 3'], false, false],
+      [['Metadata disconnect', 'Produce NOT_ENOUGH_REPLICAS 3'], false, false],
     );
     assert.equal(await succeed('fault heal'), 'healed all\n');
     assert.match(await succeed('status'), /^broker 1 \S+ running\nmemory /);

@@ -96,18 +96,8 @@ describe('a command without connection options', () => {
     assert.doesNotMatch((await inherit(`read counts --schema-registry ${registryUrl}`)).stderr, /--raw/);
   });
 
-  it('names the option for another cluster', async () => {
-    assert.match((await eddy('topics')).stderr, /from \.eddy\/cluster\.json.*--bootstrap-servers/);
-  });
-
-  it('omits that option for the commands that have always used the port of the file', async () => {
-    for (const line of ['doctor', 'apply'])
-      assert.doesNotMatch((await eddy(line)).stderr, /--bootstrap-servers/);
-  });
-
-  it('names the way to apply a file without its schemas', async () => {
+  it('omits the schemas of a file if only the brokers are selected', async () => {
     const line = 'apply --file shop/.eddy/cluster.json';
-    assert.match((await inherit(line)).stderr, /To skip the schemas, add --bootstrap-servers/);
     assert.match((await eddy(`${line} --bootstrap-servers ${servers}`)).stdout, /^Note: .*registry/m);
   });
 

@@ -140,7 +140,7 @@ describe('startCluster', () => {
     await cluster.fault({ api: 'Produce', error: 'NOT_ENOUGH_REPLICAS' });
     await cluster.heal();
     await send();
-    for (const effect of ['disconnect', 'cut', 'dropResponse', 'lostAnswer']) {
+    for (const effect of ['disconnect', 'dropResponse']) {
       await cluster.fault({ api: 'Produce', [effect]: true, times: 1 });
       await assert.rejects(send(), /Closed connection/, effect);
       await cluster.heal();

@@ -34,8 +34,6 @@ import { sumMessageCounts } from './topicsCommand.ts';
 
 /** In CreateTopics, selects the cluster's default partition count or replication factor. */
 const clusterDefault = -1;
-/** The configs whose change needs a confirmation. Scripts change all others without `--yes`. */
-const confirmedConfigs = /retention\.|^cleanup\.policy$|\.compaction\.lag\.ms$/;
 
 const actions = {
   create: createTopic,
@@ -147,19 +145,14 @@ async function alterTopic(service: ClusterService, request: TopicArguments): Pro
     if (reason !== undefined) printError(`note: ${reason}`);
   }
   const warnings: string[] = [];
-  const hasConfirmedConfig = changes.some(({ name }) => confirmedConfigs.test(name));
-  if (configs?.canDeleteMessages) {
-    if (hasConfirmedConfig) warnings.push('The new configs can make the brokers delete messages.\n');
-    else printError('warning: this change can delete messages');
-  }
+  if (configs?.canDeleteMessages) warnings.push('The new configs can make the brokers delete messages.\n');
   if (partitions !== currentCount) {
     changes.push({ name: 'partitions', from: String(currentCount), to: String(partitions) });
     warnings.push('Partitions cannot be removed later, and existing keys may map to other partitions.\n');
   }
   const lines = changes.map(({ name, from, to }) => `${name}: ${from ?? 'none'} -> ${to ?? 'default'}\n`);
   printPreview([...lines, ...warnings].join(''));
-  const needsConfirmation = hasConfirmedConfig || partitions !== currentCount;
-  if (needsConfirmation && !(await confirm(`Alter the topic ${topic}?`, request.yes))) return 1;
+  if (warnings.length > 0 && !(await confirm(`Alter the topic ${topic}?`, request.yes))) return 1;
   requireDone(await executeTopicChange(service, plan));
   if (partitions !== currentCount) printError(`note: ${describeMetadataDelay(englishLocalizer)}`);
   const text = changes.length > 0 ? `Altered the topic ${topic}.` : `${topic} already has these settings.`;

@@ -15,7 +15,6 @@ import {
   canDeleteMessages,
   formatChange,
 } from '../../services/project/clusterPlan.ts';
-import { registryVariable } from '../../services/project/clusterVariables.ts';
 import {
   ClusterFileError,
   findClusterFile,
@@ -27,7 +26,6 @@ import { parseClusterArguments, withCluster } from '../common/clusterCommand.ts'
 import { confirm } from '../common/confirm.ts';
 import { parseFormat } from '../common/formats.ts';
 import { ignoreBrokenPipe, printError, writeStdout } from '../common/output.ts';
-import { isRegistryImplicit } from '../common/resolveCluster.ts';
 import { getLocalAddresses } from './localAddresses.ts';
 
 const options = {
@@ -55,13 +53,9 @@ export async function applyCommand(args: readonly string[]): Promise<number> {
   const isLocal = (values['bootstrap-servers'] ?? values.config) === undefined;
   const addresses = { ...(isLocal && getLocalAddresses(file.content)), ...values };
   const name = values.env ?? (isLocal ? 'embedded' : (values['bootstrap-servers'] ?? values.config ?? ''));
-  return await withCluster({ ...addresses, naming: { id: 'terminal', name } }, (service, registry) => {
-    if (registry !== undefined && isRegistryImplicit(values) && file.content.schemas !== undefined)
-      printError(
-        `using the cluster's schema registry. To skip the schemas, add --bootstrap-servers and unset ${registryVariable}`,
-      );
-    return apply(file, { service, registry, environment: name }, { ...values, isJson }).catch(reportError);
-  });
+  return await withCluster({ ...addresses, naming: { id: 'terminal', name } }, (service, registry) =>
+    apply(file, { service, registry, environment: name }, { ...values, isJson }).catch(reportError),
+  );
 }
 
 async function apply(

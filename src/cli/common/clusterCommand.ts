@@ -14,10 +14,9 @@ import { RegistryClient } from '../../client/schemas/registryClient.ts';
 import { type RegistryAdmin, RegistryError } from '../../client/schemas/registryService.ts';
 import type { RecordToSend } from '../../formats/messages/message.ts';
 import { serversVariable } from '../../services/project/clusterVariables.ts';
-import { defaultPort } from '../../services/project/mergeServerOptions.ts';
 import { formatFinding } from '../../services/savedClusters/formatFinding.ts';
 import { checkClusterOwner } from './checkClusterOwner.ts';
-import { getTerminal, printError, printErrorLines } from './output.ts';
+import { printError, printErrorLines } from './output.ts';
 import { findReadOnlyReason, readOnlyOption } from './readOnlyOption.ts';
 import {
   type ClusterSelection,
@@ -41,8 +40,6 @@ const clusterOptions = {
 export interface ClusterArguments extends ClusterSelection {
   /** If true, the address is printed on standard error before the command runs. */
   readonly isChange?: boolean;
-  /** If true, a command that changes nothing does not print the address. */
-  readonly isQuiet?: boolean;
   /** If true, the command can delete data, and never falls back to another project's cluster. */
   readonly canDelete?: boolean;
   /** The path of the cluster file, if an option selects it. */
@@ -105,11 +102,9 @@ export async function withCluster(
   const profile = { ...resolved.profile, ...selectNaming(cluster, resolved), ...(security && { security }) };
   const registry = profile.schemaRegistry;
   const note = formatAddressNote(resolved);
-  const needsHint = isRedirected(resolved, cluster) && !cluster.isQuiet && getTerminal() === undefined;
-  const printsNote = isChange || needsHint;
-  if (printsNote) printError(needsHint ? `${note}. To select another one, add --bootstrap-servers` : note);
+  if (isChange) printError(note);
   // A pipeline that publishes to the address in its own arguments stays silent.
-  const isAddressKnown = printsNote || resolved.source === '--bootstrap-servers';
+  const isAddressKnown = isChange || resolved.source === '--bootstrap-servers';
   let warning: Promise<void> | undefined;
   const beforeWrite = (): Promise<void> => (warning ??= warnIfNotEddy(service, resolved));
   const service = new TerminalClient({ ...profile, beforeWrite }, isAddressKnown ? undefined : note);
@@ -123,7 +118,7 @@ export async function withCluster(
     }
     const messages =
       error instanceof RegistryError ? [error.message] : await explainError(toKafkaError(error), profile);
-    if (!printsNote && resolved.source === serversVariable) printError(note);
+    if (!isChange && resolved.source === serversVariable) printError(note);
     for (const message of messages) printError(message);
     return 3;
   } finally {
@@ -151,16 +146,6 @@ export async function withRegistry(
     printErrorLines(errorMessage(error));
     return error instanceof UsageError ? 2 : 3;
   }
-}
-
-/**
- * Returns true if 0.2.0 would have selected another address. Only its commands that pass `project` used the
- * port of the cluster file.
- */
-function isRedirected({ profile, source }: ResolvedCluster, { project }: ClusterArguments): boolean {
-  if (source === '--bootstrap-servers' || source === '--config') return false;
-  const port = project?.port ?? defaultPort;
-  return !['127.0.0.1', 'localhost'].some((host) => profile.bootstrapServers.includes(`${host}:${port}`));
 }
 
 /** A local port can be a tunnel to a shared cluster. A failure of this check does not prevent the change. */

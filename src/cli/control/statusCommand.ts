@@ -1,6 +1,6 @@
 /** The `status` command: prints the brokers, faults and memory use of an Eddy cluster, or its clients. */
 import { UsageError } from '../../base/errors.ts';
-import { formatDiskUsage, formatStatus, toStatusJson } from '../../cluster/server/requests/formatStatus.ts';
+import { formatStatus, toStatusJson } from '../../cluster/server/requests/formatStatus.ts';
 import { printResult } from '../admin/subcommands.ts';
 import { parseClusterArguments } from '../common/clusterCommand.ts';
 import { parseFormat } from '../common/formats.ts';
@@ -14,10 +14,8 @@ export async function statusCommand(args: readonly string[]): Promise<number> {
   if (positionals.length > 0) throw new UsageError(`unexpected argument: ${positionals[0]}`);
   const format = parseFormat(values.format, ['text', 'json']);
   return await withControl(values, async ({ control, status }) => {
-    // Scripts parse the lines of this command, so only a terminal gets the additional one.
-    const diskUsage = process.stdout.isTTY ? formatDiskUsage(status.memory) : '';
     if (values.clients) await printClients(control, format);
-    else await printResult(format, [toStatusJson(status)], formatStatus(status) + diskUsage);
+    else await printResult(format, [toStatusJson(status)], formatStatus(status));
     return 0;
   });
 }

@@ -33,7 +33,7 @@ export async function withControl(
   const { source } = await resolveCluster(values, { ...getProcessContext(), warn: () => {} });
   const project = source === 'default' || source === clusterFilePath ? await readProjectPorts() : undefined;
   const addressOrigin = await findAddressOrigin(source);
-  return await withCluster({ ...values, project, isQuiet: true }, async (service) => {
+  return await withCluster({ ...values, project }, async (service) => {
     const { profile } = service;
     const address = profile.bootstrapServers.join(',');
     const control = await service.eddy();

@@ -42,8 +42,7 @@ export function writeJsonWithHistory(record: RecordWithHistory): string {
 /** Returns the cells `publisher` and `deliveries`, or none if the history was not requested. */
 export function listHistoryCells({ history }: RecordWithHistory): readonly string[] {
   if (history === undefined) return [];
-  // Scripts expect only groups in this column.
-  const lines = listLines(history && { ...history, readers: undefined }, summarizeDelivery);
+  const lines = listLines(history, summarizeDelivery);
   return [history?.publisher ?? '-', lines.map(({ text }) => text).join('; ')].map(escapeUnprintable);
 }
 

@@ -26,7 +26,7 @@ export async function waitCommand(args: readonly string[]): Promise<number> {
   if (extra !== undefined) throw new UsageError(`wait takes one group; unexpected: ${extra}`);
   const timeoutMs = parseDurationOption('--timeout', values.timeout);
   const isCaughtUp = values['caught-up'];
-  return await withCluster({ ...values, isQuiet: true }, async (service) => {
+  return await withCluster(values, async (service) => {
     const reader = new ProgressReader(service);
     const obstacle = await waitForCondition(service, { groupId, isCaughtUp }, { timeoutMs, reader });
     if (obstacle === undefined) return 0;

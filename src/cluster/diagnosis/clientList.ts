@@ -58,10 +58,10 @@ export interface TopicWrites {
 
 export interface PublisherList {
   readonly publishers: readonly TopicPublisher[];
-  /** Joins publishers with the consumers of their process. Older versions of Eddy omit it. */
-  readonly members?: readonly MemberProcess[];
-  /** The consumers without a group. Older versions of Eddy omit it. */
-  readonly readers?: readonly TopicReaderState[];
+  /** Joins publishers with the consumers of their process. */
+  readonly members: readonly MemberProcess[];
+  /** The consumers without a group. */
+  readonly readers: readonly TopicReaderState[];
 }
 
 /** One client and one topic to which it has sent messages. */

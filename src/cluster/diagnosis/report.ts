@@ -13,14 +13,14 @@ export interface StalledMessage extends TopicPartition {
   readonly groupId: string;
   readonly clientId: string;
   readonly family: ClientFamily;
-  /** Used if the consumer's settings show that it cannot read the message. Older versions of Eddy omit it. */
-  readonly evidence?: StuckEvidence;
+  /** Used if the consumer's settings show that it cannot read the message. */
+  readonly evidence: StuckEvidence;
 }
 
 export interface DiagnosisReport {
   /** Sorted by `compareFindings`. Views keep this order. */
   readonly findings: readonly Finding[];
-  /** The input of the rules that need the workspace's code. Older versions of Eddy omit it. */
+  /** The input of the rules that need the workspace's code. */
   readonly stalls?: readonly StalledMessage[] | undefined;
   /** Undefined if no topic of Kafka Connect is known. */
   readonly connect?: ConnectState | undefined;

@@ -325,7 +325,7 @@ export type ClusterResponse =
       readonly requests: readonly number[];
       /** The IDs of all connected clients. */
       readonly clients: readonly string[];
-      /** Only other processes receive it, and older versions of Eddy omit it. */
+      /** Only other processes receive it. */
       readonly origin?: DataOrigin | undefined;
     };
 

@@ -72,13 +72,12 @@ function isErrorName(word: string): word is ErrorName {
   return Object.hasOwn(errorCodes, word);
 }
 
-/** Uses the older names `cut` and `lost-answer`, because scripts parse this output. */
 function formatEffect(effect: FaultEffect): string {
   switch (effect.kind) {
     case 'disconnect':
-      return 'cut';
+      return 'disconnect';
     case 'dropResponse':
-      return 'lost-answer';
+      return 'drop-response';
     case 'duplicate':
       return 'duplicate';
     case 'delay':

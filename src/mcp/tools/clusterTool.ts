@@ -134,7 +134,7 @@ function requireOwnCluster({ kind, folder }: ClusterOwner): void {
 
 /**
  * The editor's in-memory cluster is not temporary, because it survives a reload of the window. Its log
- * directories identify it, also in earlier releases.
+ * directories identify it.
  */
 async function isInMemory({ service }: ClusterHandle, control: EddyControl): Promise<boolean> {
   const { origin } = await control.request({ type: 'status' }, 'status');

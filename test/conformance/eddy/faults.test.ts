@@ -31,7 +31,7 @@ describe('injected request faults', () => {
   it('cause no duplicate when an idempotent producer retries after a lost response', async () => {
     const topic = await createTopic(clean);
     const producer = await connectProducer(clean, { idempotent: true });
-    await injectOnAllBrokers('Produce lost-answer 1');
+    await injectOnAllBrokers('Produce drop-response 1');
     await producer.send({ topic, messages: [{ value: 'once' }] });
     await producer.send({ topic, messages: [{ value: 'last' }] });
     assert.deepEqual(texts(await readAll(clean, topic, 2)), ['once', 'last']);
@@ -40,7 +40,7 @@ describe('injected request faults', () => {
   it('cause a duplicate when a non-idempotent producer retries after a lost response', async () => {
     const topic = await createTopic(clean);
     const producer = await connectProducer(clean);
-    await injectOnAllBrokers('Produce lost-answer 1');
+    await injectOnAllBrokers('Produce drop-response 1');
     await producer.send({ topic, messages: [{ value: 'twice' }] });
     assert.deepEqual(texts(await readAll(clean, topic, 2)), ['twice', 'twice']);
   });
@@ -74,10 +74,10 @@ describe('injected request faults', () => {
   it("do not fail topic creation or deletion in Eddy's client if only the response was lost", async () => {
     const client = openClient(clean);
     const topic = { name: unique('eddy.client.event.tested'), partitions: 1, replicationFactor: 1 };
-    await injectOnAllBrokers('CreateTopics lost-answer 1');
+    await injectOnAllBrokers('CreateTopics drop-response 1');
     await client.createTopic(topic);
     assert.match(String(await expectFailure(client.createTopic(topic))), /exists/);
-    await injectOnAllBrokers('DeleteTopics lost-answer 1');
+    await injectOnAllBrokers('DeleteTopics drop-response 1');
     await client.deleteTopics([topic.name]);
   });
 

@@ -53,21 +53,21 @@ describe('administration on the command line', () => {
     const [{ partitions, configs }] = await runJson('topic', 'describe', topic);
     assert.equal(partitions.length, 3);
     assert.deepEqual(configs, [{ name: 'max.message.bytes', value: '5000', source: 'dynamic-topic' }]);
-    const warned = await run(['topic', 'alter', topic, '--set', 'unclean.leader.election.enable=true']);
-    assert.deepEqual([warned.code, warned.stdout], [0, `Altered the topic ${topic}.\n`]);
-    assert.match(warned.stderr, /warning: this change can delete messages/);
+    const unclean = await run(['topic', 'alter', topic, '--set', 'unclean.leader.election.enable=true']);
+    assert.deepEqual([unclean.code, unclean.stdout], [2, '']);
+    assert.match(unclean.stderr, /can make the brokers delete messages.*Add --yes/s);
     assert.deepEqual(await runJson('topic', 'delete', topic, '--yes'), [{ topic, deleted: true }]);
     await eventually('the topic to disappear', async () => !(await exists()) || undefined);
   });
 
-  it('confirms every change of the retention, and warns only of one that can delete messages', async () => {
+  it('confirms a change of the retention only if it can delete messages', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 1);
     const alter = (retentionMs: number) =>
       run(['topic', 'alter', topic, '--set', `retention.ms=${retentionMs}`]);
-    const [longer, shorter] = await Promise.all([alter(9_000_000_000), alter(60_000)]);
-    for (const { code, stdout } of [longer, shorter]) assert.deepEqual([code, stdout], [2, '']);
-    assert.match(longer.stderr, /-> 9000000000\n.*Add --yes/s);
+    const longer = await alter(9_000_000_000);
+    const shorter = await alter(60_000);
+    assert.deepEqual([longer.code, shorter.code, shorter.stdout], [0, 2, '']);
     assert.doesNotMatch(longer.stderr, /delete/);
     assert.match(shorter.stderr, /can make the brokers delete messages.*Add --yes/s);
   });

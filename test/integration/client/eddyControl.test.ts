@@ -5,6 +5,7 @@ import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import { ConnectionPool } from '../../../src/client/connection/connectionPool.ts';
 import type { EddyControl } from '../../../src/client/eddyControl.ts';
 import type { ClusterProfile } from '../../../src/client/model.ts';
+import { queryEddy } from '../../../src/client/queryEddy.ts';
 import type { ClusterEvent, ListenerSecurity } from '../../../src/cluster/server/control.ts';
 import { handleClusterRequest } from '../../../src/cluster/server/requests/clusterRequests.ts';
 import type { KafkaServer } from '../../../src/cluster/server/server.ts';
@@ -63,6 +64,15 @@ describe('EddyControl', () => {
 
   afterEach(async () => {
     for (const resource of opened) await resource.close();
+  });
+
+  it('reports a rejected query with its reason, and mentions the versions', async () => {
+    await start(1);
+    const query = { type: 'readProgress', newField: 1 } as const;
+    await assert.rejects(
+      queryEddy(connect(), query, 'progress'),
+      /no parameter newField\. .*another version/,
+    );
   });
 
   it('is listed only for the control client', async () => {

@@ -10,8 +10,7 @@ export type FileRecords = ReadonlyMap<string, FileRecord>;
 
 /** The maximum number of cached folders. The least recently saved caches are deleted first. */
 const maxCacheFiles = 20;
-/** Also matches the temporary files of earlier releases. */
-const cacheFileName = /^[\w-]{27}\.lint(?:\.\d+-\d+)?$/;
+const cacheFileName = /^[\w-]{27}\.lint$/;
 
 /**
  * The cache file of one folder. Its first line is a checksum of the linter's build ID and the cached data. If

@@ -1,9 +1,9 @@
 /**
- * Encodes and decodes the file with the progress of a log's compaction. Kafka and older releases ignore it.
+ * Encodes and decodes the file with the progress of a log's compaction. Kafka ignores it.
  *
  * An offset that is too high would let the cleaner remove a tombstone and retain the key's older value. The
  * file therefore has a fingerprint of each compacted segment, and the progress counts only up to the first
- * segment that differs. This detects a truncation, a repair, a lost write and an older release's changes.
+ * segment that differs. This detects a truncation, a repair and a lost write.
  */
 import { crc32c } from '../../../formats/protocol/crc32c.ts';
 import type { CleanerProgress } from '../log/cleanerState.ts';

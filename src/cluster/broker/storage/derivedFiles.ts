@@ -2,7 +2,7 @@
 import { FileSegment, hasSummaryFile } from '../log/fileSegment.ts';
 import type { LogSegment } from '../log/segment.ts';
 import type { SegmentSummary } from '../log/segmentSummary.ts';
-import { buildSegmentIndexes, listBaseOffsets, readIndexedRange, segmentName } from './segmentFiles.ts';
+import { buildSegmentIndexes, listBaseOffsets, segmentName } from './segmentFiles.ts';
 import { encodeJournalEntry, isNewerThanJournal, segmentJournalName } from './segmentJournal.ts';
 import { fileSize, type Storage, type StoredFiles } from './storage.ts';
 import { encodeSummary, readCurrentSummary, summaryName } from './summaryFile.ts';
@@ -15,14 +15,13 @@ export class DerivedFiles {
   readonly #storage: Storage;
   readonly #retainedSummaryNames = new Set<string>();
 
-  constructor(path: string, files: StoredFiles, storage: Storage, isCompacted: boolean) {
+  constructor(path: string, files: StoredFiles, storage: Storage) {
     this.#path = path;
     this.#files = files;
     this.#storage = storage;
     for (const baseOffset of listBaseOffsets(files)) {
       const summary = readCurrentSummary(files, baseOffset);
-      if (summary === undefined) continue;
-      if (!isCompacted || this.#matchesIndex(baseOffset, summary)) this.summaries.set(baseOffset, summary);
+      if (summary !== undefined) this.summaries.set(baseOffset, summary);
     }
   }
 
@@ -79,17 +78,6 @@ export class DerivedFiles {
     const { index, timeIndex } = buildSegmentIndexes(segment);
     restore(indexName, index);
     restore(timeIndexName, timeIndex);
-  }
-
-  /**
-   * The compaction of an older release leaves the summary, and often gives a segment of the same size. After
-   * a copy that resets the file times, only the index shows that the segment has changed.
-   */
-  #matchesIndex(baseOffset: number, summary: SegmentSummary): boolean {
-    const name = `${segmentName(baseOffset)}.index`;
-    const file = this.#files.get(name);
-    const [, lastOffset] = (file && readIndexedRange(name, file.bytes)) ?? [];
-    return lastOffset !== undefined && lastOffset + 1 === summary.nextOffset;
   }
 
   /** A power failure can leave an unflushed file empty. */

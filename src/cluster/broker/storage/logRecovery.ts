@@ -80,7 +80,7 @@ export function* recoverLogInSteps(
   // DeleteRecords updates both the log start offset checkpoint and the leader epoch checkpoint. If they
   // disagree, one is damaged. Use the lower offset, so that no records are hidden.
   const checkpointedStart = Math.min(context.checkpointedStart ?? 0, firstEpochOffset);
-  const derivedFiles = new DerivedFiles(path, files, storage, isCompacted);
+  const derivedFiles = new DerivedFiles(path, files, storage);
   const summaries = context.trustsSummaries ? derivedFiles.summaries : new Map();
   const recovery = new SegmentRecovery(files, {
     path,

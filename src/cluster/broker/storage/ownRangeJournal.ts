@@ -1,6 +1,6 @@
 /**
  * The offsets of the messages that Eddy itself has published to one partition. Each line has a leader
- * epoch, a start offset and an end offset. Kafka and earlier releases ignore the file. For Kafka's
+ * epoch, a start offset and an end offset. Kafka ignores the file. For Kafka's
  * `LogLoader`, the name must have neither an offset nor a suffix such as `.log` or `.swap`.
  */
 import { maxRangesPerPartition } from '../../../formats/protocol/publishedRange.ts';

@@ -4,7 +4,7 @@
  * still have records whose tombstones this replica has already removed.
  *
  * The broker appends an entry for each change, and the next start rewrites the file. An entry has a CRC-32C,
- * a base offset and an end offset. The file is derived, and Kafka and older releases ignore it.
+ * a base offset and an end offset. The file is derived, and Kafka ignores it.
  */
 import { crc32c } from '../../../formats/protocol/crc32c.ts';
 import { listBaseOffsets, segmentName } from './segmentFiles.ts';
@@ -33,7 +33,7 @@ export function findMissingSegments(
   const journal = files.get(segmentJournalName);
   if (journal === undefined) return [];
   const baseOffsets = listBaseOffsets(files);
-  // An older release does not update the journal when its compaction merges or empties a segment.
+  // A power failure can lose the entries of a compaction that has merged or emptied a segment.
   if (baseOffsets.slice(0, -1).some((base) => isNewerThanJournal(files, base))) return [];
   const start = Math.min(logStartOffset, baseOffsets[0] ?? 0);
   const lastBaseOffset = baseOffsets.at(-1) ?? 0;

@@ -1,7 +1,7 @@
 /**
  * Encodes and decodes a segment's `.summary` file. It has a CRC-32C of the rest, then a header, the blocks
  * and the epochs as 64-bit floats, and then the producer digest. The file is derived from the `.log` file,
- * and Kafka and older releases ignore it.
+ * and Kafka ignores it.
  */
 import { crc32c } from '../../../formats/protocol/crc32c.ts';
 import { ProducerDigest } from '../log/producerDigest.ts';

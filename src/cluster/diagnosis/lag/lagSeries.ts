@@ -12,10 +12,10 @@ export interface LagPeriod {
   readonly ends: readonly (number | null)[];
   readonly committed: readonly (number | null)[];
   readonly lags: readonly (number | null)[];
-  /** The parts of `lags` that consumers have received. Older versions of Eddy omit them. */
-  readonly received?: readonly (number | null)[];
-  /** The results of `findOwnerIndex`. Older versions of Eddy omit them. */
-  readonly owners?: readonly (number | null)[];
+  /** The parts of `lags` that consumers have received. */
+  readonly received: readonly (number | null)[];
+  /** The results of `findOwnerIndex`. */
+  readonly owners: readonly (number | null)[];
   /** The timestamps of the oldest waiting messages. */
   readonly oldestAgoMs: readonly (number | null)[];
 }

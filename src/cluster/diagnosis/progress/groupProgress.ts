@@ -26,7 +26,7 @@ export interface Redelivery {
   readonly count: number;
   /** The time of the latest delivery. */
   readonly at: number;
-  /** The reason for the latest delivery. Older versions of Eddy omit it. */
+  /** The reason for the latest delivery, if it is known. */
   readonly reason?: RepeatReason | undefined;
   /** True if a message in another partition can be the failing one. */
   readonly isShared?: true | undefined;
@@ -107,7 +107,7 @@ export interface PauseFact {
   readonly at: number;
   /** The timeouts that the client enforces itself, in the terms of its library. */
   readonly settings: readonly string[];
-  /** Set for `held`. Older versions of Eddy omit it, and have only `always`. */
+  /** Set for `held`. */
   readonly holdReason?: HoldReason;
 }
 
@@ -259,7 +259,7 @@ export interface PartitionProgress extends Progress, TopicPartition {
   readonly next: number | undefined;
   /** The offset from which `waiting` counts: the commit, or the start of a consumer without one. */
   readonly from: number | undefined;
-  /** The offsets at the time of `waiting`. Undefined without a leader. Older versions of Eddy omit them. */
+  /** The offsets at the time of `waiting`. Undefined without a leader. */
   readonly offsets?: { readonly end: number; readonly committed: number | undefined } | undefined;
   /** True if a member of the group has the partition. */
   readonly isOwned: boolean;

@@ -26,7 +26,7 @@ export class FindingHistory {
   addStalls(stalls: readonly StalledMessage[]): void {
     for (const stall of stalls) {
       const hasRoom = this.#untypedStalls.size < maxFindings || this.#untypedStalls.has(stall.groupId);
-      if (hasRoom && stall.evidence?.outlier !== undefined) this.#untypedStalls.set(stall.groupId, stall);
+      if (hasRoom && stall.evidence.outlier !== undefined) this.#untypedStalls.set(stall.groupId, stall);
     }
   }
 

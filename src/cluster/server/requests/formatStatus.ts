@@ -17,11 +17,11 @@ export function formatStatus(status: Pick<StatusResponse, 'nodes' | 'memory' | '
     `limit=${limitBytes} held=${heldBytes} dropped=${droppedBytes} refusing=${refusing ? 'yes' : 'no'}`,
   ];
   const registry = status.schemaRegistry?.isUnavailable === true ? ['registry unavailable'] : [];
-  return `${[...nodes.map(escapeUnprintable), ...registry, memory.join(' ')].join('\n')}\n`;
+  return `${[...nodes.map(escapeUnprintable), ...registry, memory.join(' ')].join('\n')}\n${formatDiskUsage(status.memory)}`;
 }
 
 /** Returns one line, or an empty string for a cluster in memory. */
-export function formatDiskUsage({ diskBytes, heldBytes, limitBytes, limitCause }: MemoryStatus): string {
+function formatDiskUsage({ diskBytes, heldBytes, limitBytes, limitCause }: MemoryStatus): string {
   if (diskBytes === undefined) return '';
   const reason = limitCause === 'freeSpace' ? ' (the disk is almost full)' : '';
   const messages = `${formatSize(heldBytes)} of ${formatSize(limitBytes)}${reason}`;

@@ -82,7 +82,7 @@ export class AttachedControl implements ClusterControl {
     return (await (await this.#requireControl()).request({ type: 'listClients' }, 'clients')).list;
   }
 
-  /** Never rejects. The publishers are unknown without the Describe permission, and in an older Eddy. */
+  /** Never rejects. The publishers are unknown without the Describe permission. */
   async findPublishers(messages: readonly MessagePosition[]): Promise<readonly (string | undefined)[]> {
     const all = messages.map(({ topic, partition, offset }) => ({ topic, partition, offset }));
     const clientIds: (string | undefined)[] = [];

@@ -32,7 +32,7 @@ export interface NodeControl extends ServiceStatus {
 
 export interface ClusterControl extends NodeControl {
   listClients(): Promise<ClientList>;
-  /** Never rejects. Undefined after a failure, without the Describe permission, or in an older Eddy. */
+  /** Never rejects. Undefined after a failure, or without the Describe permission. */
   readReplicas(
     topic: string,
     partitions: readonly number[],

@@ -46,7 +46,7 @@ export class ChangeReader implements PollSource {
   #polledAt = 0;
   #fullReadAt = 0;
   #topicsChangedAt = 0;
-  /** The time at which an older Eddy or an ACL rejected the request for the changes. */
+  /** The time at which an ACL rejected the request for the changes. */
   #rejectedAt = 0;
 
   constructor(service: ReadableCluster, cluster: ClusterInfo, host: PollHost) {

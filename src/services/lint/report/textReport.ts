@@ -74,6 +74,6 @@ function formatSummary({ names, fileCount }: LintReport): string {
     return count === 0 ? [] : [`${count} ${count === 1 ? singular : plural}`];
   });
   const problemCounts = counts.length === 0 ? 'no problems' : counts.join(', ');
-  // Scripts can match this line, so "topic names" and "files" stay plural for every count.
-  return `${names.length} topic names in ${filesWithNames} of ${fileCount} files: ${problemCounts}`;
+  const nameCount = names.length === 1 ? '1 topic name' : `${names.length} topic names`;
+  return `${nameCount} in ${filesWithNames} of ${fileCount} ${fileCount === 1 ? 'file' : 'files'}: ${problemCounts}`;
 }

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { englishLocalizer } from '../../../base/localizer.ts';
 import { readTextFile } from '../../run/textFile.ts';
-import { listContainerPorts, projectFolder } from '../containerAccess.ts';
+import { listContainerPorts } from '../containerAccess.ts';
 import { listForwardings } from '../forwarder.ts';
 import type { LoadedClusterFile } from '../loadClusterFile.ts';
 import { overridePath } from './composeOverride.ts';
@@ -13,9 +13,6 @@ export async function checkOverride({ root, content }: LoadedClusterFile): Promi
   if (forwardings.length === 0) return undefined;
   const override = await readTextFile(join(root, overridePath), root, englishLocalizer);
   if ('failure' in override) return undefined;
-  // The forwarders of earlier releases run in .eddy, so their socket paths lack that folder.
-  const normalize = (text: string) => text.replaceAll(`UNIX-CONNECT:${projectFolder}/`, 'UNIX-CONNECT:');
-  const text = normalize(override.text);
-  if (forwardings.every((command) => text.includes(normalize(command)))) return undefined;
+  if (forwardings.every((command) => override.text.includes(command))) return undefined;
   return `${overridePath} does not match "brokers", "port" and "containers" in the cluster file, so containers may fail to connect. Run "eddy init --override-only", and start Compose again.`;
 }

@@ -1,14 +1,14 @@
 /** Holds the latest publishers of one connection. Only an Eddy cluster reports them. */
 
 import { inBackground } from '../../../client/connection/inBackground.ts';
-import { toKafkaError, unlessForbidden } from '../../../client/errors.ts';
+import { queryEddy } from '../../../client/queryEddy.ts';
 import type { TopicPublisher } from '../../../cluster/diagnosis/clientList.ts';
 import type { MemberProcess } from '../../../cluster/diagnosis/connections/clientProcess.ts';
 import type { TopicReaderState } from '../../../cluster/diagnosis/history/standaloneReader.ts';
 import type { SessionConnection } from '../viewSession.ts';
 
 export class PublisherWatcher {
-  /** Undefined for another Kafka, an older Eddy, or a user without the Describe permission on the cluster. */
+  /** Undefined for another Kafka, or for a user without the Describe permission on the cluster. */
   publishers: readonly TopicPublisher[] | undefined;
   members: readonly MemberProcess[] = [];
   readers: readonly TopicReaderState[] = [];
@@ -33,18 +33,15 @@ export class PublisherWatcher {
 
   async #read(): Promise<void> {
     try {
-      const control = await this.#service.eddy();
-      const response =
-        control && (await unlessForbidden(control.request({ type: 'listPublishers' }, 'topicPublishers')));
+      const response = await queryEddy(this.#service, { type: 'listPublishers' }, 'topicPublishers');
       this.publishers = response?.publishers;
       this.members = response?.members ?? [];
       this.readers = response?.readers ?? [];
       this.membershipHash = response?.membershipHash;
       this.state = 'current';
-    } catch (error) {
+    } catch {
       this.membershipHash = undefined;
-      const isUnsupported = toKafkaError(error).name === 'INVALID_REQUEST';
-      this.state = isUnsupported ? 'current' : 'failed';
+      this.state = 'failed';
     }
   }
 }

@@ -9,8 +9,8 @@ export function toLagSamples(periods: readonly LagPeriod[], now: number): readon
     const ends = period.ends.map((end) => end ?? undefined);
     const committed = period.committed.map((offset) => offset ?? undefined);
     const lags = period.lags.map((lag) => lag ?? undefined);
-    const received = period.received?.map((count) => count ?? undefined);
-    const owners = period.owners?.map((owner) => owner ?? undefined);
+    const received = period.received.map((count) => count ?? undefined);
+    const owners = period.owners.map((owner) => owner ?? undefined);
     for (const agoMs of listSampleTimes(period)) {
       const ages = period.oldestAgoMs.map((oldestAgoMs, partition) => {
         if (lags[partition] === 0) return 0;

@@ -7,14 +7,21 @@ describe('toTopicRow', () => {
   const partitions = [0, 1].map((partition) => ({ partition, replicas: [1, 2, 3] }));
   const topic = { name: 'orders', partitions } as unknown as TopicInfo;
 
-  it('reports an upper bound of the message count, which is exact only for an empty topic', () => {
-    const line = { topic: 'orders', partitions: 2, replicas: 3 };
-    assert.deepEqual(toTopicRow(topic, [3, 0]), { ...line, messages: 3, exact: false });
-    assert.deepEqual(toTopicRow(topic, [0, 0]), { ...line, messages: 0, exact: true });
+  const count = (messageCount: number, isApproximate = false) => ({
+    topic: 'orders',
+    partition: 0,
+    count: messageCount,
+    isApproximate,
+  });
+
+  it('adds the counts of the partitions, and is exact only if each count is', () => {
+    const line = { topic: 'orders', partitions: 2, replicas: 3, messages: 5 };
+    assert.deepEqual(toTopicRow(topic, [count(3), count(2)]), { ...line, exact: true });
+    assert.deepEqual(toTopicRow(topic, [count(3), count(2, true)]), { ...line, exact: false });
   });
 
   it('omits the message count if the count of a partition is missing', () => {
-    const { messages, exact } = toTopicRow(topic, [3]);
+    const { messages, exact } = toTopicRow(topic, [count(3)]);
     assert.deepEqual([messages, exact], [null, false]);
   });
 });

@@ -67,17 +67,22 @@ describe('HistoryReader', () => {
     );
   });
 
-  for (const name of ['INVALID_REQUEST', 'CLUSTER_AUTHORIZATION_FAILED'] as const) {
-    it(`uses the offsets after ${name}`, async () => {
-      const reader = connect(() => {
-        throw new KafkaError({ code: -1, name, retriable: false, message: name });
-      });
-      assert.deepEqual((await reader.readHistories([toPosition(1)]))[0]?.deliveries, [
-        { group: 'stock', state: 'committed', count: undefined, isExceptional: false, gap: 'notRecorded' },
-      ]);
-      assert.equal(await reader.listExceptions([topic]), undefined);
+  const rejectWith = (name: 'INVALID_REQUEST' | 'CLUSTER_AUTHORIZATION_FAILED') =>
+    connect(() => {
+      throw new KafkaError({ code: -1, name, retriable: false, message: name });
     });
-  }
+
+  it('uses the offsets after a denial', async () => {
+    const reader = rejectWith('CLUSTER_AUTHORIZATION_FAILED');
+    assert.deepEqual((await reader.readHistories([toPosition(1)]))[0]?.deliveries, [
+      { group: 'stock', state: 'committed', count: undefined, isExceptional: false, gap: 'notRecorded' },
+    ]);
+    assert.equal(await reader.listExceptions([topic]), undefined);
+  });
+
+  it('reports a rejected query', async () => {
+    await assert.rejects(rejectWith('INVALID_REQUEST').readHistories([toPosition(1)]), /INVALID_REQUEST/);
+  });
 
   const failure = { name: 'NOT_COORDINATOR', message: '', retriable: true };
   const assignment = [{ topic: 'refunds', partitions: [0] }];

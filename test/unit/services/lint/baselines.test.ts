@@ -31,7 +31,7 @@ describe('the baseline of eddy lint', () => {
     folder.write({ 'a.ts': producerSource('refunds', 'invoices', 'shop.order.event.paid.v1') });
     assert.equal((await lint(folder.root)).code, 1);
     const { code, stdout, stderr } = await lint('--write-baseline', folder.root);
-    assert.deepEqual([code, stdout], [0, '3 topic names in 1 of 1 files: no problems\n']);
+    assert.deepEqual([code, stdout], [0, '3 topic names in 1 of 1 file: no problems\n']);
     assert.match(stderr, /2 added, 0 removed, 2 in total/);
     assert.deepEqual(JSON.parse(readConfig()), { preset: 'eddy', baseline: ['invoices', 'refunds'] });
     assert.equal((await lint(folder.root)).code, 0);

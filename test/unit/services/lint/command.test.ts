@@ -115,7 +115,7 @@ class A { @KafkaListener(topics = {"orders", "users"}) void on(String text) {} }
       assert.deepEqual(stdout.split('\n'), [
         `${toOutputPath('a.ts')}:3:31: conforming: ${conforming}`,
         `${toOutputPath('a.ts')}:4:31: ignored: orders-dlt`,
-        '2 topic names in 1 of 1 files: no problems',
+        '2 topic names in 1 of 1 file: no problems',
         '',
       ]);
       assert.equal(code, 0);
@@ -446,7 +446,7 @@ class A { @KafkaListener(topics = {"orders", "users"}) void on(String text) {} }
       folder.write({ 'a.ts': producerSource('orders'), 'naming.json': config });
       assert.deepEqual(await lint('--config', pathTo('naming.json'), pathTo('a.ts')), {
         code: 0,
-        stdout: '1 topic names in 1 of 1 files: no problems\n',
+        stdout: '1 topic name in 1 of 1 file: no problems\n',
         stderr: '',
       });
       folder.write({ '.eddy/naming.json': Buffer.from(config, 'utf16le') });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdir, readdir, readFile, utimes, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { DirectoryLock } from '../../../../../src/cluster/server/storage/directoryLock.ts';
@@ -16,7 +16,7 @@ describe('DirectoryLock', () => {
   it('fails while another running process holds the lock, and names that process', async () => {
     const other = spawn('sleep', ['60']);
     try {
-      await writeFile(join(directory(), '.lock'), String(other.pid));
+      await writeFile(join(directory(), '.lock'), `${other.pid} - -`);
       await assert.rejects(DirectoryLock.acquire(directory(), 150), (error) => {
         assert.ok(error instanceof StorageError);
         assert.equal(error.code, 'EBUSY');
@@ -31,7 +31,7 @@ describe('DirectoryLock', () => {
   it('takes over the lock of a dead process, and removes it on release', async () => {
     const other = spawn('true');
     await once(other, 'exit');
-    await writeFile(join(directory(), '.lock'), String(other.pid));
+    await writeFile(join(directory(), '.lock'), `${other.pid} - -`);
     const lock = await DirectoryLock.acquire(directory(), 0);
     assert.deepEqual(await readdir(directory()), ['.lock']);
     await lock.release();
@@ -40,7 +40,7 @@ describe('DirectoryLock', () => {
 
   it('waits briefly for the previous holder to exit', async () => {
     const other = spawn('sleep', ['0.3']);
-    await writeFile(join(directory(), '.lock'), String(other.pid));
+    await writeFile(join(directory(), '.lock'), `${other.pid} - -`);
     await (await DirectoryLock.acquire(directory(), 10_000)).release();
   });
 
@@ -67,7 +67,7 @@ describe('DirectoryLock', () => {
   it('fails immediately if a stale lock cannot be moved away', async () => {
     const other = spawn('true');
     await once(other, 'exit');
-    await writeFile(join(directory(), '.lock'), String(other.pid));
+    await writeFile(join(directory(), '.lock'), `${other.pid} - -`);
     await mkdir(join(directory(), `.lock.${process.pid}`, 'in the way'), { recursive: true });
     await assert.rejects(DirectoryLock.acquire(directory()), { code: 'EISDIR' });
   });
@@ -116,7 +116,7 @@ describe('DirectoryLock', () => {
     }
 
     it('does not treat a lock file that is in use as stale', async () => {
-      await writeFile(path(), String(other.pid));
+      await writeFile(path(), `${other.pid} - -`);
       fileSystem.fail('readFile', /\.lock$/, 'EBUSY', 2);
       await assert.rejects(takeOver(), inUse);
     });
@@ -137,14 +137,6 @@ describe('DirectoryLock', () => {
       it('takes over the lock if the start time differs', async () => {
         await lockAsOther();
         await writeFile(path(), (await readFile(path(), 'utf8')).replace(/ 20\d\d\b/, ' 2001'));
-        await takeOver();
-      });
-
-      it('takes over a lock with a local time only if it is older than the process', async () => {
-        await writeFile(path(), `${other.pid} - 2026년  3월  2일 월요일 09시 00분 00초`);
-        await assert.rejects(takeOver(), inUse);
-        const anHourAgo = new Date(Date.now() - 3_600_000);
-        await utimes(path(), anHourAgo, anHourAgo);
         await takeOver();
       });
     });
@@ -170,12 +162,6 @@ describe('DirectoryLock', () => {
       it('fails while a process holds the lock open', async () => {
         await lockAsOther();
         setHeldOpen(true);
-        await assert.rejects(takeOver(), inUse);
-      });
-
-      it('respects the lock of version 0.1, which is not held open', async () => {
-        await writeFile(path(), `${other.pid} - -`);
-        setHeldOpen(false);
         await assert.rejects(takeOver(), inUse);
       });
     });

@@ -88,7 +88,6 @@ describe('AttachedControl', () => {
 
   for (const [name, isRepeated] of [
     ['CLUSTER_AUTHORIZATION_FAILED', false],
-    ['INVALID_REQUEST', false],
     ['BROKER_NOT_AVAILABLE', true],
   ] as const) {
     it(`${isRepeated ? 'repeats' : 'pauses'} the query for replicas after ${name}`, async () => {

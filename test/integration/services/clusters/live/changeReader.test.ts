@@ -272,16 +272,6 @@ describe('the polls of a local Eddy cluster', () => {
     assert.equal((await poll()).offsets[0]?.high, 2);
   });
 
-  it('reads everything from an older Eddy, and does not repeat the rejected request', async () => {
-    const read = mock.method(server.monitor.changes, 'read', () => {
-      throw new RangeError('readProgress has no parameter since.');
-    });
-    await poll();
-    await publish('orders');
-    assert.equal((await pollGroup('billing'))?.progress?.waiting, 1);
-    assert.equal(read.mock.callCount(), 1);
-  });
-
   it('reads the members for Flow only after they change', async () => {
     await waitForIdle(() => readTraffic(service));
     await member.leave();

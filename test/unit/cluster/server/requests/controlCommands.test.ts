@@ -70,22 +70,22 @@ describe('runControlCommand', () => {
     [
       'fault 2 Fetch drop-response',
       'fault 2 {"api":"Fetch","effect":{"kind":"dropResponse"}}',
-      'fault on 2: Fetch lost-answer\n',
+      'fault on 2: Fetch drop-response\n',
     ],
     [
       'fault 2 Fetch disconnect',
       'fault 2 {"api":"Fetch","effect":{"kind":"disconnect"}}',
-      'fault on 2: Fetch cut\n',
+      'fault on 2: Fetch disconnect\n',
     ],
     [
       'fault 2 Fetch cut',
       'fault 2 {"api":"Fetch","effect":{"kind":"disconnect"}}',
-      'fault on 2: Fetch cut\n',
+      'fault on 2: Fetch disconnect\n',
     ],
     [
       'fault 2 Fetch lost-answer',
       'fault 2 {"api":"Fetch","effect":{"kind":"dropResponse"}}',
-      'fault on 2: Fetch lost-answer\n',
+      'fault on 2: Fetch drop-response\n',
     ],
     [
       'fault 2 Metadata delay=500',
@@ -159,7 +159,7 @@ describe('runControlCommand', () => {
   });
 
   it('injects a fault into all brokers if no broker is given', async () => {
-    assert.equal(await runControlCommand(server, 'fault Fetch cut'), 'fault on all: Fetch cut\n');
+    assert.equal(await runControlCommand(server, 'fault Fetch cut'), 'fault on all: Fetch disconnect\n');
     assert.deepEqual(
       calls.map((call) => call.slice(0, 7)),
       ['fault 1', 'fault 2', 'fault 3'],

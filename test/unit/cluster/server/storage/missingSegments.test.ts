@@ -136,17 +136,17 @@ for (const name of ['orders', '__consumer_offsets']) {
 
     if (name === 'orders') return;
 
-    it('is not confused with a segment that an older release has emptied and removed', async () => {
+    it('is not confused with a segment whose removal has not reached the journal', async () => {
       await restart(() => {
         deleteSegments(1, 1);
-        // The older release wrote only the segments from the key's newer value on.
+        // The compaction wrote only the segments from the key's newer value on.
         utimesSync(toPath(`${segmentName(0)}.log`), 1, 1);
         utimesSync(toPath(segmentJournalName), 2, 2);
       });
       assert.deepEqual([readKeyedRecords(log()), lines], [records.toSpliced(1, 1), []]);
     });
 
-    for (const journal of ['current', 'torn', 'ignored by an older release']) {
+    for (const journal of ['current', 'torn', 'outdated']) {
       it(`is not confused with a gap from compaction if the journal is ${journal}`, async () => {
         await restart();
         const path = toPath(segmentJournalName);

@@ -2,11 +2,10 @@
 // @slow
 
 import assert from 'node:assert/strict';
-import { readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findCleanableRange } from '../../../../../src/cluster/broker/log/cleanableRange.ts';
 import { CleaningRound } from '../../../../../src/cluster/broker/log/cleaningRound.ts';
-import { FileSegment } from '../../../../../src/cluster/broker/log/fileSegment.ts';
 import type { Log } from '../../../../../src/cluster/broker/log/log.ts';
 import { defaultLogConfig, type LogConfig } from '../../../../../src/cluster/broker/log/logConfig.ts';
 import { segmentParts } from '../../../../../src/cluster/broker/log/segment.ts';
@@ -218,30 +217,6 @@ describe('the compaction of a log on disk', () => {
         assert.equal(log().firstDirtyOffset, 0);
       }
     });
-  });
-
-  it('ignores the summary of a segment that an older release has compacted to the same size', async () => {
-    append(log(), ...['first', 'a', 'a'].map(createLargeBatch));
-    const compactIntoOneSegment = async (): Promise<void> => {
-      log().updateConfigs({ ...configs, segmentBytes: 2_000_000 });
-      await compact();
-      log().updateConfigs(configs);
-    };
-    await compactIntoOneSegment();
-    const summary = readFileSync(firstFile('summary'));
-    const { size } = statSync(firstFile('log'));
-    append(log(), createLargeBatch('b'));
-    await compactIntoOneSegment();
-    assert.equal(statSync(firstFile('log')).size, size);
-    await persistence.close();
-    // A copy of the directory can make the outdated summary newer than its segment.
-    writeFileSync(firstFile('summary'), summary);
-    await open();
-    assert.deepEqual(readRecords(), ['0:first', '2:a', '3:b']);
-    await persistence.close();
-    await open();
-    const [first] = log().segments;
-    assert.ok(first instanceof FileSegment && first.hasSummaryFile, 'the rebuilt summary is trusted');
   });
 });
 

@@ -26,7 +26,7 @@ async function createFile(path: string, text = ''): Promise<void> {
 describe('stored data', () => {
   const directory = temporaryDirectory();
   let paths: ClusterDataPaths;
-  const lockMemory = () => createFile(join(dirname(paths.memoryFile), lockFileName), String(process.ppid));
+  const lockMemory = () => createFile(join(dirname(paths.memoryFile), lockFileName), `${process.ppid} - -`);
 
   beforeEach(() => {
     paths = resolveDataPaths(join(directory(), 'workspace', 'eddy'));

@@ -2,13 +2,10 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { parseDocument } from 'yaml';
-import { clusterFilePath } from '../../../../../src/services/project/clusterFile.ts';
-import { checkOverride } from '../../../../../src/services/project/compose/checkOverride.ts';
-import { formatOverride, overridePath } from '../../../../../src/services/project/compose/composeOverride.ts';
+import { formatOverride } from '../../../../../src/services/project/compose/composeOverride.ts';
 import { loadServices } from '../../../../../src/services/project/compose/loadServices.ts';
 import { ProjectFolder } from '../../../../../src/services/project/compose/projectFolder.ts';
 import type { Forwarder } from '../../../../../src/services/project/forwarder.ts';
-import { loadClusterFile } from '../../../../../src/services/project/loadClusterFile.ts';
 import { oneBroker, useTemporaryProjects } from './temporaryProject.ts';
 
 const ports = [{ port: 29092, loopbackPort: 19092, socketName: 'broker-1.sock' }];
@@ -93,21 +90,5 @@ describe('the Compose override', () => {
   it('has no variable that Compose would interpolate', async () => {
     const { text } = await format(`${oneBroker}    volumes: ["/$$data"]`);
     assert.deepEqual(text.match(/\$+/g), ['$$']);
-  });
-
-  it('is not outdated because an earlier release generated it', async () => {
-    const earlierCommands = [
-      'UNIX-CONNECT:sockets/broker-1.sock',
-      'TCP4:host.docker.internal:19092,nodelay,connect-timeout=2',
-    ].map((route) => `socat TCP4-LISTEN:29092,fork,reuseaddr,nodelay,backlog=128 ${route} &`);
-    const check = async (port: number) => {
-      const root = createProject({
-        [clusterFilePath]: JSON.stringify({ brokers: 1, containers: { host: 'kafka', port } }),
-        [overridePath]: earlierCommands.join('\n'),
-      });
-      return await checkOverride(await loadClusterFile(join(root, clusterFilePath)));
-    };
-    assert.equal(await check(29092), undefined);
-    assert.match((await check(29093)) ?? '', /does not match/);
   });
 });
