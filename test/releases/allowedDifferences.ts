@@ -1,4 +1,56 @@
 /** Every result that may differ from the recording. A release empties this list. */
 import type { AllowedDifference } from './findBreaks.ts';
 
-export const allowedDifferences: readonly AllowedDifference[] = [];
+export const allowedDifferences: readonly AllowedDifference[] = [
+  {
+    use: 'list topics',
+    command: 'topics --format json',
+    changelog: '`eddy topics` counts',
+    today:
+      '{"topic":"fees","partitions":2,"replicas":1,"messages":0,"exact":true}\n{"topic":"loans","partitions":1,"replicas":1,"messages":3,"exact":true}\n',
+  },
+  {
+    use: 'large numbers of a topic',
+    command: 'topics --format json',
+    changelog: '`eddy topics` counts',
+    today: '{"topic":"loans","partitions":1,"replicas":1,"messages":1200,"exact":true}\n',
+  },
+  {
+    use: 'read a transaction',
+    command: 'eddy topics',
+    changelog: '`eddy topics` counts',
+    today: 'loans\t1\t1\t1\n',
+  },
+  {
+    use: 'read a transaction',
+    command: 'topics --format json',
+    changelog: '`eddy topics` counts',
+    today: '{"topic":"loans","partitions":1,"replicas":1,"messages":1,"exact":true}\n',
+  },
+  {
+    use: 'large line numbers',
+    command: "--all | mask_text 'warning: \\K.*(?= \\[)'",
+    changelog: 'summary of `eddy lint`',
+    today:
+      'app/desk.py:1203:27: conforming: library.loan.event.created.v1\napp/desk.py:1205:16: warning: … [missing-segment]\n2 topic names in 1 of 1 file: 1 warning\n[exit 1]\n',
+  },
+  {
+    use: 'output of lint, token and completion',
+    command: "--all | mask_text 'warning: \\K.*(?= \\[)'",
+    changelog: 'summary of `eddy lint`',
+    today:
+      'app/desk.py:3:27: conforming: library.loan.event.created.v1\napp/desk.py:5:16: warning: … [missing-segment]\n2 topic names in 1 of 1 file: 1 warning\n[exit 1]\n',
+  },
+  {
+    use: 'publish from a file while a Fetch fault waits',
+    command: 'Fetch disconnect 1',
+    changelog: 'instead of `cut`',
+    today: 'fault on all: Fetch disconnect 1\n',
+  },
+  {
+    use: 'publish from a file while a Fetch fault waits',
+    command: ".faults'",
+    changelog: 'instead of `cut`',
+    today: '["Fetch disconnect 1"]\n',
+  },
+];
