@@ -59,9 +59,11 @@ export function renderTrace(trace: TraceState, input: TraceInput): TemplateResul
 
 export function renderTraceStatus(trace: TraceState, { numbers }: TraceInput): TemplateResult {
   const { steps, scanned, total, isRunning } = trace;
-  const times = steps.map(({ record }) => record.timestamp).filter((time) => time >= 0);
+  const related = steps.filter((step) => !step.isPossiblyUnrelated);
+  const times = related.map(({ record }) => record.timestamp).filter((time) => time >= 0);
   const duration = formatDelay((times.at(-1) ?? 0) - (times[0] ?? 0), numbers);
-  return html`${renderWithBoldValues(l10n.t('steps: {0}'), numbers.count(steps.length))}
+  return html`${renderWithBoldValues(l10n.t('steps: {0}'), numbers.count(related.length))}
+    ${related.length < steps.length ? renderWithBoldValues(l10n.t('possibly unrelated: {0}'), numbers.count(steps.length - related.length)) : nothing}
     ${times.length > 1 ? renderWithBoldValues(l10n.t('total time: {0}'), duration) : nothing}
     ${
       isRunning
@@ -86,6 +88,8 @@ function renderTimeline(steps: readonly TraceStepRow[], input: TraceInput): Temp
     showsDate: steps.some(({ record }) => record.timestamp >= 0 && !isToday(record.timestamp)),
     showsPublisher: steps.some(({ publisher }) => publisher !== null),
   };
+  const findPrevious = (index: number): TraceStepRow | undefined =>
+    steps.slice(0, index).findLast((step) => !step.isPossiblyUnrelated);
   const header = (name: string, classes = ''): TemplateResult =>
     html`<span role="columnheader" class=${classes}>${name}</span>`;
   return html`<div
@@ -103,7 +107,7 @@ function renderTimeline(steps: readonly TraceStepRow[], input: TraceInput): Temp
     <div class="tr head" role="row">
       ${header(l10n.t('Time'), 'time')}${header(l10n.t('Delay'), 'num')}${header(l10n.t('Topic'), 'step')}${columns.showsPublisher ? header(l10n.t('Published by'), 'source') : nothing}${header(l10n.t('Found in'), 'source found-in')}${header(l10n.t('Deliveries'))}${header(l10n.t('Value'), 'step-value')}
     </div>
-    ${steps.map((step, index) => renderStep(step, index, steps[index - 1], columns, input))}
+    ${steps.map((step, index) => renderStep(step, index, findPrevious(index), columns, input))}
   </div>`;
 }
 
@@ -114,7 +118,7 @@ function renderStep(
   { showsDate, showsPublisher }: TraceColumns,
   { numbers }: TraceInput,
 ): TemplateResult {
-  const { record, elapsedMs, matchedIn, publisher } = step;
+  const { record, elapsedMs, matchedIn, publisher, isPossiblyUnrelated } = step;
   const service = findRowHistory(record)?.history.service;
   const isSelected = index === selectedStep.value;
   const delay = elapsedMs === null ? null : formatDelay(elapsedMs, numbers);
@@ -122,15 +126,22 @@ function renderStep(
     selectStep(index);
     openRowMenu(event);
   };
-  return html`<div class="tr ${isSelected ? 'sel' : ''}" id="step-${index}" role="row" aria-selected=${isSelected ? 'true' : 'false'} @click=${() => selectStep(index)} @contextmenu=${onContextMenu}>
+  return html`<div class="tr ${isSelected ? 'sel' : ''} ${isPossiblyUnrelated ? 'unrelated' : ''}" id="step-${index}" role="row" aria-selected=${isSelected ? 'true' : 'false'} @click=${() => selectStep(index)} @contextmenu=${onContextMenu}>
     <span role="gridcell" class="mono time">${renderRowTime(record.timestamp, showsDate)}</span>
-    <span role="gridcell" class="num" title=${previous && delay ? l10n.t('{0} after the message in {1}', delay, previous.record.topic) : nothing}>${delay && `+${delay}`}</span>
+    <span role="gridcell" class="num" title=${previous && delay ? l10n.t('{0} after the message in {1}', delay, previous.record.topic) : nothing}>${isPossiblyUnrelated ? renderUnrelatedMark() : delay && `+${delay}`}</span>
     <span role="gridcell" class="mono step" title=${record.topic}><span class="cut"><bdi>${record.topic}</bdi></span></span>
     ${showsPublisher ? html`<span role="gridcell" class="mono source" title=${publisher ?? nothing}>${service ?? publisher}</span>` : nothing}
     <span role="gridcell" class="mono muted source found-in" title=${matchedIn}>${matchedIn}</span>
     <span role="gridcell">${renderStepDeliveries(record)}</span>
     <span role="gridcell" class="cut step-value">${renderRowValue(record)}</span>
   </div>`;
+}
+
+function renderUnrelatedMark(): TemplateResult {
+  const explanation = l10n.t(
+    'Only the key or id matches. In this topic, the number may identify something else.',
+  );
+  return html`<span class="muted" title=${explanation}>${l10n.t('possibly unrelated')}</span>`;
 }
 
 /** Moves the focus to the timeline when it replaces the list, so that the arrow keys select its steps. */

@@ -11,8 +11,9 @@ import { createTextFormatter } from '../read/messageText.ts';
 
 /** Each line is a line of `read` with more columns after the time. */
 export function formatTraceText(steps: readonly TraceStep[], terminal: TerminalInfo | undefined): string {
-  const rows = steps.map(({ record, matchedIn }, index) => {
-    const cells = [formatElapsed(measureElapsedMs(steps, index)), escapeUnprintable(matchedIn), record.topic];
+  const rows = steps.map(({ record, matchedIn, isPossiblyUnrelated }, index) => {
+    const place = escapeUnprintable(matchedIn) + (isPossiblyUnrelated ? ' (possibly unrelated)' : '');
+    const cells = [formatElapsed(measureElapsedMs(steps, index)), place, record.topic];
     return [record, cells] as const;
   });
   const cellsByRecord = new Map(rows);
@@ -21,8 +22,9 @@ export function formatTraceText(steps: readonly TraceStep[], terminal: TerminalI
 }
 
 export function formatTraceJson(steps: readonly TraceStep[]): string {
-  const lines = steps.map(({ record, matchedIn }, index) => {
-    const step = `"elapsedMs":${measureElapsedMs(steps, index) ?? null},"matchedIn":${toJsonString(matchedIn)}`;
+  const lines = steps.map(({ record, matchedIn, isPossiblyUnrelated }, index) => {
+    let step = `"elapsedMs":${measureElapsedMs(steps, index) ?? null},"matchedIn":${toJsonString(matchedIn)}`;
+    if (isPossiblyUnrelated) step += ',"isPossiblyUnrelated":true';
     return `{"topic":${toJsonString(record.topic)},${step},${writeJsonWithHistory(record).slice(1)}\n`;
   });
   return lines.join('');

@@ -3,6 +3,7 @@
  * 13 occurs in many unrelated fields, so only the names of fields and topics can separate order 13 from
  * customer 13.
  */
+import { isAction, isResult } from '../../formats/naming/verbs.ts';
 import { isCorrelationName } from './traceContext.ts';
 import type { TraceRequest } from './traceValue.ts';
 
@@ -10,6 +11,8 @@ import type { TraceRequest } from './traceValue.ts';
  * Path segments that wrap a value without naming it: roots, envelopes, list indexes and Avro union branches.
  */
 const wrapperName = /^(?:value|key|payload|data|body|after|before|string|long|int|\d+)$/;
+/** Words that follow the entity in a topic's name. */
+const suffixWord = /^(?:events?|commands?|cmd|topic|retry|dl[qt]|v?\d+)$/;
 const identifierName = /^(.*?)(?:id|key|number|no|ref)$/;
 
 export class IdentifierScope {
@@ -19,6 +22,8 @@ export class IdentifierScope {
    * The kind of object that the origin identifies, such as `order`. It is empty for a key or a plain `id`.
    */
   readonly #entity: string | undefined;
+  /** Like `#entity`, but a key or a plain `id` takes it from its topic. Undefined if it is unknown. */
+  readonly #tracedEntity: string | undefined;
   readonly #originTopic: string;
   readonly #isNumber: boolean;
 
@@ -27,13 +32,19 @@ export class IdentifierScope {
       origin?.kind === 'field' ? origin.path : origin?.kind === 'header' ? [origin.name] : undefined;
     this.#name = path === undefined ? 'id' : toName(path);
     this.#entity = isCorrelationName(this.#name) ? '' : identifierName.exec(this.#name)?.[1];
+    this.#tracedEntity = this.isPlainId ? findEntity(originTopic) : this.#entity || undefined;
     this.#originTopic = originTopic;
     this.#isNumber = /^-?[\d.]+$/.test(value);
   }
 
-  /** Customer 7 is not the key 7 of the topic `orders`. Such collisions are rare for text. */
-  includesKey(topic: string): boolean {
-    return !this.#isNumber || this.#identifiesMessagesOf(topic);
+  /** True if the origin is a key or a plain `id`. */
+  get isPlainId(): boolean {
+    return this.#name === 'id';
+  }
+
+  /** A price of 200 is not the key 200. Such collisions are rare for text. */
+  get includesKeys(): boolean {
+    return !this.#isNumber || this.#entity !== undefined;
   }
 
   /** @param path the path of a field, or the name of a header */
@@ -42,21 +53,48 @@ export class IdentifierScope {
     if (name === this.#name) return true;
     if (isCorrelationName(name)) return this.#entity !== undefined;
     const entity = identifierName.exec(name)?.[1];
-    if (entity === undefined) return false;
-    if (entity === '') return this.#identifiesMessagesOf(topic);
+    if (entity === undefined || this.#entity === undefined) return false;
+    if (entity === '') return this.#isNumber || this.#entity === '' || isNamedAfter(topic, this.#entity);
     if (this.#entity !== '') return entity === this.#entity;
     return isNamedAfter(this.#originTopic || topic, entity);
   }
 
-  #identifiesMessagesOf(topic: string): boolean {
-    return this.#entity === '' || (this.#entity !== undefined && isNamedAfter(topic, this.#entity));
+  /** Returns true for the field that refers to the traced entity in any topic, such as `orderId`. */
+  isEntityField(path: readonly string[]): boolean {
+    if (this.#tracedEntity === undefined) return false;
+    return toName(path) === (this.isPlainId ? `${this.#tracedEntity}id` : this.#name);
+  }
+
+  /** Returns true if the traced value, as a key or a plain `id` of the topic, can identify something else. */
+  isAmbiguousIn(topic: string): boolean {
+    if (!this.#isNumber || this.#tracedEntity === undefined) return false;
+    return !isNamedAfter(topic, this.#tracedEntity);
   }
 }
 
-/** Returns `orderid` for `orderId`, `order_id`, `X-Order-Id`, `order.id` and `orders[0].id`. */
+/** Returns `entity` for `orderId`, `correlation` for `X-Request-Id`, and `plain` for `id`. */
+export function classifyName(path: readonly string[]): 'entity' | 'correlation' | 'plain' {
+  const name = toName(path);
+  if (isCorrelationName(name)) return 'correlation';
+  return identifierName.exec(name)?.[1] === '' ? 'plain' : 'entity';
+}
+
+/** Returns `order` for `shop.orders`, `order-created` and `shop.order.event.paid.v1`. */
+function findEntity(topic: string): string | undefined {
+  const words = toWords(topic);
+  const end = words.findIndex(
+    (word, index) => index > 0 && (suffixWord.test(word) || isResult(word) || isAction(word)),
+  );
+  const entity = words[(end < 0 ? words.length : end) - 1];
+  return entity ? toSingular(entity) : undefined;
+}
+
+/** Returns `orderid` for `orderId`, `order_id`, `X-Order-Id`, `orderIds[0]`, `order.id` and `orders[0].id`. */
 function toName(path: readonly string[]): string {
   const names = path.filter((name) => !wrapperName.test(name));
-  const words = toWords(names.at(-1) ?? path.at(-1) ?? '');
+  const words = toWords(names.at(-1) ?? path.at(-1) ?? '').map((word) =>
+    word.replace(/^(id|key|number|ref)s$/, '$1'),
+  );
   const name = words.slice(words[0] === 'x' && words.length > 1 ? 1 : 0).join('');
   return name === 'id' ? `${toSingular(toWords(names.at(-2) ?? '').join(''))}id` : name;
 }

@@ -12,15 +12,8 @@ import type { ScanFailure, ScanResult } from '../search/scanRequest.ts';
 import { countOffsets } from '../search/scanState.ts';
 import type { TracePlan } from './planTrace.ts';
 import { sortSteps } from './sortSteps.ts';
-import type { TraceSelector } from './traceSelector.ts';
-import type {
-  TraceControls,
-  TraceGap,
-  TraceGapReason,
-  TraceProgress,
-  TraceResult,
-  TraceStep,
-} from './traceValue.ts';
+import type { TraceMatch, TraceSelector } from './traceSelector.ts';
+import type { TraceControls, TraceGap, TraceGapReason, TraceProgress, TraceResult } from './traceValue.ts';
 
 type GapCause = Pick<TraceGap, 'reason' | 'detail'>;
 
@@ -36,6 +29,8 @@ export class TraceScan {
   readonly #failures = new Map<string, GapCause>();
   /** The first unreadable batch of each topic. */
   readonly #batchGaps = new Map<string, TraceGap>();
+  /** Includes the matches that are no steps. They count towards the limits. */
+  readonly #matches: TraceMatch[] = [];
   #remaining: readonly BoundedRange[];
   #progress: TraceProgress;
 
@@ -69,8 +64,8 @@ export class TraceScan {
       ranges: this.#remaining,
       order: 'newestFirst',
       isUnmerged: true,
-      maxMatches: maxSteps - before.steps.length,
-      maxSize: before.steps.reduce((rest, { record }) => rest - memoryCost(record), maxStepBytes),
+      maxMatches: maxSteps - this.#matches.length,
+      maxSize: this.#matches.reduce((rest, { record }) => rest - memoryCost(record), maxStepBytes),
       measure: memoryCost,
       stallTimeoutMs,
       signal,
@@ -88,13 +83,12 @@ export class TraceScan {
   }
 
   async #addSteps(matches: readonly StoredRecord[]): Promise<void> {
-    const steps: TraceStep[] = [...this.#progress.steps];
     await forEachInSlices(
       matches,
-      (match) => steps.push(this.#selector.toStep(match)),
+      (match) => this.#matches.push(this.#selector.toMatch(match)),
       () => true,
     );
-    this.#progress = { ...this.#progress, steps: sortSteps(steps) };
+    this.#progress = { ...this.#progress, steps: sortSteps(this.#selector.toSteps(this.#matches)) };
   }
 
   #addFailure({ topic, partition, scope, error }: ScanFailure): void {

@@ -9,7 +9,11 @@ import { copyRecord } from '../consume/copyRecord.ts';
 import type { RecordDecoder } from '../formats/recordDecoder.ts';
 import { TracePrefilter } from './tracePrefilter.ts';
 import type { TraceGap, TraceRequest, TraceStep } from './traceValue.ts';
-import { ValueMatcher } from './valueMatcher.ts';
+import { type Relation, ValueMatcher } from './valueMatcher.ts';
+
+export interface TraceMatch extends Pick<TraceStep, 'record' | 'matchedIn'> {
+  readonly relation: Relation;
+}
 
 /** Formats are detected from a topic's first messages, because the candidates alone are a biased sample. */
 const sampleSize = 50;
@@ -18,6 +22,8 @@ const maxSampledBytes = 4 * 1024;
 export class TraceSelector {
   readonly prefilter: TracePrefilter;
   readonly #matcher: ValueMatcher;
+  /** Set if the origin is the key or `id` of this topic's messages. */
+  readonly #originTopic: string | undefined;
   readonly #samples = new Map<string, { seen: number; readonly records: StoredRecord[] }>();
   readonly #decoders: ReadonlyMap<string, RecordDecoder>;
   readonly #undecoded = new Map<string, TraceGap>();
@@ -26,6 +32,7 @@ export class TraceSelector {
   constructor(request: TraceRequest, decoders: ReadonlyMap<string, RecordDecoder>) {
     this.#decoders = decoders;
     this.#matcher = new ValueMatcher(request);
+    if (this.#matcher.tracesPlainId) this.#originTopic = request.originTopic;
     this.prefilter = new TracePrefilter(this.#matcher.value, (topic) => decoders.get(topic));
   }
 
@@ -60,8 +67,25 @@ export class TraceSelector {
   }
 
   /** @param record a match that `select` has returned */
-  toStep(record: StoredRecord): TraceStep {
-    return { record, matchedIn: this.#matcher.match(record) as string };
+  toMatch(record: StoredRecord): TraceMatch {
+    const matchedIn = this.#matcher.match(record) as string;
+    return { record, matchedIn, relation: this.#matcher.relate(record) };
+  }
+
+  /** Omits the matches that belong to another entity. */
+  toSteps(matches: readonly TraceMatch[]): readonly TraceStep[] {
+    const isOrigin = ({ record }: TraceMatch): boolean => record.topic === this.#originTopic;
+    const originMatches = matches.filter(isOrigin);
+    // The origin contradicts its topic's name, as if `orders` is keyed by customer. The entity is then unknown.
+    const isEntityWrong =
+      originMatches.length > 0 && originMatches.every(({ relation }) => relation === 'other');
+    return matches
+      .filter(({ relation }) => relation !== 'other' || isEntityWrong)
+      .map((match) => ({
+        record: match.record,
+        matchedIn: match.matchedIn,
+        isPossiblyUnrelated: match.relation !== 'same' && !isOrigin(match),
+      }));
   }
 
   #addToSample(record: StoredRecord): void {

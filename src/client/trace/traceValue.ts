@@ -45,6 +45,8 @@ export interface TraceStep {
   readonly record: StoredRecord;
   /** For example `key`, `header traceparent` or `value.id`. */
   readonly matchedIn: string;
+  /** True if the traced number may identify something else in this message. */
+  readonly isPossiblyUnrelated?: boolean;
 }
 
 /** The counts are offsets, so they include transaction markers and messages that compaction has removed. */

@@ -15,11 +15,20 @@ import { convertEnvelope, hasKey, listUnicodeForms } from '../../formats/message
 import { parseExactJson } from '../../formats/messages/json/json.ts';
 import type { StoredRecord } from '../../formats/messages/message.ts';
 import type { RecordSide } from '../../formats/schema/wire.ts';
-import { IdentifierScope } from './identifierScope.ts';
+import { classifyName, IdentifierScope } from './identifierScope.ts';
 import { parseTraceId } from './traceContext.ts';
 import type { TraceRequest } from './traceValue.ts';
 
+/**
+ * The relation of a match to the traced entity. `possible`: only an ambiguous key or `id` matches. `other`:
+ * the message's own field for the entity has only other values.
+ */
+export type Relation = 'same' | 'possible' | 'other';
+
 type Path = (string | number)[];
+type FieldTest = (field: unknown, path: Path) => boolean;
+/** Receives the path of a field, the name of a header, or undefined for the key. */
+type PartFilter = (path: readonly string[] | undefined) => boolean;
 
 const maxDepth = 64;
 
@@ -47,58 +56,74 @@ export class ValueMatcher {
     this.#scope = matchesAnywhere ? undefined : new IdentifierScope(request);
   }
 
-  /** Returns the first part that matches, such as `key`, `header traceparent` or `value.id`. */
-  match(record: StoredRecord): string | undefined {
-    return this.#matchSide(record, 'key') ?? this.#matchHeaders(record) ?? this.#matchSide(record, 'value');
+  /** True if the origin is a short key or `id`, so that only its topic names the entity. */
+  get tracesPlainId(): boolean {
+    return this.#scope?.isPlainId === true;
   }
 
-  #matchHeaders(record: StoredRecord): string | undefined {
+  /** Returns the first part that matches, such as `key`, `header traceparent` or `value.id`. */
+  match(record: StoredRecord): string | undefined {
+    return this.#findMatch(record, (path) => this.#isInScope(record.topic, path));
+  }
+
+  /** @param record a message that matches */
+  relate(record: StoredRecord): Relation {
+    const scope = this.#scope;
+    if (scope === undefined) return 'same';
+    const matchesIn = (kind: ReturnType<typeof classifyName>): boolean =>
+      this.#findMatch(
+        record,
+        (path) => path !== undefined && classifyName(path) === kind && this.#isInScope(record.topic, path),
+      ) !== undefined;
+    if (matchesIn('entity')) return 'same';
+    if (hasEntityField(record, scope)) return 'other';
+    return scope.isAmbiguousIn(record.topic) && !matchesIn('correlation') ? 'possible' : 'same';
+  }
+
+  #isInScope(topic: string, path: readonly string[] | undefined): boolean {
+    if (this.#scope === undefined) return true;
+    return path === undefined ? this.#scope.includesKeys : this.#scope.includesField(topic, path);
+  }
+
+  #findMatch(record: StoredRecord, accepts: PartFilter): string | undefined {
+    return (
+      this.#matchSide(record, 'key', accepts) ??
+      this.#matchHeaders(record, accepts) ??
+      this.#matchSide(record, 'value', accepts)
+    );
+  }
+
+  #matchHeaders(record: StoredRecord, accepts: PartFilter): string | undefined {
     const header = record.headers.find(({ key, value }, index) => {
       const text = headerText(record, index) ?? '';
       // Spring's JSON header mapper writes strings with quotes.
       const isEqual = this.#equals(text.replace(/^"(.*)"$/s, '$1')) || this.#equalsBytes(value);
-      return isEqual && this.#scope?.includesField(record.topic, [key]) !== false;
+      return isEqual && accepts([key]);
     });
     return header && `header ${header.key}`;
   }
 
-  #matchSide(record: StoredRecord, side: RecordSide): string | undefined {
-    const { topic, [side]: bytes } = record;
+  #matchSide(record: StoredRecord, side: RecordSide, accepts: PartFilter): string | undefined {
+    const bytes = record[side];
     if (bytes === null) return undefined;
     const decoded = record.decoded?.[side];
     const text = decodedText(decoded) ?? decodeUtf8(bytes);
-    const isInScope = (path: Path): boolean =>
+    const acceptsPath = (path: Path): boolean => {
       // The field `key` of a windowed key and the payload of an envelope are the application's key.
-      side === 'key' && path.every((name) => name === 'key' || name === 'payload')
-        ? this.#scope?.includesKey(topic) !== false
-        : this.#scope?.includesField(topic, path.map(String)) !== false;
+      const isKey = side === 'key' && path.every((name) => name === 'key' || name === 'payload');
+      return accepts(isKey ? undefined : path.map(String));
+    };
     const isEqual = this.#equals(text) || (decoded?.json === undefined && this.#equalsBytes(bytes));
-    if (isEqual) return isInScope([side]) ? side : undefined;
+    if (isEqual) return acceptsPath([side]) ? side : undefined;
     const path: Path = [side];
-    const hasField = (json = ''): boolean => this.#findField(parseContainer(json), path, isInScope);
-    if (hasField(text) || hasField(convertEnvelope(record, side))) return formatFieldPath(path);
-    return side === 'key' && hasKey(record, this.value) && isInScope(path) ? side : undefined;
-  }
-
-  /** If it returns true, `path` leads to the match. */
-  #findField(node: unknown, path: Path, isInScope: (path: Path) => boolean): boolean {
-    if (node === undefined || node === null) return false;
-    if (typeof node !== 'object') {
+    const isMatch: FieldTest = (field) => {
       const isSameDecimal =
-        typeof node === 'number' && this.value.includes('.') && node === Number(this.value);
-      if (isSameDecimal || this.#equalsField(String(node))) return isInScope(path);
-      // An outbox event contains its JSON as a string.
-      const isNestedJson = typeof node === 'string' && /^\s*[[{].*[\]}]\s*$/s.test(node);
-      return isNestedJson && this.#findField(parseContainer(node), path, isInScope);
-    }
-    if (path.length > maxDepth) return false;
-    const isPlain = isObject(node) && !(node instanceof Map);
-    for (const [name, child] of isPlain ? Object.entries(node) : (node as unknown[]).entries()) {
-      path.push(name);
-      if (this.#findField(child, path, isInScope)) return true;
-      path.pop();
-    }
-    return false;
+        typeof field === 'number' && this.value.includes('.') && field === Number(this.value);
+      return (isSameDecimal || this.#equalsField(String(field))) && acceptsPath(path);
+    };
+    const hasField = (json = ''): boolean => findField(parseContainer(json), path, isMatch);
+    if (hasField(text) || hasField(convertEnvelope(record, side))) return formatFieldPath(path);
+    return side === 'key' && hasKey(record, this.value) && acceptsPath(path) ? side : undefined;
   }
 
   /** A string that is copied from a row still has its JSON escapes. */
@@ -119,6 +144,38 @@ export class ValueMatcher {
     if (bytes?.length === 8) return String(asBuffer(bytes).readBigInt64BE()) === this.value;
     return bytes?.length === 4 && bytes[0] === 0 && String(asBuffer(bytes).readInt32BE()) === this.value;
   }
+}
+
+/** Empty text and 0 do not count, because they are the defaults of an unset field. */
+function hasEntityField(record: StoredRecord, scope: IdentifierScope): boolean {
+  const isSet: FieldTest = (field, path) =>
+    String(field) !== '' && String(field) !== '0' && scope.isEntityField(path.map(String));
+  if (record.headers.some(({ key }, index) => isSet(headerText(record, index) ?? '', [key]))) return true;
+  return (['key', 'value'] as const).some((side) => {
+    const bytes = record[side];
+    if (bytes === null) return false;
+    const text = decodedText(record.decoded?.[side]) ?? decodeUtf8(bytes);
+    return findField(parseContainer(text), [side], isSet);
+  });
+}
+
+/** If it returns true, `path` leads to the first field that passes the test. */
+function findField(node: unknown, path: Path, test: FieldTest): boolean {
+  if (node === undefined || node === null) return false;
+  if (typeof node !== 'object') {
+    if (test(node, path)) return true;
+    // An outbox event contains its JSON as a string.
+    const isNestedJson = typeof node === 'string' && /^\s*[[{].*[\]}]\s*$/s.test(node);
+    return isNestedJson && findField(parseContainer(node), path, test);
+  }
+  if (path.length > maxDepth) return false;
+  const isPlain = isObject(node) && !(node instanceof Map);
+  for (const [name, child] of isPlain ? Object.entries(node) : (node as unknown[]).entries()) {
+    path.push(name);
+    if (findField(child, path, test)) return true;
+    path.pop();
+  }
+  return false;
 }
 
 /** Returns undefined unless the text is a JSON object, list or string. */

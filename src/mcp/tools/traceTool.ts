@@ -55,6 +55,7 @@ export const traceTool = defineTool({
     const untrustedSteps = records.map((record, index) => ({
       topic: record.topic,
       matchedIn: newest[index]?.matchedIn,
+      isPossiblyUnrelated: newest[index]?.isPossiblyUnrelated || undefined,
       ...previewMessage(record, maxValueLength),
       ...previewHistory(record),
     }));

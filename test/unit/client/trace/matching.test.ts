@@ -92,14 +92,14 @@ describe('the matching rules of a trace', () => {
   );
 
   it(
-    'follows an ID field to the keys of its own topics',
+    'follows an ID field to keys, but not to the IDs of other entities',
     expectMatches(
       { value: '7', origin: { kind: 'field', path: ['value', 'customerId'] }, originTopic: 'orders' },
       [
         [{ value: { customer: { id: 7 } } }, 'value.customer.id'],
         [{ headers: { 'x-customer-id': '7' } }, 'header x-customer-id'],
         [{ topic: 'crm.customers', key: '7' }, 'key'],
-        [{ key: '7', value: { id: 7, orderId: 7 } }],
+        [{ key: '8', value: { id: 8, orderId: 7 } }],
       ],
     ),
   );

@@ -174,10 +174,11 @@ export class MessageTrace {
       readBytes,
       topicCount: result?.topics.length ?? 0,
       canContinue: !isRunning && result?.resume !== undefined,
-      steps: steps.map(({ record, matchedIn }, index) => ({
+      steps: steps.map(({ record, matchedIn, isPossiblyUnrelated = false }, index) => ({
         elapsedMs: measureElapsedMs(steps, index) ?? null,
         record: toRecordRow(record),
         matchedIn,
+        isPossiblyUnrelated,
         publisher: publishers[index] ?? null,
       })),
       gaps: this.#deps.traceDialogs.describeGaps(gaps),

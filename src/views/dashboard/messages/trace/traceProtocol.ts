@@ -35,6 +35,8 @@ export interface TraceStepRow {
   readonly record: RecordRow;
   /** For example `key`, `header traceparent` or `value.id`. */
   readonly matchedIn: string;
+  /** Such a step has no delay, and is not part of the total time. */
+  readonly isPossiblyUnrelated: boolean;
   /** The client ID of the producer. Only an Eddy cluster records it. */
   readonly publisher: string | null;
 }

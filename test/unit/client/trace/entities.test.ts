@@ -1,0 +1,102 @@
+/** A table of model-labelled examples for traces of a short number, which several entities share. */
+import assert from 'node:assert/strict';
+import { measureElapsedMs } from '../../../../src/client/trace/measureElapsedMs.ts';
+import { TraceSelector } from '../../../../src/client/trace/traceSelector.ts';
+import type { TraceRequest, TraceStep } from '../../../../src/client/trace/traceValue.ts';
+import { ValueMatcher } from '../../../../src/client/trace/valueMatcher.ts';
+import { record } from '../../views/dashboard/messages/recordFixtures.ts';
+
+type Message = NonNullable<Parameters<typeof record>[1]>;
+type Outcome = 'step' | 'marked' | 'omitted';
+
+function trace(request: TraceRequest, messages: readonly Message[]): readonly TraceStep[] {
+  const selector = new TraceSelector(request, new Map());
+  const matches = messages
+    .map((message, offset) => record(offset, { key: null, value: {}, ...message }))
+    .filter((candidate) => new ValueMatcher(request).match(candidate) !== undefined);
+  return selector.toSteps(matches.map((match) => selector.toMatch(match)));
+}
+
+const byKey = (originTopic: string, value = '13'): TraceRequest => ({
+  value,
+  origin: { kind: 'key' },
+  originTopic,
+});
+const byField = (name: string): TraceRequest => ({
+  value: '13',
+  origin: { kind: 'field', path: ['value', name] },
+  originTopic: 'payments',
+});
+const byCorrelation: TraceRequest = { ...byKey('orders'), origin: { kind: 'header', name: 'correlationId' } };
+
+/** These apply to a trace of order 13, whether it starts at a key or at a field. */
+const orderExamples: readonly (readonly [Outcome, Message])[] = [
+  ['step', { topic: 'orders.dlq', key: '13', value: { id: 13 } }],
+  ['step', { topic: 'order-shipped', key: '13', value: { id: 'e7', orderNumber: 'A-99' } }],
+  ['step', { topic: 'payments', key: '77', value: { id: 77, orderId: 13 } }],
+  ['step', { topic: 'payments', key: '13', value: { id: 13, order: { id: 13 } } }],
+  ['step', { topic: 'refunds', key: '13', value: { previous: { orderId: 9 }, orderId: 13 } }],
+  ['step', { topic: 'shipments', value: { orderIds: [12, 13] } }],
+  ['step', { topic: 'shipments', value: { order_ids: ['13'] } }],
+  ['step', { topic: 'mails', key: '13', headers: { 'X-Order-Id': '13' } }],
+  ['step', { topic: 'mails', headers: { correlationId: '13' } }],
+  ['marked', { topic: 'customers', key: '13', value: { id: 13, name: 'Ann' } }],
+  ['marked', { topic: 'shop.customers', key: 'ann', value: { id: 13 } }],
+  ['marked', { topic: 'shipments', key: '13', value: { carrier: 'DHL' } }],
+  ['marked', { topic: 'shipments', key: '13', value: { orderId: null } }],
+  ['marked', { topic: 'shipments', key: '13', value: { orderId: 0 } }],
+  ['omitted', { topic: 'payments', key: '13', value: { id: 13, orderId: 99 } }],
+  ['omitted', { topic: 'payments', key: '13', value: { paymentId: 13, order_id: '99' } }],
+  ['omitted', { topic: 'outbox', key: '13', value: { payload: '{"orderId":99}' } }],
+  ['omitted', { topic: 'shipments', key: '13', value: { orderIds: [12, 14] } }],
+  ['omitted', { topic: 'mails', key: '13', headers: { 'order-id': '99' } }],
+  ['omitted', { topic: 'order-items', key: '13', value: { id: 13, orderId: 99 } }],
+  ['omitted', { topic: 'carts', value: { customerIds: [13], bids: [13] } }],
+];
+
+const examples: readonly (readonly [TraceRequest, Outcome, Message])[] = [
+  ...[byKey('shop.orders'), byField('orderId')].flatMap((request) =>
+    orderExamples.map((example) => [request, ...example] as const),
+  ),
+  [byKey('order-created'), 'step', { topic: 'order-paid', key: '13' }],
+  [byKey('order-created'), 'marked', { topic: 'customer-created', key: '13' }],
+  [byKey('shop.order.event.created.v1'), 'omitted', { topic: 'payments', key: '13', value: { orderId: 9 } }],
+  [byKey('order-events'), 'marked', { topic: 'customer-events', key: '13' }],
+  [byKey('db.public.orders'), 'marked', { topic: 'db.public.customers', key: '{"id":13}' }],
+  [byKey('orders', 'ann'), 'step', { topic: 'payments', key: 'ann' }],
+  [byCorrelation, 'step', { topic: 'payments', headers: { correlationId: '13' }, value: { orderId: 99 } }],
+  [byField('price'), 'omitted', { topic: 'orders', key: '13' }],
+];
+
+describe('a trace of a number that several entities share', () => {
+  for (const [request, expected, message] of examples)
+    it(`${expected}: ${JSON.stringify(message)} from ${request.origin?.kind} of ${request.originTopic}`, () => {
+      const [step] = trace(request, [message]);
+      if (expected === 'omitted') assert.equal(step, undefined);
+      else assert.equal(step?.isPossiblyUnrelated, expected === 'marked');
+    });
+
+  it("omits nothing if the origin's key does not identify the entity of its topic", () => {
+    const ofCustomer = { key: '13', value: { orderId: 99, customerId: 13 } };
+    const steps = trace(
+      byKey('orders'),
+      ['orders', 'payments'].map((topic) => ({ topic, ...ofCustomer })),
+    );
+    assert.deepEqual(
+      steps.map(({ isPossiblyUnrelated }) => isPossiblyUnrelated),
+      [false, true],
+    );
+  });
+
+  it('measures the delays without the marked steps', () => {
+    const topics = ['customers', 'orders', 'customers', 'order-paid'];
+    const steps = trace(
+      byKey('orders'),
+      topics.map((topic, index) => ({ topic, key: '13', timestamp: index * 10 })),
+    );
+    assert.deepEqual(
+      steps.map((_, index) => measureElapsedMs(steps, index)),
+      [undefined, undefined, undefined, 20],
+    );
+  });
+});
