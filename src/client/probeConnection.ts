@@ -8,6 +8,7 @@ import { lookup } from 'node:dns/promises';
 import { connect, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect as connectTls } from 'node:tls';
+import { isDeepStrictEqual } from 'node:util';
 import { unknownAuthorityCodes, withSystemAuthorities } from './auth/systemAuthorities.ts';
 import { toNodeTlsOptions } from './auth/tlsOptions.ts';
 import { ClusterClient } from './clusterClient.ts';
@@ -30,9 +31,12 @@ export type ConnectionFinding =
   | { readonly kind: 'unreachable'; readonly server: string; readonly reason: string }
   /** The server closes the connection, but it has responded to the same settings before. */
   | { readonly kind: 'interrupted'; readonly server: string }
-  /** A broker advertises an address that is unreachable from this machine. */
+  /**
+   * `advertised`: a broker advertises an address that is unreachable from this machine. `brokerDown`: the
+   * address seems correct. The metadata lists a broker that has crashed until its session expires.
+   */
   | {
-      readonly kind: 'advertised';
+      readonly kind: 'advertised' | 'brokerDown';
       readonly broker: number;
       readonly address: string;
       readonly cause: ConnectionFinding;
@@ -108,8 +112,10 @@ export async function probeConnection(
   if (problems.length === servers.length) return problems;
   const client = new ClusterClient({ profile });
   try {
-    const cluster = await client.metadata();
-    return [...problems, ...(await probeAdvertised(cluster, probe))];
+    const findings = await probeAdvertised(await client.metadata(), profile, probe);
+    const isRepeated = (problem: ConnectionFinding): boolean =>
+      findings.some((finding) => 'cause' in finding && isDeepStrictEqual(finding.cause, problem));
+    return [...problems.filter((problem) => !isRepeated(problem)), ...findings];
   } catch (error) {
     const { name, message } = toKafkaError(error);
     const server = profile.bootstrapServers.join(',');
@@ -125,16 +131,22 @@ export async function probeConnection(
 
 async function probeAdvertised(
   cluster: ClusterInfo,
+  profile: ClusterProfile,
   probe: (server: string) => Promise<ConnectionFinding | undefined>,
 ): Promise<readonly ConnectionFinding[]> {
-  const findings = await Promise.all(
-    cluster.brokers.map(async ({ id, host, port }): Promise<ConnectionFinding | undefined> => {
+  const results = await Promise.all(
+    cluster.brokers.map(async ({ id, host, port }) => {
       const address = `${host}:${port}`;
-      const cause = await probe(address);
-      return cause && { kind: 'advertised', broker: id, address, cause };
+      return { broker: id, address, cause: await probe(address) };
     }),
   );
-  const problems = findings.filter((finding) => finding !== undefined);
+  const hasReachableBroker = results.some(({ cause }) => cause === undefined);
+  const problems = results.flatMap(({ broker, address, cause }): readonly ConnectionFinding[] => {
+    if (cause === undefined) return [];
+    const isAddressConfirmed = profile.bootstrapServers.includes(address) || hasResponded(profile, address);
+    const isDown = isAddressConfirmed || (hasReachableBroker && cause.kind === 'refused');
+    return [{ kind: isDown ? 'brokerDown' : 'advertised', broker, address, cause }];
+  });
   return problems.length > 0
     ? problems
     : [{ kind: 'connected', brokers: cluster.brokers.length, clusterId: cluster.clusterId }];

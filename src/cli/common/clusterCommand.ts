@@ -187,7 +187,7 @@ export function isUnreachable({ name }: KafkaError): boolean {
 
 /** Returns false if the command's own error is more informative than the finding. */
 function isExplanation(finding: ConnectionFinding): boolean {
-  if (finding.kind === 'advertised') return isExplanation(finding.cause);
+  if ('cause' in finding) return isExplanation(finding.cause);
   return finding.kind !== 'connected' && finding.kind !== 'interrupted';
 }
 

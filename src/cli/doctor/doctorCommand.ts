@@ -131,7 +131,7 @@ async function checkConnection(service: ClusterService): Promise<boolean> {
   const results = await probeConnection(service.profile);
   for (const result of results) printError(formatFinding(result, englishLocalizer));
   if (results.some(({ kind }) => kind === 'connected')) return true;
-  const unreachableCount = results.filter(({ kind }) => kind === 'advertised').length;
+  const unreachableCount = results.filter((result) => 'broker' in result).length;
   return unreachableCount > 0 && unreachableCount < (await service.metadata()).brokers.length;
 }
 

@@ -189,6 +189,15 @@ export class ConnectionPool {
     this.#connections.clear();
   }
 
+  /** Forgets the known brokers. Later requests open new connections, starting at a bootstrap server. */
+  rebootstrap(): void {
+    this.brokers = [];
+    this.preferred = undefined;
+    this.#lastReached = undefined;
+    for (const connection of this.#connections.values()) void connection.closeWhenIdle();
+    this.#connections.clear();
+  }
+
   async #connectionFor(
     api: Api,
     destination: BrokerAddress | 'any',

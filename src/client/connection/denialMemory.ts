@@ -122,6 +122,7 @@ export class DenialMemory {
   }
 
   recordMetadata(response: MetadataResponse): void {
+    if (response.errorCode) return;
     this.#isDisabled = isEddyCluster({ clusterId: response.clusterId ?? '' });
     if (!this.#isDisabled) this.groupTopics.recordMetadata(response);
   }

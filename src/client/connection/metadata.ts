@@ -3,15 +3,18 @@
  * per-topic error and does not fail the call.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import { retry } from '../../base/retry.ts';
 import { zeroUuid } from '../../formats/protocol/bytes.ts';
 import { metadataApi } from '../../formats/protocol/messages/metadata.ts';
-import { brokerError, type KafkaError, type Operation } from '../errors.ts';
+import type { Encodable } from '../../formats/protocol/schema.ts';
+import { brokerError, type KafkaError, type Operation, toKafkaError } from '../errors.ts';
 import type { BrokerInfo, ClusterInfo, PartitionInfo, TopicInfo } from '../model.ts';
 import type { ConnectionPool } from './connectionPool.ts';
 import type { MetadataResponse } from './decodeMetadata.ts';
 
 /** The event loop runs after this many topics are converted. */
 const topicsPerSlice = 500;
+const maxBootstrapAttempts = 3;
 
 export interface ClusterDescription {
   readonly cluster: ClusterInfo;
@@ -22,14 +25,14 @@ export interface ClusterDescription {
 /**
  * Queries any broker. If `topics` is null, all topics are described. DescribeTopicPartitions has pages, but
  * Kafka logs a denial for each topic that it omits from them.
- * @throws {KafkaError} if no broker responds
+ * @throws {KafkaError} if no broker responds, or the whole request fails
  */
 export async function describeCluster(
   pool: ConnectionPool,
   topics: readonly string[] | null,
   allowAutoCreation = false,
 ): Promise<ClusterDescription> {
-  const response = await pool.request(metadataApi, 'any', {
+  const response = await requestMetadata(pool, {
     topics: topics === null ? null : topics.map((name) => ({ name, topicId: zeroUuid })),
     allowAutoTopicCreation: allowAutoCreation,
   });
@@ -50,6 +53,25 @@ export async function describeCluster(
   }
   const topicsByName = described.toSorted((a, b) => (a.name < b.name ? -1 : 1));
   return { cluster: toClusterInfo(response, topicsByName), errors };
+}
+
+/** A proxy returns REBOOTSTRAP_REQUIRED if the known brokers no longer serve the client (KIP-1102). */
+function requestMetadata(
+  pool: ConnectionPool,
+  body: Encodable<typeof metadataApi.request>,
+): Promise<MetadataResponse> {
+  const send = async (attempt: number): Promise<MetadataResponse> => {
+    if (attempt > 1) pool.rebootstrap();
+    const response = await pool.request(metadataApi, 'any', body);
+    pool.check(response.errorCode);
+    return response;
+  };
+  return retry(send, {
+    maxAttempts: maxBootstrapAttempts,
+    delayMs: 100,
+    signal: pool.signal,
+    isRetriable: (error) => toKafkaError(error).name === 'REBOOTSTRAP_REQUIRED',
+  });
 }
 
 /**

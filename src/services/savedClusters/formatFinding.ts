@@ -36,6 +36,12 @@ export function formatFinding(finding: ConnectionTestResult, l10n: Localizer): s
         finding.address,
         formatFinding(finding.cause, l10n),
       );
+    case 'brokerDown':
+      return l10n.t(
+        'The cluster lists broker {0}, but it is unavailable. It may have just stopped. ({1})',
+        finding.broker,
+        formatFinding(finding.cause, l10n),
+      );
     case 'kafka':
       return l10n.t('The brokers returned {0}: {1}', finding.name, finding.message);
     case 'registry':
