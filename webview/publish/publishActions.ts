@@ -265,7 +265,8 @@ export function removeTestMessage(typeName: string): void {
 }
 
 function withoutEmptyHeaders(draft: Draft): Draft {
-  return { ...draft, headers: draft.headers.filter(({ key, format = '' }) => key !== '' || format !== '') };
+  const headers = draft.headers.filter(({ key, value, format = '' }) => `${key}${value}${format}` !== '');
+  return { ...draft, headers };
 }
 
 /**

@@ -6,6 +6,7 @@ import { type ProducerField, readProducerFields } from './producerFields.ts';
 import { renderRecord } from './render.ts';
 import { strayLineProblems } from './strayLines.ts';
 import {
+  createProblem,
   findPragma,
   type KafkaFileProblem,
   type ProducerBlock,
@@ -48,7 +49,7 @@ export interface ProducerText {
 export interface HeaderText {
   readonly key: string;
   readonly value: string;
-  /** A key or value format, or `nullFormat` for a null value. A row with no name and no format is ignored. */
+  /** A key or value format, or `nullFormat` for a null value. Only a row with a format may have no name. */
   readonly format?: string | undefined;
 }
 
@@ -72,6 +73,11 @@ export function planProducerText(
   functions?: TemplateFunctions,
 ): { readonly plan: ProducerPlan } | { readonly problems: readonly FieldProblem[] } {
   const problems: FieldProblem[] = [];
+  for (const { key, value, format = '' } of text.headers) {
+    if (key !== '' || value === '' || format !== '') continue;
+    const template = 'A header has a value, but no name. Enter its name, or remove it.';
+    problems.push({ field: 'headers', problem: createProblem('pragma', 'error', toTextSpan(''), template) });
+  }
   const optionalSpan = (field = ''): TextSpan | undefined => (field === '' ? undefined : toTextSpan(field));
   const isEmptyKey = text.keyFormat === emptyFormat;
   const plan = planFields(
@@ -80,7 +86,7 @@ export function planProducerText(
       key: isEmptyKey ? toTextSpan('') : optionalSpan(text.key),
       value: text.tombstone ? undefined : toTextSpan(text.value),
       headers: text.headers
-        .filter(({ key, format = '' }) => key !== '' || format !== '')
+        .filter((header) => !isBlankHeader(header))
         .map(({ key, value, format = '' }) => ({ key, value: toTextSpan(value), format })),
       keyFormat: isEmptyKey ? undefined : optionalSpan(text.keyFormat),
       valueFormat: optionalSpan(text.valueFormat),
@@ -151,10 +157,12 @@ export function toProducerText(block: ProducerBlock): ProducerText {
   };
 }
 
-/**
- * Creates a header row. A header with an empty name gets an explicit format, so that it is not ignored as a
- * blank row.
- */
+/** A blank row is ignored. */
+function isBlankHeader({ key, value, format = '' }: HeaderText): boolean {
+  return key === '' && value === '' && format === '';
+}
+
+/** Creates a header row. Kafka allows an empty name, which an explicit format marks as intended. */
 export function createHeaderText(key: string, value: string, format: string): HeaderText {
   if (format === '') return key === '' ? { key, value, format: 'string' } : { key, value };
   return { key, value, format };
@@ -191,7 +199,7 @@ function keyLines({ key, keyFormat, keySchema }: ProducerText): readonly string[
  * header and all later ones become `@header` pragmas, so the order is preserved.
  */
 function headerLines(headers: readonly HeaderText[]): readonly string[] {
-  const nonBlankHeaders = headers.filter(({ key, format = '' }) => key !== '' || format !== '');
+  const nonBlankHeaders = headers.filter((header) => !isBlankHeader(header));
   const fitsInline = nonBlankHeaders.map(({ key, value, format = '' }, index) => {
     const isFirst = nonBlankHeaders.findIndex((other) => other.key === key) === index;
     return format === '' && isFirst && fitsHeadersProperty(key, value);

@@ -3,6 +3,7 @@
  * branch name, as in `{"shop.Card": {…}}`. A value without this wrapper uses the first matching branch
  * that rounds none of its numbers, or else the branch that rounds least.
  */
+
 import {
   type JsonMember,
   type JsonNode,
@@ -11,6 +12,7 @@ import {
   objectNode,
   stringNode,
 } from '../exactJson.ts';
+import { nameFields } from '../nameFields.ts';
 import { type EncodeResult, SchemaError, type SchemaProblem, schemaLimits } from '../schema.ts';
 import { AvroWriter } from './bytes.ts';
 import { roundingLoss } from './rounding.ts';
@@ -70,7 +72,8 @@ export class AvroEncoder {
   /** @throws {SchemaError} If encoding exceeds the step or depth limit. */
   encode(type: AvroType, node: JsonNode): EncodeResult {
     this.#write(type, node);
-    if (this.#problems.length > 0) return { problems: this.#problems.slice(0, maxProblems) };
+    if (this.#problems.length > 0)
+      return { problems: nameFields(node, this.#problems.slice(0, maxProblems)) };
     return { bytes: this.#writer.toBytes() };
   }
 

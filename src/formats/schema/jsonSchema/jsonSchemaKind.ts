@@ -3,6 +3,7 @@
 import { getMember, parseJson, printJson } from '../exactJson.ts';
 import { parseJsonOrThrow, readableJson, stringValue, withSortedNames } from '../jsonText.ts';
 import type { SchemaKindHandler } from '../kind.ts';
+import { nameFields } from '../nameFields.ts';
 import { type EncodeResult, SchemaError, type SchemaSource } from '../schema.ts';
 import { findJsonIncompatibilities } from './compatibility/findIncompatibilities.ts';
 import { createJsonSchemaExample } from './example.ts';
@@ -53,7 +54,8 @@ function encode(parsed: ParsedJsonSchema, json: string): EncodeResult {
   if (problem !== undefined) return { problems: [problem] };
   try {
     const problems = new JsonSchemaValidator().problems(requireValid(parsed).root, node);
-    return problems.length > 0 ? { problems } : { bytes: new TextEncoder().encode(printJson(node)) };
+    if (problems.length > 0) return { problems: nameFields(node, problems) };
+    return { bytes: new TextEncoder().encode(printJson(node)) };
   } catch (error) {
     if (!(error instanceof SchemaError)) throw error;
     return { problems: [{ start: node.start, end: node.end, message: error.message }] };

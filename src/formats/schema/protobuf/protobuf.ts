@@ -1,6 +1,7 @@
 /** Implements the `Schema` interface for Protobuf, converting between message bytes and JSON text. */
 
 import { parseJson, printJson } from '../exactJson.ts';
+import { nameFields } from '../nameFields.ts';
 import {
   type EncodeResult,
   type Schema,
@@ -108,7 +109,7 @@ class MessageSchema implements ProtobufSchema {
     if (parsed.problem !== undefined) return { problems: [parsed.problem] };
     const reader = new ProtoJsonReader(this.#linked.registry, this.#findAnyType);
     const { message } = reader.message(this.#message, parsed.node);
-    if (reader.problems.length > 0) return { problems: reader.problems };
+    if (reader.problems.length > 0) return { problems: nameFields(parsed.node, reader.problems) };
     return { bytes: toBinary(this.#message, message) };
   }
 

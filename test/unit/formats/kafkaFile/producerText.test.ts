@@ -2,6 +2,8 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import {
+  emptyText,
+  type HeaderText,
   isTemplate,
   literalKey,
   type ProducerText,
@@ -126,5 +128,15 @@ describe('ProducerText', () => {
     for (const key of ['', '{{string.uuid}}']) assert.equal(literalKey({ key, keyFormat: '' }), undefined);
     assert.equal(literalKey({ key: 'x', keyFormat: 'long' }), undefined);
     assert.equal(isTemplate('{"a":{{"b":1}}'), false, 'braces of something else');
+  });
+
+  it('rejects a header that has a value but no name, unless a format marks it as intended', () => {
+    const listFields = (header: HeaderText): readonly string[] => {
+      const planned = planProducerText({ ...emptyText, headers: [header] });
+      return 'problems' in planned ? planned.problems.map(({ field }) => field) : [];
+    };
+    assert.deepEqual(listFields({ key: '', value: 'eu' }), ['headers']);
+    assert.deepEqual(listFields({ key: '', value: '' }), []);
+    assert.deepEqual(listFields({ key: '', value: 'eu', format: 'string' }), []);
   });
 });
