@@ -3,7 +3,6 @@
  * affects.
  */
 
-import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { keptMessagesPath } from '../../base/projectPaths.ts';
 import { TaskQueue } from '../../base/taskQueue.ts';
@@ -13,7 +12,6 @@ import type {
   TopicPayloads,
 } from '../../formats/messages/shape/declaredPayload.ts';
 import { findSavedMessages } from '../../formats/messages/shape/findSavedMessages.ts';
-import type { LanguageFamily } from '../scan/code/resolve/outline.ts';
 import { createWordSet } from '../scan/code/wordSet.ts';
 import type { TopicSite } from '../scan/payload/payloadType.ts';
 import { findRecogniser } from '../scan/recognisers.ts';
@@ -40,14 +38,15 @@ import {
   type FileRecord,
   findLabelledNames,
   getProjectWideFlags,
-  SourceFile,
+  type SourceFile,
 } from './analysis/sourceFile.ts';
 import { collectPayloads } from './analysis/topicPayloads.ts';
 import { findTopicSerializers } from './analysis/topicSerializers.ts';
 import { findEnclosingProject } from './files/findEnclosingProject.ts';
 import { type Corrections, readCorrections } from './files/readCorrections.ts';
-import { type SkippedFile, walkFiles } from './files/walk.ts';
+import type { SkippedFile } from './files/walk.ts';
 import { type FileLinker, type LinkedFacts, type LinkedFolder, linkFolder } from './linker/linkFolder.ts';
+import { type FileListing, listScannedFiles } from './listScannedFiles.ts';
 import { listScanGapNotes, listUnanalyzedPaths } from './model/scanGap.ts';
 import { type ServicesFile, servicesFilePath } from './model/servicesFile.ts';
 import type { TypeIdQuery, TypeIdRejection } from './model/typeIdCheck.ts';
@@ -55,11 +54,6 @@ import { BuildFiles } from './modules/buildFiles.ts';
 import { readKeptFile } from './readKeptFile.ts';
 import type { ParsedSettings } from './settings/settingsFiles.ts';
 
-/**
- * The scan yields to the event loop after this many files, so that other requests can run. This is necessary
- * because files are read with blocking calls, which are much faster for small files.
- */
-const filesPerYield = 64;
 /** A folder with fewer files is scanned quickly, so its results are not cached on disk. */
 const minFilesToCache = 200;
 /**
@@ -123,15 +117,6 @@ type ScannedUses = ScannedFiles &
 interface TextContext {
   readonly analysis: FolderAnalysis;
   readonly fileLinker: FileLinker;
-}
-
-interface FileListing {
-  readonly files: readonly SourceFile[];
-  readonly paths: readonly string[];
-  readonly build: BuildFiles;
-  readonly skipped: readonly SkippedFile[];
-  /** The number of files that had to be read. */
-  readonly readCount: number;
 }
 
 export class FolderScan {
@@ -235,7 +220,7 @@ export class FolderScan {
 
   async #scan(options: ScanOptions): Promise<FolderScanResult> {
     const listing = await this.#listFiles(options);
-    const { files, paths, build, readCount } = listing;
+    const { files, schemaFiles, paths, build, readCount } = listing;
     const projects = [...build.projects];
     const analysis = await this.#analyse(listing, options);
     const origins = readNameOrigins(this.#folder, listing, [...analysis.results.values()]);
@@ -250,7 +235,7 @@ export class FolderScan {
       this.#options.cache?.save(new Map(files.map(({ path, record }) => [path, record])));
     this.#lastScan = { analysis, fileLinker };
     const skipped = [...listing.skipped, ...files.flatMap((file) => analysis.getProblem(file) ?? [])];
-    this.#scannedFiles = { files, projects, modules, uses: facts.uses, settings, skipped };
+    this.#scannedFiles = { files, schemaFiles, projects, modules, uses: facts.uses, settings, skipped };
     return {
       ...facts,
       projects,
@@ -304,53 +289,12 @@ export class FolderScan {
     return analysis;
   }
 
-  async #listFiles({
-    paths: selectedPaths,
-    excluded = [],
-    signal,
-    progress,
-  }: ScanOptions): Promise<FileListing> {
-    signal?.throwIfAborted();
+  async #listFiles(options: ScanOptions): Promise<FileListing> {
+    options.signal?.throwIfAborted();
     this.#records ??= new Map(this.#options.cache?.load());
-    const records = this.#records;
-    const listing = {
-      files: [] as SourceFile[],
-      paths: [] as string[],
-      skipped: [] as SkippedFile[],
-      readCount: 0,
-    };
-    const build = new BuildFiles(this.#folder);
-    const indexedFamilies = new Set<LanguageFamily | undefined>();
-    let seenCount = 0;
-    let finished = 0;
-    for await (const path of selectedPaths ??
-      walkFiles(this.#folder, (skipped) => listing.skipped.push(skipped))) {
-      seenCount += 1;
-      if (seenCount % filesPerYield === 0) {
-        progress?.({ finished });
-        await setImmediate();
-        signal?.throwIfAborted();
-      }
-      build.add(path);
-      const recogniser = findRecogniser(path);
-      if (recogniser === undefined) continue;
-      listing.paths.push(path);
-      const previous = records.get(path);
-      const file: SourceFile | SkippedFile = excluded.includes(path)
-        ? { path, reason: 'incomplete' }
-        : SourceFile.open(join(this.#folder, path), path, recogniser, previous, indexedFamilies);
-      if (!(file instanceof SourceFile)) {
-        listing.skipped.push(file);
-        continue;
-      }
-      listing.files.push(file);
-      records.set(path, file.record);
-      if (file.record !== previous) listing.readCount += 1;
-      if (file.record.mayNameTopics) indexedFamilies.add(file.family);
-      else finished += 1;
-    }
+    const listing = await listScannedFiles(this.#folder, this.#records, options);
     this.#records = new Map(listing.files.map(({ path, record }) => [path, record]));
-    return { ...listing, build };
+    return listing;
   }
 
   #createAnalysis(

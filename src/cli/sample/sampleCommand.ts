@@ -108,7 +108,7 @@ async function printSample(
     let schema = text[`${side}Schema`] || file;
     if (schema && parseSchemaOrigin(schema).type !== 'subject')
       schema = relative('.', resolve(values.workspace, schema)).replaceAll(sep, '/');
-    let option = `--${side}-format ${text[`${side}Format`]}`;
+    let option = `--${side}-format ${quoteArgument(text[`${side}Format`])}`;
     if (schema) option = `--${side}-schema ${quoteArgument(schema)}`;
     printError(`note: To encode the ${side}, add ${option} to publish.`);
   }

@@ -1,8 +1,11 @@
 /** The New .kafka File from Topic command. It writes a PRODUCER block that the topic's consumers can read. */
+
 import * as vscode from 'vscode';
 import { loadTopicEncoders } from '../../client/produce/encoding/topicEncoders.ts';
+import { loadEncoder } from '../../client/schemas/encoder.ts';
 import { emptyText, type ProducerText, writeProducerText } from '../../formats/kafkaFile/producerText.ts';
 import { createKnownSample } from '../../formats/messages/shape/createKnownSample.ts';
+import { applySchemaFile } from '../../services/run/applySchemaFile.ts';
 import { readTopicShape, type ShapeSource } from '../../views/dashboard/publish/readTopicShape.ts';
 import { combineSources } from '../../views/dashboard/publish/suggestDraft.ts';
 import { describeEncoders } from '../../views/dashboard/publish/topicEncoding.ts';
@@ -42,7 +45,9 @@ async function suggestWithoutMessages({ registry, payloads }: Sources, topic: st
   const serializers = found?.serializers;
   const encoders = 'encoders' in loaded ? loaded.encoders : undefined;
   const schemas = { key: encoders?.get('key')?.schema, value: encoders?.get('value')?.schema };
-  const sample = createKnownSample(topic, found, { now: Date.now() });
+  let sample = createKnownSample(topic, found, { now: Date.now() });
+  if (!encoders?.has('value'))
+    sample = await applySchemaFile(topic, sample, (request) => loadEncoder(request, context));
   const { fields, usesSerializers } = combineSources(schemas, sample, serializers);
   const sampleNotes = schemas.value === undefined ? [sample.label, ...sample.notes] : [];
   const notes = [

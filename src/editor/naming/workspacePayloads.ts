@@ -2,6 +2,7 @@
  * Finds the types of a topic's listeners and publishers in all workspace folders. If there are several
  * folders, each path starts with the name of its folder.
  */
+import { join, relative, sep } from 'node:path';
 import * as vscode from 'vscode';
 import { type WorkspaceIndex, waitForPayloads } from '../../analysis/workspace/workspaceIndex.ts';
 import type {
@@ -37,7 +38,7 @@ export class WorkspacePayloads {
         const prefix = getPrefix(folder);
         return {
           ...found,
-          payloads: found.payloads.map((payload) => addPrefix(payload, prefix)),
+          payloads: found.payloads.map((payload) => locateSchemaFile(addPrefix(payload, prefix), folder)),
           saved: found.saved?.map(({ site, ...rest }) => ({
             ...rest,
             site: { ...site, path: prefix + site.path },
@@ -88,4 +89,13 @@ function addPrefix(payload: DeclaredPayload, prefix: string): DeclaredPayload {
   const add = ({ path, line }: CodeLocation): CodeLocation => ({ path: prefix + path, line });
   const { site, use = site, declaration } = payload;
   return { ...payload, site: add(site), use: add(use), declaration: declaration && add(declaration) };
+}
+
+/** The Publish form resolves the paths of schemas against the first folder. */
+function locateSchemaFile(payload: DeclaredPayload, { uri }: vscode.WorkspaceFolder): DeclaredPayload {
+  const { schemaFile } = payload;
+  const first = vscode.workspace.workspaceFolders?.[0];
+  if (schemaFile === undefined || first === undefined) return payload;
+  const path = relative(first.uri.fsPath, join(uri.fsPath, schemaFile.path)).replaceAll(sep, '/');
+  return { ...payload, schemaFile: { ...schemaFile, path } };
 }

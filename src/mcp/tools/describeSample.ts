@@ -69,7 +69,8 @@ export async function describeSample(
   for (const side of ['key', 'value'] as const) {
     // JSON text in a string keeps all digits.
     if (hasUnsafeInteger(message[side])) message[side] = RawJson.scan(Buffer.from(line))?.get(side);
-    if (!usesSchema(text, side) || !text[`${side}Schema`]) continue;
+    const namesFile = text[`${side}Format`].includes('(');
+    if (!usesSchema(text, side) || !(text[`${side}Schema`] || namesFile)) continue;
     publishArguments[`${side}Format`] = text[`${side}Format`];
     publishArguments[`${side}Schema`] = text[`${side}Schema`];
   }

@@ -26,6 +26,7 @@ import type { TopicShape } from '../../formats/messages/shape/topicShape.ts';
 import { parseJson, printJson } from '../../formats/schema/exactJson.ts';
 import { formatNameByKind } from '../../formats/schema/origin.ts';
 import type { RecordSide } from '../../formats/schema/wire.ts';
+import { applySchemaFile } from './applySchemaFile.ts';
 import { withEncoders } from './planEncoders.ts';
 import { raiseSampleIds } from './raiseSampleIds.ts';
 import { TemplateFunctionLoader } from './templates.ts';
@@ -150,11 +151,14 @@ function toEnglish({ template, values, fullValues = values }: ShapeText): string
 /** The code supplies the key and the headers even if a schema supplies the value. */
 async function draftFromDeclarations(
   topic: string,
-  { fields, source, label, notes }: PayloadSample,
+  sample: PayloadSample,
   schemas: EncoderContext,
 ): Promise<Draft> {
   const loaded = await loadTopicEncoders(topic, schemas);
   const encoders: PayloadEncoders = 'encoders' in loaded ? loaded.encoders : new Map();
+  const { fields, source, label, notes } = encoders.has('value')
+    ? sample
+    : await applySchemaFile(topic, sample, (request) => loadEncoder(request, schemas));
   let text: ProducerText = { ...emptyText, tombstone: false, ...fields };
   for (const [side, { schema }] of encoders) {
     if (schema === undefined) continue;

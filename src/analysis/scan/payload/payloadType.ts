@@ -100,6 +100,7 @@ export interface PayloadSite {
   readonly site: CodeLocation;
   readonly typeName: string;
   readonly value: PayloadType;
+  readonly schemaFile?: DeclaredPayload['schemaFile'];
   /** See `DeclaredPayload.isQuoted`. */
   readonly isQuoted?: boolean | undefined;
   readonly key?: PartType | undefined;

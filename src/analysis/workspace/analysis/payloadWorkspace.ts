@@ -17,8 +17,12 @@ const maxReadFiles = 400;
 const maxParsedFiles = 80;
 const maxParsedLength = 256 * 1024;
 
+export type TextFile = Pick<SourceFile, 'path' | 'readText'>;
+
 export interface ScannedFiles {
   readonly files: readonly SourceFile[];
+  /** The `.avsc` files. The scan only lists them. */
+  readonly schemaFiles?: readonly TextFile[];
   readonly projects: readonly string[];
   readonly modules?: ModuleGraph;
   readonly settings?: { listCandidates(path: string): readonly ServiceSettings[] };
@@ -54,15 +58,17 @@ class PayloadWorkspace implements SourceWorkspace {
   readonly getSettings: SourceWorkspace['getSettings'];
   isExhausted = false;
   readonly #files: ReadonlyMap<string, SourceFile>;
+  readonly #schemaFiles: ReadonlyMap<string, TextFile>;
   readonly #modules: ModuleGraph;
   readonly #grammars: Grammars;
   readonly #texts = new Map<string, string>();
   readonly #trees = new Map<string, { readonly root: SyntaxNode; readonly lines: LineIndex }>();
 
-  constructor({ files, projects, modules, settings }: ScannedFiles, grammars: Grammars) {
+  constructor({ files, schemaFiles = [], projects, modules, settings }: ScannedFiles, grammars: Grammars) {
     this.projects = projects;
     this.getSettings = (site) => toSiteSettings(site, settings?.listCandidates(site.path) ?? []);
     this.#files = new Map(files.map((file) => [file.path, file]));
+    this.#schemaFiles = new Map(schemaFiles.map((file) => [file.path, file]));
     this.#modules = modules ?? new ModuleGraph();
     this.#grammars = grammars;
   }
@@ -75,7 +81,7 @@ class PayloadWorkspace implements SourceWorkspace {
   findFiles(near: string, pathPattern: RegExp): readonly string[] {
     return sortByDistance(
       near,
-      [...this.#files.keys()].filter((path) => pathPattern.test(path)),
+      [...this.#files.keys(), ...this.#schemaFiles.keys()].filter((path) => pathPattern.test(path)),
     );
   }
 
@@ -91,7 +97,7 @@ class PayloadWorkspace implements SourceWorkspace {
   }
 
   read(path: string): string | undefined {
-    const file = this.#files.get(path);
+    const file = this.#files.get(path) ?? this.#schemaFiles.get(path);
     if (file === undefined || this.#texts.has(path)) return this.#texts.get(path);
     if (this.#texts.size >= maxReadFiles) return this.#reachLimit();
     this.#texts.set(path, file.readText());

@@ -2,7 +2,9 @@
  * The message that a listener or a publisher declares in its code, as JSON data that is the same for all
  * languages.
  */
+
 import type { ProducerText } from '../../kafkaFile/producerText.ts';
+import type { SchemaOrigin } from '../../schema/origin.ts';
 
 export interface CodeLocation {
   /** The path relative to the workspace folder, with forward slashes. */
@@ -97,7 +99,9 @@ export interface DeclaredPayload {
   readonly typeName: string;
   /** The declaration of that type. Undefined if it is built in, written inline, or outside the workspace. */
   readonly declaration: CodeLocation | undefined;
-  /** Undefined if the type is outside the workspace. */
+  /** The Avro schema from which the type is generated. Its path is relative to the workspace folder. */
+  readonly schemaFile?: Exclude<SchemaOrigin, { readonly type: 'subject' }> | undefined;
+  /** Undefined if the type is outside the workspace, or has a `schemaFile`. */
   readonly value: PayloadSchema | undefined;
   /**
    * The requirements without the comparisons, casts and parsers in the code. Such uses shape `value`, `key`

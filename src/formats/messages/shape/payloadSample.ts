@@ -14,18 +14,23 @@ import type { CodeType } from './codeTypes.ts';
 import { combineSchemas } from './combineSchemas.ts';
 import type { ShapeText } from './compareShape.ts';
 import type { CodeLocation, DeclaredPayload, PayloadSchema, TopicPayloads } from './declaredPayload.ts';
-import { acceptsTypeId, rankSources, selectReceivers, typeIdHeader } from './listeners.ts';
+import { acceptsTypeId, measureDistance, rankSources, selectReceivers, typeIdHeader } from './listeners.ts';
 import { createKey, createPartText, removeQuotes } from './sampleKey.ts';
 import { describeSample } from './sampleNotes.ts';
 import { createSampleValue, printSampleValue, quoteJson, type SampleValue } from './sampleValue.ts';
 
-type SampleFields = Pick<ProducerText, 'key' | 'keyFormat' | 'value' | 'valueFormat' | 'headers'>;
+type SampleFields = Pick<
+  ProducerText,
+  'key' | 'keyFormat' | 'value' | 'valueFormat' | 'valueSchema' | 'headers'
+>;
 
 export interface PayloadSample {
   /** The texts can contain templates. */
   readonly fields: SampleFields;
   /** The payload whose type gave the value. If it is undefined, the value is `{}`. */
   readonly source: DeclaredPayload | undefined;
+  /** The schema of the listener's class. `applySchemaFile` replaces the value with its example. */
+  readonly schemaFile?: DeclaredPayload['schemaFile'];
   readonly label: ShapeText;
   /** The reasons why a listener may still reject the message. */
   readonly notes: readonly ShapeText[];
@@ -77,8 +82,18 @@ export function createPayloadSample(
       headers: [...headers.values()],
     },
     source,
+    schemaFile: source === undefined ? findSchemaFile(own, preferred) : undefined,
     ...describeSample(found, source && { ...source, value: schema }, receivers, typeId, type),
   };
+}
+
+function findSchemaFile(
+  payloads: readonly DeclaredPayload[],
+  preferred: CodeLocation | undefined,
+): DeclaredPayload['schemaFile'] {
+  return payloads
+    .toSorted((a, b) => measureDistance(a, preferred) - measureDistance(b, preferred))
+    .find(({ schemaFile }) => schemaFile !== undefined)?.schemaFile;
 }
 
 function printValue(value: SampleValue, source: DeclaredPayload | undefined): string {

@@ -159,7 +159,7 @@ function describeOtherType(
   receiver: DeclaredPayload,
   source: DeclaredPayload | undefined,
 ): readonly ShapeText[] {
-  if (source === undefined || receiver === source) return [];
+  if (source === undefined || receiver === source || receiver.schemaFile !== undefined) return [];
   const values = [receiver.site.path, receiver.typeName];
   if (receiver.value === undefined)
     return [{ template: '{0} reads {1}, which is not declared in the analyzed files.', values }];

@@ -1,4 +1,5 @@
 /** Selects the source of the form's suggestion: a saved message, a recent message, or the declarations. */
+
 import type { Localizer } from '../../../base/localizer.ts';
 import type { ProducerPlan } from '../../../formats/kafkaFile/plan.ts';
 import type { ShapeText } from '../../../formats/messages/shape/compareShape.ts';
@@ -10,6 +11,7 @@ import type {
 } from '../../../formats/messages/shape/declaredPayload.ts';
 import type { TopicShape } from '../../../formats/messages/shape/topicShape.ts';
 import type { RecordSide } from '../../../formats/schema/wire.ts';
+import { applySchemaFile } from '../../../services/run/applySchemaFile.ts';
 import type { AdvisorEncoders } from './advisorEncoders.ts';
 import type { PublishedValues } from './publishedValues.ts';
 import {
@@ -74,7 +76,10 @@ export async function createSuggestion(
   };
   const [key, value] = await Promise.all([loadDefault('key'), loadDefault('value')]);
   if (selected.origin === 'code') {
-    const suggestion = suggestWithoutMessages({ key, value }, selected.sample, found?.serializers, l10n);
+    const sample = value
+      ? selected.sample
+      : await applySchemaFile(topic, selected.sample, (request) => sources.encoders.load(request));
+    const suggestion = suggestWithoutMessages({ key, value }, sample, found?.serializers, l10n);
     // A schema replaces the sample's value and its notes.
     const noted = value === undefined ? selected.noted : [];
     return { ...sources.publishedValues.updateLabel(topic, suggestion, l10n), ...choices, noted };

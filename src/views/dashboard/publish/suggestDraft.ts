@@ -145,7 +145,8 @@ export function combineSources(
   let usesSerializers = false;
   for (const side of ['key', 'value'] as const) {
     const encoder = encoders[side];
-    const format = serializers?.[`${side}Format`] ?? '';
+    const hasSchemaFile = side === 'value' && fields.valueFormat !== '';
+    const format = hasSchemaFile ? '' : (serializers?.[`${side}Format`] ?? '');
     const isDeclared = side === 'key' ? fields.key !== '' : sample.source !== undefined;
     const needsSchema = Object.values<string>(formatNameByKind).includes(format);
     if (encoder !== undefined) {
@@ -158,7 +159,7 @@ export function combineSources(
     }
   }
   // A schema's deserializer does not read the type header, and a known type has already decided on it.
-  const hasType = encoders.value !== undefined || sample.source !== undefined;
+  const hasType = encoders.value !== undefined || (sample.source ?? sample.schemaFile) !== undefined;
   const declared = fields.headers.filter(({ key }) => key !== typeIdHeader || encoders.value === undefined);
   const configured = (serializers?.headers ?? []).filter(
     ({ key }) => !(key === typeIdHeader && hasType) && !declared.some((header) => header.key === key),

@@ -34,6 +34,8 @@ const scalars: readonly (readonly [RegExp, PayloadType])[] = [
   [/^(?:ObjectNode|JsonObject|JSONObject|Properties)$/, { kind: 'map', value: { kind: 'any' } }],
 ];
 
+export const finalScalarPattern =
+  /^(?:String|UUID|Int|Integer|int|[lL]ong|[sS]hort|[dD]ouble|[fF]loat|[bB]oolean)$/;
 export const listPattern =
   /^(?:(?:Array|Linked|Mutable|Immutable)?List|(?:Hash|LinkedHash|Tree|Sorted|Enum|Mutable|Immutable)?Set|(?:Mutable)?Collection|Iterable|Queue|Deque|Array)$/;
 export const mapPattern = /^(?:Hash|LinkedHash|Tree|Sorted|Enum|Concurrent(?:Hash)?|Mutable|Immutable)?Map$/;

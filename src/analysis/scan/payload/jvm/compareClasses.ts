@@ -1,7 +1,8 @@
 /** Compares the declared class of a value with a class for which the code tests it. */
+import { finalScalarPattern } from './builtinTypes.ts';
 import { type ClassIndex, isLibraryType } from './classIndex.ts';
 import { getBinaryName, type JvmClass } from './jvmClass.ts';
-import type { JvmType } from './jvmType.ts';
+import { getSimpleName, type JvmType } from './jvmType.ts';
 
 /**
  * `supertype`: every value passes the test. `unrelated`: no class of the workspace has both types.
@@ -16,13 +17,20 @@ export function compareClasses(
 ): ClassRelation {
   const declared = resolveClass(declaredType, index);
   const tested = resolveClass(testedType, index);
-  if (declared === undefined || tested === undefined || isSameClass(declared, tested)) return 'possible';
+  if (tested === undefined) return 'possible';
+  if (declared === undefined) return isFinalScalar(declaredType) ? 'unrelated' : 'possible';
+  if (isSameClass(declared, tested)) return 'possible';
   if (listHierarchy(declared, index).some((ancestor) => isSameClass(ancestor, tested))) return 'supertype';
   if (mayExtend(tested, declared, index)) return 'possible';
   // The implementations of an abstract type can all be outside the workspace.
   if (index.listSubclasses(declared).length === 0) return 'possible';
   const hasCommonSubclass = index.listSubclasses(tested).some((child) => mayExtend(child, declared, index));
   return hasCommonSubclass ? 'possible' : 'unrelated';
+}
+
+/** No class of the workspace can extend these types of the JDK and Kotlin. */
+function isFinalScalar(type: JvmType | undefined): boolean {
+  return type !== undefined && finalScalarPattern.test(getSimpleName(type));
 }
 
 /** Returns the target for an alias. */

@@ -1,8 +1,10 @@
 /** Combines the type of a message with the client's settings into the result of the reader. */
+
 import { findSerializerFormat } from '../../../../base/clientConfig.ts';
 import type { PayloadSite, PayloadType, TopicSite } from '../payloadType.ts';
 import type { ClassIndex } from './classIndex.ts';
 import { type ClientProperties, getSerializerClass } from './clientProperties.ts';
+import { findAvroSchemaFile } from './findAvroSchemaFile.ts';
 import { findListenerTypeId, findPublisherTypeId, usesSpringJson } from './findTypeId.ts';
 import { JsonBinder, type JsonMapper } from './jsonBinder.ts';
 import { getBinaryName, isAbstract } from './jvmClass.ts';
@@ -19,8 +21,8 @@ const maxSubclasses = 12;
 const generatedPattern = /\b(?:SpecificRecord(?:Base)?|GenericRecord|GeneratedMessage\w*)$/;
 
 /**
- * Returns no site for a message that is not plain JSON. Returns one site per subclass if a field or the type
- * header selects among them.
+ * Returns no site for a message that is neither plain JSON nor read with an Avro schema of the project.
+ * Returns one site per subclass if a field or the type header selects among them.
  */
 export function describeMessage(
   type: JvmType,
@@ -29,8 +31,17 @@ export function describeMessage(
   index: ClassIndex,
 ): readonly PayloadSite[] {
   const kind = role === 'reads' ? 'deserializer' : 'serializer';
-  const format = findSerializerFormat(getSerializerClass(properties, 'value', kind) ?? '') ?? 'string';
-  if (isUntyped(type) || format !== 'string' || isGenerated(type, index)) return [];
+  const serializer = getSerializerClass(properties, 'value', kind);
+  const format = findSerializerFormat(serializer ?? '');
+  if (isUntyped(type)) return [];
+  const mayReadAvro = role === 'reads' && (format ?? 'avro') === 'avro';
+  const schemaFile = mayReadAvro ? findAvroSchemaFile(type, serializer, index) : undefined;
+  if (schemaFile !== undefined) {
+    const typeName = formatType(type);
+    const value = { kind: 'reference', name: typeName, resolve: () => undefined } as const;
+    return [{ ...parts, typeName, value, schemaFile }];
+  }
+  if ((format ?? 'string') !== 'string' || isGenerated(type, index)) return [];
   const binder = new JsonBinder(index, mapper);
   const value = binder.convert(type);
   if (value.kind !== 'reference' && value.kind !== 'list') return [];
@@ -87,11 +98,6 @@ function findDiscriminator(subtype: PayloadType): PayloadSite['discriminator'] {
 function isGenerated(type: JvmType, index: ClassIndex): boolean {
   const declared = index.resolve(type);
   if (declared !== undefined) return generatedPattern.test(declared.superclass?.name ?? '');
-  const { path, imports } = type.scope.file;
-  const name = getSimpleName(type).replaceAll(/\W/g, '');
-  return (
-    generatedPattern.test(name) ||
-    /avro|proto(?:buf|s)?\b/i.test(imports.get(type.name) ?? type.name) ||
-    index.workspace.findFiles(path, new RegExp(`(?:^|/)${name}\\.(?:avsc|avdl|proto)$`, 'i')).length > 0
-  );
+  const importedName = type.scope.file.imports.get(type.name) ?? type.name;
+  return generatedPattern.test(getSimpleName(type)) || /avro|proto(?:buf|s)?\b/i.test(importedName);
 }

@@ -439,4 +439,14 @@ describe('a listener that tests for a subtype', () => {
       const { noted } = createTypeSample('orders', found, undefined, { now: 0, typeName: 'Sent' });
       assert.equal(noted.length > 0, objects);
     });
+
+  for (const type of ['String', 'Long'])
+    it(`offers no class to a listener that passes its ${type} to a shared helper`, async () => {
+      const files = {
+        ...project,
+        ...sharedHelper,
+        ...java(listener(`${type} entry`, 'Fees.charge(entry);')),
+      };
+      assert.deepEqual(await scanShapes(files), []);
+    });
 });
