@@ -33,7 +33,7 @@ describe('the search of the Messages view', function () {
       );
     }
     await page.goto(new URL('#/messages?topic=orders', page.url()).href);
-    await page.getByText(/^5,000 of [\d,]+ messages shown/).waitFor();
+    await page.getByText(/^shown: 5,000, messages read: [\d,]+/).waitFor();
   });
 
   async function setFilter(text: string): Promise<void> {

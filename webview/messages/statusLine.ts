@@ -70,10 +70,10 @@ function renderCounts({ numbers: numberFormatter }: StatusInput, records: Messag
       <span>${icon('loading')}${renderWithBoldValues(l10n.t('searching up to {0} later messages for timestamps in this range'), numberFormatter.count(unsearched))}
       <button type="button" class="mini" @click=${cancelReading}>${l10n.t('Cancel')} <kbd aria-hidden="true">Esc</kbd></button></span>`;
   }
-  const counts =
-    records.query.from.kind === 'latestPerKey'
-      ? l10n.t('keys: {0}, messages read: {1}')
-      : l10n.t('{0} of {1} messages shown');
+  let counts = l10n.t('{0} of {1} messages shown');
+  // At the list's limit, "of" would suggest the size of the topic.
+  if (read >= records.limit || records.isLimitedByBytes) counts = l10n.t('shown: {0}, messages read: {1}');
+  if (records.query.from.kind === 'latestPerKey') counts = l10n.t('keys: {0}, messages read: {1}');
   return html`<span>${renderWithBoldValues(counts, numberFormatter.count(shown), numberFormatter.count(read))}</span>
     ${filtering ? html`<span>${icon('loading')}${l10n.t('Filtering…')}</span>` : nothing}
     ${phase === 'cancelled' ? html`<span>${l10n.t('cancelled')}</span>` : nothing}`;

@@ -196,5 +196,5 @@ function listNotes(
   const notes = [progress, ...summaries].flatMap((item) => describeNote(item, englishFormatter) ?? []);
   if (progress.pace !== undefined) notes.push(describePace(progress.pace, englishFormatter));
   notes.push(...describeHoldInTerminal(progress.hold));
-  return [...deadLetterNotes, ...new Set(notes)].map((note) => `${groupId}: ${note}`);
+  return [...new Set(notes), ...deadLetterNotes].map((note) => `${groupId}: ${note}`);
 }

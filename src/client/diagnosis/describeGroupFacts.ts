@@ -41,7 +41,7 @@ export function describeGroupFacts(
           );
     const note = describeNote(progress, l10n);
     const pace = progress.pace && describePace(progress.pace, l10n);
-    return [summary, ...(deadLetterNotes?.get(groupId) ?? []), note, pace].filter(Boolean).join(' ');
+    return [summary, note, pace, ...(deadLetterNotes?.get(groupId) ?? [])].filter(Boolean).join(' ');
   });
   if (listed.length === lines.length) return lines;
   return [...lines, l10n.t('Groups that are not listed: {0}.', l10n.count(listed.length - lines.length))];

@@ -54,6 +54,8 @@ export interface TopicWrites {
   readonly acks: number;
   readonly isIdempotent: boolean;
   readonly lastSentAt: number;
+  /** See `TopicPublisher.isConnected`. Undefined if an older version of Eddy runs the cluster. */
+  readonly isConnected?: boolean;
 }
 
 export interface PublisherList {
@@ -92,4 +94,9 @@ export interface ClientError {
   readonly error: ErrorName;
   readonly topic?: string | undefined;
   readonly groupId?: string | undefined;
+}
+
+/** Returns true if the client's publisher of one topic is connected. Other processes can share its ID. */
+export function isPublisherConnected(client: ClientSummary, writes: TopicWrites): boolean {
+  return writes.isConnected ?? client.connectionCount > 0;
 }

@@ -203,7 +203,9 @@ export class Explorer implements vscode.Disposable {
 
   /** Shows only the topics and groups whose names contain these words. An empty filter shows all. */
   async setFilter(filter: string): Promise<void> {
-    this.#clusterPane.view.message = filter === '' ? '' : vscode.l10n.t('Filter: {0}', filter);
+    // A message also replaces the welcome text of a view without rows.
+    for (const { view } of [this.#clusterPane, this.#groupPane])
+      view.message = filter === '' ? '' : vscode.l10n.t('Filter: {0}', filter);
     await vscode.commands.executeCommand('setContext', isFilteredKey, filter !== '');
     await this.#updateViewOptions({
       filter,

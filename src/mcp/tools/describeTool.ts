@@ -11,6 +11,7 @@ import { groupsByTopic, listUnsubscribedTopics } from '../../client/groups/group
 import type { ClusterInfo, GroupDetail } from '../../client/model.ts';
 import { findNearestChoices } from '../../client/schemas/findNearestChoices.ts';
 import { findTopicChoice } from '../../client/schemas/topicChoices.ts';
+import { isPublisherConnected } from '../../cluster/diagnosis/clientList.ts';
 import { isSamePartition } from '../../cluster/diagnosis/clusterState.ts';
 import { describeNote } from '../../cluster/diagnosis/progress/describeProgress.ts';
 import { findIdleReason, type Progress } from '../../cluster/diagnosis/progress/groupProgress.ts';
@@ -272,22 +273,22 @@ function describeProgress(progress: Progress) {
 async function listClients(service: ClusterService, topic?: string) {
   const response = await (await service.eddy())?.request({ type: 'listClients' }, 'clients');
   if (response === undefined) return 'Only an Eddy cluster reports its clients.';
-  return response.list.clients.flatMap(
-    ({ clientId, library, connectionCount, reads, lateStart, lastError, ...client }) => {
-      const writes = client.writes
-        .filter((written) => topic === undefined || written.topic === topic)
-        .map(({ topic, messageCount, acks, lastSentAt }) => ({
-          topic,
-          messageCount,
-          acks,
-          lastSent: new Date(lastSentAt).toJSON(),
-        }));
-      const isListed = topic === undefined || writes.length > 0;
-      return isListed
-        ? [{ clientId, library, isConnected: connectionCount > 0, writes, reads, lateStart, lastError }]
-        : [];
-    },
-  );
+  return response.list.clients.flatMap((client) => {
+    const { clientId, library, connectionCount, reads, lateStart, lastError } = client;
+    const selected = client.writes.filter((written) => topic === undefined || written.topic === topic);
+    if (topic !== undefined && selected.length === 0) return [];
+    const writes = selected.map(({ topic, messageCount, acks, lastSentAt }) => ({
+      topic,
+      messageCount,
+      acks,
+      lastSent: new Date(lastSentAt).toJSON(),
+    }));
+    const isConnected =
+      topic === undefined
+        ? connectionCount > 0
+        : selected.some((written) => isPublisherConnected(client, written));
+    return [{ clientId, library, isConnected, writes, reads, lateStart, lastError }];
+  });
 }
 
 /** A missing permission or a failed registry affects only its part of the result. */

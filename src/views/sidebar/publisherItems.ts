@@ -1,7 +1,11 @@
 /** Builds the rows of the applications that an Eddy cluster has observed publishing to a topic. */
 
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import type { ClientSummary, TopicWrites } from '../../cluster/diagnosis/clientList.ts';
+import {
+  type ClientSummary,
+  isPublisherConnected,
+  type TopicWrites,
+} from '../../cluster/diagnosis/clientList.ts';
 import { joinLabels } from './labels.ts';
 import type { TreeNode } from './tree.ts';
 
@@ -39,13 +43,14 @@ function publisherNode(
   programs: PublisherNames | undefined,
   l10n: FormattingLocalizer,
 ): TreeNode {
-  const { clientId, family, library, version, connectionCount, lastError } = client;
+  const { clientId, family, library, version, lastError } = client;
+  const isConnected = isPublisherConnected(client, writes);
   const { topic, acks, isIdempotent } = writes;
   const clientName = clientId || l10n.t('(no client ID)');
   const label = programs?.listPublishers(topic, clientId).join(', ') || clientName;
   const description = joinLabels([
     l10n.t('publisher'),
-    connectionCount === 0 ? l10n.t('disconnected') : formatRate(writes, l10n),
+    isConnected ? formatRate(writes, l10n) : l10n.t('disconnected'),
   ]);
   return {
     id: `publisher ${topic} ${JSON.stringify([clientId, family, library, version])}`,
@@ -66,7 +71,7 @@ function publisherNode(
           : []),
       ].join('\n'),
       icon: 'send',
-      ...(connectionCount === 0 && { color: 'disabledForeground' }),
+      ...(!isConnected && { color: 'disabledForeground' }),
       context: 'publisher',
       collapsible: 'none',
       accessibilityLabel: joinLabels([label, description]),

@@ -60,7 +60,9 @@ interface RegistrySources {
   findProcess(connectionId: number): ClientProcess | undefined;
 }
 
-type Counters = { -readonly [Key in Exclude<keyof TopicWrites, 'messagesPerSecond'>]: TopicWrites[Key] };
+type Counters = {
+  -readonly [Key in Exclude<keyof TopicWrites, 'messagesPerSecond' | 'isConnected'>]: TopicWrites[Key];
+};
 
 interface WritesEntry {
   readonly counters: Counters;
@@ -225,6 +227,8 @@ export class ClientRegistry {
   #addError({ client, at, api, error, topic, groupId }: Rejected): void {
     const entry = this.#byConnection.get(client);
     if (entry === undefined || routineErrors.has(error)) return;
+    // Eddy's connection test sends this request to every listener, to find out whether it requires a login.
+    if (client.family === 'eddy' && api === 'SaslHandshake') return;
     const details = {
       at,
       api,
@@ -274,7 +278,11 @@ export class ClientRegistry {
       ...(processes.length > 0 && { processes }),
       writes: [...writes.values()]
         .slice(-maxListedTopics)
-        .map(({ counters, rate }) => ({ ...counters, messagesPerSecond: rate.getRatePerSecond(now) }))
+        .map(({ counters, rate, senders }) => ({
+          ...counters,
+          messagesPerSecond: rate.getRatePerSecond(now),
+          isConnected: senders.isConnected,
+        }))
         .sort((a, b) => compareNames(a.topic, b.topic)),
       reads: [...new Set(reads)]
         .filter((topic) => topicNames.has(topic))

@@ -24,6 +24,10 @@ export class TopicSenders {
     this.#findProcess = findProcess;
   }
 
+  get isConnected(): boolean {
+    return this.#open.size > 0;
+  }
+
   add(connectionId: number, at: number, messageCount: number): void {
     let sender = this.#open.get(connectionId);
     if (sender === undefined) {

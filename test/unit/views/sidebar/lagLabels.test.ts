@@ -64,6 +64,14 @@ describe('lag labels', () => {
     assert.match(describeGroupFacts([group], l10n).join(), /reading, lag 2\. .*Started at offset 2/);
   });
 
+  it('names the blocked partition before the dead letters of a group', () => {
+    const group = { ...createProgress(retrying), groupId: 'billing' };
+    const [plain] = describeGroupFacts([group], l10n);
+    const [line] = describeGroupFacts([group], l10n, new Map([['billing', ['1 dead letter.']]]));
+    assert.match(plain ?? '', /offset \d+/);
+    assert.equal(line, `${plain} 1 dead letter.`);
+  });
+
   it('shows a check mark for a backlog only if the group catches up', () => {
     const marks = [60_000, undefined].map((catchUpMs) => {
       const pace = {

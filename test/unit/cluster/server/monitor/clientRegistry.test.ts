@@ -54,7 +54,7 @@ describe('ClientRegistry', () => {
     assert.deepEqual([first?.library, first?.version, first?.connectionCount], ['librdkafka', '1.0', 2]);
     const totals = { messageCount: 20, batchCount: 2, sizeBytes: 1_000, messagesPerSecond: 4 };
     assert.deepEqual(first?.writes, [
-      { topic: 'orders', ...totals, acks: 1, isIdempotent: false, lastSentAt: 0 },
+      { topic: 'orders', ...totals, acks: 1, isIdempotent: false, lastSentAt: 0, isConnected: true },
     ]);
     assert.deepEqual([second?.family, second?.writes], ['java', []]);
   });
@@ -197,5 +197,24 @@ describe('ClientRegistry', () => {
     assert.deepEqual([list()[0]?.clientId.length, list()[0]?.writes.length], [249, 50]);
     for (let index = 0; index < 400; index++) connect(`reader-${index}`);
     assert.deepEqual([list().length, registry.list(0).omittedCount], [500, 101]);
+  });
+
+  it('disconnects a publisher although another process has its client ID', () => {
+    const { connect, list } = createRegistry();
+    const exited = connect('producer-1');
+    exited.send();
+    connect('producer-1').send({ topic: 'payments' });
+    exited.close();
+    const states = list()[0]?.writes.map(({ topic, isConnected }) => `${topic} ${isConnected}`);
+    assert.deepEqual(states, ['orders false', 'payments true']);
+  });
+
+  it("reports an application's failed SASL handshake, but not the one of Eddy's connection test", () => {
+    const { connect, list } = createRegistry();
+    for (const clientId of ['shop', 'eddy']) connect(clientId).reject('SaslHandshake', 'ILLEGAL_SASL_STATE');
+    assert.deepEqual(
+      list().map(({ lastError }) => lastError?.api),
+      ['SaslHandshake', undefined],
+    );
   });
 });
