@@ -33,7 +33,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'formats/protocol',
     'formats/schema',
   ],
-  'analysis/scan': ['formats/kafkaFile', 'formats/messages', 'formats/naming'],
+  'analysis/scan': ['formats/kafkaFile', 'formats/messages', 'formats/naming', 'formats/schema/exactJson.ts'],
   'analysis/workspace': ['analysis/scan', 'formats/messages', 'formats/naming', 'formats/schema'],
   client: [
     'cluster/diagnosis',
@@ -44,6 +44,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'formats/naming/derivedTopics.ts',
     'formats/naming/findDeadLetterOwner.ts',
     'formats/naming/pairDeadLetterTopics.ts',
+    'formats/naming/verbs.ts',
     'formats/protocol',
     'formats/schema',
   ],

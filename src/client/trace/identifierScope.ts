@@ -89,7 +89,7 @@ function findEntity(topic: string): string | undefined {
   return entity ? toSingular(entity) : undefined;
 }
 
-/** Returns `orderid` for `orderId`, `order_id`, `X-Order-Id`, `orderIds[0]`, `order.id` and `orders[0].id`. */
+/** Returns `orderid` for `order_id`, `X-Order-Id`, `orderIds[0]`, `order.id` and `orders[0].id`. */
 function toName(path: readonly string[]): string {
   const names = path.filter((name) => !wrapperName.test(name));
   const words = toWords(names.at(-1) ?? path.at(-1) ?? '').map((word) =>

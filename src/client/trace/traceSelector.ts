@@ -75,10 +75,8 @@ export class TraceSelector {
   /** Omits the matches that belong to another entity. */
   toSteps(matches: readonly TraceMatch[]): readonly TraceStep[] {
     const isOrigin = ({ record }: TraceMatch): boolean => record.topic === this.#originTopic;
-    const originMatches = matches.filter(isOrigin);
-    // The origin contradicts its topic's name, as if `orders` is keyed by customer. The entity is then unknown.
-    const isEntityWrong =
-      originMatches.length > 0 && originMatches.every(({ relation }) => relation === 'other');
+    // The origin's topic can contradict its name, as if `orders` is keyed by customer.
+    const isEntityWrong = matches.some((match) => isOrigin(match) && match.relation === 'other');
     return matches
       .filter(({ relation }) => relation !== 'other' || isEntityWrong)
       .map((match) => ({

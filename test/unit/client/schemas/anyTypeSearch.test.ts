@@ -168,6 +168,6 @@ describe('the search for the type of an Any', () => {
     assert.match(String(await encode(paidJson)), /no type shop\.Paid.*protoPaths/);
     await write('events/paid.proto', paid);
     assert.deepEqual(await encode(rawJson), paidBytes);
-    assert.equal(await encode(paidJson.replace('order', 'odrer')), 'shop.Paid has no field "odrer".');
+    assert.equal(await encode(paidJson.replace('order', 'odrer')), 'event: shop.Paid has no field "odrer".');
   });
 });

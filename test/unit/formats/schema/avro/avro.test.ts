@@ -145,16 +145,16 @@ describe('Avro', () => {
     const json =
       '{"id": "7", "customer": {"nam": "Ann"}, "payment": {"amount": true}, "price": "12,5", "at": "2026-02-30T00:00:00Z", "day": 1, "raw": "€", "tags": {"a": 1.5}, "ref": "x", "note": 5}';
     assert.deepEqual(encodingProblems(schema, json), [
-      '"7" | Expected a whole number of at most 64 bits.',
-      '{ | The field "name" is missing, and it has no default.',
-      '"nam" | shop.people.Customer has no field "nam". Use name.',
-      'true | Expected a number that fits a double.',
-      '"12,5" | Expected a decimal number with at most 20 digits, 2 of them after the point.',
-      '"2026-02-30T00:00:00Z" | Expected a time such as "2026-01-01T12:00:00.000Z".',
-      '"€" | Expected bytes as text: a character from \\u0000 to \\u00ff for each.',
-      '1.5 | Expected a whole number of at most 64 bits.',
-      '"x" | Expected a UUID.',
-      '5 | Expected null or string.',
+      '"7" | id: Expected a whole number of at most 64 bits.',
+      '{ | customer: The field "name" is missing, and it has no default.',
+      '"nam" | customer: shop.people.Customer has no field "nam". Use name.',
+      'true | payment.amount: Expected a number that fits a double.',
+      '"12,5" | price: Expected a decimal number with at most 20 digits, 2 of them after the point.',
+      '"2026-02-30T00:00:00Z" | at: Expected a time such as "2026-01-01T12:00:00.000Z".',
+      '"€" | raw: Expected bytes as text: a character from \\u0000 to \\u00ff for each.',
+      '1.5 | tags.a: Expected a whole number of at most 64 bits.',
+      '"x" | ref: Expected a UUID.',
+      '5 | note: Expected null or string.',
     ]);
     assert.deepEqual(encodingProblems(schema, '{"id": 1'), ['1 | Invalid JSON: expected a comma or }.']);
     assert.deepEqual(

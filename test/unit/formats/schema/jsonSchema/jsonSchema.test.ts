@@ -22,9 +22,9 @@ describe('JSON Schema validation', () => {
     );
     assert.deepEqual(problems(schema, '{"note": 5, "at": "today", "state": "x", "nmae": 1}').split('\n'), [
       '{ The required property "id" is missing.',
-      '5 Expected null or string, found number.',
-      '"today" Expected the format date, such as "2025-01-31".',
-      '"x" Expected "NEW" or "PAID".',
+      '5 note: Expected null or string, found number.',
+      '"today" at: Expected the format date, such as "2025-01-31".',
+      '"x" state: Expected "NEW" or "PAID".',
       '"nmae" The schema has no property "nmae". Remove or rename it.',
     ]);
   });
@@ -72,7 +72,7 @@ describe('JSON Schema validation', () => {
       items: { $ref: 'span.json#/definitions/id' },
       definitions: { id: string },
     };
-    assert.equal(problems(schema, '[1]'), '1 Expected string, found number.');
+    assert.equal(problems(schema, '[1]'), '1 [0]: Expected string, found number.');
   });
 
   it('ignores an ID next to a reference before draft 2019-09', () => {
@@ -105,8 +105,8 @@ describe('JSON Schema validation', () => {
     };
     assert.equal(check('applicator', '{"a": "today"}'), '');
     assert.match(check('applicator', '{"b": 1}'), /no property "b"/);
-    assert.match(check('validation', '{"a": "today"}'), /^"today" The length must be at most 1.$/);
-    assert.match(check('format-assertion', '{"a": "today"}'), /^"today" Expected the format date/);
+    assert.match(check('validation', '{"a": "today"}'), /^"today" a: The length must be at most 1.$/);
+    assert.match(check('format-assertion', '{"a": "today"}'), /^"today" a: Expected the format date/);
   });
 
   it('uses a format of draft 2020-12 only for examples', () => {

@@ -150,18 +150,18 @@ describe('Protobuf JSON validation', () => {
     [
       '{"nme": 1, "id": true}',
       '"nme": shop.Order has no field "nme".',
-      'true: Expected a whole number from -9223372036854775808 to 9223372036854775807.',
+      'true: id: Expected a whole number from -9223372036854775808 to 9223372036854775807.',
     ],
     [
       '{"lines": [{"count": 1.5}, 5]}',
-      '1.5: Expected a whole number from -2147483648 to 2147483647.',
-      '5: Expected an object with the fields of shop.Order.Line.',
+      '1.5: lines[0].count: Expected a whole number from -2147483648 to 2147483647.',
+      '5: lines[1]: Expected an object with the fields of shop.Order.Line.',
     ],
-    ['{"state": "PAYED"}', '"PAYED": Expected one of "OPEN", "PAID".'],
+    ['{"state": "PAYED"}', '"PAYED": state: Expected one of "OPEN", "PAID".'],
     ['{"card": "a", "token": ""}', '"token": payment appears twice. Remove one.'],
-    ['{"token": "?"}', '"?": Expected bytes as base64 in quotes.'],
-    ['{"lines": {}}', '{}: Expected a list: [ ].'],
-    ['{"totals": {"a": "1", "a": "2"}}', '"a": a appears twice. Remove one.'],
+    ['{"token": "?"}', '"?": token: Expected bytes as base64 in quotes.'],
+    ['{"lines": {}}', '{}: lines: Expected a list: [ ].'],
+    ['{"totals": {"a": "1", "a": "2"}}', '"a": totals: a appears twice. Remove one.'],
     ['[]', '[]: Expected an object with the fields of shop.Order.'],
   ];
   for (const [json, ...problems] of cases) {

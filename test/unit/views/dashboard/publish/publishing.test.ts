@@ -23,7 +23,7 @@ const draft: Draft = {
   tombstone: false,
   headers: [
     { key: 'source', value: 'web' },
-    { key: '', value: 'no name, not sent' },
+    { key: '', value: '' },
   ],
   partition: null,
   copies: 1,
@@ -113,7 +113,7 @@ function records(change: Partial<Draft>, from: number, count: number): readonly 
 }
 
 describe('renderCopies', () => {
-  it('encodes text as UTF-8 and omits headers without a name', () => {
+  it('encodes text as UTF-8 and omits blank headers', () => {
     const [record] = records({ key: 'é', value: '값' }, 0, 1);
     assert.deepEqual(record?.key, Buffer.from('é'));
     assert.deepEqual(record?.value, Buffer.from('값'));
