@@ -358,7 +358,7 @@ describe('the Publish view', function () {
   it('publishes an upload with a key and the current time, and lists it in the history', async () => {
     await selectTopic(page, 'returns');
     await runAction('Publish a file…');
-    const buffer = Buffer.from('value,timestamp\nbroken,2020-05-01\n,2020-05-01\n');
+    const buffer = Buffer.from('key,value,timestamp\n,broken,2020-05-01\n,,2020-05-01\n');
     await page.locator('input[type=file]').setInputFiles({ name: 'old.csv', mimeType: 'text/csv', buffer });
     await page.getByText("older than the topic's retention").waitFor();
     await capture(page, 'publish-file');

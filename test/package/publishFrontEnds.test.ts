@@ -88,7 +88,7 @@ const cases: readonly PublishCase[] = [
   {
     title: 'warns about timestamps in seconds',
     configs: { 'retention.ms': '-1' },
-    messages: ['a', 'b'].map((value) => ({ value, timestamp: 1_790_000_000 })),
+    messages: ['a', 'b'].map((value) => ({ key: value, value, timestamp: 1_790_000_000 })),
     output: 'seems to be in seconds',
     // A message that is sent back gets the current time.
     differences: { sendBack: { outputCount: 0 } },

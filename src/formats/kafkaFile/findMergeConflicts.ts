@@ -15,7 +15,7 @@ export function findMergeConflicts(text: string): readonly KafkaFileProblem[] {
     openStart = opening ? index : undefined;
   }
   return [...endsByStart].map(([start, end]) =>
-    createProblem('merge-conflict', 'warning', { start, end }, template),
+    createProblem('merge-conflict', 'error', { start, end }, template),
   );
 }
 

@@ -5,6 +5,7 @@
 
 import { findSimilarName } from '../../base/findSimilarName.ts';
 import { expectationProblems } from './expectation.ts';
+import { findCutValue } from './findCutValue.ts';
 import { findMergeConflicts } from './findMergeConflicts.ts';
 import { misattachedGuardProblems, trailingGuardProblems } from './guards.ts';
 import { checkMistypedHeader, orphanLineProblems } from './orphanLines.ts';
@@ -48,6 +49,7 @@ export function findFileProblems(
   }
   const fileProblems = [
     ...findMergeConflicts(file.text),
+    ...file.blocks.flatMap((block) => findCutValue(file, block) ?? []),
     ...orphanLineProblems(file),
     ...misattachedGuardProblems(file),
     ...trailingGuardProblems(file),

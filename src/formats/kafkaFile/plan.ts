@@ -292,7 +292,7 @@ function initialProblems(
   { pragmas, kind }: KafkaFileBlock,
   scope: VariableScope | undefined,
 ): KafkaFileProblem[] {
-  return [...(scope?.malformedGuard ? [scope.malformedGuard] : []), ...pragmaProblems(pragmas, kind)];
+  return [...(scope?.blocker ? [scope.blocker] : []), ...pragmaProblems(pragmas, kind)];
 }
 
 function resolveTopic(

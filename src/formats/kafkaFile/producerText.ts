@@ -14,6 +14,7 @@ import {
   type ValueOrProblem,
 } from './syntax.ts';
 import { parseTemplate, type TemplateFunctions } from './template.ts';
+import { normalizeLookalikes } from './typos.ts';
 import { readHeaders } from './values.ts';
 
 /**
@@ -265,10 +266,11 @@ export function fitsOnLine(text: string): boolean {
 
 /**
  * Returns true if the text can be written as is: it does not start with a property or a comment, and no line
- * looks like a separator, another block or a conflict marker.
+ * looks like a separator, another block, a conflict marker or a pragma.
  */
 function isSafeValue(text: string): boolean {
-  const looksLikeSyntax = text.startsWith('--') || isProducerProperty(text);
+  const hasPragma = /^[ \t-]*@|^[ \t]*--[ \t]*expect/im.test(normalizeLookalikes(text));
+  const looksLikeSyntax = text.startsWith('--') || isProducerProperty(text) || hasPragma;
   const hasBoundary = /^(?:[^\S\n]*[#\uff03]{3}|<{7}|>{7})|\n(?:PRODUCER|CONSUMER)/m.test(text);
   return text !== '' && text === text.trim() && !looksLikeSyntax && !hasBoundary && !text.includes('\r');
 }

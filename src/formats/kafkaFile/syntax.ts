@@ -116,6 +116,7 @@ export type ProblemCode =
   | 'template'
   | 'tombstone-value'
   | 'topic-missing'
+  | 'value-cut'
   | 'value-encoding'
   | 'value-missing'
   | 'value-quotes'

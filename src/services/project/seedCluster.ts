@@ -1,9 +1,7 @@
 /** Publishes a project's initial messages by running the `.kafka` files that its cluster file lists. */
 import { createHash } from 'node:crypto';
 import { resolve } from 'node:path';
-import { LineIndex } from '../../base/lineIndex.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
-import { findMergeConflicts } from '../../formats/kafkaFile/findMergeConflicts.ts';
 import { dryRunFile } from '../run/dryRunFile.ts';
 import type { ActionResult } from '../run/outcome.ts';
 import { type RunInput, readRunInput } from '../run/readRunInput.ts';
@@ -69,11 +67,6 @@ export async function checkSeeds(
   for (const path of content.seed ?? []) {
     const input = await readRunInput(resolve(root, path), target.environment ?? target.service.profile.id);
     if ('failure' in input) throw new SeedError(input.failure);
-    const [conflict] = findMergeConflicts(input.file.text);
-    if (conflict !== undefined) {
-      const line = LineIndex.forEditor(input.file.text).lineAt(conflict.start);
-      throw new SeedError(`${input.path}:${line + 1}: ${conflict.template}`);
-    }
     // A run that ends before the first line only reports the problems of the file.
     await runSeed(input, target, -1);
     inputs.push(input);

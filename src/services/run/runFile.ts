@@ -6,16 +6,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { errorMessage } from '../../base/errors.ts';
 import type { PartitionOffset } from '../../client/model.ts';
-import { findMergeConflicts, findOverlappingConflict } from '../../formats/kafkaFile/findMergeConflicts.ts';
 import { findBlockProblems } from '../../formats/kafkaFile/findProblems.ts';
 import { planConsumer } from '../../formats/kafkaFile/plan.ts';
 import { readStep } from '../../formats/kafkaFile/steps.ts';
-import type {
-  ConsumerBlock,
-  KafkaFile,
-  KafkaFileProblem,
-  ProducerBlock,
-} from '../../formats/kafkaFile/syntax.ts';
+import type { ConsumerBlock, KafkaFile, ProducerBlock } from '../../formats/kafkaFile/syntax.ts';
 import {
   createBlockScope,
   maskSecrets,
@@ -41,7 +35,6 @@ export interface RunOptions {
 
 interface RunState {
   readonly file: KafkaFile;
-  readonly conflicts: readonly KafkaFileProblem[];
   readonly context: RunContext;
   readonly faults: RunFaults | undefined;
   /**
@@ -78,7 +71,6 @@ export async function runFile(
   if (results.length > 0) return results;
   const run: RunState = {
     file,
-    conflicts: findMergeConflicts(file.text),
     context: withSanitizedWarnings(context),
     faults: brokers && new RunFaults(brokers, service),
   };
@@ -143,7 +135,6 @@ async function performAction(action: RunAction, run: RunState): Promise<ActionOu
       : await consume(block, scope, run.startOffsets, run);
   // `consume` reports the warning about `from`, with resolved variables.
   const warnings = findBlockProblems(block, variables.functions)
-    .concat(findOverlappingConflict(run.conflicts, action.positionedBlock) ?? [])
     .filter(({ severity, code }) => severity === 'warning' && code !== 'from')
     .map(({ template, values }) => l10n.t(template, ...values))
     .concat(outcome.warnings ?? []);

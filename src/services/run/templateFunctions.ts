@@ -3,8 +3,16 @@
  * can call only the discovered methods. The caller passes in the faker instance, because faker is a separate
  * bundle (see `templates.ts`).
  */
-import type { Faker } from '@faker-js/faker';
+import type { Faker, Randomizer } from '@faker-js/faker';
 import type { TemplateFunctions } from '../../formats/kafkaFile/template.ts';
+
+/**
+ * Limits the work of one call. Each function has its own arguments for counts and lengths, but each generated
+ * item needs a random number.
+ */
+const maxRandomNumbers = 3_000_000;
+const maxResultLength = 10_000_000;
+const tooLargeReason = 'The result is too large. Use a smaller count or length.';
 
 /** Wraps faker's modules and methods. Calling an unlisted method throws. */
 export function createTemplateFunctions(faker: Faker): TemplateFunctions {
@@ -27,9 +35,26 @@ export function createTemplateFunctions(faker: Faker): TemplateFunctions {
       if (typeof run !== 'function') {
         throw new Error(`${module}.${method} is not a template function`);
       }
-      return Reflect.apply(run, owner, values);
+      const result = limitRandomNumbers(faker, () => Reflect.apply(run, owner, values));
+      if (typeof result === 'string' && result.length > maxResultLength) throw new Error(tooLargeReason);
+      return result;
     },
   };
+}
+
+function limitRandomNumbers(faker: Faker, generate: () => unknown): unknown {
+  const { randomizer }: { readonly randomizer: Randomizer } = Reflect.get(faker, 'fakerCore');
+  const { next } = randomizer;
+  let count = 0;
+  randomizer.next = () => {
+    if (++count > maxRandomNumbers) throw new Error(tooLargeReason);
+    return next.call(randomizer);
+  };
+  try {
+    return generate();
+  } finally {
+    randomizer.next = next;
+  }
 }
 
 /** Properties of faker that hold its settings and definitions instead of generating data. */

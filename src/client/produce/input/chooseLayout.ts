@@ -139,7 +139,7 @@ function checkValueLines(
 function checkFirstMessage({ line, json }: JsonItem): void {
   const names = RawJson.scan(Buffer.from(json))?.entries.map(({ name }) => name) ?? [];
   const ambiguous = listAmbiguousFields(names);
-  if (ambiguous.length > 0) throw ambiguousFieldsError(line, ambiguous, 'json');
+  if (ambiguous.length > 0) throw new AmbiguousFieldsError(line, ambiguous, 'json');
 }
 
 function listAmbiguousFields(names: readonly string[]): readonly string[] {
@@ -147,11 +147,14 @@ function listAmbiguousFields(names: readonly string[]): readonly string[] {
   return names.filter((name) => isAmbiguousField(name, fields));
 }
 
-/** @param format the format that reads the input as messages */
-export function ambiguousFieldsError(line: number, names: readonly string[], format: InputFormat): LineError {
-  const template =
-    'This can be a message or a row of data, because it has these fields: {0}. To send it whole, add --format values. To send only "value" as the value, add --format {1}.';
-  return new LineError(line, template, formatFields(names), format);
+/** An item or a table can be a message as well as a row of data. */
+export class AmbiguousFieldsError extends LineError {
+  /** @param format the format that reads the input as messages */
+  constructor(line: number, names: readonly string[], format: InputFormat) {
+    const template =
+      'This can be a message or a row of data, because it has these fields: {0}. To send it whole, add --format values. To send only "value" as the value, add --format {1}.';
+    super(line, template, formatFields(names), format);
+  }
 }
 
 /**
@@ -169,7 +172,7 @@ export function chooseTable(
     const unknown = listUnknownColumns(table);
     if (unknown.length === 0 || hasKeyColumn(table)) {
       const ambiguous = [...unknown, ...listAmbiguousFields(table.names.map((name) => name.toLowerCase()))];
-      if (ambiguous.length > 0) throw ambiguousFieldsError(table.header.line, ambiguous, 'csv-messages');
+      if (ambiguous.length > 0) throw new AmbiguousFieldsError(table.header.line, ambiguous, 'csv-messages');
       return { table, hasMessages: true };
     }
   }

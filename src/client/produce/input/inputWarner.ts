@@ -11,7 +11,7 @@ import {
 import type { ParsedMessage } from '../../../formats/messages/jsonLines/readJsonLine.ts';
 import { describeMessageUtcDate } from '../../../formats/messages/jsonLines/utcDateNote.ts';
 import type { MessageToSend } from '../../../formats/messages/message.ts';
-import { ambiguousFieldsError, formatFields, type LayoutOptions } from './chooseLayout.ts';
+import { AmbiguousFieldsError, formatFields, type LayoutOptions } from './chooseLayout.ts';
 
 /** Limits the warnings for a file that has new field names in every line. */
 const maxIgnoredFields = 20;
@@ -84,7 +84,7 @@ export class InputWarner {
     if (names.length === 0) return;
     if (this.#options.format === undefined && !this.isToolExport) {
       const lost = names.filter((name) => unknownFields.includes(name) || isAmbiguousField(name, members));
-      if (lost.length > 0) throw ambiguousFieldsError(line, lost, 'json');
+      if (lost.length > 0) throw new AmbiguousFieldsError(line, lost, 'json');
     }
     if (this.#ignoredFields.size >= maxIgnoredFields) return;
     const newNames = names.filter((name) => !this.#ignoredFields.has(name));

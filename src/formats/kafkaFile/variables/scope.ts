@@ -5,8 +5,10 @@
 
 import type { JsonNode } from '../../schema/exactJson.ts';
 import { unescapeString } from '../arguments.ts';
+import { findCutValue } from '../findCutValue.ts';
+import { findMergeConflicts, findOverlappingConflict } from '../findMergeConflicts.ts';
 import { findMalformedGuard } from '../guards.ts';
-import type { KafkaFile, KafkaFileProblem, PositionedBlock } from '../syntax.ts';
+import { type KafkaFile, type KafkaFileProblem, type PositionedBlock, shiftProblem } from '../syntax.ts';
 import type { TemplateFunctions } from '../template.ts';
 import {
   clusterAt,
@@ -58,9 +60,11 @@ export interface VariableScope {
   readonly producers: ReadonlyMap<string, unknown>;
   /** The `-- @cluster:` value of the block, or else of the file. */
   readonly cluster: string | undefined;
-  /** Set if a `-- @cluster:` line is misspelled. The block must not run in that case. */
-  readonly malformedGuard?: KafkaFileProblem | undefined;
+  /** A problem that only the whole file shows, and that prevents the block from running. */
+  readonly blocker?: KafkaFileProblem | undefined;
   readonly row?: JsonNode | undefined;
+  /** The number of variables that are being evaluated. */
+  readonly depth?: number;
 }
 
 export function createBlockScope(
@@ -73,8 +77,18 @@ export function createBlockScope(
     definitions: definitionsAt(file, block),
     producers: producerBlockStartsByName(file),
     cluster: clusterAt(file, block),
-    malformedGuard: findMalformedGuard(file, block),
+    blocker: findMalformedGuard(file, block) ?? findDamage(file, block),
   };
+}
+
+const conflictCache = new WeakMap<KafkaFile, readonly KafkaFileProblem[]>();
+
+/** Offsets are relative to the block. */
+function findDamage(file: KafkaFile, block: PositionedBlock): KafkaFileProblem | undefined {
+  const conflicts = conflictCache.get(file) ?? findMergeConflicts(file.text);
+  conflictCache.set(file, conflicts);
+  const problem = findOverlappingConflict(conflicts, block) ?? findCutValue(file, block);
+  return problem && shiftProblem(problem, -block.start);
 }
 
 export const secretMask = '••••';

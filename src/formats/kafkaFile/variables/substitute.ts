@@ -213,6 +213,8 @@ function resolveVariable(name: string, scope: VariableScope): ValueOrProblem<str
  * every line.
  */
 const maxVariableLength = 10_000_000;
+/** Each variable of a chain is a level of recursion. */
+const maxVariableDepth = 100;
 
 function evaluateDefinition(
   { name, value }: VariableDefinition,
@@ -221,10 +223,15 @@ function evaluateDefinition(
   const { generated, seed } = scope.variables;
   const cached = generated.get(value.start);
   if (cached !== undefined) return { value: cached };
+  const depth = (scope.depth ?? 0) + 1;
+  if (depth > maxVariableDepth) {
+    const template = 'Variable "{0}" is in a chain of more than {1} variables. Shorten the chain.';
+    return variableError(template, name.text, String(maxVariableDepth));
+  }
   const variables = { ...scope.variables, seed: seed + value.start };
   const result = substituteText(
     value.text,
-    { ...scope, variables },
+    { ...scope, variables, depth },
     detectQuoting(parseTemplate(value.text, true)),
   );
   if ('problem' in result) return result;

@@ -2,10 +2,11 @@
 import { LineIndex } from '../../../base/lineIndex.ts';
 import { addTo } from '../../../base/multimap.ts';
 import { isTestPath, keptMessagesPath } from '../../../base/projectPaths.ts';
+import { findCutValue } from '../../kafkaFile/findCutValue.ts';
 import { findMergeConflicts, findOverlappingConflict } from '../../kafkaFile/findMergeConflicts.ts';
 import { parseKafkaFile } from '../../kafkaFile/parse.ts';
 import { type ProducerText, planProducerText, toProducerText } from '../../kafkaFile/producerText.ts';
-import { findPragma, findProperty, type PositionedBlock } from '../../kafkaFile/syntax.ts';
+import { findPragma, findProperty, type KafkaFile, type PositionedBlock } from '../../kafkaFile/syntax.ts';
 import { parseTemplate } from '../../kafkaFile/template.ts';
 import { valueProblems } from '../../kafkaFile/valueProblems.ts';
 import { parseSchemaOrigin } from '../../schema/origin.ts';
@@ -43,9 +44,11 @@ export function findSavedMessages(
     const content = file.readText();
     if (!content.includes(topic)) continue;
     const lines = new LineIndex(content);
-    const { blocks, damageOffsets } = readIntactBlocks(content, topic);
+    const parsed = parseKafkaFile(content);
+    const { blocks, damageOffsets } = readIntactBlocks(parsed, topic);
     for (const offset of damageOffsets) addTo(skipped, 'merge', `${file.path}:${lines.lineAt(offset) + 1}`);
-    for (const { start, end, block } of blocks) {
+    for (const positioned of blocks) {
+      const { start, end, block } = positioned;
       if (block.kind !== 'producer' || findProperty(block, 'topic')?.value.text !== topic) continue;
       const text = toProducerText(block);
       // A tombstone, a list or a message that is wrong on purpose is no example, so it needs no note.
@@ -53,8 +56,9 @@ export function findSavedMessages(
       const site = { path: file.path, line: lines.positionAt(start + block.keyword.start).line };
       const label = block.label.text;
       const kind = findKind(file.path, label, topic);
+      const error = findCutValue(parsed, positioned) === undefined ? undefined : 'errors';
       const problem =
-        saved.length === maxMessages || end - start > maxBlockLength ? 'limit' : findProblem(text);
+        saved.length === maxMessages || end - start > maxBlockLength ? 'limit' : (error ?? findProblem(text));
       if (problem !== undefined) addTo(skipped, problem, `${site.path}:${site.line + 1}`);
       else
         saved.push({
@@ -75,11 +79,12 @@ export function findSavedMessages(
 }
 
 /** Skips the blocks that a merge has damaged. In those, the topic can be a part of another block's value. */
-function readIntactBlocks(content: string, topic: string) {
+function readIntactBlocks(file: KafkaFile, topic: string) {
+  const content = file.text;
   const conflicts = findMergeConflicts(content);
   const blocks: PositionedBlock[] = [];
   const damageOffsets = new Set<number>();
-  for (const positioned of parseKafkaFile(content).blocks) {
+  for (const positioned of file.blocks) {
     const { start, end, block } = positioned;
     if (block.kind !== 'producer' || !content.slice(start, end).includes(topic)) continue;
     const conflict = findOverlappingConflict(conflicts, positioned);

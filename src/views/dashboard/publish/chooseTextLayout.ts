@@ -1,5 +1,6 @@
 /** Decides which messages the text of an editor contains, and prompts if there are two ways to read it. */
 import type { Localizer } from '../../../base/localizer.ts';
+import { AmbiguousFieldsError } from '../../../client/produce/input/chooseLayout.ts';
 import { ChunkVerifier } from '../../../client/produce/input/chunkVerifier.ts';
 import { readMessageBatches } from '../../../client/produce/input/messageReader.ts';
 import { decodeUtf8 } from '../../../formats/messages/bytes.ts';
@@ -56,7 +57,7 @@ export async function chooseTextLayout(
   const wholeLabel =
     texts.length === 1 ? l10n.t('The whole text as one value') : l10n.t('Each selection as one value');
   let detected: PickItem<TextLayout>;
-  if (isExport || isBrokenExport) {
+  if (isExport || isBrokenExport || error instanceof AmbiguousFieldsError) {
     detected = { label: l10n.t('Messages with their own keys and headers'), value: { kind: 'messages' } };
   } else if (error === undefined && texts.length === 1 && objects.length >= minObjects) {
     const label = l10n.t('{0} messages, one per JSON object', l10n.count(objects.length));

@@ -1,6 +1,7 @@
 /** Tests the options and warnings of the file preview, and its entry in the publish history. */
 import assert from 'node:assert/strict';
 import { Readable } from 'node:stream';
+import iconv from 'iconv-lite';
 import { KafkaError } from '../../../../src/client/errors.ts';
 import type { RecordToSend } from '../../../../src/formats/messages/message.ts';
 import { createActions } from '../../../../src/views/dashboard/createActions.ts';
@@ -31,7 +32,7 @@ const kcatExport = ['open', null]
 describe('the file preview', () => {
   const fixture = useFolderFixture();
 
-  async function publish(name: string, text: string, ...script: readonly string[]) {
+  async function publish(name: string, text: string | Buffer, ...script: readonly string[]) {
     const { client, profile } = await fixture.startEddy();
     await client.createTopic({ name: 'tickets', partitions: 2, replicationFactor: 1 });
     const { cluster, project, openTab } = await fixture.open(profile);
@@ -81,14 +82,14 @@ describe('the file preview', () => {
   it('applies another format, a key field, a header and a valid partition', async () => {
     const script = [
       ['Key separator', ':'],
-      ['File format', 'JSON values, each sent whole'],
+      ['File format', 'Objects or rows, each sent whole'],
       ['Key', 'replaced'],
       ['Key field', 'offset'],
       ['Add header', 'invalid', 'run=7'],
       ['Partition', '2', '1'],
     ].flatMap((inputs) => ['Options…', ...inputs]);
     const { sent, previews } = await publish('a.jsonl', kcatExport, ...script, 'Publish');
-    assert.match(previews[2] ?? '', /^File format: JSON values, each sent whole\n\n/);
+    assert.match(previews[2] ?? '', /^File format: Objects or rows, each sent whole\n\n/);
     assert.deepEqual(
       sent.map(({ key, value, headers, partition }) => [
         String(key),
@@ -101,12 +102,19 @@ describe('the file preview', () => {
   });
 
   it('offers the options if the file cannot be read', async () => {
-    const { sent, previews } = await publish('a.txt', 'a:null\n', 'Key separator', ':', 'Publish');
+    const { sent, previews } = await publish('a.json', 'a:null\n', 'Key separator', ':', 'Publish');
     assert.match(previews[0] ?? '', /Options… > Null marker/);
     assert.deepEqual(
       sent.map(({ key, value }) => `${key} ${value}`),
       ['a null'],
     );
+  });
+
+  it('prompts for an unclear encoding, and names the choice', async () => {
+    const bytes = iconv.encode('key,value\na,홍길동\n', 'cp949');
+    const { sent, previews } = await publish('a.csv', bytes, 'EUC-KR', 'Publish');
+    assert.match(previews[0] ?? '', /Text encoding: EUC-KR\n\na → 홍길동$/);
+    assert.equal(String(sent[0]?.value), '홍길동');
   });
 
   it('adds a failed file to the history, and counts only acknowledged messages', async () => {

@@ -27,7 +27,7 @@ describe('a merged .kafka file', () => {
       const problems = findFileProblems(parseKafkaFile(text));
       assert.deepEqual(
         problems.map(({ code, severity }) => [code, severity]),
-        [['merge-conflict', 'warning']],
+        [['merge-conflict', 'error']],
       );
       assert.deepEqual(search(text), [['intact'], [place]]);
     });

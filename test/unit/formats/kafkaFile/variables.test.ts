@@ -56,6 +56,17 @@ describe('variables', () => {
   assert.ok(located);
   const scope = createBlockScope(file, located, createRunVariables());
 
+  it('limits the length of a chain', () => {
+    const substituteChain = (length: number) => {
+      const lines = Array.from({ length }, (_item, index) => `-- @var v${index + 1} = {{v${index}}}\n`);
+      const chain = parseKafkaFile(`-- @var v0 = x\n${lines.join('')}\n${head}a`);
+      assert.ok(chain.blocks[0]);
+      return substituteText(`{{v${length}}}`, createBlockScope(chain, chain.blocks[0], createRunVariables()));
+    };
+    assert.deepEqual(substituteChain(99), { value: 'x' });
+    assert.match(JSON.stringify(substituteChain(3000)), /chain of more than/);
+  });
+
   it('substitutes variables in a consumer', () => {
     assert.ok(located.block.kind === 'consumer');
     const planned = planConsumer(located.block, scope);

@@ -1,4 +1,6 @@
 /** Tests the template functions, which are backed by Faker. */
+// @slow
+
 import assert from 'node:assert/strict';
 import { faker } from '@faker-js/faker/locale/en';
 import {
@@ -18,6 +20,12 @@ function render(text: string, seed = 1): string {
 }
 
 describe('template functions', () => {
+  it('limits the counts of a call, but not its other numbers', () => {
+    for (const call of ['string.alpha(4000000)', 'helpers.fromRegExp("a{20000000}")'])
+      assert.throws(() => render(`{{${call}}}`), /too large/);
+    assert.match(render('{{number.int(1000000000)}} {{string.alpha(5)}}'), /^\d+ \w{5}$/);
+  });
+
   it('returns the same value only for the same seed', () => {
     assert.equal(render('{{string.uuid}}'), render('{{string.uuid}}'));
     assert.notEqual(render('{{string.uuid}}', 1), render('{{string.uuid}}', 2));
