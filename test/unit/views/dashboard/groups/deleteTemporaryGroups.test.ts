@@ -33,6 +33,7 @@ async function confirm(
     describeGroups: async ({ groupIds }: { groupIds: ReadonlySet<string> }) =>
       afterPreview.filter(({ groupId }) => groupIds.has(groupId)),
     admin: { deleteGroups },
+    eddy: async () => undefined,
   };
   const live = {
     focus: { isReadingCode },
