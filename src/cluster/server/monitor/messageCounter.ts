@@ -10,12 +10,15 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { codecs } from '../../../formats/compression/codecs.ts';
 import {
+  isLogAppendTime,
+  RecordError,
   readBaseOffset,
+  readBaseTimestamp,
   readLastOffset,
   readMaxTimestamp,
   readRecordCount,
 } from '../../../formats/protocol/recordBatch.ts';
-import { decodeRecords } from '../../../formats/protocol/records.ts';
+import { decodeRecords, type RecordFilter } from '../../../formats/protocol/records.ts';
 import { isMessageBatch } from '../../broker/clusterInspector.ts';
 import { FileSegment } from '../../broker/log/fileSegment.ts';
 import type { Log } from '../../broker/log/log.ts';
@@ -48,13 +51,14 @@ interface SegmentIndex {
 
 interface FirstMessage {
   readonly offset: number;
-  /** The largest timestamp of the message's batch, which needs no decompression. */
   readonly timestamp: number;
   /** The number of the segment's messages before this one. */
   readonly countBefore: number;
 }
 
 const maxFirstMessages = 32;
+/** The size of the batches that one turn decodes for timestamps. */
+const maxDecodedBytes = 2 * 1024 * 1024;
 /** Allows about a million batches in memory per turn. */
 const headerCostBytes = 8;
 /** The pause between the steps of a long scan, which lets the brokers run. */
@@ -71,6 +75,8 @@ export class MessageCounter {
   readonly #unfinished = new Map<Partition, number>();
   readonly #maxBytesPerTurn: number | undefined;
   #budget: ScanBudget;
+  /** A separate budget, because a timestamp must not make a count approximate. */
+  #decodeBudget = new ScanBudget(maxDecodedBytes);
   #timer: NodeJS.Timeout | undefined;
   #incompleteCount = 0;
   #isClosed = false;
@@ -128,6 +134,7 @@ export class MessageCounter {
 
   #continueScans(): void {
     this.#timer = undefined;
+    this.#decodeBudget = new ScanBudget(maxDecodedBytes);
     this.#budget = new ScanBudget(this.#maxBytesPerTurn);
     try {
       for (const [partition, offset] of [...this.#unfinished]) {
@@ -167,7 +174,7 @@ export class MessageCounter {
       const isExact = !isApproximate && (from <= run.start || isDense(run));
       return { count: total - run.countBefore - skippedCount, isApproximate: !isExact };
     }
-    const message = budget.measure(log, () => findFirst(log, segment, index, from));
+    const message = budget.measure(log, () => findFirst(log, segment, index, from, this.#decodeBudget));
     if (message === undefined) return { count: unreadCount, isApproximate };
     const { countBefore, ...first } = message;
     return { count: total - countBefore, first, isApproximate };
@@ -284,6 +291,7 @@ function findFirst(
   segment: LogSegment,
   index: SegmentIndex,
   from: number,
+  decodeBudget: ScanBudget,
 ): FirstMessage | undefined {
   const { runs, firstMessages } = index;
   const cached = firstMessages.get(from);
@@ -291,12 +299,36 @@ function findFirst(
   if (cached !== undefined || run === undefined) return cached;
   const { count, firstOffset } = countTail(log, segment, run, Math.max(from, run.start));
   const location = segment.find(firstOffset);
-  if (count === 0 || segment.isEnd(location)) return findFirst(log, segment, index, run.end);
-  const timestamp = readMaxTimestamp(segment.bytes(location), location.position);
-  const message = { offset: firstOffset, timestamp, countBefore: run.countBefore + run.count - count };
+  if (count === 0 || segment.isEnd(location)) return findFirst(log, segment, index, run.end, decodeBudget);
+  const batch = segment.batch(location);
+  const timestamp = readTimestamp(batch, firstOffset, decodeBudget);
+  const countBefore = run.countBefore + run.count - count;
+  if (timestamp === undefined) {
+    // The estimate is not cached. After compaction, the base timestamp can be a delete horizon.
+    const estimate = Math.min(readBaseTimestamp(batch, 0), readMaxTimestamp(batch, 0));
+    return { offset: firstOffset, timestamp: estimate, countBefore };
+  }
+  const message = { offset: firstOffset, timestamp, countBefore };
   if (firstMessages.size === maxFirstMessages) firstMessages.clear();
   firstMessages.set(from, message);
   return message;
+}
+
+/** Returns a message's timestamp, or undefined if the budget is spent or its batch cannot be decoded. */
+function readTimestamp(batch: Buffer, offset: number, budget: ScanBudget): number | undefined {
+  if (readRecordCount(batch, 0) === 1 || isLogAppendTime(batch, 0)) return readMaxTimestamp(batch, 0);
+  if (budget.isSpent) return undefined;
+  const spendUncompressed: RecordFilter = (records) => {
+    budget.spend(records.length);
+    return () => true;
+  };
+  try {
+    for (const record of decodeRecords(batch, codecs, undefined, spendUncompressed))
+      if (record.offset >= offset) return record.timestamp;
+  } catch (error) {
+    if (!(error instanceof RecordError)) throw error;
+  }
+  return undefined;
 }
 
 /** Counts a run's messages from one of its offsets. */
