@@ -42,7 +42,9 @@ describe('compatibility of Avro schemas', function () {
           parseAvroSchema(writer, []),
         );
         const formatted = incompatibilities.map(({ type, location }) => `${type}@${location}`).join(' ');
-        if (`found: ${formatted}` !== result)
+        // Java repeats the problems of a shared type for each use.
+        const withoutRepeats = (text: string): string => [...new Set(text.split(' '))].join(' ');
+        if (withoutRepeats(`found: ${formatted}`) !== withoutRepeats(result))
           differences.push(`${reader}\n${writer}\n${formatted}\n${result}`);
         counts[incompatibilities.length === 0 ? 'compatible' : 'incompatible']++;
       });

@@ -28,7 +28,12 @@ export interface AvroIncompatibility {
   readonly message: string;
 }
 
-/** Returns an empty list if the reader can read everything that the writer can write. */
+const maxIncompatibilities = 100;
+
+/**
+ * Returns an empty list if the reader can read everything that the writer can write. Otherwise returns the
+ * first `maxIncompatibilities` problems.
+ */
 export function findAvroIncompatibilities(
   reader: AvroType,
   writer: AvroType,
@@ -61,7 +66,9 @@ class CompatibilityChecker {
     if (++this.#depth > 3 * schemaLimits.depth)
       throw new SchemaError('Avro: the schemas have too many levels to compare.');
     readerCache.set(writer, []);
-    const incompatibilities = this.#differences(reader, writer, path);
+    // Each use of a shared type returns the same cached problems, which would double with every level.
+    const distinct = new Set(this.#differences(reader, writer, path));
+    const incompatibilities = [...distinct].slice(0, maxIncompatibilities);
     readerCache.set(writer, incompatibilities);
     this.#depth--;
     return incompatibilities;

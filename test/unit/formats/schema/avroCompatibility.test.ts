@@ -18,6 +18,28 @@ const order = (...fields: readonly unknown[]): unknown => ({ type: 'record', nam
 const id = { name: 'id', type: 'int' };
 
 describe('findAvroIncompatibilities', () => {
+  const compareFields = (createFields: (leaf: string) => readonly object[]) => {
+    const parse = (leaf: string) =>
+      parseAvroSchema(JSON.stringify({ type: 'record', name: 'Top', fields: createFields(leaf) }), []);
+    return findAvroIncompatibilities(parse('int'), parse('string'));
+  };
+
+  it('reports the problem of a shared type once', () => {
+    const createFields = (leaf: string) =>
+      Array.from({ length: 12 }, (_, level) => {
+        const types = level === 0 ? [leaf] : [`R${level - 1}`, `R${level - 1}`];
+        const fields = types.map((type, index) => ({ name: `f${index}`, type }));
+        return { name: `f${level}`, type: { type: 'record', name: `R${level}`, fields } };
+      });
+    assert.equal(compareFields(createFields).length, 1);
+  });
+
+  it('reports at most 100 problems', () => {
+    const createFields = (type: string) =>
+      Array.from({ length: 150 }, (_, index) => ({ name: `f${index}`, type }));
+    assert.equal(compareFields(createFields).length, 100);
+  });
+
   it('allows removed, widened and aliased fields, and new fields with a default', () => {
     assert.deepEqual(incompatibilities(order(id), order(id, { name: 'note', type: 'string' })), []);
     assert.deepEqual(
