@@ -7,8 +7,6 @@ import { readFile, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, extname, join, resolve } from 'node:path';
 import { containsPath } from '../../base/containsPath.ts';
 import { decodeText } from '../../base/decodeText.ts';
-import { listFiles } from '../../base/listFiles.ts';
-import { addTo } from '../../base/multimap.ts';
 import { avroIdlMessage } from '../../formats/schema/avro/schemaJson.ts';
 import { getMember, parseJson, parseJsonWithComments } from '../../formats/schema/exactJson.ts';
 import { stringValue } from '../../formats/schema/jsonText.ts';
@@ -18,6 +16,7 @@ import {
   type SchemaSource,
   schemaLimits,
 } from '../../formats/schema/schema.ts';
+import { FolderIndex } from './folderIndex.ts';
 
 export interface SchemaFileOptions {
   /** Folders to search for imports, after the file's folder and its ancestors. */
@@ -92,21 +91,38 @@ interface TextFile {
 
 const avroProtocolMessage = 'Avro protocols are not supported. Save the type in an .avsc file, and use that.';
 const maxSearches = 2000;
-const maxFolders = 100;
 const maxJsonFiles = 1000;
 
 class ReferenceSearch {
   readonly #kind: SchemaKind;
   readonly #folder: string;
   readonly #options: SearchOptions;
-  #avroFiles: Promise<ReadonlyMap<string, string>> | undefined;
-  #jsonFiles: Promise<ReadonlyMap<string, readonly string[]>> | undefined;
+  readonly #avroFiles: FolderIndex;
+  readonly #jsonFiles: FolderIndex;
   #searches = 0;
 
   constructor(kind: SchemaKind, folder: string, options: SearchOptions) {
     this.#kind = kind;
     this.#folder = folder;
     this.#options = options;
+    const { root } = options;
+    const read = (path: string): Promise<string> => readText(path, root).catch(() => '');
+    this.#avroFiles = new FolderIndex({
+      folder,
+      root,
+      extension: '.avsc',
+      readName: async (path) => readAvroName(await read(path)),
+    });
+    this.#jsonFiles = new FolderIndex({
+      folder,
+      root,
+      extension: '.json',
+      maxFiles: maxJsonFiles,
+      readName: async (path) => {
+        const id = readJsonId(await read(path));
+        return id ? resolveId(id) : undefined;
+      },
+    });
   }
 
   /** @param from the file that contains the reference */
@@ -116,8 +132,7 @@ class ReferenceSearch {
     const { root, protoPaths = [] } = this.#options;
     switch (this.#kind) {
       case 'AVRO':
-        this.#avroFiles ??= indexAvroFiles(this.#folder, root);
-        return (await this.#avroFiles).get(name);
+        return (await this.#avroFiles.find(name))[0];
       case 'PROTOBUF':
         return await findFirstFile(
           [...ancestorFolders(this.#folder), ...protoPaths].map((folder) => join(folder, name)),
@@ -134,27 +149,11 @@ class ReferenceSearch {
     const fileName = URL.canParse(name) ? basename(name) : name;
     const namedFile = await findFirstFile([join(dirname(from.path), fileName)], root);
     if (namedFile !== undefined || !searchesIds) return namedFile;
-    this.#jsonFiles ??= indexJsonFiles(this.#folder, root);
-    const files = await this.#jsonFiles;
-    const [closest, next] = files.get(resolveId(name, readJsonId(from.text))) ?? files.get(name) ?? [];
+    const [closest, next] = await this.#jsonFiles.find(resolveId(name, readJsonId(from.text)), name);
     if (closest !== undefined && next !== undefined && dirname(closest) === dirname(next))
       throw new SchemaError(`"${name}" refers to both ${closest} and ${next}. Change the "$id" of one file.`);
     return closest;
   }
-}
-
-/** Maps each `$id` to its `.json` files in a folder and its subfolders, closest first. */
-async function indexJsonFiles(
-  top: string,
-  root: string | undefined,
-): Promise<ReadonlyMap<string, readonly string[]>> {
-  const files = new Map<string, string[]>();
-  const paths = listFiles(top, { maxFolders }).filter((path) => path.endsWith('.json'));
-  for (const path of paths.slice(0, maxJsonFiles)) {
-    const id = readJsonId(await readText(path, root).catch(() => ''));
-    if (id) addTo(files, resolveId(id), path);
-  }
-  return files;
 }
 
 /** Returns the `$id` without its fragment. Draft 4 names it `id`. */
@@ -197,19 +196,6 @@ function readAvroName(text: string): string | undefined {
   );
   if (name === undefined || !/^(record|error|enum|fixed)$/.test(type ?? '')) return undefined;
   return namespace && !name.includes('.') ? `${namespace}.${name}` : name;
-}
-
-/**
- * Maps type names to the `.avsc` files in a folder and its subfolders. If several files define a type, the
- * file closest to `top` is used.
- */
-async function indexAvroFiles(top: string, root: string | undefined): Promise<ReadonlyMap<string, string>> {
-  const files = new Map<string, string>();
-  for (const path of listFiles(top, { maxFolders }).filter((file) => file.endsWith('.avsc'))) {
-    const name = readAvroName(await readText(path, root).catch(() => ''));
-    if (name !== undefined && !files.has(name)) files.set(name, path);
-  }
-  return files;
 }
 
 function ancestorFolders(folder: string): readonly string[] {

@@ -2,7 +2,9 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
+import { mock } from 'node:test';
+import { FolderIndex } from '../../../../src/client/schemas/folderIndex.ts';
 import { readSchemaFile, type SchemaFileOptions } from '../../../../src/client/schemas/schemaFile.ts';
 import { parseSchemaOrigin } from '../../../../src/formats/schema/origin.ts';
 import { requireFeature } from '../../../requireFeature.ts';
@@ -26,6 +28,32 @@ describe('readSchemaFile', () => {
     );
     return [kind, ...references.map(({ name }) => name)].join(' ');
   }
+
+  const avroRecord = (name: string, type = 'int'): string =>
+    JSON.stringify({ type: 'record', name, fields: [{ name: 'first', type }] });
+
+  it('does not parse the other files of a folder again for the next schema', async () => {
+    const other = avroRecord('Unrelated');
+    await read({ 'a.avsc': avroRecord('A', 'Head'), 'head.avsc': avroRecord('Head'), 'other.avsc': other });
+    const readName = mock.fn(async (path: string) => basename(path, '.avsc'));
+    const find = () => new FolderIndex({ folder, root: folder, extension: '.avsc', readName }).find('head');
+    mock.timers.enable({ apis: ['Date'], now: Date.now() });
+    try {
+      for (let search = 0; search < 10; search += 1)
+        assert.deepEqual(await find(), [join(folder, 'head.avsc')]);
+    } finally {
+      mock.timers.reset();
+    }
+    assert.equal(readName.mock.callCount(), 3 + 9);
+  });
+
+  it('finds a type immediately after it was added or has moved to another file', async () => {
+    const main = { 'a.avsc': avroRecord('A', 'Head') };
+    assert.equal(await read({ ...main, 'b.avsc': avroRecord('B'), 'c.avsc': avroRecord('C') }), 'AVRO');
+    assert.equal(await read({ ...main, 'b.avsc': avroRecord('Head') }), 'AVRO Head');
+    const moved = { 'b.avsc': avroRecord('B'), 'c.avsc': avroRecord('Head', 'B') };
+    assert.equal(await read({ ...main, ...moved }), 'AVRO Head B');
+  });
 
   it('resolves imports from parent folders and protoPaths', async () => {
     const files = {

@@ -1,0 +1,91 @@
+/**
+ * Finds the schema files that define a name. Consecutive searches in a folder share one index, because a
+ * start or a run searches once for each of its schemas.
+ */
+import { statSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { BoundedMap } from '../../base/boundedMap.ts';
+import { monotonicNow } from '../../base/clock.ts';
+import { listFiles } from '../../base/listFiles.ts';
+import { addTo } from '../../base/multimap.ts';
+
+export interface IndexScope {
+  /** Its subfolders are searched too. */
+  readonly folder: string;
+  /** Identifies the files that `readName` may read. */
+  readonly root: string | undefined;
+  readonly extension: string;
+  readonly maxFiles?: number;
+  /** Returns the name that a file defines. */
+  readName(path: string): Promise<string | undefined>;
+}
+
+interface Index {
+  readonly pathsByName: ReadonlyMap<string, readonly string[]>;
+  /** The modification time of each folder, which changes if a file is added, renamed or deleted. */
+  readonly folderTimes: ReadonlyMap<string, number | undefined>;
+  usedAtMs: number;
+}
+
+const maxFolders = 100;
+const maxIndexes = 20;
+/** The time after which an unused index expires. An edit can give a closer file a name that is indexed. */
+const maxIdleMs = 2000;
+
+const indexes = new BoundedMap<string, Index>(maxIndexes);
+
+/** Serves the references of one schema. It reads the whole folder at most once. */
+export class FolderIndex {
+  readonly #scope: IndexScope;
+  #fresh: Index | undefined;
+
+  constructor(scope: IndexScope) {
+    this.#scope = scope;
+  }
+
+  /** Returns the files of the first name that has any, closest first. */
+  async find(...names: readonly string[]): Promise<readonly string[]> {
+    const { folder, root, extension, readName } = this.#scope;
+    const key = JSON.stringify([folder, root, extension]);
+    const shared = indexes.get(key);
+    if (this.#fresh === undefined && shared !== undefined && isCurrent(shared)) {
+      shared.usedAtMs = monotonicNow();
+      const [name = '', paths] = select(shared, names);
+      const currentNames = await Promise.all(paths.slice(0, 2).map(readName));
+      if (paths.length > 0 && currentNames.every((currentName) => currentName === name)) return paths;
+    }
+    this.#fresh ??= await readIndex(this.#scope);
+    indexes.set(key, this.#fresh);
+    return select(this.#fresh, names)[1];
+  }
+}
+
+function select({ pathsByName }: Index, names: readonly string[]) {
+  const name = names.find((candidate) => pathsByName.has(candidate));
+  return [name, name === undefined ? [] : (pathsByName.get(name) ?? [])] as const;
+}
+
+function isCurrent({ folderTimes, usedAtMs }: Index): boolean {
+  if (monotonicNow() - usedAtMs > maxIdleMs) return false;
+  return [...folderTimes].every(([folder, timeMs]) => readFolderTime(folder) === timeMs);
+}
+
+async function readIndex({ folder, extension, maxFiles, readName }: IndexScope): Promise<Index> {
+  const files = listFiles(folder, { maxFolders });
+  const folders = new Set([folder, ...files.map((path) => dirname(path))]);
+  const folderTimes = new Map([...folders].map((path) => [path, readFolderTime(path)]));
+  const pathsByName = new Map<string, string[]>();
+  for (const path of files.filter((file) => file.endsWith(extension)).slice(0, maxFiles)) {
+    const name = await readName(path);
+    if (name !== undefined) addTo(pathsByName, name, path);
+  }
+  return { pathsByName, folderTimes, usedAtMs: monotonicNow() };
+}
+
+function readFolderTime(folder: string): number | undefined {
+  try {
+    return statSync(folder).mtimeMs;
+  } catch {
+    return undefined;
+  }
+}
