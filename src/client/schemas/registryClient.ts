@@ -16,6 +16,7 @@ import {
   readIncompatibilities,
   readLevel,
   readNumber,
+  readOtherSettings,
   readRegistered,
   readSubjectAndVersion,
   readText,
@@ -203,13 +204,31 @@ export class RegistryClient implements RegistryAdmin {
   }
 
   async setLevel(subject: string | undefined, level: string | undefined): Promise<void> {
-    if (level === undefined) await this.#change('DELETE', configPath(subject));
+    if (level === undefined) await this.#removeLevel(subject);
     else await this.#change('PUT', configPath(subject), { compatibility: level });
   }
 
   async delete(subject: string, version: number | undefined, mode: 'soft' | 'permanent'): Promise<void> {
     const path = version === undefined ? subjectPath(subject) : `${subjectPath(subject)}/versions/${version}`;
     await this.#change('DELETE', mode === 'permanent' ? `${path}?permanent=true` : path);
+  }
+
+  /** A DELETE request removes the whole config, so it is sent only if the level is the only setting. */
+  async #removeLevel(subject: string | undefined): Promise<void> {
+    this.#requireWritable();
+    const path = configPath(subject);
+    const response = await this.#get(path);
+    if (isNotFound(response)) return;
+    const settings = this.#read(response, readOtherSettings);
+    if (settings.length === 0) return void (await this.#change('DELETE', path));
+    await this.#change('PUT', path, { compatibility: null });
+    // Older registries ignore the null. For a config without a level, a registry can return the default.
+    const level = await this.level(subject);
+    if (level === undefined || level !== readLevel(response.json) || level === (await this.level())) return;
+    throw new RegistryError(
+      'rejected',
+      `The registry cannot remove the level of ${subject} without its other settings (${settings.join(', ')}). Select a level instead.`,
+    );
   }
 
   /**
@@ -310,9 +329,13 @@ export class RegistryClient implements RegistryAdmin {
     });
   }
 
-  async #change(method: Method, path: string, body?: object): Promise<RegistryResponse> {
+  #requireWritable(): void {
     if (this.#readOnlyReason !== undefined) throw new RegistryError('readOnly', this.#readOnlyReason);
     this.#requireOpen?.();
+  }
+
+  async #change(method: Method, path: string, body?: object): Promise<RegistryResponse> {
+    this.#requireWritable();
     const response = await this.#send(method, path, body);
     return this.#read(response, () => response);
   }

@@ -74,3 +74,10 @@ export const readLevel: ResponseReader<string> = (json) => {
   const { compatibilityLevel, compatibility }: Fields = Object(json);
   return readText(compatibilityLevel ?? compatibility);
 };
+
+/** Returns the names of a config's settings, except for its level. */
+export const readOtherSettings: ResponseReader<readonly string[]> = (json) => {
+  if (!isObject(json)) return undefined;
+  const { compatibilityLevel: _level, compatibility: _alias, ...settings } = json;
+  return Object.keys(settings).filter((name) => settings[name] !== null);
+};

@@ -55,7 +55,7 @@ export interface RegistryAdmin extends RegistryService {
    * Returns the subject's own compatibility level, if set. Without a subject, returns the registry's default.
    */
   level(subject?: string): Promise<string | undefined>;
-  /** An undefined level resets the subject to the default. */
+  /** An undefined level resets the subject to the default, and keeps its other settings. */
   setLevel(subject: string | undefined, level: string | undefined): Promise<void>;
   /** Deletes one version or the whole subject. A permanent delete requires a soft delete first. */
   delete(subject: string, version: number | undefined, mode: 'soft' | 'permanent'): Promise<void>;

@@ -39,6 +39,30 @@ describe('RegistryClient', () => {
 
   afterEach(() => void server.close());
 
+  for (const [config, method] of [
+    [{ compatibilityLevel: 'FULL' }, 'DELETE'],
+    [{ compatibilityLevel: 'FULL', compatibilityGroup: 'major' }, 'PUT'],
+  ] as const) {
+    it(`removes the level of ${JSON.stringify(config)} with ${method}`, async () => {
+      const client = await createClient({
+        'GET /config/s': config,
+        'GET /config': { compatibilityLevel: 'FULL' },
+        [`${method} /config/s`]: {},
+      });
+      await client.setLevel('s', undefined);
+      assert.equal(requests[1]?.method, method);
+    });
+  }
+
+  it('reports a registry that ignores the removal of a level, and deletes nothing', async () => {
+    const client = await createClient({
+      'GET /config/s': { compatibilityLevel: 'FULL', normalize: true },
+      'GET /config': { compatibilityLevel: 'BACKWARD' },
+      'PUT /config/s': {},
+    });
+    await assert.rejects(client.setLevel('s', undefined), /without its other settings \(normalize\)/);
+  });
+
   it('suggests HTTPS only if the registry has never responded', async () => {
     const client = await createClient({ 'GET /subjects': [] });
     await client.subjects();
