@@ -1,8 +1,9 @@
 /** The handlers of `/config`. They manage the global config and the config of each subject. */
 import { type HandlerContext, type HandlerResult, isFlagSet } from './handlerContext.ts';
-import { hasRules, readConfig, readFields } from './model.ts';
+import { readConfig, readFields } from './model.ts';
 import { configRecord } from './records.ts';
 import { RegistryApiError } from './registryApiError.ts';
+import { hasRules } from './ruleSet.ts';
 
 export function getConfig(context: HandlerContext): HandlerResult {
   const {
@@ -26,10 +27,11 @@ export function getConfig(context: HandlerContext): HandlerResult {
 export function updateConfig({ store, parameters, body }: HandlerContext): HandlerResult {
   const subject = parameters[0] ?? null;
   const { compatibility, ...settings } = readFields(body);
+  // Rules can encrypt fields. If the registry ignored them, clients would publish those fields in plain text.
   if (hasRules(settings.defaultRuleSet) || hasRules(settings.overrideRuleSet))
     throw new RegistryApiError(
       'notPermitted',
-      'This registry does not support rules. Remove "defaultRuleSet" and "overrideRuleSet".',
+      'This registry does not support "defaultRuleSet" and "overrideRuleSet". Register the rules with each schema.',
     );
   // Responses use this name for the level. Ignoring it in a request would look like a successful update.
   if (compatibility === undefined && settings.compatibilityLevel !== undefined)

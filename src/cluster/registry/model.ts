@@ -7,6 +7,7 @@ import { errorMessage } from '../../base/errors.ts';
 import { isObject } from '../../base/isObject.ts';
 import type { SchemaKind } from '../../formats/schema/schema.ts';
 import { RegistryApiError } from './registryApiError.ts';
+import { type RuleSet, readRuleSet } from './ruleSet.ts';
 import { readMetadata, type SchemaMetadata } from './schemaMetadata.ts';
 
 export const schemaTypes: readonly SchemaKind[] = ['JSON', 'PROTOBUF', 'AVRO'];
@@ -52,6 +53,7 @@ export interface SchemaDefinition {
   readonly schema: string;
   readonly references: readonly SchemaReference[];
   readonly metadata?: SchemaMetadata;
+  readonly ruleSet?: RuleSet;
 }
 
 export interface SchemaVersion extends SchemaDefinition {
@@ -99,6 +101,7 @@ export function readDefinition(fields: JsonFields): SchemaDefinition {
     schema,
     references: references.map(readReference),
     ...(isSet(fields.metadata) && { metadata: readMetadata(fields.metadata) }),
+    ...(isSet(fields.ruleSet) && { ruleSet: readRuleSet(fields.ruleSet) }),
   };
 }
 
@@ -112,14 +115,6 @@ export function readConfig(fields: JsonFields): RegistryConfig {
     ...Object.fromEntries(settings),
     ...(isSet(fields.compatibilityLevel) && { compatibilityLevel: readLevel(fields.compatibilityLevel) }),
   };
-}
-
-/**
- * Returns true if a rule set has data contract rules. Rules can encrypt fields. If the registry ignored the
- * rules, clients would publish those fields in plain text.
- */
-export function hasRules(ruleSet: unknown): boolean {
-  return Object.values(ruleSet ?? {}).some((rules) => Array.isArray(rules) && rules.length > 0);
 }
 
 function isSet(value: unknown): boolean {
@@ -142,6 +137,7 @@ export function toJsonFields({
   schemaType,
   references,
   metadata,
+  ruleSet,
   schema,
 }: SchemaVersion): JsonFields {
   return {
@@ -152,6 +148,7 @@ export function toJsonFields({
     ...(schemaType !== 'AVRO' && { schemaType }),
     ...(references.length > 0 && { references }),
     ...(metadata && { metadata }),
+    ...(ruleSet && { ruleSet }),
     schema,
   };
 }

@@ -7,7 +7,6 @@ import {
   isFlagSet,
 } from './handlerContext.ts';
 import {
-  hasRules,
   isPositiveInt32,
   type JsonFields,
   readDefinition,
@@ -18,6 +17,7 @@ import {
 } from './model.ts';
 import { versionRecord } from './records.ts';
 import { RegistryApiError } from './registryApiError.ts';
+import { ruleSetKey } from './ruleSet.ts';
 import { metadataKey } from './schemaMetadata.ts';
 
 /**
@@ -33,8 +33,6 @@ export function register(context: HandlerContext): HandlerResult {
       'A subject must not be empty or contain control characters.',
     );
   const fields = readFields(context.body);
-  if (hasRules(fields.ruleSet))
-    throw new RegistryApiError('notPermitted', 'This registry does not support rules. Remove "ruleSet".');
   const definition = readRequestDefinition(context, fields);
   const existing = schemas.find(definition, store.versions(subject));
   if (existing !== undefined) return { response: toJsonFields(existing) };
@@ -57,10 +55,12 @@ export function register(context: HandlerContext): HandlerResult {
 export function findBySchemaText(context: HandlerContext): SchemaVersion {
   const versions = context.store.existingVersions(getSubjectParam(context), isFlagSet(context, 'deleted'));
   const definition = context.schemas.normalize(readDefinition(readFields(context.body)));
-  // Metadata excludes a version only if both the request and the version have it.
-  const requested = metadataKey(definition.metadata);
+  // Metadata and rules exclude a version only if both the request and the version have them.
+  const allows = (requested: string, stored: string) => requested === '' || [requested, ''].includes(stored);
   const candidates = versions.filter(
-    ({ metadata }) => requested === '' || [requested, ''].includes(metadataKey(metadata)),
+    ({ metadata, ruleSet }) =>
+      allows(metadataKey(definition.metadata), metadataKey(metadata)) &&
+      allows(ruleSetKey(definition.ruleSet), ruleSetKey(ruleSet)),
   );
   const match =
     context.schemas.find(definition, candidates) ?? context.schemas.findEquivalent(definition, candidates);
@@ -92,7 +92,7 @@ export function checkAgainstVersion(context: HandlerContext): HandlerResult {
   );
 }
 
-/** Validates a schema for the subject. A new schema without metadata inherits that of the latest version. */
+/** Validates a schema for the subject. A new schema without metadata or rules inherits the latest ones. */
 function readRequestDefinition(
   context: HandlerContext,
   fields: JsonFields = readFields(context.body),
@@ -100,10 +100,9 @@ function readRequestDefinition(
   const { schemas, store } = context;
   const versions = store.versions(getSubjectParam(context));
   const definition = schemas.normalize(readDefinition(fields), versions);
-  const metadata = definition.metadata ?? versions.at(-1)?.metadata;
-  return metadata === undefined || schemas.find(definition, versions)
-    ? definition
-    : { ...definition, metadata };
+  const { metadata, ruleSet } = versions.at(-1) ?? {};
+  if ((metadata ?? ruleSet) === undefined || schemas.find(definition, versions)) return definition;
+  return { ...(metadata && { metadata }), ...(ruleSet && { ruleSet }), ...definition };
 }
 
 function checkCompatibility(context: HandlerContext, definition: SchemaDefinition): void {

@@ -4,6 +4,7 @@ import { SchemaError, type SchemaSource } from '../../formats/schema/schema.ts';
 import type { SchemaDefinition, SchemaReference, SchemaVersion } from './model.ts';
 import { RegistryApiError } from './registryApiError.ts';
 import type { RegistryStore } from './registryStore.ts';
+import { ruleSetKey } from './ruleSet.ts';
 import { metadataKey } from './schemaMetadata.ts';
 
 export interface SchemaTools {
@@ -149,7 +150,7 @@ export class SchemaInspector {
 
 /** Distinguishes schemas that have the same canonical form but need different IDs. */
 function variantKey(definition: SchemaDefinition): string {
-  return `${hasMapEntries(definition)}${metadataKey(definition.metadata)}`;
+  return `${hasMapEntries(definition)}${metadataKey(definition.metadata)}${ruleSetKey(definition.ruleSet)}`;
 }
 
 /**

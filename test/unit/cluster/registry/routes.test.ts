@@ -140,7 +140,7 @@ describe('registering schemas', () => {
     ['POST /subjects/b/versions', { schema: '"int"', schemaType: 'XML' }, 42201],
     ['POST /subjects/b/versions', { schema: '"int"', references: [null] }, 42201],
     ['POST /subjects/b/versions', { schema: '"int"', id: 7 }, 42205],
-    ['POST /subjects/b/versions', { schema: '"int"', ruleSet: { domainRules: [{}] } }, 42205],
+    ['POST /subjects/b/versions', { schema: '"int"', ruleSet: { domainRules: [{}] } }, 42201],
     ['POST /subjects/%0A/versions', { schema: '"int"' }, 42208],
   ] as const) {
     it(`responds to ${line} ${JSON.stringify(body)} with ${code}`, () => {
@@ -367,6 +367,20 @@ describe('schema metadata', () => {
     assert.deepEqual([find('key=team&value=x'), find('key=team&value=x&deleted=true')], [1, 2]);
     assert.equal(sendForCode('GET /subjects/a/metadata?key=major&value=3'), 40403);
     assert.equal(sendForCode('GET /subjects/b/metadata?key=major&value=1'), 40401);
+  });
+
+  it('stores the rules of a version, and gives them to the next one unless it has its own', () => {
+    const ruleSet = { domainRules: [{ name: 'encrypt', kind: 'TRANSFORM', type: 'ENCRYPT' }] };
+    const reordered = {
+      migrationRules: [],
+      domainRules: [{ type: 'ENCRYPT', kind: 'TRANSFORM', name: 'encrypt' }],
+    };
+    register('b', order());
+    assert.equal(register('b', { ...order(), ruleSet }).version, 2);
+    assert.deepEqual(send('GET /subjects/b/versions/2').ruleSet, ruleSet);
+    assert.equal(send('POST /subjects/b', { ...order(), ruleSet: reordered }).version, 2);
+    assert.deepEqual(register('b', order(optionalNote)).ruleSet, ruleSet);
+    assert.deepEqual(register('b', { ...order(optionalNote), ruleSet: {} }).ruleSet, {});
   });
 
   it('rejects malformed metadata', () => {
