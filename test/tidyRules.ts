@@ -77,7 +77,6 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'analysis/workspace/model',
     'analysis/workspace/settingsBundle.ts',
     'cluster/diagnosis',
-    'cluster/registry',
     'formats/kafkaFile',
     'formats/naming',
     'formats/schema',

@@ -61,9 +61,9 @@ const callersByMethod: Record<Exclude<Member, ReadingMember | CompleteAction>, r
   electPreferredLeaders: ['editor/explorer/topicActions'],
   produce: ['client/produce/streamPublisher'],
   producePacked: ['client/produce/streamPublisher'],
-  register: ['client/schemas/registerSource'],
+  register: ['client/schemas/registerSource', 'client/schemas/versionRegistrar', applyClusterFile],
   removeMembers: ['client/groups/removeMembers'],
-  setLevel: ['editor/schemas/changeSubjects', applyClusterFile],
+  setLevel: ['editor/schemas/changeSubjects', 'client/schemas/versionRegistrar', applyClusterFile],
 };
 
 /** Other objects have methods with these names, so their calls need a narrower pattern. */

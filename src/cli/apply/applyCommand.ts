@@ -109,7 +109,12 @@ function formatText({ changes, notes }: ClusterPlan, seeds: readonly string[], s
 
 function formatJson({ changes, notes }: ClusterPlan, seeds: readonly string[]): string {
   const rows = [
-    ...changes.map((change) => ({ ...change, source: undefined, plannedTopic: undefined })),
+    ...changes.map((change) => ({
+      ...change,
+      version: undefined,
+      plannedTopic: undefined,
+      ...('version' in change && { skipCompatibilityCheck: change.version.skipCompatibilityCheck }),
+    })),
     ...seeds.map((file) => ({ kind: 'seed', file })),
     ...notes.map((message) => ({ kind: 'note', message })),
   ];

@@ -26,8 +26,16 @@ export async function registerSource(
   subject: string,
   source: SchemaSource,
 ): Promise<SubjectVersion> {
-  const schema = await new Linker(registry, source, 'register').link(subject, source.text);
-  return await registry.register(subject, schema);
+  return await registry.register(subject, await registerReferences(registry, subject, source));
+}
+
+/** Returns the schema with the subjects and versions of its references. */
+export function registerReferences(
+  registry: Registry,
+  subject: string,
+  source: SchemaSource,
+): Promise<NewSchema> {
+  return new Linker(registry, source, 'register').link(subject, source.text);
 }
 
 /** Returns a registry for `registerSource` that adds each subject with a new version to `subjects`. */
@@ -121,7 +129,7 @@ class Linker {
     }
     this.#started.add(name);
     const schema = await this.link(subject, text);
-    const request = schema.isComplete ? this.#registry[this.#operation](subject, schema) : undefined;
+    const request = schema.isComplete ? this.#request(subject, schema) : undefined;
     const registered = await request?.catch((error: Error) => {
       // Without the name, a line number in the message would seem to belong to the main schema.
       error.message = `${name}: ${error.message}`;
@@ -129,5 +137,12 @@ class Linker {
     });
     if (registered === undefined) this.missing.push(subject);
     this.#resolved.set(name, registered && { name, subject: writtenSubject, version: registered.version });
+  }
+
+  /** Registering an old version again creates a new one if it inherits other metadata from the latest. */
+  async #request(subject: string, schema: NewSchema): Promise<SubjectVersion | undefined> {
+    const existing = await this.#registry.lookUp(subject, schema);
+    if (existing !== undefined || this.#operation === 'lookUp') return existing;
+    return await this.#registry.register(subject, schema);
   }
 }

@@ -35,11 +35,12 @@ export async function getRegistrationStatus(
   registry: RegistryAdmin,
   subject: string,
   source: SchemaSource,
+  link = () => linkSource(registry, subject, source),
 ): Promise<RegistrationStatus> {
   const latest = await registry.version(subject, 'latest');
   if (latest === undefined) return { subject, state: 'new' };
   const { version } = latest;
-  const { schema, missing } = await linkSource(registry, subject, source);
+  const { schema, missing } = await link();
   if (missing.length > 0) return { subject, state: 'unlinked', version, missing };
   const existing = await registry.lookUp(subject, schema);
   if (existing !== undefined)

@@ -372,11 +372,13 @@ function configPath(subject: string | undefined): string {
 /**
  * Fields with their default value are omitted, because registries that support only Avro reject these fields.
  */
-function toRequestBody({ kind, text, references }: NewSchema): object {
+function toRequestBody({ kind, text, references, metadata, ruleSet }: NewSchema): object {
   return {
     schema: text,
     ...(kind !== 'AVRO' && { schemaType: kind }),
     ...(references.length > 0 && { references }),
+    metadata,
+    ruleSet,
   };
 }
 

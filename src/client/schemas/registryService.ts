@@ -65,6 +65,9 @@ export interface NewSchema {
   readonly kind: SchemaKind;
   readonly text: string;
   readonly references: readonly SubjectReference[];
+  /** The metadata and the rules of Confluent's data contracts. A new version inherits them by default. */
+  readonly metadata?: object | undefined;
+  readonly ruleSet?: object | undefined;
 }
 
 export interface SubjectReference {
@@ -82,9 +85,6 @@ export interface RegisteredSchema extends NewSchema {
   readonly version?: number;
   /** The schema with the same number as its global ID, if an Apicurio frame can refer to either schema. */
   readonly alternative?: RegisteredSchema;
-  /** The metadata and the rules of Confluent's data contracts, as the registry returned them. */
-  readonly metadata?: object;
-  readonly ruleSet?: object;
 }
 
 export interface SubjectVersion extends Omit<RegisteredSchema, 'alternative'> {

@@ -27,6 +27,8 @@ export interface SchemaFileOptions {
   readonly text?: string | undefined;
   /** Overrides the kind that is detected from the file's name and content. */
   readonly kind?: SchemaKind | undefined;
+  /** Reads only the file itself. */
+  readonly skipsReferences?: boolean;
 }
 
 /** @throws {SchemaError} if a file cannot be read */
@@ -38,6 +40,7 @@ export async function readSchemaFile(path: string, options: SchemaFileOptions = 
   }
   const main: TextFile = { path: resolve(path), text: options.text ?? (await readText(path, options.root)) };
   const kind = options.kind ?? detectKind(main);
+  if (options.skipsReferences) return { kind, text: main.text, references: [] };
   const source = await readReferences(kind, main, options);
   // A named file can already provide an `$id`. Another reference to it would change the registered schema.
   if (kind !== 'JSON' || findSchemaProblems(source).length === 0) return source;

@@ -21,17 +21,20 @@ export async function saveClusterAsFile(cluster: DescribedCluster, local: LocalC
   if (folder === undefined) return;
   const project = await import('../../services/threads/projectBundle.ts');
   const root = folder.uri.fsPath;
-  const toFiles = ({ content, files, notes }: ClusterDescription) =>
-    new Map([...files, [clusterFilePath, project.formatClusterFile(content, notes)]]);
-  let description = await withViewProgress(() => project.describeAsClusterFile(cluster, vscode.l10n));
+  const toFiles = (saved: ClusterDescription) =>
+    new Map([
+      ...saved.files,
+      [clusterFilePath, project.formatClusterFile(saved.content, formatNotes(saved))],
+    ]);
+  let description = await withViewProgress(() => project.describeAsClusterFile(cluster));
   const existing = project.findExistingFiles(root, toFiles(description));
   const choice =
-    existing.length === 0 ? 'replace' : await promptForExistingFiles(existing, description.notes);
+    existing.length === 0 ? 'replace' : await promptForExistingFiles(existing, formatNotes(description));
   if (choice === undefined) return;
   if (choice === 'merge') {
     const file = await project.loadCheckedFile(join(root, clusterFilePath), vscode.l10n);
-    const merged = mergeDescription(file.content, description);
-    description = await withViewProgress(() => project.verifySchemas(merged, vscode.l10n, file));
+    const additions = await withViewProgress(() => project.describeAsClusterFile(cluster, file));
+    description = mergeDescription(file.content, additions);
   }
   project.writeProjectFiles(root, toFiles(description), vscode.l10n);
   await showClusterFile(folder);
@@ -43,12 +46,23 @@ export async function saveClusterAsFile(cluster: DescribedCluster, local: LocalC
     Object.keys(schemas).length,
   );
   if (description.notes.length === 0) void showNotice('info', summary);
-  else
-    void showNotice(
-      'warning',
-      `${summary} ${vscode.l10n.t('The file differs from the cluster. The comments at its top explain how.')}`,
-    );
+  else void showNotice('warning', `${summary} ${describeDifferences(description)}`);
   warnOfRegistryLoss(local, folder, description.content);
+}
+
+function formatNotes({ notes }: ClusterDescription): readonly string[] {
+  // Several versions of a subject can cause the same note.
+  return [...new Set(notes.map(({ text }) => text(vscode.l10n)))];
+}
+
+function describeDifferences({ notes }: ClusterDescription): string {
+  const subjects = [...new Set(notes.flatMap(({ subject }) => subject ?? []))];
+  if (subjects.length === 0)
+    return vscode.l10n.t('The file differs from the cluster. The comments at its top explain how.');
+  return vscode.l10n.t(
+    'These subjects differ from the cluster: {0}. The comments at the top of the file explain how.',
+    formatLimitedList(subjects, vscode.l10n),
+  );
 }
 
 async function pickFolder(): Promise<vscode.WorkspaceFolder | undefined> {

@@ -2,9 +2,12 @@
 import { basename, extname, resolve } from 'node:path';
 import { containsPath } from '../../base/containsPath.ts';
 import type { LoadedClusterFile } from './loadClusterFile.ts';
+import { expandEntry } from './subjectEntry.ts';
 
 export function affectsSchemas({ root, content }: LoadedClusterFile, changedPath: string): boolean {
-  const schemas = Object.values(content.schemas ?? {}).flat();
+  const schemas = Object.values(content.schemas ?? {}).flatMap((entry) =>
+    expandEntry(entry).versions.map(({ file }) => file),
+  );
   // A schema can import other files of its type, which the cluster file does not list.
   const extension = extname(changedPath);
   if (schemas.some((schema) => extname(schema) === extension)) return true;

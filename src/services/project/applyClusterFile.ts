@@ -2,12 +2,13 @@
  * Gives a cluster the topics, schemas and ACLs of a cluster file. None of them is deleted, but a changed
  * config can delete messages. A second plan for the same file has no changes.
  */
-import { mapConcurrently } from '../../base/mapConcurrently.ts';
+
 import { errorMessage } from '../../base/errors.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
+import { mapConcurrently } from '../../base/mapConcurrently.ts';
 import { requireDone } from '../../client/actionResult.ts';
-import { registerSource } from '../../client/schemas/registerSource.ts';
 import { getRegistrationStatus } from '../../client/schemas/registrationStatus.ts';
+import { resolveSource, VersionRegistrar } from '../../client/schemas/versionRegistrar.ts';
 import { type ConfigPlan, executeConfigChange, validateConfigChange } from '../admin/configChange.ts';
 import { executeTopicChange, validateTopicChange } from '../admin/topicChange.ts';
 import type { ClusterFile } from './clusterFile.ts';
@@ -56,13 +57,20 @@ export async function validatePlan({ changes }: ClusterPlan, target: TargetClust
     applyChange(change, target, true),
   );
   const { registry } = target;
-  // The registry would check the schemas against its old level.
-  if (registry === undefined || changes.some(({ kind }) => kind === 'setCompatibility')) return;
-  const checkedSubjects = new Set<string>();
+  if (registry === undefined) return;
+  // The registry would check the schemas against the old level.
+  const newLevels = changes.filter((change) => change.kind === 'setCompatibility');
+  if (newLevels.some(({ subject }) => subject === undefined)) return;
+  const checkedSubjects = new Set(newLevels.map(({ subject }) => subject));
+  const registrar = new VersionRegistrar(registry);
   await runChanges(changes, 1, async (change) => {
     if (change.kind !== 'registerSchema' || checkedSubjects.has(change.subject)) return;
-    checkedSubjects.add(change.subject);
-    const status = await getRegistrationStatus(registry, change.subject, change.source);
+    const { subject, version } = change;
+    checkedSubjects.add(subject);
+    if (version.skipCompatibilityCheck) return;
+    const status = await getRegistrationStatus(registry, subject, resolveSource(version), () =>
+      registrar.link(version),
+    );
     if (status.state !== 'incompatible') return;
     const reasons = status.reasons.map(({ message }) => message).join(' ');
     throw new Error(`It is incompatible with version ${status.version}. ${reasons}`);
@@ -75,8 +83,10 @@ export async function validatePlan({ changes }: ClusterPlan, target: TargetClust
  */
 export async function applyPlan({ changes }: ClusterPlan, target: TargetCluster): Promise<void> {
   const remaining = new Set(changes);
+  const registrar = target.registry && new VersionRegistrar(target.registry);
   const apply = async (change: ClusterChange): Promise<void> => {
-    await applyChange(change, target, false);
+    if (change.kind === 'registerSchema' && registrar) await registrar.register(change.version);
+    else await applyChange(change, target, false);
     remaining.delete(change);
   };
   try {
@@ -143,6 +153,5 @@ async function applyChange(
       return await service.admin.createAcls(change.acl, change.operations);
   }
   if (registry === undefined) throw new Error('No schema registry is set.');
-  if (change.kind === 'setCompatibility') await registry.setLevel(undefined, change.to);
-  else await registerSource(registry, change.subject, change.source);
+  if (change.kind === 'setCompatibility') await registry.setLevel(change.subject, change.to);
 }

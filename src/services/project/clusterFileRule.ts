@@ -234,7 +234,65 @@ const containers = objectOf(
   requiresAddress,
 );
 
-const schemaPaths = either(path, listOf(path, '["v1.avsc", "v2.avsc"]', { minItems: 1 }));
+const text = valueRule<string>(
+  { type: 'string' },
+  (node) => node.type === 'string',
+  (l10n) => l10n.t('a string'),
+);
+const referenceExample = '{ "name": "shop.Money", "subject": "money", "version": 1 }';
+const reference = objectOf(
+  {
+    name: described(text, 'The Avro type, the Protobuf import or the $ref that the schema uses.'),
+    subject: described(text, 'A subject of this file.'),
+    version: described(integer(1, 2 ** 31 - 1), "The position in that subject's list of versions, from 1."),
+  },
+  referenceExample,
+  { required: ['name', 'subject', 'version'] },
+);
+
+const metadata = objectOf(
+  {
+    tags: described(mapOf(listOf(text, '["PII"]'), '{ "**.email": ["PII"] }'), 'The tags by field path.'),
+    properties: described(mapOf(text, '{ "owner": "billing" }'), 'The properties by name.'),
+    sensitive: described(listOf(text, '["password"]'), 'The names of the properties that contain secrets.'),
+  },
+  '{ "properties": { "owner": "billing" } }',
+);
+
+const ruleSet = valueRule<object>(
+  { type: 'object' },
+  (node) => node.type === 'object',
+  (l10n) => l10n.t('an object such as {0}', '{ "domainRules": [] }'),
+);
+
+const schemaVersion = objectOf(
+  {
+    file: path,
+    references: described(
+      listOf(reference, `[${referenceExample}]`),
+      'The references. By default, Eddy searches for the files that the schema imports.',
+    ),
+    metadata: described(metadata, 'The metadata. Defaults to that of the previous version.'),
+    ruleSet: described(ruleSet, 'The data contract rules. Defaults to those of the previous version.'),
+    skipCompatibilityCheck: described(boolean, 'Registers this version even if it is incompatible.'),
+  },
+  '{ "file": "v1.avsc" }',
+  { required: ['file'] },
+);
+
+const versionsExample = '["v1.avsc", "v2.avsc"]';
+const subjectSettings = objectOf(
+  {
+    compatibility: described(oneOf(compatibilityLevels), 'The compatibility level of the subject.'),
+    versions: described(
+      listOf(either(path, schemaVersion), versionsExample, { minItems: 1 }),
+      'The versions, oldest first. Each is a path or an object.',
+    ),
+  },
+  `{ "versions": ${versionsExample} }`,
+  { required: ['versions'] },
+);
+const subject = either(either(path, listOf(path, versionsExample, { minItems: 1 })), subjectSettings);
 const password = string((l10n) => l10n.t('a password in quotes'));
 
 const fileKeys = {
@@ -264,8 +322,8 @@ const fileKeys = {
     'Whether to run a schema registry, or its settings. By default, it runs only if the file has schemas.',
   ),
   schemas: described(
-    mapOf(schemaPaths, '{ "orders-value": "schemas/order.avsc" }', nonEmptyKey),
-    'The schema files by subject. A list holds the versions of a subject, oldest first.',
+    mapOf(subject, '{ "orders-value": "schemas/order.avsc" }', nonEmptyKey),
+    'The schema files by subject. A list holds the versions of a subject, oldest first. An object can also have a compatibility level, references, metadata and rules.',
     { examples: [{ 'orders-value': 'schemas/order.avsc' }] },
   ),
   seed: described(

@@ -4,7 +4,7 @@ import { formatConfigs } from '../../client/admin/configText.ts';
 import type { AclTarget } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
-import type { SchemaSource } from '../../formats/schema/schema.ts';
+import type { LinkedVersion } from '../../client/schemas/versionRegistrar.ts';
 import type { PlannedTopic } from '../admin/plannedTopics.ts';
 import type { ConfigValues } from './clusterFile.ts';
 
@@ -49,13 +49,19 @@ export type ClusterChange =
       readonly previous: Readonly<Record<string, string | undefined>>;
       readonly canDeleteMessages: boolean;
     }
-  | { readonly kind: 'setCompatibility'; readonly from: string | undefined; readonly to: string }
+  | {
+      readonly kind: 'setCompatibility';
+      /** Absent for the registry's default. */
+      readonly subject?: string;
+      readonly from: string | undefined;
+      readonly to: string;
+    }
   | {
       readonly kind: 'registerSchema';
       readonly subject: string;
       /** The path as written in the cluster file. */
       readonly file: string;
-      readonly source: SchemaSource;
+      readonly version: LinkedVersion;
     }
   | { readonly kind: 'createAcls'; readonly acl: AclTarget; readonly operations: readonly string[] };
 
@@ -95,10 +101,18 @@ export function localizeChange(change: ClusterChange, l10n: Localizer): string {
       return l10n.t('set configs of topic {0} ({1})', topic, details.join(', '));
     }
     case 'setCompatibility': {
-      const { from = l10n.t('not set'), to } = change;
+      const { from = l10n.t('not set'), to, subject } = change;
+      if (subject !== undefined)
+        return l10n.t('set the compatibility level of subject {0} ({1} -> {2})', subject, from, to);
       return l10n.t("set the registry's default compatibility level ({0} -> {1})", from, to);
     }
     case 'registerSchema':
+      if (change.version.skipCompatibilityCheck)
+        return l10n.t(
+          'register {0} in subject {1} without a compatibility check',
+          change.file,
+          change.subject,
+        );
       return l10n.t('register {0} in subject {1}', change.file, change.subject);
     case 'createAcls': {
       const { type, name, isPrefix, principal, isDenied } = change.acl;

@@ -27,7 +27,7 @@ function formatValue(value: unknown, indent: string, width: number): string {
 }
 
 function formatInline(value: unknown): string {
-  if (typeof value !== 'object') return JSON.stringify(value);
+  if (typeof value !== 'object' || value === null) return JSON.stringify(value);
   const items = listEntries(value).map(([label, item]) => label + formatInline(item));
   if (Array.isArray(value)) return `[${items.join(', ')}]`;
   return items.length === 0 ? '{}' : `{ ${items.join(', ')} }`;

@@ -40,7 +40,11 @@ export function parseClusterFile(text: string, l10n: Localizer = englishLocalize
   const problems = [...findDuplicateKeys(node), ...clusterFileRule.check(node, '')];
   if (problems.length > 0) return reject(problems.sort((a, b) => a.start - b.start));
   const { $schema: _, ...content } = toValue(node) as ClusterFile & { readonly $schema?: string };
-  const conflicts = [...findConflicts(node), ...findListenerConflicts(content, node)];
+  const conflicts = [
+    ...findConflicts(node),
+    ...findMissingReferences(node),
+    ...findListenerConflicts(content, node),
+  ];
   if (conflicts.length > 0) return reject(conflicts);
   const { topics = {}, configs = {}, brokers = defaultBrokerCount } = content;
   const defaultCount = Number(configs['num.partitions'] ?? defaultPartitionCount);
@@ -51,7 +55,12 @@ export function parseClusterFile(text: string, l10n: Localizer = englishLocalize
   return {
     content,
     problems: [],
-    paths: ['schemas', 'seed'].flatMap((key) => listStrings(getMember(node, key))),
+    paths: [
+      ...listChildren(getMember(node, 'schemas')).flatMap(listVersions),
+      ...listChildren(getMember(node, 'seed')),
+    ]
+      .map((version) => getMember(version, 'file') ?? version)
+      .filter((path) => path.type === 'string'),
   };
 }
 
@@ -106,13 +115,34 @@ function findConflicts(file: JsonNode): readonly JsonProblem[] {
   return problems;
 }
 
+function findMissingReferences(file: JsonNode): readonly JsonProblem[] {
+  const schemas = getMember(file, 'schemas');
+  const members = schemas?.type === 'object' ? schemas.members : [];
+  const versions = new Map(members.map(({ name, value }) => [name.value, listVersions(value)]));
+  const references = [...versions.values()]
+    .flat()
+    .flatMap((node) => listChildren(getMember(node, 'references')));
+  return references.flatMap((node) => {
+    const { subject, version } = toValue(node) as { readonly subject: string; readonly version: number };
+    if (version <= (versions.get(subject)?.length ?? 0)) return [];
+    return problemAt(node, (l10n) =>
+      l10n.t(
+        'This file has no version {0} of subject {1}. Add it, or correct the reference. "version" is the position in the list of versions.',
+        version,
+        subject,
+      ),
+    );
+  });
+}
+
 function listChildren(node: JsonNode | undefined): readonly JsonNode[] {
   if (node?.type === 'object') return node.members.map(({ value }) => value);
   return node?.type === 'array' ? node.items : [];
 }
 
-function listStrings(node: JsonNode | undefined): readonly JsonString[] {
-  return node?.type === 'string' ? [node] : listChildren(node).flatMap(listStrings);
+/** Returns the versions of an entry of `schemas`, in any of its forms. */
+function listVersions(entry: JsonNode): readonly JsonNode[] {
+  return entry.type === 'string' ? [entry] : listChildren(getMember(entry, 'versions') ?? entry);
 }
 
 /** An integer beyond 2^53, such as Kafka's `Long.MAX_VALUE`, becomes a string so that it keeps its digits. */

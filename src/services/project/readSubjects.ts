@@ -1,97 +1,142 @@
-/** Reads the versions that a cluster file must list, so that a start restores a registry's schemas. */
+/** Reads the subjects of a registry that a cluster file must list, with the versions that they refer to. */
+import { mapConcurrently } from '../../base/mapConcurrently.ts';
 import { addTo } from '../../base/multimap.ts';
 import { findReferenced, type VersionFinder } from '../../client/schemas/loadReferences.ts';
 import type { RegistryAdmin, SubjectVersion } from '../../client/schemas/registryService.ts';
+import {
+  type LinkedVersion,
+  resolveSource,
+  type VersionMetadata,
+  VersionRegistrar,
+} from '../../client/schemas/versionRegistrar.ts';
+import type { AddNote } from './describeAsClusterFile.ts';
 
-export interface SavedVersion extends SubjectVersion {
-  /** The direct and indirect references. A name occurs twice if it refers to different versions. */
-  readonly dependencies: readonly (SubjectVersion & { readonly name: string })[];
+export interface SavedVersion extends LinkedVersion {
+  number: number;
+  readonly references: readonly { readonly name: string; readonly target: SavedVersion }[];
 }
 
-type SavedSubjects = ReadonlyMap<string, readonly SavedVersion[]>;
+export interface SavedSubject {
+  /** The latest version. If the project has some versions, also these and all after them. */
+  readonly versions: readonly SavedVersion[];
+  /** The versions that equal the project's. */
+  readonly matches: ReadonlyMap<LinkedVersion, SavedVersion>;
+  /** Undefined if it cannot be read. */
+  readonly config: { readonly level: string | undefined } | undefined;
+}
 
-const maxVersionsPerSubject = 100;
+const maxConcurrentSubjects = 10;
+const maxNewerVersions = 100;
+const maxReferenceDepth = 100;
 
-/**
- * Returns the latest version of each subject. If an older version is referenced, the list begins with that
- * one, because the registry may reject a list that skips a version. The subjects are in the order in which to
- * register them, and include the referenced ones.
- */
+/** Omits a subject that cannot be read, and the subjects that need it. */
 export async function readSubjects(
   registry: RegistryAdmin,
-  subjects: readonly string[],
-): Promise<SavedSubjects> {
-  const cache = new Map<string, SubjectVersion | undefined>();
-  const find: VersionFinder = async (subject, version) => {
-    const key = `${version} ${subject}`;
-    if (!cache.has(key)) cache.set(key, await registry.version(subject, version, true));
-    return cache.get(key);
-  };
-  const saved = new Map<string, SavedVersion[]>();
-  const queue: SavedVersion[] = [];
-  const add = async (subject: string, version: number | 'latest'): Promise<void> => {
-    const schema = await registry.version(subject, version);
-    if (schema === undefined) return;
-    const added = { ...schema, dependencies: await readDependencies(schema, find) };
-    saved.set(subject, [added, ...(saved.get(subject) ?? [])]);
-    queue.push(added);
-  };
-  for (const subject of subjects) await add(subject, 'latest');
-  // The queue grows, because an older version has its own references.
-  for (const { dependencies } of queue) {
-    for (const { subject, version } of dependencies) {
-      if (!saved.has(subject)) await add(subject, 'latest');
-      const numbers = saved.get(subject)?.map((listed) => listed.version) ?? [0];
-      const first = Math.max(version, Math.max(...numbers) - maxVersionsPerSubject + 1);
-      // If a request fails, `verifySchemas` names the subjects that need the missing version.
-      for (let number = Math.min(...numbers) - 1; number >= first; number -= 1)
-        await add(subject, number).catch(() => {});
+  names: readonly string[],
+  listProjectVersions: (subject: string) => readonly LinkedVersion[],
+  note: AddNote,
+): Promise<ReadonlyMap<string, SavedSubject>> {
+  const registrar = new VersionRegistrar(registry);
+  const { load, users } = createLoader(registry, note);
+  const subjects = new Map<string, SavedSubject>();
+  const failed = new Set<string>();
+
+  async function readSubject(subject: string): Promise<void> {
+    const latest = await registry.version(subject, 'latest');
+    const matches = new Map<LinkedVersion, SavedVersion>();
+    if (latest === undefined) {
+      if (listProjectVersions(subject).length === 0) throw new Error('It does not exist in the registry.');
+      return void subjects.set(subject, { versions: [], matches, config: undefined });
+    }
+    for (const version of listProjectVersions(subject)) {
+      const match = await registrar.lookUp(version);
+      if (match !== undefined) matches.set(version, await load(match));
+    }
+    const versions = [await load(latest), ...matches.values()];
+    const known = Math.max(0, ...Array.from(matches.values(), ({ number }) => number)) || latest.version;
+    const numbers = known < latest.version - 1 ? await registry.versions(subject) : [];
+    for (const number of numbers.filter((other) => other > known).slice(-maxNewerVersions))
+      versions.push(await load((await registry.version(subject, number)) ?? latest));
+    // A login may be allowed to read the schemas, but not their configs.
+    const config = await registry.level(subject).then(
+      (level) => ({ level }),
+      (error: Error) =>
+        void note((l10n) => l10n.t('The level of {0} was not saved. {1}', subject, error.message), subject),
+    );
+    subjects.set(subject, { versions, matches, config });
+  }
+
+  for (let pending = names; pending.length > 0; ) {
+    await mapConcurrently(pending, maxConcurrentSubjects, (subject) =>
+      readSubject(subject).catch((error: Error) => {
+        failed.add(subject);
+        note((l10n) => l10n.t('Subject {0} was not saved. {1}', subject, error.message), subject);
+      }),
+    );
+    pending = [...users.keys()].filter((name) => !subjects.has(name) && !failed.has(name));
+  }
+  // The loop also visits the subjects that it adds.
+  for (const needed of failed) {
+    for (const subject of users.get(needed) ?? []) {
+      if (subjects.delete(subject))
+        note((l10n) => l10n.t('Subject {0} was not saved, because it needs {1}.', subject, needed), subject);
+      failed.add(subject);
     }
   }
-  return sortByReferences(saved);
+  return subjects;
 }
 
-/** Skips a reference that the registry lacks. `verifySchemas` then names the subject. */
-async function readDependencies(schema: SubjectVersion, find: VersionFinder) {
-  const dependencies = new Map<string, SavedVersion['dependencies'][number]>();
-  const parents = [schema];
-  for (const parent of parents) {
-    for (const reference of parent.references) {
-      const referenced = await findReferenced(reference, parent.subject, find);
-      const key = `${referenced?.id} ${reference.name}`;
-      if (referenced === undefined || dependencies.has(key)) continue;
-      dependencies.set(key, { ...referenced, name: reference.name });
-      parents.push(referenced);
-    }
-  }
-  return [...dependencies.values()];
-}
-
-/**
- * A start registers each reference in the subject of the reference's name, even if the file does not list
- * that subject. A subject therefore also follows the users of an older version under the same name.
- */
-function sortByReferences(saved: SavedSubjects): SavedSubjects {
-  const listDependencies = (subject: string) =>
-    saved.get(subject)?.flatMap(({ dependencies }) => dependencies) ?? [];
-  // The key includes the subject, because the version numbers of different subjects are not comparable.
-  const users = new Map<string, { readonly user: string; readonly version: number }[]>();
-  for (const user of saved.keys())
-    for (const { name, subject, version } of listDependencies(user))
-      if (name !== subject) addTo(users, `${name} ${subject}`, { user, version });
-  const visited = new Set<string>();
-  const sorted = new Map<string, readonly SavedVersion[]>();
-  const visit = (subject: string): void => {
-    const versions = saved.get(subject);
-    if (versions === undefined || visited.has(subject)) return;
-    visited.add(subject);
-    for (const dependency of listDependencies(subject)) {
-      visit(dependency.subject);
-      for (const { user, version } of users.get(`${dependency.name} ${dependency.subject}`) ?? [])
-        if (version < dependency.version) visit(user);
-    }
-    sorted.set(subject, versions);
+function createLoader(registry: RegistryAdmin, note: AddNote) {
+  /** The subjects that refer to each subject. */
+  const users = new Map<string, string[]>();
+  const loaded = new Map<string, SavedVersion>();
+  const responses = new Map<string, ReturnType<VersionFinder>>();
+  const find: VersionFinder = async (subject, number) => {
+    const key = `${number} ${subject}`;
+    if (!responses.has(key)) responses.set(key, registry.version(subject, number, true));
+    return await responses.get(key);
   };
-  for (const subject of saved.keys()) visit(subject);
-  return sorted;
+
+  async function create(found: SubjectVersion, depth: number): Promise<SavedVersion> {
+    const { subject, version: number, kind, text, ruleSet } = found;
+    if (depth > maxReferenceDepth) throw new Error(`Its references have over ${maxReferenceDepth} levels.`);
+    const references = [];
+    for (const reference of found.references) {
+      const target = await findReferenced(reference, subject, find);
+      if (!target) throw new Error(`Version ${reference.version} of ${reference.subject} does not exist.`);
+      references.push({ name: reference.name, target: await load(target, depth + 1) });
+      addTo(users, target.subject, subject);
+    }
+    const source = { kind, text, references: [] };
+    const version = { subject, number, source, references, metadata: omitSecrets(found, note), ruleSet };
+    // One schema that the embedded registry rejects would stop the whole start.
+    const { findSchemaProblems } = await import('../../formats/schema/kinds.ts');
+    const [problem] = findSchemaProblems(resolveSource(version));
+    if (problem) throw new Error(`Version ${number} of ${subject} is invalid: ${problem.message}`);
+    return version;
+  }
+
+  /** Returns one object for each schema of a subject, also for concurrent calls. */
+  async function load(found: SubjectVersion, depth = 0): Promise<SavedVersion> {
+    const key = `${found.id} ${found.subject}`;
+    const created = loaded.get(key) ?? (await create(found, depth));
+    const version = loaded.get(key) ?? created;
+    // A deleted version that was registered again has two numbers.
+    version.number = Math.max(version.number, found.version);
+    loaded.set(key, version);
+    return version;
+  }
+  return { load, users };
+}
+
+function omitSecrets({ subject, metadata }: SubjectVersion, note: AddNote): VersionMetadata {
+  const { tags, properties, sensitive }: VersionMetadata = metadata ?? {};
+  const kept = Object.entries(properties ?? {}).filter(([name]) => !sensitive?.includes(name));
+  if (kept.length < Object.keys(properties ?? {}).length)
+    note((l10n) => l10n.t('The sensitive properties of subject {0} were omitted.', subject), subject);
+  return {
+    ...(tags && { tags }),
+    ...(properties && { properties: Object.fromEntries(kept) }),
+    ...(sensitive && { sensitive }),
+  };
 }

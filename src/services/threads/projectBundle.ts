@@ -24,7 +24,6 @@ export { describeAsClusterFile } from '../project/describeAsClusterFile.ts';
 export { formatClusterFile } from '../project/formatClusterFile.ts';
 export { ClusterFileError } from '../project/loadClusterFile.ts';
 export { parseClusterFile } from '../project/parseClusterFile.ts';
-export { verifySchemas } from '../project/verifySchemas.ts';
 
 export const configChecks = { broker: validateBrokerConfig, topic: validateTopicConfig };
 

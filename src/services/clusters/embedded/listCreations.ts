@@ -4,6 +4,7 @@ import type { ClusterFile } from '../../project/clusterFile.ts';
 import { localizeChange } from '../../project/clusterPlan.ts';
 import { toAclTarget } from '../../project/planAcls.ts';
 import { planTopicCreation } from '../../project/planTopics.ts';
+import { expandEntry } from '../../project/subjectEntry.ts';
 
 /** @param hasRegistry false if the settings turn the registry off. The start then skips the schemas. */
 export function listCreations(
@@ -14,8 +15,8 @@ export function listCreations(
   const subjects = hasRegistry ? Object.entries(schemas) : [];
   return [
     ...Object.entries(topics).map(([name, topic]) => localizeChange(planTopicCreation(name, topic), l10n)),
-    ...subjects.flatMap(([subject, files]) =>
-      [files].flat().map((file) => l10n.t('register {0} in subject {1}', file, subject)),
+    ...subjects.flatMap(([subject, entry]) =>
+      expandEntry(entry).versions.map(({ file }) => l10n.t('register {0} in subject {1}', file, subject)),
     ),
     ...acls.map((acl) =>
       localizeChange({ kind: 'createAcls', acl: toAclTarget(acl), operations: acl.operations }, l10n),

@@ -255,7 +255,14 @@ describe('a cluster file', () => {
       topics: { orders: { partitions: 2, replicationFactor: 1, configs: { 'retention.ms': '1000' } } },
       schemaRegistry: { compatibility: 'FULL' },
       schemas: {
-        'A.B': '.eddy/schemas/A-B/A-B.proto',
+        'A.B': {
+          versions: [
+            {
+              file: '.eddy/schemas/A-B/A-B.proto',
+              references: [{ name: 'money.proto', subject: 'money.proto', version: 1 }],
+            },
+          ],
+        },
         'a/b': '.eddy/schemas/a-b-2/a-b-2.avsc',
         'money.proto': '.eddy/schemas/money-proto/money-proto.proto',
       },

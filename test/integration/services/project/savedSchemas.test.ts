@@ -1,22 +1,31 @@
 /** Saves a registry as a cluster file, starts a second cluster from that file, and compares their schemas. */
+// @slow
 import assert from 'node:assert/strict';
+import { existsSync, readFileSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { mock } from 'node:test';
 import fc from 'fast-check';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { ClusterClient } from '../../../../src/client/clusterClient.ts';
 import { RegistryClient } from '../../../../src/client/schemas/registryClient.ts';
-import type { SubjectReference } from '../../../../src/client/schemas/registryService.ts';
+import {
+  type NewSchema,
+  RegistryError,
+  type SubjectVersion,
+} from '../../../../src/client/schemas/registryService.ts';
+import { hasContent } from '../../../../src/client/schemas/versionRegistrar.ts';
 import { startCluster } from '../../../../src/cluster/server/startCluster.ts';
+import { canonicalText } from '../../../../src/formats/schema/kinds.ts';
 import type { SchemaKind } from '../../../../src/formats/schema/schema.ts';
+import { planClusterFile, validatePlan } from '../../../../src/services/project/applyClusterFile.ts';
 import { type ClusterFile, clusterFilePath } from '../../../../src/services/project/clusterFile.ts';
-import type { ClusterDescription } from '../../../../src/services/project/describeAsClusterFile.ts';
+import { formatChange } from '../../../../src/services/project/clusterPlan.ts';
 import { type LoadedClusterFile, loadClusterFile } from '../../../../src/services/project/loadClusterFile.ts';
 import { mergeDescription } from '../../../../src/services/project/mergeDescription.ts';
 import { provisionCluster } from '../../../../src/services/project/provisionCluster.ts';
 import * as project from '../../../../src/services/threads/projectBundle.ts';
+import { scaleRuns } from '../../../shortRun.ts';
 
 interface Cluster {
   readonly service: ClusterClient;
@@ -51,59 +60,69 @@ async function start(): Promise<Cluster> {
   return { service, registry: new RegistryClient({ url: server.schemaRegistry?.url ?? assert.fail() }) };
 }
 
-async function write({ content, files, notes }: ClusterDescription, folder?: string) {
+async function write(content: ClusterFile, files: Iterable<readonly [string, string]>, folder?: string) {
   const root = folder ?? (await mkdtemp(join(tmpdir(), 'eddy-saved-')));
   cleanups.push(() => rm(root, { recursive: true, force: true }));
-  project.writeProjectFiles(
-    root,
-    new Map([...files, [clusterFilePath, project.formatClusterFile(content, notes)]]),
-  );
+  project.writeProjectFiles(root, new Map([...files, [clusterFilePath, project.formatClusterFile(content)]]));
   return await loadClusterFile(join(root, clusterFilePath));
 }
 
-async function startFrom(description: ClusterDescription, folder?: string): Promise<Cluster> {
+async function startFrom(file: LoadedClusterFile): Promise<Cluster> {
   const copy = await start();
-  await provisionCluster(await write(description, folder), { ...copy, seeds: false });
+  await provisionCluster(file, { ...copy, seeds: false });
+  assert.deepEqual(await planClusterFile(file, copy), { changes: [], notes: [] });
   return copy;
 }
 
-async function readLatest({ registry }: Cluster, subject: string) {
-  const latest = await registry.version(subject, 'latest');
-  if (latest === undefined) return undefined;
-  const { text, references } = await registry.loadSource(latest);
-  return { text, references: new Map(references.map((reference) => [reference.name, reference.text])) };
+/** Follows the steps of the editor's command. With an existing file, it merges. */
+async function save(original: Cluster, existing?: LoadedClusterFile) {
+  const description = await project.describeAsClusterFile(original, existing);
+  const { content, files, notes } = existing ? mergeDescription(existing.content, description) : description;
+  if (existing) for (const path of files.keys()) assert.ok(!existsSync(join(existing.root, path)), path);
+  const file = await write(content, files, existing?.root);
+  return {
+    file,
+    schemas: file.content.schemas ?? {},
+    notes: notes.map(({ text }) => text(englishLocalizer)),
+  };
 }
 
-/**
- * Checks that each subject is either restored or named. Only a subject that a note names can have other
- * referenced texts. Returns the description, the copy and the omitted subjects.
- */
-async function saveAndStart(original: Cluster) {
-  const description = await project.describeAsClusterFile(original);
-  const copy = await startFrom(description);
-  const hasNote = (text: string) => description.notes.some((note) => note.includes(text));
-  const omitted: string[] = [];
-  for (const subject of await original.registry.subjects()) {
-    const [actual, expected] = [await readLatest(copy, subject), await readLatest(original, subject)];
-    if (hasNote(`Subject ${subject} was omitted.`)) omitted.push(subject);
-    else if (
-      hasNote(`Subject ${subject} refers to several`) ||
-      hasNote(`latest schema of subject ${subject}.`)
-    )
-      assert.equal(actual?.text, expected?.text, subject);
-    else assert.deepEqual(actual, expected, subject);
-  }
-  return { ...description, copy, omitted };
+/** Returns everything about a version except its numbers. */
+async function readTree(
+  registry: RegistryClient,
+  subject: string,
+  number: number | 'latest',
+): Promise<object> {
+  const { kind, text, references, metadata, ruleSet } =
+    (await registry.version(subject, number)) ?? assert.fail(subject);
+  const trees = references.map(async ({ name, subject, version }) => [
+    name,
+    await readTree(registry, subject, version),
+  ]);
+  const source = await registry.loadSource({ kind, text, references });
+  return {
+    subject,
+    text: canonicalText(source),
+    contract: [metadata, ruleSet].map((part) => (hasContent(part) ? part : undefined)),
+    references: await Promise.all(trees),
+  };
 }
 
-async function mergeAndStart(original: Cluster, file: LoadedClusterFile) {
-  const merged = mergeDescription(file.content, await project.describeAsClusterFile(original));
-  const description = await project.verifySchemas(merged, englishLocalizer, file);
-  return { ...description, copy: await startFrom(description, file.root) };
+async function readSubjects({ registry }: Cluster) {
+  const defaultLevel = await registry.level();
+  const subjects = (await registry.subjects()).map(async (subject) => {
+    const level = (await registry.level(subject)) ?? defaultLevel;
+    return [subject, { level, latest: await readTree(registry, subject, 'latest') }] as const;
+  });
+  return new Map(await Promise.all(subjects));
 }
 
-const countVersions = ({ schemas = {} }: ClusterFile) =>
-  Object.entries(schemas).map(([subject, paths]) => `${subject}: ${[paths].flat().length}`);
+async function saveAndCompare(original: Cluster, existing?: LoadedClusterFile) {
+  const saved = await save(original, existing);
+  assert.deepEqual(saved.notes, []);
+  assert.deepEqual(await readSubjects(await startFrom(saved.file)), await readSubjects(original));
+  return saved;
+}
 
 const referenceName = (kind: SchemaKind, type: string): string =>
   ({ AVRO: type, PROTOBUF: `v1/${type}.proto`, JSON: `${type}.json` })[kind];
@@ -129,179 +148,145 @@ function formatSchema(kind: SchemaKind, type: string, revision: number, used: re
   return ['syntax = "proto3";', ...imports, `message ${type} {`, ...fields, '}', ...messages].join('\n');
 }
 
+const avro = (type: string, revision: number, ...used: string[]) =>
+  formatSchema('AVRO', type, revision, used);
+
 /** Registers an Avro record. `used` has the version of each referenced type, and optionally its subject. */
 async function register(
   { registry }: Cluster,
   [subject, type = subject]: readonly [subject: string, type?: string],
   revision: number,
   used: Readonly<Record<string, number | readonly [subject: string, version: number]>> = {},
+  contract: Pick<NewSchema, 'metadata' | 'ruleSet'> = {},
 ): Promise<void> {
   const references = Object.entries(used).map(([name, target]) => {
     if (typeof target === 'number') return { name, subject: name, version: target };
     return { name, subject: target[0], version: target[1] };
   });
-  const text = formatSchema('AVRO', type, revision, Object.keys(used));
-  await registry.register(subject, { kind: 'AVRO', text, references });
+  const text = avro(type, revision, ...Object.keys(used));
+  await registry.register(subject, { kind: 'AVRO', text, references, ...contract });
 }
 
-/** Each type uses some earlier types. In each round, it can change, and can move to their latest versions. */
-const typeArbitrary = fc.record({
-  name: fc.constantFrom('A', 'M', 'Z'),
-  usedIndexes: fc.uniqueArray(fc.nat(5), { maxLength: 2 }),
-  changes: fc.array(fc.constantFrom('none', 'revise', 'upgrade'), { minLength: 3, maxLength: 3 }),
+const subjectNames = [
+  'T0',
+  '42',
+  '7',
+  '주문',
+  '결제',
+  'a/b',
+  'A.b',
+  'a b',
+  '__proto__',
+  'constructor',
+  'CON',
+  ':.eu:x',
+  '%2F?#',
+  '𠀀'.repeat(80),
+];
+const levelArbitrary = fc.constantFrom(
+  undefined,
+  'NONE',
+  'NONE',
+  'BACKWARD',
+  'FORWARD',
+  'FULL',
+  'BACKWARD_TRANSITIVE',
+);
+const ruleSet = { domainRules: [{ name: 'positive', kind: 'CONDITION', type: 'CEL', doc: null }] };
+const subjectCount = 6;
+const subjectIndex = fc.nat(subjectCount - 1);
+const registration = fc.record({
+  action: fc.constant('register' as const),
+  index: subjectIndex,
+  revision: fc.integer({ min: 1, max: 4 }),
+  /** Each number selects one of the versions that were registered so far. */
+  targets: fc.array(fc.nat(50), { maxLength: 3 }),
+  metadata: fc.constantFrom(
+    undefined,
+    undefined,
+    {},
+    { properties: { owner: '' } },
+    { tags: { '**.a': ['PII'] } },
+  ),
+  ruleSet: fc.constantFrom(undefined, undefined, {}, ruleSet),
 });
-const typesArbitrary = fc.array(typeArbitrary, { minLength: 3, maxLength: 6 });
-type GeneratedType = typeof typeArbitrary extends fc.Arbitrary<infer Type> ? Type : never;
+const stepArbitrary = fc.oneof(
+  { weight: 8, arbitrary: registration },
+  {
+    weight: 2,
+    arbitrary: fc.record({
+      action: fc.constant('level' as const),
+      index: fc.nat(subjectCount),
+      level: levelArbitrary,
+    }),
+  },
+  {
+    weight: 1,
+    arbitrary: fc.record({ action: fc.constantFrom('merge' as const, 'merge' as const, 'replace' as const) }),
+  },
+);
+type Step = typeof stepArbitrary extends fc.Arbitrary<infer Value> ? Value : never;
 
-async function generate(
-  { registry }: Cluster,
+/** Two subjects define each type, so that one reference name can lead to different subjects and versions. */
+async function runSteps(
   kind: SchemaKind,
-  types: readonly GeneratedType[],
+  subjects: readonly string[],
+  steps: readonly Step[],
 ): Promise<void> {
-  const names = types.map(({ name }, index) => `${name}${index}`);
-  const latest = new Map<string, SubjectReference>();
-  const pinned = new Map<string, readonly SubjectReference[]>();
-  for (let round = 0; round <= 3; round += 1) {
-    for (const [index, { usedIndexes, changes }] of types.entries()) {
-      const change = changes[round - 1] ?? 'upgrade';
-      if (change === 'none') continue;
-      const type = names[index] ?? '';
-      const used = [...new Set(usedIndexes.flatMap((number) => names[number % index] ?? []))];
-      if (change === 'upgrade')
-        pinned.set(
-          type,
-          used.flatMap((name) => latest.get(name) ?? []),
-        );
-      const subject = referenceName(kind, type);
-      const schema = {
-        kind,
-        text: formatSchema(kind, type, round + 1, used),
-        references: pinned.get(type) ?? [],
-      };
-      if ((await registry.checkCompatibility(subject, schema)).length > 0) continue;
-      const { version } = await registry.register(subject, schema);
-      latest.set(type, { name: subject, subject, version });
-    }
+  const original = await start();
+  const { registry } = original;
+  const registered: { readonly typeIndex: number; readonly version: SubjectVersion }[] = [];
+  let file: LoadedClusterFile | undefined;
+  for (const step of steps) {
+    if (step.action === 'level') await registry.setLevel(subjects[step.index], step.level);
+    else if (step.action === 'register') {
+      const typeIndex = step.index >> 1;
+      const candidates = registered.filter((other) => other.typeIndex < typeIndex);
+      const targets = step.targets.flatMap((number) => candidates[number % candidates.length] ?? []);
+      const used = new Map(targets.map((target) => [`T${target.typeIndex}`, target.version]));
+      const references = [...used].map(([type, { subject, version }]) => ({
+        name: referenceName(kind, type),
+        subject,
+        version,
+      }));
+      const text = formatSchema(kind, `T${typeIndex}`, step.revision, [...used.keys()]);
+      const schema = { kind, text, references, metadata: step.metadata, ruleSet: step.ruleSet };
+      try {
+        registered.push({ typeIndex, version: await registry.register(subjects[step.index] ?? '', schema) });
+      } catch (error) {
+        if (!(error instanceof RegistryError && error.failure === 'incompatible')) throw error;
+      }
+    } else ({ file } = await saveAndCompare(original, step.action === 'merge' ? file : undefined));
   }
+  const last = await saveAndCompare(original, file);
+  assert.deepEqual((await save(original, last.file)).schemas, last.schemas);
 }
 
 describe('the schemas of a saved cluster', () => {
   afterEach(cleanUp);
 
   for (const kind of ['AVRO', 'PROTOBUF', 'JSON'] as const) {
-    it(`start with the same latest and referenced texts, for generated ${kind} registries`, async () => {
-      const property = fc.asyncProperty(typesArbitrary, async (types) => {
-        const original = await start();
-        await generate(original, kind, types);
-        const { notes } = await saveAndStart(original);
-        // Only a schema that uses two versions of one type has no exact form as files.
-        if (notes.length > 0) assert.match(notes[0] ?? '', /several versions/);
-      });
-      await fc.assert(property.afterEach(cleanUp), { numRuns: 8 });
+    it(`equal those of a generated ${kind} registry after each save and merge`, async () => {
+      const property = fc.asyncProperty(
+        fc.shuffledSubarray(subjectNames, { minLength: subjectCount, maxLength: subjectCount }),
+        fc.array(stepArbitrary, { minLength: 15, maxLength: 30 }),
+        (subjects, steps) => runSteps(kind, subjects, steps),
+      );
+      await fc.assert(property.afterEach(cleanUp), { numRuns: scaleRuns(8) });
     });
   }
 
-  it('list versions only from a referenced one, at every depth, and without deleted ones', async () => {
+  it('use the short forms, and list only the latest and the referenced versions', async () => {
     const original = await start();
-    for (const revision of [1, 2, 3, 4, 5]) await register(original, ['Money'], revision);
-    await original.registry.delete('Money', 4, 'soft');
-    await register(original, ['Line'], 1, { Money: 2 });
-    await register(original, ['Line'], 2, { Money: 5 });
-    for (const revision of [1, 2]) await register(original, ['Bill'], revision, { Line: 1 });
-    const { content, notes } = await saveAndStart(original);
-    assert.deepEqual(countVersions(content), ['Money: 3', 'Line: 2', 'Bill: 1']);
-    assert.deepEqual(notes, []);
-  });
-
-  it('register the users of an older version first, if a reference is not named like its subject', async () => {
-    const original = await start();
-    for (const [subject, version] of [
-      ['b', 1],
-      ['a', 2],
-    ] as const) {
-      await register(original, ['money-value', 'Money'], version);
-      const references = [{ name: 'Money', subject: 'money-value', version }];
-      const text = formatSchema('AVRO', 'Bill', 1, ['Money']);
-      await original.registry.register(subject, { kind: 'AVRO', text, references });
-    }
-    assert.deepEqual((await saveAndStart(original)).notes, []);
-  });
-
-  for (const isDefault of [false, true]) {
-    it(`handle incompatible versions, with NONE as the ${isDefault ? 'default' : "subject's"} level`, async () => {
-      const original = await start();
-      await original.registry.setLevel(isDefault ? undefined : 'Money', 'NONE');
-      for (const revision of [2, 1]) await register(original, ['Money'], revision);
-      await register(original, ['Bill'], 1, { Money: 1 });
-      await register(original, ['Refund'], 1, { Money: 2 });
-      const { notes, files } = await saveAndStart(original);
-      const expected = [
-        'The compatibility level NONE of subject Money was omitted.',
-        'Subject Bill was omitted. It refers to a version of Money that this file does not list.',
-      ];
-      assert.deepEqual(notes, isDefault ? [] : expected);
-      assert.equal(files.has('.eddy/schemas/Bill/Bill.avsc'), isDefault);
+    for (const revision of [1, 2, 3, 4]) await register(original, ['Money'], revision);
+    await register(original, ['Unit'], 1);
+    await register(original, ['Bill'], 1, { Money: 2 });
+    const references = [{ name: 'Money', subject: 'Money', version: 1 }];
+    assert.deepEqual((await saveAndCompare(original)).schemas, {
+      Bill: { versions: [{ file: '.eddy/schemas/Bill/Bill.avsc', references }] },
+      Money: ['.eddy/schemas/Money.v2/Money.avsc', '.eddy/schemas/Money/Money.avsc'],
+      Unit: '.eddy/schemas/Unit/Unit.avsc',
     });
-  }
-
-  it('start if a subject is named like a number, which a JSON object lists first', async () => {
-    const original = await start();
-    for (const revision of [1, 2]) await register(original, ['Money'], revision);
-    await register(original, ['42', 'Bill'], 1, { Money: 2 });
-    await register(original, ['Refund'], 1, { Money: 1 });
-    assert.deepEqual((await saveAndStart(original)).omitted, ['Refund']);
-  });
-
-  it('keep a subject that uses two versions of one type, with the newest one', async () => {
-    const original = await start();
-    for (const revision of [1, 2]) await register(original, ['Money'], revision);
-    await register(original, ['Line'], 1, { Money: 1 });
-    await register(original, ['Bill'], 1, { Line: 1, Money: 2 });
-    const { notes, copy } = await saveAndStart(original);
-    assert.deepEqual(notes, [
-      'Subject Bill refers to several versions of Money. This file uses the newest for it.',
-      'A reference from Bill changes the latest schema of subject Line.',
-    ]);
-    const money = await readLatest(original, 'Money');
-    assert.equal((await readLatest(copy, 'Bill'))?.references.get('Money'), money?.text);
-  });
-
-  it('use the schema that was registered last if two subjects have versions of one type', async () => {
-    const original = await start();
-    for (const revision of [1, 2]) await register(original, ['legacy', 'Money'], revision);
-    await register(original, ['Money'], 3);
-    await register(original, ['Line'], 1, { Money: ['legacy', 2] });
-    await register(original, ['Total'], 1, { Money: 1, Line: 1 });
-    const { files } = await project.describeAsClusterFile(original);
-    assert.equal(files.get('.eddy/schemas/Total/Money.avsc'), (await readLatest(original, 'Money'))?.text);
-  });
-
-  it('omit a subject with two versions of one type if an older text would become the latest', async () => {
-    const original = await start();
-    await original.registry.setLevel(undefined, 'NONE');
-    for (const revision of [1, 2]) await register(original, ['Money'], revision);
-    for (const revision of [1, 2]) await register(original, ['Line'], revision, { Money: 1 });
-    await register(original, ['Bill'], 1, { Line: 1, Money: 2 });
-    assert.deepEqual((await saveAndStart(original)).omitted, ['Bill']);
-  });
-
-  it('treat the same text in two subjects as one version', async () => {
-    const original = await start();
-    for (const subject of ['Unit', 'unit-value']) await register(original, [subject, 'Unit'], 1);
-    await register(original, ['Money'], 1, { Unit: 1 });
-    await register(original, ['money-value', 'Money'], 1, { Unit: ['unit-value', 1] });
-    await register(original, ['Line'], 1, { Money: 1 });
-    await register(original, ['Bill'], 1, { Line: 1, Money: ['money-value', 1] });
-    assert.deepEqual((await saveAndStart(original)).notes, []);
-  });
-
-  it('do not compare the version numbers of different subjects', async () => {
-    const original = await start();
-    await register(original, ['new', 'Money'], 3);
-    for (const revision of [1, 2]) await register(original, ['old', 'Money'], revision);
-    await register(original, ['Bill'], 1, { Money: ['old', 2] });
-    await register(original, ['Refund'], 1, { Money: ['new', 1] });
-    assert.deepEqual((await saveAndStart(original)).notes, []);
   });
 
   it('include a subject that refers to its own older version', async () => {
@@ -309,92 +294,255 @@ describe('the schemas of a saved cluster', () => {
     await original.registry.setLevel(undefined, 'NONE');
     await register(original, ['events', 'Created'], 1);
     await register(original, ['events', 'Updated'], 1, { Created: ['events', 1] });
-    const { content, notes } = await saveAndStart(original);
-    assert.deepEqual([countVersions(content), notes], [['events: 2'], []]);
+    await saveAndCompare(original);
   });
 
   for (const [kind, name, text] of [
     ['PROTOBUF', '../x.proto', 'syntax = "proto3"; import "../x.proto"; message Bill { Money total = 1; }'],
-    ['JSON', 'a/b.json', '{ "properties": { "total": { "$ref": "a/b.json" } } }'],
+    [
+      'JSON',
+      'https://shop.example/a/b',
+      '{ "properties": { "total": { "$ref": "https://shop.example/a/b" } } }',
+    ],
   ] as const) {
-    it(`omit a subject with the reference name ${name}, unless a merge keeps it`, async () => {
+    it(`include a subject with the reference name ${name}`, async () => {
       const original = await start();
-      const plain = { kind, text: formatSchema(kind, 'Money', 1, []), references: [] };
-      await original.registry.register('money', plain);
-      await original.registry.register('bill', plain);
-      const file = await write(await project.describeAsClusterFile(original));
-      await original.registry.delete('bill', undefined, 'soft');
-      const references = [{ name, subject: 'money', version: 1 }];
-      await original.registry.register('bill', { kind, text, references });
-      const { notes, files } = await saveAndStart(original);
-      assert.deepEqual(notes, [
-        `Subject bill was omitted. The name of its reference ${name} is not a plain file name.`,
-      ]);
-      assert.equal(files.size, 1);
-      assert.deepEqual((await mergeAndStart(original, file)).notes, []);
+      await original.registry.register('money', {
+        kind,
+        text: formatSchema(kind, 'Money', 1, []),
+        references: [],
+      });
+      await original.registry.register('bill', {
+        kind,
+        text,
+        references: [{ name, subject: 'money', version: 1 }],
+      });
+      await saveAndCompare(original);
     });
   }
 
-  it('survive failed requests for the list of versions and for an older version', async () => {
+  it('omit only an unreadable subject and those that need it', async () => {
     const original = await start();
-    for (const revision of [1, 2, 3]) await register(original, ['Money'], revision);
-    await register(original, ['Bill'], 1, { Money: 1 });
-    const { registry } = original;
-    const readVersion = registry.version.bind(registry);
-    const fail = () => Promise.reject(new Error('Denied.'));
-    registry.versions = fail;
-    registry.version = (subject, version, withDeleted) =>
-      version === 2 ? fail() : readVersion(subject, version, withDeleted);
-    assert.deepEqual(countVersions((await saveAndStart(original)).content), ['Money: 2', 'Bill: 1']);
+    for (const subject of ['Money', 'Unit']) await register(original, [subject], 1);
+    await register(original, ['Line'], 1, { Money: 1 });
+    await register(original, ['Bill'], 1, { Line: 1 });
+    const readVersion = original.registry.version.bind(original.registry);
+    original.registry.version = (subject, version) =>
+      subject === 'Money' && version === 'latest'
+        ? Promise.reject(new Error('Denied.'))
+        : readVersion(subject, version);
+    const { schemas, notes } = await save(original);
+    assert.deepEqual(Object.keys(schemas), ['Unit']);
+    assert.deepEqual(notes, [
+      'Subject Money was not saved. Denied.',
+      'Subject Line was not saved, because it needs Money.',
+      'Subject Bill was not saved, because it needs Line.',
+    ]);
   });
 
-  it("read the subjects' levels in parallel, but not all at once", async () => {
+  it('omit a schema that the embedded registry would reject', async () => {
     const original = await start();
-    for (let index = 0; index < 25; index += 1) await register(original, [`Type${index}`], 1);
-    let [pending, maxPending] = [0, 0];
-    const level = mock.method(original.registry, 'level', async () => {
-      maxPending = Math.max(maxPending, ++pending);
-      await Promise.resolve();
-      pending -= 1;
-      return undefined;
+    await register(original, ['Old'], 1);
+    original.registry.version = async () => ({
+      subject: 'Old',
+      id: 1,
+      version: 1,
+      kind: 'AVRO',
+      text: '"Lost"',
+      references: [],
     });
-    await project.describeAsClusterFile(original);
-    assert.deepEqual([level.mock.callCount(), maxPending], [26, 10]);
+    const { schemas, notes } = await save(original);
+    assert.deepEqual(schemas, {});
+    assert.match(notes.join(), /^Subject Old was not saved\. Version 1 of Old is invalid: .*Lost/);
   });
 
-  it("keep the project's subjects in a merge, and omit a subject whose version of them is rejected", async () => {
-    const original = await start();
-    for (const revision of [1, 2]) await register(original, ['Money'], revision);
-    const file = await write(await project.describeAsClusterFile(original));
-    await register(original, ['Bill'], 1, { Money: 1 });
-    await register(original, ['Refund'], 1, { Money: 2 });
-    const { content, notes, copy } = await mergeAndStart(original, file);
-    assert.deepEqual(countVersions(content), ['Money: 1', 'Refund: 1']);
-    assert.match(notes.join(), /^Subject Bill was omitted/);
-    assert.deepEqual(await readLatest(copy, 'Money'), await readLatest(original, 'Money'));
-  });
-
-  it('include a new subject that adds a version to a kept one, and name the kept one', async () => {
+  it('include a subject whose level cannot be read', async () => {
     const original = await start();
     await register(original, ['Money'], 1);
-    const file = await write(await project.describeAsClusterFile(original));
-    await register(original, ['Money'], 2);
-    for (const subject of ['Bill', 'Refund']) await register(original, [subject], 1, { Money: 2 });
-    const { notes, copy } = await mergeAndStart(original, file);
-    assert.deepEqual(notes, ['A reference from Bill changes the latest schema of subject Money.']);
-    for (const subject of ['Money', 'Bill', 'Refund'])
-      assert.deepEqual(await readLatest(copy, subject), await readLatest(original, subject));
+    original.registry.level = async (subject) => (subject ? assert.fail('Denied.') : 'BACKWARD');
+    const { schemas, notes } = await save(original);
+    assert.deepEqual(Object.keys(schemas), ['Money']);
+    assert.deepEqual(notes, ['The level of Money was not saved. Denied.']);
   });
 
-  it('do not overwrite the file of a kept subject whose name has the same folder name', async () => {
+  it('contain no sensitive property, and still match the saved registry', async () => {
     const original = await start();
-    let file = await write({ content: {}, files: new Map(), notes: [] });
-    for (const [index, subject] of ['환불', '주문', '결제'].entries()) {
-      await register(original, [subject, `Type${index}`], 1);
-      const { copy } = await mergeAndStart(original, file);
-      for (const saved of await original.registry.subjects())
-        assert.deepEqual(await readLatest(copy, saved), await readLatest(original, saved));
-      file = await loadClusterFile(join(file.root, clusterFilePath));
+    const metadata = { properties: { owner: 'shop', token: 'hunter2' }, sensitive: ['token'] };
+    await register(original, ['Money'], 1, {}, { metadata });
+    const { file, notes } = await save(original);
+    assert.match(readFileSync(file.path, 'utf8'), /"properties": \{ "owner": "shop" \}/);
+    assert.deepEqual(notes, ['The sensitive properties of subject Money were omitted.']);
+    assert.deepEqual((await planClusterFile(file, original)).changes, []);
+  });
+
+  describe("merged with the project's own files", () => {
+    const files = [
+      ['Bill.avsc', avro('Bill', 1, 'Money')],
+      ['Money.avsc', avro('Money', 1)],
+    ] as const;
+    async function startProject() {
+      const file = await write({ schemas: { bills: 'Bill.avsc' } }, files);
+      return { file, original: await startFrom(file) };
     }
+
+    it('do not change if the registry has not changed', async () => {
+      const { file, original } = await startProject();
+      assert.deepEqual((await saveAndCompare(original, file)).schemas, file.content.schemas);
+    });
+
+    it('get all newer versions', async () => {
+      const file = await write({ schemas: { Money: 'Money.avsc' } }, files);
+      const original = await startFrom(file);
+      for (const revision of [2, 3]) await register(original, ['Money'], revision);
+      assert.deepEqual((await saveAndCompare(original, file)).schemas, {
+        Money: ['Money.avsc', '.eddy/schemas/Money.v2/Money.avsc', '.eddy/schemas/Money.v3/Money.avsc'],
+      });
+    });
+
+    it('get the newer versions of an imported type, with their metadata', async () => {
+      const { file, original } = await startProject();
+      await register(original, ['Money'], 2, {}, { metadata: { properties: { owner: 'shop' } } });
+      const merged = await saveAndCompare(original, file);
+      await register(original, ['bills', 'Bill'], 2, { Money: 2 });
+      await saveAndCompare(original, merged.file);
+    });
+
+    it('name the subject of an import if the registry uses another one', async () => {
+      const original = await start();
+      await register(original, ['money-value', 'Money'], 1);
+      await register(original, ['bills', 'Bill'], 1, { Money: ['money-value', 1] });
+      await saveAndCompare(original, await write({ schemas: { bills: 'Bill.avsc' } }, files));
+    });
+
+    it('keep a subject that the registry lacks', async () => {
+      const { schemas, notes } = await save(
+        await start(),
+        await write({ schemas: { bills: 'Bill.avsc' } }, files),
+      );
+      assert.deepEqual(schemas, { bills: 'Bill.avsc' });
+      assert.deepEqual(notes, ["Kept the project's schema of bills, which the registry lacks."]);
+    });
+
+    it('keep an edited import', async () => {
+      const { file, original } = await startProject();
+      project.writeProjectFiles(file.root, new Map([['Money.avsc', avro('Money', 2)]]));
+      const { schemas, notes } = await save(original, file);
+      assert.deepEqual(schemas, file.content.schemas);
+      assert.equal(notes.length, 2);
+    });
+
+    it('keep a file that is ahead as the latest version, after the version that another subject needs', async () => {
+      const original = await start();
+      await register(original, ['Money'], 2);
+      await register(original, ['Refund'], 1, { Money: 1 });
+      const { file, notes } = await save(original, await write({ schemas: { Money: 'Money.avsc' } }, files));
+      assert.deepEqual(notes, ["Kept the project's schema of Money, which the registry lacks."]);
+      const copy = await startFrom(file);
+      assert.equal((await copy.registry.version('Money', 'latest'))?.text, avro('Money', 1));
+      assert.deepEqual(
+        (await readSubjects(copy)).get('Refund'),
+        (await readSubjects(original)).get('Refund'),
+      );
+    });
+
+    it('follow the order of a registry that has rolled back to an older schema', async () => {
+      const original = await start();
+      await original.registry.setLevel(undefined, 'NONE');
+      await register(original, ['Money'], 1);
+      const first = await save(original);
+      await register(original, ['Money'], 2);
+      const second = await save(original, first.file);
+      await original.registry.delete('Money', 1, 'soft');
+      await register(original, ['Money'], 1);
+      await saveAndCompare(original, second.file);
+    });
+  });
+});
+
+describe('the object form of a subject', () => {
+  afterEach(cleanUp);
+  const files = [
+    ['bill.avsc', avro('Bill', 1, 'Money')],
+    ['m1.avsc', avro('Money', 1)],
+    ['m2.avsc', avro('Money', 2)],
+  ] as const;
+  const billWith = (subject: string, version: number) => ({
+    versions: [{ file: 'bill.avsc', references: [{ name: 'Money', subject, version }] }],
+  });
+
+  it('registers a reference first, with the version number that the registry has for it', async () => {
+    const cluster = await start();
+    await cluster.registry.setLevel(undefined, 'NONE');
+    await register(cluster, ['money', 'Other'], 1);
+    const file = await write(
+      { schemas: { bill: billWith('money', 2), money: ['m1.avsc', 'm2.avsc'] } },
+      files,
+    );
+    await provisionCluster(file, { ...cluster, seeds: false });
+    const bill = await cluster.registry.version('bill', 'latest');
+    assert.deepEqual(bill?.references, [{ name: 'Money', subject: 'money', version: 3 }]);
+  });
+
+  it('is checked against its own level, unless a version skips the check', async () => {
+    const withSkip = (skipCompatibilityCheck: boolean) =>
+      write(
+        {
+          schemas: {
+            money: {
+              compatibility: 'FULL',
+              versions: ['m1.avsc', { file: 'm2.avsc', skipCompatibilityCheck }],
+            },
+          },
+        },
+        files,
+      );
+    await assert.rejects(startFrom(await withSkip(false)), /m2\.avsc in subject money: .*incompatible.*FULL/);
+    const file = await withSkip(true);
+    assert.deepEqual((await planClusterFile(file, await start())).changes.map(formatChange), [
+      'set the compatibility level of subject money (not set -> FULL)',
+      'register m1.avsc in subject money',
+      'register m2.avsc in subject money without a compatibility check',
+    ]);
+    assert.equal(await (await startFrom(file)).registry.level('money'), 'FULL');
+  });
+
+  it('is validated with its references before a change', async () => {
+    const cluster = await start();
+    for (const revision of [1, 2]) await register(cluster, ['money', 'Money'], revision);
+    await register(cluster, ['bill', 'Bill'], 1, { Money: ['money', 2] });
+    const file = await write({ schemas: { bill: billWith('money', 1), money: 'm1.avsc' } }, files);
+    await assert.rejects(
+      validatePlan(await planClusterFile(file, cluster), cluster),
+      /incompatible with version 1/,
+    );
+  });
+
+  it('is skipped if its reference would replace a later version', async () => {
+    const cluster = await start();
+    await register(cluster, ['money', 'Money'], 2);
+    const file = await write(
+      { schemas: { bill: billWith('money', 1), money: ['m1.avsc', 'm2.avsc'] } },
+      files,
+    );
+    const { changes, notes } = await planClusterFile(file, cluster);
+    assert.deepEqual([changes, notes[1]], [[], 'bill.avsc is skipped, because it refers to m1.avsc.']);
+  });
+
+  it('fails if the registry drops the rules', async () => {
+    const cluster = await start();
+    const send = cluster.registry.register.bind(cluster.registry);
+    cluster.registry.register = (subject, schema) => send(subject, { ...schema, ruleSet: undefined });
+    const file = await write({ schemas: { money: { versions: [{ file: 'm1.avsc', ruleSet }] } } }, files);
+    await assert.rejects(provisionCluster(file, { ...cluster, seeds: false }), /without its "ruleSet"/);
+  });
+
+  it('rejects a missing version, a missing file and a cycle', async () => {
+    const missingVersion = write({ schemas: { bill: billWith('money', 2), money: 'm1.avsc' } }, files);
+    await assert.rejects(missingVersion, /cluster\.json:\d+: This file has no version 2 of subject money/);
+    await assert.rejects(write({ schemas: { bill: billWith('bill', 1) } }, []), /bill\.avsc does not exist/);
+    await assert.rejects(
+      startFrom(await write({ schemas: { bill: billWith('bill', 1) } }, files)),
+      /cycle of references/,
+    );
   });
 });

@@ -190,8 +190,8 @@ describe('the project commands', () => {
     }
 
     for (const [method, omission] of [
-      ['level', /compatibility level was omitted: Denied/],
-      ['subjects', /schemas were omitted: Denied/],
+      ['level', /compatibility level was not saved\. Denied/],
+      ['subjects', /schemas were not saved\. Denied/],
     ] as const) {
       it(`saves the topics with a warning if the registry fails in ${method}()`, async () => {
         await save({ ...emptyRegistry, [method]: () => Promise.reject(new Error('Denied.')) });
@@ -202,12 +202,19 @@ describe('the project commands', () => {
       });
     }
 
+    it('names the subjects that it could not save in the warning', async () => {
+      const version = () => Promise.reject(new Error('Denied.'));
+      await save({ ...emptyRegistry, subjects: async () => ['orders-value'], version });
+      assert.match(user.messages.join(), /warning: Saved .* differ from the cluster: orders-value\./);
+      assert.match(readClusterFile(), /^\/\/ Subject orders-value was not saved\. Denied\./);
+    });
+
     it('lists the omissions before it overwrites a file', async () => {
       writeClusterFile('{}');
       const showWarning = mock.method(window, 'showWarningMessage');
       await save({ ...emptyRegistry, subjects: () => Promise.reject(new Error('Denied.')) });
       showWarning.mock.restore();
-      assert.match(JSON.stringify(showWarning.mock.calls[0]?.arguments), /schemas were omitted: Denied/);
+      assert.match(JSON.stringify(showWarning.mock.calls[0]?.arguments), /schemas were not saved\. Denied/);
     });
 
     it("warns if a cluster without a registry will turn off the embedded cluster's", async () => {

@@ -35,18 +35,8 @@ describe('merging a description into a cluster file', () => {
     assert.equal(mergeDescription({ schemaRegistry: false }, description).content.schemaRegistry, true);
   });
 
-  it('moves a new subject out of the folder of a kept one, whatever the spelling of its path', () => {
-    const { content, files } = mergeDescription(
-      { schemas: { ab: './.eddy/schemas/A/v1/a.avsc' } },
-      description,
-    );
-    assert.equal(content.schemas?.a, '.eddy/schemas/a.2/a.avsc');
-    assert.deepEqual([...files.keys()], ['.eddy/schemas/a.2/a.avsc']);
-  });
-
-  it('writes no schema file for a subject that the file already lists', () => {
-    const { content, files } = mergeDescription({ schemas: { ab: ['v1.avsc', 'v2.avsc'] } }, description);
-    assert.deepEqual(content.schemas, { a, ab: ['v1.avsc', 'v2.avsc'] });
-    assert.deepEqual([...files.keys()], [a]);
+  it('keeps the subjects that the description lacks', () => {
+    const { content } = mergeDescription({ schemas: { old: 'old.avsc' } }, description);
+    assert.deepEqual(content.schemas, { old: 'old.avsc', a, ab });
   });
 });

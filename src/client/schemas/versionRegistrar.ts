@@ -1,0 +1,121 @@
+/** Looks up and registers schemas whose references point to each other, not to version numbers. */
+import type { SchemaSource } from '../../formats/schema/schema.ts';
+import { type LinkedSource, linkSource, registerReferences } from './registerSource.ts';
+import { type NewSchema, type RegistryAdmin, RegistryError, type SubjectVersion } from './registryService.ts';
+
+export interface LinkedVersion {
+  readonly subject: string;
+  readonly source: SchemaSource;
+  /** If undefined, the references of `source` are used. They are registered together with the version. */
+  readonly references?: readonly { readonly name: string; readonly target: LinkedVersion }[] | undefined;
+  readonly metadata?: VersionMetadata | undefined;
+  readonly ruleSet?: object | undefined;
+  readonly skipCompatibilityCheck?: boolean | undefined;
+}
+
+export interface VersionMetadata {
+  readonly tags?: Readonly<Record<string, readonly string[]>>;
+  readonly properties?: Readonly<Record<string, string>>;
+  /** The names of the properties that contain secrets. */
+  readonly sensitive?: readonly string[];
+}
+
+const contractKeys = ['metadata', 'ruleSet'] as const;
+
+/** Returns the schema with the texts of all references. Of two with one name, the closer one is used. */
+export function resolveSource(version: LinkedVersion): SchemaSource {
+  const texts = new Map<string, string>();
+  const parents = [version];
+  for (const { source, references = [] } of parents) {
+    for (const { name, text } of source.references) if (!texts.has(name)) texts.set(name, text);
+    for (const { name, target } of references) {
+      if (texts.has(name)) continue;
+      texts.set(name, target.source.text);
+      parents.push(target);
+    }
+  }
+  return { ...version.source, references: Array.from(texts, ([name, text]) => ({ name, text })) };
+}
+
+/** Returns false for absent metadata or rules, and for those that have only empty parts. */
+export function hasContent(contract: object | undefined): boolean {
+  return Object.values(contract ?? {}).some((part) => Object.keys(part ?? {}).length > 0);
+}
+
+/** It caches its lookups, so use one instance for one plan or for one execution. */
+export class VersionRegistrar {
+  readonly #registry: RegistryAdmin;
+  readonly #found = new Map<LinkedVersion, SubjectVersion | undefined>();
+
+  constructor(registry: RegistryAdmin) {
+    this.#registry = registry;
+  }
+
+  /** Returns the subject's version that equals this one, if any. It changes nothing. */
+  async lookUp(version: LinkedVersion): Promise<SubjectVersion | undefined> {
+    if (!this.#found.has(version)) this.#found.set(version, await this.#request(version));
+    return this.#found.get(version);
+  }
+
+  /** Resolves the references to version numbers. It changes nothing. */
+  async link(version: LinkedVersion): Promise<LinkedSource> {
+    const { subject, source, metadata, ruleSet } = version;
+    const { schema, missing: missingFiles } = await linkSource(this.#registry, subject, source);
+    const references = [...schema.references];
+    const missing = [...missingFiles];
+    for (const { name, target } of version.references ?? []) {
+      const found = await this.lookUp(target);
+      if (found === undefined) missing.push(target.subject);
+      else references.push({ name, subject: target.subject, version: found.version });
+    }
+    return { schema: { ...schema, references, metadata, ruleSet }, missing };
+  }
+
+  /** The targets of `references` must be registered. */
+  async register(version: LinkedVersion): Promise<void> {
+    const { subject, source, metadata, ruleSet } = version;
+    const { schema, missing } =
+      version.references === undefined
+        ? { schema: await registerReferences(this.#registry, subject, source), missing: [] }
+        : await this.link(version);
+    if (missing.length > 0)
+      throw new RegistryError('rejected', `Its references are not registered in ${missing.join(', ')}.`);
+    const registered = await this.#send(version, { ...schema, metadata, ruleSet });
+    this.#found.set(version, registered);
+    const dropped = contractKeys.find((key) => hasContent(version[key]) && !hasContent(registered[key]));
+    if (dropped === undefined) return;
+    throw new RegistryError(
+      'rejected',
+      `The registry stored it as version ${registered.version}, but without its "${dropped}". Use a registry that supports it, or remove it from the cluster file.`,
+    );
+  }
+
+  async #request(version: LinkedVersion): Promise<SubjectVersion | undefined> {
+    const { schema, missing } = await this.link(version);
+    if (missing.length > 0) return undefined;
+    // A saved file omits the secrets, so its metadata differs from that of the saved registry.
+    const { sensitive = [], properties = {} } = version.metadata ?? {};
+    const metadata = sensitive.every((name) => Object.hasOwn(properties, name)) ? schema.metadata : undefined;
+    const found = await this.#registry.lookUp(version.subject, { ...schema, metadata });
+    // A lookup also succeeds if only one side has metadata or rules.
+    const differs = contractKeys.some(
+      (key) => version[key] !== undefined && hasContent(version[key]) !== hasContent(found?.[key]),
+    );
+    return differs ? undefined : found;
+  }
+
+  async #send(
+    { subject, skipCompatibilityCheck }: LinkedVersion,
+    schema: NewSchema,
+  ): Promise<SubjectVersion> {
+    const registry = this.#registry;
+    if (!skipCompatibilityCheck) return await registry.register(subject, schema);
+    const level = await registry.level(subject);
+    await registry.setLevel(subject, 'NONE');
+    try {
+      return await registry.register(subject, schema);
+    } finally {
+      await registry.setLevel(subject, level);
+    }
+  }
+}

@@ -1,0 +1,108 @@
+/** Selects the versions and the level that a cluster file lists for each subject, after a save or a merge. */
+import { addTo } from '../../base/multimap.ts';
+import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
+import { inheritContext } from '../../client/schemas/subjectContext.ts';
+import { hasContent, type LinkedVersion } from '../../client/schemas/versionRegistrar.ts';
+import { type DeclaredVersion, readDeclaredSchemas } from './declaredSchemas.ts';
+import type { AddNote } from './describeAsClusterFile.ts';
+import type { LoadedClusterFile } from './loadClusterFile.ts';
+import { readSubjects, type SavedVersion } from './readSubjects.ts';
+
+/** A version that is in the existing file, in the registry, or in both. */
+export interface ListedVersion extends LinkedVersion {
+  readonly declared?: DeclaredVersion;
+  readonly saved?: SavedVersion | undefined;
+}
+
+const maxSubjects = 1000;
+
+/** @param inheritedLevel the registry's default level, if that of the file differs */
+export async function selectVersions(
+  registry: RegistryAdmin,
+  existing: LoadedClusterFile | undefined,
+  inheritedLevel: string | undefined,
+  note: AddNote,
+) {
+  const { subjects: declared, imports } = await readDeclaredSchemas(existing);
+  const listOwn = (subject: string) => [
+    ...(imports.get(subject) ?? []),
+    ...(declared.get(subject)?.versions ?? []),
+  ];
+  const all = (await registry.subjects()).toSorted();
+  const names = all.filter((subject, index) => index < maxSubjects || listOwn(subject).length > 0);
+  if (names.length < all.length)
+    note((l10n) => l10n.t('Only {0} of {1} subjects were saved.', names.length, all.length));
+  const read = await readSubjects(registry, [...new Set([...declared.keys(), ...names])], listOwn, note);
+
+  /** The subjects to which the file may add versions. In the others, the project is ahead. */
+  const current = new Map(read);
+  for (const [subject, { matches }] of read) {
+    const newest = declared.get(subject)?.versions.slice(-1) ?? listOwn(subject);
+    if (newest.every((version) => matches.has(version))) continue;
+    current.delete(subject);
+    note((l10n) => l10n.t("Kept the project's schema of {0}, which the registry lacks.", subject), subject);
+  }
+  const listWanted = (subject: string) => current.get(subject)?.versions ?? [];
+  const getLevel = (subject: string): string | undefined => {
+    const config = current.get(subject)?.config;
+    return config === undefined ? declared.get(subject)?.compatibility : (config.level ?? inheritedLevel);
+  };
+
+  const needed = new Set<SavedVersion>();
+  const lists = new Map<string, ListedVersion[]>();
+  for (const version of [...declared.values()].flatMap(({ versions }) => versions)) {
+    const saved = read.get(version.subject)?.matches.get(version);
+    // An import would add a subject that the registry lacks, so such a version gets explicit references.
+    const renamed = saved && !version.references && usesOtherSubjects(saved) ? saved.references : undefined;
+    for (const { target } of renamed ?? []) needed.add(target);
+    addTo(lists, version.subject, {
+      ...version,
+      references: renamed ?? version.references,
+      declared: version,
+      saved,
+    });
+  }
+  const keepsImports = needed.size === 0;
+  for (const [subject, { versions, matches }] of current) {
+    // An import already registers its file in the subject of its name.
+    const isImported =
+      keepsImports && !declared.has(subject) && matches.size > 0 && new Set(versions).size === 1;
+    const hasContract = versions.some(({ metadata, ruleSet }) => hasContent(metadata) || hasContent(ruleSet));
+    if (!isImported || hasContract || getLevel(subject)) for (const version of versions) needed.add(version);
+  }
+  for (const saved of needed) {
+    const { subject, references } = saved;
+    if (lists.get(subject)?.some((listed) => listed.saved === saved)) continue;
+    addTo(lists, subject, { ...saved, saved });
+    for (const other of [...references.map(({ target }) => target), ...listWanted(subject)])
+      needed.add(other);
+  }
+  return [...new Set([...declared.keys(), ...[...lists.keys()].sort()])].map((subject) => {
+    const versions = sortVersions(lists.get(subject) ?? []);
+    // A start registers an object before the files that import its type.
+    const isExtendedImport = imports.has(subject) && versions.some((version) => !version.declared);
+    const keepsObject = isExtendedImport || declared.get(subject)?.isObject === true;
+    return { subject, compatibility: getLevel(subject), versions, keepsObject };
+  });
+}
+
+/** Returns true if a direct or indirect reference is not named like its subject, as an import would be. */
+function usesOtherSubjects(version: SavedVersion): boolean {
+  const parents = new Set([version]);
+  for (const { subject, references } of parents) {
+    if (references.some(({ name, target }) => target.subject !== inheritContext(name, subject))) return true;
+    for (const { target } of references) parents.add(target);
+  }
+  return false;
+}
+
+/** Uses the registry's order. An unregistered file follows its predecessor, or stays last if it is ahead. */
+function sortVersions(versions: readonly ListedVersion[]): readonly ListedVersion[] {
+  const lastMatch = versions.findLastIndex(({ declared, saved }) => declared && saved);
+  let rank = 0;
+  const ranked = versions.map((version, index) => {
+    rank = version.saved?.number ?? (index > lastMatch ? Number.MAX_SAFE_INTEGER : rank);
+    return { version, rank };
+  });
+  return ranked.sort((a, b) => a.rank - b.rank).map(({ version }) => version);
+}
