@@ -16,6 +16,21 @@ export function getMemberName({ program, clientId, memberId }: GroupMember): str
 }
 
 /**
+ * Maps member IDs to display names: the program or client ID, plus a number if several members share it.
+ * Numbers follow the order of member IDs, so they are stable while the membership is unchanged.
+ */
+export function assignMemberNames(members: readonly GroupMember[]): ReadonlyMap<string, string> {
+  const names = new Map<string, string>();
+  const sorted = [...members].sort((a, b) => (a.memberId < b.memberId ? -1 : 1));
+  for (const member of sorted) {
+    const name = getMemberName(member);
+    const duplicates = sorted.filter((other) => getMemberName(other) === name);
+    names.set(member.memberId, duplicates.length === 1 ? name : `${name} #${duplicates.indexOf(member) + 1}`);
+  }
+  return names;
+}
+
+/**
  * Shortens the client ID of a Kafka Streams thread, such as `application-UUID-StreamThread-1-consumer`. The
  * first characters of the UUID are enough to distinguish the instances in a group.
  */

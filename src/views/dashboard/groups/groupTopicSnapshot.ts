@@ -8,8 +8,8 @@ import { isPracticeClientId } from '../../../base/practiceClientId.ts';
 import type { TopicPartition } from '../../../base/topicPartition.ts';
 import { defaultSessionTimeoutMs } from '../../../client/consume/groupReader.ts';
 import { listUnsubscribedTopics } from '../../../client/groups/groupsOfTopic.ts';
-import { getMemberName, isRemovable } from '../../../client/groups/members.ts';
-import type { GroupDetail, GroupMember, TopicInfo } from '../../../client/model.ts';
+import { assignMemberNames, isRemovable } from '../../../client/groups/members.ts';
+import type { GroupDetail, TopicInfo } from '../../../client/model.ts';
 import { findOwnerIndex } from '../../../cluster/diagnosis/lag/findOwnerIndex.ts';
 import { findSkippableMessage } from '../../../cluster/diagnosis/progress/findBlockingMessages.ts';
 import type { PartitionProgress } from '../../../cluster/diagnosis/progress/groupProgress.ts';
@@ -94,6 +94,7 @@ export function createLagSample(
     lags: rows.map(({ progress }) => progress?.waiting),
     received: rows.map(({ progress }) => progress?.received),
     owners: rows.map(({ progress }) => progress && findOwnerIndex(progress, indexOfMember(detail, progress))),
+    stopped: rows.map(({ progress }) => progress?.status === 'stopped'),
     ages: rows.map(({ progress }) => progress && getAgeMs(progress)),
     processedPerSecond: findBatchRate(rows.flatMap(({ progress }) => progress ?? [])),
   };
@@ -188,21 +189,6 @@ export function listGroupTopics(detail: GroupDetail): readonly string[] {
   const oldTopics = listUnsubscribedTopics(detail);
   const current = others.filter((topic) => !oldTopics.includes(topic));
   return [...new Set([...sources.toSorted(), ...current.sort(), ...oldTopics.toSorted()])];
-}
-
-/**
- * Maps member IDs to display names: the program or client ID, plus a number if several members share it.
- * Numbers follow the order of member IDs, so they are stable while the membership is unchanged.
- */
-export function assignMemberNames(members: readonly GroupMember[]): ReadonlyMap<string, string> {
-  const names = new Map<string, string>();
-  const sorted = [...members].sort((a, b) => (a.memberId < b.memberId ? -1 : 1));
-  for (const member of sorted) {
-    const name = getMemberName(member);
-    const duplicates = sorted.filter((other) => getMemberName(other) === name);
-    names.set(member.memberId, duplicates.length === 1 ? name : `${name} #${duplicates.indexOf(member) + 1}`);
-  }
-  return names;
 }
 
 function listPartitionIds(topic: TopicInfo): readonly number[] {

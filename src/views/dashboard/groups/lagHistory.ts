@@ -37,6 +37,8 @@ export interface LagSample {
   readonly received?: readonly (number | undefined)[] | undefined;
   /** The results of `findOwnerIndex`. They are comparable only within one sample. */
   readonly owners?: readonly (number | undefined)[] | undefined;
+  /** True for a partition whose consumer has stopped. Only a reset or a skip then moves its commit. */
+  readonly stopped?: readonly (boolean | undefined)[] | undefined;
   /** The ages of the oldest waiting messages, in milliseconds. */
   readonly ages: readonly (number | undefined)[];
   /** Replaces the rate of `committed` during a backlog. It is null while a batch hides the rate. */

@@ -34,7 +34,7 @@ export function computePartitionRates(samples: readonly LagSample[], partition: 
   const recent = takeSinceLastGap(samples);
   const busySamples = takeBusyPeriod(recent, partition);
   const commitSamples = takeLongBatch(recent, partition) ?? busySamples;
-  const consumedPerSecond = computeRate(commitSamples, (sample) => sample.committed[partition]);
+  const consumedPerSecond = computeCommitRate(commitSamples, partition);
   // With the short window, a backlog that only grows would look steady between two messages.
   const isStalledBacklog =
     consumedPerSecond === 0 && busySamples.every(({ lags }) => (lags[partition] ?? 0) > 0);
@@ -50,7 +50,7 @@ function computeSparseRates(samples: readonly LagSample[], partition: number): P
   const window = takeWindow(samples.slice(Math.max(0, start)), sparseWindowMs);
   return {
     producedPerSecond: computeRate(window, (sample) => sample.ends[partition]),
-    consumedPerSecond: computeRate(window, (sample) => sample.committed[partition]),
+    consumedPerSecond: computeCommitRate(window, partition),
   };
 }
 
@@ -109,7 +109,9 @@ export function buildLagPoints(samples: readonly LagSample[], since: number): re
       ages: partitions.map((partition) => sample.ages[partition] ?? null),
       total: hasTotal ? known.reduce((sum, lag) => sum + lag, 0) : null,
       received: hasTotal ? sumReceived(sample) : null,
-      produced: sumPartitionRates(window, partitions, (point, partition) => point.ends[partition]),
+      produced: sumPartitionRates(partitions, (partition) =>
+        computeRate(window, ({ ends }) => ends[partition]),
+      ),
       consumed: getProcessedRate(window, partitions),
     });
   });
@@ -121,7 +123,8 @@ function getProcessedRate(window: readonly LagSample[], partitions: readonly num
   if (measured !== undefined) return measured;
   // The commit that ends a long batch would look like a burst of work.
   const start = window.findLastIndex(({ processedPerSecond }) => processedPerSecond !== undefined) + 1;
-  return sumPartitionRates(window.slice(start), partitions, (point, partition) => point.committed[partition]);
+  const samples = window.slice(start);
+  return sumPartitionRates(partitions, (partition) => computeCommitRate(samples, partition));
 }
 
 function takeRateWindow(samples: readonly LagSample[]): readonly LagSample[] {
@@ -129,16 +132,13 @@ function takeRateWindow(samples: readonly LagSample[]): readonly LagSample[] {
   return window.length === 1 && window[0]?.isConnected ? samples.slice(-2) : window;
 }
 
-type OffsetSelector = (sample: LagSample, partition: number) => number | undefined;
-
 function sumPartitionRates(
-  samples: readonly LagSample[],
   partitions: readonly number[],
-  getOffset: OffsetSelector,
+  getRate: (partition: number) => number | undefined,
 ): number | null {
   let sum: number | null = null;
   for (const partition of partitions) {
-    const rate = computeRate(samples, (sample) => getOffset(sample, partition));
+    const rate = getRate(partition);
     sum = rate === undefined ? sum : (sum ?? 0) + rate;
   }
   return sum;
@@ -150,6 +150,17 @@ function sumKnown(
 ): number | undefined {
   const known = rates.map((rate) => rate[field]).filter((rate) => rate !== undefined);
   return known.length === 0 ? undefined : known.reduce((sum, rate) => sum + rate, 0);
+}
+
+/** Measures only the samples since the latest reset or skip, which processes no message. */
+function computeCommitRate(samples: readonly LagSample[], partition: number): number | undefined {
+  const known = samples.filter(({ committed }) => committed[partition] !== undefined);
+  const resetIndex = known.findLastIndex((sample, index) => {
+    const before = known[index - 1];
+    if (before === undefined || before.committed[partition] === sample.committed[partition]) return false;
+    return before.stopped?.[partition] || sample.stopped?.[partition];
+  });
+  return computeRate(known.slice(Math.max(0, resetIndex)), ({ committed }) => committed[partition]);
 }
 
 /**

@@ -33,6 +33,7 @@ export class SampleColumns {
       lags: createValues(),
       received: createValues(),
       owners: createValues(),
+      stopped: [] as (boolean | undefined)[],
       ages: createValues(),
     };
     for (const [topic, sample] of samples) {
@@ -45,6 +46,7 @@ export class SampleColumns {
         joined.lags[index] = sample.lags[partition];
         joined.received[index] = sample.received?.[partition];
         joined.owners[index] = sample.owners?.[partition];
+        joined.stopped[index] = sample.stopped?.[partition];
         joined.ages[index] = sample.ages[partition];
       }
     }

@@ -11,6 +11,7 @@ export function toLagSamples(periods: readonly LagPeriod[], now: number): readon
     const lags = period.lags.map((lag) => lag ?? undefined);
     const received = period.received.map((count) => count ?? undefined);
     const owners = period.owners.map((owner) => owner ?? undefined);
+    const stopped = owners.map((owner, index) => owner === undefined && received[index] === undefined);
     for (const agoMs of listSampleTimes(period)) {
       const ages = period.oldestAgoMs.map((oldestAgoMs, partition) => {
         if (lags[partition] === 0) return 0;
@@ -23,6 +24,7 @@ export function toLagSamples(periods: readonly LagPeriod[], now: number): readon
         lags,
         received,
         owners,
+        stopped,
         ages,
         isConnected: samples.length > 0,
       });

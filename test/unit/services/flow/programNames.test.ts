@@ -1,12 +1,12 @@
 /** Tests that the side bar and the Groups view use the names that Flow gives to programs. */
 import assert from 'node:assert/strict';
 import { englishFormatter } from '../../../../src/base/formattingLocalizer.ts';
+import { assignMemberNames } from '../../../../src/client/groups/members.ts';
 import type { GroupDetail } from '../../../../src/client/model.ts';
 import type { GroupProgress } from '../../../../src/cluster/diagnosis/progress/groupProgress.ts';
 import type { Finding } from '../../../../src/cluster/diagnosis/rule.ts';
 import { ProgramNames } from '../../../../src/services/flow/programNames.ts';
 import { buildGroupTimeline } from '../../../../src/views/dashboard/groups/groupTimeline.ts';
-import { assignMemberNames } from '../../../../src/views/dashboard/groups/groupTopicSnapshot.ts';
 import { groupNode } from '../../../../src/views/sidebar/groupItems.ts';
 import { createInput, createPublisher } from './flowSamples.ts';
 

@@ -1,9 +1,8 @@
 import assert from 'node:assert/strict';
 import { englishFormatter } from '../../../../../src/base/formattingLocalizer.ts';
-import { shortClientId } from '../../../../../src/client/groups/members.ts';
+import { assignMemberNames, shortClientId } from '../../../../../src/client/groups/members.ts';
 import type { GroupMember } from '../../../../../src/client/model.ts';
 import {
-  assignMemberNames,
   createLagSample,
   listGroupTopics,
 } from '../../../../../src/views/dashboard/groups/groupTopicSnapshot.ts';
@@ -196,6 +195,7 @@ describe('createLagSample', () => {
       lags: [5, undefined, undefined],
       received: [undefined, undefined, undefined],
       owners: [0, undefined, undefined],
+      stopped: [false, false, false],
       ages: [40, undefined, undefined],
       ends: [20_512, 77, undefined],
       committed: [20_500, undefined, undefined],

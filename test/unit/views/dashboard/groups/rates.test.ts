@@ -127,6 +127,34 @@ describe('partition rates', () => {
   });
 });
 
+describe('the rate of processed messages', () => {
+  /** The consumer runs from the given second. The commit jumps by 900 at second 3, then rises by 10. */
+  function createSamples(startSecond: number): readonly LagSample[] {
+    const committed = [0, 0, 0, 900, 900, 910, 920];
+    return samplesPerSecond(steady(7, 1_000, 0), committed).map((sample, second) => ({
+      ...sample,
+      stopped: [second < startSecond],
+    }));
+  }
+
+  it('omits a reset while the consumer has stopped', () => {
+    const samples = createSamples(7).slice(0, 5);
+    assert.equal(computePartitionRates(samples, 0).consumedPerSecond, 0);
+    assert.deepEqual(
+      buildLagPoints(samples, 0).map(({ consumed }) => consumed),
+      [0, 0, null, 0],
+    );
+  });
+
+  it('counts only the commits of a consumer that starts just after a reset', () => {
+    assert.equal(computePartitionRates(createSamples(3), 0).consumedPerSecond, 20 / 3);
+  });
+
+  it('counts a large commit of a running consumer', () => {
+    assert.equal(computePartitionRates(createSamples(0), 0).consumedPerSecond, 920 / 6);
+  });
+});
+
 describe('compareRates', () => {
   it('rises by the difference when producers are faster', () => {
     assert.deepEqual(compareRates({ producedPerSecond: 32, consumedPerSecond: 21 }, 1_204), {
