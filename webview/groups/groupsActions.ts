@@ -69,10 +69,19 @@ function handleMessage(message: DashboardUpdate): void {
     if (group !== undefined) watched.watchLinkedGroup({ group, topic: topic ?? '' });
     else if (topic !== undefined) watched.watchGroup({ group: watched.watch.value.group, topic });
   }
+  if (message.type === 'group' && message.group === null) releaseDeletedTopic();
   if (message.type === 'treeSelection') followTree(message.row);
   if (message.type === 'cluster' || message.type === 'practice') {
     selectDefaultGroup();
   }
+}
+
+/** Watches the group's other topics if the selected one does not exist. */
+function releaseDeletedTopic(): void {
+  const { group, topic } = watched.watch.value;
+  if (topic === '' || watched.failure.value !== undefined) return;
+  if (!frame.cluster.value.topics.some(({ name }) => name === topic))
+    watched.watchGroup({ group, topic: '' });
 }
 
 /** A default group becomes a selection only when the view shows it. */

@@ -258,6 +258,7 @@ function renderToolbar(input: GroupsInput): TemplateResult {
       noMatch: l10n.t('No matching group. Press Enter to use this name for practice consumers.'),
       incompleteReason: explainIncompleteList('groups', cluster.completeness.groups, l10n),
       more: formatMoreOptions,
+      selectsFirstMatch: true,
       onChoose: (group) =>
         watchGroup({ group, topic: cluster.groups.includes(group) ? '' : input.firstTopic }),
     },
