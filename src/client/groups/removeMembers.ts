@@ -4,10 +4,12 @@ import type { AdminService } from '../adminService.ts';
 import type { ClusterService } from '../clusterService.ts';
 import type { GroupDetail, GroupMember } from '../model.ts';
 import { createOutdatedResult, type GroupPlan } from './groupPlan.ts';
-import { getMemberName, isRemovable } from './members.ts';
+import { isRemovable } from './members.ts';
 
 export interface MemberRemovalPlan extends GroupPlan {
   readonly member: GroupMember;
+  /** The name under which the user has selected the member. */
+  readonly name: string;
 }
 
 /**
@@ -16,7 +18,7 @@ export interface MemberRemovalPlan extends GroupPlan {
  */
 export async function executeMemberRemoval(
   service: ClusterService,
-  { groupId, member }: MemberRemovalPlan,
+  { groupId, member, name }: MemberRemovalPlan,
 ): Promise<ActionResult> {
   const group = await service.describeGroup(groupId);
   if (!group.members.some(({ memberId }) => memberId === member.memberId))
@@ -24,7 +26,7 @@ export async function executeMemberRemoval(
   await evictMembers(service, group, [member]);
   return {
     status: 'done',
-    summary: (l10n) => l10n.t('Removed member {0} from {1}.', getMemberName(member), groupId),
+    summary: (l10n) => l10n.t('Removed member {0} from {1}.', name, groupId),
   };
 }
 

@@ -1,5 +1,6 @@
 /** The Delete Offsets, Remove Member and Delete Group dialogs. */
 
+import type { Localizer } from '../../../base/localizer.ts';
 import { formatNameList } from '../../../client/actionResult.ts';
 import { describeClusterResult } from '../../../client/clusterName.ts';
 import { isGroupInUse } from '../../../client/groups/changeEmptyGroup.ts';
@@ -10,9 +11,9 @@ import {
 } from '../../../client/groups/deleteGroup.ts';
 import { executeOffsetDeletion, planOffsetDeletion } from '../../../client/groups/deleteOffsets.ts';
 import { createGroupPlan } from '../../../client/groups/groupPlan.ts';
-import { getMemberName, isRemovable } from '../../../client/groups/members.ts';
+import { assignMemberNames, isRemovable } from '../../../client/groups/members.ts';
 import { executeMemberRemoval } from '../../../client/groups/removeMembers.ts';
-import type { GroupDetail, GroupPartition } from '../../../client/model.ts';
+import type { GroupDetail, GroupMember, GroupPartition } from '../../../client/model.ts';
 import { describeTemporaryGroups } from '../../../cluster/diagnosis/progress/describeProgress.ts';
 import {
   type FoldedGroupSource,
@@ -78,24 +79,36 @@ export async function removeMember(
     );
     return void host.notify('warning', message);
   }
+  const names = assignMemberNames(detail.members);
+  const getName = ({ memberId }: GroupMember): string => names.get(memberId) ?? memberId;
   const items = members.map((value) => ({
-    label: getMemberName(value),
-    description: l10n.t('Client {0} at {1}', value.clientId, value.host),
+    label: getName(value),
+    description: describeAssignment(value, l10n),
+    detail: `${l10n.t('Client {0} at {1}', value.clientId, value.host)} · ${value.groupInstanceId ?? value.memberId}`,
     value,
   }));
+  items.sort((a, b) => a.label.localeCompare(b.label, undefined, { numeric: true }));
   const title = l10n.t('Remove Member from {0}', group);
   const selected = members.find(({ memberId }) => memberId === member) ?? (await host.pick(items, { title }));
   if (selected === undefined) return;
   const action = l10n.t('Remove');
-  const question = l10n.t('Remove {0} from {1}?', getMemberName(selected), group);
-  const consequence = l10n.t(
+  const question = l10n.t('Remove {0} from {1}?', getName(selected), group);
+  const effect = l10n.t(
     'Its partitions are assigned to the other members. If the consumer is still running, it rejoins the group automatically.',
   );
-  const plan = { ...createGroupPlan(service, group), member: selected };
+  const consequence = [describeAssignment(selected, l10n), effect].filter(Boolean).join('\n\n');
+  const plan = { ...createGroupPlan(service, group), member: selected, name: getName(selected) };
   if (!(await confirmGroupPlan(host, plan, { question, consequence, action }))) return;
   void host.notify(
     ...describeClusterResult(await executeMemberRemoval(service, plan), service.profile, l10n),
   );
+}
+
+function describeAssignment({ assignment }: GroupMember, l10n: Localizer): string {
+  const names = assignment.flatMap(({ topic, partitions }) =>
+    partitions.map((partition) => `${topic}-${partition}`),
+  );
+  return formatNameList(names, l10n);
 }
 
 export async function deleteGroup(host: HostDialogs, { service, group }: GroupTarget): Promise<void> {
