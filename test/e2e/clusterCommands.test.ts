@@ -110,8 +110,8 @@ describe('commands for the embedded cluster', function () {
     await runCommand(page, 'Eddy: Reset Offsets');
     for (const label of ['archive', 'All topics', 'Earliest']) await pickLabel(page, label);
     const preview = page.locator('.quick-input-list .monaco-list-row');
-    await preview.filter({ hasText: /orders.*replays up to 3\s+lag up to 4/ }).waitFor();
-    await preview.filter({ hasText: /payments.*replays up to 8\s+lag up to 10/ }).waitFor();
+    await preview.filter({ hasText: /orders.*replays up to 3 · lag up to 4/ }).waitFor();
+    await preview.filter({ hasText: /payments.*replays up to 8 · lag up to 10/ }).waitFor();
     await page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).click();
     await waitForEqual(readOffsets, ['orders-0: 0', 'orders-1: 0', 'payments-0: 0', 'payments-1: 0']);
   });

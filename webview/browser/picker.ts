@@ -96,7 +96,7 @@ export class Picker {
     >
       ${icon === '' ? nothing : html`<span class="icon codicon codicon-${icon}" aria-hidden="true"></span>`}
       <span class="grow">${row.label} <span class="muted">${row.description}</span>
-        ${row.detail === '' ? nothing : html`<span class="picker-detail muted">${row.detail}</span>`}</span>
+        ${renderDetail(row, isMultiple)}</span>
       ${row.buttons.map(({ icon: name, tooltip }, button) => {
         const onClick = (event: Event): void => {
           event.stopPropagation();
@@ -156,6 +156,13 @@ export class Picker {
       this.#context.finish({ indexes: [index], button });
     }
   }
+}
+
+/** In a list with check marks, the icon of a warning precedes its text. */
+function renderDetail({ detail, icon }: ShownRow, isMultiple: boolean): TemplateResult | typeof nothing {
+  if (detail === '') return nothing;
+  if (!isMultiple || icon !== 'warning') return html`<span class="picker-detail muted">${detail}</span>`;
+  return html`<span class="picker-detail warn"><span class="icon codicon codicon-warning" role="img" aria-label=${l10n.t('Warning')}></span> ${detail}</span>`;
 }
 
 function describeList(isBusy: boolean, hasNoMatch: boolean, more: number): string {

@@ -20,6 +20,10 @@ export interface ResetPartition {
   readonly high: number;
   /** Undefined if the group has no committed offset. */
   readonly committed: number | undefined;
+  /** The most messages after `committed` that a share group has finished. A reset discards that state. */
+  readonly finishedAhead?: number;
+  /** The messages that a share group has not finished, if the broker reports them. */
+  readonly unfinished?: number | undefined;
   /** The first offset at or after the requested time, if there is one. */
   readonly atTime?: number | undefined;
 }
@@ -42,6 +46,8 @@ export interface TopicReset {
   /** The messages that the group reads again. */
   readonly replayed: number;
   readonly skipped: number;
+  /** The partitions in which the reset has an effect. A share group's start offset can stay the same. */
+  readonly changedPartitions: ReadonlySet<number>;
   readonly lag: number;
   /** Returns a warning if the reset skips messages of this topic. */
   readonly describeSkip: (l10n: Localizer) => string | undefined;
@@ -73,16 +79,21 @@ export function summarizeReset(
   target: ResetTarget,
 ): TopicReset {
   const rows = planReset(partitions, target);
-  const moves = partitions.map((item) => countMove(item, target));
-  const skipped = sum(moves.filter((move) => move > 0));
-  const replayed = sum(moves.filter((move) => move < 0).map(Math.abs));
+  const skipped = sum(partitions.map((item) => countSkipped(item, target)));
+  const replayed = sum(partitions.map((item) => countReplayed(item, target)));
+  const changed = [
+    ...rows.filter(({ from, to }) => from !== to),
+    ...partitions.filter((item) => countReplayed(item, target) > 0),
+  ];
+  const changedPartitions = new Set(changed.map(({ partition }) => partition));
   const describeSkip = (l10n: Localizer): string | undefined => {
     if (skipped === 0) return undefined;
     // The count comes first, because a picker cuts off a long line.
     const warning = l10n.t('Messages skipped: up to {0}.', skipped);
     return [warning, explainBeyondEnd(partitions, target, l10n)].filter(Boolean).join(' ');
   };
-  return { topic, rows, replayed, skipped, lag: sum(rows.map(({ lag }) => lag)), describeSkip };
+  const lag = sum(rows.map((row) => row.lag));
+  return { topic, rows, replayed, skipped, changedPartitions, lag, describeSkip };
 }
 
 /** Returns a warning if an offset or a time is after the last message of every partition. */
@@ -94,7 +105,7 @@ export function describeMoveToEnd(
   const reason = explainBeyondEnd(partitions, target, l10n);
   if (reason === undefined) return undefined;
   // The count is an upper limit, because offsets include transaction markers and compacted messages.
-  const count = sum(partitions.map((item) => countMove(item, target)));
+  const count = sum(partitions.map((item) => countSkipped(item, target)));
   if (count === 0) return `${reason} ${l10n.t('The group moves to the end, and skips no messages.')}`;
   return `${reason} ${l10n.t('The group moves to the end. Messages skipped: up to {0}.', count)}`;
 }
@@ -105,6 +116,16 @@ function explainBeyondEnd(partitions: readonly ResetPartition[], target: ResetTa
   if (target.kind === 'time' && partitions.every(({ atTime }) => atTime === undefined))
     return describeTimeBeyondEnd(target.timestamp, l10n);
   return undefined;
+}
+
+function countSkipped(item: ResetPartition, target: ResetTarget): number {
+  return Math.min(Math.max(0, countMove(item, target)), item.unfinished ?? Number.POSITIVE_INFINITY);
+}
+
+function countReplayed(item: ResetPartition, target: ResetTarget): number {
+  const move = countMove(item, target);
+  const remaining = item.high - clampOffset(item, resolveTargetOffset(item, target));
+  return Math.min(Math.max(0, -move) + (item.finishedAhead ?? 0), remaining);
 }
 
 /** Negative for a move back. Without a committed offset, the group may start at the earliest one. */

@@ -17,6 +17,7 @@ import {
 import {
   describeMoveToEnd,
   planReset,
+  type ResetPartition,
   type ResetRow,
   type ResetTarget,
   summarizeReset,
@@ -71,8 +72,10 @@ export async function planOffsetReset(
   const availableKeys = new Set(ranges.map(toPartitionKey));
   const timeOffsets = await findTimeOffsets(service, ranges, target);
   const getOffset = indexOffsets(group, topics);
+  const shareProgress = indexShareProgress(group, ranges);
   const positions = ranges.map((range) => ({
     ...range,
+    ...shareProgress.get(toPartitionKey(range)),
     committed: getOffset(range),
     atTime: timeOffsets.get(toPartitionKey(range)),
   }));
@@ -140,6 +143,21 @@ export async function executeOffsetReset(service: ClusterService, plan: ResetPla
 function indexOffsets(group: GroupDetail, topics: readonly TopicInfo[]) {
   const offsets = new Map(topics.map(({ name }) => [name, getTopicOffsets(group, name)]));
   return ({ topic, partition }: TopicPartition): number | undefined => offsets.get(topic)?.get(partition);
+}
+
+/** Before Kafka 4.2, a share group has no lag, so any message after its start offset may be finished. */
+function indexShareProgress({ partitions }: GroupDetail, ranges: readonly PartitionOffsets[]) {
+  const highs = new Map(ranges.map((range) => [toPartitionKey(range), range.high]));
+  const progress = new Map<string, Pick<ResetPartition, 'finishedAhead' | 'unfinished'>>();
+  for (const item of partitions) {
+    const { startOffset, start = 0, end, lag } = item;
+    if (startOffset === undefined || end === undefined) continue;
+    const finishedAhead = Math.max(0, end - Math.max(startOffset, start) - (lag ?? 0));
+    const arrivedSince = Math.max(0, (highs.get(toPartitionKey(item)) ?? end) - end);
+    const unfinished = lag === undefined ? undefined : lag + arrivedSince;
+    progress.set(toPartitionKey(item), { finishedAhead, unfinished });
+  }
+  return progress;
 }
 
 async function findTimeOffsets(

@@ -13,9 +13,15 @@ import {
 } from '../../../client/groups/resetOffsets.ts';
 import type { HostDialogs, PickItem, PromptOptions } from '../host/dashboardHost.ts';
 import { type GroupTarget, pickGroupTopic } from './groupTarget.ts';
-import { promptForResetTarget } from './promptForResetTarget.ts';
-import { listPartitionItems, listTopicItems } from './resetPreview.ts';
+import { describeTime, promptForResetTarget } from './promptForResetTarget.ts';
+import { listPartitionItems, listTopicItems, PreviewSelection } from './resetPreview.ts';
 import { executeWhenEmpty } from './withGroupWait.ts';
+
+interface PreviewRequest extends Omit<GroupTarget, 'topic'> {
+  readonly topic: string | typeof allTopics;
+  readonly target: ResetTarget;
+  readonly selection: PreviewSelection;
+}
 
 export async function resetOffsets(
   host: HostDialogs,
@@ -42,9 +48,8 @@ export async function resetOffsets(
   let placeholder = isAllTopics
     ? l10n.t('Review the changes. Select OK to reset the selected topics.')
     : l10n.t('Review the changes. Select OK to reset the selected partitions.');
-  while (
-    (await previewAndReset(host, { service, group, topic }, target, { title, placeholder })) === 'outdated'
-  ) {
+  const request: PreviewRequest = { service, group, topic, target, selection: new PreviewSelection() };
+  while ((await previewAndReset(host, request, { title, placeholder })) === 'outdated') {
     placeholder = l10n.t('The offsets have changed. Review the changes again, then select OK.');
   }
 }
@@ -52,8 +57,7 @@ export async function resetOffsets(
 /** Returns undefined if the plan was not executed. */
 async function previewAndReset(
   host: HostDialogs,
-  { service, group, topic }: Omit<GroupTarget, 'topic'> & { readonly topic: string | typeof allTopics },
-  target: ResetTarget,
+  { service, group, topic, target, selection }: PreviewRequest,
   prompt: PromptOptions,
 ): Promise<ActionResult['status'] | undefined> {
   const { l10n } = host;
@@ -65,14 +69,18 @@ async function previewAndReset(
     void host.notify('warning', [l10n.t('No offsets were reset.'), ...omissions, ...gaps].join(' '));
     return undefined;
   }
-  const items =
-    topic === allTopics ? listTopicItems(plan.summaries, l10n) : listPartitionItems(plan.rows, l10n);
+  const items = selection.restore(
+    topic === allTopics ? listTopicItems(plan.summaries, l10n) : listPartitionItems(plan, l10n),
+  );
+  let note = plan.describeWarning(l10n);
+  if (target.kind === 'time') note ??= describeTime(target.timestamp, Date.now(), l10n);
   const selected = await host.pickMany(items, {
     // VS Code wraps a long title, but cuts off a placeholder.
-    title: [prompt.title, plan.cluster, plan.describeWarning(l10n), ...gaps].filter(Boolean).join(' · '),
+    title: [prompt.title, plan.cluster, note, ...gaps].filter(Boolean).join(' · '),
     placeholder: [...omissions, prompt.placeholder].join(' '),
   });
   if (selected === undefined) return undefined;
+  selection.save(items, selected);
   const rows = selected.flat();
   if (rows.length === 0) {
     void host.notify('info', l10n.t('No offsets were reset, because no partition was selected.'));

@@ -52,7 +52,7 @@ describe("the dashboard's actions without an editor", () => {
     const { asUser, readOffset } = await start();
     const cancelled = asUser('Latest');
     await cancelled.groupAction('resetOffsets', 'billing');
-    assert.deepEqual(cancelled.host.pickers.at(-1), ['Partition 0: 1 → 3   +2   lag 0']);
+    assert.deepEqual(cancelled.host.pickers.at(-1), ['Partition 0: 1 → 3 · +2 · lag 0']);
     assert.equal(await readOffset(), 1);
     await asUser('Move by…', 'one', '-1', 'OK').groupAction('resetOffsets', 'billing');
     assert.equal(await readOffset(), 0);

@@ -128,17 +128,75 @@ describe('group actions', () => {
     assert.match(titles.join(), /write 2026-12-30.*Messages skipped: up to 3/);
   });
 
+  it('keeps a cleared partition cleared in a second preview', async () => {
+    const { service, target, readOffsets } = await start();
+    await service.admin.alterGroupOffsets(group, [at(0), at(1), at(2)]);
+    const host = new ScriptedHost('Latest', 'OK');
+    const { pickMany } = ScriptedHost.prototype;
+    host.pickMany = async (entries) => {
+      host.pickMany = pickMany;
+      await service.admin.alterGroupOffsets(group, [at(1, 1)]);
+      return entries.slice(1).flatMap((entry) => ('label' in entry && entry.value ? [entry.value] : []));
+    };
+    await resetOffsets(host, target);
+    assert.deepEqual(await readOffsets(), [0, 1, 1]);
+  });
+
+  it('counts the messages that a share group has finished after its start offset', async () => {
+    const { service, target, readTopic } = await start();
+    await service.admin.alterShareOffsets(group, [at(0), at(1), at(2)]);
+    const described = await service.describeGroup(group);
+    const partitions = described.partitions.map((item) =>
+      item.partition === 0 ? { ...item, lag: 0 } : item,
+    );
+    const detail = { ...described, partitions };
+    const count = async (kind: 'earliest' | 'latest') => {
+      const plan = await planOffsetReset(service, detail, { topic: await readTopic(), target: { kind } });
+      return plan.summaries.flatMap(({ replayed, skipped }) => [replayed, skipped]);
+    };
+    assert.deepEqual(
+      [await count('earliest'), await count('latest')],
+      [
+        [1, 0],
+        [0, 2],
+      ],
+    );
+    service.describeGroup = async () => detail;
+    const host = new ScriptedHost('Earliest', 'OK');
+    await resetOffsets(host, target);
+    assert.match(
+      host.pickers.at(-1)?.join() ?? '',
+      /^Partition 0: 0 → 0 · replays finished.*1: 0 → 0 · no change/,
+    );
+    assert.match(host.messages.join(), /Partitions affected: 1\./);
+  });
+
+  it('distinguishes the instances of one service before it removes one', async () => {
+    const { service, target } = await start();
+    await service.admin.alterGroupOffsets(group, [at(0)]);
+    const members = [0, 1, 2].map((partition) => ({
+      ...{ memberId: `shop-${partition}`, clientId: 'shop', host: '/127.0.0.1' },
+      assignment: [{ topic, partitions: [partition] }],
+    }));
+    const detail = { ...(await service.describeGroup(group)), members };
+    service.describeGroup = async () => detail;
+    const host = new ScriptedHost('shop #2');
+    await removeMember(host, target);
+    assert.deepEqual(host.pickers, [['shop #1', 'shop #2', 'shop #3']]);
+    assert.match(JSON.stringify(host.confirmations), /Remove shop #2 from billing.*orders-1/);
+  });
+
   it('shows a difference in the preview only for a partition with a commit', async () => {
     const { service, target } = await start();
     await service.admin.alterGroupOffsets(group, [at(0), { ...at(1), offset: 1 }]);
     const host: HostDialogs = new ScriptedHost('Earliest');
     let descriptions: readonly unknown[] = [];
     host.pickMany = async (items) => {
-      descriptions = items.map((item) => 'description' in item && item.description?.replace(/ +lag .*/, ''));
+      descriptions = items.map((item) => 'description' in item && item.description?.replace(/ · lag .*/, ''));
       return undefined;
     };
     await resetOffsets(host, target);
-    assert.deepEqual(descriptions, ['0 → 0   no change', '1 → 0   -1', 'none → 0']);
+    assert.deepEqual(descriptions, ['0 → 0 · no change', '1 → 0 · -1', 'none → 0']);
   });
 
   it('explains why a time that is typed into the list of positions cannot be selected', async () => {

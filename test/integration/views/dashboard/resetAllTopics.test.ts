@@ -81,9 +81,10 @@ describe('Reset Offsets in all topics', () => {
     await service.admin.alterGroupOffsets(group, [at('audit', 0, 2), at('orders', 0, 2), at('refunds', 0)]);
     const { host, previews } = createHost(['1 hour ago']);
     await resetOffsets(host, target);
+    assert.match(previews[0]?.title ?? '', /Start at the first message since .*\d:\d\d/);
     const [quiet = '', ...others] = previews[0]?.rows ?? [];
     assert.match(quiet, /^refunds \| lag 0 \| Messages skipped: up to 1\. There is no message since/);
-    assert.deepEqual(others, ['audit | no change   lag 0 | ', 'orders | replays up to 2   lag up to 6 | ']);
+    assert.deepEqual(others, ['audit | no change · lag 0 | ', 'orders | replays up to 2 · lag up to 6 | ']);
   });
 
   it('does not count deleted messages as skipped', async () => {
@@ -109,6 +110,22 @@ describe('Reset Offsets in all topics', () => {
     await resetOffsets(host, target);
     assert.deepEqual(await readOffsets(), ['audit-0: 0', 'refunds-0: 1']);
     assert.deepEqual(host.messages, ['status: Offsets were reset in audit. Partitions affected: 1.']);
+  });
+
+  it('keeps the selection in a second preview, and adds no topic to a limited reset', async () => {
+    const { service, target, readOffsets } = await start();
+    await service.admin.alterGroupOffsets(group, [at('audit', 0, 0), at('refunds', 0, 0)]);
+    const host = new ScriptedHost('All topics', 'Latest', 'OK');
+    const { pickMany } = ScriptedHost.prototype;
+    host.pickMany = async (entries) => {
+      host.pickMany = pickMany;
+      await service.admin.alterGroupOffsets(group, [at('refunds', 0), at('orders', 0)]);
+      return entries.flatMap((entry) =>
+        'label' in entry && entry.label === 'refunds' && entry.value ? [entry.value] : [],
+      );
+    };
+    await resetOffsets(host, target);
+    assert.deepEqual(await readOffsets(), ['audit-0: 0', 'orders-0: 1', 'refunds-0: 2']);
   });
 
   for (const [change, offset, expected] of [
