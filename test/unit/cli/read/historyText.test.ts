@@ -44,7 +44,7 @@ describe('the output of --deliveries', () => {
     assert.equal(isMessageLine(line), true);
   });
 
-  it('lists readers without a group on a terminal, but not in the column for scripts', () => {
+  it('lists readers without a group on a terminal and in a pipe', () => {
     const reader = {
       clientId: 'app',
       process: undefined,
@@ -54,7 +54,10 @@ describe('the output of --deliveries', () => {
       position: 1,
     } as const;
     const read = { ...record(0), history: { publisher: 'shop', deliveries: [], readers: [reader] } };
-    assert.equal(formatHistorySuffix(read, undefined), '\tshop\tno group is known to read it');
+    assert.equal(
+      formatHistorySuffix(read, undefined),
+      '\tshop\tapp (no group): received, fetching at offset 1',
+    );
     assert.match(formatHistorySuffix(read, { columns: 80, isColoured: false }), /shop\n {4}app \(no group\)/);
   });
 

@@ -95,7 +95,7 @@ describe('runControlCommand', () => {
     [
       'fault 3 JoinGroup cut',
       'fault 3 {"api":"JoinGroup","effect":{"kind":"disconnect"}}',
-      'fault on 3: JoinGroup cut\n',
+      'fault on 3: JoinGroup disconnect\n',
     ],
     ['heal 2', 'heal 2', 'healed 2\n'],
     ['heal', 'heal all', 'healed all\n'],

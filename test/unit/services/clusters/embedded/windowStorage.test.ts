@@ -67,7 +67,7 @@ describe('WindowStorage', () => {
   /** Opens a workspace while another process has locked the folder's cluster. */
   async function followLockedCluster(respond: () => void) {
     const { state } = await openWindow('old');
-    writeOldFile(toPath('old', 'memory/.lock'), String(process.ppid));
+    writeOldFile(toPath('old', 'memory/.lock'), `${process.ppid} - -`);
     const opening = openWindow('new', { state, folders });
     const polling = { timeoutMs: 5_000, delayMs: 5, signal: new AbortController().signal };
     await pollUntil(() => existsSync(toPath('old', 'memory/.wanted')), polling);

@@ -188,6 +188,8 @@ describe('GroupWatcher', () => {
         ends: [1_000],
         committed: [0],
         lags: [getLag(agoMs)],
+        received: [null],
+        owners: [null],
         oldestAgoMs: [null],
       }));
       return { periods };
