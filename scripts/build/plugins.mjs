@@ -75,7 +75,7 @@ export function withoutUnusedEncodings() {
   return {
     name: 'without-unused-encodings',
     setup(build) {
-      const filter = /iconv-lite.dist.encodings.tables.(big5|gb18030|jis)/;
+      const filter = /iconv-lite.dist.encodings.tables.(big5|gb18030)/;
       build.onLoad({ filter }, () => ({ contents: '[]', loader: 'json' }));
       // This module creates a Latin-1 `TextDecoder` when it loads, which throws in a Node without full ICU.
       build.onLoad({ filter: /iconv-lite.dist.encodings.utf7/ }, () => ({ contents: 'export {};' }));

@@ -1,5 +1,6 @@
 /** Detects the encoding of bytes that are not UTF-8, with jschardet. The bundles load it on first use. */
 import { isAscii } from 'node:buffer';
+import iconv from 'iconv-lite';
 import * as jschardet from 'jschardet';
 import type { TextEncoding } from './textEncoding.ts';
 
@@ -21,6 +22,9 @@ const otherEncodings: Readonly<Record<string, TextEncoding>> = {
   'Windows-1255': 'windows1255',
   'Windows-1256': 'windows1256',
   CP874: 'windows874',
+  'EUC-JP': 'eucjp',
+  'KOI8-R': 'koi8r',
+  IBM866: 'cp866',
 };
 
 const allEncodings = { ...commonEncodings, ...otherEncodings };
@@ -50,10 +54,12 @@ export function guessEncoding(blocks: Iterable<Buffer>): EncodingGuess {
   const evidence = collectEvidence(phrases);
   if (isDamagedUtf8(Buffer.from(phrases.join('\n'), 'latin1').toString()))
     return { encodings: ['utf8'], evidence };
-  const results = rankEncodings(evidence);
+  const scored = scoreEncodings(evidence);
+  const extended = scored.some(({ encoding }) => encoding === 'euckr') ? [] : scoreExtendedKorean(evidence);
+  const results = [...scored, ...extended].sort((left, right) => right.confidence - left.confidence);
   const leader = results.find(({ isCommon }) => isCommon);
   if (leader === undefined) return { encodings: ['windows1252'], evidence };
-  const isLikely = ({ encoding, confidence, isCommon }: RankedEncoding): boolean => {
+  const isLikely = ({ encoding, confidence, isCommon }: ScoredEncoding): boolean => {
     if (!isCommon) return confidence > Math.max(leader.confidence * clearRatio, noiseConfidence);
     const isPreferred = usualEncodings.includes(encoding) && !usualEncodings.includes(leader.encoding);
     return confidence * (isPreferred ? unusualRatio : clearRatio) >= leader.confidence;
@@ -64,13 +70,13 @@ export function guessEncoding(blocks: Iterable<Buffer>): EncodingGuess {
   return { encodings: [best, ...others], evidence };
 }
 
-interface RankedEncoding {
+interface ScoredEncoding {
   readonly encoding: TextEncoding;
   readonly confidence: number;
   readonly isCommon: boolean;
 }
 
-function rankEncodings(evidence: Buffer): readonly RankedEncoding[] {
+function scoreEncodings(evidence: Buffer): readonly ScoredEncoding[] {
   return jschardet
     .detectAll(evidence, { detectEncodings: Object.keys(allEncodings), minimumThreshold: 0 })
     .flatMap(({ encoding: name, confidence }) => {
@@ -78,8 +84,23 @@ function rankEncodings(evidence: Buffer): readonly RankedEncoding[] {
       if (name === null || encoding === undefined) return [];
       const bonus = encoding === 'windows1252' ? westernConfidence : 0;
       return { encoding, confidence: confidence + bonus, isCommon: name in commonEncodings };
-    })
-    .sort((left, right) => right.confidence - left.confidence);
+    });
+}
+
+/**
+ * jschardet rules out CP949 with Node's decoder, which rejects the characters that Windows adds to EUC-KR,
+ * such as 샾 and €. So the text is scored without them.
+ */
+function scoreExtendedKorean(evidence: Buffer): readonly ScoredEncoding[] {
+  if (iconv.decode(evidence, 'euckr').includes('\uFFFD')) return [];
+  const text = evidence.toString('latin1');
+  const standard = text.replace(/[\x80-\xff]./g, (pair) =>
+    /^(?!\xa2[\xe6\xe7])[\xa1-\xfe]{2}/.test(pair) ? pair : '',
+  );
+  const share = standard.length / text.length;
+  return scoreEncodings(Buffer.from(standard, 'latin1'))
+    .filter(({ encoding }) => encoding === 'euckr')
+    .map((result) => ({ ...result, confidence: result.confidence * share }));
 }
 
 /** Detects UTF-16 without a byte order mark. Returns undefined for other data with zero bytes. */

@@ -7,6 +7,7 @@ export const encodingNames = {
   utf16be: 'UTF-16BE',
   euckr: 'EUC-KR',
   shiftjis: 'Shift-JIS',
+  eucjp: 'EUC-JP',
   gbk: 'GBK',
   cp950: 'Big5',
   windows1250: 'Windows-1250',
@@ -17,6 +18,8 @@ export const encodingNames = {
   windows1255: 'Windows-1255',
   windows1256: 'Windows-1256',
   windows874: 'Windows-874',
+  koi8r: 'KOI8-R',
+  cp866: 'CP866',
   iso88591: 'ISO-8859-1',
 } as const;
 
@@ -29,6 +32,7 @@ const aliases: ReadonlyMap<string, TextEncoding> = new Map([
   ['windows932', 'shiftjis'],
   ['windows936', 'gbk'],
   ['windows950', 'cp950'],
+  ['windows866', 'cp866'],
   ['sjis', 'shiftjis'],
   ['gb2312', 'gbk'],
   ['big5', 'cp950'],

@@ -18,6 +18,7 @@ describe('a message file in a legacy encoding', () => {
     ['cp949', ['김민준', '이서연', '박지호']],
     ['cp949', ['노트북', '마우스', '키보드']],
     ['cp949', Array.from({ length: 30 }, (_item, row) => `주문 ${'ABC'.repeat(row)}`)],
+    ['cp949', ['강남 커피샾', '배송이 완료되었습니다', '가격은 5€']],
     ['windows1252', ['PROMOÇÃO', 'AÇÚCAR', 'PÃO']],
     ['windows1252', ['Müller', 'Köln', 'Straße']],
     ['windows1252', ['£5', '21°C', 'it’s']],
