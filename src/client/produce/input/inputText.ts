@@ -49,16 +49,25 @@ export class InputText {
   #cutBytes = maxSampleBytes + sampleBytes;
   #head: Buffer = Buffer.alloc(0);
   #encoding: TextEncoding | undefined;
+  /** True if bytes have arrived after the last line feed. */
+  #isInsideLine = false;
 
   constructor(chunks: AsyncIterable<Buffer>, { isStream, encoding, onGuess }: InputOptions) {
     this.#encoding = encoding && 'utf8';
     this.#blocks = readLineBlocks(
-      encoding === undefined ? chunks : convertToUtf8(chunks, encoding),
+      this.#watchLineEnds(encoding === undefined ? chunks : convertToUtf8(chunks, encoding)),
       () => this.line,
       () => this.#cutBytes,
     );
     this.#isStream = isStream;
     this.#onGuess = onGuess;
+  }
+
+  async *#watchLineEnds(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+    for await (const chunk of chunks) {
+      this.#isInsideLine = chunk.at(-1) !== 0x0a;
+      yield chunk;
+    }
   }
 
   /**
@@ -74,6 +83,8 @@ export class InputText {
       const isFull = this.#head.length >= sampleBytes && blockCount > 1;
       if (isFull || this.#head.length > maxSampleBytes) break;
       if (!this.#isStream || !/\S/.test(value.toString())) continue;
+      // The part of Protobuf or MessagePack before a line feed can look like text.
+      if (awaitsDocument && this.#isInsideLine && (this.#head[0] === 0x0a || !isUtf8(this.#head))) continue;
       const start = this.#head.toString().trim();
       if (!awaitsDocument || (checkFirstValue(`${start}\n`) !== 'open' && !isOpenXml(start))) break;
     }

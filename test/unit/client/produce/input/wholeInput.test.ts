@@ -52,6 +52,8 @@ describe('the detection of one payload', () => {
   const payloads: Readonly<Record<string, Input>> = {
     'binary Protobuf': protobuf,
     'binary Protobuf with only a string': `\n$${'a'.repeat(36)}`,
+    'binary Protobuf that starts like text': `\n$${'a'.repeat(36)}\n\x03abc`,
+    'MessagePack with a line feed': Buffer.from('81a46e6f7465a3610a62', 'hex'),
     'binary data that is not UTF-8': Buffer.from('0000000007ff0afe', 'hex'),
     'binary data that ends with a line feed': '\x10\n',
     'XML with a declaration': xml,
