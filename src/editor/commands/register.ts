@@ -124,7 +124,7 @@ async function showFailure(
   const isRemote = id !== embeddedId;
   const { name, message } = toKafkaError(error);
   const cannotConnect =
-    error instanceof RegistryError && ['unreachable', 'unauthorized'].includes(error.failure);
+    error instanceof RegistryError && ['unreachable', 'unauthorized', 'forbidden'].includes(error.failure);
   if (error instanceof NoRegistryError || (cannotConnect && isRemote)) {
     const [action, command, argument] = isRemote
       ? [vscode.l10n.t('Edit Schema Registry…'), 'eddy.cluster.editRegistry' satisfies CommandId, id]
