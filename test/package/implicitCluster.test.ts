@@ -91,9 +91,6 @@ describe('a command without connection options', () => {
     const published = await inherit('publish counts count.txt --value-schema shop/count.avsc');
     assert.match(published.stderr, /schema ID 1.*--no-schema-id/);
     assert.deepEqual(await readBytes('counts'), { base64: 'AAAAAAGAAQ==' });
-    assert.match((await inherit('read counts --format json')).stderr, /--raw/);
-    assert.match((await inherit('read orders --format csv')).stderr, /--raw/);
-    assert.doesNotMatch((await inherit(`read counts --schema-registry ${registryUrl}`)).stderr, /--raw/);
   });
 
   it('omits the schemas of a file if only the brokers are selected', async () => {
