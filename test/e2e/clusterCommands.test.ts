@@ -85,6 +85,8 @@ describe('commands for the embedded cluster', function () {
     await clickViewAction(editor.page, 'Kafka', 'Filter Topics and Groups');
     await fillInputBox(editor.page, 'Enter parts of names', 'pay');
     await waitForEqual(listKnownRows, ['payments']);
+    await waitForEqual(() => editor.page.getByText('Filter: pay').count(), 2);
+    assert.equal(await editor.page.getByText('No application yet').isVisible(), false);
     await clickViewAction(editor.page, 'Kafka', 'Clear Filter');
     await waitForEqual(listKnownRows, ['audit', 'orders', 'payments', 'archive']);
   });

@@ -54,7 +54,7 @@ export interface TopicWrites {
   readonly acks: number;
   readonly isIdempotent: boolean;
   readonly lastSentAt: number;
-  /** See `TopicPublisher.isConnected`. Undefined if an older version of Eddy runs the cluster. */
+  /** See `TopicPublisher.isConnected`. A running cluster of 0.13.0 omits it. */
   readonly isConnected?: boolean;
 }
 

@@ -65,6 +65,7 @@ const examples: readonly (readonly [TraceRequest, Outcome, Message])[] = [
   [byKey('db.public.orders'), 'marked', { topic: 'db.public.customers', key: '{"id":13}' }],
   [byKey('orders', 'ann'), 'step', { topic: 'payments', key: 'ann' }],
   [byCorrelation, 'step', { topic: 'payments', headers: { correlationId: '13' }, value: { orderId: 99 } }],
+  [{ value: '13' }, 'step', { topic: 'payments', key: '13', value: { orderId: 99 } }],
   [byField('price'), 'omitted', { topic: 'orders', key: '13' }],
 ];
 
