@@ -1,5 +1,7 @@
 /** A localizer that also formats numbers and times. */
+
 import { englishLocalizer, type Localizer } from './localizer.ts';
+import { getLocalZoneName } from './pageTimeZone.ts';
 import { toDateTimeText, toTimeText } from './timeText.ts';
 
 export interface FormattingLocalizer extends Localizer {
@@ -9,6 +11,8 @@ export interface FormattingLocalizer extends Localizer {
   time(timestampMs: number): string;
   /** Formats a timestamp with its date, such as `2026-03-01 14:02:10`. */
   dateTime(timestampMs: number): string;
+  /** Like `dateTime`, followed by the name of the zone. It confirms a time that the user has typed. */
+  zonedDateTime(timestampMs: number): string;
   /** Returns true if times are formatted in UTC. */
   showsUtc(): boolean;
 }
@@ -33,6 +37,8 @@ export function createFormattingLocalizer(
     },
     time: (timestampMs) => toTimeText(timestampMs, showsUtc(), Date.now()),
     dateTime: (timestampMs) => toDateTimeText(timestampMs, showsUtc()),
+    zonedDateTime: (timestampMs) =>
+      `${toDateTimeText(timestampMs, showsUtc())} ${showsUtc() ? 'UTC' : getLocalZoneName()}`,
     showsUtc,
   };
 }

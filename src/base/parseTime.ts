@@ -1,5 +1,7 @@
 /** The parser for every time that a user writes: in fields, options, filters and files. */
+
 import { parseDuration } from './duration.ts';
+import { getPageTimeZone, type TimeZone } from './pageTimeZone.ts';
 import {
   expandCompactTime,
   findTimeProblem,
@@ -12,6 +14,8 @@ import { splitTime } from './timeParts.ts';
 export interface TimeOptions {
   /** The zone of a text that has none. `required` rejects such a text. */
   readonly zone: 'local' | 'utc' | 'required';
+  /** Replaces the current zone of the page for the local times that have a date. */
+  readonly localZone?: TimeZone | undefined;
   /** If true, an ISO 8601 date without a time of day is midnight UTC, regardless of `zone`. */
   readonly hasUtcDates?: boolean;
   /** Without the current time, `10m` and `14:05` are rejected. */
@@ -76,15 +80,30 @@ function parseDigits(digits: string, options: TimeOptions): number | undefined {
 }
 
 /** Adds the omitted parts and leading zeros, so that the text becomes a complete ISO 8601 time. */
-function parseIsoLike(match: RegExpExecArray, { zone, now }: TimeOptions): number | undefined {
+function parseIsoLike(match: RegExpExecArray, options: TimeOptions): number | undefined {
+  const { zone, now } = options;
   const [, year, month = '', day = '1', hour = '0', afterHour = ':00', ownZone] = match;
-  if (ownZone === undefined && zone === 'required') return undefined;
-  const defaultZone = zone === 'utc' ? 'Z' : '';
-  const clock = `T${pad(hour)}${afterHour}${ownZone ?? defaultZone}`;
-  if (year !== undefined) return parseExistingDate(`${year}-${pad(month)}-${pad(day)}${clock}`);
+  const parseAt = (date: string): number | undefined => {
+    const text = `${date}T${pad(hour)}${afterHour}`;
+    return ownZone === undefined ? parseWithoutZone(text, 'Z', options) : parseExistingDate(text + ownZone);
+  };
+  if (year !== undefined) return parseAt(`${year}-${pad(month)}-${pad(day)}`);
   if (now === undefined) return undefined;
   const today = splitTime(now, zone === 'utc');
-  return parseExistingDate(`${today.year}-${pad(today.month)}-${pad(today.day)}${clock}`);
+  return parseAt(`${today.year}-${pad(today.month)}-${pad(today.day)}`);
+}
+
+/** @param utcSuffix the text that marks this notation as UTC */
+function parseWithoutZone(
+  text: string,
+  utcSuffix: string,
+  { zone, localZone = getPageTimeZone() }: TimeOptions,
+): number | undefined {
+  if (zone === 'required') return undefined;
+  if (zone === 'utc') return parseExistingDate(text + utcSuffix);
+  if (localZone === undefined) return parseExistingDate(text);
+  const wallTime = parseExistingDate(text + utcSuffix);
+  return wallTime === undefined ? undefined : localZone.fromWallTime(wallTime);
 }
 
 function pad(part: string | number): string {
@@ -102,14 +121,14 @@ const ambiguousMonthPattern = /^\d{1,4}[-/.]\d|^\d{4}-/;
 const zonePattern = /z$|gmt|utc?\b|\b[ecmp][sd]t\b|:\d\d[\d.\sapm]*[+-]\d/i;
 
 /** `Date.parse` finds a date in almost any text, so the text must have a year and a month. */
-function parseOtherNotation(text: string, { zone, allowsAmbiguous }: TimeOptions): number | undefined {
+function parseOtherNotation(text: string, options: TimeOptions): number | undefined {
+  const { allowsAmbiguous } = options;
   const hasMonth = clearMonthPattern.test(text) || (allowsAmbiguous && ambiguousMonthPattern.test(text));
   if (!hasMonth || !yearPattern.test(text)) return undefined;
   // `Date.parse` ignores a text in parentheses, even if it is the only zone.
   if (zonePattern.test(text.replace(/\(.*\)/, ''))) return parseExistingDate(text);
   if (zonePattern.test(text)) return parseExistingDate(text.replace(/[()]/g, ' '));
-  if (zone === 'local') return parseExistingDate(text);
-  return zone === 'utc' ? parseExistingDate(`${text} UTC`) : undefined;
+  return parseWithoutZone(text, ' UTC', options);
 }
 
 /** A day that some months do not have. Minutes, seconds and their fractions do not match. */

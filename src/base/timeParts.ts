@@ -1,4 +1,5 @@
 /** Splits a timestamp into calendar fields, in local time or UTC. */
+import { getPageTimeZone } from './pageTimeZone.ts';
 
 export interface TimeParts {
   readonly year: number;
@@ -12,6 +13,8 @@ export interface TimeParts {
 }
 
 export function splitTime(at: number, isUtc: boolean): TimeParts {
+  const zone = isUtc ? undefined : getPageTimeZone();
+  if (zone !== undefined) return splitTime(zone.toWallTime(at), true);
   const time = new Date(at);
   const millisecond = time.getUTCMilliseconds();
   return isUtc

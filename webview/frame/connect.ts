@@ -32,7 +32,8 @@ export function connect(views: readonly ViewModel[], onShow?: (view: ViewModel['
     view.start?.();
     if (view.topic !== undefined) shareTopic(view.id, view.topic);
   }
-  post({ type: 'ready', view: state.view.value });
+  const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
+  post({ type: 'ready', view: state.view.value, timeZone });
   persistState(views, getSavedAtMs(saved));
 }
 

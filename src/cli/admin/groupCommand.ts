@@ -1,6 +1,7 @@
 /** The `group` command: describes or deletes one consumer group, or resets or deletes its offsets. */
 
 import { UsageError } from '../../base/errors.ts';
+import { englishFormatter } from '../../base/formattingLocalizer.ts';
 import { englishLocalizer } from '../../base/localizer.ts';
 import { escapeUnprintable } from '../../base/textWidth.ts';
 import { requireDone } from '../../client/actionResult.ts';
@@ -144,6 +145,8 @@ async function resetOffsets(service: ClusterService, request: GroupRequest): Pro
     printPreview(`Partitions without a committed offset are not shifted: ${plan.uncommitted.join(', ')}.\n`);
   if (detail.state === 'Dead')
     printPreview(`The group ${escapeUnprintable(group)} does not exist. The reset creates it.\n`);
+  if (target.kind === 'time')
+    printPreview(`Start at the first message since ${englishFormatter.zonedDateTime(target.timestamp)}.\n`);
   if (info === allTopics) previewTopics(plan);
   else previewPartitions(plan);
   if (!(await confirm(`Reset the offsets of ${group}?`, request.yes))) return 1;

@@ -1,5 +1,6 @@
 /** Runs the dashboard session of one browser tab, for as long as its WebSocket is open. */
 
+import { getPageTimeZone, setPageTimeZone } from '../../base/pageTimeZone.ts';
 import { createDashboardSession } from '../../views/dashboard/createDashboardSession.ts';
 import { DashboardPoller } from '../../views/dashboard/dashboardPoller.ts';
 import { BrowserHost } from './browserHost.ts';
@@ -39,9 +40,13 @@ export function openTab(
   );
   const subscription = access.onDidChange(() => void session.syncConnection());
   poller.setVisible(true);
+  let timeZone = getPageTimeZone();
   return {
     receive(message) {
+      // Tabs can be in different zones. The session sets this tab's zone when it receives `ready`.
+      setPageTimeZone(timeZone);
       if (!host.receive(message)) void session.receive(message);
+      timeZone = getPageTimeZone();
     },
     async close() {
       subscription.dispose();

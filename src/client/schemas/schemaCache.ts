@@ -7,7 +7,7 @@
 import { basename } from 'node:path';
 import { monotonicNow } from '../../base/clock.ts';
 import type { Localizer } from '../../base/localizer.ts';
-import type { DecodingFailure, SchemaInfo } from '../../formats/messages/decoded.ts';
+import type { SchemaInfo } from '../../formats/messages/decoded.ts';
 import type { Schema, SchemaSource } from '../../formats/schema/schema.ts';
 import type { SchemaIdentifier } from '../../formats/schema/wire.ts';
 import { type AnyTypeScope, AnyTypeSearch, importsAny } from './anyTypeSearch.ts';
@@ -36,13 +36,11 @@ export interface KnownSchema {
   readonly source: SchemaSource;
   /** Set if the schema imports `Any`. */
   readonly anyTypes?: AnyTypeSearch;
-  /** See `RegisteredSchema.subjects`. */
-  readonly subjects?: readonly string[] | undefined;
   /** See `RegisteredSchema.alternative`. */
   readonly alternative?: KnownSchema | undefined;
 }
 
-export type SchemaLookup = KnownSchema | DecodingFailure;
+export type SchemaLookup = KnownSchema | { readonly reason: string };
 
 interface CacheEntry {
   readonly lookup: Promise<SchemaLookup>;
@@ -73,11 +71,6 @@ function toVersionKey(subject: string, version: number | string): string {
   return `${subject} version ${version}`;
 }
 
-function toDecodingFailure(error: Error): DecodingFailure {
-  const reason = error.message;
-  return error instanceof RegistryError ? { reason, isRegistryFailure: true } : { reason };
-}
-
 export class SchemaCache {
   /** The last failure of the registry or of a chosen schema. */
   lastProblem: string | undefined;
@@ -96,11 +89,8 @@ export class SchemaCache {
     this.#now = options.now ?? monotonicNow;
   }
 
-  /**
-   * @param subject the topic's subject, which selects the context of the ID
-   * @param choice the topic's choice, whose folders are searched for the types of `Any`
-   */
-  async getByName(name: SchemaIdentifier, subject: string, choice: SchemaChoice = {}): Promise<SchemaLookup> {
+  /** @param subject the topic's subject, which selects the context of the ID */
+  async getByName(name: SchemaIdentifier, subject: string): Promise<SchemaLookup> {
     const { l10n, registry } = this.#options;
     const id = 'id' in name ? name.id : 'guid' in name ? name.guid : name.uuid;
     if (name.type === 'glue' || name.type === 'azure') {
@@ -125,7 +115,7 @@ export class SchemaCache {
     }
     const load = async (): Promise<SchemaLookup> => {
       this.#misses.set(subject, [...misses, this.#now()]);
-      const schema = await this.#fetch(registry, () => registry.findSchema(name, subject), choice);
+      const schema = await this.#fetch(registry, () => registry.findSchema(name, subject), {});
       if (schema !== undefined) this.#misses.set(subject, misses);
       return schema ?? { reason: l10n.t('Schema {0} is not in the registry.', id) };
     };
@@ -209,7 +199,7 @@ export class SchemaCache {
     isImmutable: boolean,
   ): Promise<SchemaLookup> {
     const entry: CacheEntry = {
-      lookup: load().catch(toDecodingFailure),
+      lookup: load().catch((error: Error) => ({ reason: error.message })),
       expiresAtMs: Number.POSITIVE_INFINITY,
     };
     const [oldest = key] = this.#entries.keys();
@@ -222,7 +212,7 @@ export class SchemaCache {
 
   #backoffFailure(): SchemaLookup | undefined {
     return this.lastProblem !== undefined && this.#now() < this.#backoffUntilMs
-      ? { reason: this.lastProblem, isRegistryFailure: true }
+      ? { reason: this.lastProblem }
       : undefined;
   }
 
@@ -240,11 +230,12 @@ export class SchemaCache {
       const alternative = this.#compileRegistered(registry, schema.alternative, choice);
       return { ...known, alternative: await alternative.catch(() => undefined) };
     } catch (error) {
-      if (!(error instanceof RegistryError)) throw error;
-      this.lastProblem = error.message;
-      if (error.failure === 'unreachable') this.#backoffUntilMs = this.#now() + ttlMs;
-      // Repeated attempts with a wrong password could lock the account.
-      if (error.failure === 'unauthorized') this.#backoffUntilMs = Number.POSITIVE_INFINITY;
+      if (error instanceof RegistryError) this.lastProblem = error.message;
+      if (error instanceof RegistryError && error.failure !== 'rejected') {
+        // Repeated attempts with a wrong password could lock the account.
+        this.#backoffUntilMs =
+          error.failure === 'unauthorized' ? Number.POSITIVE_INFINITY : this.#now() + ttlMs;
+      }
       throw error;
     }
   }
@@ -254,9 +245,8 @@ export class SchemaCache {
     schema: RegisteredSchema,
     choice: SchemaChoice,
   ): Promise<KnownSchema> {
-    const { id, subject, version, subjects } = schema;
-    const known = await this.#compile(await registry.loadSource(schema), { id, subject, version }, choice);
-    return { ...known, subjects };
+    const { id, subject, version } = schema;
+    return await this.#compile(await registry.loadSource(schema), { id, subject, version }, choice);
   }
 
   #withTimeout<Result>(pending: Promise<Result>, registry: RegistryService): Promise<Result> {
@@ -282,7 +272,7 @@ export class SchemaCache {
     const { registry, protoFolders = {} } = this.#options;
     const { protoPaths, root } = choice.protoPaths === undefined ? protoFolders : choice;
     const scope = {
-      file: origin.file ?? choice.file,
+      file: origin.file,
       context: contextPrefix(origin.subject ?? choice.subject),
       protoPaths,
       root,

@@ -237,8 +237,7 @@ export class WindowClusters implements ClusterAccess, vscode.Disposable {
 
   async #open(saved: SavedCluster): Promise<RemoteConnection> {
     const profile = await this.#remotes.loadProfile(saved, {}, vscode.l10n);
-    const listOtherClusters = () => this.choices.all.filter(({ id }) => id !== saved.id);
-    const connection = createConnection({ ...profile, isRemote: true, listOtherClusters });
+    const connection = createConnection({ ...profile, isRemote: true });
     return { saved, connection, close: () => connection.service.close() };
   }
 

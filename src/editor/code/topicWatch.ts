@@ -18,7 +18,7 @@ import {
   type TopicSummary,
 } from '../../views/sidebar/topicSummary.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
-import { showsUtc } from '../common/timeZone.ts';
+import { timeZoneOptions } from '../common/timeZone.ts';
 
 export class TopicWatch implements vscode.Disposable {
   readonly #live: LiveCluster;
@@ -102,7 +102,12 @@ export class TopicWatch implements vscode.Disposable {
     if (this.#polling === undefined) return;
     const { snapshot, failure } = this.#live;
     const graceClock = this.#flow.isInGrace ? snapshot?.at : undefined;
-    const inputs = [listViewInputs(snapshot, failure), this.#listDenials(), graceClock, showsUtc()];
+    const inputs = [
+      listViewInputs(snapshot, failure),
+      this.#listDenials(),
+      graceClock,
+      timeZoneOptions().timeZone,
+    ];
     if (!this.#inputs.update(inputs)) return;
     this.#summaries = snapshot && summarizeTopics(snapshot);
     this.#changed.fire();

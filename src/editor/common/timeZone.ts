@@ -1,5 +1,7 @@
 /** Returns whether times are shown in UTC. One setting applies to all views. */
+
 import * as vscode from 'vscode';
+import { getPageTimeZone } from '../../base/pageTimeZone.ts';
 import { toDateText } from '../../base/timeText.ts';
 
 /** A single timer until midnight would be late after the computer has slept. */
@@ -11,7 +13,7 @@ export function showsUtc(): boolean {
 
 /** Returns the time zone option for `Intl.DateTimeFormat`. */
 export function timeZoneOptions(): Intl.DateTimeFormatOptions {
-  return showsUtc() ? { timeZone: 'UTC' } : {};
+  return { timeZone: showsUtc() ? 'UTC' : getPageTimeZone()?.name };
 }
 
 /** Calls the listener after midnight, when the times that are shown need their date. */

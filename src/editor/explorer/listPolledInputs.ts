@@ -3,7 +3,7 @@ import type { ClientList } from '../../cluster/diagnosis/clientList.ts';
 import { listViewInputs } from '../../services/clusters/live/listViewInputs.ts';
 import type { LiveCluster } from '../../services/clusters/live/liveCluster.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
-import { showsUtc } from '../common/timeZone.ts';
+import { timeZoneOptions } from '../common/timeZone.ts';
 
 export function listPolledInputs(
   { snapshot, failure }: LiveCluster,
@@ -18,6 +18,6 @@ export function listPolledInputs(
     local.security.settings,
     publishers,
     hasSeenApplication,
-    showsUtc(),
+    timeZoneOptions().timeZone,
   ];
 }

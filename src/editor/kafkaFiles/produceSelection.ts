@@ -2,7 +2,6 @@
 
 import { posix } from 'node:path';
 import * as vscode from 'vscode';
-import { getClusterName } from '../../client/clusterName.ts';
 import type { FileDialogTarget } from '../../views/dashboard/publish/publishFile.ts';
 import { publishText } from '../../views/dashboard/publish/publishText.ts';
 import type { CommandCluster, CommandConnection } from '../commands/commandCluster.ts';
@@ -107,7 +106,7 @@ async function chooseTopic(
 }
 
 function pickerTitle({ selections }: EditorText, { service }: CommandConnection): string {
-  const name = getClusterName(service.profile);
+  const { name } = service.profile;
   if (selections.length === 0) {
     return vscode.l10n.t('Publish the whole file to a topic on {0}', name);
   }

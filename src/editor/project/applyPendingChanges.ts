@@ -2,7 +2,6 @@
 
 import * as vscode from 'vscode';
 import { formatLimitedList } from '../../base/formatLimitedList.ts';
-import { prefixClusterName } from '../../client/clusterName.ts';
 import { applyComparison } from '../../services/clusters/embedded/applyComparison.ts';
 import {
   compareClusterFile,
@@ -12,7 +11,6 @@ import { formatPendingChanges, hasDeletingChange } from '../../services/clusters
 import { clusterFilePath } from '../../services/project/clusterFile.ts';
 import type { LoadedClusterFile } from '../../services/project/loadClusterFile.ts';
 import type { LocalCluster } from '../clusters/localCluster.ts';
-import { nameLocalCluster } from '../clusters/nameLocalCluster.ts';
 import { findProjectFile, loadProjectFile, notifyFileError } from '../clusters/projectFile.ts';
 import type { ClusterConnection } from '../commands/clusterConnection.ts';
 import { confirmDeletion } from '../common/confirmDeletion.ts';
@@ -38,12 +36,7 @@ export async function applyPendingChanges(local: LocalCluster, log: vscode.LogOu
         throw new Error(vscode.l10n.t('The cluster stopped or restarted during the prompt. Try again.'));
       if (!(await withViewProgress(() => applyComparison(local, file, comparison, vscode.l10n)))) return;
       for (const { text } of comparison.changes) log.info(`applied ${clusterFilePath}: ${text}`);
-      showStatus(
-        nameLocalCluster(
-          vscode.l10n.t('Applied {0} (changes: {1})', clusterFilePath, comparison.changes.length),
-          local,
-        ),
-      );
+      showStatus(vscode.l10n.t('Applied {0} (changes: {1})', clusterFilePath, comparison.changes.length));
     }
     if (owner !== undefined && file !== undefined) await offerSeeds(file, connection, log);
   } catch (error) {
@@ -83,7 +76,7 @@ async function offerSeeds(
   const { seedCluster } = await import('../../services/project/seedCluster.ts');
   const target = { service, registry, environment: 'embedded' };
   for (const warning of await withViewProgress(() => seedCluster(file, target))) log.warn(warning);
-  showStatus(prefixClusterName(vscode.l10n.t('Ran the seed files'), service.profile));
+  showStatus(vscode.l10n.t('Ran the seed files'));
 }
 
 /** @param owner the project or process that runs the cluster, if it is attached */

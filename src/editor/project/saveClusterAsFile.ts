@@ -3,8 +3,6 @@
 import { join } from 'node:path';
 import * as vscode from 'vscode';
 import { formatLimitedList } from '../../base/formatLimitedList.ts';
-import { prefixClusterName } from '../../client/clusterName.ts';
-import type { ClusterProfile } from '../../client/model.ts';
 import { clusterFilePath } from '../../services/project/clusterFile.ts';
 import type { ClusterDescription, DescribedCluster } from '../../services/project/describeAsClusterFile.ts';
 import { mergeDescription } from '../../services/project/mergeDescription.ts';
@@ -22,7 +20,6 @@ export async function saveClusterAsFile(cluster: DescribedCluster, local: LocalC
   const folder = findClusterFileFolder() ?? (await pickFolder());
   if (folder === undefined) return;
   const project = await import('../../services/threads/projectBundle.ts');
-  const { profile } = cluster.service;
   const root = folder.uri.fsPath;
   const toFiles = (saved: ClusterDescription) =>
     new Map([
@@ -32,9 +29,7 @@ export async function saveClusterAsFile(cluster: DescribedCluster, local: LocalC
   let description = await withViewProgress(() => project.describeAsClusterFile(cluster));
   const existing = project.findExistingFiles(root, toFiles(description));
   const choice =
-    existing.length === 0
-      ? 'replace'
-      : await promptForExistingFiles(profile, existing, formatNotes(description));
+    existing.length === 0 ? 'replace' : await promptForExistingFiles(existing, formatNotes(description));
   if (choice === undefined) return;
   if (choice === 'merge') {
     const file = await project.loadCheckedFile(join(root, clusterFilePath), vscode.l10n);
@@ -44,13 +39,12 @@ export async function saveClusterAsFile(cluster: DescribedCluster, local: LocalC
   project.writeProjectFiles(root, toFiles(description), vscode.l10n);
   await showClusterFile(folder);
   const { topics = {}, schemas = {} } = description.content;
-  const counts = vscode.l10n.t(
+  const summary = vscode.l10n.t(
     'Saved {0} (topics: {1}, schemas: {2}). Messages, broker configs, users, and ACLs were not copied.',
     clusterFilePath,
     Object.keys(topics).length,
     Object.keys(schemas).length,
   );
-  const summary = prefixClusterName(counts, profile);
   if (description.notes.length === 0) void showNotice('info', summary);
   else void showNotice('warning', `${summary} ${describeDifferences(description)}`);
   warnOfRegistryLoss(local, folder, description.content);
@@ -80,7 +74,6 @@ async function pickFolder(): Promise<vscode.WorkspaceFolder | undefined> {
 }
 
 async function promptForExistingFiles(
-  profile: ClusterProfile,
   paths: readonly string[],
   omissions: readonly string[],
 ): Promise<'merge' | 'replace' | undefined> {
@@ -98,7 +91,7 @@ async function promptForExistingFiles(
     );
   const choice = await showDialog(
     'warning',
-    prefixClusterName(vscode.l10n.t('Overwrite the project files?'), profile),
+    vscode.l10n.t('Overwrite the project files?'),
     lines.join('\n\n'),
     ...(canMerge ? [merge, replace] : [replace]),
   );

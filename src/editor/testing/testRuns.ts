@@ -7,7 +7,6 @@ import * as vscode from 'vscode';
 import { errorMessage } from '../../base/errors.ts';
 import { TaskQueue } from '../../base/taskQueue.ts';
 import { escapeUnprintable } from '../../base/textWidth.ts';
-import { getClusterName } from '../../client/clusterName.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { followTopic } from '../../client/produce/send/sendSettings.ts';
 import { listActions } from '../../services/run/actions.ts';
@@ -92,8 +91,8 @@ export class TestRuns {
   async #confirmCluster(service: ClusterService): Promise<boolean> {
     if (!service.profile.isRemote || this.#confirmedServices.has(service)) return true;
     const { l10n } = vscode;
-    const name = getClusterName(service.profile);
-    const question = service.profile.readOnly
+    const { name, readOnly } = service.profile;
+    const question = readOnly
       ? l10n.t('Run .kafka files on "{0}"? It is read-only, so nothing is published.', name)
       : l10n.t('Run .kafka files on "{0}"? Their messages are published to this cluster.', name);
     if (!(await showDialog('warning', question, undefined, l10n.t('Run file')))) return false;

@@ -1,6 +1,7 @@
 /** Formats a consumed record as a few readable lines. */
 
 import type { Localizer } from '../../base/localizer.ts';
+import { toPreciseText } from '../../base/timeText.ts';
 import type { RecordDecoder } from '../../client/formats/recordDecoder.ts';
 import { type DataFormat, decodeWithFormat, plainText } from '../../formats/kafkaFile/formats.ts';
 import type { KafkaFileProblem } from '../../formats/kafkaFile/syntax.ts';
@@ -98,14 +99,8 @@ function formatHeaders({ headers, decoded }: DisplayRecord): string | undefined 
 /** Formats a timestamp with milliseconds, so that records from the same second can be distinguished. */
 export function formatTimestamp(timestamp: number, utc = false, l10n: Localizer): string {
   if (timestamp < 0) return l10n.t('no timestamp');
-  // Shift the timestamp so that formatting it in UTC shows the local time.
-  const localTimestamp = timestamp - new Date(timestamp).getTimezoneOffset() * 60_000;
-  const date = new Date(utc ? timestamp : localTimestamp);
-  if (Number.isNaN(date.getTime())) return String(timestamp);
-  return date
-    .toISOString()
-    .replace('T', ' ')
-    .replace('Z', utc ? ' UTC' : '');
+  if (Number.isNaN(new Date(timestamp).getTime())) return String(timestamp);
+  return toPreciseText(timestamp, utc) + (utc ? ' UTC' : '');
 }
 
 /** Returns the message of a problem in the user's language. */

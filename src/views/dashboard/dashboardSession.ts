@@ -5,6 +5,7 @@
  */
 
 import type { Disposable } from '../../base/disposable.ts';
+import { findTimeZone, setPageTimeZone } from '../../base/pageTimeZone.ts';
 import { inBackground } from '../../client/connection/inBackground.ts';
 import { isLoginFailure, toKafkaError } from '../../client/errors.ts';
 import type { ClusterInfo } from '../../client/model.ts';
@@ -295,6 +296,7 @@ export class DashboardSession implements DashboardFrame {
   async #handle(request: FrameRequest): Promise<void> {
     switch (request.type) {
       case 'ready':
+        if (request.timeZone !== undefined) setPageTimeZone(findTimeZone(request.timeZone));
         return this.#sendInitialState(request.view);
       case 'openView':
         this.#selectView(request.view);

@@ -16,8 +16,8 @@ export const dashboardViewId = z.enum(['flow', 'messages', 'publish', 'groups', 
 
 export type FrameRequest = Infer<typeof frameRequest>;
 export const frameRequest = requestUnion(() => [
-  // A new page has loaded. The host sends its complete state again.
-  request('ready', { view: dashboardViewId }),
+  // A new page has loaded. The host sends its complete state again. The zone is an IANA name.
+  request('ready', { view: dashboardViewId, timeZone: z.optional(resourceName) }),
   request('openView', { view: dashboardViewId }),
   // Stores the webview's state, so that it can be restored when the webview loads again. The host does not
   // interpret the state.

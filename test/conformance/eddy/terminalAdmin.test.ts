@@ -145,6 +145,7 @@ describe('administration on the command line', () => {
     const [unconfirmed, readOnly] = await Promise.all([run(reset), run([...reset, '--yes', '--read-only'])]);
     assert.deepEqual([unconfirmed.code, unconfirmed.stdout, readOnly.stdout], [2, '', '']);
     assert.match(readOnly.stderr, /read-only/);
+    assert.match(unconfirmed.stderr, /^Start at the first message since [\d-]+ [\d:]+ \S+\.$/m);
     assert.match(unconfirmed.stderr, new RegExp(`^${busy} +2 +2 +0 +2$`, 'm'));
     assert.match(
       unconfirmed.stderr,

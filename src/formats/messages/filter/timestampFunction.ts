@@ -1,5 +1,7 @@
 /** Implements `timestamp()` of filter expressions with the parser that fields and options use. */
+
 import { englishLocalizer } from '../../../base/localizer.ts';
+import { getPageTimeZone } from '../../../base/pageTimeZone.ts';
 import { parseExistingDate, parseTime } from '../../../base/parseTime.ts';
 import { expandCompactTime, findTimeProblem } from '../../../base/pastedTime.ts';
 
@@ -14,12 +16,17 @@ export function createTimestampFunction(
   callLibrary: (argument: unknown) => unknown,
 ): (argument: unknown) => unknown {
   let last: { readonly text: string; readonly date: unknown } | undefined;
+  // A running filter must not change when a page in another zone connects.
+  const options = { zone: 'local', localZone: getPageTimeZone() } as const;
   const parse = (text: string): unknown => {
-    const time = parseTime(text, { zone: 'local' });
+    const time = parseTime(text, options);
     if (time !== undefined) return new Date(time);
     checkLibraryArgument(text);
     try {
-      return callLibrary(text);
+      const date = callLibrary(text);
+      // The library uses the zone of the process.
+      const localTime = parseTime(text, { ...options, allowsAmbiguous: true });
+      return localTime === undefined ? date : new Date(localTime);
     } catch (cause) {
       throw new Error(invalidDateMessage, { cause });
     }

@@ -2,7 +2,6 @@
 import { toKafkaError } from '../../../client/errors.ts';
 import type { PartitionOffset } from '../../../client/model.ts';
 import { hasExpectation, readExpectation } from '../../../formats/kafkaFile/expectation.ts';
-import { plainText } from '../../../formats/kafkaFile/formats.ts';
 import { type ConsumerPlan, planConsumer } from '../../../formats/kafkaFile/plan.ts';
 import {
   type ConsumerBlock,
@@ -69,8 +68,7 @@ export async function checkExpectation(
   const conditions = expectation.expressions.flatMap((expression) =>
     unwrap(readConditions(expression, scope)),
   );
-  const readsValuesAsText = plan.valueFormat.name === 'string' && plan.valueFormat !== plainText;
-  const matchCounter = new MatchCounter(conditions, { ...expectation, readsValuesAsText });
+  const matchCounter = new MatchCounter(conditions, expectation);
   try {
     const starts = [
       ...(await resolveStartOffsets(plan, startOffsets, context)),

@@ -120,7 +120,7 @@ export function parseResetTime(text: string, now: number, l10n: FormattingLocali
 }
 
 export function describeTime(time: number, now: number, l10n: FormattingLocalizer): string {
-  const text = l10n.showsUtc() ? `${l10n.dateTime(time)} UTC` : l10n.dateTime(time);
+  const text = l10n.zonedDateTime(time);
   if (time > now) return l10n.t('{0} is in the future. All earlier messages are skipped.', text);
   return l10n.t('Start at the first message since {0}', text);
 }

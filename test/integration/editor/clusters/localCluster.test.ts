@@ -67,7 +67,6 @@ describe('LocalCluster', () => {
         update: async (key, value) => void state.set(key, value),
       },
       log: stub,
-      listSavedClusters: () => [],
       readSecurity: async () => noSecurity,
     });
     clean.defer(() => local.close());

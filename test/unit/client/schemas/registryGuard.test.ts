@@ -35,13 +35,12 @@ describe('background requests to a registry', () => {
 
   it('pause only the denied request, for ten minutes', async () => {
     const registry = new RegistryClient({ url, login });
-    const forbidden = { failure: 'forbidden' };
     status = 403;
-    await assert.rejects(poll(registry), forbidden);
+    await assert.rejects(poll(registry), denied);
     status = 200;
     assert.deepEqual(await inBackground(() => registry.versions('orders')), []);
     mock.timers.tick(599_000);
-    await assert.rejects(poll(registry), forbidden);
+    await assert.rejects(poll(registry), denied);
     mock.timers.tick(1_000);
     assert.deepEqual([await poll(registry), requestCount], [[], 3]);
   });

@@ -22,11 +22,10 @@ describe('findBlockCluster', () => {
     });
   });
 
-  it('does not choose between clusters with the same name, but finds each by its ID', () => {
+  it('prefers the connected cluster to another one with the same name', () => {
     const connected = { id: 'x2', name: 'staging' };
-    const { isSelected, mayConnect } = findBlockCluster('staging', choices, connected, true);
-    assert.deepEqual([isSelected, mayConnect], [false, false]);
-    assert.equal(findBlockCluster('x2', choices, connected, true).isSelected, true);
+    const { cluster, isSelected } = findBlockCluster('staging', choices, connected, true);
+    assert.deepEqual([cluster, isSelected], [connected, true]);
   });
 
   it('counts the selected cluster as selected while it is not connected', () => {

@@ -4,7 +4,7 @@
  */
 
 import { sep } from 'node:path';
-import { createTopicDecoder, fullDetection } from '../../../../client/formats/createTopicDecoder.ts';
+import { createTopicDecoder } from '../../../../client/formats/createTopicDecoder.ts';
 import {
   choicesPath,
   findTopicChoice,
@@ -13,6 +13,7 @@ import {
   type SchemaChoice,
   type TopicChoices,
 } from '../../../../client/schemas/topicChoices.ts';
+import { unpackableCompressions } from '../../../../formats/messages/formats/detectCompression.ts';
 import type { DashboardInputs } from '../../dashboardInputs.ts';
 import { openSchema } from '../../host/openSchema.ts';
 import { anyObject } from '../../requestSchema.ts';
@@ -46,7 +47,9 @@ export function createTopicSchemas({ host, cluster, project }: DashboardInputs):
         registry: cluster.access.current?.registry,
         teamChoices: projectChoices,
         override,
-        ...fullDetection,
+        detects: true,
+        detectsConnectJson: true,
+        compressions: unpackableCompressions,
         skipsLarge: true,
         l10n: host.l10n,
       });

@@ -1,0 +1,46 @@
+/** Tests that typed times are in the zone of their page, whatever the zone of Eddy's process. */
+import type { Page } from 'playwright-core';
+import { type RunningCluster, TestBed } from './testBed.ts';
+
+const hourMs = 3_600_000;
+
+describe('pages in different time zones', () => {
+  const bed = new TestBed();
+  let cluster: RunningCluster;
+
+  before('publish one message per hour of a day', async () => {
+    cluster = await bed.startCluster();
+    const { client } = cluster;
+    const configs = { 'retention.ms': '-1' };
+    await client.createTopic({ name: 'orders', partitions: 1, replicationFactor: 1, configs });
+    await client.produce(
+      Array.from({ length: 24 }, (_, hour) => ({
+        topic: 'orders',
+        value: Buffer.from(String(hour)),
+        timestamp: Date.parse('2025-06-01T00:00Z') + hour * hourMs,
+      })),
+    );
+  });
+
+  async function open(timezoneId: string): Promise<Page> {
+    const page = await bed.newPage({ timezoneId });
+    await page.goto(cluster.eddy.printed('ui'));
+    await page.getByText('3 brokers', { exact: true }).waitFor();
+    await page.goto(new URL('#/messages?topic=orders', page.url()).href);
+    await page.getByText('24 of 24 messages shown').waitFor();
+    return page;
+  }
+
+  it('filters in the zone of each page', async () => {
+    const seoul = await open('Asia/Seoul');
+    const berlin = await open('Europe/Berlin');
+    for (const [page, count] of [
+      [seoul, 3],
+      [berlin, 10],
+    ] as const) {
+      await page.getByRole('button', { name: /^Expression/ }).click();
+      await page.locator('#records-filter').fill('timestamp < timestamp("2025-06-01 12:00")');
+      await page.getByText(`${count} of 24 messages shown`).waitFor();
+    }
+  });
+});
